@@ -7,11 +7,11 @@
 namespace {
 
 std::atomic<std::uint64_t> made{0};
-thread_local bool is_counted = true;
+thread_local std::uint64_t made_here = 0;
 
 void* count(std::size_t octets) {
-  if (is_counted)
-    made.fetch_add(1, std::memory_order_relaxed);
+  made.fetch_add(1, std::memory_order_relaxed);
+  ++made_here;
   return std::malloc(octets == 0 ? 1 : octets);
 }
 
@@ -25,12 +25,12 @@ void* counted_or_thrown(std::size_t octets) {
 
 namespace inbox::test {
 
-std::uint64_t allocations() {
-  return made.load();
+std::uint64_t allocations_here() {
+  return made_here;
 }
 
-void leave_this_thread_out() {
-  is_counted = false;
+std::uint64_t allocations_elsewhere() {
+  return made.load() - made_here;
 }
 
 } // namespace inbox::test

@@ -4,11 +4,11 @@
 
 namespace inbox::test {
 
-/// C++ allocations of the whole program so far. Not those of libpq and SQLite,
+/// C++ allocations of the calling thread so far. Not those of libpq and SQLite,
 /// which call malloc.
-std::uint64_t allocations();
+std::uint64_t allocations_here();
 
-/// What the calling thread allocates counts no more.
-void leave_this_thread_out();
+/// Those of all other threads.
+std::uint64_t allocations_elsewhere();
 
 } // namespace inbox::test
