@@ -18,6 +18,7 @@ if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
       fifo_test.cpp
       large_rows_test.cpp
       layers_test.cpp
+      idle_sessions_test.cpp
       isolation_test.cpp
       lease_columns_test.cpp
       lease_test.cpp
@@ -55,6 +56,7 @@ if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
     TIMEOUT 600)
   set_tests_properties(${conformance_SUITES} PROPERTIES
     ENVIRONMENT "INBOX_TEST_RESULTS=${CMAKE_CURRENT_BINARY_DIR}/results")
+  set_tests_properties(conformance_idle_sessions PROPERTIES RUN_SERIAL ON)
   list(REMOVE_ITEM conformance_SUITES conformance_matrix)
   set_tests_properties(conformance_matrix PROPERTIES DEPENDS "${conformance_SUITES}")
 endif()

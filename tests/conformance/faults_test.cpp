@@ -246,22 +246,3 @@ CONFORMANCE("B68", "a transaction that the server ends gives its row back") {
   CAF_CHECK_EQUAL(s.settlements(id), 1);
   CAF_CHECK(served.snapshot().sessions_lost >= 1);
 }
-
-CONFORMANCE("B49", "a row in work outlives the server's limit of idle sessions") {
-  door gate;
-  stand s{where};
-  if (s.is_mariadb())
-    s.db().run("SET GLOBAL wait_timeout = 1");
-  s.session_options = {"idle_session_timeout=1000"};
-  s.add();
-  auto& served = s.serve(s.queue({.workers = 2, .poll_interval = 1h}),
-                         after(gate, ack()));
-  INBOX_UNTIL(s, s.seen.size() == 1);
-  s.db().run(s.is_mariadb() ? "DO SLEEP(2)" : "SELECT pg_sleep(2)");
-  gate.open();
-  INBOX_UNTIL(s, s.count() == 0);
-  if (s.is_mariadb())
-    s.db().run("SET GLOBAL wait_timeout = 28800");
-  CAF_CHECK_EQUAL(s.seen.size(), 1u);
-  CAF_CHECK_EQUAL(s.figures(served).failed_claims, 0u);
-}

@@ -27,22 +27,16 @@ struct neighbours {
     return both;
   }
 
-  /// How long the healthy queue takes for a hundred rows.
-  duration round() {
+  /// The healthy queue works off a hundred rows, and meets nothing that it
+  /// would wait after.
+  void round(const service& both) {
     const auto before = s.seen.size();
-    const auto begun = host_now();
     for (int i = 0; i < 100; ++i)
       s.add();
     INBOX_UNTIL(s, s.count() == 0);
     CAF_CHECK_EQUAL(s.seen.size(), before + 100);
-    return host_now() - begun;
-  }
-
-  void compare(duration healthy, duration beside) {
-    CAF_MESSAGE("100 rows: " << to_string(healthy) << " healthy, "
-                             << to_string(beside) << " beside the broken one");
-    // Generous: both share the machine with other tests.
-    CAF_CHECK(beside < healthy * 3 + 1s);
+    CAF_CHECK_EQUAL(s.figures(both, 0).failed_claims, 0u);
+    CAF_CHECK_EQUAL(both.snapshot().sessions_lost, 0u);
   }
 
   calls bad;
@@ -54,10 +48,10 @@ struct neighbours {
 CONFORMANCE("N-1", "a dropped table stops its own queue alone") {
   neighbours n{where};
   auto& both = n.serve(n.bad.answering(ack()));
-  const auto healthy = n.round();
+  n.round(both);
   n.s.db().run("ALTER TABLE broken RENAME TO gone");
   INBOX_UNTIL(n.s, n.s.figures(both, 1).failed_claims >= 1);
-  n.compare(healthy, n.round());
+  n.round(both);
   n.s.db().run("ALTER TABLE gone RENAME TO broken");
   n.s.add({}, "broken");
   INBOX_UNTIL(n.s, n.s.count("broken") == 0);
@@ -76,12 +70,11 @@ CONFORMANCE("N-1", "a table that is dropped at work leaves its neighbour alone")
   }),
                        {.workers = 2});
   INBOX_UNTIL(n.s, n.bad.size() >= 2);
-  const auto healthy = n.round();
+  n.round(both);
   n.s.db().run("DROP TABLE broken");
   gate.open();
   INBOX_UNTIL(n.s, n.s.figures(both, 1).failed_claims >= 2);
-  n.compare(healthy, n.round());
-  CAF_CHECK_EQUAL(n.s.figures(both, 0).failed_claims, 0u);
+  n.round(both);
   CAF_CHECK_EQUAL(n.s.logged("a claim failed"), 1u);
   n.s.create("broken", {.group = false});
   n.s.add({}, "broken");
@@ -97,7 +90,7 @@ CONFORMANCE("N-2", "a handler that always fails keeps its rows and its place") {
   }),
                        {.workers = 2, .on_failure = retry_it});
   INBOX_UNTIL(n.s, n.s.figures(both, 1).failed >= 5);
-  n.round();
+  n.round(both);
   CAF_CHECK_EQUAL(n.s.count("broken"), 5);
   CAF_CHECK_EQUAL(n.s.settlements({}, "broken"), 0);
 }
@@ -110,7 +103,7 @@ CONFORMANCE("N-3", "payloads that never decode hold only their own queue") {
     adapt([](const std::vector<int>&) {}),
     {.on_decode_failure = {failure_policy::kind::retry_after, 50ms, {}}});
   INBOX_UNTIL(n.s, n.s.figures(both, 1).undecodable >= 5);
-  n.round();
+  n.round(both);
   CAF_CHECK_EQUAL(n.s.count("broken"), 5);
 }
 
@@ -162,12 +155,11 @@ CONFORMANCE("B69", "the last session stays free whatever shares the pool") {
   }
   unbox(both.start());
   INBOX_UNTIL(s, s.seen.size() > 0 && batched > 0);
-  const auto begun = host_now();
   for (int i = 0; i < 20; ++i) {
     unbox(both.enqueue("emails", new_row{}));
     unbox(both.enqueue("more", new_row{}));
   }
-  CAF_CHECK(host_now() - begun < 10s);
+  CAF_CHECK_EQUAL(s.settlements() + s.settlements({}, "more"), 0); // all wait
   INBOX_UNTIL(s, both.snapshot().sessions_busy < 4);
   gate.open();
   INBOX_UNTIL(s, s.count() == 0 && s.count("more") == 0);

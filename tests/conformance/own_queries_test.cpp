@@ -147,6 +147,7 @@ CONFORMANCE("C-236", "a transaction that a handler leaves open is undone") {
 
 CONFORMANCE("B69", "a write that would wait for its own handler is refused") {
   noted s{where};
+  s.how_connected = waits_for_ever;
   std::atomic<int> calls{0};
   auto& served = s.make_service();
   served.serve(s.queue({.poll_interval = 20ms, .on_failure = retry_it}),
@@ -164,13 +165,10 @@ CONFORMANCE("B69", "a write that would wait for its own handler is refused") {
                  return ack();
                }));
   s.add();
-  const auto begun = host_now();
   unbox(served.start());
   INBOX_UNTIL(s, s.count() == 0);
-  if (s.is_sqlite()) {
-    CAF_CHECK(host_now() - begun < 4s); // less than the busy time-out
+  if (s.is_sqlite())
     CAF_CHECK_EQUAL(s.logged("use the handler's transaction"), 1u);
-  }
   CAF_CHECK(s.notes() == (s.is_sqlite() ? texts{} : texts{"client", "row"}));
 }
 

@@ -71,7 +71,7 @@ CONFORMANCE("O-2", "a pause outlives a restart and concerns one queue") {
   s.add();
   s.add({.group = "others"});
   auto& both = s.make_service();
-  both.serve(s.slow(), s.seen.answering(ack()));
+  both.serve(s.slow({.drain_timeout = 1h}), s.seen.answering(ack()));
   both.serve(s.queue({}, "others"), s.seen.answering(ack()));
   unbox(both.start());
   CAF_CHECK_EQUAL(s.figures(both, 0).paused, 1u);
@@ -79,9 +79,7 @@ CONFORMANCE("O-2", "a pause outlives a restart and concerns one queue") {
   s.let_time_pass();
   CAF_CHECK_EQUAL(s.figures(both, 0).claims, 0u);
   CAF_CHECK_EQUAL(s.seen.all().at(0).group, "others");
-  const auto begun = host_now();
-  CAF_CHECK(both.stop().has_value());
-  CAF_CHECK(host_now() - begun < 10s);
+  CAF_CHECK(both.stop().has_value()); // without its time-out of an hour
   CAF_CHECK_EQUAL(s.count(), 1);
 }
 

@@ -260,8 +260,9 @@ CONFORMANCE("B20", "clocks too far apart for the lease are refused") {
   stand s{where};
   s.how_served.clock = [] { return host_now() + 5s; };
   s.add();
+  const auto begun = host_now();
   const auto& served = s.serve(s.queue({.lease = 30s}), ack());
   INBOX_UNTIL(s, s.count() == 0);
-  const auto skew = served.snapshot().clock_skew;
-  CAF_CHECK(skew > 4s && skew < 6s);
+  // It is off by no more than the question took; SQLite tells milliseconds.
+  CAF_CHECK(abs(served.snapshot().clock_skew - 5s) <= host_now() - begun + 1ms);
 }

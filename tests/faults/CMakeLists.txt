@@ -52,3 +52,10 @@ endif()
 if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
   add_subdirectory(server)
 endif()
+
+# These change what every new session of their server begins with.
+foreach(suite IN ITEMS postgres_session mysql_session)
+  if(TEST ${suite})
+    set_tests_properties(${suite} PROPERTIES RUN_SERIAL ON)
+  endif()
+endforeach()

@@ -11,7 +11,6 @@ using test::fault;
 using test::proxy;
 using test::refusal;
 using test::unbox;
-using steady = std::chrono::steady_clock;
 
 namespace {
 
@@ -25,11 +24,13 @@ struct sessions : test::mysql_fixture {
       to.port = port;
     return to;
   }
-
-  session_settings hasty() const {
-    return {.connect_timeout = 1s, .statement_timeout = 1s};
-  }
 };
+
+// One time-out each, so that a call which heeds the other one never ends.
+constexpr session_settings hasty_connect{.connect_timeout = 1s,
+                                         .statement_timeout = 1h};
+constexpr session_settings hasty{.connect_timeout = 1h,
+                                 .statement_timeout = 1s};
 
 } // namespace
 
@@ -78,51 +79,44 @@ CAF_TEST(a lock that somebody else holds is told as busy) {
 }
 
 CAF_TEST(a statement that takes too long is ended on the server too) {
-  auto c = connect(hasty());
-  const auto begun = steady::now();
+  auto c = connect(hasty);
   const auto why = refusal(c->execute(
-    "SELECT COUNT(*), SLEEP(61) FROM information_schema.tables", {}));
+    "SELECT COUNT(*), SLEEP(601) FROM information_schema.tables", {}));
   CAF_CHECK_EQUAL(why.code(), errc::timed_out);
-  CAF_CHECK(steady::now() - begun < 20s);
   while (count("SELECT COUNT(*) FROM information_schema.processlist WHERE "
-               "info LIKE '%SLEEP(61) FROM%' AND id <> CONNECTION_ID()")
+               "info LIKE '%SLEEP(601) FROM%' AND id <> CONNECTION_ID()")
          > 0) {
   }
 }
 
 CAF_TEST(a session that is broken off ends its call) {
-  auto c = connect();
+  auto c = connect({.statement_timeout = 1h});
   std::thread breaker{[&] {
     while (count("SELECT COUNT(*) FROM information_schema.processlist WHERE "
-                 "info LIKE '%SLEEP(62)%' AND id <> CONNECTION_ID()")
+                 "info LIKE '%SLEEP(602)%' AND id <> CONNECTION_ID()")
            == 0) {
     }
     c->interrupt();
   }};
-  const auto begun = steady::now();
-  const auto why = refusal(c->execute("SELECT SLEEP(62)", {}));
+  const auto why = refusal(c->execute("SELECT SLEEP(602)", {}));
   breaker.join();
   CAF_CHECK_EQUAL(why.code(), errc::connection_lost);
-  CAF_CHECK(steady::now() - begun < 30s);
   CAF_CHECK(c->is_lost());
 }
 
 CAF_TEST(a stall in connect or in a result ends at its time-out) {
   proxy between{over_tcp().port};
   between.stall_connections(true);
-  auto begun = steady::now();
-  const auto never = refusal(make(over_tcp(between.port()), hasty())->open());
+  const auto never = refusal(
+    make(over_tcp(between.port()), hasty_connect)->open());
   CAF_CHECK_EQUAL(never.code(), errc::connect);
-  CAF_CHECK(steady::now() - begun < 20s);
   between.stall_connections(false);
-  auto c = make(over_tcp(between.port()), hasty());
+  auto c = make(over_tcp(between.port()), hasty);
   unbox(c->open());
   between.arm(fault::stall);
-  begun = steady::now();
   const auto why = refusal(c->execute("SELECT 1", {}));
   CAF_CHECK_EQUAL(why.code(), errc::timed_out);
   CAF_CHECK(c->is_lost());
-  CAF_CHECK(steady::now() - begun < 20s);
 }
 
 CAF_TEST(a refused login is told without the password) {

@@ -10,7 +10,6 @@
 using namespace inbox;
 using test::refusal;
 using test::unbox;
-using steady = std::chrono::steady_clock;
 
 namespace {
 
@@ -35,15 +34,13 @@ struct interrupts : test::proxy_fixture {
 CAF_TEST_FIXTURE_SCOPE(postgres_interrupts_tests, interrupts)
 
 CAF_TEST(a call under way ends when another thread interrupts it) {
-  auto c = connect();
-  const auto begun = steady::now();
-  std::thread breaker{[&] { interrupt_in(*c, "SELECT pg_sleep(62)"); }};
-  const auto why = refusal(c->execute("SELECT pg_sleep(62)", {}));
+  auto c = connect({.statement_timeout = 1h});
+  std::thread breaker{[&] { interrupt_in(*c, "SELECT pg_sleep(602)"); }};
+  const auto why = refusal(c->execute("SELECT pg_sleep(602)", {}));
   breaker.join();
   CAF_CHECK_EQUAL(why.code(), errc::connection_lost);
   CAF_CHECK(c->is_lost());
-  CAF_CHECK(steady::now() - begun < 20s);
-  CAF_CHECK(comes_to_rest("pg_sleep(62)"));
+  CAF_CHECK(comes_to_rest("pg_sleep(602)"));
 }
 
 CAF_TEST(a connect under way ends when another thread interrupts it) {

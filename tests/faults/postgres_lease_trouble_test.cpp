@@ -41,8 +41,8 @@ CAF_TEST(a constraint checked at the commit fails its row alone) {
 
 CAF_TEST(settlements and the claim behind them share a commit) {
   enqueue(2);
-  run("CREATE TABLE deleted (by xid8)");
-  before_deletes("INSERT INTO deleted VALUES (pg_current_xact_id());");
+  run("CREATE TABLE deleted (by bigint)");
+  before_deletes("INSERT INTO deleted VALUES (txid_current());");
   const auto rows = claim(db(), 1);
   auto t = ask(1);
   t.settlements = ends(rows, event::ack);

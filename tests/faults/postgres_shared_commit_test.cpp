@@ -32,8 +32,8 @@ CAF_TEST_FIXTURE_SCOPE(postgres_shared_commit_tests, shared_fixture)
 
 CAF_TEST(trips settle and claim in one commit) {
   enqueue(4);
-  run("CREATE TABLE deleted (by xid8)");
-  before_deletes("INSERT INTO deleted VALUES (pg_current_xact_id());");
+  run("CREATE TABLE deleted (by bigint)");
+  before_deletes("INSERT INTO deleted VALUES (txid_current());");
   const auto results = run_as_one(held_trips());
   CAF_REQUIRE(results.has_value());
   for (const auto& r : *results) {

@@ -11,7 +11,10 @@ namespace inbox::test {
 
 /// A queue of one row, and sessions that a proxy is in between of.
 struct proxy_fixture : lease_fixture {
-  static constexpr session_settings hasty{.connect_timeout = 400ms,
+  // One time-out each, so that a call which heeds the other one never ends.
+  static constexpr session_settings hasty_connect{.connect_timeout = 400ms,
+                                                  .statement_timeout = 1h};
+  static constexpr session_settings hasty{.connect_timeout = 1h,
                                           .statement_timeout = 400ms};
 
   proxy_fixture() { enqueue(1); }

@@ -7,7 +7,7 @@ postgres_directory=
 
 # Asked each time, since the packages may be installed after this was read.
 postgres_bin() {
-  printf '%s\n' /usr/lib/postgresql/*/bin | sort -V | tail -1
+  echo "${INBOX_TEST_POSTGRES_BIN:-$(printf '%s\n' /usr/lib/postgresql/*/bin | sort -V | tail -1)}"
 }
 
 # start_postgres [NAME=VALUE...]: with these settings beside the usual ones;
@@ -35,10 +35,25 @@ start_postgres() {
       as_postgres "$bin/createdb" -h "$postgres_directory" -p "$port" \
         -U inbox inbox || die "createdb"
       export INBOX_TEST_POSTGRES_URL="postgres://inbox@/inbox?host=$postgres_directory&port=$port"
+      [[ $(<"$postgres_directory/data/PG_VERSION") -ge 14 ]] || let_terminate_wait
       return 0
     fi
   done
   die "PostgreSQL does not start: $(tail -5 "$postgres_directory/log")"
+}
+
+# Tests end a session and wait until it is gone, as PostgreSQL does from 14 on.
+let_terminate_wait() {
+  "$(postgres_bin)/psql" -Xq "$INBOX_TEST_POSTGRES_URL" -c '
+    CREATE FUNCTION pg_catalog.pg_terminate_backend(pid integer, ms bigint)
+    RETURNS boolean LANGUAGE plpgsql SET client_min_messages = error AS $$
+    BEGIN
+      FOR round IN 1..ms / 10 LOOP
+        IF NOT pg_terminate_backend(pid) THEN RETURN true; END IF;
+        PERFORM pg_sleep(0.01);
+      END LOOP;
+      RETURN false;
+    END $$' || die "psql"
 }
 
 configure_postgres() {
@@ -52,6 +67,7 @@ synchronous_commit = off
 full_page_writes = off
 max_connections = 100
 log_min_messages = fatal
+password_encryption = scram-sha-256
 CONF
   # "locked" alone needs a password: for the tests of a refused login.
   sed -i '1i host all locked all scram-sha-256\nlocal all locked scram-sha-256' \

@@ -42,6 +42,10 @@ inline bool says(const failure& f, std::string_view part) {
 /// Without a wait.
 inline constexpr failure_policy retry_it{failure_policy::kind::retry, {}, {}};
 
+/// For what must not wait for a lock: if it does, its test never ends.
+inline constexpr session_settings waits_for_ever{.statement_timeout = 2h,
+                                                 .busy_timeout = 1h};
+
 /// Checks a refusal: its kind, and every part of what its whole text says.
 inline void check_refused(const failure& why, errc code,
                           std::initializer_list<std::string_view> parts = {}) {

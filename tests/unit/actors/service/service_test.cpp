@@ -50,6 +50,15 @@ struct setup {
     return condition();
   }
 
+  /// Whether a stop has waited for the database until it gave up.
+  bool ran_out_of_time() {
+    const std::lock_guard lock{mutex};
+    return std::ranges::any_of(lines, [](const std::string& line) {
+      return line.starts_with("settlements did not end in time")
+             || line.starts_with("sessions did not close in time");
+    });
+  }
+
   shared_statements of;
   subscription queue;
   std::shared_ptr<test::scripted_table> table;
@@ -167,9 +176,8 @@ CAF_TEST(a service without queues stops at once) {
                return {};
              })
               .has_value());
-  const auto begun = steady::now();
   CAF_CHECK(s.stop().has_value());
-  CAF_CHECK(steady::now() - begun < 3s);
+  CAF_CHECK(!with.ran_out_of_time());
   CAF_CHECK_EQUAL(ran, 1);
 }
 
@@ -245,7 +253,6 @@ CAF_TEST(B71 a stuck handler and a hanging connect do not keep the service) {
   auto freed = release.get_future().share();
   auto over = std::make_shared<std::promise<void>>();
   auto left = over->get_future();
-  auto begun = steady::now();
   {
     service s{with.over(), with.settings};
     std::atomic<bool> inside{false};
@@ -265,13 +272,9 @@ CAF_TEST(B71 a stuck handler and a hanging connect do not keep the service) {
     cut = true;
     CAF_REQUIRE(
       setup::eventually(s, [&] { return with.table->opened() > opened; }));
-    begun = steady::now();
   }
-  const auto took = steady::now() - begun;
-  CAF_MESSAGE(
-    "ms: "
-    << std::chrono::duration_cast<std::chrono::milliseconds>(took).count());
-  CAF_CHECK(took < 3s);
+  CAF_CHECK(left.wait_for(0s) == std::future_status::timeout);
+  CAF_CHECK(!with.ran_out_of_time());
   CAF_CHECK_EQUAL(with.table->connections(), 0u);
   // Released although its handler still runs.
   CAF_CHECK(with.table->find(1).has_value());
@@ -297,5 +300,6 @@ CAF_TEST(B71 a trip that outlasts the stop is over before the service is) {
         trips, [](const trip& t) { return !t.settlements.empty(); });
     }));
   }
+  CAF_CHECK(with.ran_out_of_time());
   CAF_CHECK_EQUAL(with.table->connections(), 0u);
 }

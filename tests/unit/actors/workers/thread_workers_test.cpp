@@ -159,13 +159,14 @@ CAF_TEST(B71 a stuck handler does not keep its owner and is not heard again) {
     ~at_end() { when->open(); }
   };
   auto end = std::make_shared<at_end>(&over);
-  const auto begun = std::chrono::steady_clock::now();
+  std::atomic<bool> has_returned{false};
   {
     const auto workers = hire<thread_workers>(
       handler{[&, end = std::exchange(end, {})](const delivery&,
                                                 context&) -> handled {
         inside.open();
         release.wait();
+        has_returned = true;
         return ack();
       }},
       1, 1, got.out);
@@ -175,7 +176,7 @@ CAF_TEST(B71 a stuck handler does not keep its owner and is not heard again) {
     CAF_REQUIRE_EQUAL(left.size(), 1u);
     CAF_CHECK_EQUAL(left[0]->number(), 1u);
   }
-  CAF_CHECK(std::chrono::steady_clock::now() - begun < 10s);
+  CAF_CHECK(!has_returned);
   release.open();
   CAF_REQUIRE(over.wait());
   std::vector<call_end> late;
