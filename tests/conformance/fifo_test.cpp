@@ -14,9 +14,8 @@ using namespace inbox::test;
 namespace {
 
 /// The queue, whose group keeps its order.
-subscription in_order(const stand& s, subscription_settings how = {},
+subscription in_order(subscription queue,
                       transaction_mode opens = transaction_mode::standard) {
-  auto queue = s.queue(std::move(how));
   const auto& t = queue.description;
   table_spec spec;
   spec.schema = t.name().schema();
@@ -26,6 +25,11 @@ subscription in_order(const stand& s, subscription_settings how = {},
   spec.opens = opens;
   queue.description = unbox(table::make(std::move(spec)));
   return queue;
+}
+
+subscription in_order(const stand& s, subscription_settings how = {},
+                      transaction_mode opens = transaction_mode::standard) {
+  return in_order(s.queue(std::move(how)), opens);
 }
 
 /// A session beside the services, by which a test claims by hand.
@@ -157,15 +161,43 @@ CONFORMANCE("C-080", "a row that comes late waits although its place is first") 
 
 CONFORMANCE("C-194", "a claim takes nothing while another has the turn") {
   stand s{where};
+  s.how_connected = waits_for_ever;
   const auto id = s.add();
   std::optional<hand> other{s};
   other->take_turn();
   hand mine{s};
-  const auto begun = host_now();
   CAF_CHECK_EQUAL(mine.claim(), ids{});
-  CAF_CHECK(host_now() - begun < 5s); // far less than a wait for a lock
   other.reset();
   INBOX_UNTIL(s, mine.claim() == ids{id});
+}
+
+CONFORMANCE("B69", "groups of a locked table keep no other row from ending") {
+  if (!is_postgres(where) || !is_lease(where))
+    return; // where groups share commits
+  door gate;
+  stand s{where};
+  s.sessions = 4;
+  s.how_connected = waits_for_ever;
+  s.create("migrated", {});
+  s.add();
+  auto& all = s.make_service();
+  all.serve(in_order(s), s.seen.answering(after(gate, ack())));
+  for (const char* group : {"a", "b", "c", "d", "e", "f"})
+    all.serve(in_order(s.queue({.poll_interval = 10ms}, group, "migrated")),
+              s.seen.answering(ack()));
+  unbox(all.start());
+  INBOX_UNTIL(s, s.seen.size() == 1);
+  const auto migration = s.client();
+  migration->run("BEGIN");
+  migration->run("LOCK TABLE migrated");
+  INBOX_UNTIL(s,
+              s.db().count("SELECT count(*) FROM pg_stat_activity WHERE "
+                           "wait_event = 'relation' AND xact_start < now() - "
+                           "interval '1s' AND application_name = '"
+                           + s.place_name() + "'")
+                >= 2);
+  gate.open();
+  INBOX_UNTIL(s, s.count() == 0);
 }
 
 CONFORMANCE("C-542", "a claim by hand finds the next row after the first") {

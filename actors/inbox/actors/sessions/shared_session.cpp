@@ -15,13 +15,15 @@ constexpr std::size_t most_together = 32;
 /// Shared commits under way at once. With more, fewer trips would share one.
 constexpr std::uint32_t most_commits = 2;
 
-/// A queue whose trip took longer has the next one by itself.
+/// A queue whose trip took longer has the next one by itself, and nobody waits
+/// for a shared commit that does.
 constexpr auto quick = 50ms;
 
 bool settles(const run_trip& r) {
   return !r.request.settlements.empty() || !r.request.read_backs.empty();
 }
 
+/// In a shared commit, which gives up where it would wait for a lock.
 loan_purpose purpose_of(const run_trip& r) {
   return settles(r) ? loan_purpose::settle : loan_purpose::quick_claim;
 }
@@ -54,7 +56,7 @@ private:
   /// Who waits for the trips on a loan.
   struct passengers {
     std::vector<borrower> all;
-    bool share = false; ///< a commit, as far as there are several
+    bool share = false; ///< a commit
   };
 
   void on_trip(run_trip& r) {
@@ -69,31 +71,55 @@ private:
 
   /// A queue that drains claims nothing more.
   void on_withdraw(const withdraw& w) {
-    std::erase_if(together_, [&](const run_trip& r) {
-      if (r.asks != w.asks || settles(r))
-        return false;
-      trip_done none;
-      none.loan = r.loan;
-      none.claim = r.request.claim;
-      none.claim_asked = r.request.claim ? r.request.claim->limit : 0;
-      tell(self_, r.asks, std::move(none));
-      return true;
+    std::erase_if(together_, [&](const run_trip& r) { return call_off(r, w); });
+    std::erase_if(alone_, [&](const auto& waiting) {
+      const bool is_off = call_off(waiting.second, w);
+      if (is_off)
+        tell(self_, pool_, withdraw{waiting.first, borrower{self_}});
+      return is_off;
     });
   }
 
+  /// Answers a trip without rows, if it is that queue's and only claims.
+  bool call_off(const run_trip& r, const withdraw& w) {
+    if (r.asks != w.asks || settles(r))
+      return false;
+    trip_done none;
+    none.loan = r.loan;
+    none.claim = r.request.claim;
+    none.claim_asked = r.request.claim ? r.request.claim->limit : 0;
+    tell(self_, r.asks, std::move(none));
+    return true;
+  }
+
+  /// Such a trip may wait for long, so a claim leaves the last session free.
   void leave_alone(run_trip r) {
     const auto ticket = ++tickets_;
-    ask(ticket, purpose_of(r));
+    ask(ticket, settles(r) ? loan_purpose::settle : loan_purpose::claim);
     alone_.emplace(ticket, std::move(r));
   }
 
   void go_on() {
     going_ = false;
-    if (asked_for_ || together_.empty() || commits_ >= most_commits)
+    if (asked_for_ || together_.empty())
       return;
+    if (commits_ >= most_commits)
+      return wait_for_a_commit();
     asked_for_ = std::ranges::min(together_
                                   | std::views::transform(purpose_of));
     ask(shared_ticket, *asked_for_);
+  }
+
+  /// Not for long: a trigger may take its time, while leases run out.
+  void wait_for_a_commit() {
+    const auto now = steady_now(self_);
+    if (now >= overdue_at_) {
+      for (auto& r : std::exchange(together_, {}))
+        leave_alone(std::move(r));
+    } else if (now >= ticks_at_) {
+      ticks_at_ = overdue_at_;
+      tell_after(self_, shared_session{self_}, ticks_at_ - now, tick{});
+    }
   }
 
   void ask(std::uint64_t ticket, loan_purpose purpose) {
@@ -102,27 +128,34 @@ private:
 
   void on_lent(const lent& l) {
     const bool share = l.ticket == shared_ticket;
-    std::vector<run_trip> leaving;
+    auto leaving = share ? take_together() : take_alone(l.ticket);
+    if (leaving.empty()) // they were withdrawn
+      return tell(self_, pool_, end_loan{l.loan, true});
     if (share) {
-      asked_for_.reset();
-      if (together_.empty())
-        return tell(self_, pool_, end_loan{l.loan, true});
       ++commits_;
-      leaving = take_together();
-    } else {
-      leaving.push_back(std::move(alone_.extract(l.ticket).mapped()));
+      overdue_at_ = steady_now(self_) + quick;
     }
     auto& with = under_way_[l.loan];
     with.share = share;
     for (const auto& r : leaving)
       with.all.push_back(r.asks);
     const auto on = caf::actor_cast<session>(l.on); // a pool lends no other
-    tell(self_, on, run_trips{l.loan, std::move(leaving), borrower{self_}});
+    tell(self_, on,
+         run_trips{l.loan, std::move(leaving), borrower{self_}, share});
+    go_on();
+  }
+
+  std::vector<run_trip> take_alone(std::uint64_t ticket) {
+    std::vector<run_trip> leaving;
+    if (auto found = alone_.extract(ticket))
+      leaving.push_back(std::move(found.mapped()));
+    return leaving;
   }
 
   /// Those that only claim come last: they keep the turn of a group whose row
   /// may be in work elsewhere, until the commit.
   std::vector<run_trip> take_together() {
+    asked_for_.reset();
     std::ranges::stable_partition(together_, settles);
     const auto count = std::min(together_.size(), most_together);
     const auto end = together_.begin() + static_cast<std::ptrdiff_t>(count);
@@ -135,8 +168,10 @@ private:
   /// Those that claim are refused while no session can be had, the others only
   /// when the pool closes.
   void on_not_lent(const not_lent& n) {
+    for (auto& r : take_alone(n.ticket))
+      refuse(r, n.why);
     if (n.ticket != shared_ticket)
-      return refuse(alone_.extract(n.ticket).mapped(), n.why);
+      return;
     const auto purpose = *std::exchange(asked_for_, std::nullopt);
     for (auto& r : std::exchange(together_, {}))
       if (purpose_of(r) >= purpose)
@@ -187,6 +222,8 @@ private:
   std::map<loan_number, passengers> under_way_;
   std::optional<loan_purpose> asked_for_; ///< a session for `together_`
   std::uint32_t commits_ = 0;             ///< shared ones under way
+  instant overdue_at_{};                  ///< the newest of them
+  instant ticks_at_{};                    ///< the timer that was set last
   std::uint64_t tickets_ = shared_ticket;
   loan_number loans_ = 0;
   bool going_ = false; ///< a `tick` is under way

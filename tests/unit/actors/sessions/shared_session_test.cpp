@@ -151,6 +151,44 @@ CAF_TEST(a queue that drains takes back a claim that has not left) {
   CAF_REQUIRE_EQUAL(pool.returned.size(), 1u);
 }
 
+CAF_TEST(B69 a claim that may wait for a lock leaves the last session free) {
+  give(0, claims());
+  lend_next();
+  CAF_CHECK(together.at(0).share);
+  finish(1ms, true);
+  CAF_CHECK(lend_next() == loan_purpose::claim);
+  CAF_CHECK(!together.at(0).share);
+}
+
+CAF_TEST(nobody waits for long behind two commits that do not end) {
+  give(0, settles());
+  lend_next();
+  give(1, settles());
+  lend_next();
+  give(2, settles());
+  advance(10ms);
+  CAF_CHECK(pool.borrows.empty());
+  advance(40ms);
+  CAF_CHECK(lend_next() == loan_purpose::settle);
+  CAF_CHECK(together.back().trips.at(0).asks == senders[2].actor);
+}
+
+CAF_TEST(a queue that drains takes back a claim that waits by itself) {
+  give(0, claims());
+  give(1, claims());
+  lend_next();
+  finish(1ms, true);
+  for (const auto& s : senders)
+    send(shared, withdraw{0, s.actor});
+  CAF_CHECK_EQUAL(pool.withdrawn.size(), 2u);
+  send(shared, not_lent{pool.take().ticket});
+  lend_next(); // before the pool has heard of it
+  CAF_CHECK(together.empty());
+  CAF_CHECK_EQUAL(pool.returned.size(), 2u);
+  CAF_CHECK_EQUAL(senders[0].ends.size(), 1u);
+  CAF_CHECK_EQUAL(senders[1].ends.size(), 1u);
+}
+
 CAF_TEST(while no session can be had claims are refused and settlements wait) {
   const failure down{errc::connect, "the database does not listen"};
   give(0, claims());
