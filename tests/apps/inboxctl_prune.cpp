@@ -67,6 +67,21 @@ CAF_TEST(an old row that died just now is no old dead letter) {
   });
 }
 
+CAF_TEST(a new row that was due long ago is no old dead letter) {
+  auto queue = lease_queue(dead_group);
+  queue.insert(queue.find("group ="), "created_at = \"born\"\n");
+  for_each_place(queue, [](const place& at) {
+    at.run({"enqueue", "emails", "--payload", "x"});
+    at.sql(
+      "UPDATE @jobs SET queue = 'emails.dead', due = '2020-01-01 00:00:00'");
+    const std::vector<std::string> prune{"prune", "emails", "--dead",
+                                         "--older-than", "7d"};
+    CAF_CHECK_EQUAL(at.run(prune).out, "deleted 0 dead letters of emails\n");
+    at.sql("UPDATE @jobs SET born = due");
+    CAF_CHECK_EQUAL(at.run(prune).out, "deleted 1 dead letter of emails\n");
+  });
+}
+
 CAF_TEST(processed records of an outbox are deleted the same way) {
   for_each_place(routed(), [](const place& at) {
     leave(at, "emails", {"one", "two"});

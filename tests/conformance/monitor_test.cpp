@@ -1,12 +1,13 @@
 // Figures and health as a client over HTTP sees them.
 #define CAF_SUITE monitor
-#include "inbox/test/unit.hpp"
+#include "operators.hpp"
 
 #include <httplib.h>
 
+#include "inbox/actors/looks/queue_look.hpp"
+#include "inbox/actors/looks/shown_queue.hpp"
 #include "inbox/actors/monitor.hpp"
 #include "inbox/actors/outbox.hpp"
-#include "inbox/test/stand.hpp"
 
 using namespace inbox;
 using namespace inbox::test;
@@ -94,4 +95,23 @@ CAF_TEST(an address that is taken is refused) {
   const auto second = monitor::open(served, {.port = first.port()});
   CAF_REQUIRE(!second);
   CAF_CHECK_EQUAL(second.error().code(), errc::invalid_setting);
+}
+
+CONFORMANCE("C-235", "who counts the rows of a key does not change their order") {
+  if (is_sqlite(where))
+    return; // it locks no rows
+  stand s{where, {.partition_key = true}};
+  for (int i = 0; i < 120; ++i)
+    s.add({.partition_key = "ada"});
+  const auto queue = s.queue({.workers = 4, .workers_by_key = true});
+  const operator_beside ada{s};
+  const actors::shown_queue shown{queue, unbox(ada.speaks().look(queue))};
+  unbox(ada.on().begin()); // so that the moment of a look lasts
+  for (const auto& [what, take] : actors::queue_look::questions(shown.by))
+    unbox(actors::ask(ada.on(), shown, *what));
+  s.serve(queue, ack());
+  INBOX_UNTIL(s, s.seen.size() > 0);
+  unbox(ada.on().commit());
+  INBOX_UNTIL(s, s.count() == 0);
+  CAF_CHECK(std::ranges::is_sorted(s.seen.ids()));
 }

@@ -14,7 +14,8 @@ struct monitor_settings {
   std::uint16_t port = 9188; ///< 0: any free one
   /// Count the rows of the service's tables, too: by a connection with each of
   /// its databases, for a hundredth of that one's time. In the row lock form
-  /// this locks a hundred ready rows for a moment, now and then. Of many
+  /// this locks a hundred ready rows for a moment, now and then, unless the
+  /// queue has `workers_by_key`: its rows in work count as ready. Of many
   /// processes that serve the same tables one is enough for it.
   bool counts_rows = true;
   /// The first time so long after somebody has asked a service that has

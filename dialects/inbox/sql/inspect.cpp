@@ -15,11 +15,6 @@ fragment or_null(fragment value) {
   return value ? std::move(value) : literal("NULL");
 }
 
-/// Whether rows in work are those that a read by SKIP LOCKED leaves out.
-bool looks_at_locks(const inspection& how) {
-  return table_of(how).kind() == form::row_lock && how.tells_locked;
-}
-
 /// The ids of the first due rows in claim order, or of all, and how long each
 /// has been due.
 void due_rows(writer& w, const inspection& how,
@@ -176,6 +171,11 @@ statement find_one(const inspection& how, bool is_dead) {
 
 } // namespace
 
+bool looks_at_locks(const inspection& how) {
+  return table_of(how).kind() == form::row_lock && how.tells_locked
+         && !how.of.settings.workers_by_key;
+}
+
 statement count_rows(const inspection& how) {
   return count_where(how, {});
 }
@@ -246,7 +246,7 @@ look_statements look(const inspection& how) {
                                                quick.order, first, first),
                       .list_dead = list_dead(how, page),
                       .find_row = find_one(how, false)};
-  if (t.kind() == form::row_lock)
+  if (looks_at_locks(how))
     all.count_locked = count_locked(quick, page);
   if (t.has(column_role::retry_after))
     all.list_delayed = list_rows(quiet, row_state::delayed, page);

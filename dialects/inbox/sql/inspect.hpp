@@ -54,6 +54,11 @@ struct inspection {
   bool tells_locked = true;
 };
 
+/// Whether rows in work are those that a read by SKIP LOCKED leaves out. Never
+/// with `workers_by_key`: a claim would pass over what that read has locked,
+/// and take a later row of the same key.
+bool looks_at_locks(const inspection& how);
+
 /// Counts rows by state and attempt. The columns are the state, the attempt
 /// (NULL where the table counts none), the rows and the greatest age in
 /// seconds.

@@ -68,7 +68,8 @@ fragment unless(fragment condition) {
   };
 }
 
-/// A dead letter that was due at once, and always, is as old as its row.
+/// A dead letter is old when each time that it has is: a new row may be due
+/// since 1970, and an old one may have died today.
 fragment is_old(const mending& what, const mending_style& how) {
   const auto* since = age(what);
   const auto* born = what.of.description.find(column_role::created_at);
@@ -76,8 +77,9 @@ fragment is_old(const mending& what, const mending_style& how) {
   if (what.which != rows::dead || !born || born == since)
     return has_come;
   return [=, born_then = how.has_come(*born)](writer& w) {
-    w.text("(").put(has_come).text(" OR ").put(expression(since, "$ IS NULL"));
-    w.text(" AND ").put(born_then).text(")");
+    w.put(expression(since, "CASE WHEN $ IS NULL THEN ?", born_then));
+    w.put(expression(born, " WHEN $ IS NULL THEN ?", has_come));
+    w.text(" ELSE ").put(has_come).text(" AND ").put(born_then).text(" END");
   };
 }
 
@@ -113,7 +115,7 @@ statement find(const source& in, fragment among, const mending_style& how) {
 /// In the row lock form, only a lock tells a row in work from those that wait.
 statement count(const source& in, const mending& what) {
   writer w{in.state.speaks};
-  if (what.of.description.kind() != form::row_lock || what.deletes())
+  if (!looks_at_locks(in.state) || what.deletes())
     return w.text("SELECT count(*) FROM ")
       .name(in.from)
       .where(in.which)

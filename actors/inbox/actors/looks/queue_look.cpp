@@ -142,10 +142,13 @@ queue_look::verdict queue_look::judge() const {
   // A table without due times does not tell how long a row has waited.
   const std::chrono::duration<double> still = at_ - still_since_;
   const std::chrono::duration<double> waited{waits().value_or(still.count())};
-  if (at_ - worked_at_ > served_for && waited >= unserved_after)
-    return {"stands", "No row is in work, and the first one has been ready for "
-                        + in_minutes(waited.count())
-                        + ". Does a service run for this queue?"};
+  const bool is_served = at_ - worked_at_ <= served_for
+                         || finished_a_second() > 0;
+  if (!is_served && waited >= unserved_after)
+    return {"stands",
+            "No row is seen in work, and the first one has been ready for "
+              + in_minutes(waited.count())
+              + ". Does a service run for this queue?"};
   if (waited >= late_after)
     return {"lags", "A row has been ready for " + in_minutes(waited.count())
                       + ". There are too few workers, or their handlers hang."};

@@ -122,6 +122,13 @@ CAF_TEST(a queue that nobody serves stands still and says why) {
   CAF_CHECK_EQUAL(queue_look{}.judge().is, "unknown");
 }
 
+CAF_TEST(a queue whose rows finish runs although none is seen in work) {
+  auto seen = look({{"ready", 2, 125.0}});
+  seen.take_finished(70, noon - 10s);
+  seen.take_finished(90, noon);
+  CAF_CHECK_EQUAL(seen.judge().is, "runs");
+}
+
 CAF_TEST(between two quick rows a queue does not stand still) {
   auto seen = look({{"ready", 2, 900.0}, {"in-work", 1}});
   const auto later = [&](duration after) {
