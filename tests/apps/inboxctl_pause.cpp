@@ -112,8 +112,7 @@ CAF_TEST(a row that stays in work and one that is missing are told of) {
   CAF_CHECK(
     ended.says("emails has no such row that is not finished or given up: 77"));
   CAF_CHECK_EQUAL(at->sql("SELECT name FROM inbox_control")->size(), 0u);
-  for (const char* wait : {"2h", "soon"})
-    CAF_CHECK_EQUAL(at->run({"cancel", "emails", "1", "--wait", wait}).code, 2);
+  CAF_CHECK_EQUAL(at->run({"cancel", "emails", "1", "--wait", "soon"}).code, 2);
   CAF_CHECK_EQUAL(at->run({"pause"}).code, 2);
   CAF_CHECK_EQUAL(at->run({"pause", "letters"}).code, 2);
 }

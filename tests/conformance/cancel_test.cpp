@@ -105,13 +105,47 @@ CONFORMANCE("O-3", "a row of a batch is cancelled and the others come back") {
   INBOX_UNTIL(s, calls == 1);
   const operator_beside ada{s};
   row_cancel one{ada.on(), ada.speaks(), s.queue(), ids[1], "ada@host"};
-  CAF_CHECK(unbox(one.look()) == state::in_work);
-  INBOX_UNTIL(s, s.logged("the row is cancelled") == 1);
+  INBOX_UNTIL(s, unbox(one.look()) == state::in_work
+                   && s.logged("the row is cancelled") == 1);
   gate.open();
   INBOX_UNTIL(s, s.count() == 0);
   CAF_CHECK(unbox(one.look()) == state::ended);
   for (const auto id : ids)
     CAF_CHECK_EQUAL(s.settlements(id), 1);
+}
+
+CONFORMANCE("O-3", "what a killed command left behind cancels no new row") {
+  door gate;
+  attentive s{where};
+  const operator_beside ada{s};
+  const control_table told{ada.speaks(), s.queue().description.name()};
+  unbox(told.create(ada.on()));
+  unbox(told.add(ada.on(), {"cancel", control_table::name_of(s.queue()) + " 17",
+                            signed_by("ada@host", host_now() - 10s)}));
+  s.add({.id = 17});
+  auto& served = s.serve(s.queue(), after(gate, ack()));
+  INBOX_UNTIL(s, s.seen.size() == 1);
+  ada.pause(s.queue()); // shows that the service has read the lines
+  INBOX_UNTIL(s, s.figures(served).paused == 1);
+  gate.open();
+  INBOX_UNTIL(s, s.count() == 0);
+  CAF_CHECK_EQUAL(s.logged("the row is cancelled"), 0u);
+}
+
+CONFORMANCE("O-3", "a command that waits renews its line") {
+  if (!is_lease(where))
+    return; // the line is the same in each form
+  attentive s{where};
+  const operator_beside ada{s};
+  const control_table told{ada.speaks(), s.queue().description.name()};
+  row_cancel one{ada.on(), ada.speaks(), s.queue(), s.add({.leased_for = 1h}),
+                 "ada@host"};
+  const auto line = [&] {
+    unbox(one.look());
+    return unbox(told.read(ada.on())).at(0).value;
+  };
+  const auto first = line();
+  INBOX_UNTIL(s, line() > first);
 }
 
 CONFORMANCE("O-3", "a row whose holder died is finished when its lease ends") {

@@ -54,6 +54,10 @@ void delivery_log::concluded(const delivery& d, const conclusion& c) {
              d);
 }
 
+void delivery_log::cancelled(const delivery& d) {
+  tell_row("the row is cancelled before it ran", d, {}, log_level::info);
+}
+
 void delivery_log::lost_while_running(const delivery& d) {
   tell_row("the lease was lost while the handler ran; its outcome counts only "
            "if nobody took the row",

@@ -22,6 +22,8 @@ public:
 
   void cannot_settle(const failure& why);
   void concluded(const delivery& d, const conclusion& c);
+  /// Before a handler had it.
+  void cancelled(const delivery& d);
   void lost_while_running(const delivery& d);
   /// Its handler runs past its time-out.
   void overdue(const delivery& d);

@@ -1,5 +1,4 @@
-#include "inbox/checks/cancel.hpp"
-
+#include <algorithm>
 #include <iostream>
 
 #include <CLI/CLI.hpp>
@@ -36,11 +35,6 @@ struct cancel_options {
 
 expected<std::vector<row_found>>
 cancel(const cancel_options& how, const workspace& work, const reporter& tell) {
-  if (how.wait > inbox::longest_cancel)
-    return inbox::refuse(inbox::errc::invalid_setting,
-                         "--wait is longer than "
-                           + inbox::to_string(inbox::longest_cancel)
-                           + ", for which a cancelled row is remembered");
   auto on = connect(work.database());
   if (!on)
     return tl::unexpected{std::move(on.error())};
@@ -101,7 +95,12 @@ expected<exit_code> run(const cancel_options& how, const surroundings& with) {
   if (!how.dry_run)
     is_good &= !complain(*rows, "in-work", "still in work, though told to end",
                          with.tell);
-  return is_good ? exit_code::success : exit_code::failed;
+  const auto left = std::ranges::count(*rows, "untouched", &row_found::state);
+  if (left > 0)
+    with.tell.complain(
+      fmt::format("interrupted; the last {} of the {} rows stay as they are",
+                  left, rows->size()));
+  return is_good && left == 0 ? exit_code::success : exit_code::failed;
 }
 
 } // namespace
@@ -112,8 +111,7 @@ void add_cancel(CLI::App& to, action& chosen) {
                                     "Finish rows for good, also those in work");
   command->add_option("QUEUE", how->queue, "The queue")->required();
   command->add_option("ID", how->ids, "The rows")->required();
-  add_duration(*command, "--wait", how->wait,
-               "How long to wait for handlers, 1h at most")
+  add_duration(*command, "--wait", how->wait, "How long to wait for handlers")
     ->default_str(inbox::to_string(how->wait));
   command->add_flag("--dry-run", how->dry_run,
                     "Say where the rows stand, and change nothing");

@@ -1,7 +1,5 @@
 #include "commands/cancelling.hpp"
 
-#include <algorithm>
-
 #include "inbox/actors/pass_time.hpp"
 #include "inbox/actors/service/signal_watch.hpp"
 #include "inbox/checks/cancel.hpp"
@@ -46,32 +44,42 @@ expected<row_found> find_row(const workspace& work, inbox::connection& on,
 class cancelling {
 public:
   cancelling(const workspace& work, inbox::connection& on,
-             const std::vector<inbox::value>& ids) {
+             const std::vector<inbox::value>& ids, const reporter& tell)
+    : bar_{tell, "rows cancelled", ids.size()} {
     for (const auto& id : ids) {
-      rows_.push_back(std::make_unique<row_cancel>(on, work.database().speaks(),
+      open_.push_back(std::make_unique<row_cancel>(on, work.database().speaks(),
                                                    work.queues.front().queue,
                                                    id, who_asks()));
-      found.push_back({id, word_for(row_cancel::state::in_work)});
+      found.push_back({id, "untouched"});
     }
   }
 
-  /// Looks at those in work. @returns how many still are.
-  expected<std::size_t> look() {
-    for (std::size_t i = 0; i < rows_.size(); ++i)
-      if (found[i].is_in_work()) {
-        const auto now = rows_[i]->look();
-        if (!now)
-          return tl::unexpected{now.error()};
-        found[i].state = word_for(*now);
+  /// Looks at those that are open, until somebody says stop.
+  expected<void> look(const std::stop_token& told) {
+    for (std::size_t i = 0; i < open_.size() && !told.stop_requested(); ++i) {
+      if (!open_[i])
+        continue;
+      const auto now = open_[i]->look();
+      if (!now)
+        return tl::unexpected{now.error()};
+      found[i].state = word_for(*now);
+      if (!found[i].is_in_work()) {
+        open_[i].reset(); // with its line, before a new row gets the id
+        ++done_;
       }
-    return static_cast<std::size_t>(
-      std::ranges::count_if(found, &row_found::is_in_work));
+      bar_.at(done_);
+    }
+    return {};
   }
+
+  bool is_done() const noexcept { return done_ == open_.size(); }
 
   std::vector<row_found> found;
 
 private:
-  std::vector<std::unique_ptr<row_cancel>> rows_;
+  std::vector<std::unique_ptr<row_cancel>> open_; ///< null once it is done
+  std::size_t done_ = 0;
+  progress bar_;
 };
 
 } // namespace
@@ -97,14 +105,11 @@ cancel_rows(const workspace& work, inbox::connection& on,
   std::stop_source told; // before the first row is told of
   const inbox::actors::signal_watch signals{
     [&told](int) { told.request_stop(); }};
-  cancelling rows{work, on, ids};
-  progress bar{tell, "rows cancelled", ids.size()};
+  cancelling rows{work, on, ids, tell};
   while (true) {
-    const auto open = rows.look();
-    if (!open)
-      return tl::unexpected{open.error()};
-    bar.at(ids.size() - *open);
-    if (*open == 0 || std::chrono::steady_clock::now() >= until
+    if (const auto looked = rows.look(told.get_token()); !looked)
+      return tl::unexpected{looked.error()};
+    if (rows.is_done() || std::chrono::steady_clock::now() >= until
         || !inbox::actors::pass_time(look_apart, told.get_token()))
       return rows.found;
   }

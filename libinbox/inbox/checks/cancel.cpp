@@ -1,5 +1,7 @@
 #include "inbox/checks/cancel.hpp"
 
+#include <utility>
+
 #include "inbox/checks/pause.hpp"
 #include "inbox/decisions/settle.hpp"
 #include "inbox/statements/driver.hpp"
@@ -47,40 +49,42 @@ row_cancel::~row_cancel() {
 }
 
 expected<row_cancel::state> row_cancel::look() {
-  auto now = end_if_free();
-  // On SQLite the process that serves a file may keep its lock keys to itself.
-  if (!now && now.error().code() == errc::busy)
-    now = find();
-  if (now && *now == state::unknown && is_told_)
-    return state::ended; // by who held it
-  if (now && *now == state::in_work && !is_told_)
-    if (auto told = tell(); !told)
-      return tl::make_unexpected(told.error());
-  return now;
-}
-
-expected<row_cancel::state> row_cancel::end_if_free() {
   if (!beside_.is_possible())
     return refuse(errc::declaration,
                   std::string{speaks_.name()}
                     + " keeps no tables, and so none of its rows can be found");
+  // The database's clock, since that of a laptop could end anybody's lease.
+  const auto now = on_.clock();
+  if (!now)
+    return tl::make_unexpected(now.error());
+  auto is = end_if_free(*now);
+  // On SQLite the process that serves a file may keep its lock keys to itself.
+  if (!is && is.error().code() == errc::busy)
+    is = find();
+  if (is == state::unknown && is_told_)
+    return state::ended; // by who held it
+  if (is != state::in_work)
+    return is;
+  // The clock again: the claim may have waited for longer than a line lasts.
+  return on_.clock()
+    .and_then([this](time_point then) { return tell(then); })
+    .map([] { return state::in_work; });
+}
+
+expected<row_cancel::state> row_cancel::end_if_free(time_point now) {
   if (!statements_) {
     auto built = speaks_.build(of_);
     if (!built)
       return tl::make_unexpected(built.error());
     statements_ = std::move(*built);
   }
-  // The database's clock, since that of a laptop could end anybody's lease.
-  const auto now = on_.clock();
-  if (!now)
-    return tl::make_unexpected(now.error());
   auto request = trip_of(statements_);
   request.claim = claim_order{1, 1};
-  const auto came = on_.run(request, *now);
+  const auto came = on_.run(request, now);
   if (!*came.claim)
     return tl::make_unexpected(came.claim->error());
   if ((*came.claim)->rows->size() > 0)
-    return end(**came.claim, *now);
+    return end(**came.claim, now);
   return find();
 }
 
@@ -123,9 +127,14 @@ expected<row_cancel::state> row_cancel::find() const {
   });
 }
 
-/// An older line may be left of a command that was killed.
-expected<void> row_cancel::tell() {
-  line_.value = signed_by(by_, host_now());
+/// Writes the line, or renews it once a second.
+expected<void> row_cancel::tell(time_point now) {
+  const auto before = std::exchange(line_.value, signed_by(by_, now));
+  if (is_told_
+      && (before == line_.value
+          || beside_.change(on_, line_, before).value_or(false)))
+    return {};
+  // Another command may have written one, or left it behind.
   return beside_.create(on_)
     .and_then([&] { return beside_.remove(on_, line_.kind, line_.name); })
     .and_then([&](bool) { return beside_.add(on_, line_); })
@@ -134,11 +143,12 @@ expected<void> row_cancel::tell() {
 
 std::vector<std::string> cancelled_rows(std::span<const control_line> lines,
                                         const subscription& queue,
-                                        time_point now) {
+                                        connection& on) {
   const auto beginning = name_of(queue, "");
-  const auto is_recent = [now](const control_line& l) {
+  const auto is_recent = [&on](const control_line& l) {
+    const auto now = on.clock();
     const auto since = parse_time(l.value.substr(0, l.value.find(' ')));
-    return since && now - *since < longest_cancel;
+    return now && since && *now - *since < cancel_lasts;
   };
   std::vector<std::string> ids;
   for (const auto& l : lines)

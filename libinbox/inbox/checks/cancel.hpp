@@ -11,10 +11,14 @@
 
 namespace inbox {
 
-/// Ends one row for good, as `drop` does, whoever has it: call `look` until the
-/// row is not in work any more. Meanwhile a line of the control table has the
-/// services tell its handler, and this takes the line back when it goes. Used
-/// by one thread, which waits for the database.
+/// A line that nobody has renewed for so long was left behind, and is not
+/// heeded: its id may be another row's by now.
+inline constexpr duration cancel_lasts = 5s;
+
+/// Ends one row for good, as `drop` does, whoever has it: call `look`, each
+/// second at least, until the row is not in work any more. Meanwhile a line of
+/// the control table has the services tell its handler, and this takes the line
+/// back when it goes. Used by one thread, which waits for the database.
 ///
 /// A database that gives an id out again, as SQLite does without AUTOINCREMENT,
 /// may have another row by then.
@@ -41,10 +45,10 @@ public:
 
 private:
   /// Takes the row as a claim does, and ends it.
-  expected<state> end_if_free();
+  expected<state> end_if_free(time_point now);
   expected<state> end(const claimed_rows& taken, time_point now);
   expected<state> find() const;
-  expected<void> tell();
+  expected<void> tell(time_point now);
 
   connection& on_;
   const dialect& speaks_;
@@ -57,13 +61,12 @@ private:
   bool is_told_ = false;
 };
 
-/// After that time nobody heeds a line that was left behind.
-inline constexpr duration longest_cancel = 1h;
-
 /// The rows of a queue whose handlers are to be told, as
 /// `value_view::to_display` writes their ids.
+/// @param on tells the time where there is such a line; none is heeded when it
+///        does not.
 std::vector<std::string> cancelled_rows(std::span<const control_line> lines,
                                         const subscription& queue,
-                                        time_point now);
+                                        connection& on);
 
 } // namespace inbox

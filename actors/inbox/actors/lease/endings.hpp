@@ -32,7 +32,10 @@ public:
   void release(const delivery& d) { finish(inbox::release(d)); }
 
   /// The row is finished, as by `drop`.
-  void cancel(const delivery& d) { finish(inbox::cancel(d).end); }
+  void cancel(const delivery& d) {
+    log_.cancelled(d);
+    finish(inbox::cancel(d).end);
+  }
 
   /// What is to be written; once.
   std::vector<settlement> take() { return std::exchange(ends_, {}); }

@@ -7,8 +7,8 @@ void service::body::watch_controls() {
   std::vector<actors::steered_queue> queues;
   for (const auto& q : running_)
     queues.push_back(q->steered());
-  controls_ = std::make_shared<actors::control_watch>(
-    *over_.to, queues, settings_.clock, settings_.log);
+  controls_ = std::make_shared<actors::control_watch>(*over_.to, queues,
+                                                      settings_.log);
   if (!controls_->is_needed() || settings_.control_interval <= duration::zero())
     return;
   // First of all, since a queue stays paused when everybody starts anew. What

@@ -9,8 +9,8 @@ namespace inbox::actors {
 
 control_watch::control_watch(shared_database of,
                              const std::vector<steered_queue>& queues,
-                             clock_source clock, log_sink log)
-  : of_{std::move(of)}, clock_{std::move(clock)}, log_{std::move(log)} {
+                             log_sink log)
+  : of_{std::move(of)}, log_{std::move(log)} {
   for (const auto& q : queues) {
     const auto& name = q.statements->description().name();
     const control_table beside{of_->speaks(), name};
@@ -50,7 +50,7 @@ void control_watch::read(place& from, connection& on, news& into) {
       q.counters->set<&queue_snapshot::paused>(since ? 1 : 0);
       into.push_back([this, &q, since] { tell_pause(q, since); });
     }
-    for (auto& id : cancelled_rows(*lines, queue, clock_()))
+    for (auto& id : cancelled_rows(*lines, queue, on))
       into.push_back([this, &q, id = std::move(id)] { cancel(q, id); });
   }
 }

@@ -33,7 +33,7 @@ class control_watch : public std::enable_shared_from_this<control_watch> {
 public:
   /// @param of whose database they lie in.
   control_watch(shared_database of, const std::vector<steered_queue>& queues,
-                clock_source clock, log_sink log);
+                log_sink log);
 
   /// False for a broker, which keeps no tables.
   bool is_needed() const noexcept { return !places_.empty(); }
@@ -67,7 +67,6 @@ private:
             std::string name, std::string value) const;
 
   shared_database of_;
-  clock_source clock_;
   log_sink log_;
   std::mutex mutex_;                    ///< of all that follows
   std::map<std::string, place> places_; ///< by schema

@@ -10,6 +10,7 @@ struct control_lines {
   bool is_there = true;
   std::optional<failure> refuses{}; ///< to read the table
   std::vector<control_line> lines{};
+  time_point now = host_now();
   int lookups = 0; ///< whether the table is there
   int reads = 0;
 
@@ -66,7 +67,7 @@ public:
   expected<void> begin() override { return {}; }
   expected<void> commit() override { return {}; }
   void roll_back() noexcept override {}
-  expected<time_point> clock() override { return time_point{}; }
+  expected<time_point> clock() override { return in_.now; }
   bool is_lost() const noexcept override { return false; }
   void interrupt() noexcept override {}
 

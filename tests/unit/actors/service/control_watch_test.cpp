@@ -58,7 +58,7 @@ struct fixture {
     [] {},
     [this](std::string id) { ended.push_back(std::move(id)); }};
   std::shared_ptr<control_watch> watch = std::make_shared<control_watch>(
-    where, std::vector{queue}, host_now, [this](const log_entry& e) {
+    where, std::vector{queue}, [this](const log_entry& e) {
       told.push_back(e.text);
       on_log();
     });

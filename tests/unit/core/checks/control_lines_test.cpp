@@ -1,5 +1,6 @@
 // What the lines of a control table say of a queue.
 #define CAF_SUITE control_lines
+#include "inbox/test/control_lines.hpp"
 #include "inbox/test/samples.hpp"
 #include "inbox/test/unit.hpp"
 
@@ -33,13 +34,16 @@ CAF_TEST(who asked is written with the time) {
   CAF_CHECK(signed_by(std::string(1000, 'a'), now).size() <= 255);
 }
 
-CAF_TEST(a cancelled row is heeded for an hour) {
+CAF_TEST(a cancelled row is heeded while its line is renewed) {
+  test::control_lines there;
+  there.now = now;
+  test::control_lines_connection on{there};
   const auto queue = test::jobs({role::id, role::group});
   const auto at = [](duration ago) { return signed_by("ada", now - ago); };
   const std::vector<control_line> lines{
-    {"cancel", "jobs emails 1", at(0s)}, {"cancel", "jobs emails 2", at(2h)},
+    {"cancel", "jobs emails 1", at(0s)}, {"cancel", "jobs emails 2", at(6s)},
     {"cancel", "jobs others 3", at(0s)}, {"pause", "jobs emails 4", at(0s)},
     {"cancel", "jobs emails 5", "soon"}, {"cancel", "jobs emails a b", at(1s)}};
-  CAF_CHECK(cancelled_rows(lines, queue, now)
+  CAF_CHECK(cancelled_rows(lines, queue, on)
             == (std::vector<std::string>{"1", "a b"}));
 }
