@@ -51,11 +51,13 @@ std::string json_string(std::string_view text) {
   return json(text).dump(-1, ' ', false, json::error_handler_t::replace);
 }
 
-std::string row_json(const inbox::row& columns) {
+std::string row_json(const inbox::row& columns, std::string_view as_text) {
   std::string text = "{";
   for (std::size_t at = 0; at < columns.size(); ++at) {
-    const auto seen = columns.at(at);
+    auto seen = columns.at(at);
     auto name = columns.name(at);
+    if (const auto octets = seen.as_octets(); octets && name == as_text)
+      seen = value_view::text(*octets);
     if (is_octets(seen))
       name += "_base64";
     if (at > 0)

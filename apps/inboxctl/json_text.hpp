@@ -20,7 +20,8 @@ std::string json_string(std::string_view text);
 /// RFC 3339 with microseconds, NULL as null. Bytes, and text that is no
 /// UTF-8, stand as base64 under "NAME_base64"; the numbers JSON cannot write
 /// (NaN, infinity) as strings.
-std::string row_json(const inbox::row& columns);
+/// @param as_text a column that stands as a string wherever it is UTF-8.
+std::string row_json(const inbox::row& columns, std::string_view as_text = {});
 
 using inbox::id_text;
 

@@ -24,6 +24,19 @@ CAF_TEST(show has all that a row holds) {
   });
 }
 
+CAF_TEST(show keeps each digit of an amount) {
+  for_each_place(bare_queue(), [](const place& at) {
+    if (at.product() == "SQLite")
+      return; // it has no exact fractions
+    at.run({"enqueue", "bare", "--payload", "x"});
+    at.sql("ALTER TABLE @bare_jobs ADD amount decimal(20, 2) DEFAULT "
+           "12345678901234567.89");
+    CAF_CHECK_NOT_EQUAL(
+      at.run({"show", "bare", "1", "--json"}).out.find(":12345678901234567.89"),
+      std::string::npos);
+  });
+}
+
 CAF_TEST(one queue that cannot be counted hides no other) {
   for_each_place(lease_queue() + bare_queue(), [](const place& at) {
     at.run({"enqueue", "emails", "--payload", "x"});

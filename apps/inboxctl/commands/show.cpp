@@ -1,9 +1,8 @@
+#include <algorithm>
 #include <iostream>
 #include <sstream>
 
 #include <CLI/CLI.hpp>
-
-#include "inbox/values/utf8.hpp"
 
 #include "inspector.hpp"
 #include "json_text.hpp"
@@ -71,20 +70,14 @@ void print_text(const inbox::row& r, const inbox::table& of) {
   std::cout << aligned(lines) << rest.str();
 }
 
-/// As `row_json`, but a message that is text stands as one.
 void print_json(const inbox::row& r, const inbox::table& of) {
-  auto whole = json::parse(row_json(r));
   const auto* message = of.find(column_role::payload);
-  const auto at = message ? r.find(message->name) : std::nullopt;
-  const auto octets = at ? r.at(*at).as_octets() : std::nullopt;
-  if (octets && inbox::is_utf8(*octets)) {
-    whole.erase(message->name + "_base64");
-    whole[message->name] = *octets;
-  }
-  std::cout << document(whole);
+  auto line = row_json(r, message ? message->name : "");
+  std::ranges::replace(line, '\n', ' '); // between the values of a JSON column
+  std::cout << line << '\n';
 }
 
-expected<exit_code> show(const row_shown& which, const surroundings& with) {
+expected<exit_code> show_row(const row_shown& which, const surroundings& with) {
   return open_workspace(with, {which.queue})
     .and_then([&](const workspace& work) {
       return read_row(which, work).map([&](const inbox::row& found) {
@@ -105,7 +98,9 @@ void add_show(CLI::App& to, action& chosen) {
   command->add_option("ID", which->id, "The row")->required();
   command->footer(show_example);
   command->callback([which, &chosen] {
-    chosen = [which](const surroundings& with) { return show(*which, with); };
+    chosen = [which](const surroundings& with) {
+      return show_row(*which, with);
+    };
   });
 }
 
