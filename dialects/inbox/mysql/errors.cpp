@@ -77,6 +77,7 @@ constexpr std::pair<int, errc> by_number[] = {
   {3140, errc::constraint}, // not JSON
   {3572, errc::busy},
   {3819, errc::constraint},
+  {3988, errc::constraint}, // a letter that the column does not know
   {4025, errc::constraint},
   {4031, errc::connection_lost},
   {4151, errc::login_refused},
