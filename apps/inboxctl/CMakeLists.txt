@@ -21,6 +21,7 @@ add_library(inboxctl_parts STATIC
   commands/check.cpp
   commands/counting.cpp
   commands/ddl.cpp
+  commands/dead_letters.cpp
   commands/doctor.cpp
   commands/enqueue.cpp
   commands/left_records.cpp

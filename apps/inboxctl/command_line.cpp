@@ -73,6 +73,30 @@ int refuse_line(const CLI::App& app, const CLI::ParseError& wrong,
   return static_cast<int>(exit_code::refused);
 }
 
+/// An option by its long name, of the program or of the command that was
+/// chosen.
+const CLI::Option* find_option(const CLI::App& in, const std::string& word) {
+  if (!word.starts_with("--"))
+    return nullptr;
+  if (const auto* own = in.get_option_no_throw(word))
+    return own;
+  const auto chosen = in.get_subcommands();
+  return chosen.empty() ? nullptr : find_option(*chosen.front(), word);
+}
+
+/// CLI11 takes any word for a value. With an empty variable, `--id $ID
+/// --dry-run` would be no dry run. Throws as `parse` does.
+void check_values(const CLI::App& parsed,
+                  const std::vector<std::string>& words) {
+  for (std::size_t i = 1; i < words.size(); ++i) {
+    const auto* before = find_option(parsed, words[i - 1]);
+    if (before && before->get_items_expected_min() > 0
+        && find_option(parsed, words[i]))
+      throw CLI::ArgumentMismatch{words[i - 1] + " has no value before "
+                                  + words[i]};
+  }
+}
+
 /// Answers what no user types: shells ask what may stand next on a line, and
 /// the build for the manual page.
 bool answer_tools(const CLI::App& app, const split_line& line) {
@@ -160,8 +184,8 @@ int run_command_line(std::vector<std::string> words) {
     return static_cast<int>(exit_code::success);
   try {
     // CLI11 takes the words from the back.
-    std::reverse(line.words.begin(), line.words.end());
-    app.parse(std::move(line.words));
+    app.parse(std::vector(line.words.rbegin(), line.words.rend()));
+    check_values(app, line.words);
   } catch (const CLI::Success& told) { // --help or --version
     return app.exit(told);
   } catch (const CLI::ParseError& wrong) {

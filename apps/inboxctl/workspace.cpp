@@ -86,8 +86,11 @@ expected<void> pick(workspace& into, const std::vector<std::string>& names,
                                    into.config.file, section, section));
 }
 
+} // namespace
+
 expected<inbox::pool> find_database(const inbox::configuration& config,
-                                    const surroundings& with) {
+                                    const surroundings& with,
+                                    inbox::session_settings bounds) {
   const auto& options = with.options;
   const auto& url = options.url ? *options.url : config.database.url;
   if (url.empty())
@@ -97,6 +100,7 @@ expected<inbox::pool> find_database(const inbox::configuration& config,
                              "give --db URL");
   auto made = inbox::any::pool(
     url, {.size = config.database.pool,
+          .sessions = bounds,
           .listen_notify = config.database.listen_notify,
           .prepared_statements = config.database.prepared_statements,
           .wal = config.database.wal,
@@ -107,8 +111,6 @@ expected<inbox::pool> find_database(const inbox::configuration& config,
   const auto where = options.url ? "--db" : config.database.where;
   return inbox::refuse(why.code(), where + ": " + why.message());
 }
-
-} // namespace
 
 expected<workspace> open_workspace(const surroundings& with,
                                    const std::vector<std::string>& names,

@@ -36,6 +36,11 @@ inbox::expected<workspace> open_workspace(const surroundings& with,
                                           const std::vector<std::string>& names,
                                           sections of = sections::queues);
 
+/// The database that the line or the configuration names.
+inbox::expected<inbox::pool> find_database(const inbox::configuration& config,
+                                           const surroundings& with,
+                                           inbox::session_settings bounds = {});
+
 /// A connection that has logged in.
 inbox::expected<std::unique_ptr<inbox::connection>>
 connect(const inbox::database& to);

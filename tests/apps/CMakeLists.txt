@@ -23,6 +23,7 @@ if(TARGET inboxctl AND INBOX_SQLITE)
       inboxctl_secrets.cpp
       inboxctl_serve.cpp
       inboxctl_show.cpp
+      inboxctl_slips.cpp
       inboxctl_sqlite.cpp
       inboxctl_stopping.cpp
       inboxctl_top.cpp

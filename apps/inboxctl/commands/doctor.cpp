@@ -7,6 +7,7 @@
 #include "inbox/any/doctor.hpp"
 #include "inbox/checks/idle_workers.hpp"
 
+#include "commands/dead_letters.hpp"
 #include "commands/relay_checks.hpp"
 #include "commands/standstill.hpp"
 #include "json_text.hpp"
@@ -143,20 +144,34 @@ void find_program_fault(const workspace& work, const inbox::queue_settings& of,
                     "mend exec in the configuration"});
 }
 
+expected<findings> examine_queue(const workspace& work,
+                                 const inbox::queue_settings& of) {
+  return examine(work, of.queue).map([&](findings found) {
+    auto all = find_standstill(work, of.queue);
+    std::ranges::move(found, std::back_inserter(all));
+    find_program_fault(work, of, all);
+    if (const auto others = others_among_dead(work.config, of.queue))
+      all.push_back({"shared", finding::level::advice,
+                     "its dead letters lie among " + *others
+                       + ", and redrive and prune cannot tell them apart",
+                     "unless that is meant, give it a dead_letter of its own"});
+    return all;
+  });
+}
+
 expected<std::vector<examined>> examine_all(const workspace& work,
-                                            const reporter& tell) {
+                                            const surroundings& with) {
   std::vector<examined> all;
   for (const auto& q : work.queues) {
-    auto found = examine(work, q.queue);
+    const auto lock = find_table_lock(work, q.queue, with);
+    auto found = lock ? findings{*lock} : examine_queue(work, q);
     if (!found)
       return tl::unexpected{std::move(found.error())};
-    auto all_found = find_standstill(work, q.queue);
-    std::ranges::move(*found, std::back_inserter(all_found));
-    find_program_fault(work, q, all_found);
-    all.push_back({&q.queue, std::move(all_found)});
+    all.push_back({&q.queue, std::move(*found)});
   }
   for (const auto& o : work.outboxes) {
-    auto found = examine_outbox(work, o, tell);
+    const auto lock = find_table_lock(work, o.records.queue, with);
+    auto found = lock ? findings{*lock} : examine_outbox(work, o, with.tell);
     if (!found)
       return tl::unexpected{std::move(found.error())};
     all.push_back({&o.records.queue, std::move(*found), true});
@@ -225,7 +240,7 @@ expected<exit_code> doctor(const std::vector<std::string>& names,
   const auto work = open_workspace(with, names, sections::both);
   if (!work)
     return tl::unexpected{work.error()};
-  const auto all = examine_all(*work, with.tell);
+  const auto all = examine_all(*work, with);
   if (!all)
     return tl::unexpected{all.error()};
   with.options.json ? print_json(*all) : print_text(*all);

@@ -1,5 +1,6 @@
 #include <CLI/CLI.hpp>
 
+#include "commands/dead_letters.hpp"
 #include "commands/mending.hpp"
 #include "commands/standstill.hpp"
 
@@ -36,6 +37,7 @@ constexpr auto move_example
 
 struct redrive_line : rows_named {
   std::optional<std::string> to;
+  bool with_others = false;
 };
 
 struct move_line : rows_named {
@@ -53,8 +55,11 @@ struct move_line : rows_named {
 expected<exit_code> redrive(const redrive_line& line,
                             const surroundings& with) {
   return open_workspace(with, {line.queue})
-    .and_then([&](const workspace& work) {
+    .and_then([&](const workspace& work) -> expected<exit_code> {
       const auto& queue = work.queues.front().queue;
+      if (line.ids.empty() && !line.with_others)
+        if (const auto own = check_dead_are_own(work.config, queue); !own)
+          return tl::unexpected{own.error()};
       auto to = queue;
       if (line.to) {
         to.settings.group = line.to;
@@ -133,6 +138,7 @@ void add_redrive(CLI::App& to, action& chosen) {
                       redrive, line);
   command->add_option("--to", line->to, "Another group than the queue's")
     ->type_name("GROUP");
+  add_with_others(*command, line->with_others);
   command->footer(redrive_example);
 }
 

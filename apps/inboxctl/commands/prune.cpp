@@ -3,6 +3,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include "commands/dead_letters.hpp"
 #include "commands/mending.hpp"
 #include "duration_option.hpp"
 
@@ -15,8 +16,8 @@ namespace {
 
 constexpr auto prune_example
   = "Rows that are not finished always stay. The age of a dead letter counts "
-    "from when its last delivery was due, in retry_after, or else from "
-    "created_at.\n"
+    "from when its last delivery was due, in retry_after, or from "
+    "created_at where that is later.\n"
     "Example:\n"
     "  inboxctl prune emails --older-than 7d\n"
     "  inboxctl prune emails --older-than 90d --dead --dry-run";
@@ -25,6 +26,7 @@ struct prune_line {
   std::vector<std::string> names;
   inbox::duration age{};
   bool dead = false;
+  bool with_others = false;
   bool dry_run = false;
 };
 
@@ -58,6 +60,10 @@ expected<exit_code> prune(const prune_line& line, const surroundings& with) {
     with, line.names, line.dead ? sections::queues : sections::both);
   if (!work)
     return tl::unexpected{work.error()};
+  if (line.dead && !line.with_others)
+    for (const auto& q : work->queues)
+      if (const auto own = check_dead_are_own(work->config, q.queue); !own)
+        return tl::unexpected{own.error()};
   auto ended = exit_code::success;
   auto told = json::array();
   for (const auto& one : prunings(line, *work)) {
@@ -87,6 +93,7 @@ void add_prune(CLI::App& to, action& chosen) {
                "Finished for longer than that, as in 7d")
     ->required();
   command->add_flag("--dead", line->dead, "Dead letters instead");
+  add_with_others(*command, line->with_others);
   command->add_flag("--dry-run", line->dry_run,
                     "Say what would change, and stop");
   command->footer(prune_example);

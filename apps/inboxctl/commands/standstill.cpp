@@ -163,6 +163,30 @@ findings find_standstill(const workspace& work, const subscription& queue) {
   return found;
 }
 
+std::optional<finding> find_table_lock(const workspace& work,
+                                       const subscription& queue,
+                                       const surroundings& with) {
+  using namespace std::chrono_literals;
+  const auto hasty = find_database(
+    work.config, with, {.statement_timeout = 4s, .busy_timeout = 3s});
+  const auto on = hasty.and_then(
+    [](const inbox::pool& over) { return connect(**over.to); });
+  if (!on)
+    return std::nullopt;
+  const auto& name = queue.description.name();
+  const auto seen = (*on)->execute(
+    "SELECT 1 FROM " + work.database().speaks().quote_table(name)
+      + " WHERE 1 = 0",
+    {});
+  if (seen || seen.error().code() != inbox::errc::busy)
+    return std::nullopt;
+  return finding{"locked", finding::level::fault,
+                 "somebody keeps " + name.qualified()
+                   + " locked, as a migration does; no row is claimed or "
+                     "settled meanwhile",
+                 "let that session finish, or end it; then ask again"};
+}
+
 void warn_of_stranger(const workspace& work, const inbox::table& in,
                       const std::string& group, const reporter& tell) {
   if (!is_described(work, in, group))

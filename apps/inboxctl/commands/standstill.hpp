@@ -12,6 +12,12 @@ namespace inboxctl {
 inbox::findings find_standstill(const workspace& work,
                                 const inbox::subscription& queue);
 
+/// Whether somebody keeps the whole table locked. It takes a few seconds then;
+/// each other question would wait for its time-out.
+std::optional<inbox::finding> find_table_lock(const workspace& work,
+                                              const inbox::subscription& queue,
+                                              const surroundings& with);
+
 /// Warns where no queue of the configuration takes rows of a group: whoever
 /// misspells one finds them nowhere.
 void warn_of_stranger(const workspace& work, const inbox::table& in,
