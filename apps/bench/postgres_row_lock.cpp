@@ -37,61 +37,64 @@ inbox::expected<std::vector<std::int64_t>> one_row(pg_hand& hand, tally& rows) {
     .map([&](auto&&) { return ids; });
 }
 
-/// What one trip sends: the end of the row under way, if there is one, and the
-/// next claim.
-inbox::expected<void> send_turn(pg_hand& hand, const pg_values& with) {
-  auto& on = hand.on;
-  inbox::expected<void> sent;
-  if (!with.ids.empty())
-    sent = on.queue("ack", hand.ack, with).and_then([&] {
-      return on.queue("commit", no_values, with);
-    });
-  return sent.and_then([&] { return on.queue("begin", no_values, with); })
-    .and_then([&] { return on.queue("claim", hand.claim, with); })
-    .and_then([&] { return on.sync(); });
+/// What is written with each row.
+enum class notes { none, prepared, as_handler };
+
+/// One trip: the end of the row under way, if there is one, and the next claim.
+inbox::expected<pg_result> turn(pg_hand& hand, const pg_values& with,
+                                bool has_savepoint) {
+  const bool settles = !with.ids.empty();
+  const struct {
+    bool is_sent;
+    const char* name;
+    const inbox::statement& what;
+  } steps[] = {{settles && has_savepoint, "release", no_values},
+               {settles, "ack", hand.ack},
+               {settles, "commit", no_values},
+               {true, "begin", no_values},
+               {true, "claim", hand.claim},
+               {has_savepoint, "savepoint", no_values}};
+  inbox::expected<void> went;
+  for (const auto& s : steps)
+    if (went && s.is_sent)
+      went = hand.on.queue(s.name, s.what, with);
+  went = went.and_then([&] { return hand.on.sync(); });
+  pg_result claimed;
+  for (const auto& s : steps)
+    if (went && s.is_sent)
+      went = hand.on.next().map([&](pg_result came) {
+        if (&s.what == &hand.claim)
+          claimed = std::move(came);
+      });
+  return went.and_then([&] { return hand.on.synced(); }).map([&] {
+    return std::move(claimed);
+  });
 }
 
-inbox::expected<pg_result> receive_turn(pg_hand& hand, bool settles) {
+inbox::expected<void> add_note(pg_hand& hand, const pg_values& with,
+                               notes how) {
+  static const inbox::statement note{std::string{insert_note},
+                                     {{inbox::placeholder::meaning::id}}};
   auto& on = hand.on;
-  for (int skipped = settles ? 3 : 1; skipped > 0; --skipped)
-    if (auto result = on.next(); !result)
-      return result;
-  auto claimed = on.next();
-  if (auto ended = on.synced(); !ended)
-    return tl::make_unexpected(ended.error());
-  return claimed;
-}
-
-/// What a handler does with the rows in its transaction.
-using work = inbox::expected<void> (*)(pg_hand& hand, const pg_values& with);
-
-inbox::expected<void> nothing(pg_hand&, const pg_values&) {
-  return {};
-}
-
-inbox::expected<void> add_note(pg_hand& hand, const pg_values& with) {
-  static const inbox::statement note{"", {{inbox::placeholder::meaning::id}}};
-  auto& on = hand.on;
-  return on.queue("note", note, with)
+  return on.queue(how == notes::prepared ? "note" : nullptr, note, with)
     .and_then([&] { return on.sync(); })
     .and_then([&] { return on.next(); })
     .and_then([&](const pg_result&) { return on.synced(); });
 }
 
-inbox::expected<void> piped(pg_hand& hand, tally& rows, work each = nothing) {
+inbox::expected<void> piped(pg_hand& hand, tally& rows,
+                            notes how = notes::none) {
   if (auto entered = hand.on.enter_pipeline(); !entered)
     return entered;
   std::vector<std::int64_t> held;
   do {
     const pg_values with{inbox::host_now(), {}, held};
-    const auto claimed = send_turn(hand, with).and_then([&] {
-      return receive_turn(hand, !held.empty());
-    });
+    const auto claimed = turn(hand, with, how == notes::as_handler);
     if (!claimed)
       return tl::make_unexpected(claimed.error());
     held = handle(*claimed, rows);
-    if (!held.empty())
-      if (auto done = each(hand, {{}, {}, held}); !done)
+    if (!held.empty() && how != notes::none)
+      if (auto done = add_note(hand, {{}, {}, held}, how); !done)
         return done;
   } while (!held.empty());
   return {};
@@ -152,8 +155,17 @@ inbox::expected<void> row_lock_with_notes(const pg_loop& loop, stopwatch& watch,
                                           tally& rows) {
   return run_workers(loop, watch, [&](pg_hand& hand) {
     return hand.on.prepare("note", std::string{insert_note}).and_then([&] {
-      return piped(hand, rows, add_note);
+      return piped(hand, rows, notes::prepared);
     });
+  });
+}
+
+inbox::expected<void> row_lock_as_handler(const pg_loop& loop, stopwatch& watch,
+                                          tally& rows) {
+  return run_workers(loop, watch, [&](pg_hand& hand) {
+    return hand.on.prepare("savepoint", "SAVEPOINT handler")
+      .and_then([&] { return hand.on.prepare("release", "RELEASE handler"); })
+      .and_then([&] { return piped(hand, rows, notes::as_handler); });
   });
 }
 

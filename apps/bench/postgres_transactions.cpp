@@ -1,3 +1,5 @@
+#include <functional>
+
 #include "databases.hpp"
 #include "furnished_stage.hpp"
 #include "inbox/delivery/handler_adapt.hpp"
@@ -46,18 +48,19 @@ postgres_transactions_scenario(const std::shared_ptr<stage>& on,
         inbox::postgres::pool(url, {.size = how.workers + 1}), how, watch, rows,
         {std::string{group_name}}, serve_with_notes);
     }};
-  const subject raw{
-    "rowlock_pipe1", how.workers,
-    [loop = pg_loop{url, *set, how.workers}](stopwatch& watch, tally& rows) {
-      return row_lock_with_notes(loop, watch, rows);
-    }};
+  const pg_loop loop{url, *set, how.workers};
+  const subject same{"same_statements", how.workers,
+                     std::bind_front(row_lock_as_handler, loop)};
+  const subject raw{"rowlock_pipe1", how.workers,
+                    std::bind_front(row_lock_with_notes, loop)};
   const auto with_notes = std::make_shared<furnished_stage>(on, [link] {
     return link
       ->run("DROP TABLE IF EXISTS inbox_bench_notes; CREATE TABLE "
             "inbox_bench_notes (id bigint)")
       .map([](const pg_result&) {});
   });
-  return scenario{"postgres.transactions.w4", with_notes, {library, raw}, true};
+  return scenario{
+    "postgres.transactions.w4", with_notes, {library, same, raw}, true};
 }
 
 } // namespace bench
