@@ -71,6 +71,12 @@ public:
   /// True when a row is claimable now or held by somebody.
   inbox::expected<bool> has_work(inbox::connection& through) const;
 
+  /// True where rows in work are told as ready, so as not to lock any.
+  bool hides_work() const {
+    return how_.of.description.kind() == inbox::form::row_lock
+           && !inbox::sql::looks_at_locks(how_);
+  }
+
 private:
   explicit inspector(inbox::sql::inspection how) : how_{std::move(how)} {}
 

@@ -109,6 +109,19 @@ CAF_TEST(the doctor names a lock that a migration has left on the table) {
   });
 }
 
+CAF_TEST(a row that may be in work is not said to wait) {
+  const auto queue = row_lock_queue("workers_by_key = true\n")
+                     + "partition_key = \"customer\"\n";
+  for_each_server(queue, [](const place& at) {
+    at.run({"enqueue", "mail", "--payload", "x"});
+    at.sql("UPDATE @mail_jobs SET due = '2020-01-01 00:00:00'");
+    CAF_CHECK(
+      says(of_check(healthy(at, "mail"), "waiting"), "ready or in work"));
+    CAF_CHECK_EQUAL(at.run({"cancel", "mail", "1", "--dry-run"}).out,
+                    "1 would be finished, and its handler told if it runs\n");
+  });
+}
+
 CAF_TEST(the advice on a wrong URL is not hidden with its password) {
   const auto at = sqlite_place(lease_queue());
   check_refused(*at, {"--db", "postgres://u:SEC%RET@host/x", "stats"},

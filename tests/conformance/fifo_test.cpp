@@ -179,7 +179,7 @@ CONFORMANCE("B69", "groups of a locked table keep no other row from ending") {
   s.sessions = 4;
   s.how_connected = waits_for_ever;
   s.create("migrated", {});
-  s.add();
+  s.add_many(3);
   auto& all = s.make_service();
   all.serve(in_order(s), s.seen.answering(after(gate, ack())));
   for (const char* group : {"a", "b", "c", "d", "e", "f"})

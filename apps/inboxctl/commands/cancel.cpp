@@ -62,6 +62,9 @@ void print_text(const cancel_options& how, const std::vector<row_found>& rows) {
       std::cout << "cancelled " << id << '\n';
     else if (how.dry_run && r.is_in_work())
       std::cout << id << " is in work, and its handler would be told to end\n";
+    else if (r.state == "due")
+      std::cout << id
+                << " would be finished, and its handler told if it runs\n";
     else if (how.dry_run && r.state != "unknown")
       std::cout << id << " would be finished at once\n";
   }

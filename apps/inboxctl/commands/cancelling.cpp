@@ -32,11 +32,13 @@ expected<row_found> find_row(const workspace& work, inbox::connection& on,
                              const inbox::value& id) {
   auto queue = work.queues.front().queue;
   queue.description = queue.description.with_row_alone(id);
-  return inspector::make(work.database().speaks(), queue)
-    .and_then([&](const inspector& in) { return in.list(on, {}, 1); })
-    .map([&](const std::vector<row_summary>& rows) {
-      const bool is_there = !rows.empty() && rows.front().state != "processed";
-      return row_found{id, is_there ? rows.front().state : "unknown"};
+  const auto by = inspector::make(work.database().speaks(), queue);
+  return by.and_then([&](const inspector& in) { return in.list(on, {}, 1); })
+    .map([&](const std::vector<row_summary>& rows) -> row_found {
+      if (rows.empty() || rows.front().state == "processed")
+        return {id, "unknown"};
+      const auto& state = rows.front().state;
+      return {id, state == "ready" && by->hides_work() ? "due" : state};
     });
 }
 

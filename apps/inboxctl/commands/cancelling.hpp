@@ -7,9 +7,9 @@
 
 namespace inboxctl {
 
-/// A row, and where it stands as `list` says it; beside that "ended",
-/// "unknown" for one that the queue does not have, and "untouched" for one that
-/// an interrupted command did not come to.
+/// A row, and where it stands as `list` says it; beside that "ended", "due" for
+/// one that is ready or in work, "unknown" for one that the queue does not
+/// have, and "untouched" for one that an interrupted command did not come to.
 struct row_found {
   inbox::value id;
   std::string state;

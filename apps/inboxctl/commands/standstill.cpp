@@ -57,10 +57,9 @@ void find_hanging(const subscription& queue,
 /// A row that has been due for long, and whether others are in work.
 void find_waiting(inbox::connection& on, const inbox::dialect& speaks,
                   const subscription& queue, findings& into) {
-  const auto first
-    = inspector::make(speaks, queue).and_then([&](const inspector& in) {
-        return in.list_first(on);
-      });
+  const auto by = inspector::make(speaks, queue);
+  const auto first = by.and_then(
+    [&](const inspector& in) { return in.list_first(on); });
   if (!first)
     return;
   const auto is = [](row_state state) {
@@ -74,7 +73,12 @@ void find_waiting(inbox::connection& on, const inbox::dialect& speaks,
   if (waited < long_wait)
     return find_hanging(queue, *first, into);
   const auto text = "a row has been ready for " + inbox::in_words(waited);
-  if (std::ranges::any_of(*first, is(row_state::in_work)))
+  if (by->hides_work())
+    into.push_back(
+      {"waiting", finding::level::advice,
+       "a row has been ready or in work for " + inbox::in_words(waited),
+       "the log and the metrics of its service tell which"});
+  else if (std::ranges::any_of(*first, is(row_state::in_work)))
     into.push_back({"waiting", finding::level::advice,
                     text + ": there are too few workers, or handlers hang",
                     "inboxctl list " + queue.name + " --state in-work"});
@@ -178,7 +182,10 @@ std::optional<finding> find_table_lock(const workspace& work,
     "SELECT 1 FROM " + work.database().speaks().quote_table(name)
       + " WHERE 1 = 0",
     {});
-  if (seen || seen.error().code() != inbox::errc::busy)
+  // Behind a pooler it is the statement's time-out that ends the wait.
+  if (seen
+      || (seen.error().code() != inbox::errc::busy
+          && seen.error().code() != inbox::errc::timed_out))
     return std::nullopt;
   return finding{"locked", finding::level::fault,
                  "somebody keeps " + name.qualified()

@@ -12,8 +12,8 @@ namespace inboxctl {
 inbox::findings find_standstill(const workspace& work,
                                 const inbox::subscription& queue);
 
-/// Whether somebody keeps the whole table locked. It takes a few seconds then;
-/// each other question would wait for its time-out.
+/// Whether somebody keeps the table locked, also against readers. It takes a
+/// few seconds then; each other question would wait for its time-out.
 std::optional<inbox::finding> find_table_lock(const workspace& work,
                                               const inbox::subscription& queue,
                                               const surroundings& with);

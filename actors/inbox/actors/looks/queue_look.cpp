@@ -136,7 +136,7 @@ page_json queue_look::to_point(std::int64_t milliseconds) const {
                            or_null(waits()), or_null(finished_a_second())});
 }
 
-queue_look::verdict queue_look::judge() const {
+queue_look::verdict queue_look::judge(bool hides_work) const {
   if (!has_begun())
     return {"unknown", ""};
   // A table without due times does not tell how long a row has waited.
@@ -144,11 +144,14 @@ queue_look::verdict queue_look::judge() const {
   const std::chrono::duration<double> waited{waits().value_or(still.count())};
   const bool is_served = at_ - worked_at_ <= served_for
                          || finished_a_second() > 0;
-  if (!is_served && waited >= unserved_after)
+  if (!is_served && !hides_work && waited >= unserved_after)
     return {"stands",
             "No row is seen in work, and the first one has been ready for "
               + in_minutes(waited.count())
               + ". Does a service run for this queue?"};
+  if (waited >= late_after && hides_work)
+    return {"lags", "A row has been ready or in work for "
+                      + in_minutes(waited.count()) + "."};
   if (waited >= late_after)
     return {"lags", "A row has been ready for " + in_minutes(waited.count())
                       + ". There are too few workers, or their handlers hang."};

@@ -56,7 +56,9 @@ public:
     std::string_view is; ///< "stands", "lags", "runs" or "unknown"
     std::string why;     ///< a sentence or two; empty where it runs
   };
-  verdict judge() const;
+  /// @param hides_work rows in work count as ready, so that nothing tells
+  ///        whether it stands.
+  verdict judge(bool hides_work = false) const;
 
 private:
   /// A count that grows, and how quickly.

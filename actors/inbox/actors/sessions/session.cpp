@@ -66,10 +66,10 @@ private:
     trip_done over;
     over.loan = r.loan;
     over.since = steady_now(self_);
-    if (r.share)
-      run_as_one(r, over);
-    else
+    if (r.waits)
       run_alone(r.trips.front(), over);
+    else
+      run_as_one(r, over);
     if (connection_->is_lost())
       over.result.session_lost = failure{errc::connection_lost, {}};
     tell(self_, r.asks, std::move(over));

@@ -77,7 +77,7 @@ struct run_trips {
   loan_number loan = 0;
   std::vector<run_trip> trips;
   borrower asks;
-  bool share = true; ///< false: one trip, which waits for locks as any does
+  bool waits = false; ///< it is one trip, which waits for locks as any does
 };
 
 /// Work of somebody's own on a session; called exactly once, with the

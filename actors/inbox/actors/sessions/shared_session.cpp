@@ -23,7 +23,7 @@ bool settles(const run_trip& r) {
   return !r.request.settlements.empty() || !r.request.read_backs.empty();
 }
 
-/// In a shared commit, which gives up where it would wait for a lock.
+/// Of a trip that gives up where it would wait for a lock.
 loan_purpose purpose_of(const run_trip& r) {
   return settles(r) ? loan_purpose::settle : loan_purpose::quick_claim;
 }
@@ -59,6 +59,11 @@ private:
     bool share = false; ///< a commit
   };
 
+  struct lone_trip {
+    run_trip trip;
+    bool waits = false; ///< for locks
+  };
+
   void on_trip(run_trip& r) {
     if (slow_.contains(r.asks) || !r.request.read_backs.empty())
       leave_alone(std::move(r));
@@ -73,7 +78,7 @@ private:
   void on_withdraw(const withdraw& w) {
     std::erase_if(together_, [&](const run_trip& r) { return call_off(r, w); });
     std::erase_if(alone_, [&](const auto& waiting) {
-      const bool is_off = call_off(waiting.second, w);
+      const bool is_off = call_off(waiting.second.trip, w);
       if (is_off)
         tell(self_, pool_, withdraw{waiting.first, borrower{self_}});
       return is_off;
@@ -92,11 +97,14 @@ private:
     return true;
   }
 
-  /// Such a trip may wait for long, so a claim leaves the last session free.
-  void leave_alone(run_trip r) {
+  /// A claim first tries without waiting for locks, since another queue may
+  /// have been at fault. One that waits leaves the last session free.
+  void leave_alone(run_trip r, bool was_refused_alone = false) {
     const auto ticket = ++tickets_;
-    ask(ticket, settles(r) ? loan_purpose::settle : loan_purpose::claim);
-    alone_.emplace(ticket, std::move(r));
+    const bool claim_waits = was_refused_alone && !settles(r);
+    const bool waits = claim_waits || settles(r);
+    ask(ticket, claim_waits ? loan_purpose::claim : purpose_of(r));
+    alone_.emplace(ticket, lone_trip{std::move(r), waits});
   }
 
   void go_on() {
@@ -128,6 +136,7 @@ private:
 
   void on_lent(const lent& l) {
     const bool share = l.ticket == shared_ticket;
+    const bool waits = alone_.contains(l.ticket) && alone_.at(l.ticket).waits;
     auto leaving = share ? take_together() : take_alone(l.ticket);
     if (leaving.empty()) // they were withdrawn
       return tell(self_, pool_, end_loan{l.loan, true});
@@ -141,14 +150,14 @@ private:
       with.all.push_back(r.asks);
     const auto on = caf::actor_cast<session>(l.on); // a pool lends no other
     tell(self_, on,
-         run_trips{l.loan, std::move(leaving), borrower{self_}, share});
+         run_trips{l.loan, std::move(leaving), borrower{self_}, waits});
     go_on();
   }
 
   std::vector<run_trip> take_alone(std::uint64_t ticket) {
     std::vector<run_trip> leaving;
     if (auto found = alone_.extract(ticket))
-      leaving.push_back(std::move(found.mapped()));
+      leaving.push_back(std::move(found.mapped().trip));
     return leaving;
   }
 
@@ -207,7 +216,7 @@ private:
     else if (with.all.size() == 1)
       slow_.erase(with.all.front());
     for (auto& r : t.refused)
-      leave_alone(std::move(r));
+      leave_alone(std::move(r), with.all.size() == 1);
     go_on();
   }
 
@@ -215,8 +224,8 @@ private:
 
   shared_session::pointer self_;
   session_pool pool_;
-  std::vector<run_trip> together_;          ///< leave with the next commit
-  std::map<std::uint64_t, run_trip> alone_; ///< by their tickets
+  std::vector<run_trip> together_;           ///< leave with the next commit
+  std::map<std::uint64_t, lone_trip> alone_; ///< by their tickets
   /// Whose trips run by themselves: they were slow, or one was refused.
   std::set<borrower> slow_;
   std::map<loan_number, passengers> under_way_;

@@ -131,7 +131,9 @@ page_json queue_plots::tell(std::int64_t after) const {
 page_json queue_plots::tell(std::size_t queue, std::int64_t after) const {
   const auto& of = queues_[queue].of;
   const auto& [seen, points, paused, trouble] = seen_[queue];
-  const auto how = paused.empty() ? seen.judge()
+  const bool hides_work = of.description.kind() == form::row_lock
+                          && !queues_[queue].by.count_locked;
+  const auto how = paused.empty() ? seen.judge(hides_work)
                                   : queue_look::verdict{
                                     "paused", "Paused since " + paused + "."};
   auto newer = page_json::array();

@@ -129,6 +129,11 @@ CAF_TEST(a queue whose rows finish runs although none is seen in work) {
   CAF_CHECK_EQUAL(seen.judge().is, "runs");
 }
 
+CAF_TEST(a queue whose work cannot be seen is not said to stand) {
+  CAF_CHECK_EQUAL(look({{"ready", 2, 125.0}}).judge(true).is, "runs");
+  CAF_CHECK_EQUAL(look({{"ready", 2, 900.0}}).judge(true).is, "lags");
+}
+
 CAF_TEST(between two quick rows a queue does not stand still) {
   auto seen = look({{"ready", 2, 900.0}, {"in-work", 1}});
   const auto later = [&](duration after) {

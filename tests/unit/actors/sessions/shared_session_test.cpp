@@ -154,10 +154,19 @@ CAF_TEST(a queue that drains takes back a claim that has not left) {
 CAF_TEST(B69 a claim that may wait for a lock leaves the last session free) {
   give(0, claims());
   lend_next();
-  CAF_CHECK(together.at(0).share);
+  CAF_CHECK(!together.at(0).waits);
   finish(1ms, true);
   CAF_CHECK(lend_next() == loan_purpose::claim);
-  CAF_CHECK(!together.at(0).share);
+  CAF_CHECK(together.at(0).waits);
+}
+
+CAF_TEST(a claim that was refused among others needs no second free session) {
+  give(0, claims());
+  give(1, claims());
+  lend_next();
+  finish(1ms, true);
+  CAF_CHECK(lend_next() == loan_purpose::quick_claim);
+  CAF_CHECK(!together.at(0).waits);
 }
 
 CAF_TEST(nobody waits for long behind two commits that do not end) {
