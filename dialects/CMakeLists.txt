@@ -96,6 +96,7 @@ if(INBOX_MYSQL)
       inbox/mysql/lent_session.cpp
       inbox/mysql/link.cpp
       inbox/mysql/link_transactions.cpp
+      inbox/mysql/locked_rows.cpp
       inbox/mysql/pool.cpp
       inbox/mysql/prepared_queue.cpp
       inbox/mysql/row_lock_trip.cpp

@@ -69,6 +69,10 @@ What is odd, and why:
   claims them meanwhile. There are texts for 10 and 100 ids, too.
 * **MySQL's claim names its index.** Left to itself the server may sort the
   whole table for a large limit, and locks every row that it reads.
+* **MariaDB deletes locked rows that share a commit together,** where the id is
+  the primary key: `SET STATEMENT innodb_lock_wait_timeout = 0 FOR DELETE t FROM
+  t FORCE INDEX (PRIMARY) WHERE id IN (?)`. Where that meets a lock they go one
+  by one, as on MySQL, which would walk a small table and wait for rows in work.
 * **SQLite claims by a SELECT and an `acquire` of its rows,** in one BEGIN
   IMMEDIATE: for one row 3.8 times faster than UPDATE .. IN (SELECT ..). `?` in
   a list of ids stands for one row or for a hundred. For a hundred an UPDATE is

@@ -6,11 +6,16 @@
 #include <caf/event_based_actor.hpp>
 
 #include "inbox/actors/message.hpp"
+#include "inbox/delivery/batch.hpp"
+#include "inbox/test/eventually.hpp"
 
 using namespace inbox;
 using namespace inbox::test;
 
-CONFORMANCE("C-221", "single rows share a commit, for ten milliseconds at most") {
+namespace {
+
+/// Whether the first of three rows waited for the commit of the second.
+bool shares_a_commit(cell where) {
   door gate;
   stand s{where};
   const auto first = s.add();
@@ -23,13 +28,73 @@ CONFORMANCE("C-221", "single rows share a commit, for ten milliseconds at most")
             return ack();
           });
   INBOX_UNTIL(s, s.seen.size() == 2);
-  CAF_CHECK_EQUAL(s.settlements(first), 0); // handled, and not committed yet
+  const bool waits = s.settlements(first) == 0;
   const auto opened = host_now() + 20ms;
   INBOX_UNTIL(s, host_now() > opened);
   gate.open();
   INBOX_UNTIL(s, s.count() == 0);
   CAF_CHECK_EQUAL(s.seen.of(last).size(), 1u);
   CAF_CHECK_EQUAL(s.settlements(), 3);
+  return waits;
+}
+
+} // namespace
+
+CONFORMANCE("C-221", "single rows share a commit, for ten milliseconds at most") {
+  // A busy machine may take that long for the first row alone.
+  CAF_CHECK(eventually([&] { return shares_a_commit(where); }));
+}
+
+CONFORMANCE("C-221", "most rows of a table end together while one is in work") {
+  stand s{where};
+  const auto held = s.add();
+  s.add_many(150);
+  if (s.is_mariadb())
+    s.db().run("ANALYZE TABLE jobs");
+  const auto other = s.client();
+  other->run("BEGIN");
+  other->ask("SELECT id FROM jobs WHERE id = " + std::to_string(held)
+             + " FOR UPDATE");
+  const auto& served = s.serve(s.queue({.batch = 150}),
+                               adapt([](batch<std::string>&) {}));
+  INBOX_UNTIL(s, s.figures(served).acked == 150);
+  CAF_CHECK_EQUAL(s.settlements(), 150);
+  CAF_CHECK(s.find(held).has_value());
+}
+
+CONFORMANCE("C-221", "rows whose end has to wait for a lock do not run again") {
+  stand s{where};
+  s.add_many(4);
+  s.db().run("CREATE TABLE notes (job bigint PRIMARY KEY, FOREIGN KEY (job) "
+             "REFERENCES jobs (id) ON DELETE CASCADE)");
+  s.db().run("INSERT INTO notes SELECT max(id) FROM jobs");
+  s.how_connected = waits_for_ever;
+  const auto other = s.client();
+  other->run("BEGIN");
+  other->ask("SELECT job FROM notes FOR UPDATE");
+  const auto& served = s.serve(s.queue({.batch = 4}),
+                               adapt([](batch<std::string>&) {}));
+  INBOX_UNTIL(s, s.figures(served).claimed >= 4);
+  const auto claimed = host_now();
+  INBOX_UNTIL(s, host_now() > claimed + 300ms); // time to meet the lock
+  other->run("COMMIT");
+  INBOX_UNTIL(s, s.figures(served).acked == 4);
+  CAF_CHECK_EQUAL(s.figures(served).claimed, 4u);
+  CAF_CHECK_EQUAL(s.settlements(), 4);
+}
+
+CONFORMANCE("C-221", "rows that refer to each other end in claim order") {
+  stand s{where, {.priority = true}};
+  s.db().run("ALTER TABLE jobs ADD parent bigint, ADD FOREIGN KEY (parent) "
+             "REFERENCES jobs (id)");
+  for (int id = 1; id <= 4; ++id)
+    s.add({.id = id, .priority = 9 - id});
+  s.db().run("UPDATE jobs SET parent = id - 1 WHERE id > 2");
+  const auto& served = s.serve(s.queue({.batch = 4}),
+                               adapt([](batch<std::string>&) {}));
+  INBOX_UNTIL(s, s.figures(served).acked == 4);
+  CAF_CHECK_EQUAL(s.figures(served).claimed, 4u);
+  CAF_CHECK_EQUAL(s.settlements(), 4);
 }
 
 CONFORMANCE("C-221", "each row of a shared commit has an outcome of its own") {
@@ -64,10 +129,11 @@ CONFORMANCE("C-221", "a lost session repeats every row of its commit") {
             return ack();
           });
   INBOX_UNTIL(s, s.seen.size() == 2);
+  const bool is_shared = s.settlements(done) == 0; // unless it took 10 ms
   s.cut_sessions();
   gate.open();
   INBOX_UNTIL(s, s.count() == 0);
-  CAF_CHECK_EQUAL(s.seen.of(done).size(), 2u);
+  CAF_CHECK_EQUAL(s.seen.of(done).size(), is_shared ? 2u : 1u);
   CAF_CHECK_EQUAL(s.seen.of(slow).size(), 2u);
   CAF_CHECK_EQUAL(s.settlements(), 2);
 }

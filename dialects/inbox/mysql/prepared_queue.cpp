@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "inbox/mysql/dialect.hpp"
+#include "inbox/mysql/locked_rows.hpp"
 #include "inbox/sql/writer.hpp"
 
 namespace inbox::mysql {
@@ -54,7 +55,9 @@ prepared_queue::make(link& on, const shared_statements& statements) {
   prepared_queue made{statements};
   auto known = made.read_columns(on)
                  .and_then([&] { return made.read_times(on); })
-                 .and_then([&] { return made.find_index(on); });
+                 .and_then([&] { return made.find_index(on); })
+                 .and_then([&] { return find_ack_of_many(on, *statements); })
+                 .map([&](auto ack) { made.ack_of_many_ = std::move(ack); });
   if (!known)
     return tl::make_unexpected(known.error());
   return made;

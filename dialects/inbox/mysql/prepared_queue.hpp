@@ -26,6 +26,10 @@ public:
   /// The column of a claim's result that counts attempts.
   const std::optional<count_column>& counts() const noexcept { return counts_; }
   const sql::column_bounds& bounds() const noexcept { return bounds_; }
+  /// See `find_ack_of_many`.
+  const std::optional<statement>& ack_of_many() const noexcept {
+    return ack_of_many_;
+  }
 
 private:
   explicit prepared_queue(const shared_statements& of)
@@ -38,6 +42,7 @@ private:
   shared_statements walking_; ///< its claims walk the table's index
   std::optional<count_column> counts_;
   sql::column_bounds bounds_;
+  std::optional<statement> ack_of_many_;
 };
 
 } // namespace inbox::mysql

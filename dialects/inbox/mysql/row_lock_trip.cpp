@@ -1,4 +1,5 @@
 #include "inbox/mysql/dialect.hpp"
+#include "inbox/mysql/locked_rows.hpp"
 #include "inbox/mysql/session.hpp"
 #include "inbox/sql/answers.hpp"
 #include "inbox/sql/lent_trip.hpp"
@@ -57,8 +58,14 @@ private:
       if (auto done = end_handler(on_.on, request_.settlements.front().what);
           !done)
         return done;
+    const auto& many = with_.ack_of_many();
+    const auto acked = many ? ack_together(on_, *many, request_) : false;
+    if (!acked)
+      return tl::make_unexpected(acked.error());
     for (const auto& s : request_.settlements) {
-      auto is_hit = write_row(on_, with_, s, now_);
+      auto is_hit = *acked && s.what == event::ack
+                      ? true
+                      : write_row(on_, with_, s, now_);
       if (!is_hit)
         return tl::make_unexpected(is_hit.error());
       result_.settlements.push_back(
