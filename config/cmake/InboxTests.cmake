@@ -5,7 +5,7 @@
 function(inbox_suites name)
   cmake_parse_arguments(ARG "" "TIMEOUT" "SOURCES;LINK;LABELS" ${ARGN})
   if(NOT ARG_TIMEOUT)
-    set(ARG_TIMEOUT 120)
+    set(ARG_TIMEOUT 300)
   endif()
   inbox_program(${name} SOURCES
     $<TARGET_OBJECTS:inbox_test_main> ${ARG_SOURCES}

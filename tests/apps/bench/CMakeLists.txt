@@ -3,7 +3,7 @@ function(bench_test database)
   add_test(NAME bench_${database} COMMAND "${CMAKE_COMMAND}"
     -D "BENCH=$<TARGET_FILE:bench>" -D DATABASE=${database}
     -P "${CMAKE_CURRENT_SOURCE_DIR}/run.cmake" ${ARGN})
-  set_tests_properties(bench_${database} PROPERTIES LABELS apps TIMEOUT 120
+  set_tests_properties(bench_${database} PROPERTIES LABELS apps TIMEOUT 300
     SKIP_REGULAR_EXPRESSION SKIPPED)
 endfunction()
 

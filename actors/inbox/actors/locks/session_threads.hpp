@@ -26,8 +26,7 @@ public:
   virtual void report_to(news_sink news, session_sink over);
 
   virtual void serve(std::shared_ptr<session_work> work);
-  /// Nothing is claimed any more.
-  virtual void drain();
+  void drain() override;
   bool is_busy() const override;
   bool is_idle() const override;
   /// The sessions of the calls that are left to themselves come back.

@@ -4,11 +4,13 @@
 
 namespace inbox {
 
-void service_end::add(actors::supervisor s) {
+void service_end::add(actors::supervisor s,
+                      std::weak_ptr<actors::workers> handlers) {
   const std::lock_guard lock{mutex_};
   if (draining_)
     actors::tell_anonymously(s, actors::drain_work{});
   queues_.push_back(std::move(s));
+  handlers_.push_back(std::move(handlers));
 }
 
 void service_end::drain(bool at_once) {
@@ -16,6 +18,10 @@ void service_end::drain(bool at_once) {
   draining_ = true;
   for (const auto& q : queues_)
     actors::tell_anonymously(q, actors::drain_work{at_once});
+  // Until those messages are read, workers would go on with further rows.
+  for (const auto& h : handlers_)
+    if (const auto working = h.lock())
+      working->drain();
   changed_.notify_all();
 }
 
@@ -58,6 +64,7 @@ void service_end::forget() {
   std::vector<actors::supervisor> gone;
   const std::lock_guard lock{mutex_};
   std::swap(gone, queues_);
+  handlers_.clear();
 }
 
 } // namespace inbox

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "inbox/actors/lease/protocol.hpp"
+#include "inbox/actors/workers/workers.hpp"
 
 namespace inbox {
 
@@ -14,7 +15,7 @@ namespace inbox {
 /// them, since they may end after it. Any thread.
 class service_end {
 public:
-  void add(actors::supervisor s);
+  void add(actors::supervisor s, std::weak_ptr<actors::workers> handlers);
   /// Drains every queue, those added later too.
   void drain(bool at_once);
   void on_queue_end(std::optional<failure> why);
@@ -37,6 +38,7 @@ private:
   mutable std::mutex mutex_;
   std::condition_variable changed_;
   std::vector<actors::supervisor> queues_;
+  std::vector<std::weak_ptr<actors::workers>> handlers_;
   std::size_t ended_ = 0;
   bool draining_ = false;
   std::optional<failure> stopped_by_;

@@ -261,7 +261,8 @@ void service::body::spawn(const std::vector<shared_statements>& statements) {
     q.on_added = [to = added_](const added_rows& rows) { (*to)(rows); };
     running_.push_back(
       std::make_unique<actors::queue_runtime>(system_, std::move(q), pool_));
-    end_->add(running_.back()->supervised_by());
+    end_->add(running_.back()->supervised_by(),
+              running_.back()->steered().handlers);
   }
   // Nothing runs before every queue is here.
   std::vector<actors::notified_queue> queues;

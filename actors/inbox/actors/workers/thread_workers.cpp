@@ -32,14 +32,15 @@ void thread_workers::loop(worker_place& at) {
     --busy_;
     if (std::exchange(at.abandoned, false))
       at.ends.clear();
-    out_->put(at.ends, is_quick() && !line_.empty() ? gathered() : 1);
+    out_->put(at.ends,
+              is_quick() && !draining_ && !line_.empty() ? gathered() : 1);
   }
   leave(at);
 }
 
 bool thread_workers::wait(guard& lock) {
   ++idle_;
-  while (!ending_ && line_.empty()) {
+  while (!ending_ && (draining_ || line_.empty())) {
     changed_.wait(lock);
     waking_ = false;
   }
@@ -129,6 +130,11 @@ void thread_workers::help() {
   call_time_ = std::max<call_length>(call_time_, not_quick);
   if (!line_.empty() && idle_ > 0)
     changed_.notify_one();
+}
+
+void thread_workers::drain() {
+  const std::lock_guard lock{mutex_};
+  draining_ = true;
 }
 
 std::vector<shared_delivery> thread_workers::abandon() {

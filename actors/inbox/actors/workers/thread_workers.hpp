@@ -25,6 +25,7 @@ public:
   std::uint32_t pace(duration within) const override;
   bool gathers() const override;
   void help() override;
+  void drain() override;
   std::vector<delivery_number> take_back() override;
   std::vector<shared_delivery> abandon() override;
 
@@ -44,6 +45,7 @@ private:
   std::uint32_t idle_ = 0;     ///< threads that wait
   std::uint32_t busy_ = 0;     ///< threads that run a call
   bool waking_ = false;        ///< one of those that wait has been told
+  bool draining_ = false;      ///< the line waits to be taken back
   call_length call_time_ = 1s; ///< about, of late; nothing is known at first
   std::uint64_t taken_ = 0;    ///< calls begun
   std::uint64_t seen_ = 0;     ///< of those, at the last `help`

@@ -37,6 +37,9 @@ public:
   /// Whether no call runs, nor will before somebody claims.
   virtual bool is_idle() const { return running() == 0; }
 
+  /// Workers that take their next row by themselves take none from now on.
+  virtual void drain() {}
+
   // Where a handler can be told, these ask calls to end: one delivery's, all,
   // and those that began at `begun` or before.
   virtual void stop(delivery_number, stop_reason) {}

@@ -213,3 +213,16 @@ CAF_TEST(nothing passes after the closing and the nudge is let go) {
   CAF_CHECK_EQUAL(kept.use_count(), 1);
   ends.close();
 }
+
+CAF_TEST(C-290 after a drain no thread takes what waits in the line) {
+  call_results got;
+  std::shared_ptr<thread_workers> workers;
+  const handler drains{[&](const delivery&, context&) {
+    workers->drain();
+    return ack();
+  }};
+  workers = hire<thread_workers>(drains, 1, 1, got.out);
+  workers->run(rows_of(1, 3));
+  CAF_REQUIRE(got.wait_for(1));
+  CAF_CHECK_EQUAL(workers->take_back().size(), 2u);
+}
