@@ -155,7 +155,11 @@ inbox::expected<void> feed(const std::string& url, const std::string& who,
   auto due = steady_clock::now();
   for (std::size_t sent = 0; done && sent < rows.rows();) {
     std::this_thread::sleep_until(due += pace);
-    const auto now = std::min(at_once, rows.rows() - sent);
+    // Rows do not wait for a slow disk: all that are due come together.
+    const auto missed = (steady_clock::now() - due) / pace;
+    due += missed * pace;
+    const auto now = std::min(at_once * static_cast<std::size_t>(1 + missed),
+                              rows.rows() - sent);
     for (std::size_t i = 0; i < now; ++i)
       at.send(sent + i + 1);
     done = adds->run(insert_and_announce(now)).map([](const pg_result&) {});
