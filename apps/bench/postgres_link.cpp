@@ -84,13 +84,9 @@ inbox::expected<void> pg_link::queue(const char* name,
                                      const inbox::statement& s,
                                      const pg_values& with) {
   const pg_arguments a{s, with};
-  const auto sent = name ? PQsendQueryPrepared(link_.get(), name, a.size(),
-                                               a.values(), a.lengths(),
-                                               a.formats(), binary)
-                         : PQsendQueryParams(link_.get(), s.text.c_str(),
-                                             a.size(), nullptr, a.values(),
-                                             a.lengths(), a.formats(), binary);
-  if (sent != 1)
+  if (PQsendQueryPrepared(link_.get(), name, a.size(), a.values(), a.lengths(),
+                          a.formats(), binary)
+      != 1)
     return failed();
   return {};
 }

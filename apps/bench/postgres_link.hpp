@@ -54,8 +54,7 @@ public:
   inbox::expected<void> await_announcement(inbox::duration at_most);
 
   inbox::expected<void> enter_pipeline();
-  /// Queues a prepared statement, or without a name the text of `s`; between
-  /// `enter_pipeline` and `sync`.
+  /// Queues a prepared statement; between `enter_pipeline` and `sync`.
   inbox::expected<void> queue(const char* name, const inbox::statement& s,
                               const pg_values& with);
   /// Ends what was queued, and sends it.

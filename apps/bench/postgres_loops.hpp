@@ -59,8 +59,8 @@ inbox::expected<void> row_lock_pipe1(const pg_loop&, stopwatch&, tally&);
 
 /// The same, and in between a row is added in the transaction: two trips.
 inbox::expected<void> row_lock_with_notes(const pg_loop&, stopwatch&, tally&);
-/// The same with what a handler has: its insert is not prepared, and lies in a
-/// savepoint, so that a failure can be settled without it.
+/// The same with what a handler has: its insert lies in a savepoint, so that a
+/// failure can be settled without it.
 inbox::expected<void> row_lock_as_handler(const pg_loop&, stopwatch&, tally&);
 inline constexpr std::string_view insert_note
   = "INSERT INTO inbox_bench_notes VALUES ($1)";

@@ -38,7 +38,7 @@ inbox::expected<std::vector<std::int64_t>> one_row(pg_hand& hand, tally& rows) {
 }
 
 /// What is written with each row.
-enum class notes { none, prepared, as_handler };
+enum class notes { none, plain, as_handler };
 
 /// One trip: the end of the row under way, if there is one, and the next claim.
 inbox::expected<pg_result> turn(pg_hand& hand, const pg_values& with,
@@ -71,12 +71,11 @@ inbox::expected<pg_result> turn(pg_hand& hand, const pg_values& with,
   });
 }
 
-inbox::expected<void> add_note(pg_hand& hand, const pg_values& with,
-                               notes how) {
+inbox::expected<void> add_note(pg_hand& hand, const pg_values& with) {
   static const inbox::statement note{std::string{insert_note},
                                      {{inbox::placeholder::meaning::id}}};
   auto& on = hand.on;
-  return on.queue(how == notes::prepared ? "note" : nullptr, note, with)
+  return on.queue("note", note, with)
     .and_then([&] { return on.sync(); })
     .and_then([&] { return on.next(); })
     .and_then([&](const pg_result&) { return on.synced(); });
@@ -94,7 +93,7 @@ inbox::expected<void> piped(pg_hand& hand, tally& rows,
       return tl::make_unexpected(claimed.error());
     held = handle(*claimed, rows);
     if (!held.empty() && how != notes::none)
-      if (auto done = add_note(hand, {{}, {}, held}, how); !done)
+      if (auto done = add_note(hand, {{}, {}, held}); !done)
         return done;
   } while (!held.empty());
   return {};
@@ -155,7 +154,7 @@ inbox::expected<void> row_lock_with_notes(const pg_loop& loop, stopwatch& watch,
                                           tally& rows) {
   return run_workers(loop, watch, [&](pg_hand& hand) {
     return hand.on.prepare("note", std::string{insert_note}).and_then([&] {
-      return piped(hand, rows, notes::prepared);
+      return piped(hand, rows, notes::plain);
     });
   });
 }
@@ -165,6 +164,8 @@ inbox::expected<void> row_lock_as_handler(const pg_loop& loop, stopwatch& watch,
   return run_workers(loop, watch, [&](pg_hand& hand) {
     return hand.on.prepare("savepoint", "SAVEPOINT handler")
       .and_then([&] { return hand.on.prepare("release", "RELEASE handler"); })
+      .and_then(
+        [&] { return hand.on.prepare("note", std::string{insert_note}); })
       .and_then([&] { return piped(hand, rows, notes::as_handler); });
   });
 }

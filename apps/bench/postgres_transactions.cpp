@@ -5,7 +5,6 @@
 #include "inbox/delivery/handler_adapt.hpp"
 #include "inbox/postgres/dialect.hpp"
 #include "inbox/postgres/pool.hpp"
-#include "inbox/postgres/pqxx.hpp"
 #include "inbox/postgres/transaction.hpp"
 #include "library.hpp"
 #include "postgres_loops.hpp"
@@ -24,8 +23,7 @@ void serve_with_notes(inbox::service& by,
     inbox::adapt([&rows](std::span<const std::byte>, inbox::context& about,
                          inbox::transaction<inbox::postgres_db>& in) {
       const auto id = *about.id().as_integer();
-      inbox::postgres::run_with(*in, std::string{insert_note},
-                                {std::to_string(id)});
+      inbox::postgres::exec_prepared(in, insert_note, id);
       rows.mark(id);
     }));
 }

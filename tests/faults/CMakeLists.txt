@@ -5,6 +5,7 @@ if(INBOX_POSTGRES)
   inbox_suites(faults_postgres
     SOURCES
       postgres_borrowed_test.cpp
+      postgres_prepared_test.cpp
       postgres_crowd_test.cpp
       postgres_enqueue_announced_test.cpp
       postgres_enqueue_refusals_test.cpp

@@ -3,6 +3,8 @@
 #define CAF_SUITE pooler
 #include "inbox/test/conformance.hpp"
 
+#include "inbox/delivery/handler_adapt.hpp"
+#include "inbox/postgres/transaction.hpp"
 #include "inbox/test/server.hpp"
 
 using namespace inbox;
@@ -92,6 +94,22 @@ CAF_TEST(B47 every outcome works by transaction) {
             });
     INBOX_UNTIL(s, s.count() == 1 && s.rows().at(0).group == "dead");
     CAF_CHECK_EQUAL(s.seen.size(), 3u + 1u + 4 * 2u);
+  }
+}
+
+CAF_TEST(B47 what a handler prepares runs by transaction) {
+  for (const auto form : {cell::postgres_lease, cell::postgres_row_lock}) {
+    by_transaction s{form};
+    s.db().run("CREATE TABLE notes (n int)");
+    s.add_many(40);
+    const auto add = "INSERT INTO " + s.name("notes") + " VALUES ";
+    s.serve(s.queue({.workers = 4, .poll_interval = 20ms}),
+            adapt([add](const std::string&, transaction<postgres_db>& in) {
+              postgres::exec_prepared(in, add + "($1)", 1);
+              postgres::exec_prepared(in, add + "($1 * 10)", 1);
+            }));
+    INBOX_UNTIL(s, s.count() == 0);
+    CAF_CHECK_EQUAL(s.db().count("SELECT sum(n) FROM notes"), 40 * 11);
   }
 }
 

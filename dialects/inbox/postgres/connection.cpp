@@ -71,6 +71,8 @@ connection::connection(address where, session_settings settings,
     session_.on.hide(secret);
 }
 
+connection::~connection() = default;
+
 expected<server_facts> connection::open() {
   const auto until = within(session_.settings.connect_timeout);
   if (auto ok = session_.on.open(parameters_of(where_), until); !ok)
@@ -177,16 +179,22 @@ expected<execution> connection::execute(std::string_view text,
   return execution{std::move(*rows), affected_by(result->get())};
 }
 
+expected<void> connection::deallocate() {
+  if (session_.statements.is_named())
+    if (auto ok = session_.on.ask("DEALLOCATE ALL", session_.until()); !ok)
+      return tl::make_unexpected(ok.error());
+  session_.statements.forget_all();
+  lent_.reset();
+  return {};
+}
+
 expected<result_ptr> connection::send(std::string_view text,
                                       std::span<const value> values) {
   if (values.empty())
     return session_.on.run(std::string{text}.c_str(), session_.until());
-  if (session_.statements.size() >= most_prepared) {
-    if (session_.statements.is_named())
-      if (auto ok = session_.on.run("DEALLOCATE ALL", session_.until()); !ok)
-        return ok;
-    session_.statements.forget_all();
-  }
+  if (session_.statements.size() >= most_prepared)
+    if (auto ok = deallocate(); !ok)
+      return tl::make_unexpected(ok.error());
   auto result = send_prepared(text, values);
   // A stale statement was refused before it ran, and so it is sent once more.
   // Within a transaction that would be of no use, since it has failed with the
@@ -248,7 +256,20 @@ expected<void> connection::commit() {
 }
 
 std::unique_ptr<lent_client> connection::lend() {
-  return std::make_unique<pqxx_client>(session_.on);
+  if (lent_ && lent_->is_in_doubt())
+    if (const auto done = deallocate(); !done) {
+      session_.on.lose(done.error());
+      return nullptr;
+    }
+  try {
+    if (!lent_)
+      lent_ = std::make_unique<lent_session>(session_.on,
+                                             session_.statements.is_named());
+    return std::make_unique<pqxx_client>(session_.on, *lent_);
+  } catch (const std::exception&) { // libpqxx 6 reads from the socket at once
+    session_.on.broken();
+    return nullptr;
+  }
 }
 
 std::unique_ptr<handler_client> connection::serve_handlers() {

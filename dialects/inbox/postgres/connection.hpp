@@ -11,6 +11,8 @@
 
 namespace inbox::postgres {
 
+class lent_session;
+
 /// One session with a Postgres server over libpq. It prepares each statement
 /// once, sends values in their binary form, and a trip's statements without
 /// waiting for each answer. It speaks UTC and UTF-8, and works at READ
@@ -19,6 +21,7 @@ class connection final : public inbox::connection {
 public:
   connection(address where, session_settings settings,
              shared_pooling through = std::make_shared<pooling>());
+  ~connection() override;
 
   expected<server_facts> open() override;
   expected<void> prepare(const shared_statements& statements) override;
@@ -49,6 +52,8 @@ public:
   link& lent() noexcept { return session_.on; }
 
 private:
+  /// Gives up all that is prepared, by handlers too.
+  expected<void> deallocate();
   expected<result_ptr> send(std::string_view text,
                             std::span<const value> values);
   expected<result_ptr> send_prepared(std::string_view text,
@@ -57,6 +62,7 @@ private:
   address where_;
   shared_pooling through_;
   session session_;
+  std::unique_ptr<lent_session> lent_; ///< null until a handler needs it
 };
 
 } // namespace inbox::postgres

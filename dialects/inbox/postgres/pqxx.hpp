@@ -1,7 +1,7 @@
 #pragma once
 
 // The seam over libpqxx's versions: everything that differs between 6 and 7 is
-// said here and in pqxx.cpp, and branched on nowhere else.
+// said here and in pqxx.cpp, but for one call in the installed transaction.hpp.
 
 #include <optional>
 #include <string>

@@ -109,7 +109,7 @@ private:
                                      on_.until());
             !undone)
           return tl::make_unexpected(undone.error());
-      steps.push_back({.text = sql::after_handler(what)});
+      steps.push_back(on_.command(sql::after_handler(what)));
     }
     const auto& first = request_.settlements.front();
     const value_view id[] = {first.id.view()};
@@ -121,7 +121,7 @@ private:
                          : add_batches(steps);
     if (!added)
       return tl::make_unexpected(added.error());
-    steps.push_back({.text = "COMMIT"});
+    steps.push_back(on_.command("COMMIT"));
     return steps;
   }
 
@@ -176,11 +176,22 @@ private:
 
   expected<segment> opened_claim() {
     // The statements would not have been built for an opening that is not ours.
-    begin_ = dialect{}.begin(set_.description()).value_or("BEGIN");
+    if (begin_.empty())
+      begin_ = dialect{}.begin(set_.description()).value_or("BEGIN");
+    prepare_commands();
     auto steps = claim_steps(on_, request_, now_, begin_, room_.get());
     if (steps && is_lent_)
-      steps->push_back({.text = sql::before_handler});
+      steps->push_back(on_.command(sql::before_handler));
     return steps;
+  }
+
+  /// Spares the server parsing them for each row. One that is refused is sent
+  /// as a text.
+  void prepare_commands() {
+    const std::string_view all[] = {begin_, "COMMIT", sql::before_handler,
+                                    sql::after_handler(event::ack)};
+    if (on_.statements.is_named() && !on_.on.is_lost())
+      on_.statements.prepare({all, is_lent_ ? 4U : 2U}, on_.until());
   }
 
   void settle(const segment& steps, const segment_result& came) {

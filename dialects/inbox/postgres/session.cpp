@@ -134,9 +134,9 @@ expected<segment> claim_steps(session& on, const trip& request, time_point now,
   const auto& set = *request.statements;
   const auto& [number, limit, since] = *request.claim;
   segment steps{room};
-  steps.reserve(2);
+  steps.reserve(3);
   if (!opened_by.empty())
-    steps.push_back({.text = opened_by});
+    steps.push_back(on.command(opened_by));
   const sql::bindings with{.of = set.of(),
                            .now = now,
                            .lease_end = lease_end(now, set.of().settings.lease),

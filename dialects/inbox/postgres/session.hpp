@@ -29,6 +29,11 @@ struct session {
 
   /// The prepared form of a text, which is prepared now if it is not yet.
   expected<const prepared*> known(std::string_view text);
+
+  /// A text without values, such as COMMIT, by its name if it has one.
+  step command(std::string_view text) const {
+    return {text, statements.find(text)};
+  }
 };
 
 /// The step that due times are rounded up to, as the type of their column says

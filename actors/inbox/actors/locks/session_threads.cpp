@@ -153,7 +153,12 @@ bool session_threads::call(session_work& work,
     at.rows = std::move(rows);
     at.begin(now());
   }
-  call_handler(at);
+  if (work.is_lent() && !at.client)
+    at.ends.push_back({at.rows.front()->number(),
+                       refuse(errc::not_started, "its session was lost"),
+                       stop_reason::none});
+  else
+    call_handler(at);
   auto ends = std::exchange(at.ends, {});
   loan.end(ends.front());
   {
