@@ -88,6 +88,22 @@ CONFORMANCE("C-262", "a row that comes late is found while others keep coming") 
   }());
 }
 
+CONFORMANCE("C-262", "a wake is not lost while another claim hides its row") {
+  if (!is_mariadb(where) || is_advisory(where))
+    return;
+  stand s{where};
+  auto& served = s.serve(s.queue({.poll_interval = 1h}), ack());
+  INBOX_UNTIL(s, s.figures(served).empty_claims == 1);
+  s.add();
+  const auto neighbour = s.client();
+  neighbour->run("BEGIN");
+  neighbour->count("SELECT id FROM jobs FOR UPDATE");
+  served.wake("emails");
+  INBOX_UNTIL(s, s.figures(served).empty_claims >= 3);
+  neighbour->run("ROLLBACK");
+  INBOX_UNTIL(s, s.seen.size() == 1);
+}
+
 CONFORMANCE("C-263", "rows written by hand wait for the poll or a wake") {
   calls others;
   stand s{where};

@@ -144,7 +144,7 @@ CONFORMANCE("B37", "a lost listener comes back and has every queue look") {
              "WHERE query LIKE 'LISTEN%' AND application_name = '"
              + s.place_name() + "'");
   INBOX_UNTIL(s, s.count() == 0);
-  CAF_CHECK_EQUAL(s.logged("not listening", log_level::warning), 1u);
+  INBOX_UNTIL(s, s.logged("not listening", log_level::warning) == 1);
   INBOX_UNTIL(s, served.snapshot().listener_connected);
   s.add();
   announce(s, "emails");

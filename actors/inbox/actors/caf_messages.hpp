@@ -86,12 +86,12 @@ using service_messages = message_list<
   struct close_session, struct credit, struct do_job, struct drain,
   struct drain_work, struct end_loan, struct finish, struct hold, struct leave,
   struct leases_lost, struct lent, struct not_lent, struct open_session,
-  struct poll, struct pool_tick, struct row_cancelled, struct run_job,
-  struct run_trip, struct run_trips, struct serve_by, struct served_rows,
-  struct session_news, struct session_opened, struct session_over,
-  struct settle_now, struct settled_rows, struct supervise, struct tick,
-  struct trip_done, struct wake, struct want, struct withdraw, struct work,
-  struct worker_free>;
+  struct poll, struct pool_tick, struct recall, struct repaid,
+  struct row_cancelled, struct run_job, struct run_trip, struct run_trips,
+  struct serve_by, struct served_rows, struct session_news,
+  struct session_opened, struct session_over, struct settle_now,
+  struct settled_rows, struct supervise, struct tick, struct trip_done,
+  struct wake, struct want, struct withdraw, struct work, struct worker_free>;
 
 /// A message that never leaves its process carries `using local = void;`.
 template <class T>

@@ -51,8 +51,9 @@ public:
   expected<look_statements> look(const subscription& s) const override;
   expected<record_statements> records(const table& t) const override;
 
-  /// InnoDB also locks the row behind those that a claim takes, for as long as
-  /// the statement runs.
+  /// InnoDB also locks the index entry behind the rows that a short claim
+  /// takes, until its transaction ends. It may be the first row of the next
+  /// group.
   bool claims_pass_over_free_rows(const table&) const noexcept override {
     return true;
   }

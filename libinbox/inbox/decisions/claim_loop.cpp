@@ -61,7 +61,7 @@ void claim_loop::on_drain() noexcept {
 }
 
 std::optional<claim_order> claim_loop::order_beside() noexcept {
-  if (beside_ != 0 || credit_ == 0 || paused_ || draining_
+  if (beside_ != 0 || credit_ == 0 || recalled_ || paused_ || draining_
       || mood_ == mood::resting)
     return std::nullopt;
   beside_ = ++claims_;
@@ -73,6 +73,8 @@ std::optional<claim_order> claim_loop::order_beside() noexcept {
 claim_loop::step claim_loop::next() noexcept {
   if (draining_)
     return stop_once();
+  if (recalled_)
+    return repay();
   if (paused_)
     return step::none;
   if (woken_ && mood_ == mood::quiet)
@@ -116,6 +118,14 @@ void claim_loop::end_claim(const claim_order& order,
   const auto paid = std::min(extra, credit_);
   credit_ -= paid;
   owed_ += extra - paid;
+}
+
+claim_loop::step claim_loop::repay() noexcept {
+  if (in_flight_ > 0 || beside_ != 0)
+    return step::none;
+  recalled_ = false;
+  credit_ = owed_ = 0;
+  return step::repay;
 }
 
 claim_loop::step claim_loop::stop_once() noexcept {

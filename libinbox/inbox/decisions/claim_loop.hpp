@@ -21,6 +21,7 @@ public:
     none,  ///< Wait for the next event.
     claim, ///< Send `order()`.
     sleep, ///< Arm the timer for `wait_time()`; it replaces an armed one.
+    repay, ///< The credit that was recalled is gone, and nothing is in flight.
     stop,  ///< Nothing is in flight and nothing will be; said once.
   };
 
@@ -34,6 +35,8 @@ public:
   explicit claim_loop(settings s) noexcept;
 
   void on_credit(std::uint32_t freed) noexcept;
+  /// All credit is taken back. None is given until the loop has said `repay`.
+  void on_recall() noexcept { recalled_ = true; }
   /// Rows may have become due: by an insert, or by a retry of our own.
   void on_wake() noexcept;
   /// The timer armed last has fired; one it replaced must not report.
@@ -74,6 +77,7 @@ private:
   void begin_claim() noexcept;
   void after_claim(bool is_full) noexcept;
   void end_claim(const claim_order& order, std::uint32_t rows) noexcept;
+  step repay() noexcept;
   step stop_once() noexcept;
 
   settings settings_;
@@ -87,6 +91,7 @@ private:
   mood mood_ = mood::probing;
   bool woken_ = false;
   bool arm_ = false; ///< `next` has to ask for the timer
+  bool recalled_ = false;
   bool paused_ = false;
   bool draining_ = false;
   bool stopped_ = false; ///< `next` has said so

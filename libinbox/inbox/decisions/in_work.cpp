@@ -18,7 +18,8 @@ void in_work::add(shared_delivery d) {
     behind_.insert(number);
 }
 
-std::vector<in_work::step> in_work::next(std::uint32_t room, instant now) {
+std::vector<in_work::step> in_work::next(std::uint32_t room, instant now,
+                                         bool more_may_come) {
   std::vector<step> steps;
   if (watched_ && now >= watch_ends_)
     watched_.reset();
@@ -45,15 +46,15 @@ std::vector<in_work::step> in_work::next(std::uint32_t room, instant now) {
   }
   waiting_.erase(stays, at);
   if (suspect && running_ < settings_.workers)
-    start_alone(*suspect, now, steps);
+    start_alone(*suspect, now, more_may_come, steps);
   return steps;
 }
 
 void in_work::start_alone(delivery_number suspect, instant now,
-                          std::vector<step>& steps) {
+                          bool more_may_come, std::vector<step>& steps) {
   release_all_but(suspect, steps);
   // What is released counts as held until that is written.
-  clearing_ = leaving_ > 0;
+  clearing_ = leaving_ > 0 || more_may_come;
   if (clearing_)
     return;
   waiting_.clear();

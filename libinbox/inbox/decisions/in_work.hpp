@@ -22,9 +22,9 @@ namespace inbox {
 /// those before it are settled, and keeps no other key out (C-235). A row that
 /// came back without this process having retried it is suspected of having
 /// killed a process: when its turn comes, the rows waiting beside it are
-/// released first, and until it has run for `watch` or ended nothing else
-/// starts and nothing is claimed, so that its crashes do not take its
-/// neighbours to the cap. Rows that run already go on.
+/// released first, as are those of claims under way, and until it has run for
+/// `watch` or ended nothing else starts and nothing is claimed, so that its
+/// crashes do not take its neighbours to the cap. Rows that run already go on.
 ///
 /// A delivery handed to the workers counts as running, though it may still
 /// wait in their line; `put_back` takes it out of there again.
@@ -66,7 +66,12 @@ public:
   void add(shared_delivery d);
 
   /// What to do now, when the workers take `room` more; every step is taken.
-  std::vector<step> next(std::uint32_t room, instant now);
+  /// @param more_may_come claims are under way, or allowed.
+  std::vector<step> next(std::uint32_t room, instant now,
+                         bool more_may_come = false);
+
+  /// A suspect waits to be alone.
+  bool is_clearing() const noexcept { return clearing_; }
 
   /// The workers had not started it and gave it back; it waits again, in its
   /// place. One that does not run is ignored.
@@ -129,7 +134,7 @@ private:
   void follow(const delivery& d);
   /// Releases all that waits but `stays`; none stays for 0.
   void release_all_but(delivery_number stays, std::vector<step>& steps);
-  void start_alone(delivery_number suspect, instant now,
+  void start_alone(delivery_number suspect, instant now, bool more_may_come,
                    std::vector<step>& steps);
   /// @param next what the row reports when it comes back.
   void remember(const delivery& d, std::uint64_t next);

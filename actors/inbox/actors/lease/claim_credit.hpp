@@ -1,6 +1,7 @@
 #pragma once
 
 #include <algorithm>
+#include <utility>
 
 #include "inbox/actors/workers/workers.hpp"
 #include "inbox/decisions/claim_ahead.hpp"
@@ -30,6 +31,17 @@ public:
     out_ -= std::min(out_, static_cast<std::uint32_t>(rows));
   }
 
+  /// The claimer may still bring rows.
+  bool is_out() const noexcept { return out_ > 0 || is_recalled_; }
+  /// @returns whether the claimer has to be asked for what it has; once.
+  bool recall() noexcept {
+    return out_ > 0 && !std::exchange(is_recalled_, true);
+  }
+  void on_repaid() noexcept {
+    out_ = 0;
+    is_recalled_ = false;
+  }
+
   /// What the handlers finish while a claim is under way.
   std::uint32_t soon(const worker_line& line) const {
     return std::min(line.pace(claim_time), 2 * ahead_.target());
@@ -40,7 +52,7 @@ public:
   std::uint32_t give(std::size_t in_hand, std::uint32_t soon) noexcept {
     const auto goal = ahead_.target() + soon;
     const auto have = static_cast<std::uint32_t>(in_hand) + out_;
-    if (have >= goal)
+    if (have >= goal || is_recalled_)
       return 0;
     const auto missing = goal - have;
     if (missing < std::min(goal / 2, ahead_.target()) && have > least_)
@@ -61,6 +73,7 @@ private:
   std::uint32_t least_;
   claim_ahead ahead_;
   std::uint32_t out_ = 0; ///< given, and not come back with rows
+  bool is_recalled_ = false;
 };
 
 } // namespace inbox::actors

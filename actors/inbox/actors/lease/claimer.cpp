@@ -1,5 +1,6 @@
 #include "inbox/actors/lease/claimer.hpp"
 
+#include "inbox/actors/lease/later_looks.hpp"
 #include "inbox/actors/lease/wake_delay.hpp"
 
 namespace inbox::actors {
@@ -27,8 +28,10 @@ public:
     settings_ = std::move(settings);
     carrier_ = std::move(carrier);
     loop_.emplace(settings_.loop);
+    later_ = later_looks{settings_.second_look};
     return {
       [this](credit c) { on_credit(c); },
+      [this](const recall& r) { on_recall(r); },
       [this](wake) { on_wake(); },
       [this](announced) { on_announced(); },
       [this](poll p) { on_poll(p); },
@@ -45,13 +48,17 @@ private:
     follow();
   }
 
+  void on_recall(const recall& r) {
+    creditor_ = r.asks;
+    loop_->on_recall();
+    follow();
+  }
+
   void on_wake() {
-    look();
-    if (settings_.second_look <= duration::zero()
-        || std::exchange(looks_again_, true))
-      return;
-    tell_after(self_, claimer{self_}, settings_.second_look,
-               poll{second_look_timer});
+    later_.on_wake(loop_->order().number);
+    mark_.drop();
+    loop_->on_wake();
+    follow();
   }
 
   void on_announced() {
@@ -59,7 +66,7 @@ private:
     if (wait == duration::zero())
       look_for_announced();
     else if (wait)
-      tell_after(self_, claimer{self_}, *wait, poll{announced_timer});
+      tell_after(self_, claimer{self_}, *wait, poll{poll::timer::announced});
   }
 
   void look_for_announced() {
@@ -67,51 +74,45 @@ private:
     on_wake();
   }
 
-  void look() {
-    mark_.drop();
-    loop_->on_wake();
-    follow();
+  void on_poll(poll p) {
+    switch (p.which) {
+      case poll::timer::sleep: return on_slept();
+      case poll::timer::announced: return look_for_announced();
+      case poll::timer::below: looks_below_ = false; return follow();
+    }
   }
 
-  void on_poll(poll p) {
-    if (p.timer == second_look_timer) {
-      looks_again_ = false;
-      return look();
-    }
-    if (p.timer == announced_timer)
-      return look_for_announced();
-    if (p.timer == below_timer) {
-      looks_below_ = false;
-      return follow();
-    }
-    if (p.timer != timer_)
+  void on_slept() {
+    armed_.pop_back();
+    if (!sleeps_until_)
       return;
-    armed_.reset();
-    if (steady_now(self_) < sleeps_until_) {
-      arm();
-      return;
-    }
+    if (steady_now(self_) < *sleeps_until_)
+      return arm();
+    sleeps_until_.reset();
+    if (loop_->is_quiet())
+      later_.on_timer();
     loop_->on_timer();
     follow();
   }
 
   void sleep() {
     auto wait = loop_->wait_time();
-    if (loop_->is_quiet() && settings_.watch->is_kept)
-      wait = std::max(wait, own_look);
+    if (loop_->is_quiet())
+      wait = later_.shorten(settings_.watch->is_kept ? std::max(wait, own_look)
+                                                     : wait);
     sleeps_until_ = steady_now(self_) + wait;
     arm();
   }
 
-  /// Keeps one message under way: CAF holds a delayed one until its time, so
-  /// a new one for each wake would pile up. One that fires early is armed
-  /// again for the rest.
+  /// Sends a message only when none is under way that comes in time: CAF holds
+  /// a delayed one until then, so a new one for each wake would pile up. One
+  /// that comes early is armed again for the rest.
   void arm() {
-    if (armed_ && *armed_ <= sleeps_until_)
+    if (!armed_.empty() && armed_.back() <= *sleeps_until_)
       return;
-    armed_ = sleeps_until_;
-    tell_after(self_, claimer{self_}, sleeps_until_ - steady_now(self_),
-               poll{++timer_});
+    armed_.push_back(*sleeps_until_);
+    tell_after(self_, claimer{self_}, *sleeps_until_ - steady_now(self_),
+               poll{poll::timer::sleep});
   }
 
   void on_drain() {
@@ -123,6 +124,7 @@ private:
   void on_claimed(const claimed& c) {
     pace_.end(c.order.number, c.since, steady_now(self_));
     delay_.on_claimed(c.rows > 0);
+    later_.on_claimed(c.order.number, c.rows > 0);
     mark_.on_claimed(c.order, c.rows >= c.asked, c.first_due, c.rows);
     loop_->on_claimed(c.order, c.asked, c.rows);
     if (c.is_last)
@@ -192,7 +194,8 @@ private:
     if (!mark_.wants_look(now))
       return;
     if (pace_.next() > now && !std::exchange(looks_below_, true))
-      tell_after(self_, claimer{self_}, *pace_.next() - now, poll{below_timer});
+      tell_after(self_, claimer{self_}, *pace_.next() - now,
+                 poll{poll::timer::below});
     if (!pace_.is_due(now))
       return;
     if (!looks_beside())
@@ -218,28 +221,26 @@ private:
         claim(loop_->order(), !looks_beside());
         return true;
       case claim_loop::step::sleep: sleep(); return true;
+      case claim_loop::step::repay:
+        tell(self_, std::exchange(creditor_, creditor{}), repaid{});
+        return true;
       case claim_loop::step::stop: self_->quit(); return false;
     }
     return false;
   }
 
-  // Timers beside the poll's, whose numbers begin with 1.
-  static constexpr std::uint64_t second_look_timer = 0;
-  static constexpr auto announced_timer = ~std::uint64_t{0};
-  static constexpr auto below_timer = announced_timer - 1;
-
   claimer::pointer self_;
   claimer_settings settings_;
-  bool looks_again_ = false; ///< a second look is on its way
+  creditor creditor_; ///< waits to be repaid
+  later_looks later_;
   wake_delay delay_;
   claim_carrier carrier_;
   std::optional<claim_loop> loop_;
   low_water_mark mark_;
   look_pace pace_;
   bool looks_below_ = false; ///< the timer for it is armed
-  instant sleeps_until_{};
-  std::optional<instant> armed_; ///< when the poll's timer fires
-  std::uint64_t timer_ = 0;      ///< its number
+  std::optional<instant> sleeps_until_;
+  std::vector<instant> armed_; ///< when its timers fire, the next one last
   burst failures_;
   std::set<errc> told_; ///< of the failures that follow one another
 };

@@ -16,7 +16,7 @@ struct claimer_settings {
   claim_loop::settings loop;
   bool marks = false; ///< claims can begin at a mark
   /// How long after a wake a claim looks again; zero: never. See
-  /// `dialect::claims_pass_over_free_rows`.
+  /// `later_looks`.
   duration second_look{};
   log_sink log;
   std::shared_ptr<queue_counters> counters;

@@ -99,7 +99,8 @@ bool lease_flow::start(instant now) {
 }
 
 bool lease_flow::start_some(instant now, bool& began) {
-  const auto steps = rows_.next(line_->room(credit_.soon(*line_)), now);
+  const auto steps = rows_.next(line_->room(credit_.soon(*line_)), now,
+                                credit_.is_out());
   std::vector<shared_delivery> starting;
   starting.reserve(steps.size());
   for (const auto& step : steps) {

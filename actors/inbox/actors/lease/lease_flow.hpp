@@ -52,6 +52,10 @@ public:
   std::vector<settlement> take_ends() { return endings_.take(); }
   /// Rows that the claimer may take beside those it was told of.
   std::uint32_t take_credit();
+  /// Whether the claimer's credit has to be recalled now. It would claim the
+  /// rows again that were released for a suspect's sake.
+  bool take_recall() { return rows_.is_clearing() && credit_.recall(); }
+  void on_repaid() noexcept { credit_.on_repaid(); }
 
   /// When rows may start although nothing is reported.
   std::optional<instant> next_due() const;

@@ -21,6 +21,20 @@ struct credit {
   std::uint32_t rows = 0;
 };
 
+/// The claimer has no credit left, and the rows of all its claims have arrived.
+struct repaid {
+  using local = void;
+};
+
+/// Whoever gives credit: the supervisor.
+using creditor = interface<caf::result<void>(repaid)>;
+
+/// All credit is taken back.
+struct recall {
+  using local = void;
+  creditor asks;
+};
+
 /// A producer added a row: look now, ahead of the poll.
 struct wake {
   using local = void;
@@ -32,10 +46,14 @@ struct announced {
   using local = void;
 };
 
-/// The armed timer has passed. A stale one carries an old number.
+/// One of the claimer's timers has passed.
 struct poll {
   using local = void;
-  std::uint64_t timer = 0;
+  enum class timer : std::uint8_t {
+    sleep,     ///< of a queue that is quiet, or rests
+    announced, ///< others have had their chance
+    below,     ///< a look below the mark is due
+  } which;
 };
 
 /// Claim nothing more.
@@ -71,11 +89,11 @@ struct worker_free {
 };
 
 /// Takes due rows of one table into work, never more than there is credit.
-using claimer
-  = interface<caf::result<void>(credit), caf::result<void>(wake),
-              caf::result<void>(announced), caf::result<void>(poll),
-              caf::result<void>(drain), caf::result<void>(claimed),
-              caf::result<void>(claim_failed), caf::result<void>(worker_free)>;
+using claimer = interface<
+  caf::result<void>(credit), caf::result<void>(recall), caf::result<void>(wake),
+  caf::result<void>(announced), caf::result<void>(poll),
+  caf::result<void>(drain), caf::result<void>(claimed),
+  caf::result<void>(claim_failed), caf::result<void>(worker_free)>;
 
 /// A claim to make, and who waits for its count.
 struct want {
@@ -157,10 +175,10 @@ struct begin;
 /// Owns the deliveries in work and the workers.
 using supervisor
   = interface<caf::result<void>(begin), caf::result<void>(arrived),
-              caf::result<void>(calls_ended), caf::result<void>(settled_rows),
-              caf::result<void>(served_rows), caf::result<void>(leases_lost),
-              caf::result<void>(row_cancelled), caf::result<void>(supervise),
-              caf::result<void>(drain_work)>;
+              caf::result<void>(repaid), caf::result<void>(calls_ended),
+              caf::result<void>(settled_rows), caf::result<void>(served_rows),
+              caf::result<void>(leases_lost), caf::result<void>(row_cancelled),
+              caf::result<void>(supervise), caf::result<void>(drain_work)>;
 
 // -- 3. the end of a delivery -------------------------------------------------
 

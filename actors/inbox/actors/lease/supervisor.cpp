@@ -29,6 +29,10 @@ public:
     return {
       [this](begin& b) { on_begin(b); },
       [this](arrived& a) { on_arrived(a); },
+      [this](repaid) {
+        rows_->on_repaid();
+        advance();
+      },
       [this](calls_ended) {
         rows_->collect(now());
         advance();
@@ -80,6 +84,8 @@ private:
   void feed() {
     if (rows_->start(now()))
       watch_calls();
+    if (rows_->take_recall())
+      tell(self_, parts_.claimer, recall{creditor{supervisor{self_}}});
     if (auto ends = rows_->take_ends(); !ends.empty())
       tell(self_, parts_.leaseholder, finish{std::move(ends)});
     watch_waits();

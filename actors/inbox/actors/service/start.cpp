@@ -6,7 +6,7 @@ namespace inbox {
 
 namespace {
 
-/// Longer than a claim's statement runs.
+/// Longer than a claim mostly takes.
 constexpr duration second_look = 20ms;
 
 bool is_served_by(const subscription& queue, const added_rows& rows) {

@@ -45,6 +45,7 @@ supervisor spawn_recorder(caf::actor_system& sys, supervisor_log& to) {
     [](supervisor::pointer, supervisor_log* log) -> supervisor::behavior_type {
       return {[](const begin&) {},
               [](const arrived&) {},
+              [log](repaid) { ++log->repayments; },
               [](calls_ended) {},
               [log](const settled_rows& s) { log->written.push_back(s); },
               [log](const served_rows& s) { append(log->back, s.back); },
@@ -75,6 +76,7 @@ claimer spawn_recorder(caf::actor_system& sys, claimer_log& to) {
   return sys.spawn(
     [](claimer::pointer self, claimer_log* log) -> claimer::behavior_type {
       return {[log](credit c) { log->credits.push_back(c.rows); },
+              [log](const recall&) { ++log->recalls; },
               [log](wake) { ++log->wakes; },
               [](announced) {},
               [](poll) {},

@@ -24,6 +24,7 @@ struct supervisor_log {
   std::vector<actors::settled_rows> written;
   std::vector<settlement> back; ///< of rows in the queue again
   std::vector<delivery_number> lost;
+  int repayments = 0;
 };
 
 struct settler_log {
@@ -32,6 +33,7 @@ struct settler_log {
 
 struct claimer_log {
   std::vector<std::uint32_t> credits;
+  int recalls = 0;
   int wakes = 0;
   std::vector<actors::claimed> counts;
   std::vector<actors::claim_failed> failures;

@@ -3,6 +3,7 @@
 
 #include "claimer_fixture.hpp"
 #include "inbox/actors/lease/wake_delay.hpp"
+#include "inbox/test/recorders.hpp"
 
 using namespace inbox;
 using namespace inbox::actors;
@@ -103,17 +104,51 @@ CAF_TEST(C-115 a failed claim is tried again whoever looks) {
 CAF_TEST(C-262 where claims may pass over a free row one looks again) {
   second_look = 20ms;
   start({.poll_interval = 1h});
-  send(claims, credit{5});
+  send(claims, credit{500});
   answer(0);
+  for (int wakes = 0; wakes < 100; ++wakes) {
+    send(claims, wake{});
+    answer(1);
+    advance(19ms);
+    CAF_CHECK(heard.wants.empty());
+    advance(11ms);
+    answer(0);
+    advance(1s);
+    CAF_CHECK(heard.wants.empty()); // once for each wake
+  }
+  CAF_CHECK(timers() <= 2);
+}
+
+CAF_TEST(C-262 it looks less and less often until the row of a wake is found) {
+  second_look = 20ms;
+  start({.poll_interval = 1h});
   send(claims, wake{});
+  send(claims, credit{5});
+  for (const auto wait : {20ms, 80ms, 320ms, 1280ms}) {
+    answer(0);
+    advance(wait - 1ms);
+    CAF_CHECK(heard.wants.empty());
+    advance(wait / 2 + 1ms);
+  }
+  answer(1);
+  advance(10s);
   answer(0);
-  advance(19ms);
+  advance(59min);
   CAF_CHECK(heard.wants.empty());
-  advance(1ms);
-  CAF_REQUIRE_EQUAL(heard.wants.size(), 1u);
-  answer(0);
-  advance(1min);
-  CAF_CHECK(heard.wants.empty()); // once for each wake
+}
+
+CAF_TEST(B27 recalled credit is repaid once no claim is under way) {
+  test::supervisor_log told;
+  start({});
+  send(claims, credit{5});
+  send(claims, recall{creditor{keep(test::spawn_recorder(sys, told))}});
+  send(claims, wake{});
+  CAF_CHECK_EQUAL(told.repayments, 0);
+  answer(1);
+  CAF_CHECK_EQUAL(told.repayments, 1);
+  CAF_CHECK(heard.wants.empty());
+  send(claims, credit{2});
+  CAF_CHECK_EQUAL(take().order.limit, 2u); // the wake is not forgotten
 }
 
 CAF_TEST(C-262 a wake that comes during a claim is answered by another) {
