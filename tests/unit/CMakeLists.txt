@@ -145,6 +145,7 @@ if(INBOX_VIRTUAL_TIME)
   inbox_suites(unit_actors
     SOURCES
       actors/lease/claimer_marks_test.cpp
+      actors/lease/claim_credit_test.cpp
       actors/lease/claimer_test.cpp
       actors/lease/leaseholder_test.cpp
       actors/lease/settler_test.cpp

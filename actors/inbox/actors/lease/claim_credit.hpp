@@ -47,7 +47,7 @@ public:
     return std::min(line.pace(claim_time), 2 * ahead_.target());
   }
 
-  /// What to give so that the rows in hand and the credit reach the goal; zero
+  /// What to give so that the rows in hand and the credit near the goal; zero
   /// for less than a good claim while every worker has work.
   std::uint32_t give(std::size_t in_hand, std::uint32_t soon) noexcept {
     const auto goal = ahead_.target() + soon;
@@ -57,8 +57,9 @@ public:
     const auto missing = goal - have;
     if (missing < std::min(goal / 2, ahead_.target()) && have > least_)
       return 0;
-    out_ += missing;
-    return missing;
+    const auto given = in_full_claims(missing);
+    out_ += given;
+    return given;
   }
 
   /// Rows beyond the ceiling: the handlers became slow while claims were under
@@ -69,6 +70,13 @@ public:
 
 private:
   static constexpr duration claim_time = 5ms; ///< about
+
+  /// A few rows beyond full claims would cost a trip and a commit of their own.
+  /// They are left out unless there are workers for all of the prefetch.
+  std::uint32_t in_full_claims(std::uint32_t rows) const noexcept {
+    const auto full = ahead_.most();
+    return full > least_ && rows > full ? rows - rows % full : rows;
+  }
 
   std::uint32_t least_;
   claim_ahead ahead_;
