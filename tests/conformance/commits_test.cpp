@@ -1,6 +1,9 @@
 #define CAF_SUITE conformance_commits
 #include "inbox/test/conformance.hpp"
 
+#include <algorithm>
+#include <thread>
+
 #include <caf/actor_system_config.hpp>
 #include <caf/behavior.hpp>
 #include <caf/event_based_actor.hpp>
@@ -43,6 +46,23 @@ bool shares_a_commit(cell where) {
 CONFORMANCE("C-221", "single rows share a commit, for ten milliseconds at most") {
   // A busy machine may take that long for the first row alone.
   CAF_CHECK(eventually([&] { return shares_a_commit(where); }));
+}
+
+CONFORMANCE("C-221", "rows that a commit had no time for are the next to run") {
+  std::vector<std::int64_t> ran; // by the one worker
+  stand s{where};
+  for (int n = 0; n < 20; ++n)
+    s.add({.due_in = -1min * (20 - n)});
+  s.serve(s.queue({.workers = 1, .commit_every = 10, .poll_interval = 1h}),
+          [&](const call& c, context&) {
+            if (ran.empty())
+              std::this_thread::sleep_for(20ms);
+            ran.push_back(c.id);
+            return ack();
+          });
+  INBOX_UNTIL(s, s.count() == 0);
+  CAF_CHECK_EQUAL(ran.size(), 20u);
+  CAF_CHECK(std::ranges::is_sorted(ran));
 }
 
 CONFORMANCE("C-221", "most rows of a table end together while one is in work") {

@@ -10,7 +10,8 @@ namespace {
 constexpr std::uint32_t most_marked = 63;
 constexpr duration longest_marked = 250ms;
 
-/// How many rows the mark stays behind.
+/// How many rows the mark stays behind. After full claims of as many it follows
+/// at once, since each claim would pay for the dead entries in between.
 constexpr std::uint32_t distance = 100;
 
 } // namespace
@@ -19,6 +20,8 @@ std::optional<time_point> low_water_mark::begin(std::uint64_t claim,
                                                 instant now,
                                                 bool may_look) noexcept {
   begun_ = claim;
+  if (!may_look) // then a late row would wait long below the mark
+    backlog_ = 0;
   if (mark_ && !(may_look && is_doubtful(now))) {
     ++marked_;
     return mark_;
@@ -37,6 +40,7 @@ bool low_water_mark::is_doubtful(instant now) const noexcept {
 void low_water_mark::on_claimed(const claim_order& order, bool is_full,
                                 std::optional<time_point> first_due,
                                 std::uint32_t rows) noexcept {
+  backlog_ = is_full ? backlog_ + order.limit : 0;
   if (!is_full || !first_due)
     drop();
   if (!first_due || order.number <= stale_)
@@ -52,13 +56,19 @@ void low_water_mark::on_claimed(const claim_order& order, bool is_full,
   follow(*first_due, is_full ? order.limit : rows);
 }
 
+void low_water_mark::lower(std::optional<time_point> due) noexcept {
+  mark_ = std::min(mark_, due);
+  next_.reset();
+  stale_ = begun_;
+}
+
 /// A row below the mark was late, and is taken: nothing is behind it.
 void low_water_mark::follow(time_point due, std::uint32_t rows) noexcept {
   if (mark_ && due < *mark_)
     return;
   next_ = std::min(next_.value_or(due), due);
   passed_ += rows;
-  if (mark_ && passed_ < distance)
+  if (mark_ && passed_ < distance && backlog_ < distance)
     return;
   mark_ = std::exchange(next_, std::nullopt);
   passed_ = 0;

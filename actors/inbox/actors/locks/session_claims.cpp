@@ -15,6 +15,7 @@ bool session_work::on_claim(const claim_order& order,
   const bool got_all = rows >= came->asked;
   of_->counters->on_claim(rows, came->asked);
   if (of_->statements->has_marked_claims()) {
+    first_due_ = first_due(*came, of_->statements->description());
     const std::lock_guard guard{of_->book->mutex};
     of_->book->mark.on_claimed({marked_, order.limit, order.since}, got_all,
                                last_due(*came, of_->statements->description()),

@@ -13,6 +13,10 @@ constexpr duration fair_share = 50ms;
 /// How long rows that share a commit wait for one another.
 constexpr duration longest_commit = 10ms;
 
+bool is_due_again(const settlement& end) {
+  return end.what == event::release || end.what == event::retry;
+}
+
 } // namespace
 
 session_work::session_work(std::shared_ptr<const settings> of,
@@ -178,6 +182,8 @@ trip session_work::next_trip(bool claims, instant now) {
   if (of_->statements->has_marked_claims()) {
     auto& book = *of_->book;
     const std::lock_guard guard{book.mutex};
+    if (std::ranges::any_of(next.settlements, is_due_again))
+      book.mark.lower(first_due_);
     marked_ = ++book.claims;
     next.claim->since = book.mark.begin(marked_, now);
   }

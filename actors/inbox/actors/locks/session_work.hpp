@@ -197,7 +197,8 @@ private:
   std::size_t open_ = 0;          ///< calls that have not answered
   std::size_t apart_ = 0;         ///< claims to come that take one row
   std::uint64_t claims_ = 0;
-  std::uint64_t marked_ = 0; ///< the last one's number in the book
+  std::uint64_t marked_ = 0;            ///< the last one's number in the book
+  std::optional<time_point> first_due_; ///< of the rows in hand
   session_news news_;
   bool rolls_back_ = false; ///< nothing of the claim can be delivered
   bool stops_ = false;      ///< a policy ends the service

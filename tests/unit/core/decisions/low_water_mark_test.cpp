@@ -17,6 +17,15 @@ struct fixture {
     return order;
   }
 
+  /// Full claims of one row each, due so many seconds after noon.
+  void one_by_one(int first, int last, bool is_too_early = false) {
+    for (int n = first; n <= last; ++n) {
+      auto order = begin(is_too_early);
+      order.limit = 1;
+      mark.on_claimed(order, true, noon + n * 1s);
+    }
+  }
+
   claim_order begin(bool is_too_early = false) {
     const auto number = ++claims;
     return {number, 100, mark.begin(number, now, !is_too_early)};
@@ -85,6 +94,27 @@ CAF_TEST(the mark stays a hundred rows behind) {
   // Late and taken: nothing lies behind it.
   mark.on_claimed(begin(), false, noon - 1s, 100);
   CAF_CHECK(begin(true).since == noon + 11s);
+}
+
+CAF_TEST(in a backlog the mark follows each row until a claim is short) {
+  one_by_one(1, 110);
+  CAF_CHECK(begin().since == noon + 110s);
+  mark.on_claimed(begin(), false, std::nullopt, 0);
+  one_by_one(111, 115);
+  CAF_CHECK(begin().since == noon + 111s);
+}
+
+CAF_TEST(while claims may not look the mark stays behind in a backlog) {
+  one_by_one(1, 110, true);
+  CAF_CHECK(begin(true).since == noon + 2s);
+}
+
+CAF_TEST(rows that are given back bring the mark down) {
+  full(noon + 9s);
+  const auto before = begin();
+  mark.lower(noon);
+  mark.on_claimed(before, true, noon + 10s);
+  CAF_CHECK(begin().since == noon);
 }
 
 CAF_TEST(who may not look yet begins at the mark and says that he wants to) {
