@@ -106,8 +106,8 @@ time_point read_date(std::int32_t day) {
   return from_server_time(std::int64_t{day} * 86'400'000'000);
 }
 
-/// Reads types whose binary form has a fixed size; nothing for any other type.
-std::optional<value_view> read_fixed(octet_reader& in, Oid type) {
+/// Reads types whose binary form has a fixed size; NULL for any other type.
+value_view read_fixed(octet_reader& in, Oid type) {
   switch (type) {
     case oid::boolean: return value_view::of(in.take<std::int8_t>() != 0);
     case oid::int2:
@@ -126,7 +126,7 @@ std::optional<value_view> read_fixed(octet_reader& in, Oid type) {
     case oid::timestamptz:
       return value_view::of(from_server_time(in.take<std::int64_t>()));
     case oid::date: return value_view::of(read_date(in.take<std::int32_t>()));
-    default: return std::nullopt;
+    default: return {};
   }
 }
 
@@ -139,10 +139,10 @@ tl::unexpected<failure> unreadable(Oid type) {
 expected<void> add_binary(row_set::builder& out, std::string_view octets,
                           Oid type) {
   octet_reader in{octets};
-  if (const auto fixed = read_fixed(in, type)) {
+  if (const auto fixed = read_fixed(in, type); !fixed.is_null()) {
     if (!in.done())
       return unreadable(type);
-    out.add(*fixed);
+    out.add(fixed);
     return {};
   }
   if (type == oid::numeric || type == oid::uuid) {

@@ -11,11 +11,14 @@ std::string_view cell(const PGresult* result, int row, int column) {
           static_cast<std::size_t>(PQgetlength(result, row, column))};
 }
 
+/// Of the values that a row set keeps as octets, or nearly so.
 std::size_t octets_of(const PGresult* result) {
+  const int rows = PQntuples(result);
   std::size_t octets = 0;
-  for (int r = 0; r < PQntuples(result); ++r)
-    for (int c = 0; c < PQnfields(result); ++c)
-      octets += static_cast<std::size_t>(PQgetlength(result, r, c));
+  for (int c = 0; c < PQnfields(result); ++c)
+    if (PQfsize(result, c) < 0) // of variable size
+      for (int r = 0; r < rows; ++r)
+        octets += static_cast<std::size_t>(PQgetlength(result, r, c));
   return octets;
 }
 
@@ -32,11 +35,12 @@ expected<shared_rows> read_rows(const PGresult* result) {
   out.reserve(static_cast<std::size_t>(rows), octets_of(result));
   for (int r = 0; r < rows; ++r)
     for (int c = 0; c < columns; ++c) {
-      if (PQgetisnull(result, r, c) != 0) {
+      const auto octets = cell(result, r, c);
+      if (octets.empty() && PQgetisnull(result, r, c) != 0) {
         out.add({});
         continue;
       }
-      if (auto ok = add_cell(out, cell(result, r, c), PQftype(result, c),
+      if (auto ok = add_cell(out, octets, PQftype(result, c),
                              PQfformat(result, c) == 1);
           !ok)
         return tl::make_unexpected(ok.error());

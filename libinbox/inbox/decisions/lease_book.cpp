@@ -92,7 +92,7 @@ void lease_book::note(entry& e, const settled& result, instant since,
   }
 }
 
-std::optional<settlement> lease_book::finish(settlement end) {
+std::optional<settlement> lease_book::finish(settlement&& end) {
   const auto at = held_.find(end.delivery);
   if (at == held_.end())
     return end;

@@ -41,7 +41,7 @@ public:
   /// Ends a delivery.
   /// @returns the settlement with its token filled in, or nothing while an
   ///          extension is under way. A delivery not in the book passes as is.
-  std::optional<settlement> finish(settlement end);
+  std::optional<settlement> finish(settlement&& end);
 
   /// Deliveries whose lease ended, or was found taken over, since the last
   /// call; each is named once and stays in the book until it finishes.

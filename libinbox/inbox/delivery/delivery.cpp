@@ -188,12 +188,6 @@ std::string_view delivery::payload() const noexcept {
   return at(column_role::payload).as_octets().value_or(std::string_view{});
 }
 
-value_view delivery::at(column_role role) const noexcept {
-  const auto position = of_->description().position(role);
-  return position && *position < row_.size() ? row_.at(*position)
-                                             : value_view{};
-}
-
 std::vector<shared_delivery> share(std::vector<delivery> all) {
   const auto owner = std::make_shared<const std::vector<delivery>>(
     std::move(all));

@@ -80,7 +80,11 @@ public:
 
 private:
   delivery() = default;
-  value_view at(column_role role) const noexcept;
+  value_view at(column_role role) const noexcept {
+    const auto position = of_->description().position(role);
+    return position && *position < row_.size() ? row_.at(*position)
+                                               : value_view{};
+  }
   expected<header_map> stored_headers() const;
 
   row row_;

@@ -195,9 +195,10 @@ failure of_insert(failure why, const table& to) {
 }
 
 std::vector<value> first_values(const row_set& answer) {
-  std::vector<value> first(answer.size());
+  std::vector<value> first;
+  first.reserve(answer.size());
   for (std::size_t at = 0; at < answer.size(); ++at)
-    first[at] = value::copy_of(answer.at(at, 0));
+    first.push_back(value::copy_of(answer.at(at, 0)));
   return first;
 }
 

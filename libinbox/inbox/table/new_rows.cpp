@@ -10,6 +10,12 @@ namespace inbox {
 
 namespace {
 
+/// Those that a row can say something of.
+constexpr column_role roles_of_a_row[] = {
+  column_role::group,    column_role::partition_key, column_role::unique_key,
+  column_role::priority, column_role::retry_after,   column_role::headers,
+  column_role::payload};
+
 /// True when `row` says something of that role.
 bool is_set(const new_row& row, column_role role) {
   switch (role) {
@@ -108,7 +114,7 @@ expected<void> put_value(const table_column& c, const subscription& queue,
 
 /// What the row says that no column keeps; empty when there is nothing.
 std::string find_homeless(const new_row& row, const table& t) {
-  for (const auto role : named_roles)
+  for (const auto role : roles_of_a_row)
     if (role != column_role::headers && is_set(row, role) && !t.has(role))
       return std::string{to_string(role)};
   if (t.has(column_role::headers))

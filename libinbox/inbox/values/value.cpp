@@ -77,9 +77,9 @@ value value::json(std::string text) {
 
 value value::copy_of(const value_view& seen) {
   value v;
-  v.octets_ = std::string{seen.octets_};
-  v.view_ = seen;
-  v.view_.octets_ = {};
+  v.view_ = {seen.kind_, seen.number_};
+  if (!seen.octets_.empty())
+    v.octets_ = seen.octets_;
   return v;
 }
 
@@ -90,13 +90,6 @@ value value::kept(const value_view& seen, std::shared_ptr<const void> by) {
   v.keeper_ = std::move(by);
   v.view_ = seen;
   return v;
-}
-
-value_view value::view() const noexcept {
-  auto seen = view_;
-  if (holds_octets(seen.kind_) && !keeper_)
-    seen.octets_ = octets_;
-  return seen;
 }
 
 std::size_t value_hash::operator()(const value_view& v) const noexcept {

@@ -152,7 +152,10 @@ public:
   bool is_null() const noexcept { return view_.is_null(); }
 
   /// Valid while this value lives and is not assigned to.
-  value_view view() const noexcept;
+  value_view view() const noexcept {
+    return holds_octets(kind()) && !keeper_ ? value_view{kind(), octets_}
+                                            : view_;
+  }
   /// The same as `view`.
   operator value_view() const noexcept { return view(); }
 

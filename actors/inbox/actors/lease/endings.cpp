@@ -52,7 +52,7 @@ void endings::conclude(const delivery& d, conclusion c) {
   finish(std::move(c.decision.end));
 }
 
-void endings::finish(settlement end) {
+void endings::finish(settlement&& end) {
   ++unsettled_;
   ends_.push_back(std::move(end));
 }

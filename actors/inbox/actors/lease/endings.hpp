@@ -49,7 +49,7 @@ public:
 private:
   circumstances about(const delivery& d) const;
   void conclude(const delivery& d, conclusion c);
-  void finish(settlement end);
+  void finish(settlement&& end);
 
   in_work& rows_;
   delivery_log& log_;

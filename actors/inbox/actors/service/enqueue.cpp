@@ -1,4 +1,6 @@
 #include <algorithm>
+#include <functional>
+#include <numeric>
 
 #include "inbox/actors/service/body.hpp"
 #include "inbox/statements/announcement.hpp"
@@ -23,6 +25,9 @@ insert_once(connection& on, const std::vector<insertion>& rows,
   if (auto begun = on.begin(); !begun)
     return tl::make_unexpected(begun.error());
   std::vector<row_id> ids;
+  ids.reserve(std::transform_reduce(rows.begin(), rows.end(), std::size_t{0},
+                                    std::plus{},
+                                    std::mem_fn(&insertion::rows)));
   auto done = first ? first(on) : expected<void>{};
   for (auto r = rows.begin(); done && r != rows.end(); ++r)
     done = run(on, *r).map([&ids](std::vector<row_id> fresh) {
