@@ -7,10 +7,11 @@ add_library(inbox::warnings ALIAS inbox_warnings)
 target_compile_options(inbox_warnings INTERFACE -Wall -Wextra -Wpedantic
   $<$<BOOL:${INBOX_WERROR}>:-Werror>)
 
-# GCC 12 sees overlapping copies in "text" + std::string where there are none
-# (its bug 105651).
+# GCC 12 sees overlapping or endless copies in "text" + std::string where there
+# are none (its bug 105651).
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
-  target_compile_options(inbox_warnings INTERFACE -Wno-restrict)
+  target_compile_options(inbox_warnings INTERFACE
+    -Wno-restrict -Wno-stringop-overflow $<$<NOT:$<CONFIG:Debug>>:-Wno-array-bounds>)
 endif()
 
 # CAF binds a reference to nothing where it starts an actor from a function

@@ -154,9 +154,8 @@ bool session_threads::call(session_work& work,
     at.begin(now());
   }
   if (work.is_lent() && !at.client)
-    at.ends.push_back({at.rows.front()->number(),
-                       refuse(errc::not_started, "its session was lost"),
-                       stop_reason::none});
+    at.ends = {{at.rows.front()->number(),
+                refuse(errc::not_started, "its session was lost")}};
   else
     call_handler(at);
   auto ends = std::exchange(at.ends, {});

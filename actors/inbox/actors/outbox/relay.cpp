@@ -31,7 +31,8 @@ public:
     std::optional<failure> outage;
     for (const auto& d : rows)
       if (outage || asked->token().stop_requested())
-        answers.push_back(refuse(errc::not_started, "nobody takes messages"));
+        answers.emplace_back(
+          refuse(errc::not_started, "nobody takes messages"));
       else
         answers.push_back(send(*d, outage));
     note(outage, *asked);
