@@ -210,10 +210,16 @@ inbox::expected<void> by_loop(const pg_loop& loop, stopwatch& watch,
   std::promise<void> ready;
   auto ended = std::async(std::launch::async, [&] {
     return run_workers(loop, watch, [&](pg_hand& hand) {
-      return listen(loop, hand, at, ready, rows);
+      // As the library's sessions do. A plan that is made while the table is
+      // small would else read all of it for ever, and the loop fall behind.
+      const auto tuned = hand.on.run(
+        "SET enable_seqscan = off; SET enable_bitmapscan = off; SET jit = off");
+      return tuned.and_then(
+        [&](const pg_result&) { return listen(loop, hand, at, ready, rows); });
     });
   });
-  ready.get_future().wait();
+  if (ready.get_future().wait_for(patience) != std::future_status::ready)
+    return ended.get();
   auto fed = feed(loop.url, "listen", at, rows);
   auto listened = ended.get();
   if (fed && listened)
