@@ -1,4 +1,4 @@
-// Statements that handlers leave prepared on the sessions that they are lent.
+// How the statements of handlers are prepared and planned on lent sessions.
 #define CAF_SUITE postgres_prepared
 #include "inbox/test/postgres.hpp"
 
@@ -6,6 +6,7 @@
 
 #include "inbox/postgres/connection.hpp"
 #include "inbox/postgres/transaction.hpp"
+#include "inbox/statements/handler_client.hpp"
 
 using namespace inbox;
 using test::unbox;
@@ -76,6 +77,17 @@ CAF_TEST(a session that gives up its statements fails no call) {
   for (int i = 0; i < 600; ++i)
     run("SELECT $1::int + " + std::to_string(i), {1});
   CAF_CHECK_EQUAL(call(add, 2), 2);
+}
+
+CAF_TEST(a session that is given over to handlers plans as any other does) {
+  const auto tuned = "SELECT count(*) FROM pg_settings WHERE category LIKE "
+                     "'Query Tuning%' AND setting <> reset_val";
+  CAF_CHECK_GREATER(count(tuned), 0);
+  const auto on = connect();
+  const auto given = on->serve_handlers();
+  CAF_REQUIRE(given->begin(nullptr));
+  auto& own = *static_cast<pqxx::connection_base*>(given->native());
+  CAF_CHECK_EQUAL(pqxx::nontransaction{own}.exec(tuned)[0][0].as<int>(), 0);
 }
 
 CAF_TEST(lending a session that has just been cut off throws nothing) {

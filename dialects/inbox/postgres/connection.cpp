@@ -273,13 +273,8 @@ std::unique_ptr<lent_client> connection::lend() {
 }
 
 std::unique_ptr<handler_client> connection::serve_handlers() {
-  // A handler's queries are planned as the server plans any, which is not how
-  // claims want it.
   if (!through_->is_expected)
-    (void)execute("SELECT set_config(name, reset_val, false) FROM "
-                  "pg_catalog.pg_settings WHERE name IN ('enable_bitmapscan', "
-                  "'plan_cache_mode')",
-                  {});
+    (void)execute(reset_planner, {});
   return std::make_unique<pqxx_session>(session_.on,
                                         session_.settings.statement_timeout);
 }

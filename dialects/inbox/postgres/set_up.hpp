@@ -22,4 +22,10 @@ expected<server_facts> check_server(int number, std::string_view version,
 ///          sessions at another isolation level.
 expected<server_facts> set_up(session& s, bool is_pooled);
 
+/// Takes back what `set_up` tells the planner, for a session that runs the
+/// queries of handlers instead of claims.
+constexpr std::string_view reset_planner
+  = "RESET enable_bitmapscan; RESET enable_seqscan; RESET jit; "
+    "RESET plan_cache_mode";
+
 } // namespace inbox::postgres

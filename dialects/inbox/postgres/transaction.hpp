@@ -13,6 +13,11 @@ namespace inbox {
 /// A handler writes on Postgres by libpqxx's own transaction. It must neither
 /// commit nor abort it, since the handler's outcome does. For queries of its
 /// own it takes libpqxx's own connection.
+///
+/// The transaction's session also claims rows. So, unless it is behind a
+/// pooler, it plans a prepared statement once, and has `enable_seqscan`,
+/// `enable_bitmapscan` and `jit` off. A handler leaves them so, since the row's
+/// settlement is planned after it. Its own connection plans as the server does.
 template <>
 struct client_of<postgres_db> {
   using type = pqxx::transaction_base;
