@@ -28,7 +28,7 @@ public:
     ahead_.on_finished(static_cast<std::uint32_t>(rows), now);
   }
   void on_arrived(std::size_t rows) noexcept {
-    out_ -= std::min(out_, static_cast<std::uint32_t>(rows));
+    out_ -= static_cast<std::int64_t>(rows);
   }
 
   /// The claimer may still bring rows.
@@ -51,10 +51,10 @@ public:
   /// for less than a good claim while every worker has work.
   std::uint32_t give(std::size_t in_hand, std::uint32_t soon) noexcept {
     const auto goal = ahead_.target() + soon;
-    const auto have = static_cast<std::uint32_t>(in_hand) + out_;
+    const auto have = static_cast<std::int64_t>(in_hand) + out_;
     if (have >= goal || is_recalled_)
       return 0;
-    const auto missing = goal - have;
+    const auto missing = static_cast<std::uint32_t>(goal - have);
     if (missing < std::min(goal / 2, ahead_.target()) && have > least_)
       return 0;
     const auto given = in_full_claims(missing);
@@ -80,7 +80,9 @@ private:
 
   std::uint32_t least_;
   claim_ahead ahead_;
-  std::uint32_t out_ = 0; ///< given, and not come back with rows
+  /// Given, and not come back with rows. Below zero when a custom claim brought
+  /// more than it was asked for: the claimer pays that from the next credit.
+  std::int64_t out_ = 0;
   bool is_recalled_ = false;
 };
 

@@ -2,6 +2,7 @@
 #include "inbox/test/dsl.hpp"
 
 #include "inbox/actors/lease/claim_credit.hpp"
+#include "inbox/decisions/claim_loop.hpp"
 
 using inbox::actors::claim_credit;
 
@@ -23,4 +24,17 @@ CAF_TEST(nothing is claimed while there is no worker) {
   claim_credit credit{4, 100};
   credit.fit(0);
   CAF_CHECK_EQUAL(credit.give(0, 0), 0u);
+}
+
+CAF_TEST(B01 a claim that brought too many rows is followed by another) {
+  claim_credit credit{1, 1};
+  inbox::claim_loop claimer{{}};
+  claimer.on_credit(credit.give(0, 0));
+  CAF_REQUIRE(claimer.next() == inbox::claim_loop::step::claim);
+  claimer.on_claimed(claimer.order(), 1, 3);
+  credit.on_arrived(3);
+  for (const std::size_t in_hand : {3, 2, 1, 0})
+    claimer.on_credit(credit.give(in_hand, 0));
+  CAF_REQUIRE(claimer.next() == inbox::claim_loop::step::claim);
+  CAF_CHECK_EQUAL(claimer.order().limit, 1u);
 }
