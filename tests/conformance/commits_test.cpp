@@ -49,20 +49,28 @@ CONFORMANCE("C-221", "single rows share a commit, for ten milliseconds at most")
 }
 
 CONFORMANCE("C-221", "rows that a commit had no time for are the next to run") {
-  std::vector<std::int64_t> ran; // by the one worker
-  stand s{where};
-  for (int n = 0; n < 20; ++n)
-    s.add({.due_in = -1min * (20 - n)});
-  s.serve(s.queue({.workers = 1, .commit_every = 10, .poll_interval = 1h}),
-          [&](const call& c, context&) {
-            if (ran.empty())
-              std::this_thread::sleep_for(20ms);
-            ran.push_back(c.id);
-            return ack();
-          });
-  INBOX_UNTIL(s, s.count() == 0);
-  CAF_CHECK_EQUAL(ran.size(), 20u);
-  CAF_CHECK(std::ranges::is_sorted(ran));
+  for (const bool is_session_wanted : {false, true}) {
+    std::vector<std::int64_t> ran; // by the one worker
+    stand s{where};
+    s.sessions = 2;
+    for (int n = 0; n < 20; ++n)
+      s.add({.due_in = -1min * (20 - n)});
+    auto& both = s.make_service();
+    both.serve(s.queue({.workers = 1, .commit_every = 10, .poll_interval = 1h}),
+               s.seen.answering([&](const call& c, context&) {
+                 if (ran.empty())
+                   std::this_thread::sleep_for(80ms);
+                 ran.push_back(c.id);
+                 return ack();
+               }));
+    if (is_session_wanted) // then the trip that gives rows back claims none
+      both.serve(s.queue({.poll_interval = 10ms}, "others"),
+                 s.seen.answering(ack()));
+    unbox(both.start());
+    INBOX_UNTIL(s, s.count() == 0);
+    CAF_CHECK_EQUAL(ran.size(), 20u);
+    CAF_CHECK(std::ranges::is_sorted(ran));
+  }
 }
 
 CONFORMANCE("C-221", "most rows of a table end together while one is in work") {

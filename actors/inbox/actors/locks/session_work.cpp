@@ -174,6 +174,10 @@ trip session_work::next_trip(bool claims, instant now) {
   next.settlements.reserve(conclusions_.size());
   for (auto& c : conclusions_)
     next.settlements.push_back(std::move(c.decision.end));
+  if (std::ranges::any_of(next.settlements, is_due_again)) {
+    const std::lock_guard guard{of_->book->mutex};
+    of_->book->mark.lower(first_due_);
+  }
   claims_next_ = claims && keeps_order() && !next.settlements.empty();
   if (!claims || claims_next_)
     return next;
@@ -182,8 +186,6 @@ trip session_work::next_trip(bool claims, instant now) {
   if (of_->statements->has_marked_claims()) {
     auto& book = *of_->book;
     const std::lock_guard guard{book.mutex};
-    if (std::ranges::any_of(next.settlements, is_due_again))
-      book.mark.lower(first_due_);
     marked_ = ++book.claims;
     next.claim->since = book.mark.begin(marked_, now);
   }
