@@ -161,6 +161,7 @@ if(INBOX_VIRTUAL_TIME)
       actors/notify/due_poller_test.cpp
       actors/notify/reopening_test.cpp
       actors/notify/wake_list_test.cpp
+      actors/service/control_looks_test.cpp
       actors/service/metrics_test.cpp
       actors/service/queue_keys_test.cpp
       actors/service/queue_test.cpp

@@ -99,15 +99,22 @@ void control_watch::tell(log_level level, std::string text,
 }
 
 void control_watch::keep_looking(session_pool by, duration apart) {
-  auto look_again = [self = shared_from_this(), by, apart](connection* on,
-                                                           const failure* why) {
-    if (on)
+  tell_anonymously_after(by, apart, next_look(by, apart, loan_purpose::spare));
+}
+
+do_job control_watch::next_look(session_pool by, duration apart,
+                                loan_purpose purpose) {
+  auto job = [self = shared_from_this(), by, apart](connection* on,
+                                                    const failure* why) {
+    if (on) {
       self->look(*on);
-    if (!why || why->code() != errc::closed)
       self->keep_looking(by, apart);
+    } else if (why->code() != errc::closed) {
+      // A busy pool may never have a session to spare, and a pause is urgent.
+      tell_anonymously(by, self->next_look(by, apart, loan_purpose::extend));
+    }
   };
-  tell_anonymously_after(by, apart,
-                         do_job{std::move(look_again), loan_purpose::spare});
+  return {std::move(job), purpose};
 }
 
 } // namespace inbox::actors

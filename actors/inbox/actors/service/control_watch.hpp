@@ -43,7 +43,7 @@ public:
   void look(connection& on);
 
   /// Looks again each time that `apart` has passed, for as long as the pool
-  /// lives. It takes a session that is free, and has none opened for it.
+  /// lives. Where no session is free it takes the next one, before any claim.
   void keep_looking(session_pool by, duration apart);
 
 private:
@@ -57,6 +57,7 @@ private:
   /// What is to be told of a queue once nothing is locked any more.
   using news = std::vector<std::function<void()>>;
 
+  do_job next_look(session_pool by, duration apart, loan_purpose purpose);
   news read(connection& on);
   void read(place& from, connection& on, news& into);
   void tell_refusal(const steered_queue& queue, const failure& why) const;

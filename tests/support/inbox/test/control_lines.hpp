@@ -75,4 +75,19 @@ private:
   control_lines& in_;
 };
 
+class lines_database final : public database {
+public:
+  explicit lines_database(control_lines& in) : in_{in} {}
+  const dialect& speaks() const noexcept override { return speaks_; }
+  std::unique_ptr<connection> connect() const override {
+    return std::make_unique<control_lines_connection>(in_);
+  }
+  const std::string& description() const noexcept override { return name_; }
+
+private:
+  control_lines& in_;
+  control_lines_dialect speaks_;
+  std::string name_ = "lines";
+};
+
 } // namespace inbox::test

@@ -11,21 +11,6 @@ using namespace inbox::actors;
 
 namespace {
 
-class lines_database final : public database {
-public:
-  explicit lines_database(test::control_lines& in) : in_{in} {}
-  const dialect& speaks() const noexcept override { return speaks_; }
-  std::unique_ptr<connection> connect() const override {
-    return std::make_unique<test::control_lines_connection>(in_);
-  }
-  const std::string& description() const noexcept override { return name_; }
-
-private:
-  test::control_lines& in_;
-  test::control_lines_dialect speaks_;
-  std::string name_ = "lines";
-};
-
 /// One call, which may end as soon as it was found.
 struct one_call final : workers {
   std::uint32_t running() const override { return 1; }
@@ -43,8 +28,8 @@ struct one_call final : workers {
 
 struct fixture {
   test::control_lines there;
-  std::shared_ptr<lines_database> where = std::make_shared<lines_database>(
-    there);
+  std::shared_ptr<test::lines_database> where
+    = std::make_shared<test::lines_database>(there);
   std::unique_ptr<connection> on = where->connect();
   std::shared_ptr<one_call> call = std::make_shared<one_call>();
   std::vector<std::string> told;

@@ -1,0 +1,60 @@
+// When a service looks at its control table, under virtual time.
+#define CAF_SUITE control_looks
+#include "inbox/test/actors.hpp"
+#include "inbox/test/control_lines.hpp"
+#include "inbox/test/samples.hpp"
+
+#include "inbox/actors/service/control_watch.hpp"
+
+using namespace inbox;
+using namespace inbox::actors;
+
+namespace {
+
+/// A pool of one session, and a queue that is steered through it.
+struct one_session : test::actor_fixture {
+  one_session() {
+    session_pool_settings s;
+    s.database = where;
+    s.book = {.size = 1};
+    s.make_session = [this](session_place at, std::shared_ptr<connection> on) {
+      return spawn_cooperative_session(sys, std::move(at), std::move(on),
+                                       wall());
+    };
+    pool = keep(spawn_session_pool(sys, std::move(s)));
+    asks = keep(sys.spawn(
+      [](borrower::pointer, std::vector<lent>* to) -> borrower::behavior_type {
+        return {[to](const lent& l) { to->push_back(l); },
+                [](const not_lent&) {}, [](const trip_done&) {}};
+      },
+      &loans));
+    queue.statements = std::make_shared<const statement_set>(
+      test::jobs({column_role::id}));
+    queue.counters = std::make_shared<queue_counters>();
+    std::make_shared<control_watch>(where, std::vector{queue}, log.sink())
+      ->keep_looking(pool, 500ms);
+  }
+
+  ~one_session() override { send(pool, close_pool{}); }
+
+  test::control_lines there;
+  shared_database where = std::make_shared<test::lines_database>(there);
+  steered_queue queue;
+  session_pool pool;
+  borrower asks;
+  std::vector<lent> loans;
+};
+
+} // namespace
+
+CAF_TEST(a pause is seen although claims keep every session busy) {
+  one_session f;
+  f.there.lines = {{"pause", "jobs", "now by ada"}};
+  f.send(f.pool, borrow{1, loan_purpose::quick_claim, f.asks});
+  f.send(f.pool, borrow{2, loan_purpose::quick_claim, f.asks});
+  f.advance(500ms);
+  CAF_CHECK(!f.queue.counters->is_paused());
+  f.send(f.pool, end_loan{f.loans.at(0).loan, true});
+  CAF_CHECK(f.queue.counters->is_paused());
+  CAF_CHECK_EQUAL(f.loans.size(), 2u);
+}
