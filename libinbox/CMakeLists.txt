@@ -7,6 +7,7 @@ inbox_library(core
     inbox/checks/control_reader.cpp
     inbox/checks/control_table.cpp
     inbox/checks/copied_columns.cpp
+    inbox/checks/dead_letters.cpp
     inbox/checks/examine.cpp
     inbox/checks/ids.cpp
     inbox/checks/idle_workers.cpp

@@ -76,3 +76,18 @@ CONFORMANCE("C-041", "a queue without dead letters has none to bring back") {
   check_refused(refusal(served.redrive("emails")), errc::declaration,
                 {"dead_letter"});
 }
+
+CONFORMANCE("C-040", "dead letters that two queues share come back when they are meant") {
+  stand s{where};
+  const auto first = s.add({.group = "dead"});
+  s.add({.group = "dead"});
+  auto& both = s.make_service();
+  both.serve(quiet(s, "dead"), s.seen.answering(ack()));
+  both.serve(s.queue({.max_attempts = 3, .dead_letter = "dead"}, "others"),
+             s.seen.answering(ack()));
+  unbox(both.start());
+  check_refused(refusal(both.redrive("emails")), errc::declaration,
+                {"the dead letters of others", "with_others"});
+  CAF_CHECK_EQUAL(unbox(both.redrive("emails", {.ids = {first}})), 1u);
+  CAF_CHECK_EQUAL(unbox(both.redrive("emails", {.with_others = true})), 1u);
+}

@@ -246,7 +246,8 @@ public:
   /// at their first attempt, and wakes it. What the database refuses stays a
   /// dead letter, and the log tells why.
   /// @returns how many went back; `errc::declaration` for a queue without dead
-  ///          letters, and `errc::missing_role` for a group where it has none.
+  ///          letters, or with them among rows of this service's other queues
+  ///          (`with_others`); `errc::missing_role` for a group without any.
   expected<std::uint64_t> redrive(std::string_view queue,
                                   const redrive_options& which = {});
 

@@ -6,14 +6,11 @@
 
 namespace inboxctl {
 
-/// Tells of another queue of the configuration that has rows where this one has
-/// its dead letters: "the rows of b", "the dead letters of b". No row says
-/// which queue it came from.
+/// `inbox::others_among_dead`, of all queues of the configuration.
 std::optional<std::string> others_among_dead(const inbox::configuration& config,
                                              const inbox::subscription& queue);
 
-/// Refuses, by `errc::declaration`, a change of all dead letters that would
-/// meet such rows, too.
+/// Refuses a change of all dead letters that would meet such rows, too.
 inbox::expected<void> check_dead_are_own(const inbox::configuration& config,
                                          const inbox::subscription& queue);
 

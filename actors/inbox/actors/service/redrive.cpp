@@ -1,4 +1,5 @@
 #include "inbox/actors/service/body.hpp"
+#include "inbox/checks/dead_letters.hpp"
 #include "inbox/checks/mend.hpp"
 
 namespace inbox {
@@ -22,6 +23,10 @@ expected<std::uint64_t> service::body::redrive(std::string_view queue,
   if (auto free = may_write(); !free)
     return tl::make_unexpected(std::move(free.error()));
   const auto& of = **found;
+  if (which.ids.empty() && !which.with_others)
+    if (auto own = check_dead_are_own(of, subscriptions(), "set with_others");
+        !own)
+      return tl::make_unexpected(std::move(own.error()));
   const auto done = ask([&](connection& on) {
     return inbox::redrive(on, (*over_.to)->speaks(), of, which,
                           {.now = settings_.clock()})
