@@ -64,6 +64,8 @@ expect "the queue that nobody serves" "Stands still"
 expect "the queue that has nothing to do" "Runs"
 expect "why it stands still" "Does a service run for this queue?"
 expect "an error as text" '&lt;img src=x'
+grep -qE '<path class="ready" d="M[0-9]+\.[0-9]' dom \
+  || { echo "no plot shows the row that is ready"; wrong=1; }
 first=$(grep -o 'queue=[a-z]*"' dom | head -n 1 || true)
 [[ $first == 'queue=still"' ]] || { echo "$first is above the queue that stands still"; wrong=1; }
 

@@ -38,9 +38,18 @@ retry_after = "due"
 locked_until = "locked_until"
 payload = "body"
 generated = ["id"]
+[outbox.orders]
+table = "outbox"
+exec = ["true"]
+[outbox.orders.columns]
+id = "id"
+name = "name"
+payload = "payload"
+created_at = "created_at"
+generated = ["id", "created_at"]
 TEXT
 "$inboxctl" ddl | sqlite3 jobs.db
-"$inboxctl" metrics | promtool check metrics
+"$inboxctl" metrics | tee told | promtool check metrics
 
 port=$((20000 + RANDOM % 10000))
 "$inboxctl" serve --monitor "$port" 2>log &
@@ -58,3 +67,9 @@ for ((n = 0; n < 200; ++n)); do
 done
 [[ $figures == *inbox_ready* ]] || { cat log; exit 1; }
 promtool check metrics <<<"$figures"
+
+# An alert on a figure that nobody tells would be silent for ever.
+echo "$figures" >>told
+for name in $(grep -oh 'inbox_[a-z_]*' "$folder"/*.{yml,json} | sort -u); do
+  grep -q "^$name[{ ]" told || { echo "nobody tells $name"; exit 1; }
+done

@@ -41,10 +41,11 @@ CAF_TEST(a service is ready from its start to its drain) {
   INBOX_UNTIL(s, get(seen, "/metrics")
                      .text.find("inbox_acked_rows_total{queue=\"emails\"} 1\n")
                    != std::string::npos);
-  CAF_CHECK(get(seen, "/metrics")
-              .text.find("inbox_run_seconds_count{queue="
-                         "\"emails\"} 1\n")
-            != std::string::npos);
+  const auto figures = get(seen, "/metrics").text;
+  for (const char* line : {"inbox_run_seconds_count{queue=\"emails\"} 1\n",
+                           "inbox_wait_seconds_count{queue=\"emails\"} 1\n",
+                           "inbox_full_claims_total{queue=\"emails\"} 1\n"})
+    CAF_CHECK(figures.find(line) != std::string::npos);
   served.drain();
   CAF_CHECK_EQUAL(get(seen, "/health/ready").status, 503);
   CAF_CHECK_EQUAL(get(seen, "/health/live").status, 200);

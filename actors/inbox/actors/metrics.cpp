@@ -48,9 +48,7 @@ void add_queues(metrics_text& to, const std::vector<queue_snapshot>& all) {
       to.add(metrics_text::label("queue", queue.name), value(queue));
   };
   for (const auto& figure : queue_figures) {
-    to.begin(name_of(figure), figure.help,
-             figure.is == queue_figure::kind::total ? kind::counter
-                                                    : kind::gauge);
+    to.begin(figure);
     each([&](const auto& queue) { return value_of(figure, queue); });
   }
   to.begin("inbox_wait_seconds", "From a row's due time to its handler's call",
@@ -103,6 +101,11 @@ void metrics_text::begin(std::string name, std::string_view help, kind is) {
   name_ = std::move(name);
   text_ += "# HELP " + name_ + " " + std::string{help} + "\n# TYPE " + name_
            + " " + std::string{to_string(is)} + "\n";
+}
+
+void metrics_text::begin(const queue_figure& figure) {
+  begin(name_of(figure), figure.help,
+        figure.is == queue_figure::kind::total ? kind::counter : kind::gauge);
 }
 
 void metrics_text::add(const std::string& labels, double value) {

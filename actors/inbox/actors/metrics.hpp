@@ -18,6 +18,8 @@ public:
 
   /// Begins a figure, whose samples follow.
   void begin(std::string name, std::string_view help, kind is);
+  /// The same for a figure of queues, under the name that it has everywhere.
+  void begin(const queue_figure& figure);
 
   /// @param labels as `label` writes them, separated by commas.
   void add(const std::string& labels, double value);

@@ -31,7 +31,7 @@ void print_pauses(const std::vector<counted>& all) {
   text to;
   for (const auto& figure : inbox::queue_figures)
     if (!all.empty() && figure.value == &inbox::queue_snapshot::paused)
-      to.begin("inbox_paused_queues", figure.help, text::kind::gauge);
+      to.begin(figure);
   for (const auto& c : all)
     to.add(text::label("queue", c.queue), c.is_paused ? 1 : 0);
   std::cout << std::move(to).take();
