@@ -47,6 +47,21 @@ CAF_TEST(an id that only begins as a number names no row) {
   });
 }
 
+CAF_TEST(nor does it where ids are decimals) {
+  for_each_server(two_queues, [](const place& at) {
+    at.run({"enqueue", "a", "--payload", "x"});
+    if (at.product() == "Postgres") {
+      at.sql("ALTER TABLE @jobs ALTER id DROP IDENTITY");
+      at.sql("ALTER TABLE @jobs ALTER id TYPE numeric(20)");
+    } else {
+      at.sql("ALTER TABLE @jobs MODIFY id decimal(20)");
+    }
+    for (const char* id : {"1,2", "1.0.2", "."})
+      check_refused(at, {"move", "a", "--to", "b", "--id", id}, "is no id");
+    CAF_CHECK_EQUAL(at.run({"move", "a", "--to", "b", "--id", "1"}).code, 0);
+  });
+}
+
 CAF_TEST(an option whose value is missing does not swallow the next one) {
   const auto at = sqlite_place(two_queues);
   at->run({"enqueue", "a", "--payload=--json"});

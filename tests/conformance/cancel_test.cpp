@@ -77,6 +77,36 @@ CONFORMANCE("O-3", "a row that waits for a worker is finished while others run")
   CAF_CHECK_EQUAL(s.seen.size(), 1u);
 }
 
+CONFORMANCE("O-3", "a row whose id begins like that of a cancelled one goes on") {
+  if (where != cell::sqlite_lease)
+    return;
+  door never;
+  std::atomic<int> calls{0};
+  attentive s{where};
+  const std::string path(250, '/');
+  s.db().run("CREATE TABLE files (id text PRIMARY KEY, payload blob, "
+             "locked_until timestamp)");
+  s.db().run("INSERT INTO files VALUES ('" + path + "a', 'x', NULL), ('" + path
+             + "b', 'x', NULL)");
+  table_spec files;
+  files.name = "files";
+  files.columns = {{"id", column_role::id},
+                   {"payload", column_role::payload},
+                   {"locked_until", column_role::locked_until}};
+  const subscription queue{"files", unbox(table::make(files)), {.workers = 2}};
+  s.serve(queue, adapt([&](const std::string&, context& about) {
+            ++calls;
+            never.wait(about);
+            return about.why() == stop_reason::cancelled ? retry() : ack();
+          }));
+  INBOX_UNTIL(s, calls == 2);
+  const operator_beside ada{s};
+  CAF_CHECK(ada.cancel(queue, path + "b") == state::ended);
+  CAF_CHECK_EQUAL(s.db().count("SELECT count(*) FROM files WHERE id LIKE '%a'"),
+                  1);
+  never.open();
+}
+
 CONFORMANCE("O-3", "a handler that is done all the same acknowledges its row") {
   door never;
   attentive s{where};

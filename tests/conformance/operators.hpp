@@ -28,7 +28,7 @@ public:
   }
 
   /// Until the row is not in work any more.
-  row_cancel::state cancel(const subscription& queue, std::int64_t id) const {
+  row_cancel::state cancel(const subscription& queue, const value& id) const {
     row_cancel one{on(), speaks(), queue, id, "ada@host"};
     auto now = row_cancel::state::in_work;
     INBOX_UNTIL(of_, (now = unbox(one.look())) != row_cancel::state::in_work);

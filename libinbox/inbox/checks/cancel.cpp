@@ -41,7 +41,7 @@ row_cancel::row_cancel(connection& on, const dialect& speaks,
     id_{std::move(id)},
     by_{std::move(by)},
     beside_{speaks, queue.description.name()},
-    line_{std::string{cancels}, name_of(queue, id_.view().to_display()), {}} {}
+    line_{std::string{cancels}, name_of(queue, id_text(id_)), {}} {}
 
 row_cancel::~row_cancel() {
   if (is_told_ && !on_.is_lost())
@@ -94,7 +94,7 @@ expected<row_cancel::state> row_cancel::end(const claimed_rows& taken,
   if (!row)
     return tl::make_unexpected(row.error());
   // A dialect of the service's own may claim by rules that know of no id.
-  const bool is_it = row->id().to_display() == id_.view().to_display();
+  const bool is_it = id_text(row->id()) == id_text(id_);
   auto request = trip_of(statements_);
   request.settlements.push_back(is_it ? cancel(*row).end : release(*row));
   const auto went = on_.run(request, now).settlements.front();

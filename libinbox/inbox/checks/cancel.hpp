@@ -62,7 +62,7 @@ private:
 };
 
 /// The rows of a queue whose handlers are to be told, as
-/// `value_view::to_display` writes their ids.
+/// `id_text` writes their ids.
 /// @param on tells the time where there is such a line; none is heeded when it
 ///        does not.
 std::vector<std::string> cancelled_rows(std::span<const control_line> lines,

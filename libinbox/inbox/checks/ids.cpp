@@ -1,9 +1,9 @@
 #include "inbox/checks/ids.hpp"
 
-#include <algorithm>
 #include <charconv>
 
-#include "inbox/checks/examine.hpp"
+#include "inbox/statements/driver.hpp"
+#include "inbox/statements/table_facts.hpp"
 #include "inbox/values/hex.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -11,14 +11,20 @@ namespace inbox {
 
 namespace {
 
+bool is_digits(std::string_view text) {
+  return !text.empty() && text.find_first_not_of("0123456789") == text.npos;
+}
+
 /// MySQL would read "8,9" as 8, and change that row.
-bool is_id(const std::string& text, column_type type) {
-  if (type != column_type::integer && type != column_type::real)
+bool is_id(std::string_view text, const stored_column& of) {
+  const bool has_fractions = of.type == column_type::real
+                             || of.holds == std::vector{value_kind::decimal};
+  if (of.type != column_type::integer && !has_fractions)
     return true;
-  const std::size_t first = text.starts_with('-') ? 1 : 0;
-  const auto* digits = type == column_type::real ? ".0123456789" : "0123456789";
-  return text.size() > first
-         && text.find_first_not_of(digits, first) == std::string::npos;
+  text.remove_prefix(text.starts_with('-') ? 1 : 0);
+  const auto dot = has_fractions ? text.find('.') : text.npos;
+  return is_digits(text.substr(0, dot))
+         && (dot == text.npos || is_digits(text.substr(dot + 1)));
 }
 
 value read_id(const std::string& text, column_type type) {
@@ -35,34 +41,26 @@ value read_id(const std::string& text, column_type type) {
 
 } // namespace
 
-std::string id_text(const value_view& id) {
-  if (id.kind() == value_kind::bytes)
-    return to_hex(*id.as_octets());
-  if (const auto text = id.as_text())
-    return std::string{*text};
-  return id.to_display();
-}
-
 expected<std::vector<value>> read_ids(const std::vector<std::string>& texts,
                                       connection& from,
                                       const subscription& of) {
   std::vector<value> ids;
   if (texts.empty())
     return ids;
-  const auto there = read_columns(from, of);
+  const auto there = from.examine(of, of.description.name());
   if (!there)
     return tl::make_unexpected(there.error());
-  const auto id = std::ranges::find(*there, of.description.id().name,
-                                    &table_column::name);
-  const auto type = id == there->end() ? column_type::unknown : id->type;
+  const auto* found = find_named(std::span{there->columns},
+                                 of.description.id().name);
+  const auto id = found ? *found : stored_column{};
   for (const auto& text : texts) {
-    if (!is_id(text, type))
+    if (!is_id(text, id))
       return refuse(
         errc::invalid_setting,
         "\"" + to_printable(text, 40)
           + "\" is no id; those of this table are numbers, and each "
             "is given by itself");
-    ids.push_back(read_id(text, type));
+    ids.push_back(read_id(text, id.type));
   }
   return ids;
 }

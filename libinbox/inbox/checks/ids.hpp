@@ -10,10 +10,6 @@ namespace inbox {
 
 class connection;
 
-/// An id as programs and people read it: a number in decimal, text as it is,
-/// bytes as hex; whole, however long.
-std::string id_text(const value_view& id);
-
 /// Ids as `id_text` shows them, for the type that the table's id is of. The
 /// database is asked for it if there are any.
 /// @returns `errc::schema` when there is no such table, and

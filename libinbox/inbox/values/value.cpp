@@ -48,6 +48,14 @@ std::string value_view::to_display() const {
   }
 }
 
+std::string id_text(const value_view& id) {
+  if (id.kind() == value_kind::bytes)
+    return to_hex(*id.as_octets());
+  if (const auto text = id.as_text())
+    return std::string{*text};
+  return id.to_display();
+}
+
 bool operator==(const value_view& a, const value_view& b) noexcept {
   if (a.kind_ != b.kind_)
     return false;

@@ -169,6 +169,10 @@ private:
   value_view view_; ///< kind and number; its octets only with a keeper
 };
 
+/// An id as programs and people read it: a number in decimal, text as it is,
+/// bytes as hex; whole, however long.
+std::string id_text(const value_view& id);
+
 /// Hash for maps keyed by a row's id.
 struct value_hash {
   /// Equal values of one kind have the same hash.

@@ -31,7 +31,7 @@ bool node_line::runs(delivery_number d) const {
 delivery_number node_line::find(std::string_view id) const {
   const std::lock_guard lock{mutex_};
   for (const auto& [d, c] : calls_)
-    if (c.row->id().to_display() == id)
+    if (id_text(c.row->id()) == id)
       return d;
   return 0;
 }

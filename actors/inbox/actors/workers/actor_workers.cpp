@@ -142,7 +142,7 @@ public:
   delivery_number find(std::string_view id) const override {
     const std::lock_guard lock{mutex_};
     for (const auto& [d, call] : running_)
-      if (call.row->id().to_display() == id)
+      if (id_text(call.row->id()) == id)
         return d;
     return 0;
   }

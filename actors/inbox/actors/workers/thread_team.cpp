@@ -39,7 +39,7 @@ delivery_number thread_team::find(std::string_view id) const {
   const std::lock_guard lock{mutex_};
   for (const auto& p : places_)
     for (const auto& d : p.rows)
-      if (d->id().to_display() == id)
+      if (id_text(d->id()) == id)
         return d->number();
   return 0;
 }
