@@ -171,3 +171,25 @@ CONFORMANCE("C-598", "a row in a handler's transaction is nobody else's") {
   CAF_CHECK_EQUAL(calls.load(), 1);
   CAF_CHECK_EQUAL(s.settlements(id), 1);
 }
+
+CONFORMANCE("C-598", "what a handler writes is undone when its lease was lost") {
+  if (where != cell::sqlite_lease)
+    return; // elsewhere the transaction locks the row, and nobody can take it
+  door gate;
+  std::atomic<bool> has_begun{false};
+  noted s{where};
+  const auto id = s.add();
+  auto& served = s.serve(
+    s.queue(), writes_with_row(where, [&](const lent_sql& db, context&) {
+      has_begun = true;
+      gate.wait();
+      db.row(s.note("too late"));
+      return ack();
+    }));
+  INBOX_UNTIL(s, has_begun.load());
+  s.take_over(id);
+  gate.open();
+  INBOX_UNTIL(s, s.figures(served).lost == 1);
+  CAF_CHECK(s.notes().empty());
+  CAF_CHECK(s.find(id).has_value());
+}

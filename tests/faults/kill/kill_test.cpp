@@ -167,19 +167,16 @@ constexpr shape shape_of_killed{.processed_at = true, .partition_key = true};
 /// Kills one process after another until twenty of them had rows in work, and
 /// lets one more end what is left. How many miss depends on how busy the
 /// machine is.
-/// @param serve the commands, which take turns.
 /// @param rows that each process finds.
-void kill_often(stand& s, const std::vector<words>& serve, int rows) {
+void kill_often(stand& s, const words& serve, int rows) {
   test::random seeded;
   int hits = 0;
   std::size_t kills = 0;
   for (; hits < kills_in_work && kills < 10 * kills_in_work; ++kills)
-    hits += kill_once(s, serve[kills % serve.size()], rows,
-                      1ms * seeded.below(100))
-            > 0;
+    hits += kill_once(s, serve, rows, 1ms * seeded.below(100)) > 0;
   CAF_MESSAGE(hits << " of " << kills << " kills hit rows in work");
   CAF_CHECK_EQUAL(hits, kills_in_work);
-  victim last{serve[0]};
+  victim last{serve};
   INBOX_UNTIL(s, unprocessed(s) == 0);
   CAF_CHECK_EQUAL(last.end(), 0);
   check_settled_once(s, static_cast<std::int64_t>(kills) * rows);
@@ -189,16 +186,19 @@ void kill_often(stand& s, const std::vector<words>& serve, int rows) {
 
 CONFORMANCE("kill", "loses no row and settles none twice") {
   stand s{where, shape_of_killed};
-  const served_by_program with[]{{s, ""}, {s, "workers_by_key"}};
-  kill_often(s, {with[0].command(), with[1].command()}, 60);
+  kill_often(s, served_by_program{s, ""}.command(), 60);
+}
+
+CONFORMANCE("kill", "loses no row that waits for its partition key") {
+  stand s{where, shape_of_killed};
+  kill_often(s, served_by_program{s, "workers_by_key"}.command(), 30);
 }
 
 CONFORMANCE("kill", "keeps a FIFO group in its order") {
   if (is_advisory(where))
     return;
   stand s{where, shape_of_killed};
-  const served_by_program in_order{s, "fifo"};
-  kill_often(s, {in_order.command()}, 10);
+  kill_often(s, served_by_program{s, "fifo"}.command(), 10);
   CAF_CHECK_EQUAL(s.db().count("SELECT count(*) FROM jobs a JOIN jobs b ON "
                                "a.id < b.id WHERE a.processed_at > "
                                "b.processed_at"),
@@ -208,7 +208,7 @@ CONFORMANCE("kill", "keeps a FIFO group in its order") {
 CONFORMANCE("kill", "leaves what handlers write with their rows there once") {
   stand s{where, shape_of_killed};
   s.db().run("CREATE TABLE notes (row_id bigint)");
-  kill_often(s, {serve_by_function(s, 0, s.name("notes"))}, 40);
+  kill_often(s, serve_by_function(s, 0, s.name("notes")), 40);
   CAF_CHECK_EQUAL(s.db().count("SELECT count(*) FROM notes"), s.count());
   CAF_CHECK_EQUAL(s.db().count("SELECT count(DISTINCT row_id) FROM notes"),
                   s.count());
