@@ -152,6 +152,14 @@ CAF_TEST(a program that is not there is a fault) {
   CAF_CHECK_EQUAL(fault(*at)["check"], "program");
 }
 
+CAF_TEST(an inboxctl that was copied without its helpers is a fault) {
+  const auto at = sqlite_place(lease_queue("exec = [\"true\"]\n"));
+  const auto ended
+    = at->start_by_shell("cp \"$0\" alone && ./alone doctor")->wait();
+  CAF_CHECK_EQUAL(ended.code, 1);
+  CAF_CHECK_EQUAL(count_of(ended.out, "inboxctl-launch"), 1u);
+}
+
 CAF_TEST(B69 workers that never get a session are named) {
   for_each_server(row_lock_queue("workers = 8\n"), [](const place& at) {
     const auto advice = of_check(healthy(at, "mail"), "sessions");

@@ -74,9 +74,10 @@ CAF_TEST(a program whose row is cancelled is ended and does not run again) {
     const auto serve = at.start(
       {"serve", "emails", "--exec", endless_program(at)});
     CAF_REQUIRE(has(at, "started"));
-    CAF_CHECK_EQUAL(at.run({"cancel", "emails", "1", "2", "--dry-run"}).out,
-                    "1 is in work, and its handler would be told to end\n"
-                    "2 would be finished at once\n");
+    CAF_CHECK_EQUAL(
+      at.run({"cancel", "emails", "1", "2", "--dry-run"}).out,
+      "1 is in work: its handler would be told to end, or never begin\n"
+      "2 would be finished at once\n");
     const auto ended = at.run({"cancel", "emails", "1", "2"});
     CAF_MESSAGE(at.product() << ": " << ended.err);
     CAF_CHECK_EQUAL(ended.code, 0);

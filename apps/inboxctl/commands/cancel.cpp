@@ -61,7 +61,9 @@ void print_text(const cancel_options& how, const std::vector<row_found>& rows) {
     if (r.state == "ended")
       std::cout << "cancelled " << id << '\n';
     else if (how.dry_run && r.is_in_work())
-      std::cout << id << " is in work, and its handler would be told to end\n";
+      std::cout
+        << id
+        << " is in work: its handler would be told to end, or never begin\n";
     else if (r.state == "due")
       std::cout << id
                 << " would be finished, and its handler told if it runs\n";

@@ -9,6 +9,7 @@
 
 #include "commands/dead_letters.hpp"
 #include "commands/relay_checks.hpp"
+#include "commands/served_queues.hpp"
 #include "commands/standstill.hpp"
 #include "json_text.hpp"
 #include "octets.hpp"
@@ -142,6 +143,9 @@ void find_program_fault(const workspace& work, const inbox::queue_settings& of,
   if (const auto found = find_program(of.exec, work.config.folder()); !found)
     into.push_back({"program", finding::level::fault, found.error().message(),
                     "mend exec in the configuration"});
+  if (const auto whole = check_helpers(); !whole)
+    into.push_back({"program", finding::level::fault, whole.error().message(),
+                    "install all programs of the package in one folder"});
 }
 
 expected<findings> examine_queue(const workspace& work,

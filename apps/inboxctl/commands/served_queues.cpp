@@ -51,6 +51,9 @@ expected<served_queue> prepare(const inbox::queue_settings& from,
   return served_queue{std::move(queue), std::move(*found)};
 }
 
+constexpr auto launch_program = "inboxctl-launch";
+constexpr auto guard_program = "inboxctl-guard";
+
 /// A program that is installed beside this one.
 expected<std::string> find_helper(const char* name) {
   std::error_code unreadable;
@@ -101,11 +104,17 @@ expected<void> read_tables(const workspace& work,
   return {};
 }
 
+expected<void> check_helpers() {
+  return find_helper(launch_program)
+    .and_then([](const auto&) { return find_helper(guard_program); })
+    .map([](const auto&) {});
+}
+
 expected<std::shared_ptr<spawner>> make_spawner() {
-  const auto launcher = find_helper("inboxctl-launch");
+  const auto launcher = find_helper(launch_program);
   if (!launcher)
     return tl::unexpected{launcher.error()};
-  return find_helper("inboxctl-guard")
+  return find_helper(guard_program)
     .and_then(guard::start)
     .map([&](guard guards) {
       return std::make_shared<spawner>(*launcher, std::move(guards));

@@ -46,4 +46,7 @@ bool has_tables_to_read(const workspace& work);
 /// @returns `errc::handler_failed` when they do not.
 inbox::expected<std::shared_ptr<spawner>> make_spawner();
 
+/// Refuses as `make_spawner` does, and starts nothing.
+inbox::expected<void> check_helpers();
+
 } // namespace inboxctl

@@ -35,10 +35,13 @@ void find_pause(inbox::connection& on, const inbox::dialect& speaks,
                     "inboxctl resume " + queue.name});
 }
 
+/// Not `cancel`: no table tells a row that hangs from one that waits behind it.
+constexpr auto end_hanging
+  = "if handlers hang, give the queue a timeout and start its service again";
+
 /// Rows that are in work long after they were due. Some of them may wait behind
 /// handlers that hang.
-void find_hanging(const subscription& queue,
-                  const std::vector<row_summary>& rows, findings& into) {
+void find_hanging(const std::vector<row_summary>& rows, findings& into) {
   inbox::duration longest{};
   for (const auto& r : rows)
     if (const auto due = r.retry_after.view().as_time();
@@ -49,9 +52,7 @@ void find_hanging(const subscription& queue,
                     "a row that was due " + inbox::in_words(longest)
                       + " ago is in work still: its handler takes long or "
                         "hangs, or it waits behind such a one",
-                    "inboxctl list " + queue.name
-                      + " --state in-work, and cancel what hangs; a timeout "
-                        "ends such handlers"});
+                    end_hanging});
 }
 
 /// A row that has been due for long, and whether others are in work.
@@ -71,7 +72,7 @@ void find_waiting(inbox::connection& on, const inbox::dialect& speaks,
                                          : ready->retry_after.view().as_time();
   const auto waited = due ? inbox::host_now() - *due : inbox::duration{};
   if (waited < long_wait)
-    return find_hanging(queue, *first, into);
+    return find_hanging(*first, into);
   const auto text = "a row has been ready for " + inbox::in_words(waited);
   if (by->hides_work())
     into.push_back(
@@ -81,7 +82,7 @@ void find_waiting(inbox::connection& on, const inbox::dialect& speaks,
   else if (std::ranges::any_of(*first, is(row_state::in_work)))
     into.push_back({"waiting", finding::level::advice,
                     text + ": there are too few workers, or handlers hang",
-                    "inboxctl list " + queue.name + " --state in-work"});
+                    end_hanging});
   else
     into.push_back({"waiting", finding::level::advice,
                     text + ", and none is seen in work",
