@@ -15,8 +15,8 @@ using loan_number = std::uint64_t;
 
 /// What a session is borrowed for, in lending order.
 enum class loan_purpose : std::uint8_t {
-  settle,
-  extend,      ///< Also a look for pauses that found no spare session.
+  settle, ///< Also a look for pauses that found no spare session.
+  extend,
   quick_claim, ///< One for which a session goes back at once: it may be the
                ///< last.
   claim,

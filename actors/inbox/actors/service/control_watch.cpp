@@ -111,7 +111,7 @@ do_job control_watch::next_look(session_pool by, duration apart,
       self->keep_looking(by, apart);
     } else if (why->code() != errc::closed) {
       // A busy pool may never have a session to spare, and a pause is urgent.
-      tell_anonymously(by, self->next_look(by, apart, loan_purpose::extend));
+      tell_anonymously(by, self->next_look(by, apart, loan_purpose::settle));
     }
   };
   return {std::move(job), purpose};

@@ -43,7 +43,7 @@ public:
   void look(connection& on);
 
   /// Looks again each time that `apart` has passed, for as long as the pool
-  /// lives. Where no session is free it takes the next one, before any claim.
+  /// lives. Where no session is free it takes its turn among settlements.
   void keep_looking(session_pool by, duration apart);
 
 private:

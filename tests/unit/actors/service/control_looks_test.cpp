@@ -47,14 +47,16 @@ struct one_session : test::actor_fixture {
 
 } // namespace
 
-CAF_TEST(a pause is seen although claims keep every session busy) {
-  one_session f;
-  f.there.lines = {{"pause", "jobs", "now by ada"}};
-  f.send(f.pool, borrow{1, loan_purpose::quick_claim, f.asks});
-  f.send(f.pool, borrow{2, loan_purpose::quick_claim, f.asks});
-  f.advance(500ms);
-  CAF_CHECK(!f.queue.counters->is_paused());
-  f.send(f.pool, end_loan{f.loans.at(0).loan, true});
-  CAF_CHECK(f.queue.counters->is_paused());
-  CAF_CHECK_EQUAL(f.loans.size(), 2u);
+CAF_TEST(a pause is seen although somebody always waits for the session) {
+  for (const auto purpose : {loan_purpose::quick_claim, loan_purpose::settle}) {
+    one_session f;
+    f.there.lines = {{"pause", "jobs", "now by ada"}};
+    f.send(f.pool, borrow{1, purpose, f.asks});
+    f.advance(500ms);
+    f.send(f.pool, borrow{2, purpose, f.asks});
+    CAF_CHECK(!f.queue.counters->is_paused());
+    f.send(f.pool, end_loan{f.loans.at(0).loan, true});
+    CAF_CHECK(f.queue.counters->is_paused());
+    CAF_CHECK_EQUAL(f.loans.size(), 2u);
+  }
 }
