@@ -5,6 +5,7 @@
 #include "inbox/checks/pause.hpp"
 #include "inbox/decisions/settle.hpp"
 #include "inbox/statements/driver.hpp"
+#include "inbox/values/short_id.hpp"
 
 namespace inbox {
 
@@ -41,7 +42,7 @@ row_cancel::row_cancel(connection& on, const dialect& speaks,
     id_{std::move(id)},
     by_{std::move(by)},
     beside_{speaks, queue.description.name()},
-    line_{std::string{cancels}, name_of(queue, id_text(id_)), {}} {}
+    line_{std::string{cancels}, name_of(queue, short_id(id_)), {}} {}
 
 row_cancel::~row_cancel() {
   if (is_told_ && !on_.is_lost())

@@ -62,7 +62,7 @@ private:
 };
 
 /// The rows of a queue whose handlers are to be told, as
-/// `id_text` writes their ids.
+/// `short_id` writes their ids.
 /// @param on tells the time where there is such a line; none is heeded when it
 ///        does not.
 std::vector<std::string> cancelled_rows(std::span<const control_line> lines,

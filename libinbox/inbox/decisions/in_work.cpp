@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "inbox/decisions/settle.hpp"
+#include "inbox/values/short_id.hpp"
 
 namespace inbox {
 
@@ -94,7 +95,7 @@ std::vector<delivery_number> in_work::release_newest(std::size_t count) {
 shared_delivery in_work::take_out(std::string_view id) {
   for (auto at = held_.begin(); at != held_.end(); ++at) {
     const auto& [number, e] = *at;
-    if (!is_waiting(number) || id_text(e.row->id()) != id)
+    if (!is_waiting(number) || short_id(e.row->id()) != id)
       continue;
     std::erase(waiting_, number);
     behind_.erase(number);

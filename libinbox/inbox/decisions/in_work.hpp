@@ -81,7 +81,7 @@ public:
   /// `finish` it when that is written.
   std::vector<delivery_number> release_newest(std::size_t count);
 
-  /// The row with this id, as `id_text` writes it, will not run:
+  /// The row with this id, as `short_id` writes it, will not run:
   /// end it and `finish` it when that is written. Null when none waits.
   shared_delivery take_out(std::string_view id);
 

@@ -142,7 +142,7 @@ struct leases_lost {
 /// Somebody cancelled a row that no handler has yet.
 struct row_cancelled {
   using local = void;
-  std::string id; ///< as `id_text` writes it
+  std::string id; ///< as `short_id` writes it
 };
 
 /// The supervisor's own timer; `stage` says what it was armed for.

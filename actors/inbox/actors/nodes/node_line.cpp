@@ -1,5 +1,7 @@
 #include "inbox/actors/nodes/node_line.hpp"
 
+#include "inbox/values/short_id.hpp"
+
 namespace inbox::actors {
 
 void node_line::run(std::vector<shared_delivery> rows) {
@@ -31,7 +33,7 @@ bool node_line::runs(delivery_number d) const {
 delivery_number node_line::find(std::string_view id) const {
   const std::lock_guard lock{mutex_};
   for (const auto& [d, c] : calls_)
-    if (id_text(c.row->id()) == id)
+    if (short_id(c.row->id()) == id)
       return d;
   return 0;
 }

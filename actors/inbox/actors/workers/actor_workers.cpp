@@ -7,6 +7,7 @@
 #include "inbox/actors/caf.hpp"
 #include "inbox/actors/message.hpp"
 #include "inbox/values/in_words.hpp"
+#include "inbox/values/short_id.hpp"
 
 namespace inbox::actors {
 
@@ -142,7 +143,7 @@ public:
   delivery_number find(std::string_view id) const override {
     const std::lock_guard lock{mutex_};
     for (const auto& [d, call] : running_)
-      if (id_text(call.row->id()) == id)
+      if (short_id(call.row->id()) == id)
         return d;
     return 0;
   }

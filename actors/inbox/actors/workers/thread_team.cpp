@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "inbox/values/short_id.hpp"
+
 namespace inbox::actors {
 
 void worker_place::begin(instant now) {
@@ -39,7 +41,7 @@ delivery_number thread_team::find(std::string_view id) const {
   const std::lock_guard lock{mutex_};
   for (const auto& p : places_)
     for (const auto& d : p.rows)
-      if (id_text(d->id()) == id)
+      if (short_id(d->id()) == id)
         return d->number();
   return 0;
 }

@@ -26,7 +26,7 @@ public:
   virtual bool runs(delivery_number d) const = 0;
 
   /// The delivery of that row whose call runs; zero when none does.
-  /// @param id as `id_text` writes it.
+  /// @param id as `short_id` writes it.
   virtual delivery_number find([[maybe_unused]] std::string_view id) const {
     return 0;
   }

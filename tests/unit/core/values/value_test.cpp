@@ -3,6 +3,7 @@
 
 #include <unordered_set>
 
+#include "inbox/values/short_id.hpp"
 #include "inbox/values/utf8.hpp"
 #include "inbox/values/value.hpp"
 
@@ -92,4 +93,16 @@ CAF_TEST(equal values have equal hashes and ids spread) {
   for (int i = 0; i < 1000; ++i)
     hashes.insert(value_hash{}(value{time_point{1h} + i * 1s}));
   CAF_CHECK_GREATER(hashes.size(), std::size_t{1900});
+}
+
+CAF_TEST(short ids are short and still tell rows apart) {
+  const auto of = [](const std::string& id) {
+    return inbox::short_id(inbox::value_view::text(id));
+  };
+  const std::string path(5000, '/');
+  CAF_CHECK_EQUAL(of("17"), "17");
+  CAF_CHECK_LESS(of(path).size(), 230u);
+  CAF_CHECK_NOT_EQUAL(of(path + "a"), of(path + "b"));
+  CAF_CHECK_NOT_EQUAL(of("a\n"), of("a\r"));
+  CAF_CHECK(!of("a ").ends_with(' '));
 }

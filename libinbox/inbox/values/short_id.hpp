@@ -1,0 +1,23 @@
+#pragma once
+
+#include <string>
+
+#include "inbox/values/value.hpp"
+
+namespace inbox {
+
+/// The name by which processes tell each other of a row: its id as text, short
+/// and plain enough for any column. Where that leaves something out, a hash of
+/// the whole id follows, which is the same on every machine (FNV-1a).
+inline std::string short_id(const value_view& id) {
+  auto shown = id.to_display();
+  const auto whole = id_text(id);
+  if (shown == whole && !whole.ends_with(' ')) // MySQL ignores such blanks
+    return shown;
+  std::uint64_t hash = 0xcbf29ce484222325;
+  for (const unsigned char octet : whole)
+    hash = (hash ^ octet) * 0x100000001b3;
+  return shown + "#" + std::to_string(hash);
+}
+
+} // namespace inbox
