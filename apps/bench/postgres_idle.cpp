@@ -36,11 +36,12 @@ constexpr auto settling = 2s;
 
 /// Beside a host's actor system.
 inbox::expected<void> by_library(policy scheduler, const inbox::pool& over,
-                                 stopwatch& watch, tally& rows) {
+                                 stopwatch& watch, tally& rows,
+                                 const inbox::service_settings& how = {}) {
   caf::actor_system_config config;
   take(scheduler, config);
   const caf::actor_system host{config};
-  inbox::service service{over};
+  inbox::service service{over, how};
   service.serve(jobs({.workers = 4, .prefetch = 100}),
                 inbox::adapt([](std::span<const std::byte>) {}));
   if (auto started = service.start(); !started)
@@ -76,6 +77,11 @@ std::vector<scenario> postgres_idle_scenarios(std::shared_ptr<stage> on,
                    {{"inbox", 9,
                      [=](stopwatch& watch, tally& rows) {
                        return by_library(scheduler, listening, watch, rows);
+                     }},
+                    {"inbox, no pauses", 9,
+                     [=](stopwatch& watch, tally& rows) {
+                       return by_library(scheduler, listening, watch, rows,
+                                         {.control_interval = {}});
                      }},
                     {"inbox, polling", 8,
                      [=](stopwatch& watch, tally& rows) {
