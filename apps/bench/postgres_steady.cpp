@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <iostream>
 #include <thread>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -133,6 +134,14 @@ private:
   std::size_t before_ = 0;
 };
 
+/// Whoever has fallen behind has time for as long as rows are handled.
+inbox::expected<void> wait_for_the_rest(tally& rows) {
+  for (auto before = rows.handled(); !rows.wait_for_all(patience);)
+    if (std::exchange(before, rows.handled()) == rows.handled())
+      return inbox::refuse(inbox::errc::timed_out, "a row was not handled");
+  return {};
+}
+
 /// Adds the rows, in time, and waits until the last one is handled.
 inbox::expected<void> feed(const std::string& url, const std::string& who,
                            arrivals& at, tally& rows) {
@@ -174,9 +183,7 @@ inbox::expected<void> feed(const std::string& url, const std::string& who,
       done = told.tell(*adds, **beside, sent + now);
     sent += now;
   }
-  if (done && !rows.wait_for_all(patience))
-    return inbox::refuse(inbox::errc::timed_out, "a row was not handled");
-  return done;
+  return done.and_then([&] { return wait_for_the_rest(rows); });
 }
 
 void note(const arrivals& at, tally& rows) {
