@@ -17,6 +17,7 @@ inbox_library(actors
     inbox/actors/metrics.cpp
     inbox/actors/notify/announcer.cpp
     inbox/actors/notify/listener.cpp
+    inbox/actors/notify/lookout.cpp
     inbox/actors/outbox/body.cpp
     inbox/actors/outbox/connections.cpp
     inbox/actors/outbox/outbox.cpp

@@ -119,6 +119,7 @@ inbox_library(core
     inbox/statements/driver.hpp
     inbox/statements/number_locks.hpp
     inbox/statements/pool.hpp
+    inbox/statements/prober.hpp
     inbox/statements/finding.hpp
     inbox/statements/handler_client.hpp
     inbox/statements/lent_client.hpp

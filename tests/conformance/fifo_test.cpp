@@ -334,3 +334,12 @@ CONFORMANCE("C-084", "a lock key is the order's place in the advisory form") {
   check_refused(refusal(table::make(std::move(spec))),
                 errc::invalid_description, {"put {name} into the lock_key"});
 }
+
+CONFORMANCE("C-263", "a head that falls due is found by the look for pauses") {
+  if (!is_postgres(where) || is_advisory(where))
+    return;
+  stand s{where};
+  s.how_served.control_interval = 20ms;
+  s.serve(in_order(s, {.poll_interval = 20ms}), ack());
+  s.trickle({.due_in = 100ms});
+}

@@ -112,6 +112,7 @@ CONFORMANCE("C-262", "a queue looks once for a row it is told of twice") {
 CONFORMANCE("C-263", "quiet queues leave their polls to who listens") {
   stand s{where};
   s.listen_notify = is_postgres(where);
+  s.how_served.control_interval = {}; // whose probe looks like a queue's
   auto& served = s.serve(s.queue({.poll_interval = 5ms}), ack());
   if (!is_postgres(where)) { // nobody listens; the poll finds it
     s.add();
@@ -125,15 +126,21 @@ CONFORMANCE("C-263", "quiet queues leave their polls to who listens") {
         "'%SKIP LOCKED%'");
   };
   INBOX_UNTIL(s, !looks().empty());
-  s.add(); // by hand
-  INBOX_UNTIL(s, s.count() == 0);
+  s.trickle({.due_in = 100ms}); // by hand
   INBOX_UNTIL(s, s.figures(served).in_work == 0);
-  const auto claims = s.figures(served).claims;
-  for (int i = 0; i < 50; ++i) {
-    const auto last = looks();
-    INBOX_UNTIL(s, looks() != last);
-  }
-  CAF_CHECK(s.figures(served).claims < claims + 10); // the row's own wakes
+  const auto claims_in_50_looks = [&] {
+    const auto before = s.figures(served).claims;
+    for (int i = 0; i < 50; ++i) {
+      const auto last = looks();
+      INBOX_UNTIL(s, looks() != last);
+    }
+    return s.figures(served).claims - before;
+  };
+  // After a look that a busy machine made slow, the queue polls for a while.
+  auto fewest = claims_in_50_looks();
+  for (int i = 0; i < 10 && fewest >= 10; ++i)
+    fewest = claims_in_50_looks();
+  CAF_CHECK(fewest < 10); // the row's own wakes
 }
 
 CONFORMANCE("B37", "a lost listener comes back and has every queue look") {

@@ -92,3 +92,66 @@ CONFORMANCE("O-2", "a service that does not look is not paused by others") {
   s.serve(s.slow(), ack());
   INBOX_UNTIL(s, s.count() == 0);
 }
+
+CONFORMANCE("O-2", "a service that listens hears of pauses whatever becomes of table and sessions") {
+  if (!is_postgres(where))
+    return;
+  attentive s{where};
+  s.listen_notify = true;
+  auto& served = s.serve(s.slow(), ack());
+  INBOX_UNTIL(s, served.snapshot().listener_connected);
+  const auto pause_and_resume = [&] {
+    s.let_time_pass();
+    const operator_beside ada{s};
+    ada.pause(s.slow());
+    INBOX_UNTIL(s, s.figures(served).paused == 1);
+    ada.resume(s.slow());
+    INBOX_UNTIL(s, s.figures(served).paused == 0);
+  };
+  pause_and_resume(); // which makes the control table
+  pause_and_resume();
+  s.db().run("DROP TABLE inbox_control");
+  pause_and_resume();
+  s.cut_sessions();
+  pause_and_resume();
+}
+
+CONFORMANCE("O-2", "a locked table hides neither a pause nor the rows of another") {
+  if (!is_postgres(where))
+    return;
+  attentive s{where};
+  s.create("letters", {});
+  auto& both = s.make_service();
+  both.serve(s.queue({.poll_interval = 20ms}, "letters", "letters"),
+             s.seen.answering(ack()));
+  both.serve(s.queue({.poll_interval = 20ms}), s.seen.answering(ack()));
+  unbox(both.start());
+  s.let_time_pass();
+  const auto migration = s.client();
+  migration->run("BEGIN");
+  migration->run("LOCK TABLE letters");
+  s.let_time_pass();
+  s.trickle({.due_in = 100ms});
+  operator_beside{s}.pause(s.slow());
+  INBOX_UNTIL(s, s.figures(both, 1).paused == 1);
+  CAF_CHECK_EQUAL(s.figures(both, 0).failed_claims, 0u); // it waits still
+}
+
+CONFORMANCE("O-2", "the look for pauses is the poll of a quiet queue") {
+  if (!is_postgres(where))
+    return;
+  attentive s{where};
+  auto& served = s.serve(s.queue({.poll_interval = 20ms}), ack());
+  const auto has_stopped_claiming = [&] {
+    const auto before = s.figures(served).claims;
+    s.let_time_pass();
+    return s.figures(served).claims == before;
+  };
+  int tries = 0; // a busy machine has it poll for a while
+  while (!has_stopped_claiming() && ++tries < 200) {
+  }
+  CAF_CHECK(tries < 200);
+  s.trickle({.due_in = 100ms});
+  if (is_lease(where))
+    s.trickle({.leased_for = 100ms});
+}

@@ -125,6 +125,10 @@ CAF_TEST(B46 locks of a session and LISTEN are refused by transaction) {
 CAF_TEST(B47 a pool by transaction keeps no setting and no name of ours) {
   by_transaction s{cell::postgres_lease};
   drain(s, 20, {.workers = 4, .poll_interval = 20ms});
+  s.how_served.control_interval = 20ms; // so that probes find the rows
+  auto& probed = s.serve(s.queue({.poll_interval = 20ms}), ack());
+  s.trickle({.due_in = 100ms});
+  s.stop(probed);
   const auto beside = s.make_pool();
   const auto on = unbox(beside.to)->connect();
   unbox(on->open());
@@ -133,6 +137,7 @@ CAF_TEST(B47 a pool by transaction keeps no setting and no name of ours) {
   };
   CAF_CHECK_EQUAL(count("SELECT count(*) FROM pg_prepared_statements"), "0");
   CAF_CHECK_EQUAL(count("SHOW enable_bitmapscan"), "on");
+  CAF_CHECK_EQUAL(count("SHOW lock_timeout"), "0");
 }
 
 CAF_TEST_FIXTURE_SCOPE_END()

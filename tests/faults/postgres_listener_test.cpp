@@ -32,7 +32,12 @@ struct listening : test::proxy_fixture {
 
   /// Whether a look finds something for a claim to take.
   bool probes(listener& on) {
-    return !unbox(on.probe({&statements, 1}, now())).empty();
+    const probe_order one[] = {probe_of(statements)};
+    return !unbox(on.probe(one, now())).empty();
+  }
+
+  static probe_order probe_of(const shared_statements& queue) {
+    return {&*queue->probe(), &queue->of()};
   }
 
   void tell(const inbox::table& of, const std::set<std::string>& groups) {
@@ -163,7 +168,8 @@ CAF_TEST(B37 a table that cannot be looked at leaves the others heard of) {
   run("CREATE TABLE others (LIKE jobs)");
   auto other = statements->of();
   other.description = named("others", schema());
-  const shared_statements both[] = {statements, unbox(speaks.build(other))};
+  const auto others = unbox(speaks.build(other));
+  const probe_order both[] = {probe_of(statements), probe_of(others)};
   const auto found = [&] { return unbox(on->probe(both, now())); };
   run("DELETE FROM jobs");
   CAF_CHECK_EQUAL(found(), std::vector<std::size_t>{});

@@ -5,6 +5,7 @@
 #include "inbox/postgres/dialect.hpp"
 #include "inbox/postgres/errors.hpp"
 #include "inbox/postgres/examine.hpp"
+#include "inbox/postgres/probes.hpp"
 #include "inbox/postgres/set_up.hpp"
 #include "inbox/sql/answers.hpp"
 #include "inbox/sql/fetch.hpp"
@@ -154,6 +155,11 @@ connection::run_as_one(std::span<const trip* const> requests, time_point now) {
     for (auto& r : *results)
       r.session_lost = session_.on.lost();
   return results;
+}
+
+expected<std::vector<std::size_t>>
+connection::probe(std::span<const probe_order> all, time_point now) {
+  return run_probes(session_, short_waits::one_trip, all, now);
 }
 
 expected<execution> connection::execute(std::string_view text,

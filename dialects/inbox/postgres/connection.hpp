@@ -28,6 +28,8 @@ public:
   trip_result run(const trip& request, time_point now) override;
   std::optional<std::vector<trip_result>>
   run_as_one(std::span<const trip* const> requests, time_point now) override;
+  expected<std::vector<std::size_t>> probe(std::span<const probe_order> all,
+                                           time_point now) override;
 
   /// A text without values may hold several statements. It gives back the rows
   /// of the last one.

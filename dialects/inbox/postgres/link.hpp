@@ -94,6 +94,10 @@ public:
   /// session is of no more use (`failure::is_session_lost`).
   failure refused(const PGresult* result);
 
+  /// While this is so, a statement that the server gives up for its time is
+  /// refused as any other, and the session stays.
+  void expect_time_outs(bool is_so) noexcept { expects_time_outs_ = is_so; }
+
   /// Why a call of libpq's failed. Marks the link as lost.
   tl::unexpected<failure> broken();
 
@@ -113,6 +117,7 @@ private:
   std::unique_ptr<PGconn, finish> conn_;
   std::vector<std::string> secrets_;
   std::optional<failure> lost_;
+  bool expects_time_outs_ = false;
   std::atomic<bool> is_lost_{false};
   std::atomic<bool> interrupted_{false};
   int wake_ = -1; ///< an eventfd by which `interrupt` ends waits

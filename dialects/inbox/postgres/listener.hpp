@@ -14,12 +14,11 @@ public:
 
   expected<void> open(std::span<const std::string> channels) override;
   expected<std::vector<notification>> wait(duration at_most) override;
-  expected<std::vector<std::size_t>>
-  probe(std::span<const shared_statements> queues, time_point now) override;
+  expected<std::vector<std::size_t>> probe(std::span<const probe_order> all,
+                                           time_point now) override;
   void interrupt() noexcept override { session_.on.interrupt(); }
 
 private:
-  expected<segment> probe_for(const statement_set& queue, time_point now);
   std::vector<notification> heard();
 
   address where_;

@@ -11,7 +11,7 @@ namespace inbox {
 
 namespace {
 
-constexpr std::string_view cancels = "cancel";
+constexpr auto cancels = control_line::cancel;
 
 /// A queue whose claims take that row, whatever its place in the order.
 subscription queue_of(const subscription& queue, const value& id) {

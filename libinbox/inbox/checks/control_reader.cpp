@@ -1,10 +1,16 @@
 #include "inbox/checks/control_reader.hpp"
 
+#include <algorithm>
+
 namespace inbox {
 
 namespace {
 
 constexpr duration after_refusal = 1min;
+
+bool steers(const control_line& line) {
+  return line.kind == control_line::pause || line.kind == control_line::cancel;
+}
 
 } // namespace
 
@@ -19,6 +25,7 @@ expected<std::vector<control_line>> control_reader::read(connection& on,
                    is_there_ = there;
                    return there ? table_.read(on) : expected<lines>{};
                  });
+  was_calm_ = found && std::ranges::none_of(*found, steers);
   if (found)
     return found;
   is_there_ = false;
@@ -27,6 +34,12 @@ expected<std::vector<control_line>> control_reader::read(connection& on,
     rests_until_ = now + after_refusal;
   }
   return found;
+}
+
+const statement* control_reader::probe() const noexcept {
+  if (!was_calm_)
+    return nullptr;
+  return is_there_ ? &steering_lookup_ : &lookup_;
 }
 
 } // namespace inbox

@@ -18,7 +18,7 @@ std::string control_table::name_of(const subscription& queue) {
 }
 
 bool control_table::is_possible() const {
-  return !speaks_.table_lookup(there_).empty();
+  return !lookup().empty();
 }
 
 std::string control_table::ddl() const {
@@ -53,8 +53,19 @@ expected<void> control_table::create(connection& on) const {
 expected<bool> control_table::exists(connection& on) const {
   if (!is_possible())
     return false;
-  return on.execute(speaks_.table_lookup(there_), {})
-    .map([](const execution& found) { return found.rows->size() > 0; });
+  return on.execute(lookup(), {}).map([](const execution& found) {
+    return found.rows->size() > 0;
+  });
+}
+
+std::string control_table::lookup() const {
+  return speaks_.table_lookup(there_);
+}
+
+std::string control_table::steering_lookup() const {
+  return "SELECT 1 FROM " + quoted_ + " WHERE kind IN ('"
+         + std::string{control_line::pause} + "', '"
+         + std::string{control_line::cancel} + "') LIMIT 1";
 }
 
 expected<std::vector<control_line>>

@@ -14,6 +14,9 @@ class dialect;
 /// What processes tell each other of queues beside their rows: that one is
 /// paused, say, or which time of a schedule came last.
 struct control_line {
+  /// The kinds that a service has to heed as soon as they are there.
+  static constexpr std::string_view pause = "pause", cancel = "cancel";
+
   std::string kind;  ///< "pause"
   std::string name;  ///< what it is about: a queue, a row, a schedule
   std::string value; ///< what `kind` wants to know
@@ -41,6 +44,11 @@ public:
   expected<void> create(connection& on) const;
   /// Whether it is there.
   expected<bool> exists(connection& on) const;
+
+  /// A query that has a row once it is there.
+  std::string lookup() const;
+  /// A query that has a row while a queue is paused or a row cancelled.
+  std::string steering_lookup() const;
 
   /// The lines of a kind; every line without one.
   /// @returns `errc::schema` without the table.

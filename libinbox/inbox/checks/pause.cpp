@@ -9,7 +9,7 @@ namespace inbox {
 
 namespace {
 
-constexpr std::string_view pauses = "pause";
+constexpr auto pauses = control_line::pause;
 
 } // namespace
 

@@ -9,6 +9,7 @@
 #include "inbox/statements/handler_client.hpp"
 #include "inbox/statements/number_locks.hpp"
 #include "inbox/statements/pool.hpp"
+#include "inbox/statements/prober.hpp"
 #include "inbox/statements/table_facts.hpp"
 #include "inbox/statements/trip.hpp"
 #include "inbox/values/outgoing.hpp"
@@ -24,10 +25,8 @@ struct execution {
 /// One database connection. Used by one thread at a time, which may block in
 /// each call up to the statement time-out; `interrupt` alone may be called
 /// from any thread at any time.
-class connection {
+class connection : public prober {
 public:
-  virtual ~connection() = default;
-
   /// Connects and logs in.
   /// @returns `errc::connect` or `errc::login_refused`; never a credential.
   virtual expected<server_facts> open() = 0;
@@ -104,23 +103,13 @@ struct notification {
 
 /// A connection of its own that hears of new rows. One thread, `interrupt`
 /// from any. Once a call has failed it is of no more use.
-class listener {
+class listener : public prober {
 public:
-  virtual ~listener() = default;
-
   /// Connects and listens.
   virtual expected<void> open(std::span<const std::string> channels) = 0;
 
   /// What came within that time; may be nothing.
   virtual expected<std::vector<notification>> wait(duration at_most) = 0;
-
-  /// Asks in one trip which of these queues have rows to be claimed; without
-  /// any, whether the server is there at all. Each has a
-  /// `statement_set::probe`.
-  /// @returns their positions; also of one whose look was refused, since its
-  ///          claim says best what is wrong.
-  virtual expected<std::vector<std::size_t>>
-  probe(std::span<const shared_statements> queues, time_point now) = 0;
 
   /// Ends a call under way as soon as possible. Any thread.
   virtual void interrupt() noexcept = 0;

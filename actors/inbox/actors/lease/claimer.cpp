@@ -7,7 +7,7 @@ namespace inbox::actors {
 
 namespace {
 
-/// How often a claimer polls while the listener looks for its rows.
+/// How often a claimer polls while a lookout looks for its rows.
 constexpr duration own_look = 30s;
 
 /// The pool says why there is no session, and a service that it has stopped.
@@ -79,6 +79,7 @@ private:
       case poll::timer::sleep: return on_slept();
       case poll::timer::announced: return look_for_announced();
       case poll::timer::below: looks_below_ = false; return follow();
+      case poll::timer::turn: loop_->on_wake(); return follow();
     }
   }
 
@@ -95,11 +96,18 @@ private:
     follow();
   }
 
+  /// A probe looks at all rows, which is slow while a look below the mark has
+  /// to wait. Then the queue polls at its mark.
+  bool leaves_its_polls() const {
+    return loop_->is_quiet() && !mark_.wants_look(steady_now(self_));
+  }
+
   void sleep() {
     auto wait = loop_->wait_time();
+    if (settings_.watch->is_kept && leaves_its_polls())
+      wait = std::max(wait, own_look);
     if (loop_->is_quiet())
-      wait = later_.shorten(settings_.watch->is_kept ? std::max(wait, own_look)
-                                                     : wait);
+      wait = later_.shorten(wait);
     sleeps_until_ = steady_now(self_) + wait;
     arm();
   }
@@ -210,8 +218,7 @@ private:
     look_below();
     while (step()) {
     }
-    settings_.watch->is_quiet = loop_->is_quiet()
-                                && !mark_.wants_look(steady_now(self_));
+    settings_.watch->is_quiet = leaves_its_polls();
   }
 
   bool step() {

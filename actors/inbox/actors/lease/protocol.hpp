@@ -53,6 +53,7 @@ struct poll {
     sleep,     ///< of a queue that is quiet, or rests
     announced, ///< others have had their chance
     below,     ///< a look below the mark is due
+    turn,      ///< a lookout's, which has found rows or could not ask
   } which;
 };
 

@@ -16,8 +16,9 @@ struct queue_watch {
   std::atomic<bool> is_kept{false};  ///< somebody looks each poll interval
 };
 
-/// When to look for which queues in their claimers' place. Keeps its watches
-/// from the first `keep` to `leave` or its end. Not thread-safe.
+/// Whose turn it is to be looked for. Keeps its watches from the first `keep`
+/// to `leave` or its end. They are numbered as they were added. Not
+/// thread-safe.
 class due_poller {
 public:
   due_poller() = default;
@@ -25,69 +26,59 @@ public:
   due_poller(const due_poller&) = delete;
   due_poller& operator=(const due_poller&) = delete;
 
-  void add(std::size_t queue, duration interval,
-           std::shared_ptr<queue_watch> watch) {
-    posts_.push_back({queue, interval, std::move(watch), {}});
+  void add(duration interval, std::shared_ptr<queue_watch> watch) {
+    early_ = std::min(early_, interval / 8);
+    turns_.push_back({interval, std::move(watch), {}});
   }
 
-  /// Each queue's turn comes an interval from now.
+  /// Each turn comes an interval from now.
   void keep(instant now) {
-    for (auto& p : posts_) {
-      p.turn = now + p.interval;
-      p.watch->is_kept = true;
+    for (auto& t : turns_) {
+      t.at = now + t.interval;
+      t.watch->is_kept = true;
     }
   }
 
   /// The claimers may sleep for long by now.
   void leave() noexcept {
-    for (const auto& p : posts_)
-      p.watch->is_kept = false;
+    for (const auto& t : turns_)
+      t.watch->is_kept = false;
   }
 
-  std::vector<std::size_t> queues() const {
-    std::vector<std::size_t> all;
-    for (const auto& p : posts_)
-      all.push_back(p.queue);
-    return all;
-  }
-
-  /// The next queue's turn, if it comes before that.
+  /// The next turn, if it comes before that.
   instant next(instant latest) const noexcept {
-    for (const auto& p : posts_)
-      latest = std::min(latest, p.turn);
+    for (const auto& t : turns_)
+      latest = std::min(latest, t.at);
     return latest;
   }
 
-  /// The queues whose turn has come, but for those that are busy: their
-  /// claimers look for themselves. Their next turns count from now.
+  /// Those whose turn has come, and with them those whose turn is near, so that
+  /// intervals which are nearly the same share their trips. Busy ones are left
+  /// out, since they look for themselves. Their next turns count from now.
   std::vector<std::size_t> take_turns(instant now) {
     std::vector<std::size_t> quiet;
-    for (auto& p : posts_) {
-      if (p.turn > now)
+    if (next(instant::max()) > now)
+      return quiet;
+    for (std::size_t i = 0; i < turns_.size(); ++i) {
+      auto& t = turns_[i];
+      if (t.at > now + early_)
         continue;
-      p.turn = now + p.interval;
-      if (p.watch->is_quiet)
-        quiet.push_back(p.queue);
+      t.at = now + t.interval;
+      if (t.watch->is_quiet)
+        quiet.push_back(i);
     }
     return quiet;
   }
 
-  /// A look took that long. The next one waits ten times as long: the
-  /// connection that looks is the one that listens.
-  void rest(instant::duration took, instant now) noexcept {
-    for (auto& p : posts_)
-      p.turn = std::max(p.turn, now + 10 * took);
-  }
-
 private:
-  struct post {
-    std::size_t queue;
+  struct turn {
     duration interval;
     std::shared_ptr<queue_watch> watch;
-    instant turn;
+    instant at;
   };
 
-  std::vector<post> posts_;
+  std::vector<turn> turns_;
+  duration early_ = 1s; ///< a turn may be taken so much before its time
 };
 
 } // namespace inbox::actors

@@ -8,9 +8,6 @@ namespace inbox::actors {
 
 namespace {
 
-/// Queues of one table that are woken together look in turn (B44).
-constexpr duration stagger = 2ms;
-
 /// How long the end of a listener is waited for.
 constexpr duration end_margin = 5s;
 
@@ -25,7 +22,7 @@ public:
 
   /// Whoever waits for this end finds the queues looking for themselves.
   ~listener_state() {
-    poller_.leave();
+    lookout_.reset();
     on_ = nullptr;
     if (line_)
       line_->live.remove();
@@ -35,36 +32,32 @@ public:
                                       std::shared_ptr<listener::line> line) {
     settings_ = std::move(settings);
     line_ = std::move(line);
-    for (std::size_t i = 0; i < settings_.queues.size(); ++i)
-      if (const auto& q = settings_.queues[i]; q.statements->probe())
-        poller_.add(i, q.statements->of().settings.poll_interval, q.watch);
-    again();
+    lookout_.emplace(
+      std::move(settings_.posts), [this] { return steady_now(self_); },
+      settings_.clock);
+    tell(self_, listener_actor{self_}, tick{});
     return {[this](tick) { go_on(); }};
   }
 
 private:
+  /// Stays here for as long as the connection lasts, which `line::cut` ends.
   void go_on() {
-    auto went = on_ ? hear() : open();
-    if (went)
-      again();
-    else
-      lose(went.error());
+    auto went = open();
+    while (went)
+      went = hear();
+    lose(went.error());
   }
-
-  void again() { tell(self_, listener_actor{self_}, tick{}); }
 
   expected<void> open() {
     on_ = settings_.database->listen();
-    if (!line_->use(on_)) {
-      self_->quit();
-      return {};
-    }
+    if (!line_->use(on_))
+      return refuse(errc::closed, "the service has stopped");
     return on_->open(settings_.channels.channels()).map([this] {
       settings_.own->clear();
       line_->connected = true;
       heard_ = steady_now(self_);
       reopening_.on_open(heard_);
-      poller_.keep(heard_);
+      lookout_->keep();
       const bool again = std::exchange(is_told_, false);
       if (settings_.log)
         settings_.log(
@@ -76,9 +69,7 @@ private:
   }
 
   expected<void> hear() {
-    const auto until = poller_.next(heard_ + settings_.quiet);
-    auto come = on_->wait(std::chrono::ceil<duration>(
-      std::max(until - steady_now(self_), instant::duration::zero())));
+    auto come = on_->wait(lookout_->time_left(heard_ + settings_.quiet));
     if (!come)
       return tl::make_unexpected(come.error());
     if (!come->empty())
@@ -89,40 +80,32 @@ private:
     return probe();
   }
 
-  /// Also when no queue wants it but the server has been quiet for long.
   expected<void> probe() {
-    const auto now = steady_now(self_);
-    const auto turns = poller_.take_turns(now);
-    if (turns.empty() && now < heard_ + settings_.quiet)
-      return {};
-    std::vector<shared_statements> probes;
-    for (const auto i : turns)
-      probes.push_back(settings_.queues[i].statements);
-    return on_->probe(probes, settings_.clock()).map([&](const auto& found) {
-      heard_ = steady_now(self_);
-      poller_.rest(heard_ - now, heard_);
-      std::vector<std::size_t> queues;
-      for (const auto at : found)
-        queues.push_back(turns[at]);
-      wake(queues);
+    return lookout_->look(on_.get()).and_then([this](bool has_asked) {
+      if (has_asked)
+        heard_ = steady_now(self_);
+      return check_life();
     });
+  }
+
+  expected<void> check_life() {
+    if (steady_now(self_) < heard_ + settings_.quiet)
+      return {};
+    return on_->probe({}, {}).map(
+      [this](const auto&) { heard_ = steady_now(self_); });
   }
 
   void wake(const std::vector<std::size_t>& queues) {
     duration after{};
-    for (const auto i : queues) {
-      settings_.queues[i].wake(after);
-      after += stagger;
-    }
+    for (const auto i : queues)
+      settings_.queues[i](std::exchange(after, after + stagger));
   }
 
   /// One line for each outage. From now on each queue looks for itself, at once
   /// for the first time.
   void lose(const failure& why) {
-    if (line_->connected.exchange(false)) {
-      poller_.leave();
-      wake(poller_.queues());
-    }
+    if (line_->connected.exchange(false))
+      lookout_->leave();
     on_ = nullptr;
     if (!line_->use(nullptr)) {
       self_->quit();
@@ -141,7 +124,7 @@ private:
   listener_settings settings_;
   std::shared_ptr<listener::line> line_;
   std::shared_ptr<inbox::listener> on_;
-  due_poller poller_;
+  std::optional<lookout> lookout_;
   instant heard_{}; ///< when the server last said something
   reopening reopening_;
   bool is_told_ = false; ///< the log knows of the outage

@@ -1,12 +1,11 @@
 #pragma once
 
 #include <atomic>
-#include <functional>
 #include <mutex>
 
 #include <caf/actor.hpp>
 
-#include "inbox/actors/notify/due_poller.hpp"
+#include "inbox/actors/notify/lookout.hpp"
 #include "inbox/actors/notify/own_notifications.hpp"
 #include "inbox/actors/notify/wake_list.hpp"
 #include "inbox/actors/sessions/session.hpp"
@@ -14,20 +13,11 @@
 
 namespace inbox::actors {
 
-/// Wakes a queue after that time. Any thread.
-using waker = std::function<void(duration)>;
-
-/// A queue as its listener knows it.
-struct notified_queue {
-  shared_statements statements;
-  waker wake;
-  std::shared_ptr<queue_watch> watch;
-};
-
 struct listener_settings {
   shared_database database; ///< one that listens
   wake_list channels;       ///< of the queues, in their order
-  std::vector<notified_queue> queues;
+  std::vector<waker> queues;
+  std::vector<post> posts; ///< are looked for while it listens
   clock_source clock;
   std::shared_ptr<own_notifications> own
     = std::make_shared<own_notifications>();
@@ -36,12 +26,11 @@ struct listener_settings {
   duration quiet = 10s;
 };
 
-/// Hears of new rows on a connection of its own and wakes their queues. Looks
-/// there for rows that fell due, too, in one trip for all quiet queues, which
-/// costs half the time of a poll by claimer and session, and for 24 queues a
-/// sixth. Opens the connection again when it is lost, and wakes every queue
-/// once then, since what was announced meanwhile is gone. Owned by the service,
-/// on the service's thread.
+/// Hears of new rows on a connection of its own and wakes their queues. Keeps
+/// the service's lookout there, too, where it wakes the fewest threads. Opens
+/// the connection again when it is lost, and wakes every queue once then, since
+/// what was announced meanwhile is gone. Owned by the service, on the service's
+/// thread.
 class listener {
 public:
   /// Starts listening, on a thread of its own; waits for nothing.

@@ -101,8 +101,6 @@ void service::body::stop_listening() {
 }
 
 void service::body::listen(actors::wake_list queues) {
-  if (!announcer_)
-    return;
   const std::lock_guard lock{mutex_};
   actors::listener_settings how;
   how.database = *over_.to;
@@ -110,9 +108,26 @@ void service::body::listen(actors::wake_list queues) {
   how.clock = settings_.clock;
   how.own = announcer_->own();
   how.log = settings_.log;
-  for (const auto& q : running_)
+  how.posts = controls_->posts();
+  for (const auto& q : running_) {
     how.queues.push_back(q->notified());
+    if (auto rows = q->awaited())
+      how.posts.push_back(std::move(*rows));
+  }
   listener_ = std::make_unique<actors::listener>(system_, std::move(how));
+}
+
+/// A lookout pays where one trip does the work of two. So it takes the look for
+/// pauses and the queues that poll no more often, or nobody.
+void service::body::look_out() {
+  auto posts = controls_->posts();
+  const auto for_pauses = posts.size();
+  for (const auto& q : running_)
+    if (auto rows = q->awaited();
+        rows && rows->interval >= settings_.control_interval)
+      posts.push_back(std::move(*rows));
+  if (for_pauses > 0 && posts.size() > for_pauses)
+    actors::look_out_by(pool_, std::move(posts), settings_.clock);
 }
 
 std::uint32_t service::body::sessions() const {

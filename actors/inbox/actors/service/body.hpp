@@ -175,6 +175,8 @@ private:
   announced(const std::vector<shared_statements>& statements) const;
   /// And announces from now on.
   void listen(actors::wake_list queues);
+  /// Without a listener: quiet queues share the trip that looks for pauses.
+  void look_out();
   /// What they have done; after the stop, what they had done until then.
   /// @pre the mutex is locked.
   std::vector<queue_snapshot> queues() const;

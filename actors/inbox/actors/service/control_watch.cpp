@@ -15,7 +15,7 @@ control_watch::control_watch(shared_database of,
     const auto& name = q.statements->description().name();
     const control_table beside{of_->speaks(), name};
     if (beside.is_possible())
-      places_.emplace(name.schema(), place{{of_->speaks(), name}})
+      places_.try_emplace(name.schema(), of_->speaks(), name)
         .first->second.queues.push_back(q);
   }
 }
@@ -35,6 +35,7 @@ control_watch::news control_watch::read(connection& on) {
 
 void control_watch::read(place& from, connection& on, news& into) {
   const auto lines = from.table.read(on, std::chrono::steady_clock::now());
+  from.probe = from.table.probe();
   if (!lines) {
     if (lines.error().code() == errc::statement
         && !std::exchange(from.is_refused, true))
@@ -99,19 +100,46 @@ void control_watch::tell(log_level level, std::string text,
 }
 
 void control_watch::keep_looking(session_pool by, duration apart) {
-  tell_anonymously_after(by, apart, next_look(by, apart, loan_purpose::spare));
+  by_ = std::move(by);
+  apart_ = apart;
+  watch_->is_quiet = true; // it is never too busy for its turn
+  look_after(apart_);
 }
 
-do_job control_watch::next_look(session_pool by, duration apart,
-                                loan_purpose purpose) {
-  auto job = [self = shared_from_this(), by, apart](connection* on,
-                                                    const failure* why) {
+std::vector<post> control_watch::posts() {
+  std::vector<post> all;
+  if (!by_)
+    return all;
+  const auto self = shared_from_this();
+  for (const auto& [schema, p] : places_)
+    all.push_back(
+      {apart_,
+       [self, at = &p] {
+         return probe_order{at->probe, &at->queues.front().statements->of()};
+       },
+       [self](duration) { self->look_after(duration::zero()); }, watch_, true});
+  return all;
+}
+
+void control_watch::look_after(duration wait) {
+  if (is_on_its_way_.exchange(true))
+    return;
+  if (wait > duration::zero())
+    tell_anonymously_after(by_, wait, next_look(loan_purpose::spare));
+  else
+    tell_anonymously(by_, next_look(loan_purpose::spare));
+}
+
+do_job control_watch::next_look(loan_purpose purpose) {
+  auto job = [self = shared_from_this()](connection* on, const failure* why) {
     if (on) {
       self->look(*on);
-      self->keep_looking(by, apart);
+      self->is_on_its_way_ = false;
+      if (!self->watch_->is_kept)
+        self->look_after(self->apart_);
     } else if (why->code() != errc::closed) {
       // A busy pool may never have a session to spare, and a pause is urgent.
-      tell_anonymously(by, self->next_look(by, apart, loan_purpose::settle));
+      tell_anonymously(self->by_, self->next_look(loan_purpose::settle));
     }
   };
   return {std::move(job), purpose};

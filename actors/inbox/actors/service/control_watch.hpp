@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <functional>
 #include <map>
 #include <memory>
@@ -7,7 +8,7 @@
 #include <vector>
 
 #include "inbox/actors/counters.hpp"
-#include "inbox/actors/sessions/session_protocol.hpp"
+#include "inbox/actors/notify/lookout.hpp"
 #include "inbox/actors/workers/cancelled_calls.hpp"
 #include "inbox/actors/workers/workers.hpp"
 #include "inbox/checks/control_reader.hpp"
@@ -43,21 +44,33 @@ public:
   void look(connection& on);
 
   /// Looks again each time that `apart` has passed, for as long as the pool
-  /// lives. Where no session is free it takes its turn among settlements.
+  /// lives and no lookout keeps its posts. Where no session is free it takes
+  /// its turn among settlements. Once, before `posts`.
   void keep_looking(session_pool by, duration apart);
+
+  /// By these a lookout has it look only when there is something to read. None
+  /// unless it keeps looking.
+  std::vector<post> posts();
 
 private:
   /// A control table, and the queues beside it.
   struct place {
+    place(const dialect& speaks, const table_name& beside)
+      : table{speaks, beside} {}
+
     control_reader table;
-    std::vector<steered_queue> queues{};
+    /// The table's, for a lookout, which must not wait for the mutex.
+    std::atomic<const statement*> probe{nullptr};
+    std::vector<steered_queue> queues;
     bool is_refused = false; ///< which was told
   };
 
   /// What is to be told of a queue once nothing is locked any more.
   using news = std::vector<std::function<void()>>;
 
-  do_job next_look(session_pool by, duration apart, loan_purpose purpose);
+  /// Does nothing while a look is on its way.
+  void look_after(duration wait);
+  do_job next_look(loan_purpose purpose);
   news read(connection& on);
   void read(place& from, connection& on, news& into);
   void tell_refusal(const steered_queue& queue, const failure& why) const;
@@ -69,8 +82,12 @@ private:
 
   shared_database of_;
   log_sink log_;
-  std::mutex mutex_;                    ///< of all that follows
-  std::map<std::string, place> places_; ///< by schema
+  session_pool by_;
+  duration apart_{};
+  std::shared_ptr<queue_watch> watch_ = std::make_shared<queue_watch>();
+  std::atomic<bool> is_on_its_way_{false}; ///< a look, by the pool
+  std::mutex mutex_;                       ///< of the places' readers
+  std::map<std::string, place> places_;    ///< by schema
 };
 
 } // namespace inbox::actors

@@ -42,6 +42,16 @@ caf::actor untyped(const Actor& a) {
   return caf::actor_cast<caf::actor>(a);
 }
 
+template <class Message>
+waker waker_by(claimer to, Message says) {
+  return [to = std::move(to), says](duration after) {
+    if (after > duration::zero())
+      tell_anonymously_after(to, after, says);
+    else
+      tell_anonymously(to, says);
+  };
+}
+
 } // namespace
 
 std::string_view asked_by(const handler_target& target) {
@@ -240,14 +250,18 @@ void queue_runtime::wake() const {
   tell_anonymously(parts_.claimer, actors::wake{});
 }
 
-notified_queue queue_runtime::notified() const {
-  auto wake = [to = parts_.claimer](duration after) {
-    if (after > duration::zero())
-      tell_anonymously_after(to, after, announced{});
-    else
-      tell_anonymously(to, announced{});
+waker queue_runtime::notified() const {
+  return waker_by(parts_.claimer, announced{});
+}
+
+std::optional<post> queue_runtime::awaited() const {
+  if (!statements_->probe())
+    return std::nullopt;
+  auto probe = [set = statements_] {
+    return probe_order{&*set->probe(), &set->of()};
   };
-  return {statements_, std::move(wake), watch_};
+  return post{of().settings.poll_interval, std::move(probe),
+              waker_by(parts_.claimer, poll{poll::timer::turn}), watch_};
 }
 
 steered_queue queue_runtime::steered() const {

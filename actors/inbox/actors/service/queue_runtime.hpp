@@ -73,7 +73,9 @@ public:
   /// Its rows have ended: waits for what handlers left to be done after them.
   void finish_after() const { after_->close(); }
   /// For a listener, which may keep it for as long as it likes.
-  notified_queue notified() const;
+  waker notified() const;
+  /// For a lookout, as long; nothing where only a claim can tell of rows.
+  std::optional<post> awaited() const;
   /// For whoever pauses it or cancels its rows, who may keep it as long.
   steered_queue steered() const;
 

@@ -58,7 +58,12 @@ expected<void> service::body::open() {
       *over_.to, settings_.announce_interval, settings_.log);
   spawn(*statements);
   watch_controls();
-  return begin(subscribe(*statements)).map([&] { listen(std::move(*queues)); });
+  return begin(subscribe(*statements)).map([&] {
+    if (announcer_)
+      listen(std::move(*queues));
+    else
+      look_out();
+  });
 }
 
 /// What is called around a handler, or looks at what it throws, takes functions
@@ -265,16 +270,16 @@ void service::body::spawn(const std::vector<shared_statements>& statements) {
               running_.back()->steered().handlers);
   }
   // Nothing runs before every queue is here.
-  std::vector<actors::notified_queue> queues;
-  for (const auto& q : running_)
-    queues.push_back(q->notified());
+  std::vector<std::pair<shared_statements, actors::waker>> queues;
+  for (std::size_t i = 0; i < statements.size(); ++i)
+    queues.emplace_back(statements[i], running_[i]->notified());
   *added_ = [queues = std::move(queues),
              outboxes = outboxes_](const added_rows& rows) {
     for (const auto& o : outboxes)
       o->on_added(rows);
-    for (const auto& q : queues)
-      if (is_served_by(q.statements->of(), rows))
-        q.wake(duration::zero());
+    for (const auto& [queue, wake] : queues)
+      if (is_served_by(queue->of(), rows))
+        wake(duration::zero());
   };
 }
 

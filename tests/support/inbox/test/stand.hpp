@@ -112,6 +112,10 @@ public:
   /// `values` begin with a comma.
   void add_many(int rows, const std::string& columns = "",
                 const std::string& values = "");
+  /// Adds three such rows, each when the one before is gone, within the time of
+  /// one `until`. A queue that found them only by its own look, every half
+  /// minute, would not get through.
+  void trickle(const job& each);
   std::vector<stored> rows(const std::string& table = "jobs");
   /// The row; nothing when there is none.
   std::optional<stored> find(std::int64_t id,

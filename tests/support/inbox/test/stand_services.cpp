@@ -68,10 +68,24 @@ service& stand::serve(subscription q, outcome always) {
 
 service& stand::listen(std::uint32_t workers) {
   listen_notify = true;
+  how_served.control_interval = 1h; // so that LISTEN stays its last statement
   auto& s = serve(queue({.workers = workers, .poll_interval = 1h}), ack());
   INBOX_UNTIL(*this, s.snapshot().listener_connected);
   INBOX_UNTIL(*this, figures(s).empty_claims >= 1);
   return s;
+}
+
+void stand::trickle(const job& each) {
+  int added = 0;
+  const auto is_through = [&] {
+    if (count() > 0)
+      return false;
+    if (added++ == 3)
+      return true;
+    add(each);
+    return false;
+  };
+  INBOX_UNTIL(*this, is_through());
 }
 
 failure stand::refusal_of(subscription q) {

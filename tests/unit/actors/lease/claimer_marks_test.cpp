@@ -61,6 +61,20 @@ CAF_TEST(a look below the mark that takes long holds up nobody) {
   CAF_CHECK(heard.wants.empty());
 }
 
+CAF_TEST(a queue that no lookout may probe polls at its mark) {
+  constexpr time_point due{1h};
+  watch->is_kept = true;
+  start({.poll_interval = 1s, .most = 10, .allowed = 2}, true);
+  send(claims, credit{10});
+  advance(1s); // the next look below the mark waits ten times as long
+  answer(10, due);
+  send(claims, credit{10});
+  answer(0);
+  CAF_CHECK(!watch->is_quiet);
+  advance(1s);
+  CAF_CHECK(take().order.since == due);
+}
+
 CAF_TEST(a look that waited for a session through an outage hides no row) {
   constexpr time_point due{1h};
   start({.poll_interval = 1h, .most = 10, .allowed = 2}, true);

@@ -91,6 +91,22 @@ CAF_TEST(a quiet queue leaves its polls to who looks in its place) {
   CAF_CHECK_EQUAL(heard.wants.size(), 1u);
 }
 
+CAF_TEST(a turn of the lookout is one poll and ends no rest) {
+  watch->is_kept = true;
+  second_look = 20ms;
+  start({.poll_interval = 1s});
+  send(claims, credit{5});
+  answer(0);
+  send(claims, poll{poll::timer::turn});
+  answer(0);
+  advance(29s);
+  CAF_CHECK(heard.wants.empty());
+  send(claims, poll{poll::timer::turn});
+  fail();
+  send(claims, poll{poll::timer::turn});
+  CAF_CHECK(heard.wants.empty());
+}
+
 CAF_TEST(C-115 a failed claim is tried again whoever looks) {
   watch->is_kept = true;
   start({.poll_interval = 1h});

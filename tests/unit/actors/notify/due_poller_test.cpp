@@ -12,8 +12,8 @@ using queues = std::vector<std::size_t>;
 
 struct fixture {
   fixture() {
-    kept.add(0, 1s, fast);
-    kept.add(2, 1min, slow);
+    kept.add(1s, fast);
+    kept.add(1min, slow);
     fast->is_quiet = slow->is_quiet = true;
     kept.keep(start);
   }
@@ -26,7 +26,7 @@ struct fixture {
 
 } // namespace
 
-CAF_TEST_FIXTURE_SCOPE(lookout_tests, fixture)
+CAF_TEST_FIXTURE_SCOPE(due_poller_tests, fixture)
 
 CAF_TEST(C-230 each queue has its turn once in its poll interval) {
   CAF_CHECK(kept.next(start + 1h) == start + 1s);
@@ -34,23 +34,22 @@ CAF_TEST(C-230 each queue has its turn once in its poll interval) {
   CAF_CHECK_EQUAL(kept.take_turns(start + 1s), queues{0});
   CAF_CHECK_EQUAL(kept.take_turns(start + 1s), queues{});
   CAF_CHECK(kept.next(start + 1h) == start + 2s);
-  CAF_CHECK_EQUAL(kept.take_turns(start + 1min), (queues{0, 2}));
+  CAF_CHECK_EQUAL(kept.take_turns(start + 1min), (queues{0, 1}));
 }
 
 CAF_TEST(a busy queue looks for itself) {
   fast->is_quiet = false;
-  CAF_CHECK_EQUAL(kept.take_turns(start + 1min), queues{2});
+  CAF_CHECK_EQUAL(kept.take_turns(start + 1min), queues{1});
   fast->is_quiet = true;
   CAF_CHECK_EQUAL(kept.take_turns(start + 1min), queues{});
   CAF_CHECK_EQUAL(kept.take_turns(start + 1min + 1s), queues{0});
 }
 
-CAF_TEST(looks that take long are rare) {
-  kept.take_turns(start + 1s);
-  kept.rest(10ms, start + 1s);
-  CAF_CHECK(kept.next(start + 1h) == start + 2s);
-  kept.rest(300ms, start + 2s);
-  CAF_CHECK(kept.next(start + 1h) == start + 5s);
+CAF_TEST(a turn that is near is taken with one that has come) {
+  CAF_CHECK_EQUAL(kept.take_turns(start + 58'874ms), queues{0});
+  CAF_CHECK_EQUAL(kept.take_turns(start + 59'874ms), queues{0});
+  kept.keep(start);
+  CAF_CHECK_EQUAL(kept.take_turns(start + 59'875ms), (queues{0, 1}));
 }
 
 CAF_TEST(the watches are kept until they are left) {
@@ -59,7 +58,7 @@ CAF_TEST(the watches are kept until they are left) {
   CAF_CHECK(!fast->is_kept && !slow->is_kept);
   {
     due_poller other;
-    other.add(0, 1s, fast);
+    other.add(1s, fast);
     other.keep(start);
     CAF_CHECK(fast->is_kept);
   }

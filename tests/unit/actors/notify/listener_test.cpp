@@ -44,11 +44,11 @@ public:
   }
 
   /// Where the added row is, among those.
-  std::vector<std::size_t> probe(std::span<const shared_statements> queues) {
+  std::vector<std::size_t> probe(std::span<const probe_order> queues) {
     const std::lock_guard lock{mutex_};
     std::vector<std::size_t> found;
     for (std::size_t i = 0; i < queues.size(); ++i)
-      if (queues[i]->of().name == std::to_string(due_))
+      if (queues[i].asks->text == std::to_string(due_))
         found.push_back(i);
     if (!found.empty())
       due_ = none;
@@ -91,8 +91,8 @@ public:
   expected<std::vector<notification>> wait(duration at_most) override {
     return of_.hear(at_most);
   }
-  expected<std::vector<std::size_t>>
-  probe(std::span<const shared_statements> queues, time_point) override {
+  expected<std::vector<std::size_t>> probe(std::span<const probe_order> queues,
+                                           time_point) override {
     return of_.probe(queues);
   }
   void interrupt() noexcept override { of_.cut(); }
@@ -119,15 +119,13 @@ private:
   crier& of_;
 };
 
-/// A queue whose name is its number.
-notified_queue numbered(std::size_t i, crier& server) {
-  auto of = test::scripted_queue(form::lease)->of();
-  of.name = std::to_string(i);
-  of.settings.poll_interval = 5ms;
-  const auto statements = std::make_shared<statement_set>(std::move(of));
-  statements->put_probe({});
-  return {statements, [&server, i](duration) { server.wake(i); },
-          std::make_shared<queue_watch>()};
+/// A queue whose probe is its number.
+post numbered(std::size_t i, crier& server) {
+  return {
+    5ms,
+    [asks = statement{std::to_string(i), {}}] { return probe_order{&asks}; },
+    [&server, i](duration) { server.wake(i); },
+    std::make_shared<queue_watch>()};
 }
 
 /// A listener of two queues of one table, which listens.
@@ -142,8 +140,9 @@ struct fixture {
     how.log = log.sink();
     for (std::size_t i = 0; i < 2; ++i) {
       how.channels.add("jobs", i == 0 ? "emails" : "letters");
-      how.queues.push_back(numbered(i, server));
-      watches.push_back(how.queues[i].watch);
+      how.posts.push_back(numbered(i, server));
+      how.queues.push_back(how.posts[i].wake);
+      watches.push_back(how.posts[i].watch);
     }
     hears = std::make_unique<actors::listener>(sys, std::move(how));
     check_all_woken();
@@ -203,6 +202,7 @@ CAF_TEST(C-263 a quiet queue is woken when a row has fallen due) {
   watches[1]->is_quiet = true;
   server.add_row(1);
   CAF_CHECK_EQUAL(server.next(), 1u);
+  watches[1]->is_quiet = false;
   server.add_row(0); // which looks for itself
   server.tell({"jobs", "letters"});
   CAF_CHECK_EQUAL(server.next(), 1u);

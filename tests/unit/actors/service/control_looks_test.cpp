@@ -31,8 +31,9 @@ struct one_session : test::actor_fixture {
     queue.statements = std::make_shared<const statement_set>(
       test::jobs({column_role::id}));
     queue.counters = std::make_shared<queue_counters>();
-    std::make_shared<control_watch>(where, std::vector{queue}, log.sink())
-      ->keep_looking(pool, 500ms);
+    watch = std::make_shared<control_watch>(where, std::vector{queue},
+                                            log.sink());
+    watch->keep_looking(pool, 500ms);
   }
 
   ~one_session() override { send(pool, close_pool{}); }
@@ -40,6 +41,7 @@ struct one_session : test::actor_fixture {
   test::control_lines there;
   shared_database where = std::make_shared<test::lines_database>(there);
   steered_queue queue;
+  std::shared_ptr<control_watch> watch;
   session_pool pool;
   borrower asks;
   std::vector<lent> loans;
@@ -59,4 +61,29 @@ CAF_TEST(a pause is seen although somebody always waits for the session) {
     CAF_CHECK(f.queue.counters->is_paused());
     CAF_CHECK_EQUAL(f.loans.size(), 2u);
   }
+}
+
+CAF_TEST(a lookout takes the looks over and gives them back) {
+  one_session f;
+  lookout out{f.watch->posts(), [&f] { return f.steady(); }, f.wall()};
+  out.keep();
+  f.advance(1min);
+  CAF_CHECK_EQUAL(f.there.reads, 1); // which was on its way
+  out.leave();
+  out.leave();
+  f.advance(1s);
+  CAF_CHECK_EQUAL(f.there.reads, 1 + 3);
+}
+
+CAF_TEST(a lookout on a busy pool leaves no pause unseen) {
+  one_session f;
+  look_out_by(f.pool, f.watch->posts(), f.wall());
+  f.advance(1200ms);
+  f.there.lines = {{"pause", "jobs", "now by ada"}};
+  f.send(f.pool, borrow{1, loan_purpose::settle, f.asks});
+  f.advance(1min);
+  const auto reads = f.there.reads;
+  f.send(f.pool, end_loan{f.loans.at(0).loan, true});
+  CAF_CHECK(f.queue.counters->is_paused());
+  CAF_CHECK_EQUAL(f.there.reads, reads + 1); // they did not pile up
 }
