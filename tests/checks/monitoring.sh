@@ -60,12 +60,14 @@ ask() {
   printf 'GET /metrics HTTP/1.0\r\n\r\n' >&3
   sed '1,/^\r$/d' <&3
 }
-for ((n = 0; n < 200; ++n)); do
+# The monitor answers at once, but tells of queues only from the start on.
+ready=$'\ninbox_ready 1'
+for ((n = 0; n < 400; ++n)); do
   figures=$(ask 2>/dev/null || true)
-  [[ $figures != *inbox_ready* ]] || break
+  [[ $figures != *"$ready"* ]] || break
   sleep 0.05
 done
-[[ $figures == *inbox_ready* ]] || { cat log; exit 1; }
+[[ $figures == *"$ready"* ]] || { cat log; exit 1; }
 promtool check metrics <<<"$figures"
 
 # An alert on a figure that nobody tells would be silent for ever.
