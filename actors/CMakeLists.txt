@@ -44,6 +44,7 @@ inbox_library(actors
     inbox/actors/service/start.cpp
     inbox/actors/service/startup.cpp
     inbox/actors/service/tables.cpp
+    inbox/actors/service/waking.cpp
     inbox/actors/sessions/session.cpp
     inbox/actors/sessions/session_pool.cpp
     inbox/actors/sessions/shared_session.cpp

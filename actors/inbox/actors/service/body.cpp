@@ -93,43 +93,6 @@ void service::body::declare(expected<subscription> queue,
     refused_ = std::move(queue).error();
 }
 
-/// Out of the lock, since it may wait for the connection's end.
-void service::body::stop_listening() {
-  std::unique_ptr<actors::listener> ended; // destroyed after the lock
-  const std::lock_guard lock{mutex_};
-  std::swap(ended, listener_);
-}
-
-void service::body::listen(actors::wake_list queues) {
-  const std::lock_guard lock{mutex_};
-  actors::listener_settings how;
-  how.database = *over_.to;
-  how.channels = std::move(queues);
-  how.clock = settings_.clock;
-  how.own = announcer_->own();
-  how.log = settings_.log;
-  how.posts = controls_->posts();
-  for (const auto& q : running_) {
-    how.queues.push_back(q->notified());
-    if (auto rows = q->awaited())
-      how.posts.push_back(std::move(*rows));
-  }
-  listener_ = std::make_unique<actors::listener>(system_, std::move(how));
-}
-
-/// A lookout pays where one trip does the work of two. So it takes the look for
-/// pauses and the queues that poll no more often, or nobody.
-void service::body::look_out() {
-  auto posts = controls_->posts();
-  const auto for_pauses = posts.size();
-  for (const auto& q : running_)
-    if (auto rows = q->awaited();
-        rows && rows->interval >= settings_.control_interval)
-      posts.push_back(std::move(*rows));
-  if (for_pauses > 0 && posts.size() > for_pauses)
-    actors::look_out_by(pool_, std::move(posts), settings_.clock);
-}
-
 std::uint32_t service::body::sessions() const {
   // The writer, one that keeps a row and one that stays free.
   const bool holds = std::ranges::any_of(
@@ -232,15 +195,6 @@ void service::body::close_pool() {
     settings_.log({log_level::warning,
                    "sessions did not close in time; they are left behind",
                    {}});
-}
-
-void service::body::wake(std::string_view queue) const {
-  const std::lock_guard lock{mutex_};
-  for (const auto& q : running_)
-    if (queue.empty() || q->of().name == queue)
-      q->wake();
-  if (queue.empty() && slots_)
-    slots_->wake();
 }
 
 expected<void>

@@ -168,23 +168,6 @@ expected<void> service::body::begin(expected<void> ready) {
   return ready;
 }
 
-expected<actors::wake_list> service::body::announced(
-  const std::vector<shared_statements>& statements) const {
-  actors::wake_list queues;
-  if (!over_.listen_notify)
-    return queues;
-  for (const auto& s : statements) {
-    auto channel = (*over_.to)->speaks().channel(s->description());
-    if (!channel)
-      return tl::make_unexpected(
-        std::move(channel.error()).in_subscription(s->of().name));
-    const bool grouped = s->description().has(column_role::group);
-    queues.add(std::move(*channel),
-               grouped ? std::optional{s->of().group()} : std::nullopt);
-  }
-  return queues;
-}
-
 expected<std::vector<shared_statements>> service::body::build() const {
   std::vector<shared_statements> all;
   for (const auto& d : declared_) {
