@@ -85,4 +85,32 @@ CAF_TEST(a session that has ended is told of) {
   CAF_CHECK(on->is_lost());
 }
 
+CAF_TEST(a silent session is given up whether its probes are prepared or not) {
+  for (const bool are_prepared : {false, true}) {
+    const auto on = through({.statement_timeout = 1h});
+    if (are_prepared)
+      found(*on);
+    between.arm(test::fault::stall);
+    CAF_CHECK_EQUAL(refusal(on->probe(all, now())).code(), errc::timed_out);
+    CAF_CHECK(on->is_lost());
+    between.heal();
+  }
+}
+
+CAF_TEST(many probes that are each just in time keep their session) {
+  const auto on = connect();
+  texts[0].text = "SELECT 1 FROM pg_sleep(0.15) WHERE random() > 1";
+  all = std::vector(25, all[0]);
+  found(*on);
+  CAF_CHECK(!on->is_lost());
+}
+
+CAF_TEST(a session that is left in a transaction is not lent again) {
+  const auto on = connect();
+  found(*on);
+  unbox(on->execute("BEGIN", {})); // as after a ROLLBACK that was cancelled
+  CAF_CHECK(refusal(on->probe(all, now())).is_session_lost());
+  CAF_CHECK(on->is_lost());
+}
+
 CAF_TEST_FIXTURE_SCOPE_END()

@@ -11,11 +11,6 @@ namespace inbox::postgres {
 
 namespace {
 
-/// How long the server may take for an answer. Queues without news wait for it
-/// before they look for themselves. Together with the time that the listener is
-/// given, a dead server is noticed within 15 s.
-constexpr duration sign_of_life = 3s;
-
 struct free_notify {
   void operator()(PGnotify* n) const noexcept { PQfreemem(n); }
 };

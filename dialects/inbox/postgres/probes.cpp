@@ -4,15 +4,22 @@ namespace inbox::postgres {
 
 namespace {
 
+/// When a session counts as silent. The server gives each probe up by itself;
+/// see `shorten`.
+deadline until(const session& on, std::size_t probes) {
+  return std::min(on.until(),
+                  within(sign_of_life + static_cast<int>(probes) * 250ms));
+}
+
 /// Preparing a statement waits for its table, too.
 bool prepare_briefly(session& on, std::string_view text) {
   if (on.statements.find(text))
     return true;
   const std::string_view texts[] = {shorten(short_waits::one_trip), text};
   const auto begin = "BEGIN; " + std::string{texts[0]};
-  const bool is_known = on.on.ask(begin.c_str(), on.until())
-                        && !on.statements.prepare(texts, on.until());
-  return !on.on.is_lost() && on.on.ask("ROLLBACK", on.until()) && is_known;
+  const bool is_known = on.on.ask(begin.c_str(), until(on, 1))
+                        && !on.statements.prepare(texts, until(on, 1));
+  return !on.on.is_lost() && on.on.ask("ROLLBACK", until(on, 1)) && is_known;
 }
 
 /// Ends before the first probe that cannot be prepared.
@@ -57,11 +64,15 @@ expected<std::vector<std::size_t>> run_probes(session& on, short_waits lasting,
   segment steps{room.get()};
   on.on.expect_time_outs(true);
   add_steps(steps, on, lasting, all, now);
-  const auto answers = run_segments(on.on, {&steps, 1}, on.until(), room.get());
+  const auto answers = run_segments(on.on, {&steps, 1}, until(on, all.size()),
+                                    room.get());
   on.on.expect_time_outs(false);
   const auto& answer = answers.front();
   if (!answer.is_answered)
     return tl::make_unexpected(*answer.why);
+  if (on.in_transaction()) // the server has cancelled a ROLLBACK
+    return tl::make_unexpected(on.on.lose(
+      {errc::connection_lost, "a probe could not end its transaction"}));
   if (answer.is_stale)
     for (const auto& s : std::span{steps}.subspan(answer.results.size()))
       on.statements.forget(s.text);

@@ -5,6 +5,11 @@
 
 namespace inbox::postgres {
 
+/// How long the server may be silent. Pauses and quiet queues wait for its
+/// answer before they look for themselves. Together with the time that a
+/// listener is given, a dead server is noticed within 15 s.
+inline constexpr duration sign_of_life = 3s;
+
 /// Probes wait only briefly for locks and rows: a table that is locked, or long
 /// to read, must not hold up the others. The claim of its own queue waits for
 /// it in another session. This says how long a session stays so.
