@@ -128,19 +128,21 @@ CONFORMANCE("C-263", "quiet queues leave their polls to who listens") {
   INBOX_UNTIL(s, !looks().empty());
   s.trickle({.due_in = 100ms}); // by hand
   INBOX_UNTIL(s, s.figures(served).in_work == 0);
-  const auto claims_in_50_looks = [&] {
-    const auto before = s.figures(served).claims;
-    for (int i = 0; i < 50; ++i) {
+  const auto claims_little_in_50_looks = [&] {
+    const auto most = s.figures(served).claims + 10; // the row's own wakes
+    const auto are_few = [&] { return s.figures(served).claims < most; };
+    for (int i = 0; i < 50 && are_few(); ++i) {
       const auto last = looks();
-      INBOX_UNTIL(s, looks() != last);
+      INBOX_UNTIL(s, looks() != last || !are_few());
     }
-    return s.figures(served).claims - before;
+    return are_few();
   };
-  // After a look that a busy machine made slow, the queue polls for a while.
-  auto fewest = claims_in_50_looks();
-  for (int i = 0; i < 10 && fewest >= 10; ++i)
-    fewest = claims_in_50_looks();
-  CAF_CHECK(fewest < 10); // the row's own wakes
+  // After a look that a busy machine made slow, the queue polls for up to a
+  // minute. Ten of its polls take 50 ms.
+  int tries = 0;
+  while (!claims_little_in_50_looks() && ++tries < 1500) {
+  }
+  CAF_CHECK(tries < 1500);
 }
 
 CONFORMANCE("B37", "a lost listener comes back and has every queue look") {

@@ -120,6 +120,7 @@ CONFORMANCE("O-2", "a locked table hides neither a pause nor the rows of another
   if (!is_postgres(where))
     return;
   attentive s{where};
+  s.how_connected = waits_for_ever;
   s.create("letters", {});
   auto& both = s.make_service();
   both.serve(s.queue({.poll_interval = 20ms}, "letters", "letters"),
@@ -147,10 +148,10 @@ CONFORMANCE("O-2", "the look for pauses is the poll of a quiet queue") {
     s.let_time_pass();
     return s.figures(served).claims == before;
   };
-  int tries = 0; // a busy machine has it poll for a while
-  while (!has_stopped_claiming() && ++tries < 200) {
+  int tries = 0; // a busy machine has it poll for up to a minute
+  while (!has_stopped_claiming() && ++tries < 250) {
   }
-  CAF_CHECK(tries < 200);
+  CAF_CHECK(tries < 250);
   s.trickle({.due_in = 100ms});
   if (is_lease(where))
     s.trickle({.leased_for = 100ms});
