@@ -137,7 +137,9 @@ void restart_at_rest(cell where, ending how) {
   own_stand own{where};
   auto& s = own.s;
   s.add_many(200);
-  own.marks = false; // looks below the mark may come at any time
+  // A look below the mark or for pauses may meet the outage, and tell of it.
+  own.marks = false;
+  s.how_served.control_interval = {};
   auto& served = own.serve(work, 3s, 1h);
   // A session that is still opening would be cut short, and say so.
   INBOX_UNTIL(s, [&] {
