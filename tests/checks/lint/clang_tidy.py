@@ -1,0 +1,135 @@
+"""Runs clang-tidy on batches of files and caches the clean results.
+
+Most of a run goes into the headers of CAF and the standard library, so sources
+with equal flags are concatenated and checked at once. Concatenating, unlike
+including, keeps the checks working that only look at the main file.
+"""
+
+import functools
+import hashlib
+import re
+import tempfile
+from collections import defaultdict
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from . import translation_units
+from .tools import cache_folder, output_of, require, run
+from .translation_units import HEADER_SUFFIXES, SOURCE_SUFFIXES
+
+CLANG_TIDY = "clang-tidy-19"
+BATCH_SIZE = 16
+FINDING = re.compile(r"^(?=(?:.+:\d+:\d+: )?(?:error|warning): )", re.MULTILINE)
+PLACE = re.compile(r"^(.+?):(\d+)(?=:\d+: )", re.MULTILINE)
+GUTTER = re.compile(r"^ +\d* \|", re.MULTILINE)
+# Two programs, or two test suites, define the same names.
+STANDS_ALONE = re.compile(r"^int main\(|^#define CAF_SUITE ", re.MULTILINE)
+
+
+def applies(_project, file):
+    return file.suffix in SOURCE_SUFFIXES + HEADER_SUFFIXES
+
+
+@functools.cache
+def digest(file):
+    return hashlib.sha256(file.read_bytes()).hexdigest()
+
+
+@functools.cache
+def checker_identity(root):
+    files = [root / ".clang-tidy", *sorted(Path(__file__).parent.glob("*.py"))]
+    version = output_of([CLANG_TIDY, "--version"])
+    return [re.findall(r"version \S+", version), *map(digest, files)]
+
+
+def cache_entry(project, unit):
+    """Returns a file that exists if these exact inputs were clean before."""
+    inputs = sorted(f"{file} {digest(file)} {file in project.new_files}"
+                    .removeprefix(str(project.root)) for file in unit.inputs)
+    key = repr([checker_identity(project.root), unit.flags, unit.file, inputs])
+    key = key.replace(str(project.root), "")
+    return cache_folder("clean") / hashlib.sha256(key.encode()).hexdigest()
+
+
+def text_of(unit):
+    if unit.file.suffix in HEADER_SUFFIXES:
+        return f'#include "{unit.file}"\n'
+    return unit.file.read_text(errors="replace") + "\n"
+
+
+def batches_of(units):
+    groups = defaultdict(list)
+    for unit in units:
+        alone = not unit.inputs or STANDS_ALONE.search(text_of(unit))
+        groups[unit.file if alone else unit.flags].append(unit)
+    return [group[start:start + BATCH_SIZE] for group in groups.values()
+            for start in range(0, len(group), BATCH_SIZE)]
+
+
+def run_clang_tidy(project, batch, folder):
+    """Returns the diagnostics, with places that name the original files."""
+    main = Path(tempfile.mkdtemp(dir=folder), "batch.cpp")
+    main.write_text("".join(map(text_of, batch)))
+    origins = [f"{unit.file}:{line + 1}" for unit in batch
+               for line in range(text_of(unit).count("\n"))]
+    headers = "|".join(re.escape(file.name) for file in project.new_files
+                       if applies(project, file))
+    folders = dict.fromkeys(f"-iquote{unit.file.parent}" for unit in batch)
+    result = run([CLANG_TIDY, "--quiet", f"--header-filter=/({headers})$",
+                  f"--config-file={project.root / '.clang-tidy'}", main, "--",
+                  "-w", *folders, *batch[0].flags], capture_output=True)
+    output = PLACE.sub(lambda place: origins[int(place[2]) - 1]
+                       if place[1] == str(main) else place[0], result.stdout)
+    output = GUTTER.sub("  |", output)  # its line numbers are the batch's
+    diagnostics = [text for text in FINDING.split(output) if text.strip()]
+    if result.returncode not in (0, 1) or result.returncode and not diagnostics:
+        return [f"{CLANG_TIDY} failed on {batch[0].file}:\n{result.stderr}"]
+    return diagnostics
+
+
+def file_of(diagnostic):
+    place = PLACE.match(diagnostic)
+    return Path(place[1]).resolve() if place else None
+
+
+def is_failure(diagnostic):
+    """Whether the code could not be checked, whichever file is to blame."""
+    return not file_of(diagnostic) or "[clang-diagnostic-error]" in diagnostic
+
+
+def check_batch(project, batch, folder):
+    diagnostics = run_clang_tidy(project, batch, folder)
+    failures = list(filter(is_failure, diagnostics))
+    if failures and len(batch) > 1:
+        # Private names of two sources may collide.
+        blamed = set(map(file_of, failures))
+        parts = ([unit for unit in batch if unit.file in blamed],
+                 [unit for unit in batch if unit.file not in blamed])
+        if not all(parts):
+            parts = (batch[:len(batch) // 2], batch[len(batch) // 2:])
+        return [finding for part in parts
+                for finding in check_batch(project, part, folder)]
+    findings = failures or [text for text in diagnostics
+                            if file_of(text) in project.new_files]
+    blamed = set(map(file_of, findings))
+    for unit in batch:
+        if unit.inputs and not failures and not blamed & unit.inputs:
+            cache_entry(project, unit).touch()
+    return findings
+
+
+def check(project, files):
+    require(CLANG_TIDY, "lint")
+    with tempfile.TemporaryDirectory() as name:
+        folder = Path(name)
+        units = [unit for unit in
+                 translation_units.covering(project, files, folder)
+                 if not cache_entry(project, unit).exists()]
+        batches = batches_of(units)
+        print(f"lint: clang-tidy runs: {len(batches)}", flush=True)
+        with ThreadPoolExecutor(project.jobs) as pool:
+            results = list(pool.map(
+                lambda batch: check_batch(project, batch, folder), batches))
+    findings = dict.fromkeys(text for result in results for text in result)
+    print("".join(findings).replace(f"{project.root}/", ""), end="")
+    return not findings

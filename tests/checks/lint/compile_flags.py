@@ -1,0 +1,49 @@
+"""Derives clang flags for single files from a Ninja build made for GCC."""
+
+import json
+import re
+import shlex
+from pathlib import Path
+
+from .tools import LintError, output_of
+
+INCLUDE = re.compile(r'^\s*#\s*include\s*["<](.+?)[">]', re.MULTILINE)
+
+
+def includes_of(file):
+    return INCLUDE.findall(file.read_text(errors="replace"))
+
+
+def portable_flags(command):
+    """Keeps what affects parsing. Drops GCC's precompiled headers."""
+    command = re.sub(r" -isystem +", " -isystem", command)
+    return tuple(word for word in shlex.split(command)
+                 if word.startswith(("-I", "-isystem", "-D", "-U", "-std=")))
+
+
+class CompileFlags:
+    def __init__(self, project):
+        if not (project.build / "build.ninja").exists():
+            raise LintError(f"{project.build} is not a configured build; run "
+                            "cmake --preset debug, or name one with --build")
+        self.by_source = {}
+        listing = output_of(["ninja", "-C", project.build, "-t", "compdb"])
+        for entry in json.loads(listing):
+            file = project.build / entry["file"]
+            if file.suffix in (".cpp", ".cxx") and " -c " in entry["command"]:
+                self._add(project, file, portable_flags(entry["command"]))
+
+    def _add(self, project, file, flags):
+        if file.parent.name == "Unity":
+            for source in includes_of(file):
+                self._add(project, Path(source), flags)
+        elif file.exists() and not file.is_relative_to(project.build):
+            self.by_source.setdefault(file.resolve(), flags)
+
+    def of(self, file):
+        """A file that the build does not compile gets every include path."""
+        if file in self.by_source:
+            return self.by_source[file]
+        paths = {flag for flags in self.by_source.values() for flag in flags
+                 if flag.startswith(("-I", "-isystem"))}
+        return ("-std=c++20", *sorted(paths))
