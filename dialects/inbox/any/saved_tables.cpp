@@ -35,8 +35,10 @@ json to_json(const stored_column& c) {
   auto holds = json::array();
   for (const auto kind : c.holds)
     holds.push_back(to_string(kind));
-  return {{"name", c.name}, {"type", c.declared},    {"is", to_string(c.type)},
-          {"holds", holds}, {"null", c.may_be_null}, {"filled", c.is_filled}};
+  return {{"name", c.name},          {"type", c.declared},
+          {"is", to_string(c.type)}, {"holds", holds},
+          {"null", c.may_be_null},   {"filled", c.is_filled},
+          {"unique", c.is_unique}};
 }
 
 stored_column to_column(const json& from) {
@@ -48,6 +50,8 @@ stored_column to_column(const json& from) {
     c.holds.push_back(named(kinds, kind.get<std::string>()));
   from.at("null").get_to(c.may_be_null);
   from.at("filled").get_to(c.is_filled);
+  // Older files lack this key, and so cannot show that an index is missing.
+  c.is_unique = from.value("unique", true);
   return c;
 }
 
