@@ -39,6 +39,8 @@ struct queue_snapshot {
   /// @}
   time_histogram waits{}; ///< from a row's due time to its handler's call
   time_histogram runs{};  ///< of the handlers' calls
+  /// A copy of `released`. @deprecated Use `released`.
+  std::uint64_t given_back = 0;
 };
 
 /// One figure of a queue, for whoever shows or exports them all.
@@ -102,7 +104,7 @@ inline constexpr std::array queue_figures{
 };
 static_assert(sizeof(queue_snapshot)
                 == sizeof(std::string)
-                     + queue_figures.size() * sizeof(std::uint64_t)
+                     + (queue_figures.size() + 1) * sizeof(std::uint64_t)
                      + 2 * sizeof(time_histogram),
               "inbox: a figure of queue_snapshot is missing in queue_figures");
 
@@ -165,6 +167,7 @@ public:
     to.runs = runs.seen();
     for (std::size_t i = 0; i < cells_.size(); ++i)
       to.*queue_figures[i].value = cells_[i].load(std::memory_order_relaxed);
+    to.given_back = to.released;
   }
 
 private:

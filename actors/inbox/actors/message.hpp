@@ -45,13 +45,13 @@ row to_row(const std::vector<message_column>& columns);
 /// A delivery as an actor handler receives it: owned values, so that it may
 /// cross nodes. The actor answers with an `inbox::outcome`.
 struct message {
-  std::string queue;                   ///< the one that was served
-  std::string id;                      ///< decimal, text as it is, bytes as hex
-  std::uint64_t attempt = 1;           ///< deliveries so far, this one included
-  std::string group;                   ///< empty where the table has none
-  std::string headers;                 ///< a JSON object
-  std::string payload;                 ///< octets
-  std::vector<message_column> columns; ///< all others that are described
+  std::string queue;         ///< the one that was served
+  std::string id;            ///< decimal, text as it is, bytes as hex
+  std::uint64_t attempt = 1; ///< deliveries so far, this one included
+  std::string group;         ///< empty where the table has none
+  std::string headers;       ///< a JSON object
+  std::string payload;       ///< octets
+  std::vector<message_column> columns{}; ///< all others that are described
 
   /// Copies what the delivery lends.
   static message of(const delivery& d);

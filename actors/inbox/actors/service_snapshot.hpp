@@ -15,10 +15,10 @@ struct schedule_snapshot {
 
 /// What a service has done, and holds at this moment.
 struct service_snapshot {
-  std::vector<queue_snapshot> queues;       ///< in the order they were declared
-  std::vector<schedule_snapshot> schedules; ///< likewise; none once it stops
-  std::uint32_t sessions_open = 0;          ///< connections to the database
-  std::uint32_t sessions_busy = 0;          ///< lent or being opened
+  std::vector<queue_snapshot> queues; ///< in the order they were declared
+  std::vector<schedule_snapshot> schedules{}; ///< likewise; none once it stops
+  std::uint32_t sessions_open = 0;            ///< connections to the database
+  std::uint32_t sessions_busy = 0;            ///< lent or being opened
   /// Since the start; each was opened again when needed.
   std::uint64_t sessions_lost = 0;
   duration clock_skew{}; ///< host minus database, at start

@@ -119,6 +119,8 @@ struct handler_types {
 class handler {
 public:
   handler() = default;
+  /// An empty handler, as with `std::function`.
+  handler(std::nullptr_t) noexcept {}
 
   /// @param needs what the service has to lend it.
   template <class F>
@@ -131,6 +133,11 @@ public:
   /// Calls it on this thread.
   handled operator()(const delivery& d, context& about) const {
     return call_(d, about);
+  }
+  /// Whether it holds a function.
+  explicit operator bool() const noexcept { return call_ != nullptr; }
+  friend bool operator==(const handler& h, std::nullptr_t) noexcept {
+    return !h;
   }
   /// What the service has to lend it.
   const handler_needs& needs() const noexcept { return needs_; }
