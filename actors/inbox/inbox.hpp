@@ -3,6 +3,11 @@
 // All that a service needs beside its database's own headers: tables described
 // by structs, handlers, and the service that runs them. JSON: "inbox/json.hpp".
 
+#ifndef INBOX_EXPLICIT_INCLUDES
+/// Keeps "inbox/actors/service.hpp" from including "inbox/json.hpp".
+#define INBOX_EXPLICIT_INCLUDES
+#endif
+
 #include "inbox/actors/outbox.hpp"
 #include "inbox/actors/service.hpp"
 #include "inbox/describe.hpp"

@@ -29,7 +29,7 @@ endif()
 include(headers_alone.cmake)
 
 get_property(components GLOBAL PROPERTY INBOX_COMPONENTS)
-set(installed "")
+get_property(installed GLOBAL PROPERTY INBOX_COMPAT_HEADERS)
 foreach(component IN LISTS components)
   get_target_property(headers inbox_${component} HEADER_SET)
   list(APPEND installed ${headers})

@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "inbox/statements/driver.hpp"
 #include "inbox/statements/pool.hpp"
 #include "inbox/table/own_dialect.hpp"
 

@@ -6,6 +6,7 @@
 
 #include "inbox/describe/description.hpp"
 #include "inbox/table/custom_rules.hpp"
+#include "inbox/table/deprecated_rules.hpp"
 
 namespace inbox {
 

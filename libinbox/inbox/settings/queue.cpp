@@ -100,11 +100,12 @@ std::string key_of(const failure& refused) {
 }
 
 /// The key a refusal of `table::make` is about.
-std::string_view key_of(const failure& refused, const table_spec& spec) {
+std::string_view key_of(const failure& refused, const table_spec& spec,
+                        const section& in) {
   if (refused.code() == errc::lease_on_database_clock)
     return "clock";
   if (!refused.statement().empty())
-    return "custom";
+    return custom_key(in);
   const auto is_id = [](const table_column& c) {
     return c.role == column_role::id;
   };
@@ -121,7 +122,7 @@ expected<table> describe(section& in, const table_spec& spec) {
   if (described)
     return described;
   const auto& why = described.error();
-  in.refuse(key_of(why, spec), why.message(), why.code());
+  in.refuse(key_of(why, spec, in), why.message(), why.code());
   return tl::make_unexpected(in.finish().error());
 }
 

@@ -180,7 +180,11 @@ void read_key_columns(section& in, table_spec& spec) {
 
 /// A file is for one database, which need not be named.
 void read_custom(section& in, table_spec& spec, const vocabulary& words) {
-  auto custom = in.inner("custom");
+  if (in.has("own") && in.inner("custom"))
+    in.refuse("own", "own is the deprecated name of custom and both are set; "
+                     "move the statements of own to custom");
+  const auto key = custom_key(in);
+  auto custom = in.inner(key);
   if (!custom)
     return;
   for (const auto e : words.events) {
@@ -191,11 +195,10 @@ void read_custom(section& in, table_spec& spec, const vocabulary& words) {
   }
   for (const auto* never : {"publish", "insert"})
     if (custom->has(never))
-      in.refuse("custom",
-                "no event is called " + std::string{never}
-                  + ": a row is inserted by the service's own SQL, or by "
-                    "enqueue; the events are "
-                  + words.event_names());
+      in.refuse(key, "no event is called " + std::string{never}
+                       + ": a row is inserted by the service's own SQL, or by "
+                         "enqueue; the events are "
+                       + words.event_names());
   in.take(custom->finish());
 }
 

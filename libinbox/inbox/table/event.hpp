@@ -27,6 +27,9 @@ enum class event : std::uint8_t {
   lock,        ///< Advisory form: takes a key.
   unlock,      ///< Advisory form: gives a key back.
   recover,     ///< Outbox: finds the records that wait.
+
+  stamp = acquire,   ///< @deprecated Use `acquire`.
+  unclaim = release, ///< @deprecated Use `release`.
 };
 
 /// How many there are.

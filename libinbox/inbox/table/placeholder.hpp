@@ -26,6 +26,8 @@ struct placeholder {
     key,            ///< The rendered lock key of a row, advisory form.
     value,          ///< A column's value in an insert; `column` says which.
     only_row,       ///< The id of the one row that the description is about.
+
+    low_mark = low_water_mark, ///< @deprecated Use `low_water_mark`.
   };
 
   meaning what = meaning::id;

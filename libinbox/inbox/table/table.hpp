@@ -8,6 +8,7 @@
 
 #include "inbox/table/column_type.hpp"
 #include "inbox/table/custom_event.hpp"
+#include "inbox/table/deprecated.hpp"
 #include "inbox/table/form.hpp"
 #include "inbox/table/lock_key.hpp"
 #include "inbox/table/role.hpp"
@@ -46,7 +47,9 @@ struct table_spec {
   clock_kind clock = clock_kind::host; ///< whose clock the statements read
   /// How a delivery's transactions begin.
   transaction_mode opens = transaction_mode::standard;
-  std::vector<custom_event> custom; ///< Events the service writes itself.
+  std::vector<custom_event> custom{}; ///< Events the service writes itself.
+  /// Appended to `custom`. @deprecated Use `custom`.
+  std::vector<custom_event> own{};
 };
 
 /// A checked description of a table: columns by role, form, clock. Immutable;
@@ -100,6 +103,10 @@ public:
   const std::vector<custom_event>& custom() const noexcept { return custom_; }
   /// Whether the service writes that event itself, on any database.
   bool has_custom(event what) const noexcept;
+  /// @deprecated Use `custom`.
+  const std::vector<custom_event>& own() const noexcept { return custom_; }
+  /// @deprecated Use `has_custom`.
+  bool has_own(event what) const noexcept { return has_custom(what); }
 
   /// Key pieces in the advisory form; placeholders name columns (C-016).
   std::span<const key_part> lock_key() const noexcept;

@@ -1,0 +1,6 @@
+#pragma once
+
+/// @file
+/// @deprecated Include "inbox/statements/announcement.hpp".
+
+#include "inbox/statements/announcement.hpp"

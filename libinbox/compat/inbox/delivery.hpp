@@ -1,0 +1,6 @@
+#pragma once
+
+/// @file
+/// @deprecated Include "inbox/delivery/delivery.hpp".
+
+#include "inbox/delivery/delivery.hpp"

@@ -1,0 +1,6 @@
+#pragma once
+
+/// @file
+/// @deprecated Include "inbox/json.hpp".
+
+#include "inbox/json.hpp"

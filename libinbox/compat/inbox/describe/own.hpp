@@ -1,0 +1,6 @@
+#pragma once
+
+/// @file
+/// @deprecated Include "inbox/describe/custom.hpp".
+
+#include "inbox/describe/custom.hpp"

@@ -1,0 +1,6 @@
+#pragma once
+
+/// @file
+/// @deprecated Include "inbox/statements/driver.hpp".
+
+#include "inbox/statements/driver.hpp"

@@ -1,0 +1,6 @@
+#pragma once
+
+/// @file
+/// @deprecated Include "inbox/values/error.hpp".
+
+#include "inbox/values/error.hpp"

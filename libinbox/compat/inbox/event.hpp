@@ -1,0 +1,6 @@
+#pragma once
+
+/// @file
+/// @deprecated Include "inbox/table/event.hpp".
+
+#include "inbox/table/event.hpp"

@@ -1,0 +1,6 @@
+#pragma once
+
+/// @file
+/// @deprecated Include "inbox/values/log.hpp".
+
+#include "inbox/values/log.hpp"

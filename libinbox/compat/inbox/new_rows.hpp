@@ -1,0 +1,6 @@
+#pragma once
+
+/// @file
+/// @deprecated Include "inbox/table/new_rows.hpp".
+
+#include "inbox/table/new_rows.hpp"

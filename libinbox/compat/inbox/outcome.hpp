@@ -1,0 +1,6 @@
+#pragma once
+
+/// @file
+/// @deprecated Include "inbox/values/outcome.hpp".
+
+#include "inbox/values/outcome.hpp"

@@ -1,0 +1,7 @@
+#pragma once
+
+/// @file
+/// @deprecated Include "inbox/table/custom_rules.hpp".
+
+#include "inbox/table/custom_rules.hpp"
+#include "inbox/table/deprecated_rules.hpp"

@@ -1,0 +1,6 @@
+#pragma once
+
+/// @file
+/// @deprecated Include "inbox/statements/finding.hpp".
+
+#include "inbox/statements/finding.hpp"

@@ -1,0 +1,7 @@
+#pragma once
+
+/// @file
+/// @deprecated Include "inbox/statements/statement.hpp".
+
+#include "inbox/statements/statement.hpp"
+#include "inbox/table/deprecated.hpp"

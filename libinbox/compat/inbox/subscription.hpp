@@ -1,0 +1,6 @@
+#pragma once
+
+/// @file
+/// @deprecated Include "inbox/table/subscription.hpp".
+
+#include "inbox/table/subscription.hpp"

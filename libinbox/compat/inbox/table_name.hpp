@@ -1,0 +1,6 @@
+#pragma once
+
+/// @file
+/// @deprecated Include "inbox/table/table_name.hpp".
+
+#include "inbox/table/table_name.hpp"

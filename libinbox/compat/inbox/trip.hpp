@@ -1,0 +1,6 @@
+#pragma once
+
+/// @file
+/// @deprecated Include "inbox/statements/trip.hpp".
+
+#include "inbox/statements/trip.hpp"
