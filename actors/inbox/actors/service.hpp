@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "inbox/actors/deprecated.hpp"
 #include "inbox/actors/remote_workers.hpp"
 #include "inbox/actors/service_settings.hpp"
 #include "inbox/actors/service_snapshot.hpp"

@@ -3,6 +3,7 @@
 #include <string>
 #include <string_view>
 
+#include "inbox/statements/driver.hpp"
 #include "inbox/statements/pool.hpp"
 #include "inbox/values/log.hpp"
 

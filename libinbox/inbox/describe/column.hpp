@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "inbox/table/column_type.hpp"
+#include "inbox/table/deprecated.hpp"
 #include "inbox/values/error.hpp"
 #include "inbox/values/headers.hpp"
 #include "inbox/values/value.hpp"
