@@ -30,8 +30,11 @@ if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
   add_subdirectory(support)
 endif()
 
+# Where tests/package installs this build.
+set(INBOX_TEST_PREFIX "${CMAKE_CURRENT_BINARY_DIR}/an installed inbox")
+
 foreach(folder IN ITEMS unit simulation conformance costs faults apps apps/bench demos checks
-                        compile_fail package)
+                        compile_fail package compat)
   if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt")
     add_subdirectory(${folder})
   endif()

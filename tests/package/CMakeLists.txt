@@ -10,10 +10,19 @@ else()
   set(flags "${CMAKE_CXX_FLAGS}")
 endif()
 
+# One installation serves this test and those in tests/compat. It starts from an
+# empty folder, so that no file of an earlier build remains.
+add_test(NAME uninstall COMMAND "${CMAKE_COMMAND}" -E rm -rf "${INBOX_TEST_PREFIX}")
+add_test(NAME install COMMAND "${CMAKE_COMMAND}" --install "${PROJECT_BINARY_DIR}"
+  --prefix "${INBOX_TEST_PREFIX}" --config "$<CONFIG>")
+set_tests_properties(uninstall install PROPERTIES
+  FIXTURES_SETUP installed LABELS package TIMEOUT 120)
+set_tests_properties(install PROPERTIES DEPENDS uninstall)
+
 add_test(NAME package COMMAND "${CMAKE_COMMAND}"
-  -D "BUILD_DIR=${PROJECT_BINARY_DIR}"
+  -D "PREFIX=${INBOX_TEST_PREFIX}"
   -D "USER_DIR=${CMAKE_CURRENT_SOURCE_DIR}/user"
-  -D "WORK_DIR=${CMAKE_CURRENT_BINARY_DIR}/an installed inbox"
+  -D "WORK_DIR=${CMAKE_CURRENT_BINARY_DIR}/a user of inbox"
   -D "CONFIG=$<CONFIG>"
   -D "GENERATOR=${CMAKE_GENERATOR}"
   -D "COMPILER=${CMAKE_CXX_COMPILER}"
@@ -21,7 +30,8 @@ add_test(NAME package COMMAND "${CMAKE_COMMAND}"
   -D "FLAGS=${flags}"
   -D "CAF_DIR=${CAF_DIR}"
   -P "${CMAKE_CURRENT_SOURCE_DIR}/run.cmake")
-set_tests_properties(package PROPERTIES LABELS package TIMEOUT 300)
+set_tests_properties(package PROPERTIES
+  FIXTURES_REQUIRED installed LABELS package TIMEOUT 300)
 
 # The Debian packages that cpack makes of this build, over Debian's CAF.
 if(TARGET inboxctl AND NOT INBOX_SANITIZE AND NOT CAF_DIR)

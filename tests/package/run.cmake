@@ -1,9 +1,10 @@
-# Installs the build below BUILD_DIR, then configures, builds and runs the
-# project in USER_DIR against it, all below WORK_DIR, whose name has spaces.
+# Configures, builds and runs the project in USER_DIR against the package that is
+# installed in PREFIX, all below WORK_DIR. Both names have spaces.
 cmake_minimum_required(VERSION 3.25)
 
-set(prefix "${WORK_DIR}/prefix")
+set(prefix "${PREFIX}")
 file(REMOVE_RECURSE "${WORK_DIR}")
+file(MAKE_DIRECTORY "${WORK_DIR}")
 
 # Runs one step; ends the test with its output unless it exits with 0.
 function(must what)
@@ -51,9 +52,6 @@ function(must_fail what step)
     endif()
   endforeach()
 endfunction()
-
-must("installing" "${CMAKE_COMMAND}" --install "${BUILD_DIR}"
-  --prefix "${prefix}" --config "${CONFIG}")
 
 # A database whose table has these columns.
 function(make_database name columns)

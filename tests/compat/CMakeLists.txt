@@ -1,0 +1,42 @@
+# What each release offered still works with the installed package.
+set(releases 1eba503 3c8a5c5)
+
+inbox_suites(compat_aliases SOURCES aliases_test.cpp LINK inbox::actors
+  LABELS compat)
+
+# The releases' programs use every component. A sanitized build would repeat
+# these tests without running any library code that the other suites do not.
+find_program(INBOX_CLANG NAMES clang++-19 DOC "Lists the names that headers declare")
+if(NOT (TARGET inboxctl AND INBOX_POSTGRES AND INBOX_MYSQL AND INBOX_SQLITE
+        AND INBOX_NODES AND INBOX_MONITOR AND INBOX_CLANG) OR INBOX_SANITIZE)
+  message(STATUS "inbox: without the compatibility tests, which need inboxctl, "
+    "all databases, nodes, monitor, clang++-19 and a build without sanitizers")
+  return()
+endif()
+
+inbox_program(compat_receipts SOURCES receipts.cpp
+  LINK inbox::actors inbox::any inbox::mysql inbox::postgres inbox::sqlite)
+
+# inbox_compat_test(NAME PART RELEASE [ARGUMENT...])
+function(inbox_compat_test name part release)
+  add_test(NAME ${name} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/run" ${part} ${release}
+    --prefix "${INBOX_TEST_PREFIX}" --work "${CMAKE_CURRENT_BINARY_DIR}/${name}"
+    --compiler "${CMAKE_CXX_COMPILER}" ${ARGN})
+  set_tests_properties(${name} PROPERTIES
+    FIXTURES_REQUIRED installed LABELS compat TIMEOUT 600)
+endfunction()
+
+foreach(release IN LISTS releases)
+  inbox_compat_test(compat_${release}_api api ${release})
+  inbox_compat_test(compat_${release}_command_line command_line ${release})
+  inbox_compat_test(compat_${release}_programs programs ${release}
+    "--cmake=-DCMAKE_CXX_COMPILER_LAUNCHER=${CMAKE_CXX_COMPILER_LAUNCHER}"
+    "--cmake=-DCAF_DIR=${CAF_DIR}")
+  # The longest of them: started early, and counted as two jobs.
+  set_tests_properties(compat_${release}_programs PROPERTIES
+    COST 200 PROCESSORS 2 TIMEOUT 1800)
+  foreach(database IN ITEMS mysql postgres sqlite)
+    inbox_compat_test(compat_${release}_stored_${database} stored ${release}
+      --database ${database} --receipts $<TARGET_FILE:compat_receipts>)
+  endforeach()
+endforeach()

@@ -1,0 +1,16 @@
+#!/usr/bin/env bash
+# The handler of the stored jobs: appends one line for each to $DELIVERIES.
+# While a dump is recorded, the payload says how the job ends.
+set -euo pipefail
+payload=$(base64 -w 0)
+printf '%s\t' "${INBOX_QUEUE:-}" "$payload" "${INBOX_ATTEMPT:-}" \
+  "${INBOX_KEY:-}${INBOX_LOCK:-}" >>"$DELIVERIES"
+printf '%s\n' "${INBOX_HEADERS:-}" >>"$DELIVERIES"
+compgen -e INBOX_ >>"$DELIVERIES.variables"
+
+[[ -n ${RECORDING:-} ]] || exit 0
+case $(base64 -d <<<"$payload") in
+  dead) exit 75 ;;
+  failed) exit 1 ;;
+  leased | expired) exec tail --pid="$PPID" -f /dev/null ;;
+esac

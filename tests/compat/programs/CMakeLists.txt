@@ -1,0 +1,35 @@
+# Builds the demos of a release, by that release's own apps/demos/CMakeLists.txt,
+# against the installed package. RELEASE names the release's source tree.
+cmake_minimum_required(VERSION 3.25)
+project(released_programs LANGUAGES CXX)
+
+find_package(inbox REQUIRED)
+foreach(component IN ITEMS nodes postgres sqlite)
+  string(TOUPPER ${component} option)
+  set(INBOX_${option} ${inbox_${component}_FOUND})
+endforeach()
+
+set(CMAKE_CXX_EXTENSIONS OFF)
+add_compile_options(-Wall -Wextra -Wpedantic -Werror)
+include(CheckLinkerFlag)
+check_linker_flag(CXX -fuse-ld=gold HAS_GOLD)
+if(HAS_GOLD)
+  add_link_options(-fuse-ld=gold)
+endif()
+
+# Precompiled headers halve the build time. They would hide a header that no
+# longer includes another one; the api tests find that.
+file(CONFIGURE OUTPUT empty.cpp CONTENT "")
+add_library(precompiled OBJECT "${CMAKE_CURRENT_BINARY_DIR}/empty.cpp")
+target_link_libraries(precompiled PRIVATE inbox::actors)
+target_precompile_headers(precompiled PRIVATE
+  <iostream> <syncstream> <inbox/actors/service.hpp> <inbox/describe.hpp>)
+
+function(inbox_program name)
+  cmake_parse_arguments(ARG "" "" "SOURCES;LINK" ${ARGN})
+  add_executable(${name} ${ARG_SOURCES})
+  target_link_libraries(${name} PRIVATE ${ARG_LINK})
+  target_precompile_headers(${name} REUSE_FROM precompiled)
+endfunction()
+
+add_subdirectory("${RELEASE}/apps/demos" demos)

@@ -1,0 +1,41 @@
+"""Loads a release's example configuration, and those in its README."""
+
+import re
+
+from .process import run
+
+
+def load(system, text):
+    file = system.options.work / "example.toml"
+    file.write_text(text)
+    return run([system.options.prefix / "bin/inboxctl", "--config", file,
+                "statements"], check=False)
+
+
+def with_one_default_set(text):
+    """Yields each "# key = value" of the example, and the text with it set."""
+    lines = text.splitlines()
+    section = ""
+    for number, line in enumerate(lines):
+        if line.startswith("["):
+            section = line
+        elif setting := re.match(r'# ([\w.*"]+) = ', line):
+            yield f"{section} {setting[1]}", "\n".join(
+                [*lines[:number], line[2:], *lines[number + 1:]])
+
+
+def observe(system, source):
+    example = (source / "config/inboxctl.example.toml").read_text()
+    found = {f"exit {load(system, example).returncode}"}
+    for setting, text in with_one_default_set(example):
+        result = load(system, text)
+        # Some examples are incomplete, or need another setting or database.
+        if "unknown key" not in result.stderr:
+            found.add(f"{setting} is known")
+        if result.returncode == 0:
+            found.add(f"{setting} loads")
+    yield "config/inboxctl.example.toml", found
+    blocks = re.findall(r"^```toml\n(.*?)^```",
+                        (source / "README.md").read_text(), re.M | re.S)
+    # A later block adds to the earlier ones.
+    yield "README.md", {f"exit {load(system, ''.join(blocks)).returncode}"}

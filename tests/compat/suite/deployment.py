@@ -1,0 +1,111 @@
+"""An inboxctl with a release's configuration and a scratch database."""
+
+import base64
+import contextlib
+import json
+import os
+import re
+import time
+from collections import namedtuple
+from datetime import date, datetime, timedelta, timezone
+
+from . import databases
+from .process import background, empty_folder, run, wait_until
+from .release import SUITE
+
+Delivery = namedtuple("Delivery", "queue payload attempt key headers")
+
+# The job that waits in each dump. Its payload is not valid UTF-8.
+READY = Delivery("mails", b"ready \x00\xff'\\\n\xc3\xa9", 1, "Zoë",
+                 {"note": 'it\'s "é"'})
+
+
+def utc_today():
+    return datetime.now(timezone.utc).date()
+
+
+def recorded_two_days_ago(dump):
+    """Shifts all dates by whole days, so that the dump does not age."""
+    recorded = date.fromisoformat(re.match(r"-- Recorded (\S+)", dump)[1])
+    shift = utc_today() - timedelta(days=2) - recorded
+    return re.sub(r"\b20\d\d-\d\d-\d\d", lambda day: str(
+        date.fromisoformat(day[0]) + shift), dump)
+
+
+def avoid_midnight():
+    """Daily schedules and shifted dates need one day for the whole test."""
+    while time.time() % 86400 > 86400 - 120:
+        time.sleep(1)
+
+
+class Deployment:
+    def __init__(self, release, options, database):
+        self.options = options
+        self.database = database
+        self.config = release.folder / "inboxctl.toml"
+        self.log = options.work / "deliveries"
+        self.log.touch()
+        self.environment = {
+            **{name: value for name, value in os.environ.items()
+               if not name.startswith("INBOX")},
+            "URL": database.url, "LEASE": "30s", "DELIVERIES": str(self.log),
+            "HANDLER": str(SUITE / "handler.sh")}
+
+    def command(self, *words):
+        return [self.options.prefix / "bin/inboxctl", "--config", self.config,
+                *words]
+
+    def inboxctl(self, *words, **options):
+        return run(self.command(*words), env=self.environment,
+                   cwd=self.options.work, **options)
+
+    def json(self, *words):
+        return json.loads(self.inboxctl("--json", *words).stdout)
+
+    def start(self, *words, **variables):
+        return background(self.command(*words),
+                          env={**self.environment, **variables})
+
+    def receipts(self, ids, payloads=()):
+        """Returns a line for each id that says whether it was seen before."""
+        self.inboxctl("enqueue", "receipts", "--lines", input="\n".join(ids))
+        return run([self.options.receipts, self.config, len(ids), *payloads],
+                   env=self.environment).stdout.splitlines()
+
+    def take_deliveries(self):
+        """Returns what the handler received since the last call."""
+        rows = [line.split("\t") for line in
+                self.log.read_text(encoding="utf-8").splitlines()]
+        self.log.write_text("")
+        return [Delivery(queue, base64.b64decode(payload), int(attempt or 0),
+                         key, json.loads(headers or "{}"))
+                for queue, payload, attempt, key, headers in rows]
+
+    def wait_for_delivery(self):
+        wait_until("a job to start",
+                   lambda: self.log.read_bytes().endswith(b"\n"))
+
+    def wait_for_rows(self, query):
+        wait_until(query, lambda: self.database.sql(query))
+
+    def serve(self, *queues):
+        self.inboxctl("serve", "--until-empty", *queues)
+        return self.take_deliveries()
+
+
+@contextlib.contextmanager
+def empty(release, options):
+    avoid_midnight()
+    folder = empty_folder(options.work)
+    with databases.scratch(options.database, folder) as database:
+        yield Deployment(release, options, database)
+
+
+@contextlib.contextmanager
+def restored(release, options):
+    """Yields a deployment whose database holds the release's dump."""
+    dump = release.folder / "stored" / f"{options.database}.sql"
+    with empty(release, options) as deployment:
+        deployment.database.sql(
+            recorded_two_days_ago(dump.read_text(encoding="utf-8")))
+        yield deployment

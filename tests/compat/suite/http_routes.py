@@ -1,0 +1,57 @@
+"""Observes the routes of `inboxctl ui` and `inboxctl serve --monitor`."""
+
+import http.client
+import json
+
+from . import facts
+from .process import free_port, wait_until
+
+TOKEN = "a-token-for-the-tests"
+
+
+def request(port, method, path, body=None, token=None):
+    """Returns the facts of the response; none if nothing listens yet."""
+    connection = http.client.HTTPConnection("127.0.0.1", port, timeout=60)
+    try:
+        connection.request(method, path, body, {
+            "Content-Type": "application/json",
+            **({"Authorization": f"Bearer {token}"} if token else {})})
+        response = connection.getresponse()
+        text = response.read().decode()
+    except ConnectionError:
+        return set()
+    finally:
+        connection.close()
+    kind = response.getheader("Content-Type", "").partition(";")[0]
+    content = (facts.of_json(json.loads(text)) if kind == "application/json"
+               else facts.of_metrics(text))
+    return {f"status {response.status}", f"type {kind}"} | content
+
+
+def wait_for(port, path, fact):
+    wait_until(f"{fact} of {path}", lambda: fact in request(port, "GET", path))
+
+
+def observe_page(system):
+    port = free_port()
+    with system.start("ui", "--listen", f"127.0.0.1:{port}", "mails",
+                      INBOXCTL_TOKEN=TOKEN):
+        wait_for(port, "/api/queues", ".queues[].now.ready number")
+        for path in ("/", "/api/queues", "/api/rows?queue=mails&state=ready",
+                     "/api/rows?queue=mails&state=dead",
+                     "/api/rows?queue=other&state=ready",
+                     "/api/row?queue=mails&id=3"):
+            yield f"GET {path}", request(port, "GET", path)
+        path, body = "/api/redrive?queue=mails", '{"ids": ["99"]}'
+        yield f"POST {path} without a token", request(port, "POST", path, body)
+        yield f"POST {path}", request(port, "POST", path, body, TOKEN)
+
+
+def observe_monitor(system):
+    port = free_port()
+    with system.start("serve", "--monitor", f"127.0.0.1:{port}", "mails",
+                      "reports"):
+        wait_for(port, "/health/ready", "status 200")
+        wait_for(port, "/metrics", "inbox_table_rows label state=ready")
+        for path in ("/metrics", "/health/live", "/health/ready"):
+            yield f"GET {path}", request(port, "GET", path)

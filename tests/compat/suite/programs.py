@@ -1,0 +1,88 @@
+"""Builds a release's programs against the installed package and runs them."""
+
+import os
+
+from . import databases
+from .process import (Failure, background, empty_folder, expect, free_port, run,
+                      wait_until)
+from .release import SUITE
+
+
+def build(project, folder, options, *settings):
+    run(["cmake", "-S", project, "-B", empty_folder(folder), "-G", "Ninja",
+         f"-DCMAKE_PREFIX_PATH={options.prefix}",
+         f"-DCMAKE_CXX_COMPILER={options.compiler}", *options.cmake, *settings])
+    # Other tests run at the same time.
+    jobs = os.environ.get("CMAKE_BUILD_PARALLEL_LEVEL", "2")
+    run(["cmake", "--build", folder, "--parallel", jobs], timeout=1500)
+    return folder
+
+
+def run_package_user(source, options):
+    folder = build(source / "tests/package/user", options.work / "user",
+                   options, "-DCOMPONENTS=actors;sqlite",
+                   "-DCMAKE_CXX_FLAGS=-Wall -Wextra -Werror")
+    run([folder / "user", folder / "rows.sqlite"])
+
+
+def run_demos(release, source, demos):
+    """Runs the release's own tests of its demos."""
+    script = source / "tests/demos/run.sh"
+    text = script.read_text()
+    for old, new in release.manifest.get("corrected_results", []):
+        if text.count(old) != 1:
+            raise Failure(f"{script} must contain this once: {old}")
+        text = text.replace(old, new)
+    script.write_text(text)
+    run([script, demos, source / "apps/demos"], timeout=600)
+    run([source / "tests/demos/quickstart.sh", demos / "quickstart"],
+        timeout=600)
+
+
+def run_orders(demos, database):
+    run([demos / "orders", database.file, 20])
+    expect("parcels", database.sql("SELECT count(*) FROM parcels"), ["20"])
+
+
+def run_own_dialect(demos, database):
+    database.sql("CREATE TABLE mail_jobs (id bigserial PRIMARY KEY, queue text "
+                 "NOT NULL, body text NOT NULL); INSERT INTO mail_jobs "
+                 "(queue, body) VALUES ('mails', 'hello')")
+    with background([demos / "13_own_dialect", database.url]):
+        wait_until("13_own_dialect to finish its job",
+                   lambda: not database.sql("SELECT id FROM mail_jobs"))
+
+
+def run_cluster(demos, database):
+    database.sql("CREATE TABLE jobs (id bigserial PRIMARY KEY, body jsonb NOT "
+                 "NULL, due timestamptz NOT NULL DEFAULT now(), attempt int "
+                 "NOT NULL DEFAULT 1, locked_until timestamptz, done "
+                 "timestamptz); INSERT INTO jobs (body) VALUES ('1'), ('2')")
+    port = free_port()
+    with (background([demos / "cluster", "serve", database.url, port]),
+          background([demos / "cluster", "work", "node", port])):
+        wait_until("the worker node to finish its jobs", lambda: not
+                   database.sql("SELECT id FROM jobs WHERE done IS NULL"))
+
+
+# The demos that a release's tests/demos/run.sh leaves out.
+OTHER_DEMOS = [
+    ("orders", "sqlite", run_orders),
+    ("13_own_dialect", "postgres", run_own_dialect),
+    ("cluster", "postgres", run_cluster),
+]
+
+
+def check(release, options):
+    source = release.extract(options.work / "source")
+    # Proves that each C++ snippet of the README is part of a demo.
+    run([source / "tests/checks/readme.sh", source])
+    run_package_user(source, options)
+    demos = build(SUITE / "programs", options.work / "build", options,
+                  f"-DRELEASE={source}") / "demos"
+    run_demos(release, source, demos)
+    for name, kind, run_demo in OTHER_DEMOS:
+        if (source / f"apps/demos/{name}.cpp").exists():
+            with databases.scratch(kind, options.work) as database:
+                run_demo(demos, database)
+    empty_folder(options.work)
