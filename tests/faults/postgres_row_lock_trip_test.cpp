@@ -90,6 +90,8 @@ CAF_TEST(rolling back returns the row and may claim on) {
   t.roll_back = true;
   const auto result = c->run(t, now());
   CAF_CHECK_EQUAL(unbox(*result.claim).rows->size(), 1u);
+  CAF_CHECK(!is_idle(*c));
+  CAF_CHECK_EQUAL(claim(*connect()).rows->size(), 0u); // the new claim locks it
   t.claim.reset();
   c->run(t, now());
   CAF_CHECK(is_idle(*c));

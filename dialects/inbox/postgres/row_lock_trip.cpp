@@ -34,9 +34,7 @@ public:
     const bool ends = add_end(sent);
     const bool claims = add_claim(sent);
     auto came = send(sent);
-    if (ends && request_.settlements.empty())
-      roll_back();
-    else if (ends)
+    if (ends && !request_.settlements.empty())
       settle(sent.front(), came.front());
     if (claims)
       claim(std::move(sent.back()), std::move(came.back()));
