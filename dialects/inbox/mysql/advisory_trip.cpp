@@ -22,18 +22,13 @@ public:
     return retries_.run([&] { return read_once(call); });
   }
 
-  settled write(const settlement& s) override {
-    const auto hit = retries_.run([&] { return write_once(s); });
-    using how = settled::how;
-    if (hit)
-      return {{}, *hit ? how::done : how::lost, {}, {}};
-    if (hit.error().is_outcome_unknown())
-      return {{}, how::unknown, hit.error(), {}};
+  expected<bool> write(const settlement& s) override {
+    auto hit = retries_.run([&] { return write_once(s); });
     // A single statement commits by itself, also when its answer does not
     // arrive.
-    if (on_.on.is_lost() && set_.at(s.what).size() == 1)
-      return {{}, how::unknown, sql::unknown_after(hit.error()), {}};
-    return {{}, how::failed, hit.error(), {}};
+    if (!hit && on_.on.is_lost() && set_.at(s.what).size() == 1)
+      return tl::make_unexpected(sql::unknown_after(hit.error()));
+    return hit;
   }
 
   expected<claimed_rows> fetch(claimed_rows taken) override {

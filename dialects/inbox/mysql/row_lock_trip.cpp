@@ -1,8 +1,8 @@
 #include "inbox/mysql/dialect.hpp"
 #include "inbox/mysql/locked_rows.hpp"
 #include "inbox/mysql/session.hpp"
-#include "inbox/sql/answers.hpp"
 #include "inbox/sql/lent_trip.hpp"
+#include "inbox/sql/locked_trip.hpp"
 
 namespace inbox::mysql {
 
@@ -10,8 +10,7 @@ namespace {
 
 using how = settled::how;
 
-/// An open transaction holds the rows of a claim. The trip settles them and
-/// commits it, or rolls it back, and then begins the next one.
+/// The port of `sql::run_locked`.
 class row_lock_trip {
 public:
   row_lock_trip(session& on, prepared_queue& with, const trip& request,
@@ -23,36 +22,37 @@ public:
       now_{now},
       retries_{on} {}
 
-  trip_result run() {
-    sql::refuse_leases(request_, result_);
-    if (!request_.settlements.empty())
-      settle();
-    else if (request_.roll_back)
+  void start(const sql::locked_plan& plan) {
+    if (plan.rolls_back)
       on_.on.roll_back();
-    if (request_.claim)
-      claim();
-    if (!is_held_) {
+  }
+
+  /// When a claim follows, the commit also begins the next transaction, which
+  /// spares a round trip.
+  expected<std::vector<settled>> settle() {
+    const auto done = write_all().and_then([&] {
+      return request_.claim ? on_.on.commit_and_begin() : on_.on.commit();
+    });
+    if (!done)
       on_.on.roll_back();
-      end_turn(on_, set_);
+    return done.map([&] { return std::move(results_); });
+  }
+
+  expected<claimed_rows> claim() {
+    auto rows = claim_once();
+    while (!rows && retries_.allow(rows.error())) {
+      on_.on.roll_back();
+      rows = claim_once();
     }
-    return std::move(result_);
+    return rows;
+  }
+
+  void release() {
+    on_.on.roll_back();
+    end_turn(on_, set_);
   }
 
 private:
-  void settle() {
-    if (!on_.on.in_transaction())
-      return fail({errc::connection_lost,
-                   "the transaction that held the rows is over; they are back "
-                   "in the queue"});
-    auto done = write_all().and_then([&] { return commit(); });
-    if (done)
-      return;
-    on_.on.roll_back();
-    if (!done.error().is_outcome_unknown())
-      return fail(done.error());
-    result_.settlements = sql::all_ended(request_, how::unknown, done.error());
-  }
-
   expected<void> write_all() {
     if (set_.of().transactional)
       if (auto done = end_handler(on_.on, request_.settlements.front().what);
@@ -68,38 +68,9 @@ private:
                       : write_row(on_, with_, s, now_);
       if (!is_hit)
         return tl::make_unexpected(is_hit.error());
-      result_.settlements.push_back(
-        {s.delivery, *is_hit ? how::done : how::lost, {}, {}});
+      results_.push_back({s.delivery, *is_hit ? how::done : how::lost, {}, {}});
     }
     return {};
-  }
-
-  /// Begins the next transaction together with the commit when a claim follows,
-  /// which spares a round trip.
-  expected<void> commit() {
-    if (!request_.claim)
-      return on_.on.commit();
-    auto done = on_.on.commit_and_begin();
-    has_begun_ = done.has_value();
-    return done;
-  }
-
-  void claim() {
-    if (on_.on.in_transaction() && !has_begun_) {
-      is_held_ = true;
-      return fail_claim({errc::statement,
-                         "the session still holds a claim's rows; "
-                         "settle them or roll back first"});
-    }
-    auto rows = claim_once();
-    while (!rows && retries_.allow(rows.error())) {
-      on_.on.roll_back();
-      rows = claim_once();
-    }
-    if (!rows)
-      return fail_claim(rows.error());
-    is_held_ = (*rows).rows->size() > 0;
-    result_.claim = std::move(rows);
   }
 
   expected<claimed_rows> claim_once() {
@@ -117,23 +88,13 @@ private:
     return rows;
   }
 
-  void fail(const failure& why) {
-    result_.settlements = sql::all_ended(request_, how::failed, why);
-  }
-
-  void fail_claim(const failure& why) {
-    result_.claim = tl::make_unexpected(sql::of_event(why, set_, event::claim));
-  }
-
   session& on_;
   prepared_queue& with_;
   const trip& request_;
   const statement_set& set_;
   time_point now_;
   conflict_retries retries_;
-  bool has_begun_ = false; ///< The transaction of the next claim is open.
-  bool is_held_ = false;   ///< The open transaction holds rows.
-  trip_result result_;
+  std::vector<settled> results_;
 };
 
 } // namespace
@@ -142,8 +103,9 @@ trip_result run_row_lock(session& on, const trip& request, time_point now) {
   auto with = on.queue_of(request.statements);
   if (!with)
     return all_failed(request, with.error());
-  return on.forget_if_changed(request,
-                              row_lock_trip{on, **with, request, now}.run());
+  return on.forget_if_changed(
+    request, sql::run_locked(row_lock_trip{on, **with, request, now}, request,
+                             on.on.in_transaction()));
 }
 
 } // namespace inbox::mysql

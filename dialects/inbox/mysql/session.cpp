@@ -12,8 +12,6 @@ namespace inbox::mysql {
 
 namespace {
 
-constexpr std::uint32_t most_conflicts = 5;
-
 /// The rows whose ids are among `kept`, in their order.
 shared_rows keep(const row_set& all, const std::vector<value_view>& ids,
                  const std::vector<value_view>& kept) {
@@ -103,16 +101,6 @@ trip_result session::forget_if_changed(const trip& request,
       && result.claim->error().code() == errc::schema)
     forget(request.statements);
   return result;
-}
-
-bool conflict_retries::allow(const failure& why) {
-  if (why.code() != errc::conflict || on_.on.is_lost()
-      || ++conflicts_ > most_conflicts)
-    return false;
-  const auto most = 1ms * (1 << conflicts_);
-  return on_.on
-    .pause(most / 2 + duration{on_.random() % duration{most}.count()})
-    .has_value();
 }
 
 expected<void> end_handler(link& on, event what) {

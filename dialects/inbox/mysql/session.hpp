@@ -1,15 +1,17 @@
 #pragma once
 
 #include <map>
-#include <random>
 
 #include "inbox/mysql/prepared_queue.hpp"
+#include "inbox/sql/conflict_retries.hpp"
 #include "inbox/sql/keyed_trip.hpp"
 
 namespace inbox::mysql {
 
 /// What a trip needs of its connection. Used by one thread.
 struct session {
+  static constexpr sql::conflict_policy conflicts{5, 1ms, 3ms};
+
   link on;
   std::map<shared_statements, prepared_queue> queues{};
   std::minstd_rand random{std::random_device{}()};
@@ -32,29 +34,7 @@ struct session {
                        const std::optional<count_column>& counts = {});
 };
 
-/// Decides whether a trip tries again what the server gave up for the sake of
-/// others (B11, B33). It waits longer each time, and allows only a few tries
-/// for the whole trip.
-class conflict_retries {
-public:
-  explicit conflict_retries(session& on) : on_{on} {}
-
-  /// Whether what failed may run again; it has waited when it may.
-  bool allow(const failure& why);
-
-  /// Runs these steps, and again as long as they may.
-  template <class Steps>
-  auto run(Steps steps) -> decltype(steps()) {
-    auto done = steps();
-    while (!done && allow(done.error()))
-      done = steps();
-    return done;
-  }
-
-private:
-  session& on_;
-  std::uint32_t conflicts_ = 0;
-};
+using conflict_retries = sql::conflict_retries<session>;
 
 /// Gives the turn of a FIFO group back, once the transaction that claimed is
 /// over, and nothing is in work by it.

@@ -29,8 +29,7 @@ public:
     return read_rows(came->results.back().get());
   }
 
-  settled write(const settlement& s) override {
-    using how = settled::how;
+  expected<bool> write(const settlement& s) override {
     auto came = run(set_.at(s.what),
                     {.of = set_.of(),
                      .now = now_,
@@ -38,16 +37,10 @@ public:
                      .error = s.error,
                      .bounds = {due_step(on_, set_, s.what)}},
                     s.id.view());
-    if (!came)
-      return {{}, how::failed, came.error(), {}};
-    if (came->is_done()) {
-      const bool is_hit = !set_.checks_hold(s.what)
-                          || affected_by(came->results.back().get()) > 0;
-      return {{}, is_hit ? how::done : how::lost, {}, {}};
-    }
-    if (came->is_answered || !came->is_sent)
-      return {{}, how::failed, came->why, {}};
-    return {{}, how::unknown, sql::unknown_after(*came->why), {}};
+    return came.and_then(commit_result).map([&] {
+      return !set_.checks_hold(s.what)
+             || affected_by(came->results.back().get()) > 0;
+    });
   }
 
   expected<claimed_rows> fetch(claimed_rows taken) override {
@@ -67,9 +60,8 @@ private:
       with.ids = {&*id, 1};
     for (;;) {
       segment steps;
-      for (const auto& text : texts)
-        if (auto added = add_step(steps, on_, text, with); !added)
-          return tl::make_unexpected(added.error());
+      if (auto added = add_steps(steps, on_, texts, with); !added)
+        return tl::make_unexpected(added.error());
       auto came = on_.run(steps);
       if (came.is_done() || !retries_.allow(steps, came))
         return came;

@@ -21,53 +21,33 @@ commit_unit held_among(const commit_unit& rows) {
 } // namespace
 
 void guarded_settlements::run(std::vector<row_write> rows) {
-  if (rows.empty())
-    return;
-  const auto together = gather(std::move(rows));
-  const auto why = try_all(together);
-  if (!why)
-    return;
-  if (rows_in(together) == 1 || on_.on.is_lost())
-    return answers_.fail(together, *why);
-  for (const auto& g : together)
-    for (const auto& r : g.rows)
-      run({r});
+  guarded_batch batch;
+  batch.rows = gather(std::move(rows));
+  if (!batch.rows.empty())
+    sql::write_batch(*this, std::move(batch));
 }
 
-std::optional<failure> guarded_settlements::try_all(const commit_unit& rows) {
-  const auto steps = look(rows);
-  if (!steps)
-    return steps.error();
-  const auto came = on_.run(*steps);
-  if (!came.is_done())
-    return refused(*steps, came, rows);
+expected<void> guarded_settlements::commit(guarded_batch& batch) {
+  const auto& rows = batch.held ? *batch.held : batch.rows;
+  if (auto locked = batch.send(on_, look(rows)); !locked) {
+    on_.roll_back(); // no commit was sent, so the outcome is known
+    return tl::make_unexpected(batch.came.why.value_or(locked.error()));
+  }
   // The first result is that of BEGIN.
   for (std::size_t i = 0; i < rows.size(); ++i)
-    answers_.read(rows[i], came.results[i + 1].get());
-  return write(held_among(rows));
+    answers_.read(rows[i], batch.came.results[i + 1].get());
+  batch.held = held_among(rows);
+  auto done = batch.send(on_, end(*batch.held));
+  if (!done)
+    on_.roll_back();
+  return done;
 }
 
-std::optional<failure> guarded_settlements::write(const commit_unit& held) {
-  const auto steps = end(held);
-  if (!steps) {
-    roll_back();
-    return steps.error();
-  }
-  const auto came = on_.run(*steps);
-  if (came.is_done())
-    return std::nullopt;
-  if (came.is_answered || !came.is_sent)
-    return refused(*steps, came, held);
-  answers_.put(held, settled::how::unknown, sql::unknown_after(*came.why));
-  return std::nullopt;
-}
-
-std::optional<failure> guarded_settlements::refused(const segment& steps,
-                                                    const segment_result& came,
-                                                    const commit_unit& again) {
-  roll_back();
-  return retries_.allow(steps, came) ? try_all(again)
-                                     : std::optional{*came.why};
+/// A row that failed the guard is lost, whatever became of the commit.
+void guarded_settlements::report(const guarded_batch& batch, settled::how went,
+                                 const failure& why) {
+  answers_.put(went == settled::how::unknown ? *batch.held : batch.rows, went,
+               why);
 }
 
 /// Asks which rows still hold their lease, and locks them.
@@ -100,15 +80,7 @@ expected<void> guarded_settlements::add(segment& steps, event what,
   const auto with = bindings_for(
     lead, ids,
     {.of = set_.of(), .now = now_, .bounds = {due_step(on_, set_, lead.what)}});
-  for (const auto& s : set_.at(what))
-    if (auto added = add_step(steps, on_, s, with); !added)
-      return added;
-  return {};
-}
-
-void guarded_settlements::roll_back() {
-  if (!on_.on.is_lost() && on_.in_transaction())
-    on_.on.run("ROLLBACK", on_.until());
+  return add_steps(steps, on_, set_.at(what), with);
 }
 
 } // namespace inbox::postgres

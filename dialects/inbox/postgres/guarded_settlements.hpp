@@ -19,19 +19,28 @@ public:
   /// each is tried alone.
   void run(std::vector<row_write> rows);
 
-private:
-  /// @returns what the database refused. Nothing is written then.
-  std::optional<failure> try_all(const commit_unit& rows);
-  std::optional<failure> write(const commit_unit& held);
-  std::optional<failure> refused(const segment& steps,
-                                 const segment_result& came,
-                                 const commit_unit& again);
+  // The port of `sql::write_batch`.
 
+  struct guarded_batch : sent_batch {
+    std::optional<commit_unit> held{}; ///< The rows that passed the guard.
+  };
+
+  expected<void> commit(guarded_batch& batch);
+  bool may_retry(const sent_batch& batch, const failure&) {
+    return retries_.allow(batch.steps, batch.came);
+  }
+  bool may_split(const sent_batch&, const failure&) {
+    return !on_.on.is_lost();
+  }
+  static auto split(const guarded_batch& batch) { return sql::parts_of(batch); }
+  void report(const guarded_batch& batch, settled::how went,
+              const failure& why);
+
+private:
   expected<segment> look(const commit_unit& rows);
   expected<segment> end(const commit_unit& held);
   expected<void> add(segment& steps, event what, const row_write& lead,
                      std::span<const value_view> ids);
-  void roll_back();
 
   session& on_;
   const statement_set& set_;

@@ -9,6 +9,11 @@ namespace inbox::postgres {
 
 namespace {
 
+/// Moves rows that were sent, and the server's reply, into a batch.
+sent_batch pending(commit_unit& rows, segment& steps, segment_result& came) {
+  return {{std::move(rows)}, std::move(steps), std::move(came), true};
+}
+
 class lease_trip {
 public:
   lease_trip(session& on, const trip& request, time_point now)
@@ -22,24 +27,19 @@ public:
       retries_{on} {}
 
   trip_result run() {
-    const commit_unit parts[] = {settlements(), extensions(), read_backs()};
+    commit_unit parts[] = {settlements(), extensions(), read_backs()};
     prepare(parts);
     std::vector<segment> sent;
-    std::vector<const commit_unit*> sent_parts;
-    for (const auto& p : parts) {
-      if (p.empty())
-        continue;
-      if (auto steps = steps_of(p)) {
-        sent.push_back(std::move(*steps));
+    std::vector<commit_unit*> sent_parts;
+    for (auto& p : parts)
+      if (!p.empty() && add_part(p, sent))
         sent_parts.push_back(&p);
-      } else {
-        answers_.fail(p, steps.error());
-      }
-    }
     const bool claims = add_claim(sent);
-    const bool one_commit = claims && sent.size() == 2 && !fetches_;
-    if (!one_commit || !settle_and_claim(*sent_parts[0], sent))
-      run_each(sent_parts, sent, claims);
+    auto came = send(sent, claims && sent.size() == 2 && !fetches_);
+    for (std::size_t i = 0; i < sent_parts.size(); ++i)
+      sql::write_batch(*this, pending(*sent_parts[i], sent[i], came[i]));
+    if (claims)
+      claim(std::move(sent.back()), std::move(came.back()));
     return std::move(result_);
   }
 
@@ -55,12 +55,8 @@ public:
     settles_ = settlements();
     prepare(std::span{&settles_, 1});
     first_ = sent.size();
-    if (!settles_.empty()) {
-      auto steps = steps_of(settles_);
-      if (!steps)
-        return false;
-      sent.push_back(std::move(*steps));
-    }
+    if (!settles_.empty() && !add_part(settles_, sent))
+      return false;
     return !request_.claim || add_claim(sent);
   }
 
@@ -68,12 +64,46 @@ public:
   trip_result read(std::span<segment> sent, std::span<segment_result> came) {
     auto at = first_;
     if (!settles_.empty()) {
-      settle(settles_, sent[at], std::move(came[at]));
+      sql::write_batch(*this, pending(settles_, sent[at], came[at]));
       ++at;
     }
     if (request_.claim)
       claim(std::move(sent[at]), std::move(came[at]));
     return std::move(result_);
+  }
+
+  // The port of `sql::write_batch`.
+
+  expected<void> commit(sent_batch& batch) {
+    const auto done = std::exchange(batch.is_pending, false)
+                        ? commit_result(batch.came)
+                        : batch.send(on_, steps_of(batch.rows));
+    return done.map([&] { answers_.read(batch.rows, batch.came); });
+  }
+
+  bool may_retry(const sent_batch& batch, const failure&) {
+    return retries_.allow(batch.steps, batch.came);
+  }
+
+  bool may_split(const sent_batch& batch, const failure&) {
+    return batch.came.is_answered && !on_.on.is_lost();
+  }
+
+  /// Sends all parts ahead, in one round trip with a commit for each.
+  std::vector<sent_batch> split(const sent_batch& batch) {
+    std::vector<sent_batch> parts;
+    std::vector<segment> sent;
+    for (auto& part : sql::parts_of(batch))
+      if (add_part(part.rows, sent))
+        parts.push_back(std::move(part));
+    auto came = run_segments(on_.on, sent, on_.until());
+    for (std::size_t i = 0; i < parts.size(); ++i)
+      parts[i] = pending(parts[i].rows, sent[i], came[i]);
+    return parts;
+  }
+
+  void report(const sent_batch& batch, settled::how went, const failure& why) {
+    answers_.put(batch.rows, went, why);
   }
 
 private:
@@ -100,26 +130,15 @@ private:
     return gather(sql::read_backs_of(request_.read_backs, result_.read_backs));
   }
 
-  void run_each(const std::vector<const commit_unit*>& parts,
-                std::vector<segment>& sent, bool claims) {
-    auto came = run_segments(on_.on, sent, on_.until());
-    for (std::size_t i = 0; i < parts.size(); ++i)
-      settle(*parts[i], sent[i], std::move(came[i]));
-    if (claims)
-      claim(std::move(sent.back()), std::move(came.back()));
-  }
-
-  /// Runs a part and the claim in one commit, so that the trip waits for the
-  /// disk once.
-  /// @returns false when the server refused them and nothing was written. They
-  ///          run again then, each by itself, since only one may be at fault.
-  bool settle_and_claim(const commit_unit& p, std::vector<segment>& sent) {
-    auto came = run_as_one(on_.on, sent, on_.until());
-    if (came.front().is_answered && came.front().why)
-      return false;
-    settle(p, sent.front(), std::move(came.front()));
-    claim(std::move(sent.back()), std::move(came.back()));
-    return true;
+  /// A part and the claim share one commit, so that the trip waits for the disk
+  /// once. When the server refuses them, nothing was written. They run again
+  /// then, each by itself, since only one may be at fault.
+  segment_results send(const std::vector<segment>& sent, bool one_commit) {
+    if (one_commit)
+      if (auto came = run_as_one(on_.on, sent, on_.until());
+          !came.front().is_answered || !came.front().why)
+        return came;
+    return run_segments(on_.on, sent, on_.until());
   }
 
   /// Prepares all statements of the trip in one round trip.
@@ -153,11 +172,20 @@ private:
          .now = now_,
          .lease_end = lease_end_,
          .bounds = {due_step(on_, set_, lead.what)}});
-      for (const auto& s : statements)
-        if (auto added = add_step(steps, on_, s, with); !added)
-          return tl::make_unexpected(added.error());
+      if (auto added = add_steps(steps, on_, statements, with); !added)
+        return tl::make_unexpected(added.error());
     }
     return steps;
+  }
+
+  /// Rows whose statements cannot be prepared or bound fail here.
+  bool add_part(const commit_unit& p, std::vector<segment>& sent) {
+    auto steps = steps_of(p);
+    if (steps)
+      sent.push_back(std::move(*steps));
+    else
+      answers_.fail(p, steps.error());
+    return steps.has_value();
   }
 
   bool add_claim(std::vector<segment>& sent) {
@@ -178,50 +206,10 @@ private:
     return claim_steps(on_, request_, now_, fetches_ ? "BEGIN" : "");
   }
 
-  /// Answers the rows of a part. What the server gave up for the sake of others
-  /// is tried again before that.
-  void settle(const commit_unit& p, segment& steps, segment_result came) {
-    while (!came.is_done() && retries_.allow(steps, came)) {
-      auto again = steps_of(p);
-      if (!again)
-        return answers_.fail(p, again.error());
-      steps = std::move(*again);
-      came = on_.run(steps);
-    }
-    if (came.is_done())
-      return answers_.read(p, came);
-    if (came.is_answered || !came.is_sent) {
-      if (came.is_answered && rows_in(p) > 1 && !on_.on.is_lost())
-        return settle_one_by_one(p);
-      return answers_.fail(p, *came.why);
-    }
-    answers_.put(p, settled::how::unknown, sql::unknown_after(*came.why));
-  }
-
-  /// Tries each row by itself, so that only those at fault fail. It takes one
-  /// round trip, and a commit for each row.
-  void settle_one_by_one(const commit_unit& p) {
-    std::vector<commit_unit> single;
-    std::vector<segment> sent;
-    for (const auto& g : p)
-      for (const auto& r : g.rows) {
-        commit_unit one{statement_batch{{r}}};
-        auto steps = steps_of(one);
-        if (!steps) {
-          answers_.fail(one, steps.error());
-          continue;
-        }
-        single.push_back(std::move(one));
-        sent.push_back(std::move(*steps));
-      }
-    auto came = run_segments(on_.on, sent, on_.until());
-    for (std::size_t i = 0; i < single.size(); ++i)
-      settle(single[i], sent[i], std::move(came[i]));
-  }
-
   void claim(segment steps, segment_result came) {
     while (!came.is_done() && retries_.allow(steps, came)) {
-      roll_back();
+      if (fetches_)
+        on_.roll_back();
       auto again = opened_claim();
       if (!again)
         break;
@@ -234,7 +222,8 @@ private:
     if (rows && fetches_)
       rows = fetched(std::move(*rows));
     if (!rows) {
-      roll_back();
+      if (fetches_)
+        on_.roll_back();
       rows = tl::make_unexpected(
         sql::of_event(rows.error(), set_, event::claim));
     }
@@ -250,11 +239,6 @@ private:
     if (auto done = on_.on.run("COMMIT", on_.until()); !done)
       return tl::make_unexpected(done.error());
     return rows;
-  }
-
-  void roll_back() {
-    if (fetches_ && !on_.on.is_lost() && on_.in_transaction())
-      on_.on.run("ROLLBACK", on_.until());
   }
 
   session& on_;

@@ -5,6 +5,7 @@
 #include "inbox/postgres/settled_answers.hpp"
 #include "inbox/sql/lent_trip.hpp"
 #include "inbox/sql/lists.hpp"
+#include "inbox/sql/locked_trip.hpp"
 
 namespace inbox::postgres {
 
@@ -15,8 +16,7 @@ using how = settled::how;
 /// The SQLSTATE of a statement that follows a refused one in its transaction.
 constexpr const char* not_run = "25P02";
 
-/// An open transaction holds the rows of a claim. The trip settles them and
-/// commits it, or rolls it back, and then begins the next one.
+/// The port of `sql::run_locked`. It sends the whole plan in one pipeline.
 class row_lock_trip {
 public:
   row_lock_trip(session& on, const trip& request, time_point now)
@@ -27,54 +27,68 @@ public:
       is_lent_{set_.of().transactional},
       retries_{on} {}
 
-  trip_result run() {
-    sql::refuse_leases(request_, result_);
-    segments sent{room_.get()};
-    sent.reserve(2);
-    const bool ends = add_end(sent);
-    const bool claims = add_claim(sent);
-    auto came = send(sent);
-    if (ends && !request_.settlements.empty())
-      settle(sent.front(), came.front());
-    if (claims)
-      claim(std::move(sent.back()), std::move(came.back()));
-    if (!is_held_)
-      roll_back();
-    return std::move(result_);
+  void start(const sql::locked_plan& plan) {
+    sent_.reserve(2);
+    const bool settles = plan.settles && add(settlement_steps(), settle_error_);
+    if (plan.rolls_back || settle_error_)
+      sent_.emplace_back().push_back({.text = "ROLLBACK"});
+    const bool claims = plan.claims && add(opened_claim(), claim_error_);
+    came_ = settles && claims
+              ? settle_and_claim(sent_)
+              : run_segments(on_.on, sent_, on_.until(), room_.get());
   }
+
+  expected<std::vector<settled>> settle() {
+    if (settle_error_)
+      return tl::make_unexpected(*settle_error_);
+    const auto& came = came_.front();
+    if (came.is_stale
+        && !came.is_done()) // the next transaction prepares it again
+      retries_.allow(sent_.front(), came);
+    if (came.why && sent_.front().size() == 1) // a COMMIT alone writes nothing
+      return tl::make_unexpected(*came.why);
+    return commit_result(came).and_then([&] { return answer(came); }).map([&] {
+      return std::move(results_);
+    });
+  }
+
+  expected<claimed_rows> claim() {
+    if (claim_error_)
+      return tl::make_unexpected(*claim_error_);
+    auto& steps = sent_.back();
+    auto& came = came_.back();
+    // A settlement that fails leaves its transaction open, and the claim behind
+    // it is not run. It is sent again in a transaction of its own.
+    for (bool is_first = true; !came.is_done(); is_first = false) {
+      const bool was_not_run = is_first && came.why->native() == not_run;
+      if (on_.on.is_lost() || !(was_not_run || retries_.allow(steps, came)))
+        return tl::make_unexpected(*came.why);
+      on_.roll_back();
+      auto again = opened_claim();
+      if (!again)
+        return tl::make_unexpected(again.error());
+      steps = std::move(*again);
+      came = on_.run(steps);
+    }
+    const auto& last = came.results[came.results.size() - (is_lent_ ? 2 : 1)];
+    auto rows = read_claim(request_, now_, last.get());
+    if (rows && set_.claims_by(event::fetch))
+      rows = fetch_rows(on_, set_, now_, std::move(*rows));
+    return rows;
+  }
+
+  void release() { on_.roll_back(); }
 
 private:
   using segments = std::pmr::vector<segment>;
 
-  /// Adds what ends the open transaction: settlements and COMMIT, or ROLLBACK.
-  bool add_end(segments& sent) {
-    if (request_.settlements.empty()) {
-      if (request_.roll_back && on_.in_transaction())
-        sent.emplace_back().push_back({.text = "ROLLBACK"});
-      return !sent.empty();
-    }
-    if (!on_.in_transaction()) {
-      fail({errc::connection_lost,
-            "the transaction that held the rows is over; they are back in the "
-            "queue"});
-      return false;
-    }
-    auto steps = settlement_steps();
-    if (steps) {
-      sent.push_back(std::move(*steps));
-      return true;
-    }
-    fail(steps.error());
-    is_settled_ = true;
-    sent.emplace_back().push_back({.text = "ROLLBACK"});
-    return true;
-  }
-
-  segment_results send(const segments& sent) {
-    const bool settles = !request_.settlements.empty() && !is_settled_;
-    return sent.size() == 2 && settles
-             ? settle_and_claim(sent)
-             : run_segments(on_.on, sent, on_.until(), room_.get());
+  /// Adds steps to the pipeline, or keeps the error of building them.
+  bool add(expected<segment> steps, std::optional<failure>& error) {
+    if (steps)
+      sent_.push_back(std::move(*steps));
+    else
+      error = steps.error();
+    return steps.has_value();
   }
 
   /// Sends both segments up to one Sync, so that the server answers once. The
@@ -126,7 +140,7 @@ private:
   /// Rows that end alike are written by one statement, where it takes many. The
   /// commit alone gives back those that have none.
   expected<void> add_batches(segment& steps) {
-    auto rows = sql::writes_of(request_.settlements, result_.settlements);
+    auto rows = sql::writes_of(request_.settlements, results_);
     std::erase_if(
       rows, [this](const row_write& r) { return set_.at(r.what).empty(); });
     const auto single = std::ranges::stable_partition(
@@ -148,28 +162,7 @@ private:
       {.of = set_.of(),
        .now = now_,
        .bounds = {due_step(on_, set_, like.what)}});
-    for (const auto& text : set_.at(like.what))
-      if (auto added = add_step(steps, on_, text, with); !added)
-        return tl::make_unexpected(added.error());
-    return {};
-  }
-
-  bool add_claim(segments& sent) {
-    if (!request_.claim)
-      return false;
-    if (sent.empty() && on_.in_transaction()) {
-      fail_claim({errc::statement, "the session still holds a claim's rows; "
-                                   "settle them or roll back first"});
-      is_held_ = true;
-      return false;
-    }
-    auto steps = opened_claim();
-    if (!steps) {
-      fail_claim(steps.error());
-      return false;
-    }
-    sent.push_back(std::move(*steps));
-    return true;
+    return add_steps(steps, on_, set_.at(like.what), with);
   }
 
   expected<segment> opened_claim() {
@@ -192,25 +185,12 @@ private:
       on_.statements.prepare({all, is_lent_ ? 4U : 2U}, on_.until());
   }
 
-  void settle(const segment& steps, const segment_result& came) {
-    if (is_settled_)
-      return;
-    if (came.is_done())
-      return answer(came);
-    if (came.is_stale) // the next transaction prepares it again
-      retries_.allow(steps, came);
-    if (came.is_answered || !came.is_sent || steps.size() == 1)
-      return fail(*came.why);
-    result_.settlements = sql::all_ended(request_, how::unknown,
-                                         sql::unknown_after(*came.why));
-  }
-
-  void answer(const segment_result& came) {
+  expected<void> answer(const segment_result& came) {
     // The server answers the COMMIT of a transaction that had failed with
     // ROLLBACK.
     if (std::string_view{PQcmdStatus(came.results.back().get())} != "COMMIT")
-      return fail({errc::statement, "the transaction had failed before its "
-                                    "commit and was rolled back"});
+      return refuse(errc::statement, "the transaction had failed before its "
+                                     "commit and was rolled back");
     if (request_.settlements.size() > 1)
       return answer_batches(came);
     const auto& s = request_.settlements.front();
@@ -218,64 +198,16 @@ private:
     const auto at = statements + (is_lent_ ? 1 : 0);
     const bool is_hit = statements == 0 || !set_.checks_hold(s.what)
                         || affected_by(came.results[at - 1].get()) > 0;
-    result_.settlements.push_back(
-      {s.delivery, is_hit ? how::done : how::lost, {}, {}});
+    results_.push_back({s.delivery, is_hit ? how::done : how::lost, {}, {}});
+    return {};
   }
 
-  void answer_batches(const segment_result& came) {
+  expected<void> answer_batches(const segment_result& came) {
     settled_answers{set_, {}}.read(batches_, came);
     for (std::size_t i = 0; i < request_.settlements.size(); ++i)
       if (!set_.checks_hold(request_.settlements[i].what))
-        result_.settlements[i].went = how::done;
-  }
-
-  void claim(segment steps, segment_result came) {
-    // A settlement that fails leaves its transaction open, and the claim behind
-    // it is not run. It is sent again in a transaction of its own.
-    bool is_first = true;
-    while (!came.is_done()) {
-      const bool was_not_run = is_first && came.why->native() == not_run;
-      is_first = false;
-      if (on_.on.is_lost() || !(was_not_run || retries_.allow(steps, came)))
-        break;
-      roll_back();
-      auto again = opened_claim();
-      if (!again) {
-        came.why = again.error();
-        break;
-      }
-      steps = std::move(*again);
-      came = on_.run(steps);
-    }
-    keep(came);
-  }
-
-  void keep(const segment_result& came) {
-    auto rows
-      = came.is_done() ? read_claim(
-          request_, now_,
-          came.results[came.results.size() - 1 - (is_lent_ ? 1 : 0)].get())
-                       : tl::make_unexpected(*came.why);
-    if (rows && set_.claims_by(event::fetch))
-      rows = fetch_rows(on_, set_, now_, std::move(*rows));
-    if (!rows)
-      return fail_claim(rows.error());
-    is_held_ = (*rows).rows->size() > 0;
-    result_.claim = std::move(rows);
-  }
-
-  /// Ends a transaction that nobody needs. A session that cannot do so is lost.
-  void roll_back() {
-    if (!on_.on.is_lost() && on_.in_transaction())
-      on_.on.run("ROLLBACK", on_.until());
-  }
-
-  void fail(const failure& why) {
-    result_.settlements = sql::all_ended(request_, how::failed, why);
-  }
-
-  void fail_claim(const failure& why) {
-    result_.claim = tl::make_unexpected(sql::of_event(why, set_, event::claim));
+        results_[i].went = how::done;
+    return {};
   }
 
   session& on_;
@@ -287,15 +219,18 @@ private:
   trip_room room_;
   std::string begin_;
   commit_unit batches_; ///< The rows that end together, where there are many.
-  bool is_settled_ = false; ///< The settlements have their answers already.
-  bool is_held_ = false;    ///< The open transaction holds rows.
-  trip_result result_;
+  segments sent_{room_.get()};
+  segment_results came_{room_.get()};
+  std::optional<failure> settle_error_;
+  std::optional<failure> claim_error_;
+  std::vector<settled> results_;
 };
 
 } // namespace
 
 trip_result run_row_lock(session& on, const trip& request, time_point now) {
-  return row_lock_trip{on, request, now}.run();
+  return sql::run_locked(row_lock_trip{on, request, now}, request,
+                         on.in_transaction());
 }
 
 } // namespace inbox::postgres

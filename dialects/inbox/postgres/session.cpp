@@ -3,17 +3,11 @@
 #include <algorithm>
 
 #include "inbox/postgres/bind.hpp"
+#include "inbox/sql/answers.hpp"
 #include "inbox/sql/fetch.hpp"
 #include "inbox/sql/lists.hpp"
 
 namespace inbox::postgres {
-
-namespace {
-
-constexpr std::uint32_t most_conflicts = 6;
-constexpr duration first_pause = 5ms;
-
-} // namespace
 
 expected<const prepared*> session::known(std::string_view text) {
   if (const auto* found = statements.find(text))
@@ -46,14 +40,7 @@ bool conflict_retries::allow(const segment& steps,
                              const segment_result& refused) {
   if (on_.on.is_lost() || !refused.why)
     return false;
-  if (refused.is_stale)
-    return forget(steps);
-  if (refused.why->code() != errc::conflict || conflicts_ == most_conflicts)
-    return false;
-  const auto longest = first_pause * (1 << conflicts_++);
-  std::uniform_int_distribution<std::int64_t> spread{longest.count() / 2,
-                                                     longest.count()};
-  return on_.on.pause(duration{spread(on_.random)}).has_value();
+  return refused.is_stale ? forget(steps) : conflicts_.allow(*refused.why);
 }
 
 bool conflict_retries::forget(const segment& steps) {
@@ -80,18 +67,34 @@ expected<void> add_step(segment& to, session& on, const statement& s,
   return {};
 }
 
+expected<void> add_steps(segment& to, session& on,
+                         std::span<const statement> texts,
+                         const sql::bindings& with) {
+  for (const auto& text : texts)
+    if (auto added = add_step(to, on, text, with); !added)
+      return added;
+  return {};
+}
+
+expected<void> commit_result(const segment_result& came) {
+  if (came.is_done())
+    return {};
+  const bool is_known = came.is_answered || !came.is_sent;
+  return tl::make_unexpected(is_known ? *came.why
+                                      : sql::unknown_after(*came.why));
+}
+
 expected<bool> write_row(session& on, const statement_set& set,
                          const settlement& s, time_point now) {
   const value_view id[] = {s.id.view()};
   segment steps;
-  for (const auto& text : set.at(s.what))
-    if (auto added = add_step(steps, on, text,
-                              {.of = set.of(),
-                               .now = now,
-                               .ids = id,
-                               .held = s.held ? &*s.held : nullptr});
-        !added)
-      return tl::make_unexpected(added.error());
+  if (auto added = add_steps(steps, on, set.at(s.what),
+                             {.of = set.of(),
+                              .now = now,
+                              .ids = id,
+                              .held = s.held ? &*s.held : nullptr});
+      !added)
+    return tl::make_unexpected(added.error());
   if (steps.empty())
     return true;
   const auto came = on.run(steps);
@@ -142,9 +145,8 @@ expected<segment> claim_steps(session& on, const trip& request, time_point now,
                            .lease_end = lease_end(now, set.of().settings.lease),
                            .limit = limit,
                            .since = since};
-  for (const auto& guard : set.at(event::guard))
-    if (auto added = add_step(steps, on, guard, with); !added)
-      return tl::make_unexpected(added.error());
+  if (auto added = add_steps(steps, on, set.at(event::guard), with); !added)
+    return tl::make_unexpected(added.error());
   return add_step(steps, on, set.claim(limit).beginning(since.has_value()),
                   with)
     .map([&] { return std::move(steps); });

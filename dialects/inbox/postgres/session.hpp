@@ -1,9 +1,8 @@
 #pragma once
 
-#include <random>
-
 #include "inbox/postgres/pipeline.hpp"
 #include "inbox/sql/bindings.hpp"
+#include "inbox/sql/conflict_retries.hpp"
 #include "inbox/sql/keyed_trip.hpp"
 #include "inbox/statements/driver.hpp"
 
@@ -11,6 +10,8 @@ namespace inbox::postgres {
 
 /// What a trip needs of its session. Used by one thread.
 struct session {
+  static constexpr sql::conflict_policy conflicts{6, 2500us, 5ms};
+
   link on;
   prepared_statements statements{on};
   session_settings settings;
@@ -21,6 +22,12 @@ struct session {
     return on.raw() && PQtransactionStatus(on.raw()) != PQTRANS_IDLE;
   }
   deadline until() const { return within(settings.statement_timeout); }
+
+  /// Ends the open transaction, if any. A session that cannot do so is lost.
+  void roll_back() {
+    if (!on.is_lost() && in_transaction())
+      on.run("ROLLBACK", until());
+  }
 
   /// Runs one segment, in one round trip.
   segment_result run(const segment& steps) {
@@ -41,12 +48,10 @@ struct session {
 /// time.
 duration due_step(session& on, const statement_set& set, event what);
 
-/// Decides whether a trip tries again what the server gave up for the sake of
-/// others (B11, B33). It waits longer each time, and allows only a few tries
-/// for the whole trip.
+/// Retries conflicts, and statements that have to be prepared again.
 class conflict_retries {
 public:
-  explicit conflict_retries(session& on) : on_{on} {}
+  explicit conflict_retries(session& on) : on_{on}, conflicts_{on} {}
 
   /// Whether a refused segment may run again; it has waited when it may. A
   /// stale statement may run again once, and is prepared anew for it.
@@ -56,7 +61,7 @@ private:
   bool forget(const segment& steps);
 
   session& on_;
-  std::uint32_t conflicts_ = 0;
+  sql::conflict_retries<session> conflicts_;
   std::vector<std::string_view> forgotten_;
 };
 
@@ -64,6 +69,13 @@ private:
 /// memory.
 expected<void> add_step(segment& to, session& on, const statement& s,
                         const sql::bindings& with);
+expected<void> add_steps(segment& to, session& on,
+                         std::span<const statement> texts,
+                         const sql::bindings& with);
+
+/// The result of a segment that commits: `errc::outcome_unknown` if it was sent
+/// and the server's reply did not arrive.
+expected<void> commit_result(const segment_result& came);
 
 /// The claim that a trip orders, with a text of the size that fits best.
 /// @param opened_by is sent before the claim; empty for nothing.

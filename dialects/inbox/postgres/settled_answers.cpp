@@ -5,6 +5,15 @@
 
 namespace inbox::postgres {
 
+expected<void> sent_batch::send(session& on, expected<segment> built) {
+  came = {};
+  if (!built)
+    return tl::make_unexpected(built.error());
+  steps = std::move(*built);
+  came = on.run(steps);
+  return commit_result(came);
+}
+
 void settled_answers::read(const commit_unit& p,
                            const segment_result& came) const {
   std::size_t at = 0;

@@ -1,7 +1,8 @@
 #pragma once
 
-#include "inbox/postgres/pipeline.hpp"
+#include "inbox/postgres/session.hpp"
 #include "inbox/sql/answers.hpp"
+#include "inbox/sql/batch_write.hpp"
 
 namespace inbox::postgres {
 
@@ -11,6 +12,16 @@ using sql::gather;
 using sql::row_write;
 using sql::rows_in;
 using sql::statement_batch;
+
+/// A batch of `sql::write_batch`, with its last round trip.
+struct sent_batch : sql::row_batch {
+  segment steps{};
+  segment_result came{};
+  bool is_pending = false; ///< It was sent ahead, and `came` is not read yet.
+
+  /// Runs these steps, unless building them failed. See `commit_result`.
+  expected<void> send(session& on, expected<segment> built);
+};
 
 /// Reads the answers of a lease trip's rows from what the server sent back.
 /// Made for one trip, and used by one thread.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "inbox/sql/answers.hpp"
+#include "inbox/sql/batch_write.hpp"
 
 namespace inbox::sql {
 
@@ -37,25 +38,22 @@ private:
     auto& keyed = on_.keyed();
     const auto held = std::ranges::find(keyed, s.id, &keyed_row::id);
     if (held == keyed.end())
-      return end(s, {{},
-                     settled::how::failed,
-                     failure{errc::connection_lost,
-                             "the session does not hold the row's key; the row "
-                             "is back in the queue"},
-                     {}});
+      return end(s, refuse(errc::connection_lost,
+                           "the session does not hold the row's key; the row "
+                           "is back in the queue"));
     const auto row = std::move(*held);
     keyed.erase(held);
     // Some events write nothing: unlocking the key returns the row (C-077).
-    end(s, set_.at(s.what).empty() ? settled{{}, settled::how::done, {}, {}}
-                                   : on_.write(s));
+    end(s, set_.at(s.what).empty() ? true : on_.write(s));
     release({row}); // also after a failure, which leaves the row as it was
   }
 
-  void end(const settlement& s, settled went) {
-    went.delivery = s.delivery;
-    if (went.why)
-      went.why = of_event(*went.why, set_, s.what);
-    result_.settlements.push_back(std::move(went));
+  void end(const settlement& s, const expected<bool>& is_hit) {
+    using how = settled::how;
+    result_.settlements.push_back(
+      is_hit ? settled{s.delivery, *is_hit ? how::done : how::lost}
+             : settled{s.delivery, ended_by(is_hit.error()),
+                       of_event(is_hit.error(), set_, s.what)});
   }
 
   /// Unlocks keys. One that the server does not confirm may still be locked,

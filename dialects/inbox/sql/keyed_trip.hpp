@@ -38,8 +38,8 @@ public:
   virtual expected<shared_rows> read(const keyed_call& call) = 0;
 
   /// Runs the statements of a settlement in one transaction.
-  /// @returns how it went; the caller fills in the delivery.
-  virtual settled write(const settlement& s) = 0;
+  /// @returns whether the row was still there, or `errc::outcome_unknown`.
+  virtual expected<bool> write(const settlement& s) = 0;
 
   /// Reads the rows whose ids a claim took (C-185).
   virtual expected<claimed_rows> fetch(claimed_rows taken) = 0;

@@ -4,19 +4,12 @@
 #include <iterator>
 
 #include "inbox/sql/answers.hpp"
+#include "inbox/sql/batch_write.hpp"
 #include "inbox/sqlite/errors.hpp"
 
 namespace inbox::sqlite {
 
 namespace {
-
-using how = settled::how;
-
-void fail(settled& s, const failure& why) {
-  s.went = why.is_outcome_unknown() ? how::unknown : how::failed;
-  s.why = why;
-  s.now_held.reset();
-}
 
 /// The rows that are marked as taken.
 shared_rows rows_taken(row_set::builder rows, const std::vector<bool>& taken) {
@@ -31,9 +24,57 @@ shared_rows rows_taken(row_set::builder rows, const std::vector<bool>& taken) {
 }
 
 void append(std::vector<settled>& to, std::vector<settled>& from) {
-  to.insert(to.end(), std::make_move_iterator(from.begin()),
-            std::make_move_iterator(from.end()));
+  if (to.empty())
+    return to.swap(from);
+  std::ranges::move(from, std::back_inserter(to));
 }
+
+/// The port of `sql::write_batch`. SQLite has one writer, and so no conflicts.
+struct trip_port {
+  open_file& file;
+  prepared_queue& queue;
+  session_keys& keys;
+  time_point now;
+  trip_result all{};
+
+  expected<void> commit(const trip& batch) {
+    return trip_run{file, queue, keys, batch, now}.commit().map(
+      [this](trip_result one) { add(std::move(one)); });
+  }
+
+  static bool may_retry(const trip&, const failure&) { return false; }
+
+  static bool may_split(const trip&, const failure& why) {
+    return is_of_one_row(why);
+  }
+
+  static std::vector<trip> split(const trip& batch) {
+    std::vector<trip> parts;
+    for (const auto& s : batch.settlements)
+      parts.emplace_back().settlements = {s};
+    for (const auto& e : batch.extensions)
+      parts.emplace_back().extensions = {e};
+    for (const auto& s : batch.read_backs)
+      parts.emplace_back().read_backs = {s};
+    if (batch.claim)
+      parts.emplace_back().claim = batch.claim;
+    return parts;
+  }
+
+  void report(const trip& batch, settled::how, const failure& why) {
+    add(all_failed(batch, why));
+  }
+
+  void add(trip_result one) {
+    append(all.settlements, one.settlements);
+    append(all.extensions, one.extensions);
+    append(all.read_backs, one.read_backs);
+    if (one.claim)
+      all.claim = std::move(one.claim);
+    if (!all.session_lost)
+      all.session_lost = std::move(one.session_lost);
+  }
+};
 
 } // namespace
 
@@ -42,24 +83,21 @@ sql::bindings trip_run::bound() const {
   return {.of = s, .now = now_, .lease_end = lease_end(now_, s.settings.lease)};
 }
 
-bool trip_run::is_claim_alone() const noexcept {
-  return request_.claim && parts() == 1;
-}
-
-std::size_t trip_run::parts() const noexcept {
-  return request_.settlements.size() + request_.extensions.size()
-         + request_.read_backs.size() + (request_.claim ? 1 : 0);
-}
-
 trip_result trip_run::run() {
-  if (parts() == 0)
-    return {};
+  trip_port port{in_, with_, keys_, now_};
+  if (sql::parts_in(request_) > 0)
+    sql::write_batch(port, request_);
+  return std::move(port.all);
+}
+
+expected<trip_result> trip_run::commit() {
   // A claim that only selects can find out that no row is due before it takes
   // the lock.
-  if (is_claim_alone() && set().claims_by(event::acquire)) {
+  if (request_.claim && sql::parts_in(request_) == 1
+      && set().claims_by(event::acquire)) {
     auto due = probe();
     if (!due)
-      return all_failed(request_, due.error());
+      return tl::make_unexpected(due.error());
     if (!*due) {
       with_.look(in_, now_);
       result_.claim = claimed_rows{request_.claim->number,
@@ -78,9 +116,7 @@ trip_result trip_run::run() {
   if (done)
     return written();
   undone(done.error());
-  if (is_of_one_row(done.error()) && parts() > 1)
-    return one_by_one();
-  return all_failed(request_, done.error());
+  return tl::make_unexpected(done.error());
 }
 
 trip_result trip_run::written() {
@@ -142,7 +178,7 @@ expected<void> trip_run::note(settled& into, failure why) {
                   .on_table(with_.description().name().qualified());
   if (!in_.in_transaction() || !is_of_one_row(placed))
     return tl::make_unexpected(std::move(placed));
-  fail(into, placed);
+  into = {into.delivery, sql::ended_by(placed), placed};
   return {};
 }
 
@@ -258,31 +294,6 @@ expected<std::uint64_t> trip_run::acquire_one(const sql::bindings& row) {
   if (with_.at(event::acquire).empty())
     return 1;
   return events_.run(event::acquire, row);
-}
-
-trip_result trip_run::one_by_one() {
-  trip_result all;
-  const auto run = [&](const auto& fill) {
-    trip part;
-    fill(part);
-    auto one = trip_run{in_, with_, keys_, part, now_}.run();
-    append(all.settlements, one.settlements);
-    append(all.extensions, one.extensions);
-    append(all.read_backs, one.read_backs);
-    if (one.claim)
-      all.claim = std::move(one.claim);
-    if (one.session_lost && !all.session_lost)
-      all.session_lost = std::move(one.session_lost);
-  };
-  for (const auto& s : request_.settlements)
-    run([&](trip& part) { part.settlements.push_back(s); });
-  for (const auto& e : request_.extensions)
-    run([&](trip& part) { part.extensions.push_back(e); });
-  for (const auto& s : request_.read_backs)
-    run([&](trip& part) { part.read_backs.push_back(s); });
-  if (request_.claim)
-    run([&](trip& part) { part.claim = request_.claim; });
-  return all;
 }
 
 } // namespace inbox::sqlite

@@ -10,8 +10,8 @@ namespace inbox::sqlite {
 /// IMMEDIATE, each row with its own outcome. Made for one trip.
 ///
 /// A statement that fails for one row leaves the others as they are. When
-/// SQLite undoes the whole transaction, each part of the trip runs again in a
-/// transaction of its own, so that only those at fault fail.
+/// SQLite undoes the whole transaction, `sql::write_batch` decides what
+/// follows.
 ///
 /// Rows that are settled alike are written at once. When one of them is lost or
 /// refused, the number of changed rows does not say which one. Everything is
@@ -29,6 +29,9 @@ public:
 
   trip_result run();
 
+  /// Runs the whole trip in one transaction, without falling back to its parts.
+  expected<trip_result> commit();
+
   // The steps of a run, for trips that share a transaction.
 
   /// Writes every part. @returns the failure that ended the transaction.
@@ -44,9 +47,6 @@ public:
   void undone(const failure& why);
 
 private:
-  bool is_claim_alone() const noexcept;
-  std::size_t parts() const noexcept;
-
   /// Finds out whether a row is due, without taking a lock.
   expected<bool> probe();
 
@@ -65,8 +65,6 @@ private:
   /// with it.
   expected<void> note(settled& into, failure why);
 
-  /// Runs each part of the trip in a transaction of its own.
-  trip_result one_by_one();
   sql::bindings bound() const;
   const statement_set& set() const { return with_.set(); }
   bool is_leased() const { return set().description().kind() == form::lease; }
