@@ -1,11 +1,28 @@
 #define CAF_SUITE mysql_enqueue
 #include "mysql_enqueue_fixture.hpp"
 
+#include <cppconn/prepared_statement.h>
+
+#include "inbox/describe.hpp"
+
 using namespace inbox;
 using test::now;
 using test::numbered;
 using test::refusal;
 using test::unbox;
+
+namespace {
+
+struct grouped_job {
+  std::string group;
+};
+
+consteval auto inbox_table(std::type_identity<grouped_job>) {
+  return describe<grouped_job, "jobs">(role::id<"id">(role::generated),
+                                       role::group<&grouped_job::group>());
+}
+
+} // namespace
 
 CAF_TEST_FIXTURE_SCOPE(mysql_enqueue_tests, test::mysql_enqueue_fixture)
 
@@ -19,6 +36,15 @@ CAF_TEST(a row is written as a session of the library writes it) {
   CAF_CHECK_EQUAL(
     one("SELECT JSON_UNQUOTE(JSON_EXTRACT(headers, '$.lang')) FROM jobs"),
     "\"en\\'");
+}
+
+CAF_TEST(the constant insert runs on the server) {
+  const std::unique_ptr<::sql::PreparedStatement> insert{
+    producer->prepareStatement(std::string{insert_sql<grouped_job, mysql_db>})};
+  insert->setString(1, "mails");
+  insert->execute();
+  CAF_CHECK_EQUAL(told("SELECT `group` FROM jobs WHERE id = LAST_INSERT_ID()"),
+                  "mails");
 }
 
 CAF_TEST(ids come in the order of the rows whatever their number and step) {

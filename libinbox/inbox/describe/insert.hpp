@@ -16,7 +16,8 @@ namespace detail {
 struct insert_style {
   char quote = '"';
   bool numbered = true;    ///< $1, $2; otherwise ?
-  std::size_t longest = 0; ///< octets of a name; zero means any number
+  std::size_t longest = 0; ///< as `length_of` a name; zero means any number
+  bool is_mysql = false;   ///< no RETURNING and no DEFAULT VALUES
 };
 
 template <class Db>
@@ -25,6 +26,8 @@ template <>
 inline constexpr bool writes_inserts<postgres_db> = true;
 template <>
 inline constexpr bool writes_inserts<sqlite_db> = true;
+template <>
+inline constexpr bool writes_inserts<mysql_db> = true;
 
 template <class Db>
 inline constexpr insert_style style_of{};
@@ -32,6 +35,8 @@ template <>
 inline constexpr insert_style style_of<postgres_db>{'"', true, 63};
 template <>
 inline constexpr insert_style style_of<sqlite_db>{'`', false, 0};
+template <>
+inline constexpr insert_style style_of<mysql_db>{'`', false, 64, true};
 
 /// Writes into a buffer, or counts what would be written without one.
 class insert_writer {
@@ -79,7 +84,8 @@ private:
   std::size_t size_ = 0;
 };
 
-consteval void put_columns(insert_writer& to, std::span<const fact> all) {
+consteval void put_columns(insert_style how, insert_writer& to,
+                           std::span<const fact> all) {
   std::size_t written = 0;
   for (const auto& f : all)
     if (!f.generated) {
@@ -87,7 +93,7 @@ consteval void put_columns(insert_writer& to, std::span<const fact> all) {
       to.name(f.name);
     }
   if (written == 0)
-    return to.put(" DEFAULT VALUES");
+    return to.put(how.is_mysql ? " () VALUES ()" : " DEFAULT VALUES");
   to.put(") VALUES (");
   for (std::size_t i = 1; i <= written; ++i) {
     if (i > 1)
@@ -109,20 +115,31 @@ consteval std::size_t put_insert(insert_style how, char* out,
     to.put('.');
   }
   to.name(name);
-  put_columns(to, all);
+  put_columns(how, to, all);
+  if (how.is_mysql)
+    return to.size();
   to.put(" RETURNING ");
   to.name(all.front().name); // the id: first in the order of C-001
   return to.size();
+}
+
+/// MySQL counts the characters of a UTF-8 name; Postgres counts its bytes.
+consteval std::size_t length_of(insert_style how, std::string_view name) {
+  std::size_t length = 0;
+  for (const auto c : name)
+    length += how.is_mysql && (c & 0xc0) == 0x80 ? 0 : 1;
+  return length;
 }
 
 consteval bool names_fit(insert_style how, std::string_view schema,
                          std::string_view name, std::span<const fact> all) {
   if (how.longest == 0)
     return true;
-  auto longest = schema.size() > name.size() ? schema.size() : name.size();
   for (const auto& f : all)
-    longest = f.name.size() > longest ? f.name.size() : longest;
-  return longest <= how.longest;
+    if (length_of(how, f.name) > how.longest)
+      return false;
+  return length_of(how, schema) <= how.longest
+         && length_of(how, name) <= how.longest;
 }
 
 template <class T, class Db>
@@ -130,10 +147,15 @@ consteval auto insert_text() {
   using from = description_of<T>;
   static_assert(writes_inserts<Db>,
                 "inbox::insert_sql: this database is not served yet; "
-                "postgres_db and sqlite_db are");
-  static_assert(names_fit(style_of<Db>, from::schema, from::name, from::facts),
+                "postgres_db, mysql_db and sqlite_db are");
+  constexpr bool fit = names_fit(style_of<Db>, from::schema, from::name,
+                                 from::facts);
+  static_assert(fit || style_of<Db>.is_mysql,
                 "inbox::insert_sql: a name is longer than the 63 bytes "
                 "Postgres keeps; use a shorter one");
+  static_assert(fit || !style_of<Db>.is_mysql,
+                "inbox::insert_sql: a name is longer than the 64 characters "
+                "MySQL allows; use a shorter one");
   constexpr auto size = put_insert(style_of<Db>, nullptr, from::schema,
                                    from::name, from::facts);
   std::array<char, size + 1> octets{};
@@ -150,6 +172,9 @@ inline constexpr auto insert_octets = insert_text<T, Db>();
 /// The insert of a described struct as a constant, equal to the text the
 /// database's dialect writes (C-094). It answers the new row's id; its
 /// placeholders take `insert_values`. Ends with a terminator.
+///
+/// The text for `mysql_db` runs on both MySQL and MariaDB, and so returns no
+/// row: read a generated id with `LAST_INSERT_ID()`.
 template <described T, class Db>
 inline constexpr std::string_view insert_sql{
   detail::insert_octets<T, Db>.data(), detail::insert_octets<T, Db>.size() - 1};

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "inbox/describe.hpp"
+#include "inbox/mysql/dialect.hpp"
 #include "inbox/postgres/dialect.hpp"
 #include "inbox/sqlite/dialect.hpp"
 
@@ -99,6 +100,13 @@ void compare() {
                   unbox(postgres::dialect{}.insert(t, columns, 1)).text);
   CAF_CHECK_EQUAL(std::string{(insert_sql<job, sqlite_db>)},
                   unbox(sqlite::dialect{}.insert(t, columns, 1)).text);
+  // The driver marks the statements whose generated ids it has to read.
+  std::string on_mysql{insert_sql<job, mysql_db>};
+  if (Bits & shapes::makes_id)
+    on_mysql += mysql::gives_last_ids;
+  CAF_CHECK_EQUAL(
+    on_mysql,
+    unbox(mysql::dialect{mysql::product::mysql}.insert(t, columns, 1)).text);
 }
 
 template <std::size_t... Bits>
