@@ -50,3 +50,18 @@ const auto unknown = inbox::adapt(ask_unknown);
 const auto batch_writes = inbox::adapt(write_all);
 
 const auto accepted = inbox::adapt(ask_for_all);
+
+struct origin {
+  std::string tenant;
+  int order = 0;
+};
+
+// refused: inbox::describe_headers: a member is left out; name it as
+// header<&T::member>() or unstored<&T::member>()
+constexpr auto left_out = inbox::describe_headers<origin>(
+  inbox::role::header<&origin::tenant>());
+
+// refused: inbox::describe_headers: each argument is header<&T::member>() for a
+// type that inbox::column keeps, or unstored<&T::member>()
+constexpr auto foreign = inbox::describe_headers<origin>(
+  inbox::role::header<&mail::number>());

@@ -3,6 +3,7 @@
 
 #include <stdexcept>
 
+#include "inbox/handler.hpp"
 #include "inbox/json.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -30,6 +31,20 @@ struct origin {
 
 void from_json(const nlohmann::json& from, origin& to) {
   from.at("tenant").get_to(to.tenant);
+}
+
+struct routing {
+  std::string tenant;
+  std::int16_t order = 0;
+  std::optional<bool> urgent;
+  int kept = 7;
+};
+
+consteval auto inbox_headers(std::type_identity<routing>) {
+  return describe_headers<routing>(role::header<&routing::tenant>(),
+                                   role::header<&routing::order, "x-order">(),
+                                   role::header<&routing::urgent>(),
+                                   role::unstored<&routing::kept>());
 }
 
 } // namespace mailer
@@ -155,6 +170,37 @@ CAF_TEST(a handler takes all headers as a type of its own) {
   };
   CAF_CHECK(unbox(call(R"({"tenant":"acme"})")) == ack());
   CAF_CHECK(refusal(call(R"({"other":"acme"})")).code() == errc::undecodable);
+}
+
+CAF_TEST(a handler takes a struct of typed headers) {
+  const auto of = test::jobs({{plays::id, column_type::integer},
+                              {plays::headers, column_type::text},
+                              {plays::payload, column_type::text}});
+  std::optional<mailer::routing> seen;
+  const auto by = adapt(
+    [&seen](std::string_view, const mailer::routing& sent) { seen = sent; });
+  const auto call = [&](const char* headers) {
+    seen.reset();
+    const auto d = test::deliver(of, {5, headers, "x"});
+    context about{d, std::make_shared<const stop_signal>()};
+    return by(d, about);
+  };
+  unbox(call(R"({"tenant":"acme","x-order":"12","other":"x"})"));
+  CAF_REQUIRE(seen.has_value());
+  CAF_CHECK_EQUAL(seen->tenant, "acme");
+  CAF_CHECK_EQUAL(seen->order, 12);
+  CAF_CHECK(!seen->urgent.has_value());
+  CAF_CHECK_EQUAL(seen->kept, 7);
+  unbox(call(R"({"tenant":"acme","x-order":"12","urgent":"true"})"));
+  CAF_CHECK(seen && seen->urgent == true);
+  for (const auto* headers :
+       {R"({"tenant":"acme"})", R"({"tenant":"acme","x-order":"soon"})",
+        R"({"tenant":"acme","x-order":"70000"})"}) {
+    const auto why = refusal(call(headers));
+    CAF_CHECK(why.code() == errc::undecodable);
+    CAF_CHECK(why.message().find("\"x-order\"") != std::string::npos);
+    CAF_CHECK(!seen.has_value());
+  }
 }
 
 CAF_TEST(an input that does not decode is told from a handler that fails) {
