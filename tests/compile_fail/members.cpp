@@ -30,3 +30,18 @@ consteval auto inbox_table(std::type_identity<cached>) {
 }
 
 const auto accepted = inbox::to_table<cached>();
+
+struct reminder {
+  invoice of;
+  invoice before;
+};
+
+// refused: inbox::role::flatten: a member of the struct is left out; name it as
+// data<&T::member>() or unstored<&T::member>()
+constexpr auto partly = inbox::role::flatten<&reminder::of>(
+  inbox::role::data<&invoice::number>());
+
+// refused: inbox::role::flatten: the member is a struct, and each argument
+// names a member of that struct
+constexpr auto foreign = inbox::role::flatten<&reminder::before>(
+  inbox::role::data<&cached::number>());

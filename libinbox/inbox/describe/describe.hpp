@@ -61,8 +61,37 @@ inline constexpr bool
   is_of_row<column_part<Role, Source, Flags...>> = Role == column_role::data
                                                    || Role
                                                         == column_role::fetched;
+template <auto Member, class... Parts>
+inline constexpr bool
+  is_of_row<flat_part<Member, Parts...>> = (is_of_row<Parts> && ...);
 
 } // namespace detail
+
+namespace role {
+
+/// Stores the members of a nested struct in columns of the same table:
+///
+///   flatten<&parcel::to>(data<&address::city, "to_city">(),
+///                        data<&address::zip, "to_zip">())
+///
+/// A lock key names such a member by its path: "{to.city}".
+/// @tparam Parts a role, `unstored` or `flatten` for each member of that
+/// struct.
+template <auto Member, class... Parts>
+requires detail::field<Member>
+consteval auto flatten(Parts...) {
+  using inner = typename detail::member_of<decltype(Member)>::type;
+  constexpr bool belong = ((detail::values_told<inner, Parts> != 0) && ...);
+  static_assert(belong && std::is_class_v<inner>,
+                "inbox::role::flatten: the member is a struct, and each "
+                "argument names a member of that struct");
+  static_assert(!belong || detail::tells_all<inner, Parts...>(),
+                "inbox::role::flatten: a member of the struct is left out; "
+                "name it as data<&T::member>() or unstored<&T::member>()");
+  return detail::flat_part<Member, Parts...>{};
+}
+
+} // namespace role
 
 /// Describes a struct that holds a described one: the inner struct says which
 /// table and which roles, the outer one adds columns of its own, or takes them
@@ -76,7 +105,8 @@ inline constexpr bool
 ///   }
 ///
 /// @tparam Held the member that is described.
-/// @param parts `data`, `header`, `fetched`, `unstored` and `custom`.
+/// @param parts `data`, `header`, `fetched`, `unstored`, `flatten` and
+/// `custom`.
 template <auto Held, class... Parts>
 requires detail::field<Held>
 consteval auto describe_with([[maybe_unused]] Parts... parts) {

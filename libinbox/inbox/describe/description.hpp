@@ -12,9 +12,28 @@ namespace inbox {
 
 namespace detail {
 
+/// The columns of one part.
+template <class Part>
+struct columns_in {
+  using type = list_if<is_column<Part>, Part>;
+};
+
 /// The parts of a description that are columns, as one list.
 template <class... Parts>
-using columns_of = typename joined<list_if<is_column<Parts>, Parts>...>::type;
+using columns_of = typename joined<typename columns_in<Parts>::type...>::type;
+
+/// Columns of a nested struct, as columns of the struct that has it as
+/// `Member`.
+template <auto Member, class Columns>
+struct nested_in;
+template <auto Member, class... Columns>
+struct nested_in<Member, list<Columns...>> {
+  using type = list<typename Columns::template within<Member>...>;
+};
+
+template <auto Member, class... Parts>
+struct columns_in<flat_part<Member, Parts...>>
+  : nested_in<Member, columns_of<Parts...>> {};
 
 template <class... Columns>
 consteval std::array<fact, sizeof...(Columns)> facts_of(list<Columns...>) {
@@ -126,6 +145,9 @@ inline constexpr std::size_t values_told<
                                     T>
                     ? 1
                     : 0;
+template <class T, auto Member, class... Parts>
+inline constexpr std::size_t values_told<
+  T, flat_part<Member, Parts...>> = values_told<T, held_part<Member>>;
 
 /// Every member has a column or is said to have none; what is forgotten would
 /// be lost.

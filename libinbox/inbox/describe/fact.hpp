@@ -97,6 +97,34 @@ struct by_field {
     else
       return column_type::unknown;
   }();
+
+  template <class Row>
+  static constexpr auto& in(Row& row) noexcept {
+    return row.*Member;
+  }
+};
+
+/// A column given by a member of the struct that `Member` is.
+template <auto Member, class Inner>
+struct by_path : Inner {
+  using owner = typename member_of<decltype(Member)>::owner;
+
+  /// "outer.inner"
+  static constexpr auto path = [] {
+    constexpr auto outer = field_name<Member>();
+    text<outer.size() + Inner::field.size() + 2> made;
+    auto* out = made.octets;
+    for (const auto part : {outer, std::string_view{"."}, Inner::field})
+      for (const auto c : part)
+        *out++ = c;
+    return made;
+  }();
+  static constexpr auto field = path.view();
+
+  template <class Row>
+  static constexpr auto& in(Row& row) noexcept {
+    return Inner::in(row.*Member);
+  }
 };
 
 /// One column of a description, with everything it says in its type.
@@ -119,6 +147,9 @@ struct column_part {
                 "unique_key; it belongs to the unique_key");
 
   using source = Source;
+  template <auto Member>
+  using within = column_part<Role, by_path<Member, Source>, Flags...>;
+
   static constexpr fact told{Source::name,
                              Source::field,
                              Role,
@@ -162,6 +193,10 @@ struct held_part {
   static constexpr auto member = Member;
   using type = typename member_of<decltype(Member)>::type;
 };
+
+/// A member that is a struct, whose own members are columns.
+template <auto Member, class... Parts>
+struct flat_part {};
 
 template <text Pattern>
 struct lock_key_part {
@@ -221,6 +256,11 @@ template <auto Member>
 inline constexpr bool is_held<held_part<Member>> = true;
 
 template <class T>
+inline constexpr bool is_flat = false;
+template <auto Member, class... Parts>
+inline constexpr bool is_flat<flat_part<Member, Parts...>> = true;
+
+template <class T>
 inline constexpr bool is_custom = false;
 template <event What, class Db, text... Texts>
 inline constexpr bool is_custom<custom_part<What, Db, Texts...>> = true;
@@ -256,7 +296,7 @@ inline constexpr bool is_clock = std::same_as<T, database_clock_part>;
 template <class T>
 inline constexpr bool is_part
   = is_column<
-      T> || is_lock_key<T> || is_opening<T> || is_clock<T> || is_custom<T> || is_called<T> || is_spoken<T> || is_held<T> || unstored_values<T> != 0;
+      T> || is_lock_key<T> || is_opening<T> || is_clock<T> || is_custom<T> || is_called<T> || is_spoken<T> || is_held<T> || is_flat<T> || unstored_values<T> != 0;
 
 } // namespace detail
 

@@ -61,9 +61,9 @@ constexpr auto& member_in(T& row) {
   using source = typename Column::source;
   using whole = std::remove_const_t<T>;
   if constexpr (std::is_base_of_v<typename source::owner, whole>)
-    return row.*(source::member);
+    return source::in(row);
   else
-    return (row.*(description_of<whole>::held::member)).*(source::member);
+    return source::in(row.*(description_of<whole>::held::member));
 }
 
 template <class T, class Column>

@@ -72,6 +72,49 @@ consteval auto inbox_table(std::type_identity<order>) {
     data<&order::more>(), fetched<&order::later>());
 }
 
+struct point {
+  double lat = 0;
+  int cache = 3;
+};
+
+struct place {
+  std::string city;
+  point at;
+};
+
+struct stamp {
+  std::int64_t id = 0;
+  std::optional<std::string> tenant;
+};
+
+struct shipment {
+  stamp of;
+  place from;
+  place to;
+};
+
+consteval auto inbox_table(std::type_identity<shipment>) {
+  using namespace inbox::role;
+  return inbox::describe<shipment, "shipments">(
+    flatten<&shipment::from>(data<&place::city>(), unstored<&place::at>()),
+    flatten<&shipment::to>(
+      data<&place::city, "to_city">(),
+      flatten<&place::at>(data<&point::lat>(), unstored<&point::cache>())),
+    flatten<&shipment::of>(id<&stamp::id>(), header<&stamp::tenant>()),
+    lock_key<"route-{to.city}">());
+}
+
+struct tracked {
+  shipment job;
+  point seen;
+};
+
+consteval auto inbox_table(std::type_identity<tracked>) {
+  using namespace inbox::role;
+  return inbox::describe_with<&tracked::job>(flatten<&tracked::seen>(
+    data<&point::lat, "seen_lat">(), unstored<&point::cache>()));
+}
+
 } // namespace shop
 
 namespace {
@@ -224,4 +267,32 @@ CAF_TEST(a struct that is read again keeps its capacity) {
   const auto* kept = o.payload.data();
   unbox(read_row_into(row_of(good()), o));
   CAF_CHECK(o.payload.data() == kept);
+}
+
+CAF_TEST(nested structs are read from and written to columns of their own) {
+  const cells stored{{"id", 7},     {"city", "Oslo"},    {"to_city", "Rome"},
+                     {"lat", 41.5}, {"tenant", value{}}, {"seen_lat", 50.5}};
+  const auto read = unbox(read_row<shop::tracked>(row_of(stored)));
+  CAF_CHECK_EQUAL(read.job.of.id, 7);
+  CAF_CHECK(!read.job.of.tenant.has_value());
+  CAF_CHECK_EQUAL(read.job.from.city, "Oslo");
+  CAF_CHECK_EQUAL(read.job.to.city, "Rome");
+  CAF_CHECK_EQUAL(read.job.to.at.lat, 41.5);
+  CAF_CHECK_EQUAL(read.job.to.at.cache, 3);
+  CAF_CHECK_EQUAL(read.seen.lat, 50.5);
+  const auto written = unbox(insert_values(read));
+  const auto described = unbox(to_table<shop::tracked>());
+  CAF_REQUIRE_EQUAL(written.size(), stored.size());
+  for (std::size_t i = 0; i < stored.size(); ++i) {
+    CAF_CHECK_EQUAL(described.columns()[i].name, stored[i].first);
+    CAF_CHECK(written[i] == stored[i].second);
+  }
+}
+
+CAF_TEST(a lock key names a nested member by its path) {
+  using described = description_of<shop::shipment>;
+  const auto spec = detail::to_spec({}, "shipments", described::facts,
+                                    described::lock_key, {}, {}, {});
+  CAF_CHECK(spec.lock_key == "route-{to_city}");
+  CAF_CHECK(unbox(to_table<shop::shipment>()).kind() == form::advisory);
 }
