@@ -8,6 +8,35 @@
 using namespace inbox;
 using test::unbox;
 
+namespace shop {
+
+struct line {
+  double price = 0;
+};
+
+consteval std::string_view inbox_schema(std::type_identity<line>) {
+  return json_schema<&line::price>;
+}
+
+struct basket {
+  std::uint16_t number = 0;
+  bool paid = false;
+  std::optional<std::string> note;
+  std::vector<line> lines;
+  std::map<std::string, int> counts;
+  std::vector<basket> parts;
+  nlohmann::json more;
+  std::string_view label;
+};
+
+consteval std::string_view inbox_schema(std::type_identity<basket>) {
+  return json_schema<&basket::number, &basket::paid, &basket::note,
+                     &basket::lines, &basket::counts, &basket::parts,
+                     &basket::more, &basket::label>;
+}
+
+} // namespace shop
+
 namespace {
 
 subscription queue(std::string name, std::vector<table_column> columns) {
@@ -73,4 +102,23 @@ CAF_TEST(C-325 rows have the schema of their columns and the rest is listed) {
   CAF_CHECK(!all["channels"]["rows"]["x-inbox"].contains("group"));
   const auto octets = queue("octets", {{"body", column_role::payload}});
   CAF_CHECK_EQUAL(written({octets})["x-inbox-without-schema"].at(0), "octets");
+}
+
+CAF_TEST(a schema is derived from the names and types of members) {
+  const auto wanted = nlohmann::json::parse(
+    R"({"type": "object", "properties": {
+    "number": {"type": "integer"},
+    "paid": {"type": "boolean"},
+    "note": {"anyOf": [{"type": "string"}, {"type": "null"}]},
+    "lines": {"type": "array", "items":
+      {"type": "object", "properties": {"price": {"type": "number"}}}},
+    "counts": {"type": "object", "additionalProperties": {"type": "integer"}},
+    "parts": {"type": "array", "items": {"type": "object"}},
+    "more": {},
+    "label": {}}})");
+  const auto all = written({queue("baskets", {{"body", column_role::payload}}),
+                            inbox_schema(std::type_identity<shop::basket>{})});
+  CAF_CHECK_EQUAL(
+    all["channels"]["baskets"]["messages"]["baskets"]["payload"].dump(),
+    wanted.dump());
 }
