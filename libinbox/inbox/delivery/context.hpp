@@ -105,12 +105,19 @@ struct handler_needs {
   std::string_view asks{};
 };
 
+/// A kind of message, for documents about a service.
+struct message_type {
+  std::string_view name;     ///< as `inbox_message` returns it
+  std::string_view schema{}; ///< JSON Schema; empty when it has none
+};
+
 /// What a handler's types say of its messages, for documents about a service.
 /// Each is empty where nobody told.
 struct handler_types {
   std::string_view schema{};       ///< JSON Schema of its input
   std::string_view replies{};      ///< the name of the messages it answers
   std::string_view reply_schema{}; ///< theirs
+  std::span<const message_type> sends{}; ///< by its `publisher_of`
 };
 
 /// A handler of any kind behind one call. It blocks; never throws. Called on
@@ -155,6 +162,8 @@ struct batch_handler {
   call_type call;
   /// The database that it has a `client` of; empty when it has none.
   std::string_view asks{};
+  /// What its types say of its messages.
+  handler_types types{};
 
   /// @returns an answer for each row; a row without one has failed.
   std::vector<handled>
