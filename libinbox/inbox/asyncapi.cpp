@@ -112,6 +112,22 @@ public:
     all_["operations"]["receive-" + key] = std::move(receives);
   }
 
+  /// Called after all queues are added, since a queue describes its channel
+  /// better. The sender's schema is used only where the channel has none.
+  void add(const message_type& sent) {
+    const auto key = key_of(sent.name);
+    auto payload = parse(sent.schema);
+    if (!all_["channels"].contains(key)) {
+      channel(key, sent.name, std::move(payload));
+    } else if (auto& message = all_["channels"][key]["messages"][key];
+               payload.is_object() && !message.contains("payload")) {
+      message["payload"] = std::move(payload);
+      std::erase(unknown_, sent.name);
+    }
+    all_["operations"]["send-" + key] = {
+      {"action", "send"}, {"channel", reference("channels/" + key)}};
+  }
+
   std::string text() && {
     if (!unknown_.empty())
       all_["x-inbox-without-schema"] = std::move(unknown_);
@@ -137,7 +153,7 @@ private:
     if (payload.is_object())
       message["payload"] = std::move(payload);
     else
-      unknown_.push_back(name);
+      unknown_.emplace_back(name);
     auto& made = all_["channels"][key];
     made = {{"address", name}, {"messages", {{key, std::move(message)}}}};
     return made;
@@ -151,7 +167,7 @@ private:
   }
 
   json all_;
-  json unknown_ = json::array();
+  std::vector<std::string> unknown_;
   std::map<std::string, std::string> keys_; ///< whose each one is
 };
 
@@ -162,6 +178,9 @@ std::string to_asyncapi(const service_title& title, std::string_view database,
   document made{title, database};
   for (const auto& queue : queues)
     made.add(queue);
+  for (const auto& queue : queues)
+    for (const auto& sent : queue.sends)
+      made.add(sent);
   return std::move(made).text();
 }
 

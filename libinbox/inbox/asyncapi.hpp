@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "inbox/delivery/context.hpp"
 #include "inbox/describe/text.hpp"
 #include "inbox/table/subscription.hpp"
 
@@ -23,6 +24,7 @@ struct documented_queue {
   std::string_view schema{};       ///< JSON Schema of what it takes
   std::string_view replies{};      ///< the name of the messages it answers
   std::string_view reply_schema{}; ///< theirs
+  std::span<const message_type> sends{}; ///< what its handler publishes
 };
 
 /// The queues of a service as an AsyncAPI 3 document, in JSON. What is inbox's

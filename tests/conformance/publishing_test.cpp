@@ -24,6 +24,12 @@ consteval std::string_view inbox_message(std::type_identity<order>) {
 consteval std::string_view inbox_message(std::type_identity<receipt>) {
   return "receipts";
 }
+consteval std::string_view inbox_schema(std::type_identity<order>) {
+  return inbox::json_schema<&order::number>;
+}
+consteval std::string_view inbox_schema(std::type_identity<receipt>) {
+  return inbox::json_schema<&receipt::of>;
+}
 
 } // namespace shop
 
@@ -179,4 +185,35 @@ CONFORMANCE("C-410", "a route that takes for ever keeps no service from ending")
   CAF_CHECK_EQUAL(ended.load(), 0);
   gate.open();
   INBOX_UNTIL(s, ended == 1);
+}
+
+CONFORMANCE("C-325", "AsyncAPI lists what a batch handler takes and publishes") {
+  std::atomic<int> sent{0};
+  stand s{where};
+  auto& shop = s.make_service();
+  shop.route("orders.new", s.queue().description);
+  shop.route("receipts", [&sent](const outgoing& m) -> expected<void> {
+    sent = nlohmann::json::parse(m.payload).at("of").get<int>();
+    return {};
+  });
+  shop.serve(
+    "orders.new",
+    [](batch<shop::order>& all, const publisher_of<shop::receipt>& publish) {
+      for (auto& item : all)
+        if (!publish(shop::receipt{item.value().number}))
+          item.retry();
+    },
+    hourly(s));
+  const auto document = nlohmann::json::parse(shop.asyncapi());
+  const auto members_of = [&document](const char* name) {
+    const auto& message
+      = document.at("channels").at(name).at("messages").at(name);
+    return message.at("payload").at("properties").dump();
+  };
+  CAF_CHECK_EQUAL(members_of("orders.new"), R"({"number":{"type":"integer"}})");
+  CAF_CHECK_EQUAL(members_of("receipts"), R"({"of":{"type":"integer"}})");
+  CAF_CHECK(document.at("operations").contains("send-receipts"));
+  unbox(shop.start());
+  unbox(shop.publish(shop::order{4}));
+  INBOX_UNTIL(s, sent == 4 && s.count() == 0);
 }

@@ -35,6 +35,38 @@ struct argument_of<publisher> {
   static expected<publisher> from(const stop_signal& asked);
 };
 
+/// A publisher that sends only these types. A handler that takes it, in place
+/// of a `publisher`, has them listed in the service's AsyncAPI document.
+template <published... Messages>
+class publisher_of {
+public:
+  /// Made by the service, for each call.
+  explicit publisher_of(publisher to) : publisher_{std::move(to)} {}
+
+  /// Sends the value as `publisher` does.
+  template <class T>
+  expected<void> operator()(const T& value,
+                            encoding as = encoding::json) const {
+    static_assert((std::is_same_v<T, Messages> || ...),
+                  "inbox::publisher_of: add the message's type to its list");
+    return publisher_(value, as);
+  }
+
+private:
+  publisher publisher_;
+};
+
+template <class... Messages>
+struct argument_of<publisher_of<Messages...>> {
+  static expected<publisher_of<Messages...>> from(const context& about) {
+    return from(about.signal());
+  }
+  static expected<publisher_of<Messages...>> from(const stop_signal& asked) {
+    return argument_of<publisher>::from(asked).map(
+      [](publisher to) { return publisher_of<Messages...>{std::move(to)}; });
+  }
+};
+
 namespace detail {
 
 /// Whether the header is included that says what a handler writes by.

@@ -122,14 +122,36 @@ struct reply_of<tl::expected<T, outcome>> {
   using type = T;
 };
 
-template <class Input, class Answer>
+/// The message types that a parameter can send.
+template <class P>
+struct sent_by {
+  using type = list<>;
+};
+template <class... Messages>
+struct sent_by<publisher_of<Messages...>> {
+  using type = list<Messages...>;
+};
+template <class... P>
+struct sent_by<std::tuple<P...>>
+  : joined<typename sent_by<std::remove_cvref_t<P>>::type...> {};
+
+template <class Messages>
+inline constexpr std::array<message_type, 0> message_types{};
+template <class... T>
+inline constexpr std::array<message_type, sizeof...(T)>
+  message_types<list<T...>>{
+    message_type{inbox_message(std::type_identity<T>{}), schema_of<T>()}...};
+
+template <class Input, class Answer, class Parameters>
 consteval handler_types types_of() {
-  using reply = typename reply_of<Answer>::type;
-  if constexpr (is_reply<Answer>)
-    return {schema_of<Input>(), inbox_message(std::type_identity<reply>{}),
-            schema_of<reply>()};
-  else
-    return {schema_of<Input>()};
+  handler_types types{schema_of<Input>()};
+  types.sends = message_types<typename sent_by<Parameters>::type>;
+  if constexpr (is_reply<Answer>) {
+    using reply = typename reply_of<Answer>::type;
+    types.replies = inbox_message(std::type_identity<reply>{});
+    types.reply_schema = schema_of<reply>();
+  }
+  return types;
 }
 
 /// Sends the message. One that cannot be sent fails the delivery, which comes
@@ -267,7 +289,9 @@ batch_handler adapt(F f) {
                 && detail::check_input<
                   typename detail::adapted_batch<F>::input>())
     return {detail::adapted_batch<F>{std::move(f)},
-            detail::taken_from<parameters, client>};
+            detail::taken_from<parameters, client>,
+            detail::types_of<typename detail::adapted_batch<F>::input, void,
+                             parameters>()};
 }
 
 /// Adapts a function to `handler`. Its first parameter is the input:
@@ -319,9 +343,10 @@ handler adapt(F f) {
       if constexpr (
         detail::is_lendable<
           input> && detail::check_input<std::remove_cvref_t<input>>())
-        return handler{detail::adapted<F>{std::move(f)},
-                       {writes_in, detail::taken_from<parameters, client>},
-                       detail::types_of<std::remove_cvref_t<input>, answer>()};
+        return handler{
+          detail::adapted<F>{std::move(f)},
+          {writes_in, detail::taken_from<parameters, client>},
+          detail::types_of<std::remove_cvref_t<input>, answer, parameters>()};
     }
   }
 }

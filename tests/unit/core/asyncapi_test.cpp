@@ -122,3 +122,22 @@ CAF_TEST(a schema is derived from the names and types of members) {
     all["channels"]["baskets"]["messages"]["baskets"]["payload"].dump(),
     wanted.dump());
 }
+
+CAF_TEST(a message that a handler publishes is a send operation) {
+  const std::vector<table_column> columns{{"body", column_role::payload}};
+  const auto first = queue("first", columns);
+  const auto second = queue("second", columns);
+  const message_type sent[] = {{"second", R"({"type": "integer"})"}, {"away"}};
+  const documented_queue both[] = {{.of = first, .sends = sent}, {second}};
+  const auto all = nlohmann::json::parse(to_asyncapi({}, "sqlite", both));
+  CAF_CHECK_EQUAL(all.at("operations").at("send-away").at("action"), "send");
+  CAF_CHECK_EQUAL(
+    all.at("operations").at("send-second").at("channel").at("$ref"),
+    "#/channels/second");
+  const auto& served = all.at("channels").at("second");
+  CAF_CHECK(served.contains("x-inbox"));
+  CAF_CHECK_EQUAL(served.at("messages").at("second").at("payload").at("type"),
+                  "integer");
+  CAF_CHECK_EQUAL(all.at("x-inbox-without-schema").dump(),
+                  R"(["first","away"])");
+}

@@ -7,13 +7,13 @@ namespace inbox {
 std::string service::body::asyncapi(const service_title& title) const {
   std::vector<documented_queue> all;
   for (const auto& d : declared_) {
-    documented_queue queue{d.queue};
-    if (const auto* by = std::get_if<handler>(&d.target)) {
-      queue.schema = by->types().schema;
-      queue.replies = by->types().replies;
-      queue.reply_schema = by->types().reply_schema;
-    }
-    all.push_back(queue);
+    handler_types types;
+    if (const auto* one = std::get_if<handler>(&d.target))
+      types = one->types();
+    else if (const auto* many = std::get_if<batch_handler>(&d.target))
+      types = many->types;
+    all.push_back(
+      {d.queue, types.schema, types.replies, types.reply_schema, types.sends});
   }
   return to_asyncapi(
     title, over_.to ? (*over_.to)->description() : std::string{"unknown"}, all);
