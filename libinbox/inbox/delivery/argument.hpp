@@ -103,6 +103,46 @@ struct argument_of<client<Db>> {
 
 namespace detail {
 
+/// Lives while the reply of a handler is sent. If the handler has its row's
+/// transaction, a route into a table inserts there: the reply then commits with
+/// the acknowledgement, and does not wait for the handler's own locks.
+class reply_scope {
+public:
+  /// @param arguments the handler's, behind its input.
+  template <class... Arguments>
+  explicit reply_scope(const Arguments&... arguments)
+    : before_{std::exchange(current, this)} {
+    (join(arguments), ...);
+  }
+  ~reply_scope() { current = before_; }
+  reply_scope(const reply_scope&) = delete;
+  reply_scope& operator=(const reply_scope&) = delete;
+
+  /// Null unless this thread sends a reply that has a transaction in `in`.
+  static const reply_scope* within(const database* in) noexcept {
+    const auto* scope = handler_scope::here();
+    return current && current->insert && scope && scope->in() == in ? current
+                                                                    : nullptr;
+  }
+
+  std::function<expected<void>(const subscription&, const new_row&,
+                               time_point now)>
+    insert;
+
+private:
+  template <class T>
+  void join(const T&) {}
+  template <class Db>
+  void join(const transaction<Db>& in) {
+    insert = [&in](const subscription& to, const new_row& row, time_point now) {
+      return enqueue_many(in, to, {&row, 1}, now).map([](const auto&) {});
+    };
+  }
+
+  static inline thread_local const reply_scope* current = nullptr;
+  const reply_scope* before_;
+};
+
 /// Where the argument for a parameter `P` comes from.
 template <class P>
 using source_of = argument_of<std::remove_cvref_t<P>>;

@@ -187,10 +187,11 @@ public:
       return tl::make_unexpected(std::move(read).error());
     try {
       return call_with(further_of<F>{}, about, [&](auto&&... more) {
-        return answer_of(about, [&]() -> decltype(auto) {
+        const auto run = [&]() -> decltype(auto) {
           return (*f_)(static_cast<parameter&&>(*read),
                        std::forward<decltype(more)>(more)...);
-        });
+        };
+        return answer_of(about, run, more...);
       });
     } catch (...) {
       return handler_threw();
@@ -198,14 +199,18 @@ public:
   }
 
 private:
-  template <class Call>
-  static handled answer_of([[maybe_unused]] const context& about, Call run) {
-    if constexpr (std::is_void_v<typename call::answer>)
+  template <class Call, class... More>
+  static handled answer_of([[maybe_unused]] const context& about, Call run,
+                           [[maybe_unused]] const More&... more) {
+    if constexpr (std::is_void_v<typename call::answer>) {
       return run(), ack();
-    else if constexpr (is_reply<typename call::answer>)
-      return reply(about, run());
-    else
+    } else if constexpr (is_reply<typename call::answer>) {
+      const auto answer = run();
+      const reply_scope scope{more...};
+      return reply(about, answer);
+    } else {
       return run();
+    }
   }
 
   decltype(share_function(std::declval<F>())) f_;
@@ -332,9 +337,6 @@ handler adapt(F f) {
     static_assert(answers, "inbox: a handler answers inbox::outcome, void, a "
                            "value whose type has an inbox_message, or "
                            "tl::expected of that value and inbox::outcome");
-    static_assert(!replies || writes_in.empty(),
-                  "inbox: a handler that takes its row's transaction adds rows "
-                  "by inbox::enqueue there, and answers no message");
     if constexpr (takes_input && answers) {
       using input = std::tuple_element_t<0, parameters>;
       static_assert(detail::is_lendable<input>,
