@@ -146,6 +146,8 @@ expected<void> service::body::send(const outgoing& message) {
     row.group = message.name;
   if (!into.has(column_role::headers)) // of no use to whoever reads the row
     row.headers.erase(std::string{outbox_id_header});
+  if (const auto* reply = detail::reply_scope::within(over_.to->get()))
+    return reply->insert(*to->queue, row, settings_.clock());
   return write(*to->queue, into,
                rows_of(*to->queue, {&row, 1}, settings_.clock()))
     .map([](const auto&) {});
