@@ -1,11 +1,14 @@
 // Messages that go where their names lead. Queues poll once an hour, so that a
 // row that wakes nobody lets a test fail.
 #define CAF_SUITE conformance_publishing
-#include "inbox/test/conformance.hpp"
+#include "noted.hpp"
 
 #include <atomic>
 
 #include "inbox/json.hpp"
+#include "inbox/mysql/transaction.hpp"
+#include "inbox/postgres/transaction.hpp"
+#include "inbox/sqlite/transaction.hpp"
 
 namespace shop {
 
@@ -41,6 +44,19 @@ namespace {
 /// How queues are served that are told of their rows.
 subscription_settings hourly(const stand& s) {
   return s.queue({.poll_interval = 1h}).settings;
+}
+
+/// Writes a note in its row's transaction, and replies with its attempt.
+template <class Db>
+void serve_replying(service& by, cell where, const std::string& note,
+                    const subscription_settings& how) {
+  by.serve(
+    "orders.new",
+    [=](const shop::order&, transaction<Db>& in, context& about) {
+      run_lent(where, in.lent(), note);
+      return shop::receipt{static_cast<int>(about.attempt())};
+    },
+    how);
 }
 
 } // namespace
@@ -216,4 +232,34 @@ CONFORMANCE("C-325", "AsyncAPI lists what a batch handler takes and publishes") 
   unbox(shop.start());
   unbox(shop.publish(shop::order{4}));
   INBOX_UNTIL(s, sent == 4 && s.count() == 0);
+}
+
+CONFORMANCE("C-405", "a transactional reply commits with the ack or not at all") {
+  std::atomic<int> tries{0};
+  std::atomic<int> received{0};
+  noted s{where};
+  auto& shop = s.make_service();
+  shop.route("*", s.queue().description);
+  // The first reply is inserted, and then its delivery fails.
+  shop.layer([&tries](const outgoing& m, const publisher& next) {
+    return next(m).and_then([&]() -> expected<void> {
+      if (m.name == "receipts" && ++tries == 1)
+        return refuse(errc::connection_lost, "no paper");
+      return {};
+    });
+  });
+  auto how = hourly(s);
+  how.on_failure = retry_it;
+  const auto serve = is_postgres(where)  ? serve_replying<postgres_db>
+                     : is_mariadb(where) ? serve_replying<mysql_db>
+                                         : serve_replying<sqlite_db>;
+  serve(shop, where, s.note("sold"), how);
+  shop.serve(
+    "receipts", [&received](const shop::receipt& r) { received += r.of; },
+    hourly(s));
+  unbox(shop.start());
+  unbox(shop.publish(shop::order{1}));
+  INBOX_UNTIL(s, received >= 2 && s.count() == 0);
+  CAF_CHECK_EQUAL(received.load(), 2);
+  CAF_CHECK(s.notes() == (texts{"sold"}));
 }
