@@ -1,5 +1,5 @@
-// A queue in CockroachDB, which takes Postgres' protocol and not all of its SQL:
-// the service writes the claim itself, for every table alike.
+// A custom dialect over the Postgres driver. It replaces the claim for every
+// table of the pool: here, jobs are claimed by id alone.
 //
 //   13_own_dialect postgres://user@host/shop
 
@@ -12,8 +12,8 @@
 #include "inbox/postgres/pool.hpp"
 
 // [own dialect]
-struct cockroach {
-  static constexpr std::string_view name = "cockroach";
+struct by_id {
+  static constexpr std::string_view name = "by id";
   static constexpr std::array forms{inbox::form::row_lock};
 
   /// Nothing for an event in which it agrees with Postgres.
@@ -33,12 +33,12 @@ consteval auto inbox_table(std::type_identity<mail_job>) {
   using namespace inbox::role;
   return inbox::describe<mail_job, "mail_jobs">( // a lease would not compile
     id<&mail_job::id>(generated), group<&mail_job::queue>(),
-    payload<&mail_job::body>(), spoken_by<cockroach>());
+    payload<&mail_job::body>(), spoken_by<by_id>());
 }
 // [own dialect]
 
 int main(int, char** argv) {
-  inbox::service service{inbox::postgres::pool<cockroach>(argv[1])};
+  inbox::service service{inbox::postgres::pool<by_id>(argv[1])};
   service.serve<mail_job>("mails", [](const mail_job& mail) {
     std::osyncstream{std::cout} << mail.body << std::endl;
   });
