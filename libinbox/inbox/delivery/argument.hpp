@@ -35,6 +35,38 @@ struct argument_of<publisher> {
   static expected<publisher> from(const stop_signal& asked);
 };
 
+/// A publisher that sends only these types. A handler that takes it, in place
+/// of a `publisher`, has them listed in the service's AsyncAPI document.
+template <published... Messages>
+class publisher_of {
+public:
+  /// Made by the service, for each call.
+  explicit publisher_of(publisher to) : publisher_{std::move(to)} {}
+
+  /// Sends the value as `publisher` does.
+  template <class T>
+  expected<void> operator()(const T& value,
+                            encoding as = encoding::json) const {
+    static_assert((std::is_same_v<T, Messages> || ...),
+                  "inbox::publisher_of: add the message's type to its list");
+    return publisher_(value, as);
+  }
+
+private:
+  publisher publisher_;
+};
+
+template <class... Messages>
+struct argument_of<publisher_of<Messages...>> {
+  static expected<publisher_of<Messages...>> from(const context& about) {
+    return from(about.signal());
+  }
+  static expected<publisher_of<Messages...>> from(const stop_signal& asked) {
+    return argument_of<publisher>::from(asked).map(
+      [](publisher to) { return publisher_of<Messages...>{std::move(to)}; });
+  }
+};
+
 namespace detail {
 
 /// Whether the header is included that says what a handler writes by.
@@ -70,6 +102,46 @@ struct argument_of<client<Db>> {
 };
 
 namespace detail {
+
+/// Lives while the reply of a handler is sent. If the handler has its row's
+/// transaction, a route into a table inserts there: the reply then commits with
+/// the acknowledgement, and does not wait for the handler's own locks.
+class reply_scope {
+public:
+  /// @param arguments the handler's, behind its input.
+  template <class... Arguments>
+  explicit reply_scope(const Arguments&... arguments)
+    : before_{std::exchange(current, this)} {
+    (join(arguments), ...);
+  }
+  ~reply_scope() { current = before_; }
+  reply_scope(const reply_scope&) = delete;
+  reply_scope& operator=(const reply_scope&) = delete;
+
+  /// Null unless this thread sends a reply that has a transaction in `in`.
+  static const reply_scope* within(const database* in) noexcept {
+    const auto* scope = handler_scope::here();
+    return current && current->insert && scope && scope->in() == in ? current
+                                                                    : nullptr;
+  }
+
+  std::function<expected<void>(const subscription&, const new_row&,
+                               time_point now)>
+    insert;
+
+private:
+  template <class T>
+  void join(const T&) {}
+  template <class Db>
+  void join(const transaction<Db>& in) {
+    insert = [&in](const subscription& to, const new_row& row, time_point now) {
+      return enqueue_many(in, to, {&row, 1}, now).map([](const auto&) {});
+    };
+  }
+
+  static inline thread_local const reply_scope* current = nullptr;
+  const reply_scope* before_;
+};
 
 /// Where the argument for a parameter `P` comes from.
 template <class P>

@@ -122,14 +122,36 @@ struct reply_of<tl::expected<T, outcome>> {
   using type = T;
 };
 
-template <class Input, class Answer>
+/// The message types that a parameter can send.
+template <class P>
+struct sent_by {
+  using type = list<>;
+};
+template <class... Messages>
+struct sent_by<publisher_of<Messages...>> {
+  using type = list<Messages...>;
+};
+template <class... P>
+struct sent_by<std::tuple<P...>>
+  : joined<typename sent_by<std::remove_cvref_t<P>>::type...> {};
+
+template <class Messages>
+inline constexpr std::array<message_type, 0> message_types{};
+template <class... T>
+inline constexpr std::array<message_type, sizeof...(T)>
+  message_types<list<T...>>{
+    message_type{inbox_message(std::type_identity<T>{}), schema_of<T>()}...};
+
+template <class Input, class Answer, class Parameters>
 consteval handler_types types_of() {
-  using reply = typename reply_of<Answer>::type;
-  if constexpr (is_reply<Answer>)
-    return {schema_of<Input>(), inbox_message(std::type_identity<reply>{}),
-            schema_of<reply>()};
-  else
-    return {schema_of<Input>()};
+  handler_types types{schema_of<Input>()};
+  types.sends = message_types<typename sent_by<Parameters>::type>;
+  if constexpr (is_reply<Answer>) {
+    using reply = typename reply_of<Answer>::type;
+    types.replies = inbox_message(std::type_identity<reply>{});
+    types.reply_schema = schema_of<reply>();
+  }
+  return types;
 }
 
 /// Sends the message. One that cannot be sent fails the delivery, which comes
@@ -165,10 +187,11 @@ public:
       return tl::make_unexpected(std::move(read).error());
     try {
       return call_with(further_of<F>{}, about, [&](auto&&... more) {
-        return answer_of(about, [&]() -> decltype(auto) {
+        const auto run = [&]() -> decltype(auto) {
           return (*f_)(static_cast<parameter&&>(*read),
                        std::forward<decltype(more)>(more)...);
-        });
+        };
+        return answer_of(about, run, more...);
       });
     } catch (...) {
       return handler_threw();
@@ -176,14 +199,18 @@ public:
   }
 
 private:
-  template <class Call>
-  static handled answer_of([[maybe_unused]] const context& about, Call run) {
-    if constexpr (std::is_void_v<typename call::answer>)
+  template <class Call, class... More>
+  static handled answer_of([[maybe_unused]] const context& about, Call run,
+                           [[maybe_unused]] const More&... more) {
+    if constexpr (std::is_void_v<typename call::answer>) {
       return run(), ack();
-    else if constexpr (is_reply<typename call::answer>)
-      return reply(about, run());
-    else
+    } else if constexpr (is_reply<typename call::answer>) {
+      const auto answer = run();
+      const reply_scope scope{more...};
+      return reply(about, answer);
+    } else {
       return run();
+    }
   }
 
   decltype(share_function(std::declval<F>())) f_;
@@ -267,7 +294,9 @@ batch_handler adapt(F f) {
                 && detail::check_input<
                   typename detail::adapted_batch<F>::input>())
     return {detail::adapted_batch<F>{std::move(f)},
-            detail::taken_from<parameters, client>};
+            detail::taken_from<parameters, client>,
+            detail::types_of<typename detail::adapted_batch<F>::input, void,
+                             parameters>()};
 }
 
 /// Adapts a function to `handler`. Its first parameter is the input:
@@ -308,9 +337,6 @@ handler adapt(F f) {
     static_assert(answers, "inbox: a handler answers inbox::outcome, void, a "
                            "value whose type has an inbox_message, or "
                            "tl::expected of that value and inbox::outcome");
-    static_assert(!replies || writes_in.empty(),
-                  "inbox: a handler that takes its row's transaction adds rows "
-                  "by inbox::enqueue there, and answers no message");
     if constexpr (takes_input && answers) {
       using input = std::tuple_element_t<0, parameters>;
       static_assert(detail::is_lendable<input>,
@@ -319,9 +345,10 @@ handler adapt(F f) {
       if constexpr (
         detail::is_lendable<
           input> && detail::check_input<std::remove_cvref_t<input>>())
-        return handler{detail::adapted<F>{std::move(f)},
-                       {writes_in, detail::taken_from<parameters, client>},
-                       detail::types_of<std::remove_cvref_t<input>, answer>()};
+        return handler{
+          detail::adapted<F>{std::move(f)},
+          {writes_in, detail::taken_from<parameters, client>},
+          detail::types_of<std::remove_cvref_t<input>, answer, parameters>()};
     }
   }
 }
