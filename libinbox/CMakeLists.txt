@@ -1,21 +1,21 @@
 inbox_library(core
   SOURCES
+    inbox/admin/cancel.cpp
+    inbox/admin/control_reader.cpp
+    inbox/admin/control_table.cpp
+    inbox/admin/copied_columns.cpp
+    inbox/admin/dead_letters.cpp
+    inbox/admin/ids.cpp
+    inbox/admin/mend.cpp
+    inbox/admin/mender.cpp
+    inbox/admin/pause.cpp
+    inbox/admin/record_counts.cpp
+    inbox/admin/slot_line.cpp
     inbox/asyncapi.cpp
-    inbox/checks/cancel.cpp
     inbox/checks/claim_index.cpp
     inbox/checks/clock_skew.cpp
-    inbox/checks/control_reader.cpp
-    inbox/checks/control_table.cpp
-    inbox/checks/copied_columns.cpp
-    inbox/checks/dead_letters.cpp
     inbox/checks/examine.cpp
-    inbox/checks/ids.cpp
     inbox/checks/idle_workers.cpp
-    inbox/checks/mend.cpp
-    inbox/checks/mender.cpp
-    inbox/checks/pause.cpp
-    inbox/checks/record_counts.cpp
-    inbox/checks/slot_line.cpp
     inbox/decisions/claim_ahead.cpp
     inbox/decisions/claim_loop.cpp
     inbox/decisions/conclusion.cpp

@@ -5,7 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "inbox/checks/ids.hpp"
+#include "inbox/admin/ids.hpp"
 #include "inbox/values/row.hpp"
 
 namespace inboxctl {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "inbox/checks/record_counts.hpp"
+#include "inbox/admin/record_counts.hpp"
 #include "inbox/statements/driver.hpp"
 
 namespace inboxctl {

@@ -45,7 +45,7 @@ endfunction()
 # What each layer may use: of ours, and of others. Within the core a folder is a
 # floor, and includes only those below it.
 set(core core)
-foreach(below IN ITEMS values schedule table describe settings statements delivery decisions checks)
+foreach(below IN ITEMS values schedule table describe settings statements delivery decisions checks admin)
   list(APPEND core ${below})
   set(allowed ${core})
   if(below STREQUAL "values")

@@ -2,7 +2,7 @@
 #define CAF_SUITE conformance_mend
 #include "inbox/test/conformance.hpp"
 
-#include "inbox/checks/mend.hpp"
+#include "inbox/admin/mend.hpp"
 
 using namespace inbox;
 using namespace inbox::test;

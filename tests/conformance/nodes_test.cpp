@@ -6,7 +6,7 @@
 
 #include "inbox/actors/node_port.hpp"
 #include "inbox/actors/worker_node.hpp"
-#include "inbox/checks/cancel.hpp"
+#include "inbox/admin/cancel.hpp"
 #include "inbox/json.hpp"
 #include "inbox/test/proxy.hpp"
 #include "inbox/test/stand.hpp"

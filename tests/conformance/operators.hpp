@@ -3,8 +3,8 @@
 // What operators do, by a connection of their own. Included after a test's
 // CAF_SUITE.
 
-#include "inbox/checks/cancel.hpp"
-#include "inbox/checks/pause.hpp"
+#include "inbox/admin/cancel.hpp"
+#include "inbox/admin/pause.hpp"
 #include "inbox/test/conformance.hpp"
 
 namespace inbox::test {

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "inbox/checks/ids.hpp"
+#include "inbox/admin/ids.hpp"
 
 #include "commands/cancelling.hpp"
 #include "duration_option.hpp"

@@ -2,7 +2,7 @@
 
 #include "inbox/actors/pass_time.hpp"
 #include "inbox/actors/service/signal_watch.hpp"
-#include "inbox/checks/cancel.hpp"
+#include "inbox/admin/cancel.hpp"
 
 #include "inspector.hpp"
 #include "progress.hpp"

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "inbox/checks/pause.hpp"
+#include "inbox/admin/pause.hpp"
 #include "inbox/values/in_words.hpp"
 
 namespace inboxctl {

@@ -2,7 +2,7 @@
 
 #include <CLI/CLI.hpp>
 
-#include "inbox/checks/control_table.hpp"
+#include "inbox/admin/control_table.hpp"
 
 #include "json_text.hpp"
 #include "workspace.hpp"

@@ -2,7 +2,7 @@
 
 #include <CLI/CLI.hpp>
 
-#include "inbox/checks/dead_letters.hpp"
+#include "inbox/admin/dead_letters.hpp"
 
 namespace inboxctl {
 

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "inbox/checks/ids.hpp"
+#include "inbox/admin/ids.hpp"
 
 #include "progress.hpp"
 

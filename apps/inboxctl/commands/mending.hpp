@@ -1,6 +1,6 @@
 #pragma once
 
-#include "inbox/checks/mend.hpp"
+#include "inbox/admin/mend.hpp"
 
 #include "json_text.hpp"
 #include "workspace.hpp"

@@ -3,7 +3,7 @@
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
 
-#include "inbox/checks/ids.hpp"
+#include "inbox/admin/ids.hpp"
 #include "inbox/values/utf8.hpp"
 
 #include "commands/outbox_changes.hpp"

@@ -5,7 +5,7 @@
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
 
-#include "inbox/checks/ids.hpp"
+#include "inbox/admin/ids.hpp"
 
 #include "json_text.hpp"
 #include "record_book.hpp"

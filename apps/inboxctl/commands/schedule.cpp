@@ -2,7 +2,7 @@
 
 #include <CLI/CLI.hpp>
 
-#include "inbox/checks/slot_line.hpp"
+#include "inbox/admin/slot_line.hpp"
 #include "inbox/schedule/cron_expression.hpp"
 
 #include "json_text.hpp"

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "inbox/checks/pause.hpp"
+#include "inbox/admin/pause.hpp"
 #include "inbox/sql/conditions.hpp"
 #include "inbox/values/in_words.hpp"
 

@@ -10,7 +10,7 @@
 #include "inbox/actors/looks/queue_look.hpp"
 #include "inbox/actors/looks/shown_queue.hpp"
 #include "inbox/actors/service/service_table.hpp"
-#include "inbox/checks/record_counts.hpp"
+#include "inbox/admin/record_counts.hpp"
 
 namespace inbox::actors {
 

@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "inbox/actors/outbox.hpp"
-#include "inbox/checks/mend.hpp"
+#include "inbox/admin/mend.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/values/hex.hpp"
 

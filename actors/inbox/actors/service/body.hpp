@@ -15,7 +15,7 @@
 #include "inbox/actors/service/startup.hpp"
 #include "inbox/actors/sessions/session_pool.hpp"
 #include "inbox/actors/sessions/shared_session.hpp"
-#include "inbox/checks/slot_line.hpp"
+#include "inbox/admin/slot_line.hpp"
 #include "inbox/schedule/cron_expression.hpp"
 #include "inbox/table/routes.hpp"
 

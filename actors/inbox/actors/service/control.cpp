@@ -1,5 +1,5 @@
 #include "inbox/actors/service/body.hpp"
-#include "inbox/checks/pause.hpp"
+#include "inbox/admin/pause.hpp"
 
 namespace inbox {
 

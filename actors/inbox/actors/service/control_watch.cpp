@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "inbox/checks/cancel.hpp"
-#include "inbox/checks/pause.hpp"
+#include "inbox/admin/cancel.hpp"
+#include "inbox/admin/pause.hpp"
 
 namespace inbox::actors {
 

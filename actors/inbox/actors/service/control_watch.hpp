@@ -11,7 +11,7 @@
 #include "inbox/actors/notify/lookout.hpp"
 #include "inbox/actors/workers/cancelled_calls.hpp"
 #include "inbox/actors/workers/workers.hpp"
-#include "inbox/checks/control_reader.hpp"
+#include "inbox/admin/control_reader.hpp"
 #include "inbox/values/log.hpp"
 
 namespace inbox::actors {

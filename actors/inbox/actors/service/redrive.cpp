@@ -1,6 +1,6 @@
 #include "inbox/actors/service/body.hpp"
-#include "inbox/checks/dead_letters.hpp"
-#include "inbox/checks/mend.hpp"
+#include "inbox/admin/dead_letters.hpp"
+#include "inbox/admin/mend.hpp"
 
 namespace inbox {
 

@@ -1,7 +1,7 @@
 #include <algorithm>
 
 #include "inbox/actors/service/body.hpp"
-#include "inbox/checks/slot_line.hpp"
+#include "inbox/admin/slot_line.hpp"
 #include "inbox/schedule/due_slots.hpp"
 #include "inbox/values/fault_point.hpp"
 #include "inbox/values/in_words.hpp"

@@ -5,7 +5,7 @@
 
 #include <unistd.h>
 
-#include "inbox/checks/ids.hpp"
+#include "inbox/admin/ids.hpp"
 
 namespace inbox::actors {
 

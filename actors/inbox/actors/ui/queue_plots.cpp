@@ -1,7 +1,7 @@
 #include "inbox/actors/ui/queue_plots.hpp"
 
 #include "inbox/actors/pass_time.hpp"
-#include "inbox/checks/pause.hpp"
+#include "inbox/admin/pause.hpp"
 
 namespace inbox::actors {
 

@@ -9,7 +9,7 @@
 #include "inbox/actors/looks/look_loop.hpp"
 #include "inbox/actors/looks/queue_look.hpp"
 #include "inbox/actors/looks/shown_queue.hpp"
-#include "inbox/checks/control_reader.hpp"
+#include "inbox/admin/control_reader.hpp"
 
 namespace inbox::actors {
 

@@ -2,8 +2,8 @@
 
 #include "inbox/actors/ui/row_history.hpp"
 #include "inbox/actors/ui/time_limit.hpp"
-#include "inbox/checks/ids.hpp"
-#include "inbox/checks/mend.hpp"
+#include "inbox/admin/ids.hpp"
+#include "inbox/admin/mend.hpp"
 #include "inbox/statements/announcement.hpp"
 #include "inbox/values/in_words.hpp"
 #include "inbox/values/utf8.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "inbox/checks/control_table.hpp"
+#include "inbox/admin/control_table.hpp"
 #include "inbox/statements/driver.hpp"
 
 namespace inbox::test {

@@ -4,7 +4,7 @@
 #include "inbox/test/unit.hpp"
 
 #include "inbox/actors/service/control_watch.hpp"
-#include "inbox/checks/pause.hpp"
+#include "inbox/admin/pause.hpp"
 
 using namespace inbox;
 using namespace inbox::actors;

@@ -4,8 +4,8 @@
 #include "inbox/test/samples.hpp"
 #include "inbox/test/unit.hpp"
 
-#include "inbox/checks/cancel.hpp"
-#include "inbox/checks/pause.hpp"
+#include "inbox/admin/cancel.hpp"
+#include "inbox/admin/pause.hpp"
 
 using namespace inbox;
 using role = column_role;

@@ -2,7 +2,7 @@
 
 #include <optional>
 
-#include "inbox/checks/control_table.hpp"
+#include "inbox/admin/control_table.hpp"
 #include "inbox/values/time.hpp"
 
 namespace inbox {

@@ -1,4 +1,4 @@
-#include "inbox/checks/control_table.hpp"
+#include "inbox/admin/control_table.hpp"
 
 #include <algorithm>
 

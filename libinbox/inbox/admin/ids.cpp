@@ -1,4 +1,4 @@
-#include "inbox/checks/ids.hpp"
+#include "inbox/admin/ids.hpp"
 
 #include <charconv>
 

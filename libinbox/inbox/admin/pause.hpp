@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "inbox/checks/control_table.hpp"
+#include "inbox/admin/control_table.hpp"
 #include "inbox/values/time.hpp"
 
 namespace inbox {

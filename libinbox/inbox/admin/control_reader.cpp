@@ -1,4 +1,4 @@
-#include "inbox/checks/control_reader.hpp"
+#include "inbox/admin/control_reader.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
-#include "inbox/checks/cancel.hpp"
+#include "inbox/admin/cancel.hpp"
 
 #include <utility>
 
-#include "inbox/checks/pause.hpp"
+#include "inbox/admin/pause.hpp"
 #include "inbox/decisions/settle.hpp"
 #include "inbox/statements/driver.hpp"
 #include "inbox/values/short_id.hpp"

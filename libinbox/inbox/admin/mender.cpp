@@ -1,4 +1,4 @@
-#include "inbox/checks/mender.hpp"
+#include "inbox/admin/mender.hpp"
 
 #include "inbox/statements/driver.hpp"
 

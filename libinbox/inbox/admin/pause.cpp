@@ -1,4 +1,4 @@
-#include "inbox/checks/pause.hpp"
+#include "inbox/admin/pause.hpp"
 
 #include <algorithm>
 

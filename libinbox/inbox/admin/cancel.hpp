@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "inbox/checks/control_table.hpp"
+#include "inbox/admin/control_table.hpp"
 #include "inbox/statements/statement_set.hpp"
 #include "inbox/values/time.hpp"
 

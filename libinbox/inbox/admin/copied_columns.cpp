@@ -1,4 +1,4 @@
-#include "inbox/checks/copied_columns.hpp"
+#include "inbox/admin/copied_columns.hpp"
 
 #include <algorithm>
 

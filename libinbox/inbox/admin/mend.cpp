@@ -1,7 +1,7 @@
-#include "inbox/checks/mend.hpp"
+#include "inbox/admin/mend.hpp"
 
-#include "inbox/checks/copied_columns.hpp"
-#include "inbox/checks/mender.hpp"
+#include "inbox/admin/copied_columns.hpp"
+#include "inbox/admin/mender.hpp"
 #include "inbox/statements/driver.hpp"
 
 namespace inbox {

@@ -1,4 +1,4 @@
-#include "inbox/checks/dead_letters.hpp"
+#include "inbox/admin/dead_letters.hpp"
 
 namespace inbox {
 

@@ -1,4 +1,4 @@
-#include "inbox/checks/record_counts.hpp"
+#include "inbox/admin/record_counts.hpp"
 
 #include <algorithm>
 

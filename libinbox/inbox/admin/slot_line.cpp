@@ -1,4 +1,4 @@
-#include "inbox/checks/slot_line.hpp"
+#include "inbox/admin/slot_line.hpp"
 
 #include <algorithm>
 
