@@ -14,7 +14,7 @@ inbox_library(actors
     inbox/actors/locks/session_threads.cpp
     inbox/actors/locks/session_work.cpp
     inbox/actors/message.cpp
-    inbox/actors/metrics.cpp
+    inbox/monitor/metrics.cpp
     inbox/actors/notify/announcer.cpp
     inbox/actors/notify/listener.cpp
     inbox/actors/notify/lookout.cpp
@@ -64,7 +64,7 @@ inbox_library(actors
     inbox/actors/counters.hpp
     inbox/actors/inspected.hpp
     inbox/actors/message.hpp
-    inbox/actors/metrics.hpp
+    inbox/monitor/metrics.hpp
     inbox/actors/outbox.hpp
     inbox/actors/remote_workers.hpp
     inbox/actors/service.hpp
@@ -97,30 +97,30 @@ if(INBOX_MONITOR)
   set(page_files "")
   foreach(name IN ITEMS index.html page.css
       ask.js drawing.js page.js plots.js rows.js words.js)
-    set(file "${CMAKE_CURRENT_SOURCE_DIR}/inbox/actors/ui/page/${name}")
+    set(file "${CMAKE_CURRENT_SOURCE_DIR}/inbox/monitor/ui/page/${name}")
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${file}")
     file(READ "${file}" text)
     string(APPEND page_files "\n{\"${name}\", R\"page(${text})page\"},")
   endforeach()
-  configure_file(inbox/actors/ui/page.cpp.in page.cpp @ONLY)
+  configure_file(inbox/monitor/ui/page.cpp.in page.cpp @ONLY)
 
   inbox_library(monitor
     SOURCES
-      inbox/actors/looks/look_loop.cpp
-      inbox/actors/looks/queue_look.cpp
-      inbox/actors/looks/shown_queue.cpp
-      inbox/actors/looks/table_figures.cpp
-      inbox/actors/monitor.cpp
-      inbox/actors/ui.cpp
-      inbox/actors/ui/page_access.cpp
-      inbox/actors/ui/queue_plots.cpp
-      inbox/actors/ui/queue_questions.cpp
-      inbox/actors/ui/row_history.cpp
-      inbox/actors/web_server.cpp
+      inbox/monitor/looks/look_loop.cpp
+      inbox/monitor/looks/queue_look.cpp
+      inbox/monitor/looks/shown_queue.cpp
+      inbox/monitor/looks/table_figures.cpp
+      inbox/monitor/monitor.cpp
+      inbox/monitor/ui.cpp
+      inbox/monitor/ui/page_access.cpp
+      inbox/monitor/ui/queue_plots.cpp
+      inbox/monitor/ui/queue_questions.cpp
+      inbox/monitor/ui/row_history.cpp
+      inbox/monitor/web_server.cpp
       "${CMAKE_CURRENT_BINARY_DIR}/page.cpp"
     HEADERS
-      inbox/actors/monitor.hpp
-      inbox/actors/ui.hpp
+      inbox/monitor/monitor.hpp
+      inbox/monitor/ui.hpp
     PUBLIC inbox::actors
     PRIVATE Httplib::httplib)
 endif()

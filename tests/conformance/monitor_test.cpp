@@ -4,10 +4,10 @@
 
 #include <httplib.h>
 
-#include "inbox/actors/looks/queue_look.hpp"
-#include "inbox/actors/looks/shown_queue.hpp"
-#include "inbox/actors/monitor.hpp"
 #include "inbox/actors/outbox.hpp"
+#include "inbox/monitor/looks/queue_look.hpp"
+#include "inbox/monitor/looks/shown_queue.hpp"
+#include "inbox/monitor/monitor.hpp"
 
 using namespace inbox;
 using namespace inbox::test;

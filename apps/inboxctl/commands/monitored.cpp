@@ -1,7 +1,7 @@
 #include "commands/monitored.hpp"
 
 #ifdef INBOXCTL_WITH_MONITOR
-#include "inbox/actors/monitor.hpp"
+#include "inbox/monitor/monitor.hpp"
 
 #include "commands/listening.hpp"
 #endif

@@ -4,7 +4,7 @@
 
 #include <httplib.h>
 
-#include "inbox/actors/metrics.hpp"
+#include "inbox/monitor/metrics.hpp"
 
 namespace inboxctl {
 

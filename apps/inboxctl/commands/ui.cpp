@@ -5,7 +5,7 @@
 #include <CLI/CLI.hpp>
 
 #include "inbox/actors/service/signal_watch.hpp"
-#include "inbox/actors/ui.hpp"
+#include "inbox/monitor/ui.hpp"
 
 #include "commands/service_figures.hpp"
 #include "json_text.hpp"

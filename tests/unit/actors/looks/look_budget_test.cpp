@@ -1,7 +1,7 @@
 #define CAF_SUITE ui_look_budget
 #include "inbox/test/unit.hpp"
 
-#include "inbox/actors/looks/look_budget.hpp"
+#include "inbox/monitor/looks/look_budget.hpp"
 
 using namespace inbox;
 

@@ -1,7 +1,7 @@
 #define CAF_SUITE ui_queue_look
 #include "inbox/test/unit.hpp"
 
-#include "inbox/actors/looks/queue_look.hpp"
+#include "inbox/monitor/looks/queue_look.hpp"
 
 using namespace inbox;
 using actors::queue_look;

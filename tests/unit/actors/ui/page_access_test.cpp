@@ -1,7 +1,7 @@
 #define CAF_SUITE ui_access
 #include "inbox/test/unit.hpp"
 
-#include "inbox/actors/ui/page_access.hpp"
+#include "inbox/monitor/ui/page_access.hpp"
 
 using inbox::actors::is_local;
 using inbox::actors::page_access;

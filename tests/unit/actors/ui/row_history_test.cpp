@@ -1,7 +1,7 @@
 #define CAF_SUITE ui_row_history
 #include "inbox/test/unit.hpp"
 
-#include "inbox/actors/ui/row_history.hpp"
+#include "inbox/monitor/ui/row_history.hpp"
 
 using namespace inbox;
 using namespace inbox::test;

@@ -1,10 +1,10 @@
-#include "inbox/actors/ui.hpp"
+#include "inbox/monitor/ui.hpp"
 
-#include "inbox/actors/ui/page.hpp"
-#include "inbox/actors/ui/page_access.hpp"
-#include "inbox/actors/ui/queue_plots.hpp"
-#include "inbox/actors/ui/queue_questions.hpp"
-#include "inbox/actors/web_server.hpp"
+#include "inbox/monitor/ui/page.hpp"
+#include "inbox/monitor/ui/page_access.hpp"
+#include "inbox/monitor/ui/queue_plots.hpp"
+#include "inbox/monitor/ui/queue_questions.hpp"
+#include "inbox/monitor/web_server.hpp"
 
 namespace inbox {
 

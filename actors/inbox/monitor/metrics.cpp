@@ -1,4 +1,4 @@
-#include "inbox/actors/metrics.hpp"
+#include "inbox/monitor/metrics.hpp"
 
 #include <charconv>
 

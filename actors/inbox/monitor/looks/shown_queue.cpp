@@ -1,4 +1,4 @@
-#include "inbox/actors/looks/shown_queue.hpp"
+#include "inbox/monitor/looks/shown_queue.hpp"
 
 namespace inbox::actors {
 

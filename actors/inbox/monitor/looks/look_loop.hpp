@@ -4,7 +4,7 @@
 #include <thread>
 #include <vector>
 
-#include "inbox/actors/looks/look_budget.hpp"
+#include "inbox/monitor/looks/look_budget.hpp"
 #include "inbox/statements/driver.hpp"
 
 namespace inbox::actors {

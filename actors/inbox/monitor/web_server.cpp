@@ -1,4 +1,4 @@
-#include "inbox/actors/web_server.hpp"
+#include "inbox/monitor/web_server.hpp"
 
 namespace inbox::actors {
 

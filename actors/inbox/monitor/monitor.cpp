@@ -1,8 +1,8 @@
-#include "inbox/actors/monitor.hpp"
+#include "inbox/monitor/monitor.hpp"
 
-#include "inbox/actors/looks/table_figures.hpp"
-#include "inbox/actors/metrics.hpp"
-#include "inbox/actors/web_server.hpp"
+#include "inbox/monitor/looks/table_figures.hpp"
+#include "inbox/monitor/metrics.hpp"
+#include "inbox/monitor/web_server.hpp"
 
 namespace inbox {
 

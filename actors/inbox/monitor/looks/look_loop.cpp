@@ -1,4 +1,4 @@
-#include "inbox/actors/looks/look_loop.hpp"
+#include "inbox/monitor/looks/look_loop.hpp"
 
 #include "inbox/actors/pass_time.hpp"
 

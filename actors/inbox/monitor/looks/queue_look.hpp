@@ -6,7 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "inbox/actors/metrics.hpp"
+#include "inbox/monitor/metrics.hpp"
 #include "inbox/statements/dialect.hpp"
 
 namespace inbox::actors {

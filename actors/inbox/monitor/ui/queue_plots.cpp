@@ -1,4 +1,4 @@
-#include "inbox/actors/ui/queue_plots.hpp"
+#include "inbox/monitor/ui/queue_plots.hpp"
 
 #include "inbox/actors/pass_time.hpp"
 #include "inbox/admin/pause.hpp"

@@ -1,4 +1,4 @@
-#include "inbox/actors/ui/page_access.hpp"
+#include "inbox/monitor/ui/page_access.hpp"
 
 #include <array>
 #include <cstdint>

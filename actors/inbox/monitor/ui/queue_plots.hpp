@@ -6,10 +6,10 @@
 #include <thread>
 #include <vector>
 
-#include "inbox/actors/looks/look_loop.hpp"
-#include "inbox/actors/looks/queue_look.hpp"
-#include "inbox/actors/looks/shown_queue.hpp"
 #include "inbox/admin/control_reader.hpp"
+#include "inbox/monitor/looks/look_loop.hpp"
+#include "inbox/monitor/looks/queue_look.hpp"
+#include "inbox/monitor/looks/shown_queue.hpp"
 
 namespace inbox::actors {
 

@@ -4,8 +4,8 @@
 #include <mutex>
 #include <stop_token>
 
-#include "inbox/actors/looks/queue_look.hpp"
-#include "inbox/actors/looks/shown_queue.hpp"
+#include "inbox/monitor/looks/queue_look.hpp"
+#include "inbox/monitor/looks/shown_queue.hpp"
 
 namespace inbox::actors {
 

@@ -6,11 +6,11 @@
 #include <optional>
 #include <string>
 
-#include "inbox/actors/looks/look_loop.hpp"
-#include "inbox/actors/looks/queue_look.hpp"
-#include "inbox/actors/looks/shown_queue.hpp"
 #include "inbox/actors/service/service_table.hpp"
 #include "inbox/admin/record_counts.hpp"
+#include "inbox/monitor/looks/look_loop.hpp"
+#include "inbox/monitor/looks/queue_look.hpp"
+#include "inbox/monitor/looks/shown_queue.hpp"
 
 namespace inbox::actors {
 

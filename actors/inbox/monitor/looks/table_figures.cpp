@@ -1,4 +1,4 @@
-#include "inbox/actors/looks/table_figures.hpp"
+#include "inbox/monitor/looks/table_figures.hpp"
 
 #include "inbox/values/utf8.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "inbox/actors/looks/queue_look.hpp"
+#include "inbox/monitor/looks/queue_look.hpp"
 #include "inbox/table/table.hpp"
 
 namespace inbox::actors {

@@ -1,4 +1,4 @@
-#include "inbox/actors/ui/row_history.hpp"
+#include "inbox/monitor/ui/row_history.hpp"
 
 namespace inbox::actors {
 

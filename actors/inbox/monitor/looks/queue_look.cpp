@@ -1,4 +1,4 @@
-#include "inbox/actors/looks/queue_look.hpp"
+#include "inbox/monitor/looks/queue_look.hpp"
 
 #include <algorithm>
 #include <cmath>

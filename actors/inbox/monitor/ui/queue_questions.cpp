@@ -1,9 +1,9 @@
-#include "inbox/actors/ui/queue_questions.hpp"
+#include "inbox/monitor/ui/queue_questions.hpp"
 
-#include "inbox/actors/ui/row_history.hpp"
-#include "inbox/actors/ui/time_limit.hpp"
 #include "inbox/admin/ids.hpp"
 #include "inbox/admin/mend.hpp"
+#include "inbox/monitor/ui/row_history.hpp"
+#include "inbox/monitor/ui/time_limit.hpp"
 #include "inbox/statements/announcement.hpp"
 #include "inbox/values/in_words.hpp"
 #include "inbox/values/utf8.hpp"
