@@ -14,7 +14,6 @@ inbox_library(actors
     inbox/actors/locks/session_threads.cpp
     inbox/actors/locks/session_work.cpp
     inbox/actors/message.cpp
-    inbox/monitor/metrics.cpp
     inbox/actors/notify/announcer.cpp
     inbox/actors/notify/listener.cpp
     inbox/actors/notify/lookout.cpp
@@ -64,7 +63,7 @@ inbox_library(actors
     inbox/actors/counters.hpp
     inbox/actors/inspected.hpp
     inbox/actors/message.hpp
-    inbox/monitor/metrics.hpp
+    inbox/actors/metrics.hpp
     inbox/actors/outbox.hpp
     inbox/actors/remote_workers.hpp
     inbox/actors/service.hpp
@@ -90,6 +89,10 @@ inbox_library(testing
     inbox/testing/deliver.hpp
     inbox/testing/test_service.hpp
   PUBLIC inbox::actors)
+
+# Metrics as text need no HTTP server, so inbox::actors provides them.
+target_sources(inbox_actors PRIVATE inbox/monitor/metrics.cpp
+  PUBLIC FILE_SET HEADERS FILES inbox/monitor/metrics.hpp)
 
 # Figures, health and a page to look at, over HTTP
 if(INBOX_MONITOR)
@@ -119,6 +122,8 @@ if(INBOX_MONITOR)
       inbox/monitor/web_server.cpp
       "${CMAKE_CURRENT_BINARY_DIR}/page.cpp"
     HEADERS
+      inbox/actors/monitor.hpp
+      inbox/actors/ui.hpp
       inbox/monitor/monitor.hpp
       inbox/monitor/ui.hpp
     PUBLIC inbox::actors

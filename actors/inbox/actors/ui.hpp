@@ -1,0 +1,5 @@
+#pragma once
+
+// The include path of earlier releases.
+
+#include "inbox/monitor/ui.hpp"
