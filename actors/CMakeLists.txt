@@ -65,8 +65,10 @@ inbox_library(actors
     inbox/actors/message.hpp
     inbox/actors/metrics.hpp
     inbox/actors/outbox.hpp
+    inbox/actors/outbox/relay.hpp
     inbox/actors/remote_workers.hpp
     inbox/actors/service.hpp
+    inbox/actors/service/signal_watch.hpp
     inbox/actors/service_settings.hpp
     inbox/actors/service_snapshot.hpp
     inbox/actors/spawn_service.hpp
@@ -111,7 +113,6 @@ if(INBOX_MONITOR)
     SOURCES
       inbox/monitor/looks/look_loop.cpp
       inbox/monitor/looks/queue_look.cpp
-      inbox/monitor/looks/shown_queue.cpp
       inbox/monitor/looks/table_figures.cpp
       inbox/monitor/monitor.cpp
       inbox/monitor/ui.cpp

@@ -2,7 +2,6 @@
 inbox_library(sql
   SOURCES
     inbox/sql/answers.cpp
-    inbox/sql/bindings.cpp
     inbox/sql/build.cpp
     inbox/sql/called_trip.cpp
     inbox/sql/claims.cpp
@@ -192,7 +191,6 @@ inbox_library(any
     inbox/any/by_url.cpp
     inbox/any/check_statements.cpp
     inbox/any/doctor.cpp
-    inbox/any/inspect.cpp
     inbox/any/saved_tables.cpp
   HEADERS
     inbox/any/by_url.hpp

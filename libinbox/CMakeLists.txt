@@ -1,15 +1,22 @@
 inbox_library(core
   SOURCES
+    inbox/admin/admin.cpp
     inbox/admin/cancel.cpp
+    inbox/admin/changes.cpp
+    inbox/admin/control.cpp
     inbox/admin/control_reader.cpp
     inbox/admin/control_table.cpp
     inbox/admin/copied_columns.cpp
     inbox/admin/dead_letters.cpp
+    inbox/admin/diagnosis.cpp
+    inbox/admin/doctor.cpp
     inbox/admin/ids.cpp
+    inbox/admin/jobs.cpp
     inbox/admin/mend.cpp
     inbox/admin/mender.cpp
     inbox/admin/pause.cpp
     inbox/admin/record_counts.cpp
+    inbox/admin/records.cpp
     inbox/admin/slot_line.cpp
     inbox/asyncapi.cpp
     inbox/checks/claim_index.cpp
@@ -52,6 +59,7 @@ inbox_library(core
     inbox/settings/section.cpp
     inbox/settings/tree.cpp
     inbox/statements/announcement.cpp
+    inbox/statements/bindings.cpp
     inbox/statements/dialect.cpp
     inbox/statements/fetched_rows.cpp
     inbox/statements/insertion.cpp
@@ -68,6 +76,7 @@ inbox_library(core
     inbox/table/table.cpp
     inbox/table/table_name.cpp
     inbox/values/error.cpp
+    inbox/values/escape.cpp
     inbox/values/fault_point.cpp
     inbox/values/headers.cpp
     inbox/values/hex.cpp
@@ -79,6 +88,11 @@ inbox_library(core
     inbox/values/utf8.cpp
     inbox/values/value.cpp
   HEADERS
+    inbox/admin.hpp
+    inbox/admin/admin.hpp
+    inbox/admin/options.hpp
+    inbox/admin/record_counts.hpp
+    inbox/admin/results.hpp
     inbox/asyncapi.hpp
     inbox/checks/redrive.hpp
     inbox/delivery/argument.hpp
@@ -145,13 +159,17 @@ inbox_library(core
     inbox/table/table.hpp
     inbox/table/table_name.hpp
     inbox/values/error.hpp
+    inbox/values/escape.hpp
     inbox/values/headers.hpp
+    inbox/values/in_words.hpp
+    inbox/values/job_state.hpp
     inbox/values/log.hpp
     inbox/values/outcome.hpp
     inbox/values/outgoing.hpp
     inbox/values/row.hpp
     inbox/values/time.hpp
     inbox/values/type_name.hpp
+    inbox/values/utf8.hpp
     inbox/values/value.hpp
     inbox/version.hpp
   PUBLIC nlohmann_json::nlohmann_json tl::expected

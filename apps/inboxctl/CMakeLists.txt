@@ -17,11 +17,9 @@ add_library(inboxctl_parts STATIC
   command_line.cpp
   commands/asyncapi.cpp
   commands/cancel.cpp
-  commands/cancelling.cpp
   commands/check.cpp
   commands/counting.cpp
   commands/ddl.cpp
-  commands/dead_letters.cpp
   commands/doctor.cpp
   commands/enqueue.cpp
   commands/left_records.cpp
@@ -45,12 +43,10 @@ add_library(inboxctl_parts STATIC
   commands/serving.cpp
   commands/statements.cpp
   commands/show.cpp
-  commands/standstill.cpp
   commands/stats.cpp
   commands/top.cpp
   completion.cpp
   duration_option.cpp
-  inspector.cpp
   json_text.cpp
   line_writer.cpp
   manual.cpp
@@ -70,7 +66,6 @@ add_library(inboxctl_parts STATIC
   program/spawn.cpp
   program/spawner.cpp
   progress.cpp
-  record_book.cpp
   reporter.cpp
   secrets.cpp
   text_table.cpp

@@ -5,7 +5,6 @@
 
 #include <nlohmann/json.hpp>
 
-#include "inbox/admin/ids.hpp"
 #include "inbox/values/row.hpp"
 
 namespace inboxctl {

@@ -2,8 +2,7 @@
 
 #include <cstdint>
 
-#include "inbox/values/hex.hpp"
-#include "inbox/values/utf8.hpp"
+#include "inbox/values/escape.hpp"
 
 namespace inboxctl {
 
@@ -34,19 +33,7 @@ std::string base64(std::string_view octets) {
 }
 
 std::string printable(std::string_view text) {
-  std::string out;
-  out.reserve(text.size());
-  while (!text.empty()) {
-    const auto length = inbox::utf8_length(text);
-    const auto lead = octet_at(text, 0);
-    const bool control = (lead < 0x20 && lead != '\t') || lead == 0x7f;
-    if (length == 0 || control)
-      out += "\\x" + inbox::to_hex(text.substr(0, 1));
-    else
-      out.append(text, 0, length);
-    text.remove_prefix(length == 0 ? 1 : length);
-  }
-  return out;
+  return inbox::escape_controls(text);
 }
 
 } // namespace inboxctl

@@ -6,7 +6,6 @@
 #include <fmt/ranges.h>
 
 #include "inbox/any/by_url.hpp"
-#include "inbox/statements/announcement.hpp"
 
 namespace inboxctl {
 
@@ -126,15 +125,22 @@ expected<workspace> open_workspace(const surroundings& with,
   if (!pool)
     return tl::unexpected{std::move(pool.error())};
   work.pool = std::move(*pool);
+  work.log = with.tell.sink();
   return work;
 }
 
-expected<std::unique_ptr<inbox::connection>>
-connect(const inbox::database& to) {
-  auto opened = to.connect();
-  if (auto facts = opened->open(); !facts)
-    return tl::unexpected{std::move(facts.error())};
-  return opened;
+inbox::admin admin_of(const workspace& work) {
+  inbox::admin_settings settings{.log = work.log};
+  for (const auto& q : work.config.queues)
+    settings.queues.push_back(q.queue);
+  for (const auto& o : work.config.outboxes)
+    settings.outboxes.push_back(o.records.queue);
+  return inbox::admin{work.pool, std::move(settings)};
+}
+
+expected<inbox::admin> open_admin(const workspace& work) {
+  auto admin = admin_of(work);
+  return admin.connect().map([&] { return std::move(admin); });
 }
 
 inbox::failure explain(const inbox::failure& why,
@@ -156,16 +162,21 @@ inbox::failure explain(const inbox::failure& why,
            : line;
 }
 
-void announce(inbox::connection& on, const workspace& work,
-              const inbox::table& of, const std::string& group,
-              const reporter& tell) {
-  if (!work.pool.listen_notify)
-    return;
-  const auto told = inbox::announce(on, work.database().speaks(), of, {group});
-  if (!told)
-    tell.log({inbox::log_level::warning,
-              "the rows were not announced; the poll finds them",
-              {{"error", told.error().to_string()}}});
+void warn_of_stranger(const workspace& work, const inbox::table& in,
+                      const std::string& group) {
+  const auto uses_it = [&](const inbox::queue_settings& q) {
+    return q.queue.description.name() == in.name()
+           && (q.queue.group() == group
+               || q.queue.dead_letter_group() == group);
+  };
+  if (std::ranges::none_of(work.config.queues, uses_it))
+    work.log({inbox::log_level::warning,
+              "no queue described here takes rows of this group",
+              {{"group", group}}});
+}
+
+std::string records_in_words(std::uint64_t count) {
+  return std::to_string(count) + (count == 1 ? " record" : " records");
 }
 
 } // namespace inboxctl

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
+#include "inbox/admin.hpp"
 #include "inbox/settings.hpp"
-#include "inbox/statements/driver.hpp"
 
 #include "command.hpp"
 
@@ -23,6 +23,7 @@ struct workspace {
   std::vector<inbox::record_settings> outboxes;
   std::vector<inbox::scheduled_rows> schedules; ///< of these queues
   inbox::pool pool;
+  inbox::log_sink log{};
 
   const inbox::database& database() const { return **pool.to; }
 };
@@ -41,9 +42,11 @@ inbox::expected<inbox::pool> find_database(const inbox::configuration& config,
                                            const surroundings& with,
                                            inbox::session_settings bounds = {});
 
-/// A connection that has logged in.
-inbox::expected<std::unique_ptr<inbox::connection>>
-connect(const inbox::database& to);
+/// The admin API over the workspace's database; it has not connected yet.
+inbox::admin admin_of(const workspace& work);
+
+/// The same, connected.
+inbox::expected<inbox::admin> open_admin(const workspace& work);
 
 /// The same failure as one readable line: without a statement's whole text,
 /// and with what to do where the table is not as it is described.
@@ -52,10 +55,25 @@ inbox::failure explain(const inbox::failure& why,
                        const inbox::subscription& queue,
                        std::string_view section = "queue");
 
-/// Tells those who listen of rows that are back. What goes wrong here costs
-/// time alone, since the poll finds them.
-void announce(inbox::connection& on, const workspace& work,
-              const inbox::table& of, const std::string& group,
-              const reporter& tell);
+/// `explain` for `map_error`.
+inline auto explaining(const inbox::subscription& queue,
+                       std::string_view section = "queue") {
+  return [&queue, section](const inbox::failure& why) {
+    return explain(why, queue, section);
+  };
+}
+
+/// Warns if no queue of the configuration reads that group, as after a typo.
+void warn_of_stranger(const workspace& work, const inbox::table& in,
+                      const std::string& group);
+
+/// Ids from the command line, as the admin API takes them.
+inline std::vector<inbox::value>
+ids_given(const std::vector<std::string>& ids) {
+  return {ids.begin(), ids.end()};
+}
+
+/// "2 records", "1 record".
+std::string records_in_words(std::uint64_t count);
 
 } // namespace inboxctl

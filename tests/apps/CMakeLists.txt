@@ -56,3 +56,17 @@ if(TARGET inboxctl)
     "$<TARGET_FILE_DIR:inboxctl>/inboxctl.1")
   set_tests_properties(completion manual_page PROPERTIES LABELS apps TIMEOUT 120)
 endif()
+
+if(TARGET inboxctl)
+  add_test(NAME inboxctl_sources COMMAND ${CMAKE_COMMAND}
+    -DSOURCE=${PROJECT_SOURCE_DIR}
+    -DHEADERS=${PROJECT_BINARY_DIR}/tests/checks/installed_headers
+    -P ${CMAKE_CURRENT_SOURCE_DIR}/inboxctl_sources.cmake)
+  set_tests_properties(inboxctl_sources PROPERTIES LABELS apps TIMEOUT 60)
+endif()
+
+if(TARGET 16_admin)
+  add_test(NAME admin_demo COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/admin_demo.sh"
+    "${PROJECT_SOURCE_DIR}" "$<TARGET_FILE:16_admin>")
+  set_tests_properties(admin_demo PROPERTIES LABELS apps TIMEOUT 60)
+endif()

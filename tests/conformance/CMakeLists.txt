@@ -3,6 +3,7 @@
 if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
   inbox_suites(conformance
     SOURCES
+      admin_test.cpp
       advisory_takes_test.cpp
       advisory_test.cpp
       batches_test.cpp

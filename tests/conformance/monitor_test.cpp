@@ -109,7 +109,7 @@ CONFORMANCE("C-235", "who counts the rows of a key does not change their order")
   const actors::shown_queue shown{queue, unbox(ada.speaks().look(queue))};
   unbox(ada.on().begin()); // so that the moment of a look lasts
   for (const auto& [what, take] : actors::queue_look::questions(shown.by))
-    unbox(actors::ask(ada.on(), shown, *what));
+    unbox(execute(ada.on(), *what, queue));
   s.serve(queue, ack());
   INBOX_UNTIL(s, s.seen.size() > 0);
   unbox(ada.on().commit());

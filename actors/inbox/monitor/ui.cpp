@@ -79,6 +79,9 @@ public:
     answers.set_exception_handler([](const auto&, auto& to, auto) {
       tell(to, 500, {{"error", "this could not be answered"}});
     });
+    server_.repeat(200ms, [this] { questions_.check_deadline(); });
+    if (how_.figures)
+      server_.repeat(2s, [this] { history_.ask_services(); });
     show_page();
     answer_questions();
   }

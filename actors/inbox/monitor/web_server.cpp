@@ -2,9 +2,50 @@
 
 namespace inbox::actors {
 
+/// httplib's thread pool. The listening thread calls it for each connection and
+/// while it is idle, and so starts the jobs that are due.
+class web_server::task_queue final : public httplib::TaskQueue {
+  using task = std::function<void()>;
+  /// `void` or `bool`, depending on httplib's version.
+  using result = decltype(std::declval<TaskQueue&>().enqueue(task{}));
+
+public:
+  task_queue(std::size_t threads, std::list<timer>& timers)
+    : timers_{timers}, pool_{threads + timers.size()} {}
+
+  result enqueue(task next) override {
+    on_idle();
+    return pool_.enqueue(std::move(next));
+  }
+
+  void shutdown() override { pool_.shutdown(); }
+
+  void on_idle() override {
+    for (auto& t : timers_)
+      if (t.due.load() <= std::chrono::steady_clock::now()) {
+        t.due = instant::max();
+        pool_.enqueue([&t] {
+          t.job();
+          t.due = std::chrono::steady_clock::now() + t.period;
+        });
+      }
+  }
+
+private:
+  std::list<timer>& timers_;
+  httplib::ThreadPool pool_;
+};
+
+void web_server::repeat(duration period, std::function<void()> job) {
+  auto& added = timers_.emplace_back();
+  added.period = period;
+  added.job = std::move(job);
+  server_.set_idle_interval(0, 250'000);
+}
+
 web_server::web_server(std::size_t threads) {
-  server_.new_task_queue = [threads] {
-    return new httplib::ThreadPool{threads};
+  server_.new_task_queue = [this, threads] {
+    return new task_queue{threads, timers_};
   };
   // By default it would share its port with whoever else wants it.
   server_.set_socket_options([](auto socket) {

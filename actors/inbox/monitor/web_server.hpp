@@ -1,6 +1,7 @@
 #pragma once
 
 #include <atomic>
+#include <list>
 #include <string>
 #include <string_view>
 #include <thread>
@@ -8,6 +9,7 @@
 #include <httplib.h>
 
 #include "inbox/values/error.hpp"
+#include "inbox/values/time.hpp"
 
 namespace inbox::actors {
 
@@ -23,6 +25,10 @@ public:
   /// What it answers. @pre it does not listen yet.
   httplib::Server& answers() noexcept { return server_; }
 
+  /// Runs `job` about that often on the server's threads, never twice at once.
+  /// @pre it does not listen yet.
+  void repeat(duration period, std::function<void()> job);
+
   /// @param who listens, for the message.
   /// @param port 0 for any free one.
   /// @returns `errc::invalid_setting` when the address cannot be bound.
@@ -35,6 +41,14 @@ public:
   }
 
 private:
+  class task_queue;
+  struct timer {
+    duration period;
+    std::function<void()> job;
+    std::atomic<instant> due{}; ///< the maximum while the job runs
+  };
+
+  std::list<timer> timers_;
   httplib::Server server_;
   std::thread thread_;
   std::atomic<bool> has_ended_{false};

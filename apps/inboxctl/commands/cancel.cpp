@@ -5,11 +5,13 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "inbox/admin/ids.hpp"
+#include "inbox/actors/service/signal_watch.hpp"
 
-#include "commands/cancelling.hpp"
 #include "duration_option.hpp"
 #include "json_text.hpp"
+#include "progress.hpp"
+#include "who.hpp"
+#include "workspace.hpp"
 
 namespace inboxctl {
 
@@ -33,18 +35,67 @@ struct cancel_options {
   bool dry_run = false;
 };
 
+/// A row and its state as `list` names it, or else "ended", "due" (ready or in
+/// work), "unknown" or "untouched" (the command was interrupted first).
+struct row_found {
+  inbox::value id;
+  std::string state;
+};
+
+/// Reads the states of the rows and changes nothing.
+expected<std::vector<row_found>>
+find_rows(inbox::admin& admin, const inbox::subscription& queue,
+          const std::vector<inbox::value>& ids) {
+  using enum inbox::job_state;
+  std::vector<row_found> rows;
+  for (const auto& id : ids) {
+    auto alone = queue;
+    alone.description = queue.description.with_row_alone(id);
+    const auto page = admin.list(alone, {.limit = 1});
+    if (!page)
+      return tl::unexpected{page.error()};
+    const auto state = page->jobs.empty() ? processed : page->jobs[0].state;
+    rows.push_back({id, state == processed ? "unknown"
+                        : state == ready && page->hides_work
+                          ? "due"
+                          : std::string{to_string(state)}});
+  }
+  return rows;
+}
+
+expected<std::vector<row_found>>
+cancel_rows(inbox::admin& admin, const inbox::subscription& queue,
+            const std::vector<inbox::value>& ids, inbox::duration wait,
+            const reporter& tell) {
+  constexpr const char* names[] = {"ended", "in-work", "unknown", "untouched"};
+  std::stop_source stop;
+  const inbox::actors::signal_watch signals{
+    [&stop](int) { stop.request_stop(); }};
+  progress bar{tell, "rows cancelled", ids.size()};
+  return admin
+    .cancel(queue, ids,
+            {wait, who_asks(), stop.get_token(),
+             [&bar](std::uint64_t done) { bar.at(done); }})
+    .map([&](const std::vector<inbox::cancel_state>& states) {
+      std::vector<row_found> rows;
+      for (std::size_t at = 0; at < ids.size(); ++at)
+        rows.push_back({ids[at], names[static_cast<std::size_t>(states[at])]});
+      return rows;
+    });
+}
+
 expected<std::vector<row_found>>
 cancel(const cancel_options& how, const workspace& work, const reporter& tell) {
-  auto on = connect(work.database());
-  if (!on)
-    return tl::unexpected{std::move(on.error())};
+  auto admin = open_admin(work);
+  if (!admin)
+    return tl::unexpected{admin.error()};
   const auto& queue = work.queues.front().queue;
-  return read_ids(how.ids, **on, queue)
+  return admin->parse_ids(queue, ids_given(how.ids))
     .and_then([&](const std::vector<inbox::value>& ids) {
-      return how.dry_run ? find_rows(work, **on, ids)
-                         : cancel_rows(work, **on, ids, how.wait, tell);
+      return how.dry_run ? find_rows(*admin, queue, ids)
+                         : cancel_rows(*admin, queue, ids, how.wait, tell);
     })
-    .map_error([&](const inbox::failure& why) { return explain(why, queue); });
+    .map_error(explaining(queue));
 }
 
 void print_json(const cancel_options& how, const std::vector<row_found>& rows) {
@@ -60,7 +111,7 @@ void print_text(const cancel_options& how, const std::vector<row_found>& rows) {
     const auto id = id_text(r.id);
     if (r.state == "ended")
       std::cout << "cancelled " << id << '\n';
-    else if (how.dry_run && r.is_in_work())
+    else if (how.dry_run && r.state == "in-work")
       std::cout
         << id
         << " is in work: its handler would be told to end, or never begin\n";

@@ -4,16 +4,16 @@
 
 #include <fmt/format.h>
 
-#include "inbox/admin/pause.hpp"
 #include "inbox/values/in_words.hpp"
 
 namespace inboxctl {
 
 using inbox::expected;
+using inbox::job_state;
 
 namespace {
 
-json attempts_json(const queue_counts& counts) {
+json attempts_json(const inbox::queue_stats& counts) {
   auto object = json::object();
   for (const auto& [attempt, count] : counts.attempts)
     object[attempt] = count;
@@ -21,7 +21,7 @@ json attempts_json(const queue_counts& counts) {
 }
 
 /// "1:20 2:3", the attempts and how many rows are at each.
-std::string histogram(const queue_counts& counts) {
+std::string histogram(const inbox::queue_stats& counts) {
   std::string text;
   for (const auto& [attempt, count] : counts.attempts)
     text += fmt::format("{}{}:{}", text.empty() ? "" : " ", attempt, count);
@@ -31,27 +31,24 @@ std::string histogram(const queue_counts& counts) {
 } // namespace
 
 expected<all_counted> count_all(const workspace& work) {
-  auto through = connect(work.database());
-  if (!through)
-    return tl::unexpected{std::move(through.error())};
+  auto admin = open_admin(work);
+  if (!admin)
+    return tl::unexpected{admin.error()};
   all_counted all;
   for (const auto& q : work.queues) {
-    auto counts = inspector::make(work.database().speaks(), q.queue)
-                    .and_then(
-                      [&](const inspector& in) { return in.count(**through); });
+    auto counts = admin->stats(q.queue).map_error(explaining(q.queue));
     if (!counts) {
       all.failures.push_back(std::move(counts.error()));
       continue;
     }
     // Who may count need not be allowed to read who paused.
-    const auto paused = inbox::paused_since(**through, work.database().speaks(),
-                                            q.queue);
+    const auto paused = admin->paused_since(q.queue);
     all.queues.push_back(
       {q.queue.name, std::move(*counts), paused && paused->has_value()});
   }
   for (const auto& o : work.outboxes) {
     const auto& of = o.records.queue;
-    auto counts = record_book{work.database().speaks(), of}.count(**through);
+    auto counts = admin->record_stats(of).map_error(explaining(of, "outbox"));
     if (counts)
       all.outboxes.push_back({of.name, *counts});
     else
@@ -84,11 +81,11 @@ json queues_json(const std::vector<counted>& all) {
   for (const auto& c : all) {
     queues.push_back(
       {{"queue", c.queue},
-       {"ready", c.of(row_state::ready)},
-       {"delayed", c.of(row_state::delayed)},
-       {"in_work", c.of(row_state::in_work)},
-       {"processed", c.of(row_state::processed)},
-       {"dead", c.counts.dead},
+       {"ready", c.counts.count(job_state::ready)},
+       {"delayed", c.counts.count(job_state::delayed)},
+       {"in_work", c.counts.count(job_state::in_work)},
+       {"processed", c.counts.count(job_state::processed)},
+       {"dead", c.counts.count(job_state::dead)},
        {"oldest_ready_seconds", seconds_json(c.counts.oldest_ready_seconds)},
        {"attempts", attempts_json(c.counts)}});
     if (c.is_paused)
@@ -104,11 +101,11 @@ queue_lines(const std::vector<counted>& all) {
                                                "oldest ready", "attempts"}};
   for (const auto& c : all)
     lines.push_back({c.queue + (c.is_paused ? " (paused)" : ""),
-                     std::to_string(c.of(row_state::ready)),
-                     std::to_string(c.of(row_state::delayed)),
-                     std::to_string(c.of(row_state::in_work)),
-                     std::to_string(c.of(row_state::processed)),
-                     std::to_string(c.counts.dead),
+                     std::to_string(c.counts.count(job_state::ready)),
+                     std::to_string(c.counts.count(job_state::delayed)),
+                     std::to_string(c.counts.count(job_state::in_work)),
+                     std::to_string(c.counts.count(job_state::processed)),
+                     std::to_string(c.counts.count(job_state::dead)),
                      age_of(c.counts.oldest_ready_seconds),
                      histogram(c.counts)});
   return lines;

@@ -3,9 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "inspector.hpp"
 #include "json_text.hpp"
-#include "record_book.hpp"
 #include "workspace.hpp"
 
 namespace inboxctl {
@@ -13,13 +11,8 @@ namespace inboxctl {
 /// What a queue holds, by name.
 struct counted {
   std::string queue;
-  queue_counts counts;
+  inbox::queue_stats counts;
   bool is_paused = false;
-
-  std::uint64_t of(row_state state) const {
-    const auto at = counts.rows.find(state);
-    return at == counts.rows.end() ? 0 : at->second;
-  }
 };
 
 /// What an outbox holds.

@@ -2,8 +2,6 @@
 
 #include <CLI/CLI.hpp>
 
-#include "inbox/admin/control_table.hpp"
-
 #include "json_text.hpp"
 #include "workspace.hpp"
 
@@ -24,17 +22,14 @@ struct written {
 
 expected<written> write_ddl(const workspace& work,
                             const inbox::subscription& of, bool is_outbox) {
-  const auto& speaks = work.database().speaks();
-  return speaks.ddl(of).map([&](std::string text) {
-    if (work.pool.listen_notify)
-      text += speaks.announcing_trigger(of.description);
-    const auto is_into = [&](const auto& s) {
-      return s.message.name == of.name;
-    };
-    if (!is_outbox && std::ranges::any_of(work.schedules, is_into))
-      text += inbox::control_table{speaks, of.description.name()}.ddl() + "\n";
-    return written{of.name, std::move(text), is_outbox};
-  });
+  const auto is_into = [&](const auto& s) { return s.message.name == of.name; };
+  const bool has_schedule = !is_outbox
+                            && std::ranges::any_of(work.schedules, is_into);
+  return inbox::admin{work.pool}
+    .ddl(of, has_schedule)
+    .map([&](std::string text) {
+      return written{of.name, std::move(text), is_outbox};
+    });
 }
 
 expected<std::vector<written>> write_all(const workspace& work) {

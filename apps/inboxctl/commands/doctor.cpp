@@ -2,19 +2,11 @@
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
-#include "inbox/any/doctor.hpp"
-#include "inbox/checks/idle_workers.hpp"
-
-#include "commands/dead_letters.hpp"
 #include "commands/relay_checks.hpp"
 #include "commands/served_queues.hpp"
-#include "commands/standstill.hpp"
 #include "json_text.hpp"
-#include "octets.hpp"
 #include "program/find.hpp"
-#include "record_book.hpp"
 #include "workspace.hpp"
 
 namespace inboxctl {
@@ -36,151 +28,103 @@ struct examined {
   bool is_outbox = false;
 };
 
-/// What no database can mend is the description's own fault.
-expected<findings> examine(const workspace& work,
-                           const inbox::subscription& queue) {
-  const auto built = work.database().speaks().build(queue);
-  if (!built && to_exit_code(built.error().code()) == exit_code::refused)
-    return tl::unexpected{explain(built.error(), queue)};
-  return inbox::any::diagnose(work.database(), queue).map([&](auto found) {
-    if (auto note = inbox::find_idle_workers(queue, work.pool))
-      found.push_back({"sessions", finding::level::advice, std::move(*note)});
-    return found;
-  });
+/// Whether a locked table kept the doctor from checking anything else.
+bool is_locked(const findings& found) {
+  return found.size() == 1 && found.front().check == "locked";
 }
 
-/// What people do not see of records without these columns.
-void advise_columns(const inbox::table& of, findings& into) {
-  using inbox::column_role;
-  const auto advise = [&](column_role role, const char* unseen) {
-    const std::string name{to_string(role)};
-    if (!of.has(role))
-      into.push_back({name, finding::level::advice,
-                      "without " + name + " nobody can see " + unseen,
-                      "add a column for it, and name it beside the others"});
-  };
-  advise(column_role::last_error, "why a record waits");
-  advise(column_role::created_at, "how old a record is");
-}
-
-/// Whether a section is about the records of that name.
-bool is_described(const inbox::configuration& config,
-                  const inbox::table_name& in, const std::string& name) {
-  return std::ranges::any_of(
-    config.outboxes, [&](const inbox::record_settings& o) {
-      const auto& of = o.records.queue;
-      return of.description.name() == in && of.name == name;
-    });
-}
-
-/// Whether no outbox before this one has the same table.
-bool is_first_of_table(const workspace& work,
-                       const inbox::subscription& records) {
-  const auto first = std::ranges::find_if(
-    work.outboxes, [&](const inbox::record_settings& o) {
-      return o.records.queue.description.name() == records.description.name();
-    });
-  return &first->records.queue == &records;
-}
-
-/// Records that wait for ever since their name is misspelt, say. A table that
-/// cannot be read is another finding.
-void find_strangers(const workspace& work, const inbox::subscription& records,
-                    findings& into) {
-  const auto& in = records.description.name();
-  const auto on = connect(work.database());
-  const auto names
-    = on ? record_book{work.database().speaks(), records}.count_names(**on)
-         : tl::unexpected{on.error()};
-  if (!names)
-    return;
-  constexpr std::size_t most_shown = 5;
-  std::uint64_t count = 0;
-  std::vector<std::string> strange;
-  for (const auto& [name, waiting] : *names)
-    if (!is_described(work.config, in, name)) {
-      count += waiting;
-      strange.push_back("\"" + printable(name) + "\"");
-    }
-  if (strange.size() > most_shown) {
-    strange.resize(most_shown);
-    strange.emplace_back("...");
-  }
-  if (count > 0)
-    into.push_back({"names", finding::level::advice,
-                    fmt::format("{} in {} {} that no [outbox.NAME] sends: {}",
-                                records_in_words(count), in.qualified(),
-                                count == 1 ? "has a name" : "have names",
-                                fmt::join(strange, ", "))});
-}
-
-/// An outbox is examined as the queue that relay makes of it.
-expected<findings> examine_outbox(const workspace& work,
-                                  const inbox::record_settings& of,
-                                  const reporter& tell) {
-  const auto& records = of.records.queue;
+/// A queue without a program gets one from the command line of `serve`.
+findings check_exec(const workspace& work, const inbox::queue_settings& of) {
   findings all;
-  if (const auto good = check_outbox(work, of, tell); !good)
-    all.push_back({"relay", finding::level::fault, good.error().message()});
-  const auto built = work.database().speaks().build(records);
-  if (built || built.error().code() != inbox::errc::unsupported_form) {
-    auto found = examine(work, records);
-    if (!found)
-      return found;
-    std::ranges::move(*found, std::back_inserter(all));
-  }
-  advise_columns(records.description, all);
-  if (is_first_of_table(work, records))
-    find_strangers(work, records, all);
+  if (of.exec.empty())
+    return all;
+  if (const auto found = find_program(of.exec, work.config.folder()); !found)
+    all.push_back({"program", finding::level::fault, found.error().message(),
+                   "mend exec in the configuration"});
+  if (const auto whole = check_helpers(); !whole)
+    all.push_back({"program", finding::level::fault, whole.error().message(),
+                   "install all programs of the package in one folder"});
   return all;
 }
 
-/// Without a program `serve` wants one on its line.
-void find_program_fault(const workspace& work, const inbox::queue_settings& of,
-                        findings& into) {
-  if (of.exec.empty())
-    return;
-  if (const auto found = find_program(of.exec, work.config.folder()); !found)
-    into.push_back({"program", finding::level::fault, found.error().message(),
-                    "mend exec in the configuration"});
-  if (const auto whole = check_helpers(); !whole)
-    into.push_back({"program", finding::level::fault, whole.error().message(),
-                    "install all programs of the package in one folder"});
-}
+/// Adds what the configuration gets wrong to the library's findings.
+class examiner {
+public:
+  examiner(const workspace& work, const surroundings& with)
+    : work_{work}, tell_{with.tell} {
+    using namespace std::chrono_literals;
+    if (const auto hasty = find_database(
+          work.config, with, {.statement_timeout = 4s, .busy_timeout = 3s}))
+      options_.lock_probe = *hasty->to;
+  }
 
-expected<findings> examine_queue(const workspace& work,
-                                 const inbox::queue_settings& of) {
-  return examine(work, of.queue).map([&](findings found) {
-    auto all = find_standstill(work, of.queue);
-    std::ranges::move(found, std::back_inserter(all));
-    find_program_fault(work, of, all);
-    if (const auto others = others_among_dead(work.config, of.queue))
-      all.push_back({"shared", finding::level::advice,
-                     "its dead letters lie among " + *others
-                       + ", and redrive and prune cannot tell them apart",
-                     "unless that is meant, give it a dead_letter of its own"});
-    return all;
-  });
-}
+  expected<void> add(const inbox::queue_settings& of) {
+    return check_description(of.queue, false)
+      .and_then([&] { return admin_.doctor(of.queue, options_); })
+      .map([&](findings found) {
+        if (!is_locked(found)) {
+          const auto more = check_exec(work_, of);
+          found.insert(std::ranges::find(found, "shared", &finding::check),
+                       more.begin(), more.end());
+        }
+        keep({&of.queue, std::move(found)});
+      });
+  }
+
+  expected<void> add(const inbox::record_settings& of) {
+    const auto& records = of.records.queue;
+    return check_description(records, true)
+      .and_then([&] { return admin_.doctor_outbox(records, options_); })
+      .map([&](findings found) {
+        const auto good = check_outbox(work_, of, tell_);
+        if (!good && !is_locked(found))
+          found.insert(found.begin(), {"relay", finding::level::fault,
+                                       good.error().message()});
+        keep({&records, std::move(found), true});
+      });
+  }
+
+  std::vector<examined> all;
+
+private:
+  /// What no database can fix is an error of the configuration.
+  expected<void> check_description(const inbox::subscription& queue,
+                                   bool is_outbox) const {
+    const auto built = work_.database().speaks().build(queue);
+    if (built || to_exit_code(built.error().code()) != exit_code::refused
+        || (is_outbox && built.error().code() == inbox::errc::unsupported_form))
+      return {};
+    return tl::unexpected{explain(built.error(), queue)};
+  }
+
+  /// Findings about a whole table are shown once, with its first queue.
+  void keep(examined next) {
+    const auto has_same_table = [&](const examined& e) {
+      return e.is_outbox == next.is_outbox
+             && e.queue->description.name() == next.queue->description.name();
+    };
+    if (std::ranges::any_of(all, has_same_table))
+      std::erase_if(next.found, [](const finding& f) {
+        return f.check == "groups" || f.check == "names";
+      });
+    all.push_back(std::move(next));
+  }
+
+  const workspace& work_;
+  const reporter& tell_;
+  inbox::admin admin_ = admin_of(work_);
+  inbox::doctor_options options_;
+};
 
 expected<std::vector<examined>> examine_all(const workspace& work,
                                             const surroundings& with) {
-  std::vector<examined> all;
-  for (const auto& q : work.queues) {
-    const auto lock = find_table_lock(work, q.queue, with);
-    auto found = lock ? findings{*lock} : examine_queue(work, q);
-    if (!found)
-      return tl::unexpected{std::move(found.error())};
-    all.push_back({&q.queue, std::move(*found)});
-  }
-  for (const auto& o : work.outboxes) {
-    const auto lock = find_table_lock(work, o.records.queue, with);
-    auto found = lock ? findings{*lock} : examine_outbox(work, o, with.tell);
-    if (!found)
-      return tl::unexpected{std::move(found.error())};
-    all.push_back({&o.records.queue, std::move(*found), true});
-  }
-  return all;
+  examiner doctor{work, with};
+  expected<void> done;
+  for (const auto& q : work.queues)
+    done = done.and_then([&] { return doctor.add(q); });
+  for (const auto& o : work.outboxes)
+    done = done.and_then([&] { return doctor.add(o); });
+  return done.map([&] { return std::move(doctor.all); });
 }
 
 bool is_healthy(const std::vector<examined>& all) {

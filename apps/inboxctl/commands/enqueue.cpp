@@ -4,9 +4,6 @@
 #include <CLI/CLI.hpp>
 
 #include "commands/new_row.hpp"
-#include "commands/standstill.hpp"
-#include "inbox/statements/announcement.hpp"
-#include "inbox/statements/insertion.hpp"
 #include "json_text.hpp"
 #include "progress.hpp"
 #include "whole_number.hpp"
@@ -94,76 +91,30 @@ struct written_rows {
   }
 };
 
-class enqueuing {
-public:
-  enqueuing(const reporter& tell, const inbox::dialect& speaks,
-            const inbox::subscription& queue, inbox::connection& to)
-    : tell_{tell},
-      speaks_{speaks},
-      queue_{queue},
-      to_{to},
-      groups_{queue.description} {}
-
-  /// Writes a row for each payload so many times: all, or none.
-  expected<written_rows> all(inbox::new_row row,
-                             const std::vector<std::string>& payloads,
-                             std::uint32_t times) {
-    auto done = to_.begin().and_then(
-      [&] { return write(row, payloads, times); });
-    if (!done) {
-      to_.roll_back();
-      return tl::unexpected{std::move(done.error())};
+/// Writes a row for each payload so many times: all, or none.
+expected<written_rows> write_rows(inbox::admin& admin,
+                                  const inbox::subscription& queue,
+                                  const enqueue_options& how,
+                                  const std::vector<std::string>& payloads,
+                                  const reporter& tell) {
+  const auto total = payloads.size() * how.count;
+  progress shown{tell, "rows", total};
+  auto row = row_of(how.row);
+  const auto now = inbox::host_now();
+  const auto put = [&](std::size_t at, inbox::row_values& to) {
+    shown.at(at);
+    row.payload = payloads[at % payloads.size()];
+    return put_values(queue, row, now, to);
+  };
+  return admin.enqueue(queue, {total, put}).map([](const auto& ids) {
+    written_rows rows;
+    for (const inbox::row_id& id : ids) {
+      rows.ids.push_back(cell_json(id));
+      rows.became.push_back(id.became);
     }
-    if (auto committed = to_.commit(); !committed)
-      return tl::unexpected{std::move(committed.error())};
-    return std::move(rows_);
-  }
-
-  /// The rows are committed: what goes wrong here costs time alone.
-  void announce() const {
-    const auto told = inbox::announce(to_, speaks_, queue_.description,
-                                      groups_.all());
-    if (!told)
-      tell_.log({inbox::log_level::warning,
-                 "the rows were not announced; the poll finds them",
-                 {{"error", told.error().to_string()}}});
-  }
-
-private:
-  expected<void> write(inbox::new_row& row,
-                       const std::vector<std::string>& payloads,
-                       std::uint32_t times) {
-    progress shown{tell_, "rows", payloads.size() * std::uint64_t{times}};
-    inbox::insertions gathered{speaks_, queue_.description,
-                               [&](const inbox::insertion& made) {
-                                 auto written = write(made);
-                                 shown.at(rows_.ids.size());
-                                 return written;
-                               }};
-    const auto now = inbox::host_now();
-    return gathered.add(groups_.noting(
-      {payloads.size() * times, [&](std::size_t at, inbox::row_values& to) {
-         row.payload = payloads[at % payloads.size()];
-         return put_values(queue_, row, now, to);
-       }}));
-  }
-
-  expected<void> write(const inbox::insertion& made) {
-    return run(to_, made).map([this](const std::vector<inbox::row_id>& ids) {
-      for (const auto& id : ids) {
-        rows_.ids.push_back(id.is_null() ? json(nullptr) : id_json(id));
-        rows_.became.push_back(id.became);
-      }
-    });
-  }
-
-  const reporter& tell_;
-  const inbox::dialect& speaks_;
-  const inbox::subscription& queue_;
-  inbox::connection& to_;
-  inbox::written_groups groups_;
-  written_rows rows_;
-};
+    return rows;
+  });
+}
 
 void print_line(const char* done, const std::string& queue,
                 const std::vector<json>& ids) {
@@ -208,22 +159,19 @@ expected<exit_code> enqueue(const enqueue_options& how,
   const auto payloads = read_payloads(how, queue.queue.description);
   if (!payloads)
     return tl::unexpected{payloads.error()};
-  auto to = connect(work->database());
-  if (!to)
-    return tl::unexpected{std::move(to.error())};
-  const auto& speaks = work->database().speaks();
-  const auto typed = with_payload_type(**to, queue);
-  if (!typed)
-    return tl::unexpected{explain(typed.error(), queue.queue)};
-  enqueuing rows{with.tell, speaks, *typed, **to};
-  const auto ids = rows.all(row_of(how.row), *payloads, how.count);
+  auto admin = open_admin(*work);
+  if (!admin)
+    return tl::unexpected{admin.error()};
+  const auto ids = with_payload_type(*admin, queue)
+                     .and_then([&](const inbox::subscription& typed) {
+                       return write_rows(*admin, typed, how, *payloads,
+                                         with.tell);
+                     });
   if (!ids)
     return tl::unexpected{explain(ids.error(), queue.queue)};
-  if (work->pool.listen_notify)
-    rows.announce();
   print(how, with.options, *ids);
   if (how.row.group)
-    warn_of_stranger(*work, queue.queue.description, *how.row.group, with.tell);
+    warn_of_stranger(*work, queue.queue.description, *how.row.group);
   return exit_code::success;
 }
 

@@ -1,7 +1,5 @@
 #include "commands/left_records.hpp"
 
-#include "inbox/decisions/conclusion.hpp"
-
 namespace inboxctl {
 
 using inbox::errc;
@@ -12,8 +10,9 @@ namespace {
 bool is_ended(const inbox::delivery& d, errc why) {
   using kind = inbox::failure_policy::kind;
   const auto& how = d.of().settings;
-  const auto& policy = inbox::is_unreadable(why) ? how.on_decode_failure
-                                                 : how.on_failure;
+  const bool is_unreadable = why == errc::undecodable || why == errc::wrong_type
+                             || why == errc::null_in_role;
+  const auto& policy = is_unreadable ? how.on_decode_failure : how.on_failure;
   return policy.what == kind::drop || policy.what == kind::skip;
 }
 

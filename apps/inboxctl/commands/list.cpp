@@ -2,7 +2,6 @@
 
 #include <CLI/CLI.hpp>
 
-#include "inspector.hpp"
 #include "json_text.hpp"
 #include "text_table.hpp"
 #include "whole_number.hpp"
@@ -11,6 +10,7 @@
 namespace inboxctl {
 
 using inbox::expected;
+using inbox::job_summary;
 
 namespace {
 
@@ -24,47 +24,42 @@ struct list_options {
   std::string queue;
   std::string state;
   std::uint32_t limit = 50;
-
-  std::optional<row_state> only() const {
-    for (const auto s : inbox::sql::row_states)
-      if (to_string(s) == state)
-        return s;
-    return std::nullopt;
-  }
 };
 
-json to_json(const row_summary& r) {
+json to_json(const job_summary& r, bool has_errors) {
   json row{{"id", cell_json(r.id)},
            {"group", cell_json(r.group)},
-           {"state", r.state},
+           {"state", to_string(r.state)},
            {"attempt", cell_json(r.attempt)},
            {"retry_after", cell_json(r.retry_after)},
            {"locked_until", cell_json(r.locked_until)},
            {"processed_at", cell_json(r.processed_at)}};
-  if (r.last_error)
-    row["last_error"] = cell_json(*r.last_error);
+  if (has_errors)
+    row["last_error"] = cell_json(r.last_error);
   return row;
 }
 
-void print_json(const list_options& how, const std::vector<row_summary>& rows) {
+void print_json(const list_options& how, const std::vector<job_summary>& rows,
+                bool has_errors) {
   auto all = json::array();
   for (const auto& r : rows)
-    all.push_back(to_json(r));
+    all.push_back(to_json(r, has_errors));
   std::cout << document({{"queue", how.queue}, {"rows", all}});
 }
 
-void print_text(const list_options& how, const std::vector<row_summary>& rows) {
+void print_text(const list_options& how, const std::vector<job_summary>& rows,
+                bool has_errors) {
   std::vector<std::vector<std::string>> lines{{"id", "group", "state",
                                                "attempt", "retry_after",
                                                "locked_until", "processed_at"}};
-  if (!rows.empty() && rows.front().last_error)
+  if (!rows.empty() && has_errors)
     lines.front().push_back("last_error");
   for (const auto& r : rows) {
-    lines.push_back({cell(r.id), cell(r.group), r.state, cell(r.attempt),
-                     cell(r.retry_after), cell(r.locked_until),
+    lines.push_back({cell(r.id), cell(r.group), std::string{to_string(r.state)},
+                     cell(r.attempt), cell(r.retry_after), cell(r.locked_until),
                      cell(r.processed_at)});
-    if (r.last_error)
-      lines.back().push_back(cell(*r.last_error));
+    if (has_errors)
+      lines.back().push_back(cell(r.last_error));
   }
   std::cout << aligned(lines);
   if (rows.size() == how.limit)
@@ -72,26 +67,24 @@ void print_text(const list_options& how, const std::vector<row_summary>& rows) {
                  "one state.\n";
 }
 
-expected<std::vector<row_summary>> read_rows(const list_options& how,
-                                             const workspace& work) {
-  auto through = connect(work.database());
-  if (!through)
-    return tl::unexpected{std::move(through.error())};
-  return inspector::make(work.database().speaks(), work.queues.front().queue)
-    .and_then([&](const inspector& in) {
-      return how.state == "dead" ? in.list_dead(**through, how.limit)
-                                 : in.list(**through, how.only(), how.limit);
-    });
-}
-
 expected<exit_code> list(const list_options& how, const surroundings& with) {
-  const auto rows
-    = open_workspace(with, {how.queue}).and_then([&](const workspace& w) {
-        return read_rows(how, w);
-      });
-  if (!rows)
-    return tl::unexpected{rows.error()};
-  with.options.json ? print_json(how, *rows) : print_text(how, *rows);
+  const auto work = open_workspace(with, {how.queue});
+  auto admin = work.and_then(open_admin);
+  if (!admin)
+    return tl::unexpected{admin.error()};
+  const auto& queue = work->queues.front().queue;
+  const auto page = admin->list(queue,
+                                {.state = inbox::parse_job_state(how.state),
+                                 .limit = how.limit,
+                                 .order = inbox::job_order::claim});
+  if (!page) {
+    const auto& why = page.error();
+    return tl::unexpected{
+      why.code() == inbox::errc::declaration ? why : explain(why, queue)};
+  }
+  const bool has_errors = queue.description.has(inbox::column_role::last_error);
+  with.options.json ? print_json(how, page->jobs, has_errors)
+                    : print_text(how, page->jobs, has_errors);
   return exit_code::success;
 }
 

@@ -1,13 +1,10 @@
 #include <CLI/CLI.hpp>
 
-#include "commands/dead_letters.hpp"
 #include "commands/mending.hpp"
-#include "commands/standstill.hpp"
 
 namespace inboxctl {
 
 using inbox::expected;
-using rows = inbox::mending::rows;
 
 namespace {
 
@@ -44,12 +41,6 @@ struct move_line : rows_named {
   std::string to;
   std::optional<std::string> group;
   std::string state;
-
-  rows which() const {
-    return state.empty()      ? rows::waiting
-           : state == "ready" ? rows::ready
-                              : rows::delayed;
-  }
 };
 
 expected<exit_code> redrive(const redrive_line& line,
@@ -58,20 +49,23 @@ expected<exit_code> redrive(const redrive_line& line,
     .and_then([&](const workspace& work) -> expected<exit_code> {
       const auto& queue = work.queues.front().queue;
       if (line.ids.empty() && !line.with_others)
-        if (const auto own = check_dead_are_own(work.config, queue); !own)
+        if (const auto own = check_dead_are_own(work, queue); !own)
           return tl::unexpected{own.error()};
-      auto to = queue;
-      if (line.to) {
-        to.settings.group = line.to;
-        warn_of_stranger(work, queue.description, *line.to, with.tell);
-      }
-      return mend({.what = {queue, rows::dead, &to},
+      if (line.to)
+        warn_of_stranger(work, queue.description, *line.to);
+      const auto run = [&](inbox::admin& admin, const auto& options) {
+        return admin.redrive(queue, {ids_given(line.ids), line.to, true},
+                             options);
+      };
+      return mend({.of = queue,
+                   .run = run,
                    .would = "redrive",
                    .did = "redrove",
                    .figure = "redriven",
                    .row = "dead letter",
                    .where = "into " + line.to.value_or(line.queue),
-                   .other = "is no dead letter of " + line.queue},
+                   .other = "is no dead letter of " + line.queue,
+                   .destination = queue.description.name().qualified()},
                   line, work, with);
     });
 }
@@ -79,7 +73,12 @@ expected<exit_code> redrive(const redrive_line& line,
 expected<exit_code> release(const rows_named& line, const surroundings& with) {
   return open_workspace(with, {line.queue})
     .and_then([&](const workspace& work) {
-      return mend({.what = {work.queues.front().queue, rows::in_work},
+      const auto& queue = work.queues.front().queue;
+      const auto run = [&](inbox::admin& admin, const auto& options) {
+        return admin.release(queue, ids_given(line.ids), options);
+      };
+      return mend({.of = queue,
+                   .run = run,
                    .would = "release",
                    .did = "released",
                    .figure = "released",
@@ -94,22 +93,29 @@ expected<exit_code> release(const rows_named& line, const surroundings& with) {
 expected<exit_code> move(const move_line& line, const surroundings& with) {
   return open_workspace(with, {line.queue, line.to})
     .and_then([&](const workspace& work) -> expected<exit_code> {
-      auto from = work.queues.front().queue;
+      const auto& from = work.queues.front().queue;
+      const auto& to = work.queues.back().queue;
       if (line.group && !from.description.has(inbox::column_role::group))
         return inbox::refuse(inbox::errc::declaration,
                              "the table of " + line.queue
                                + " has no column for a group; leave --group "
                                  "out");
-      if (line.group)
-        from.settings.group = line.group;
+      const auto run = [&](inbox::admin& admin, const auto& options) {
+        return admin.move(
+          from, to,
+          {ids_given(line.ids), inbox::parse_job_state(line.state), line.group},
+          options);
+      };
       return mend(
-        {.what = {from, line.which(), &work.queues.back().queue},
+        {.of = from,
+         .run = run,
          .would = "move",
          .did = "moved",
          .figure = "moved",
          .row = "row",
          .where = "of " + line.group.value_or(line.queue) + " into " + line.to,
-         .other = "does not wait in " + line.group.value_or(line.queue)},
+         .other = "does not wait in " + line.group.value_or(line.queue),
+         .destination = to.description.name().qualified()},
         line, work, with);
     });
 }

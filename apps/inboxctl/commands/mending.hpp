@@ -1,7 +1,5 @@
 #pragma once
 
-#include "inbox/admin/mend.hpp"
-
 #include "json_text.hpp"
 #include "workspace.hpp"
 
@@ -17,9 +15,20 @@ struct rows_named {
 /// Declares the options of `rows_named`.
 void add_rows(CLI::App& to, rows_named& which);
 
+/// Declares the flag that includes other queues' rows among the dead letters.
+void add_with_others(CLI::App& to, bool& with_others);
+
+/// Refuses a change of all dead letters that would meet such rows, too.
+inbox::expected<void> check_dead_are_own(const workspace& work,
+                                         const inbox::subscription& queue);
+
 /// What a command does to rows of a queue or an outbox, and its words for it.
 struct row_change {
-  inbox::mending what;
+  const inbox::subscription& of;
+  /// Calls the admin API.
+  std::function<inbox::expected<inbox::change_result>(
+    inbox::admin&, const inbox::change_options&)>
+    run;
   std::string would;   ///< "redrive"
   std::string did;     ///< "redrove"
   std::string figure;  ///< "redriven", in JSON
@@ -28,25 +37,26 @@ struct row_change {
   std::string other{}; ///< "is no dead letter of mails", said of an id
   /// Said of their number before any is changed.
   std::string warning{};
-  /// Where rows are deleted, since when they are old.
-  inbox::time_point now = inbox::host_now();
+  std::string destination{}; ///< the table that the rows go to
+  bool deletes = false;
   std::string section = "queue";
 };
 
 /// Changes the rows, and tells what it does not change or cannot take along.
 /// Long work shows its progress, and who listens hears of rows that are due.
-inbox::expected<inbox::mended> change_rows(const row_change& how,
-                                           const rows_named& which,
-                                           const workspace& work,
-                                           const reporter& tell);
+inbox::expected<inbox::change_result> change_rows(const row_change& how,
+                                                  const rows_named& which,
+                                                  const workspace& work,
+                                                  const reporter& tell);
 
 /// "redrove 2 dead letters into letters".
-std::string in_words(const row_change& how, const inbox::mended& done,
+std::string in_words(const row_change& how, const inbox::change_result& done,
                      bool dry_run);
-json to_json(const row_change& how, const inbox::mended& done, bool dry_run);
+json to_json(const row_change& how, const inbox::change_result& done,
+             bool dry_run);
 
 /// Success only when all rows that were meant did change.
-exit_code code_of(const inbox::mended& done);
+exit_code code_of(const inbox::change_result& done);
 
 /// All of it for one queue.
 inbox::expected<exit_code> mend(const row_change& how, const rows_named& which,

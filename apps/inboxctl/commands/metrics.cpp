@@ -19,9 +19,8 @@ constexpr auto metrics_example
 
 inbox::queue_rows rows_of(const counted& c) {
   inbox::queue_rows all{c.queue, {}, c.counts.oldest_ready_seconds};
-  for (const auto state : inbox::sql::row_states)
-    all.by_state.emplace_back(to_string(state), c.of(state));
-  all.by_state.emplace_back("dead", c.counts.dead);
+  for (const auto state : inbox::job_states)
+    all.by_state.emplace_back(to_string(state), c.counts.count(state));
   return all;
 }
 

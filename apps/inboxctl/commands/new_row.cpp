@@ -4,7 +4,6 @@
 
 #include <CLI/CLI.hpp>
 
-#include "inbox/checks/examine.hpp"
 #include "inbox/values/headers.hpp"
 
 #include "duration_option.hpp"
@@ -114,14 +113,14 @@ inbox::new_row row_of(const row_options& how) {
 }
 
 expected<inbox::subscription>
-with_payload_type(inbox::connection& from, const inbox::queue_settings& queue) {
+with_payload_type(inbox::admin& admin, const inbox::queue_settings& queue) {
   auto typed = queue.queue;
   const auto is_typed = [](const inbox::table_column& c) {
     return c.role == column_role::payload || c.is_header;
   };
   if (std::ranges::none_of(typed.description.columns(), is_typed))
     return typed;
-  const auto found = inbox::read_columns(from, typed);
+  const auto found = admin.columns(typed);
   if (!found)
     return tl::unexpected{found.error()};
   auto spec = queue.declared;

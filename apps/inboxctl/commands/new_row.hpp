@@ -7,8 +7,8 @@
 
 #include <CLI/App.hpp>
 
+#include "inbox/admin.hpp"
 #include "inbox/settings.hpp"
-#include "inbox/statements/driver.hpp"
 #include "inbox/table/new_row.hpp"
 
 namespace inboxctl {
@@ -42,6 +42,6 @@ inbox::new_row row_of(const row_options& how);
 /// only matters where a column takes text and octets alike (SQLite): readers
 /// there see what was bound.
 inbox::expected<inbox::subscription>
-with_payload_type(inbox::connection& from, const inbox::queue_settings& queue);
+with_payload_type(inbox::admin& admin, const inbox::queue_settings& queue);
 
 } // namespace inboxctl

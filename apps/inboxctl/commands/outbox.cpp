@@ -3,13 +3,11 @@
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
 
-#include "inbox/admin/ids.hpp"
 #include "inbox/values/utf8.hpp"
 
 #include "commands/outbox_changes.hpp"
 #include "json_text.hpp"
 #include "octets.hpp"
-#include "record_book.hpp"
 #include "text_table.hpp"
 #include "whole_number.hpp"
 #include "workspace.hpp"
@@ -39,7 +37,7 @@ struct record_shown {
 /// One record and the name it is of.
 struct named_record {
   std::string name;
-  record_summary record;
+  inbox::record_summary record;
 };
 
 json record_json(const named_record& r) {
@@ -64,17 +62,16 @@ record_lines(const std::vector<named_record>& all) {
 
 expected<std::vector<named_record>> read_records(const records_listed& how,
                                                  const workspace& work) {
-  const auto on = connect(work.database());
-  if (!on)
-    return tl::unexpected{on.error()};
+  auto admin = open_admin(work);
+  if (!admin)
+    return tl::unexpected{admin.error()};
   std::vector<named_record> all;
   for (const auto& o : work.outboxes) {
     const auto& of = o.records.queue;
-    auto some = record_book{work.database().speaks(), of}.list(**on, how.all,
-                                                               how.limit);
-    if (!some)
-      return tl::unexpected{std::move(some.error())};
-    for (auto& r : *some)
+    auto page = admin->list_records(of, {how.all, how.limit});
+    if (!page)
+      return tl::unexpected{explain(page.error(), of, "outbox")};
+    for (auto& r : page->records)
       all.push_back({of.name, std::move(r)});
   }
   return all;
@@ -99,16 +96,12 @@ expected<exit_code> list_records(const records_listed& how,
 expected<named_record> read_record(const record_shown& which,
                                    const workspace& work) {
   const auto& of = work.outboxes.front().records.queue;
-  const auto on = connect(work.database());
-  if (!on)
-    return tl::unexpected{on.error()};
-  const auto id = read_ids({which.id}, **on, of);
-  if (!id)
-    return tl::unexpected{explain(id.error(), of, "outbox")};
-  auto found = record_book{work.database().speaks(), of}.show(**on,
-                                                              id->front());
+  auto admin = open_admin(work);
+  if (!admin)
+    return tl::unexpected{admin.error()};
+  auto found = admin->show_record(of, which.id);
   if (!found)
-    return tl::unexpected{std::move(found.error())};
+    return tl::unexpected{explain(found.error(), of, "outbox")};
   if (!*found)
     return inbox::refuse(inbox::errc::statement, "no record of \"" + of.name
                                                    + "\" has the id "

@@ -5,10 +5,7 @@
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
 
-#include "inbox/admin/ids.hpp"
-
 #include "json_text.hpp"
-#include "record_book.hpp"
 #include "workspace.hpp"
 
 namespace inboxctl {
@@ -22,92 +19,55 @@ struct records_named {
   std::vector<std::string> ids;
 };
 
-/// How many of the records that were asked for did change.
-struct records_changed {
-  std::size_t count = 0;
-  std::size_t others = 0;
-  std::vector<std::string> missing{}; ///< of the others, by their ids
-};
+/// A call of the admin API that changes records.
+using change_by = decltype(&inbox::admin::drop_records);
 
-/// What is done to each record.
-using change_by = expected<record_change> (record_book::*)(
-  inbox::connection&, const inbox::value&) const;
-
-/// Changes all, or none when the database refuses one.
-expected<records_changed> change_all(const records_named& which, change_by each,
-                                     const record_book& book,
-                                     const inbox::subscription& of,
-                                     inbox::connection& on) {
-  const auto ids = read_ids(which.ids, on, of);
-  if (!ids)
-    return tl::unexpected{explain(ids.error(), of, "outbox")};
-  records_changed done;
-  auto written = on.begin();
-  for (std::size_t at = 0; written && at < ids->size(); ++at)
-    written = (book.*each)(on, (*ids)[at]).map([&](record_change went) {
-      ++(went == record_change::done ? done.count : done.others);
-      if (went == record_change::missing)
-        done.missing.push_back(which.ids[at]);
-    });
-  if (written)
-    written = on.commit();
-  else
-    on.roll_back();
-  return written.map([&done] { return done; });
-}
-
-expected<records_changed> change(const records_named& which, change_by each,
-                                 const surroundings& with) {
+expected<inbox::change_result>
+change(const records_named& which, change_by call, const surroundings& with) {
   const auto work = open_workspace(with, {which.name}, sections::outboxes);
-  if (!work)
-    return tl::unexpected{work.error()};
-  const auto on = connect(work->database());
-  if (!on)
-    return tl::unexpected{on.error()};
-  const auto& of = work->outboxes.front().records.queue;
-  const record_book book{work->database().speaks(), of};
-  auto done = change_all(which, each, book, of, **on);
-  if (done && done->count > 0 && each == &record_book::resend)
-    announce(**on, *work, of.description, of.name, with.tell);
-  return done;
+  return work.and_then(open_admin).and_then([&](inbox::admin admin) {
+    const auto& of = work->outboxes.front().records.queue;
+    return (admin.*call)(of, ids_given(which.ids))
+      .map_error(explaining(of, "outbox"));
+  });
 }
 
-exit_code tell_of_missing(const records_changed& done, const std::string& name,
-                          const reporter& tell) {
+exit_code tell_of_missing(const inbox::change_result& done,
+                          const std::string& name, const reporter& tell) {
   for (const auto& id : done.missing)
-    tell.complain(fmt::format("no record {} in {}", id, name));
+    tell.complain(fmt::format("no record {} in {}", id_text(id), name));
   return done.missing.empty() ? exit_code::success : exit_code::failed;
 }
 
 expected<exit_code> drop_records(const records_named& which,
                                  const surroundings& with) {
-  const auto done = change(which, &record_book::drop, with);
+  const auto done = change(which, &inbox::admin::drop_records, with);
   if (!done)
     return tl::unexpected{done.error()};
   if (with.options.json)
     std::cout << document({{"name", which.name},
-                           {"dropped", done->count},
-                           {"not_waiting", done->others}});
+                           {"dropped", done->rows},
+                           {"not_waiting", done->kept + done->missing.size()}});
   else
     std::cout << fmt::format("dropped {} of {}, {} did not wait\n",
-                             records_in_words(done->count), which.name,
-                             done->others);
+                             records_in_words(done->rows), which.name,
+                             done->kept + done->missing.size());
   return tell_of_missing(*done, which.name, with.tell);
 }
 
 expected<exit_code> resend_records(const records_named& which,
                                    const surroundings& with) {
-  const auto done = change(which, &record_book::resend, with);
+  const auto done = change(which, &inbox::admin::resend_records, with);
   if (!done)
     return tl::unexpected{done.error()};
   if (with.options.json)
     std::cout << document({{"name", which.name},
-                           {"resent", done->count},
-                           {"missing", done->others}});
+                           {"resent", done->rows},
+                           {"missing", done->missing.size()}});
   else
     std::cout << fmt::format("{} of {} due again, {} not found\n",
-                             records_in_words(done->count), which.name,
-                             done->others);
+                             records_in_words(done->rows), which.name,
+                             done->missing.size());
   return tell_of_missing(*done, which.name, with.tell);
 }
 

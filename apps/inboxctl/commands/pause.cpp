@@ -1,5 +1,3 @@
-#include "inbox/admin/pause.hpp"
-
 #include <iostream>
 
 #include <CLI/CLI.hpp>
@@ -38,25 +36,22 @@ struct steered {
   bool changed = false;
 };
 
-expected<bool> steer(const pause_options& how, inbox::connection& on,
-                     const inbox::dialect& speaks,
+expected<bool> steer(const pause_options& how, inbox::admin& admin,
                      const inbox::subscription& queue) {
   if (how.dry_run)
-    return inbox::paused_since(on, speaks, queue).map([&](const auto& since) {
-      return since.has_value() != how.pauses;
-    });
-  return how.pauses ? inbox::pause(on, speaks, queue, who_asks())
-                    : inbox::resume(on, speaks, queue);
+    return admin.paused_since(queue).map(
+      [&](const auto& since) { return since.has_value() != how.pauses; });
+  return how.pauses ? admin.pause(queue, who_asks()) : admin.resume(queue);
 }
 
 expected<std::vector<steered>> steer_all(const pause_options& how,
                                          const workspace& work) {
-  auto on = connect(work.database());
-  if (!on)
-    return tl::unexpected{std::move(on.error())};
+  auto admin = open_admin(work);
+  if (!admin)
+    return tl::unexpected{admin.error()};
   std::vector<steered> all;
   for (const auto& q : work.queues) {
-    const auto changed = steer(how, **on, work.database().speaks(), q.queue);
+    const auto changed = steer(how, *admin, q.queue);
     if (!changed)
       return tl::unexpected{explain(changed.error(), q.queue)};
     all.push_back({q.queue.name, *changed});

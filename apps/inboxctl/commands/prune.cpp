@@ -3,14 +3,12 @@
 
 #include <CLI/CLI.hpp>
 
-#include "commands/dead_letters.hpp"
 #include "commands/mending.hpp"
 #include "duration_option.hpp"
 
 namespace inboxctl {
 
 using inbox::expected;
-using rows = inbox::mending::rows;
 
 namespace {
 
@@ -34,13 +32,17 @@ row_change pruning(const prune_line& line, const inbox::subscription& of,
                    const std::string& section) {
   const auto* finished = section == "outbox" ? "processed record"
                                              : "finished row";
-  return {.what = {of, line.dead ? rows::dead : rows::finished},
+  const auto run = [&](inbox::admin& admin, const auto& options) {
+    return admin.prune(of, {line.age, line.dead, true}, options);
+  };
+  return {.of = of,
+          .run = run,
           .would = "delete",
           .did = "deleted",
           .figure = "deleted",
           .row = line.dead ? "dead letter" : finished,
           .where = "of " + of.name,
-          .now = inbox::host_now() - line.age,
+          .deletes = true,
           .section = section};
 }
 
@@ -62,14 +64,13 @@ expected<exit_code> prune(const prune_line& line, const surroundings& with) {
     return tl::unexpected{work.error()};
   if (line.dead && !line.with_others)
     for (const auto& q : work->queues)
-      if (const auto own = check_dead_are_own(work->config, q.queue); !own)
+      if (const auto own = check_dead_are_own(*work, q.queue); !own)
         return tl::unexpected{own.error()};
   auto ended = exit_code::success;
   auto told = json::array();
   for (const auto& one : prunings(line, *work)) {
     const auto done = change_rows(
-      one, {.queue = one.what.of.name, .dry_run = line.dry_run}, *work,
-      with.tell);
+      one, {.queue = one.of.name, .dry_run = line.dry_run}, *work, with.tell);
     if (!done)
       return tl::unexpected{done.error()};
     ended = std::max(ended, code_of(*done));

@@ -3,8 +3,6 @@
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
 
-#include "inbox/actors/outbox/records.hpp"
-
 #include "commands/relay_checks.hpp"
 #include "commands/relaying.hpp"
 
@@ -35,27 +33,36 @@ struct relay_options {
   bool wait = false;
 };
 
+/// Deletes an outbox's old records for 5 seconds at most, since the connection
+/// is the service's. The next call deletes the rest.
+expected<void> prune_records(inbox::admin admin,
+                             const inbox::record_settings& of) {
+  const auto until = std::chrono::steady_clock::now() + std::chrono::seconds{5};
+  const auto done = admin.prune(
+    of.records.queue, {*of.keep}, {.progress = [until](std::uint64_t) {
+      return std::chrono::steady_clock::now() < until;
+    }});
+  if (!done || done->why)
+    return tl::unexpected{done ? *done->why : done.error()};
+  return {};
+}
+
 /// Deletes what was processed long ago.
 /// @returns nothing to call where all is kept.
 expected<std::function<expected<void>(inbox::connection&)>>
 pruning(const workspace& work) {
-  std::vector<std::pair<inbox::actors::records, inbox::duration>> kept;
-  for (const auto& o : work.outboxes) {
-    auto records = inbox::actors::records::make(o.records.queue, *work.pool.to,
-                                                o.resend_after);
-    if (!records)
-      return tl::unexpected{std::move(records.error())};
-    if (o.keep)
-      kept.emplace_back(std::move(*records), *o.keep);
-  }
   std::function<expected<void>(inbox::connection&)> prune;
-  if (!kept.empty())
-    prune = [kept = std::move(kept)](inbox::connection& on) -> expected<void> {
-      for (const auto& [records, keep] : kept)
-        if (auto gone = records.prune(on, inbox::host_now() - keep); !gone)
-          return tl::unexpected{std::move(gone.error())};
-      return {};
-    };
+  for (const auto& o : work.outboxes) {
+    const auto& table = o.records.queue.description;
+    if (auto valid = work.database().speaks().records(table); !valid)
+      return tl::unexpected{std::move(valid.error())};
+    if (o.keep)
+      prune = [&work, &o, earlier = prune](inbox::connection& on) {
+        return (earlier ? earlier(on) : expected<void>{}).and_then([&] {
+          return prune_records({work.pool, on}, o);
+        });
+      };
+  }
   return prune;
 }
 

@@ -7,7 +7,6 @@
 #include "commands/new_row.hpp"
 #include "commands/served_queues.hpp"
 #include "program/handler.hpp"
-#include "record_book.hpp"
 
 namespace inboxctl {
 
@@ -73,9 +72,8 @@ void relaying::serve(const inbox::subscription& queue, Handler by) {
   const auto left = std::make_shared<left_records>();
   serving::look has_work;
   if (!queue.description.has(column_role::retry_after))
-    has_work = [&speaks = work_.database().speaks(), queue,
-                left](inbox::connection& on) {
-      return record_book{speaks, queue}.count(on).map(
+    has_work = [&pool = work_.pool, queue, left](inbox::connection& on) {
+      return inbox::admin{pool, on}.record_stats(queue).map(
         [&](const inbox::record_counts& seen) {
           return seen.waiting > left->size();
         });
@@ -107,9 +105,8 @@ expected<void> relaying::add_program(const record_settings& of) {
 expected<void> relaying::add_route(const record_settings& of) {
   auto queue = of.records.queue;
   const auto& to = *work_.config.find_route(queue.name);
-  const auto typed = connect(work_.database()).and_then([&](const auto& on) {
-    return with_payload_type(*on, to);
-  });
+  auto admin = admin_of(work_);
+  const auto typed = with_payload_type(admin, to);
   if (!typed)
     return tl::unexpected{explain(typed.error(), to.queue)};
   run_.service().route(queue.name, typed->description);
@@ -126,18 +123,18 @@ expected<void> relaying::add_route(const record_settings& of) {
 
 /// Where the table keeps the reasons, it knows of other runs, too.
 expected<std::uint64_t> relaying::count_failed(const sent& name,
-                                               inbox::connection& on) const {
+                                               inbox::admin& admin) const {
   if (!name.of.description.has(column_role::last_error))
     return name.left->size();
-  return record_book{work_.database().speaks(), name.of}.count_failed(on);
+  return admin.count_failed_records(name.of);
 }
 
 void relaying::tell_of_failed() const {
-  const auto on = connect(work_.database());
-  if (!on)
+  auto admin = open_admin(work_);
+  if (!admin)
     return; // those who look will see the records
   for (const auto& name : sent_)
-    if (const auto count = count_failed(name, **on); count && *count > 0)
+    if (const auto count = count_failed(name, *admin); count && *count > 0)
       tell_.say(fmt::format(
         "{} of {} still wait{}; inboxctl outbox list shows {}",
         records_in_words(*count), name.of.name, *count == 1 ? "s" : "",

@@ -42,7 +42,7 @@ private:
   template <class Handler>
   void serve(const inbox::subscription& queue, Handler by);
   inbox::expected<std::uint64_t> count_failed(const sent& name,
-                                              inbox::connection& on) const;
+                                              inbox::admin& admin) const;
 
   const workspace& work_;
   serving& run_;

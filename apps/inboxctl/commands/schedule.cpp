@@ -2,9 +2,6 @@
 
 #include <CLI/CLI.hpp>
 
-#include "inbox/admin/slot_line.hpp"
-#include "inbox/schedule/cron_expression.hpp"
-
 #include "json_text.hpp"
 #include "text_table.hpp"
 #include "workspace.hpp"
@@ -27,35 +24,17 @@ struct slots {
   inbox::time_point next;
 };
 
-expected<slots> read_slots(const workspace& work, inbox::connection& through,
-                           const inbox::scheduled_rows& of) {
-  const auto when = inbox::cron_expression::parse(of.at);
-  if (!when)
-    return tl::unexpected{when.error()};
-  const auto& queue = work.config.find(of.message.name)->queue;
-  const inbox::slot_line line{work.database().speaks(),
-                              queue.description.name(), of.how.name};
-  const auto seen = line.read(through);
-  if (!seen)
-    return tl::unexpected{explain(seen.error(), queue)};
-  slots all{&of, std::nullopt, when->next(inbox::host_now())};
-  // A line begins with the moment at which the schedule did.
-  const auto before = std::chrono::microseconds{1};
-  if (*seen && when->next((*seen)->slot - before) == (*seen)->slot)
-    all.last = (*seen)->slot;
-  return all;
-}
-
 expected<std::vector<slots>> read_all(const workspace& work) {
-  auto through = connect(work.database());
-  if (!through)
-    return tl::unexpected{std::move(through.error())};
+  auto admin = open_admin(work);
+  if (!admin)
+    return tl::unexpected{admin.error()};
   std::vector<slots> all;
   for (const auto& s : work.schedules) {
-    auto read = read_slots(work, **through, s);
+    const auto& queue = work.config.find(s.message.name)->queue;
+    const auto read = admin->schedule(queue, s.how.name, s.at);
     if (!read)
-      return tl::unexpected{std::move(read.error())};
-    all.push_back(*read);
+      return tl::unexpected{explain(read.error(), queue)};
+    all.push_back({&s, read->last, read->next});
   }
   return all;
 }

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "inbox/checks/examine.hpp"
-
 #include "commands/new_row.hpp"
 
 namespace inboxctl {
@@ -23,9 +21,9 @@ auto too_many_workers(const inbox::subscription& queue) {
   return tl::make_unexpected(std::move(why).in_subscription(queue.name));
 }
 
-expected<inbox::subscription> read_whole(inbox::connection& from,
+expected<inbox::subscription> read_whole(inbox::admin& admin,
                                          const inbox::queue_settings& queue) {
-  return inbox::read_columns(from, queue.queue)
+  return admin.columns(queue.queue)
     .and_then([&](const std::vector<inbox::table_column>& found) {
       return inbox::list_columns(queue, found);
     });
@@ -89,13 +87,13 @@ bool has_tables_to_read(const workspace& work) {
 
 expected<void> read_tables(const workspace& work,
                            std::vector<served_queue>& queues) {
-  auto from = connect(work.database());
-  if (!from)
-    return tl::unexpected{std::move(from.error())};
+  auto admin = open_admin(work);
+  if (!admin)
+    return tl::unexpected{admin.error()};
   for (std::size_t at = 0; at < queues.size(); ++at) {
     const auto& settings = work.queues[at];
-    auto full = settings.all_columns ? read_whole(**from, settings)
-                                     : with_payload_type(**from, settings);
+    auto full = settings.all_columns ? read_whole(*admin, settings)
+                                     : with_payload_type(*admin, settings);
     if (!full)
       return tl::make_unexpected(
         std::move(full.error()).in_subscription(settings.queue.name));

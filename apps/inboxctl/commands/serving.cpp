@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include "inspector.hpp"
 #include "program/orphans.hpp"
 
 namespace inboxctl {
@@ -141,8 +140,7 @@ expected<bool> serving::has_work(const served& q,
                                  inbox::connection& through) const {
   if (q.has_work)
     return q.has_work(through);
-  return inspector::make(work_.database().speaks(), q.queue)
-    .and_then([&](const inspector& in) { return in.has_work(through); });
+  return inbox::admin{work_.pool, through}.has_work(q.queue);
 }
 
 void serving::tell_progress() {

@@ -4,7 +4,6 @@
 
 #include <CLI/CLI.hpp>
 
-#include "inspector.hpp"
 #include "json_text.hpp"
 #include "octets.hpp"
 #include "text_table.hpp"
@@ -29,14 +28,11 @@ struct row_shown {
 
 expected<inbox::row> read_row(const row_shown& which, const workspace& work) {
   const auto& queue = work.queues.front().queue;
-  const auto on = connect(work.database());
-  if (!on)
-    return tl::unexpected{on.error()};
-  const auto id = read_ids({which.id}, **on, queue);
-  if (!id)
-    return tl::unexpected{explain(id.error(), queue)};
-  return inspector::make(work.database().speaks(), queue)
-    .and_then([&](const inspector& in) { return in.find(**on, id->front()); })
+  auto admin = open_admin(work);
+  if (!admin)
+    return tl::unexpected{admin.error()};
+  return admin->show(queue, which.id)
+    .map_error(explaining(queue))
     .and_then([&](std::optional<inbox::row> found) -> expected<inbox::row> {
       if (found)
         return std::move(*found);

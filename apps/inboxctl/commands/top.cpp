@@ -15,6 +15,7 @@
 namespace inboxctl {
 
 using inbox::expected;
+using inbox::job_state;
 using namespace std::chrono_literals;
 
 namespace {
@@ -87,8 +88,8 @@ struct pace {
 };
 
 std::uint64_t unfinished(const counted& c) {
-  return c.of(row_state::ready) + c.of(row_state::delayed)
-         + c.of(row_state::in_work);
+  return c.counts.count(job_state::ready) + c.counts.count(job_state::delayed)
+         + c.counts.count(job_state::in_work);
 }
 
 using paces = std::vector<pace>;
@@ -99,8 +100,8 @@ pace pace_of(const counted& now, const counted& before, double seconds,
     return (static_cast<double>(rows) - static_cast<double>(had)) / seconds;
   };
   pace all{{}, a_second(unfinished(now), unfinished(before))};
-  const auto done = now.of(row_state::processed);
-  const auto had = before.of(row_state::processed);
+  const auto done = now.counts.count(job_state::processed);
+  const auto had = before.counts.count(job_state::processed);
   if (keeps_finished && done >= had) // else they were pruned
     all.done = a_second(done, had);
   return all;

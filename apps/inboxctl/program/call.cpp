@@ -1,6 +1,7 @@
 #include "program/call.hpp"
 
-#include "inbox/actors/pass_time.hpp"
+#include <condition_variable>
+
 #include "inbox/values/in_words.hpp"
 
 #include "octets.hpp"
@@ -28,7 +29,10 @@ std::string why_not_started(const program& what, const run_result& ran) {
 /// A stop that is sent to all processes of a service, as systemd does it, may
 /// end a program before this process hears of it. Waits a moment for that.
 bool is_stop_under_way(const std::stop_token& stop) {
-  return !inbox::actors::pass_time(std::chrono::seconds{1}, stop);
+  std::mutex mutex;
+  std::unique_lock lock{mutex};
+  return std::condition_variable_any{}.wait_for(
+    lock, stop, std::chrono::seconds{1}, [&] { return stop.stop_requested(); });
 }
 
 } // namespace

@@ -94,7 +94,9 @@ finding check_claim(const check_context& p) {
 
 } // namespace
 
-findings examine(const check_context& p) {
+findings dialect::diagnose(inbox::connection& link,
+                           const subscription& s) const {
+  const check_context p{link, *this, s};
   return {check_claim(p), check_binlog(p), check_time_zone(p),
           check_isolation(p)};
 }

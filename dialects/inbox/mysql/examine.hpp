@@ -5,10 +5,6 @@
 
 namespace inbox::mysql {
 
-/// Examines what only MySQL and MariaDB have: their settings, and how they plan
-/// a claim. Changes nothing.
-findings examine(const sql::check_context& p);
-
 /// Reads what the server tells of one of a queue's tables: its columns, what
 /// refers to its rows, and whether its engine has transactions. Changes
 /// nothing.

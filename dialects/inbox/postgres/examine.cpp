@@ -5,6 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "inbox/postgres/dialect.hpp"
 #include "inbox/sql/schema.hpp"
 #include "inbox/sql/writer.hpp"
 
@@ -193,7 +194,9 @@ finding check_announcements(int percent) {
           "-- and end the one that listens with pg_terminate_backend(pid)"};
 }
 
-findings examine(const check_context& p) {
+findings dialect::diagnose(inbox::connection& link,
+                           const subscription& s) const {
+  const check_context p{link, *this, s};
   findings all{
     check_claim(p),
     check_default(p, "time zone", "TimeZone", utc,

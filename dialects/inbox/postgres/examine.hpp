@@ -10,10 +10,6 @@ namespace inbox::postgres {
 /// (B43).
 finding check_announcements(int percent);
 
-/// Examines what only Postgres has: its settings, and how it plans a claim.
-/// Changes nothing.
-findings examine(const sql::check_context& p);
-
 /// Reads what the server tells of one of a queue's tables: its columns, and
 /// whether missing rights, row security, a publication or a foreign key stand
 /// in the queue's way. Changes nothing.

@@ -1,47 +1,12 @@
 #pragma once
 
-#include <optional>
-#include <span>
-
-#include "inbox/statements/trip.hpp"
+#include "inbox/statements/bindings.hpp"
 
 namespace inbox::sql {
 
-/// What the types of a table's own columns can hold.
-struct column_bounds {
-  /// Due times are rounded up to a multiple of this. A time column keeps so
-  /// many digits behind the second, and the server would round or cut off the
-  /// others: a row could become due too early (B24).
-  duration due_step{1};
-  std::int64_t most_attempt = 0; ///< the largest attempt
-};
-
-/// The `due_step` of a column that keeps so many digits behind the second. Any
-/// number outside 0 to 5 stands for all six.
-duration step_of(std::int64_t digits) noexcept;
-
-/// The values that one run of a statement binds. They outlive the run.
-struct bindings {
-  const subscription& of;
-  time_point now;
-  time_point lease_end{}; ///< what a claim or an extension writes
-  std::uint32_t limit = 1;
-  std::optional<time_point> since{}; ///< the mark that a claim begins at
-  /// The ids of the rows; one id for a statement that takes one row.
-  std::span<const value_view> ids{};
-  /// What the rows must still hold. Null for a claim, and where a session holds
-  /// the rows.
-  const token* held = nullptr;
-  duration delay{};         ///< of a delayed retry
-  std::string_view error{}; ///< why the delivery failed; empty becomes NULL
-  std::string_view key{};   ///< the key to lock or to unlock
-  column_bounds bounds{};
-};
-
-/// The value of a placeholder, which means the same on every database. Ids are
-/// not answered here, since each database binds many of them in its own way.
-/// @returns nothing when `with` has no such value.
-std::optional<value_view> value_of(placeholder::meaning what,
-                                   const bindings& with) noexcept;
+using inbox::bindings;
+using inbox::column_bounds;
+using inbox::step_of;
+using inbox::value_of;
 
 } // namespace inbox::sql

@@ -1,28 +1,10 @@
 #include "inbox/sql/examine.hpp"
 
 #include "inbox/sql/bindings.hpp"
-#include "inbox/values/in_words.hpp"
 
 namespace inbox::sql {
 
 using level = finding::level;
-
-finding check_clock(const subscription& of, duration skew) {
-  const auto apart = std::chrono::abs(skew);
-  const auto text = "the host's clock is " + in_words(apart)
-                    + (skew < duration::zero() ? " behind" : " ahead of")
-                    + " the database's";
-  const std::string fix = "synchronise both by NTP";
-  if (of.description.kind() == form::lease && apart * 3 > of.settings.lease)
-    return {"clock", level::fault,
-            text + ", more than a third of the lease of "
-              + in_words(of.settings.lease) + ", and a service does not start",
-            fix};
-  if (apart > 1s)
-    return {"clock", level::advice,
-            text + ": rows become due that much too early or too late", fix};
-  return {"clock", level::fine, "host and database agree within a second"};
-}
 
 finding check_plan(const plan& seen) {
   if (seen.sorts)
@@ -55,12 +37,6 @@ std::vector<value> sample_values(const statement& claim,
     values.push_back(value::copy_of(
       value_of(p.what, with).value_or(value_view::of(std::int64_t{1}))));
   return values;
-}
-
-finding not_told(std::string check, const failure& why) {
-  return {std::move(check), level::fault,
-          "the database does not tell: " + why.message(),
-          "let the user read its catalogue, and look again"};
 }
 
 expected<std::optional<std::string>> ask(connection& on,

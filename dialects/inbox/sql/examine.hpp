@@ -3,7 +3,7 @@
 #include <optional>
 #include <span>
 
-#include "inbox/statements/driver.hpp"
+#include "inbox/admin/diagnosis.hpp"
 
 namespace inbox::sql {
 
@@ -16,11 +16,6 @@ struct check_context {
   const dialect& speaks;
   const subscription& of;
 };
-
-/// Judges how far the host's clock is ahead of the database's. Leases are
-/// written by the host's clock, and a service does not start when it is off by
-/// more than a third of a lease.
-finding check_clock(const subscription& of, duration skew);
 
 /// How a database carries out a claim. It should walk an index that is in the
 /// claim order, and sort nothing.
@@ -39,9 +34,6 @@ finding check_setting(std::string check, std::string_view seen,
 /// Values for a statement that is only explained.
 std::vector<value> sample_values(const statement& claim,
                                  const subscription& of);
-
-/// The finding about something that the database would not tell.
-finding not_told(std::string check, const failure& why);
 
 /// The first value of a query's first row as text; nothing without a row.
 expected<std::optional<std::string>> ask(connection& on,

@@ -22,7 +22,7 @@ void due_rows(writer& w, const inspection& how,
   const auto& t = table_of(how);
   w.text("SELECT ").name(t.id()).text(", ").put(or_null(how.age));
   w.text(" AS inbox_age FROM ").name(t.name());
-  w.where({of_group(t), how.due, not_processed(t)});
+  w.where({of_group(t), how.due, not_processed(t), how.after});
   if (first)
     w.order_by(how.order).text(" LIMIT " + std::to_string(*first));
 }
@@ -102,8 +102,9 @@ writer& from_dead(writer& w, const inspection& how) {
   const auto& t = table_of(how);
   w.text(" FROM ");
   if (const auto target = how.of.dead_letter_table())
-    return w.name(*target);
-  return w.name(t.name()).where({of_destination(t), not_processed(t)});
+    return w.name(*target).where({how.after});
+  return w.name(t.name()).where(
+    {of_destination(t), not_processed(t), how.after});
 }
 
 /// Counts the rows that meet a condition.
@@ -129,7 +130,7 @@ statement list_where(const inspection& how, const std::vector<fragment>& which,
     w.put(state(how)).text(" AS inbox_state");
   };
   auto conditions = which;
-  conditions.insert(conditions.begin(), of_group(t));
+  conditions.insert(conditions.begin(), {of_group(t), how.after});
   writer w{how.speaks};
   free_rows(w, how, free);
   w.text("SELECT ").list(listed(how, its_state, lease(how)));
@@ -169,17 +170,6 @@ statement find_one(const inspection& how, bool is_dead) {
   return w.finish();
 }
 
-} // namespace
-
-bool looks_at_locks(const inspection& how) {
-  return table_of(how).kind() == form::row_lock && how.tells_locked
-         && !how.of.settings.workers_by_key;
-}
-
-statement count_rows(const inspection& how) {
-  return count_where(how, {});
-}
-
 std::optional<statement> count_dead(const inspection& how) {
   if (!how.of.settings.dead_letter)
     return std::nullopt;
@@ -187,7 +177,8 @@ std::optional<statement> count_dead(const inspection& how) {
   return from_dead(w.text("SELECT count(*)"), how).finish();
 }
 
-std::optional<statement> list_dead(const inspection& how, std::uint32_t limit) {
+std::optional<statement> list_dead(const inspection& how, std::uint32_t limit,
+                                   bool by_id = false) {
   if (!how.of.settings.dead_letter)
     return std::nullopt;
   writer w{how.speaks};
@@ -196,25 +187,25 @@ std::optional<statement> list_dead(const inspection& how, std::uint32_t limit) {
   from_dead(w, how);
   // In a group they have the claims' index.
   const auto& t = table_of(how);
-  w.order_by(how.of.dead_letter_table() ? std::vector{named(&t.id())}
-                                        : due_order(t));
+  w.order_by(by_id || how.of.dead_letter_table() ? std::vector{named(&t.id())}
+                                                 : due_order(t));
   return w.text(" LIMIT " + std::to_string(limit)).finish();
 }
 
-statement list_rows(const inspection& how, std::optional<row_state> only,
+statement list_rows(const inspection& how, std::optional<job_state> only,
                     std::uint32_t limit) {
   std::vector<fragment> which;
   // Its state says so, too, but not to a planner that looks for an index.
-  if (only && only != row_state::processed)
+  if (only && only != job_state::processed)
     which.push_back(not_processed(table_of(how)));
-  if (only == row_state::delayed)
+  if (only == job_state::delayed)
     which.push_back(how.later);
   if (only)
     which.push_back([&](writer& w) {
       w.put(state(how)).text(" = '" + std::string{to_string(*only)} + "'");
     });
   // As many rows as are listed are enough, unless the free ones are left out.
-  const bool lists_free = !only || only == row_state::ready;
+  const bool lists_free = !only || only == job_state::ready;
   return list_where(how, which, how.order, limit,
                     lists_free ? std::optional{limit} : std::nullopt);
 }
@@ -230,6 +221,52 @@ statement find_work(const inspection& how) {
   w.text("SELECT 1 FROM ").name(t.name());
   w.where({of_group(t), wanted, not_processed(t)});
   return w.text(" LIMIT 1").finish();
+}
+
+/// Finds the next group by the claims' index, so the table's size is
+/// irrelevant.
+statement next_group(const inspection& how) {
+  const auto& t = table_of(how);
+  const auto* group = t.find(column_role::group);
+  writer w{how.speaks};
+  w.text("SELECT ").put(named(group)).text(" FROM ").name(t.name());
+  w.where({expression(group, "$ > ?", bound(placeholder::meaning::group)),
+           not_processed(t)});
+  return w.order_by({named(group)}).text(" LIMIT 1").finish();
+}
+
+expected<statement> list_jobs(inspection how, const admin_query& what) {
+  if (what.by_id)
+    how.order = {named(&table_of(how).id())};
+  if (what.state != job_state::dead)
+    return list_rows(how, what.state, what.limit);
+  if (auto dead = list_dead(how, what.limit, what.by_id))
+    return *dead;
+  return refuse(errc::declaration,
+                "the queue has no dead letters; name their place in "
+                "dead_letter, and max_attempts beside it");
+}
+
+} // namespace
+
+bool looks_at_locks(const inspection& how) {
+  return table_of(how).kind() == form::row_lock && how.tells_locked
+         && !how.of.settings.workers_by_key;
+}
+
+expected<statement> administer(inspection how, const admin_query& what,
+                               const record_style& style) {
+  using enum admin_query::kind;
+  if (what.after_id)
+    how.after = expression(&table_of(how).id(), "$ > ?",
+                           bound(placeholder::meaning::id));
+  switch (what.what) {
+    case count_jobs: return count_where(how, {});
+    case list_jobs: return sql::list_jobs(how, what);
+    case find_work: return sql::find_work(how);
+    case next_group: return sql::next_group(how);
+    default: return administer_records(how.speaks, table_of(how), what, style);
+  }
 }
 
 look_statements look(const inspection& how) {
@@ -249,7 +286,7 @@ look_statements look(const inspection& how) {
   if (looks_at_locks(how))
     all.count_locked = count_locked(quick, page);
   if (t.has(column_role::retry_after))
-    all.list_delayed = list_rows(quiet, row_state::delayed, page);
+    all.list_delayed = list_rows(quiet, job_state::delayed, page);
   if (t.has(column_role::processed_at)) {
     all.count_processed = count_processed(how);
     all.list_processed = list_where(quiet, {was_processed(t)},

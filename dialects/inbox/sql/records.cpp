@@ -53,15 +53,78 @@ statement state(const dialect& speaks, const table& t) {
   return w.name(t.name()).where({has_id(t)}).finish();
 }
 
-/// The time that tells a record's age. SQLite compares times of any form as
-/// Julian days alone.
-fragment birth(const dialect& speaks, const table& t) {
+fragment column_or_null(const table& t, column_role role) {
+  return t.has(role) ? named(t.find(role)) : literal("NULL");
+}
+
+/// @param all also those that are processed, which may be very many.
+statement count_records(const dialect& speaks, const table& t,
+                        const record_style& style, bool all) {
+  const auto mark = column_or_null(t, column_role::processed_at);
   const auto* since = t.find(column_role::created_at);
   if (!since)
     since = t.find(column_role::retry_after);
-  const bool is_sqlite = speaks.name() == "sqlite";
-  auto at = expression(since, is_sqlite ? "julianday($)" : "$");
-  return at ? at : literal("NULL");
+  writer w{speaks};
+  w.text("SELECT count(*), count(").put(mark).text("), min(CASE WHEN ");
+  w.put(mark).text(" IS NULL THEN ");
+  w.put(since ? expression(since, style.time) : literal("NULL"));
+  w.text(" END) FROM ").name(t.name());
+  return w.where({of_group(t), all ? fragment{} : not_processed(t)}).finish();
+}
+
+expected<statement> count_failed(const dialect& speaks, const table& t) {
+  const auto* error = t.find(column_role::last_error);
+  if (!error)
+    return refuse(
+      errc::missing_role,
+      "the table has no last_error column; add one to its description");
+  writer w{speaks};
+  w.text("SELECT count(").name(*error).text(") FROM ").name(t.name());
+  return w.where({of_group(t), not_processed(t)}).finish();
+}
+
+statement count_names(const dialect& speaks, const table& t) {
+  const auto name = named(t.find(column_role::group));
+  writer w{speaks};
+  w.text("SELECT ").put(name).text(", count(*) FROM ").name(t.name());
+  w.where({not_processed(t)}).text(" GROUP BY ").put(name);
+  return w.order_by({name}).finish();
+}
+
+/// Lists records, or finds one.
+statement select_records(const dialect& speaks, const table& t,
+                         const admin_query& what) {
+  using enum column_role;
+  std::vector<fragment> columns;
+  for (const auto role : {id, created_at, processed_at, attempt, last_error})
+    columns.push_back(column_or_null(t, role));
+  if (what.what == admin_query::kind::show_record)
+    for (const auto role : {headers, payload})
+      columns.push_back(column_or_null(t, role));
+  writer w{speaks};
+  w.text("SELECT ").list(columns).text(" FROM ").name(t.name());
+  if (what.what != admin_query::kind::list_records)
+    return w.where({has_id(t), of_group(t)}).finish();
+  w.where({of_group(t), what.state ? not_processed(t) : fragment{},
+           expression(what.after_id ? &t.id() : nullptr, "$ > ?",
+                      bound(meaning::id))});
+  w.order_by({named(&t.id())});
+  return w.text(" LIMIT " + std::to_string(what.limit)).finish();
+}
+
+statement resend(const dialect& speaks, const table& t,
+                 const record_style& style) {
+  const std::vector<fragment> fresh{
+    assign(t.find(column_role::processed_at), literal("NULL")),
+    assign(t.find(column_role::retry_after), bound(meaning::now)),
+    assign(t.find(column_role::attempt), literal("1")),
+    assign(t.find(column_role::locked_until),
+           literal(std::string{style.no_lease}))};
+  if (std::ranges::all_of(fresh, std::logical_not{}))
+    return {};
+  writer w{speaks};
+  w.text("UPDATE ").name(t.name()).set(fresh);
+  return w.where({has_id(t), of_group(t)}).finish();
 }
 
 expected<void> put_custom(record_statements& to, const dialect& speaks,
@@ -90,7 +153,8 @@ expected<void> check_roles(const table& t) {
 
 } // namespace
 
-expected<record_statements> records(const dialect& speaks, const table& t) {
+expected<record_statements> records(const dialect& speaks, const table& t,
+                                    const record_style& style) {
   record_statements all;
   auto built = check_roles(t)
                  .and_then([&] { return put_custom(all, speaks, t); })
@@ -107,19 +171,24 @@ expected<record_statements> records(const dialect& speaks, const table& t) {
                      expression(&t.id(), "$ > ?", bound(meaning::id)));
   all.page = ids_a_page;
   all.read = read(speaks, t);
-  all.count = count_records(speaks, t, false);
+  all.count = count_records(speaks, t, style, false);
   return all;
 }
 
-statement count_records(const dialect& speaks, const table& t, bool all) {
-  auto mark = named(t.find(column_role::processed_at));
-  if (!mark)
-    mark = literal("NULL");
-  writer w{speaks};
-  w.text("SELECT count(*), count(").put(mark).text("), min(CASE WHEN ");
-  w.put(mark).text(" IS NULL THEN ").put(birth(speaks, t)).text(" END) FROM ");
-  w.name(t.name()).where({of_group(t), all ? fragment{} : not_processed(t)});
-  return w.finish();
+expected<statement> administer_records(const dialect& speaks, const table& t,
+                                       const admin_query& what,
+                                       const record_style& style) {
+  return check_roles(t).and_then([&]() -> expected<statement> {
+    switch (what.what) {
+      case admin_query::kind::count_records:
+        return count_records(speaks, t, style, true);
+      case admin_query::kind::count_failed_records:
+        return count_failed(speaks, t);
+      case admin_query::kind::count_record_names: return count_names(speaks, t);
+      case admin_query::kind::resend_record: return resend(speaks, t, style);
+      default: return select_records(speaks, t, what);
+    }
+  });
 }
 
 } // namespace inbox::sql

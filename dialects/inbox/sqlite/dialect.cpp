@@ -267,7 +267,7 @@ std::optional<statement> dialect::find_unreadable_time(const table& t) const {
 }
 
 expected<record_statements> dialect::records(const table& t) const {
-  return sql::records(*this, t);
+  return sql::records(*this, t, record_spelling);
 }
 
 std::string dialect::table_lookup(const table_name& t) const {

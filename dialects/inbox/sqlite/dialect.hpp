@@ -34,6 +34,10 @@ public:
 
   expected<mending_statements> mend(const mending& what) const override;
   expected<look_statements> look(const subscription& s) const override;
+  expected<statement> administer(const subscription& s,
+                                 const admin_query& what) const override;
+  findings diagnose(inbox::connection& link,
+                    const subscription& s) const override;
   expected<record_statements> records(const table& t) const override;
 
   expected<std::string> ddl(const subscription& s) const override;

@@ -55,9 +55,11 @@ finding check_unreadable(const check_context& p, const statement& find) {
 
 } // namespace
 
-findings examine(const check_context& p) {
+findings dialect::diagnose(inbox::connection& link,
+                           const subscription& s) const {
+  const check_context p{link, *this, s};
   findings all{check_claim(p)};
-  if (const auto find = dialect{}.find_unreadable_time(p.of.description))
+  if (const auto find = find_unreadable_time(s.description))
     all.push_back(check_unreadable(p, *find));
   return all;
 }

@@ -5,10 +5,6 @@
 
 namespace inbox::sqlite {
 
-/// Examines what only SQLite has: due times of many forms, and how it plans a
-/// claim. Changes nothing.
-findings examine(const sql::check_context& p);
-
 /// Reads what SQLite tells of one of a queue's tables: its columns, by their
 /// declaration and by what the newest rows hold, and what refers to its rows.
 /// Changes nothing.
@@ -19,5 +15,9 @@ expected<table_facts> look_at(const sql::check_context& p,
 /// How SQLite tells the state of a queue's rows. It goes by the date functions,
 /// and so is right for every form of time. Both arguments outlive the answer.
 sql::inspection inspect(const inbox::dialect& speaks, const subscription& s);
+
+/// SQLite compares times of any form only as Julian days, and has no DEFAULT in
+/// an UPDATE.
+inline constexpr sql::record_style record_spelling{"julianday($)", "NULL"};
 
 } // namespace inbox::sqlite

@@ -36,4 +36,9 @@ expected<look_statements> dialect::look(const subscription& s) const {
     [&](const auto&) { return sql::look(inspect(*this, s)); });
 }
 
+expected<statement> dialect::administer(const subscription& s,
+                                        const admin_query& what) const {
+  return sql::administer(inspect(*this, s), what, record_spelling);
+}
+
 } // namespace inbox::sqlite

@@ -41,11 +41,11 @@ value read_id(const std::string& text, column_type type) {
 
 } // namespace
 
-expected<std::vector<value>> read_ids(const std::vector<std::string>& texts,
+expected<std::vector<value>> read_ids(std::span<const value> given,
                                       connection& from,
                                       const subscription& of) {
   std::vector<value> ids;
-  if (texts.empty())
+  if (given.empty())
     return ids;
   const auto there = from.examine(of, of.description.name());
   if (!there)
@@ -53,14 +53,18 @@ expected<std::vector<value>> read_ids(const std::vector<std::string>& texts,
   const auto* found = find_named(std::span{there->columns},
                                  of.description.id().name);
   const auto id = found ? *found : stored_column{};
-  for (const auto& text : texts) {
-    if (!is_id(text, id))
+  for (const auto& one : given) {
+    const auto text = id_text(one);
+    if (one.kind() == value_kind::text && !is_id(text, id))
       return refuse(
         errc::invalid_setting,
         "\"" + to_printable(text, 40)
           + "\" is no id; those of this table are numbers, and each "
             "is given by itself");
-    ids.push_back(read_id(text, id.type));
+    // MySQL would compare a text column with a number as numbers.
+    const bool is_text = one.kind() == value_kind::text
+                         || id.type == column_type::text;
+    ids.push_back(is_text ? read_id(text, id.type) : one);
   }
   return ids;
 }

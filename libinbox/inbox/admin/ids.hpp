@@ -1,6 +1,6 @@
 #pragma once
 
-#include <string>
+#include <span>
 #include <vector>
 
 #include "inbox/table/subscription.hpp"
@@ -10,11 +10,11 @@ namespace inbox {
 
 class connection;
 
-/// Ids as `id_text` shows them, for the type that the table's id is of. The
-/// database is asked for it if there are any.
+/// Converts ids to the type of the table's id; a text is read as `id_text`
+/// writes it. The database is asked for the type if there are any ids.
 /// @returns `errc::schema` when there is no such table, and
 ///          `errc::invalid_setting` for what is no number where ids are.
-expected<std::vector<value>> read_ids(const std::vector<std::string>& texts,
+expected<std::vector<value>> read_ids(std::span<const value> given,
                                       connection& from, const subscription& of);
 
 } // namespace inbox

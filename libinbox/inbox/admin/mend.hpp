@@ -3,6 +3,7 @@
 #include <functional>
 #include <span>
 
+#include "inbox/admin/results.hpp"
 #include "inbox/checks/redrive.hpp"
 #include "inbox/statements/mending.hpp"
 
@@ -21,15 +22,7 @@ struct mending_options {
   std::function<bool(std::uint64_t rows)> goes_on{};
 };
 
-/// What became of them.
-struct mended {
-  std::uint64_t rows = 0;       ///< changed
-  std::uint64_t kept = 0;       ///< as they were: the database refused them
-  std::optional<failure> why{}; ///< of the first that was refused
-  std::vector<value> missing{}; ///< ids that were asked for and are none
-  /// Columns that another table has no place for; what rows had there is lost.
-  std::vector<std::string> lost{};
-};
+using mended = change_result;
 
 /// Changes rows of a queue by hand: dead letters go back, leases are taken off,
 /// old rows are deleted, and waiting ones go to another queue. The calling

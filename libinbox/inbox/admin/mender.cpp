@@ -1,6 +1,6 @@
 #include "inbox/admin/mender.hpp"
 
-#include "inbox/statements/driver.hpp"
+#include "inbox/statements/bindings.hpp"
 
 namespace inbox {
 
@@ -9,14 +9,15 @@ mender::mender(connection& on, const mending_statements& by,
   : on_{on},
     by_{by},
     how_{how},
-    group_{what.which == mending::rows::dead
-             ? what.of.dead_letter_group().value_or("")
-             : what.of.group()},
-    destination_{what.to ? what.to->group() : ""},
+    bound_{what.of},
     // Dead letters are due at once, also where the column keeps seconds.
     now_{what.which == mending::rows::dead
            ? std::chrono::floor<std::chrono::seconds>(how.now)
-           : how.now} {}
+           : how.now} {
+  if (what.which == mending::rows::dead)
+    bound_.settings.group = what.of.dead_letter_group().value_or("");
+  bound_.settings.dead_letter = what.to ? what.to->group() : "";
+}
 
 expected<mended> mender::count() {
   return run(by_.count, {}).map([this](const execution& found) {
@@ -126,17 +127,7 @@ expected<std::uint64_t> mender::write(const std::vector<statement>& texts,
 }
 
 expected<execution> mender::run(const statement& what, ids rows) {
-  std::vector<value> values;
-  for (const auto& p : what.params)
-    switch (p.what) {
-      case placeholder::meaning::now: values.emplace_back(now_); break;
-      case placeholder::meaning::group: values.emplace_back(group_); break;
-      case placeholder::meaning::destination:
-        values.emplace_back(destination_);
-        break;
-      default: values.push_back(rows.front()); rows = rows.subspan(1);
-    }
-  return on_.execute(what.text, values);
+  return execute(on_, what, bound_, rows, now_);
 }
 
 tl::unexpected<failure> mender::ended(failure why) const {

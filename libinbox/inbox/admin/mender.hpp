@@ -39,8 +39,7 @@ private:
   connection& on_;
   const mending_statements& by_;
   const mending_options& how_;
-  const std::string group_;
-  const std::string destination_;
+  subscription bound_; ///< its group is the source, its dead letter the target
   const time_point now_;
   mended sum_;
 };

@@ -9,8 +9,8 @@ namespace inbox {
 
 /// What an outbox keeps of one name.
 struct record_counts {
-  std::uint64_t waiting = 0; ///< that nobody has processed
-  std::uint64_t processed = 0;
+  std::uint64_t waiting = 0;   ///< that nobody has processed
+  std::uint64_t processed = 0; ///< and kept in the table
   /// Since the oldest one that waits was added or, where nothing tells that,
   /// became due.
   std::optional<double> oldest_seconds;

@@ -46,6 +46,16 @@ expected<look_statements> dialect::look(const subscription& s) const {
       .in_subscription(s.name));
 }
 
+expected<statement> dialect::administer(const subscription&,
+                                        const admin_query&) const {
+  return refuse(errc::declaration,
+                std::string{name()} + " has no tables to inspect or change");
+}
+
+findings dialect::diagnose(connection&, const subscription&) const {
+  return {};
+}
+
 expected<std::unique_ptr<number_locks>> database::locks() const {
   return refuse(errc::unsupported_form,
                 description() + " has no locks that other processes see");

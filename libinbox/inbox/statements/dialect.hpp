@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "inbox/statements/finding.hpp"
 #include "inbox/statements/statement_set.hpp"
 
 namespace inbox {
@@ -28,6 +29,8 @@ struct index_advice {
   std::string create;  ///< CREATE INDEX IF NOT EXISTS, up to its semicolon.
 };
 
+class connection;
+struct admin_query;
 struct mending;
 struct mending_statements;
 
@@ -100,7 +103,7 @@ struct record_statements {
 };
 
 /// Turns descriptions into a database's statements. Immutable; used at start,
-/// from any thread. Decides; never talks to a database.
+/// from any thread. Only `diagnose` talks to a database.
 class dialect {
 public:
   virtual ~dialect() = default;
@@ -162,6 +165,15 @@ public:
   /// @returns `errc::declaration` where there is nothing to look at, and what
   ///          `build` refuses.
   virtual expected<look_statements> look(const subscription& s) const;
+
+  /// A statement that `admin` runs on a queue or an outbox.
+  /// @returns `errc::declaration` where the database has no tables.
+  virtual expected<statement> administer(const subscription& s,
+                                         const admin_query& what) const;
+
+  /// The doctor's checks that only this database has, such as its settings and
+  /// its query plan. Changes nothing. By default there are none.
+  virtual findings diagnose(connection& link, const subscription& s) const;
 
   /// What an outbox runs on this table.
   /// @returns `errc::missing_role` for a table without names or payloads.

@@ -28,7 +28,7 @@ subscription mails(duration lease = 30s, bool leased = true) {
 
 CAF_TEST(B20 clocks a third of a lease apart are a fault and a second advice) {
   const auto judged = [](duration skew, const subscription& of) {
-    return sql::check_clock(of, skew).how;
+    return check_clock(of, skew).how;
   };
   CAF_CHECK(judged(1s, mails()) == level::fine);
   CAF_CHECK(judged(-1s, mails()) == level::fine);
@@ -39,7 +39,7 @@ CAF_TEST(B20 clocks a third of a lease apart are a fault and a second advice) {
   CAF_CHECK(judged(1s, mails(2s)) == level::fault);
   // A row lock reads no clock of the host's for how long it holds.
   CAF_CHECK(judged(1h, mails(2s, false)) == level::advice);
-  const auto behind = sql::check_clock(mails(), -11s);
+  const auto behind = check_clock(mails(), -11s);
   CAF_CHECK_EQUAL(behind.text,
                   "the host's clock is 11 seconds behind the database's, more "
                   "than a third of the lease of 30 seconds, and a service does "

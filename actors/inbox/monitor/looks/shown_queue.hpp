@@ -1,6 +1,6 @@
 #pragma once
 
-#include "inbox/statements/driver.hpp"
+#include "inbox/statements/bindings.hpp"
 
 namespace inbox::actors {
 
@@ -10,12 +10,11 @@ struct shown_queue {
   look_statements by;
 
   /// @returns what `dialect::look` refuses.
-  static expected<shown_queue> make(subscription of, const database& in);
+  static expected<shown_queue> make(subscription of, const database& in) {
+    return in.speaks().look(of).map([&of](look_statements by) {
+      return shown_queue{std::move(of), std::move(by)};
+    });
+  }
 };
-
-/// Runs one of its statements.
-/// @param id of the row that it is about, if any.
-expected<shared_rows> ask(connection& on, const shown_queue& queue,
-                          const statement& what, const value& id = {});
 
 } // namespace inbox::actors

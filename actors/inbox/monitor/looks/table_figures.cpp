@@ -60,11 +60,11 @@ void table_figures::forget(const database* in, const failure& why) {
 
 expected<void> table_figures::look(connection& on, seen_queue& at,
                                    const queue_look::question& by) {
-  const auto answer = ask(on, at.of, *by.asks);
+  const auto answer = execute(on, *by.asks, at.of.of);
   const std::lock_guard lock{mutex_};
   at.trouble.erase(nullptr);
   at.trouble.erase(by.asks);
-  (at.now.*by.take)(answer ? answer->get() : nullptr, host_now());
+  (at.now.*by.take)(answer ? answer->rows.get() : nullptr, host_now());
   if (answer)
     return {};
   at.trouble.emplace(by.asks, answer.error().message());
@@ -72,8 +72,7 @@ expected<void> table_figures::look(connection& on, seen_queue& at,
 }
 
 expected<void> table_figures::count(connection& on, seen_records& at) {
-  const std::vector<value> name(at.count.params.size(), value{at.of.name});
-  const auto answer = on.execute(at.count.text, name);
+  const auto answer = execute(on, at.count, at.of);
   const std::lock_guard lock{mutex_};
   at.now.reset();
   at.trouble = answer ? "" : answer.error().message();

@@ -5,7 +5,7 @@
 
 #include <unistd.h>
 
-#include "inbox/admin/ids.hpp"
+#include "inbox/values/value.hpp"
 
 namespace inbox::actors {
 

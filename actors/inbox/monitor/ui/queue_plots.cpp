@@ -1,6 +1,5 @@
 #include "inbox/monitor/ui/queue_plots.hpp"
 
-#include "inbox/actors/pass_time.hpp"
 #include "inbox/admin/pause.hpp"
 
 namespace inbox::actors {
@@ -36,11 +35,7 @@ queue_plots::queue_plots(shared_database where,
     queues_{queues},
     services_{std::move(services)},
     controls_{controls_for(*where_, queues)},
-    loop_{where_, looks(), [this](const failure& why) { lose_sight(why); }} {
-  if (services_)
-    asks_ = std::jthread{
-      [this](const std::stop_token& stop) { ask_services(stop); }};
-}
+    loop_{where_, looks(), [this](const failure& why) { lose_sight(why); }} {}
 
 std::vector<look_loop::look> queue_plots::looks() {
   std::vector<look_loop::look> all;
@@ -57,7 +52,7 @@ std::vector<look_loop::look> queue_plots::looks() {
 
 expected<void> queue_plots::look(connection& on, std::size_t queue,
                                  const queue_look::question& by) {
-  const auto answer = ask(on, queues_[queue], *by.asks);
+  const auto answer = execute(on, *by.asks, queues_[queue].of);
   const auto now = host_now();
   const auto at = in_milliseconds(now);
   const std::lock_guard lock{mutex_};
@@ -68,7 +63,7 @@ expected<void> queue_plots::look(connection& on, std::size_t queue,
     trouble.emplace(by.asks, answer.error().to_string());
     return tl::make_unexpected(answer.error());
   }
-  (seen.*by.take)(answer->get(), now);
+  (seen.*by.take)(answer->rows.get(), now);
   if (points.empty() || at - time_of(points.back()) >= point_every)
     points.push_back(seen.to_point(at));
   while (at - time_of(points.front()) > kept_for)
@@ -86,14 +81,12 @@ void queue_plots::note_pause(connection& on, std::size_t queue) {
   seen_[queue].paused = paused.value_or("");
 }
 
-void queue_plots::ask_services(const std::stop_token& stop) {
-  do {
-    try {
-      count_finished();
-    } catch (const std::exception&) {
-      // The host's function has its own ways to tell; the plot has a gap.
-    }
-  } while (pass_time(2s, stop));
+void queue_plots::ask_services() {
+  try {
+    count_finished();
+  } catch (const std::exception&) {
+    // The host's function has its own ways to tell; the plot has a gap.
+  }
 }
 
 void queue_plots::count_finished() {

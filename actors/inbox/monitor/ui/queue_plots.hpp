@@ -3,7 +3,6 @@
 #include <deque>
 #include <map>
 #include <mutex>
-#include <thread>
 #include <vector>
 
 #include "inbox/admin/control_reader.hpp"
@@ -28,6 +27,9 @@ public:
   /// this, in milliseconds since 1970. Any thread.
   page_json tell(std::int64_t after) const;
 
+  /// Reads how many jobs the services have finished. @pre `services` was set.
+  void ask_services();
+
 private:
   struct seen_queue {
     queue_look now;
@@ -41,7 +43,6 @@ private:
   expected<void> look(connection& on, std::size_t queue,
                       const queue_look::question& by);
   void note_pause(connection& on, std::size_t queue);
-  void ask_services(const std::stop_token& stop);
   void count_finished();
   void lose_sight(const failure& why);
   page_json tell(std::size_t queue, std::int64_t after) const;
@@ -55,10 +56,8 @@ private:
   std::string trouble_ = "the database has not answered yet";
 
   std::vector<control_reader>
-    controls_; ///< beside each queue; the loop's alone
-  // Last: they use the others.
-  look_loop loop_;
-  std::jthread asks_; ///< of its own: a service may take long to answer
+    controls_;     ///< beside each queue; the loop's alone
+  look_loop loop_; ///< Last: it uses the others.
 };
 
 } // namespace inbox::actors

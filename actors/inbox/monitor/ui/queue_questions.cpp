@@ -1,10 +1,6 @@
 #include "inbox/monitor/ui/queue_questions.hpp"
 
-#include "inbox/admin/ids.hpp"
-#include "inbox/admin/mend.hpp"
 #include "inbox/monitor/ui/row_history.hpp"
-#include "inbox/monitor/ui/time_limit.hpp"
-#include "inbox/statements/announcement.hpp"
 #include "inbox/values/in_words.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -29,24 +25,18 @@ std::string_view cut(std::string_view octets) {
   return octets.substr(0, end);
 }
 
-/// SQLite keeps times as text, in whatever form they came.
-page_json brief(const value_view& v) {
-  if (v.is_null())
-    return nullptr;
-  if (const auto text = v.as_text())
-    if (const auto time = parse_time(*text))
-      return to_rfc3339(*time);
-  return id_text(v);
+page_json brief(const value& v) {
+  return v.is_null() ? page_json{} : page_json(id_text(v));
 }
 
-page_json summary_of(const row_set& rows, std::size_t at) {
-  page_json row{{"id", id_text(rows.at(at, 0))},
-                {"state", id_text(rows.at(at, 2))}};
-  constexpr const char* names[] = {"attempt", "retry_after", "locked_until",
-                                   "processed_at", "last_error"};
-  for (std::size_t i = 0; i < std::size(names); ++i)
-    row[names[i]] = brief(rows.at(at, i + 3));
-  return row;
+page_json summary_of(const job_summary& job) {
+  return {{"id", id_text(job.id)},
+          {"state", to_string(job.state)},
+          {"attempt", brief(job.attempt)},
+          {"retry_after", brief(job.retry_after)},
+          {"locked_until", brief(job.locked_until)},
+          {"processed_at", brief(job.processed_at)},
+          {"last_error", brief(job.last_error)}};
 }
 
 /// Text as it is, other octets as digits, and how many there are where they are
@@ -88,37 +78,21 @@ page_json columns_of(const table& t, const row& seen) {
   return columns;
 }
 
-/// The statement that lists a state's rows; null where there are none.
-expected<const statement*> find_list(const look_statements& by,
-                                     std::string_view state) {
-  const auto or_none = [](const auto& list) { return list ? &*list : nullptr; };
-  if (state == "ready" || state == "in-work")
-    return &by.list_first;
-  if (state == "delayed")
-    return or_none(by.list_delayed);
-  if (state == "processed")
-    return or_none(by.list_processed);
-  if (state == "dead")
-    return or_none(by.list_dead);
-  return refuse(
-    errc::invalid_setting,
-    "no row has the state \"" + std::string{state}
-      + "\"; there are ready, in-work, delayed, processed and dead");
-}
-
-/// Those of this state among the first unfinished ones, or all of a list that
-/// has no others.
-page_json pick(const row_set& rows, std::string_view state) {
-  auto picked = page_json::array();
-  const bool is_mixed = state == "ready" || state == "in-work";
-  for (std::size_t at = 0;
-       at < rows.size() && picked.size() < look_statements::page; ++at)
-    if (!is_mixed || rows.at(at, 2).as_text() == state)
-      picked.push_back(summary_of(rows, at));
-  return picked;
-}
-
 } // namespace
+
+expected<void> queue_questions::connect() {
+  // Reading the clock detects a connection that the server closed while idle.
+  if (is_open_ && !link_->is_lost() && link_->clock())
+    return {};
+  std::unique_lock lock{mutex_};
+  if (is_stopped_ || !deadline_)
+    return refuse(errc::closed, "the request was interrupted");
+  link_ = (*over_.to)->connect();
+  lock.unlock();
+  const auto opened = link_->open();
+  is_open_ = opened.has_value();
+  return opened.map([](const server_facts&) {});
+}
 
 expected<page_json> queue_questions::answer(const question& by,
                                             duration at_most) {
@@ -126,54 +100,70 @@ expected<page_json> queue_questions::answer(const question& by,
   if (!turn)
     return refuse(errc::busy,
                   "the page still answers somebody else; ask again");
-  const auto& where = **over_.to;
-  const auto on = where.connect();
-  const time_limit limit{*on, at_most, stop_.get_token()};
-  auto told = on->open().and_then([&](const server_facts&) { return by(*on); });
-  if (!told && limit.has_passed())
+  std::unique_lock lock{mutex_};
+  deadline_ = std::chrono::steady_clock::now() + at_most;
+  lock.unlock();
+  auto told = connect().and_then([&] {
+    admin api{over_, *link_, {.log = {}}};
+    return by(api);
+  });
+  lock.lock();
+  const bool is_late = !std::exchange(deadline_, std::nullopt);
+  if (!told && is_late)
     return refuse(errc::timed_out, "the database took longer than "
                                      + in_words(at_most)
                                      + ", and was asked no further");
   return told;
 }
 
+void queue_questions::check_deadline() {
+  const std::lock_guard lock{mutex_};
+  if (!deadline_ || std::chrono::steady_clock::now() < *deadline_)
+    return;
+  deadline_.reset();
+  if (link_)
+    link_->interrupt();
+}
+
+void queue_questions::stop() {
+  const std::lock_guard lock{mutex_};
+  is_stopped_ = true;
+  if (link_)
+    link_->interrupt();
+}
+
 expected<page_json> queue_questions::rows(const shown_queue& queue,
                                           std::string_view state) {
-  return find_list(queue.by, state)
-    .and_then([&](const statement* list) -> expected<page_json> {
-      if (!list)
-        return page_json{{"rows", page_json::array()}};
-      return answer(
-        [&](connection& on) {
-          return ask(on, queue, *list).map([&](const shared_rows& found) {
-            return page_json{{"rows", pick(*found, state)}};
-          });
-        },
-        to_look);
-    });
+  const list_options which{.state = parse_job_state(state),
+                           .limit = look_statements::page,
+                           .order = job_order::preview};
+  if (!which.state)
+    return refuse(
+      errc::invalid_setting,
+      "no row has the state \"" + std::string{state}
+        + "\"; there are ready, in-work, delayed, processed and dead");
+  const auto to_json = [](const job_page& page) {
+    auto all = page_json::array();
+    for (const auto& job : page.jobs)
+      all.push_back(summary_of(job));
+    return page_json{{"rows", std::move(all)}};
+  };
+  return answer(
+    [&](admin& api) { return api.list(queue.of, which).map(to_json); },
+    to_look);
 }
 
 expected<page_json> queue_questions::row(const shown_queue& queue,
                                          const std::string& id, bool is_dead) {
-  const auto gone = refuse(errc::invalid_setting,
-                           "there is no such row any more");
-  if (is_dead && !queue.by.find_dead)
-    return gone;
-  const auto& find = is_dead ? *queue.by.find_dead : queue.by.find_row;
+  const auto where = is_dead ? job_location::dead_letters : job_location::queue;
+  const auto to_json = [&](const auto& found) -> expected<page_json> {
+    if (!found)
+      return refuse(errc::invalid_setting, "there is no such row any more");
+    return page_json{{"columns", columns_of(queue.of.description, *found)},
+                     {"history", history_of(queue.of.description, *found)}};
+  };
   return answer(
-    [&](connection& on) {
-      return read_ids({id}, on, queue.of)
-        .and_then([&](const std::vector<value>& ids) {
-          return ask(on, queue, find, ids.front());
-        })
-        .and_then([&](const shared_rows& found) -> expected<page_json> {
-          if (found->size() == 0)
-            return gone;
-          return page_json{
-            {"columns", columns_of(queue.of.description, {found, 0})},
-            {"history", history_of(queue.of.description, {found, 0})}};
-        });
-    },
+    [&](admin& api) { return api.show(queue.of, id, where).and_then(to_json); },
     to_look);
 }
 
@@ -182,25 +172,14 @@ queue_questions::redrive(const shown_queue& queue,
                          const std::vector<std::string>& ids) {
   if (ids.empty()) // none would mean all of them
     return refuse(errc::invalid_setting, "name the dead letters in \"ids\"");
-  const auto& speaks = (*over_.to)->speaks();
+  const redrive_options which{.ids = {ids.begin(), ids.end()}};
+  const auto to_json = [](const change_result& done) {
+    return page_json{{"redriven", done.rows},
+                     {"kept", done.kept},
+                     {"why", done.why ? done.why->to_string() : ""}};
+  };
   return answer(
-    [&](connection& on) {
-      return read_ids(ids, on, queue.of)
-        .and_then([&](std::vector<value> which) {
-          return inbox::redrive(on, speaks, queue.of, {std::move(which)});
-        })
-        .map([&](const mended& done) {
-          // Without an announcement the poll finds them.
-          if (over_.listen_notify && done.rows > 0)
-            (void)announce(on, speaks, queue.of.description,
-                           {queue.of.description.has(column_role::group)
-                              ? queue.of.group()
-                              : ""});
-          return page_json{{"redriven", done.rows},
-                           {"kept", done.kept},
-                           {"why", done.why ? done.why->to_string() : ""}};
-        });
-    },
+    [&](admin& api) { return api.redrive(queue.of, which).map(to_json); },
     to_change);
 }
 

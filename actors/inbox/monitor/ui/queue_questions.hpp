@@ -2,15 +2,15 @@
 
 #include <functional>
 #include <mutex>
-#include <stop_token>
 
+#include "inbox/admin/admin.hpp"
 #include "inbox/monitor/looks/queue_look.hpp"
 #include "inbox/monitor/looks/shown_queue.hpp"
 
 namespace inbox::actors {
 
 /// Answers what somebody wants to know of a queue's rows, one after the other,
-/// each by a session that opens for it, and none for longer than a few seconds.
+/// on one connection that stays open, and none for longer than a few seconds.
 /// Any thread.
 class queue_questions {
 public:
@@ -31,15 +31,24 @@ public:
                               const std::vector<std::string>& ids);
 
   /// Breaks off what is under way, and refuses what comes.
-  void stop() { stop_.request_stop(); }
+  void stop();
+
+  /// Interrupts a request that is past its deadline. Call it several times a
+  /// second; it may block.
+  void check_deadline();
 
 private:
-  using question = std::function<expected<page_json>(connection&)>;
+  using question = std::function<expected<page_json>(admin&)>;
   expected<page_json> answer(const question& by, duration at_most);
+  expected<void> connect();
 
   pool over_;
-  std::timed_mutex turn_;
-  std::stop_source stop_;
+  std::timed_mutex turn_; ///< held by the running request
+  bool is_open_ = false;  ///< guarded by `turn_`
+  std::mutex mutex_;      ///< guards changes of the members below
+  std::unique_ptr<connection> link_;
+  std::optional<instant> deadline_; ///< of the running request, until it passes
+  bool is_stopped_ = false;
 };
 
 } // namespace inbox::actors

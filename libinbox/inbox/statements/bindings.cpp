@@ -1,8 +1,8 @@
-#include "inbox/sql/bindings.hpp"
+#include "inbox/statements/bindings.hpp"
 
 #include <algorithm>
 
-namespace inbox::sql {
+namespace inbox {
 
 namespace {
 
@@ -76,4 +76,21 @@ std::optional<value_view> value_of(placeholder::meaning what,
   return std::nullopt;
 }
 
-} // namespace inbox::sql
+expected<execution> execute(connection& link, const statement& what,
+                            const subscription& queue,
+                            std::span<const value> ids, time_point now) {
+  const bindings with{.of = queue, .now = now};
+  std::vector<value> values;
+  auto next = ids.begin();
+  for (const auto& p : what.params)
+    if (p.what == placeholder::meaning::id && !ids.empty())
+      values.push_back(ids.front());
+    else if (p.what == placeholder::meaning::ids && next != ids.end())
+      values.push_back(*next++);
+    else
+      values.push_back(
+        value::copy_of(value_of(p.what, with).value_or(value_view{})));
+  return link.execute(what.text, values);
+}
+
+} // namespace inbox

@@ -1,0 +1,5 @@
+#pragma once
+
+// Inspects and changes queues and outboxes, as inboxctl does.
+
+#include "inbox/admin/admin.hpp"

@@ -1,0 +1,82 @@
+#include "inbox/admin/admin.hpp"
+
+#include "inbox/admin/call.hpp"
+#include "inbox/statements/announcement.hpp"
+#include "inbox/statements/bindings.hpp"
+
+namespace inbox {
+
+admin::admin(pool database, admin_settings settings)
+  : pool_{std::move(database)}, settings_{std::move(settings)} {}
+
+admin::admin(pool database, connection& borrowed, admin_settings settings)
+  : admin{std::move(database), std::move(settings)} {
+  borrowed_ = &borrowed;
+}
+
+expected<void> admin::connect() {
+  if (!pool_.to)
+    return tl::make_unexpected(pool_.to.error());
+  // Reading the clock detects a connection that the server closed while idle.
+  if (borrowed_ || (owned_ && !owned_->has_ended() && owned_->clock()))
+    return {};
+  owned_.reset();
+  auto fresh = (*pool_.to)->connect();
+  return fresh->open().map(
+    [&](const server_facts&) { owned_ = std::move(fresh); });
+}
+
+namespace detail {
+
+expected<shared_rows> admin_call::read(const statement& what,
+                                       const value& id) const {
+  return execute(link, what, queue, {&id, 1}).map([](const execution& result) {
+    return result.rows;
+  });
+}
+
+expected<shared_rows> admin_call::read(const admin_query& what,
+                                       const value& id) const {
+  return sql.administer(queue, what).and_then([&](const statement& text) {
+    return read(text, id);
+  });
+}
+
+expected<shared_rows>
+admin_call::read_page(admin_query what,
+                      const std::optional<value>& after) const {
+  if (!after)
+    return read(what);
+  what.after_id = true;
+  return read_ids({&*after, 1}, link, queue).and_then([&](const auto& ids) {
+    return read(what, ids.front());
+  });
+}
+
+expected<void>
+admin_call::transact(const std::function<expected<void>()>& work) const {
+  auto done = link.begin().and_then(work);
+  if (done)
+    done = link.commit();
+  if (!done)
+    link.roll_back();
+  return done;
+}
+
+void admin_call::wake(const subscription& target,
+                      std::set<std::string> groups) const {
+  if (!database.listen_notify)
+    return;
+  const auto& described = target.description;
+  if (groups.empty())
+    groups = {described.has(column_role::group) ? target.group() : ""};
+  const auto sent = announce(link, sql, described, groups);
+  if (!sent && settings.log)
+    settings.log({log_level::warning,
+                  "the rows were not announced; the poll finds them",
+                  {{"error", sent.error().to_string()}}});
+}
+
+} // namespace detail
+
+} // namespace inbox

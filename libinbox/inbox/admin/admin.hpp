@@ -1,0 +1,137 @@
+#pragma once
+
+#include "inbox/admin/options.hpp"
+#include "inbox/admin/results.hpp"
+#include "inbox/statements/driver.hpp"
+#include "inbox/table/new_rows.hpp"
+
+namespace inbox {
+
+namespace detail {
+struct admin_call;
+} // namespace detail
+
+/// Inspects and changes queues and outboxes, whichever processes serve them.
+///
+/// Calls block and return errors as values. They share one connection, which
+/// opens on first use and reopens after it was lost; a failed call is never
+/// repeated. Use an object from one thread at a time.
+///
+/// An outbox is passed as a `subscription` with the name of its messages and
+/// the table of its records. An id may be given as text, as `id_text` prints
+/// it.
+class admin {
+public:
+  /// Does not connect yet, and takes no connection from a service.
+  explicit admin(pool database, admin_settings settings = {});
+  /// Uses `borrowed`, which is open, outside a transaction and outlives this.
+  admin(pool database, connection& borrowed, admin_settings settings = {});
+
+  /// Connects now, to detect an unreachable database early.
+  expected<void> connect();
+
+  /// Counts jobs by state. Reads every job of the queue.
+  expected<queue_stats> stats(const subscription& queue);
+  /// Lists one page of jobs.
+  /// @returns `errc::declaration` for dead letters of a queue that keeps none.
+  expected<job_page> list(const subscription& queue,
+                          const list_options& options = {});
+  /// Reads every column of a job; nothing if there is no such job.
+  expected<std::optional<row>>
+  show(const subscription& queue, const value& id,
+       job_location where = job_location::anywhere);
+  /// Whether any job is due or claimed.
+  expected<bool> has_work(const subscription& queue);
+  /// The columns that the queue's table has in the database.
+  expected<std::vector<table_column>> columns(const subscription& queue);
+  /// Converts ids to the type of the table's id column.
+  /// @returns `errc::invalid_setting` for text that is not such an id.
+  expected<std::vector<value>> parse_ids(const subscription& queue,
+                                         std::span<const value> ids);
+  /// The last and the next slot of a schedule that adds jobs to `queue`.
+  expected<schedule_status> schedule(const subscription& queue,
+                                     const std::string& name,
+                                     std::string_view cron);
+  /// The SQL that creates the queue's tables and indexes. Does not connect.
+  /// @param with_control adds the table that holds pauses and schedules.
+  expected<std::string> ddl(const subscription& queue,
+                            bool with_control = false) const;
+
+  /// Stops all processes from claiming the queue's jobs until `resume`.
+  /// @returns false if it was already paused.
+  expected<bool> pause(const subscription& queue,
+                       std::string_view by = "admin");
+  /// Ends a pause. @returns false if the queue was not paused.
+  expected<bool> resume(const subscription& queue);
+  /// "2026-01-02T03:04:05Z by ada@host" while the queue is paused.
+  expected<std::optional<std::string>> paused_since(const subscription& queue);
+  /// Finishes jobs for good. Asks the handlers of running jobs to stop, and
+  /// waits for them. @returns one state per id, in order.
+  expected<std::vector<cancel_state>>
+  cancel(const subscription& queue, const std::vector<value>& ids,
+         const cancel_options& options = {});
+
+  /// Adds jobs in one transaction; `rows_of` builds `jobs`.
+  expected<std::vector<row_id>> enqueue(const subscription& queue,
+                                        const new_rows& jobs);
+  /// Returns dead letters to the queue, due now and at their first attempt.
+  expected<change_result> redrive(const subscription& queue,
+                                  const redrive_options& which = {},
+                                  const change_options& options = {});
+  /// Ends the leases of these jobs; with no ids, of all jobs. A job that is
+  /// still running may then run twice. Lease form only.
+  expected<change_result> release(const subscription& queue,
+                                  const std::vector<value>& ids,
+                                  const change_options& options = {});
+  /// Moves waiting jobs to another queue, at their first attempt.
+  expected<change_result> move(const subscription& from, const subscription& to,
+                               const move_options& which = {},
+                               const change_options& options = {});
+  /// Deletes old finished jobs, dead letters or processed outbox records.
+  expected<change_result> prune(const subscription& queue,
+                                const prune_options& which,
+                                const change_options& options = {});
+  /// Fails if another known queue keeps jobs among this queue's dead letters.
+  /// `redrive` and `prune` check this unless given ids or `with_others`.
+  /// @param remedy what the error tells the user to do.
+  expected<void>
+  check_dead_letters(const subscription& queue,
+                     std::string_view remedy = "set with_others") const;
+
+  /// Counts waiting and processed records.
+  expected<record_counts> record_stats(const subscription& outbox);
+  /// Counts waiting records that have an error. Needs a last_error column.
+  expected<std::uint64_t> count_failed_records(const subscription& outbox);
+  /// Lists one page of records, without their messages.
+  expected<record_page> list_records(const subscription& outbox,
+                                     const record_list_options& options = {});
+  /// Reads a record with its message; nothing if there is no such record.
+  expected<std::optional<record_summary>>
+  show_record(const subscription& outbox, const value& id);
+  /// Ends waiting records as if they were processed, in one transaction.
+  expected<change_result> drop_records(const subscription& outbox,
+                                       const std::vector<value>& ids);
+  /// Makes records due again at their first attempt, in one transaction.
+  expected<change_result> resend_records(const subscription& outbox,
+                                         const std::vector<value>& ids);
+
+  /// Checks the server, table, statements, index and clocks, and why the queue
+  /// may be stalled. Changes nothing. Opens a second connection meanwhile.
+  expected<findings> doctor(const subscription& queue,
+                            const doctor_options& options = {});
+  /// Runs the doctor's checks that apply to an outbox.
+  expected<findings> doctor_outbox(const subscription& outbox,
+                                   const doctor_options& options = {});
+
+private:
+  template <class Work>
+  std::invoke_result_t<Work, const detail::admin_call&>
+  run(const subscription& queue, Work work);
+
+  pool pool_;
+  admin_settings settings_;
+  connection* borrowed_ = nullptr;
+  std::unique_ptr<connection> owned_;
+};
+
+} // namespace inbox

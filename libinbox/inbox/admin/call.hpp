@@ -1,0 +1,62 @@
+#pragma once
+
+#include <set>
+
+#include "inbox/admin/admin.hpp"
+#include "inbox/admin/ids.hpp"
+#include "inbox/statements/admin_query.hpp"
+
+namespace inbox {
+
+/// What one call of `admin` works with.
+struct detail::admin_call {
+  connection& link;
+  const dialect& sql;
+  const subscription& queue;
+  const pool& database;
+  const admin_settings& settings;
+
+  /// Runs a statement. @param id is bound where the statement takes an id.
+  expected<shared_rows> read(const statement& what, const value& id = {}) const;
+  expected<shared_rows> read(const admin_query& what,
+                             const value& id = {}) const;
+  /// Runs a list query from the start, or from the id `after`.
+  expected<shared_rows> read_page(admin_query what,
+                                  const std::optional<value>& after) const;
+  /// Commits if `work` succeeds, and rolls back otherwise.
+  expected<void> transact(const std::function<expected<void>()>& work) const;
+  /// Wakes listening services for the due jobs of `target`'s own group, or of
+  /// `groups`. A failure is only logged: polling finds the jobs.
+  void wake(const subscription& target,
+            std::set<std::string> groups = {}) const;
+};
+
+/// Reads a count; 0 if the value is not an integer.
+inline std::uint64_t to_count(const value_view& cell) {
+  return static_cast<std::uint64_t>(cell.as_integer().value_or(0));
+}
+
+/// Copies a time column. SQLite stores times as text, which is parsed here.
+inline value to_time_value(const value_view& cell) {
+  const auto time = parse_time(cell.as_text().value_or(""));
+  return time ? value{*time} : value::copy_of(cell);
+}
+
+/// Validates the queue, connects, and names the queue in errors of `work`.
+template <class Work>
+std::invoke_result_t<Work, const detail::admin_call&>
+admin::run(const subscription& queue, Work work) {
+  // A description of one row lacks columns that the settings refer to.
+  const auto valid = queue.description.only_row() ? expected<void>{}
+                                                  : check(queue);
+  return valid.and_then([this] { return connect(); }).and_then([&] {
+    const detail::admin_call call{borrowed_ ? *borrowed_ : *owned_,
+                                  (*pool_.to)->speaks(), queue, pool_,
+                                  settings_};
+    return work(call).map_error([&](failure error) -> failure {
+      return std::move(error).in_subscription(queue.name);
+    });
+  });
+}
+
+} // namespace inbox

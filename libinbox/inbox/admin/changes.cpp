@@ -1,0 +1,132 @@
+// The calls of `admin` that add, move and delete jobs.
+
+#include "inbox/admin/call.hpp"
+#include "inbox/admin/dead_letters.hpp"
+#include "inbox/admin/mend.hpp"
+#include "inbox/statements/announcement.hpp"
+#include "inbox/statements/insertion.hpp"
+
+namespace inbox {
+
+namespace {
+
+using detail::admin_call;
+
+/// @param now for a deletion, the time before which jobs are old.
+expected<change_result> change_jobs(const admin_call& call, const mending& what,
+                                    std::span<const value> ids,
+                                    const change_options& options,
+                                    time_point now = host_now()) {
+  auto done
+    = read_ids(ids, call.link, what.of).and_then([&](const auto& typed) {
+        return mend(call.link, call.sql, what, typed,
+                    {options.dry_run, now, options.progress});
+      });
+  if (done && done->rows > 0 && !options.dry_run && !what.deletes())
+    call.wake(what.to ? *what.to : what.of);
+  return done;
+}
+
+expected<mending::rows> rows_to_move(const subscription& from,
+                                     const move_options& which) {
+  if (which.group && !from.description.has(column_role::group))
+    return refuse(errc::missing_role,
+                  "the table has no group column; leave group unset");
+  if (!which.state)
+    return mending::rows::waiting;
+  if (which.state == job_state::ready)
+    return mending::rows::ready;
+  if (which.state == job_state::delayed)
+    return mending::rows::delayed;
+  return refuse(errc::invalid_setting,
+                "only ready and delayed jobs can be moved; use redrive for "
+                "dead letters");
+}
+
+/// The queue, reading `group` instead of its own if that is set.
+subscription with_group(subscription queue,
+                        const std::optional<std::string>& group) {
+  if (group)
+    queue.settings.group = group;
+  return queue;
+}
+
+} // namespace
+
+expected<std::vector<row_id>> admin::enqueue(const subscription& queue,
+                                             const new_rows& jobs) {
+  return run(queue, [&](const admin_call& call) {
+    std::vector<row_id> ids;
+    written_groups groups{queue.description};
+    insertions inserts{call.sql, queue.description, [&](const insertion& one) {
+                         return inbox::run(call.link, one).map([&](auto added) {
+                           ids.insert(ids.end(), added.begin(), added.end());
+                         });
+                       }};
+    return call.transact([&] { return inserts.add(groups.noting(jobs)); })
+      .map([&] {
+        if (!ids.empty())
+          call.wake(queue, groups.all());
+        return std::move(ids);
+      });
+  });
+}
+
+expected<void> admin::check_dead_letters(const subscription& queue,
+                                         std::string_view remedy) const {
+  return check(queue).and_then(
+    [&] { return check_dead_are_own(queue, settings_.queues, remedy); });
+}
+
+expected<change_result> admin::redrive(const subscription& queue,
+                                       const redrive_options& which,
+                                       const change_options& options) {
+  if (which.ids.empty() && !which.with_others)
+    if (auto own = check_dead_letters(queue); !own)
+      return tl::make_unexpected(own.error());
+  const auto to = with_group(queue, which.to);
+  return run(queue, [&](const admin_call& call) {
+    return change_jobs(call, {queue, mending::rows::dead, &to}, which.ids,
+                       options);
+  });
+}
+
+expected<change_result> admin::release(const subscription& queue,
+                                       const std::vector<value>& ids,
+                                       const change_options& options) {
+  return run(queue, [&](const admin_call& call) {
+    return change_jobs(call, {queue, mending::rows::in_work}, ids, options);
+  });
+}
+
+expected<change_result> admin::move(const subscription& from,
+                                    const subscription& to,
+                                    const move_options& which,
+                                    const change_options& options) {
+  const auto source = with_group(from, which.group);
+  auto done = run(from, [&](const admin_call& call) {
+    return rows_to_move(from, which).and_then([&](mending::rows rows) {
+      return change_jobs(call, {source, rows, &to}, which.ids, options);
+    });
+  });
+  // On SQLite the connection now holds the file's advisory locks, which would
+  // keep a service from starting.
+  if (from.description.kind() == form::advisory)
+    owned_.reset();
+  return done;
+}
+
+expected<change_result> admin::prune(const subscription& queue,
+                                     const prune_options& which,
+                                     const change_options& options) {
+  if (which.dead && !which.with_others)
+    if (auto own = check_dead_letters(queue); !own)
+      return tl::make_unexpected(own.error());
+  const auto rows = which.dead ? mending::rows::dead : mending::rows::finished;
+  return run(queue, [&](const admin_call& call) {
+    return change_jobs(call, {queue, rows}, {}, options,
+                       host_now() - which.older_than);
+  });
+}
+
+} // namespace inbox

@@ -1,0 +1,91 @@
+#include "inbox/admin/diagnosis.hpp"
+
+#include "inbox/checks/claim_index.hpp"
+#include "inbox/checks/clock_skew.hpp"
+#include "inbox/checks/examine.hpp"
+#include "inbox/values/in_words.hpp"
+
+namespace inbox {
+
+namespace {
+
+using level = finding::level;
+
+findings check_server(const server_facts& facts) {
+  findings all{{"server", level::fine, facts.product + " " + facts.version}};
+  for (const auto& note : facts.notes)
+    all.push_back({"server", level::advice, note});
+  return all;
+}
+
+/// Prepares the statements, as a service does when it starts.
+finding check_statements(connection& on, const dialect& speaks,
+                         const subscription& queue) {
+  const auto refused = [](const failure& why) {
+    const auto name = why.statement().substr(0, why.statement().find(' '));
+    return finding{"statements", level::fault,
+                   std::string{name} + ": " + why.message(),
+                   "make the description and the table agree"};
+  };
+  const auto set = speaks.build(queue);
+  if (!set)
+    return refused(set.error());
+  if (const auto served = on.prepare(*set); !served)
+    return refused(served.error());
+  return {"statements", level::fine, "the database takes each of them"};
+}
+
+} // namespace
+
+finding check_clock(const subscription& of, duration skew) {
+  const auto apart = std::chrono::abs(skew);
+  const auto text = "the host's clock is " + in_words(apart)
+                    + (skew < duration::zero() ? " behind" : " ahead of")
+                    + " the database's";
+  const std::string fix = "synchronise both by NTP";
+  if (of.description.kind() == form::lease && apart * 3 > of.settings.lease)
+    return {"clock", level::fault,
+            text + ", more than a third of the lease of "
+              + in_words(of.settings.lease) + ", and a service does not start",
+            fix};
+  if (apart > 1s)
+    return {"clock", level::advice,
+            text + ": rows become due that much too early or too late", fix};
+  return {"clock", level::fine, "host and database agree within a second"};
+}
+
+finding not_told(std::string check, const failure& why) {
+  return {std::move(check), level::fault,
+          "the database does not tell: " + why.message(),
+          "let the user read its catalogue, and look again"};
+}
+
+expected<findings> run_diagnosis(const database& where,
+                                 const subscription& queue,
+                                 const clock_source& clock) {
+  const auto on = where.connect();
+  const auto facts = on->open();
+  if (!facts)
+    return tl::make_unexpected(facts.error());
+  const auto seen = inbox::examine(*on, queue);
+  if (!seen)
+    return tl::make_unexpected(seen.error());
+  const auto& speaks = where.speaks();
+  auto all = check_server(*facts);
+  std::ranges::copy(seen->found, std::back_inserter(all));
+  const auto skew = measure_skew(*on, clock);
+  all.push_back(skew ? check_clock(seen->of, *skew)
+                     : not_told("clock", skew.error()));
+  if (!is_healthy(seen->found))
+    return all; // the other checks would find the same faults again
+  all.push_back(check_statements(*on, speaks, seen->of));
+  const auto index = check_index(*on, speaks, queue.description);
+  all.push_back(index ? *index : not_told("index", index.error()));
+  const bool has_index = is_healthy({all.back()});
+  std::ranges::move(speaks.diagnose(*on, seen->of), std::back_inserter(all));
+  if (!has_index) // the plan is a consequence of it
+    std::erase_if(all, [](const finding& f) { return f.check == "plan"; });
+  return all;
+}
+
+} // namespace inbox

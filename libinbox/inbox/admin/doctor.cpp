@@ -1,0 +1,229 @@
+// The doctor's checks of why a queue or an outbox with a sound table stalls.
+// A check that cannot read what it needs reports nothing.
+
+#include <algorithm>
+
+#include "inbox/admin/call.hpp"
+#include "inbox/admin/dead_letters.hpp"
+#include "inbox/admin/diagnosis.hpp"
+#include "inbox/checks/idle_workers.hpp"
+#include "inbox/values/escape.hpp"
+#include "inbox/values/in_words.hpp"
+
+namespace inbox {
+
+namespace {
+
+using detail::admin_call;
+
+constexpr auto long_wait = std::chrono::minutes{1};
+constexpr auto long_work = std::chrono::minutes{10};
+constexpr std::size_t most_shown = 5;
+
+/// Not `cancel`: no table tells a row that hangs from one that waits behind it.
+constexpr auto end_hanging
+  = "if handlers hang, give the queue a timeout and start its service again";
+
+void advise(findings& into, std::string check, std::string text,
+            std::string fix = {}) {
+  into.push_back({std::move(check), finding::level::advice, std::move(text),
+                  std::move(fix)});
+}
+
+/// Quotes and joins the first few names; `more` stands for the others.
+std::string name_list(const std::vector<std::string>& names, const char* more) {
+  std::string text;
+  for (std::size_t at = 0; at < names.size() && at <= most_shown; ++at)
+    text.append(at == 0 ? "" : ", ")
+      .append(at < most_shown ? '"' + escape_controls(names[at]) + '"' : more);
+  return text;
+}
+
+duration time_since_due(const job_summary& job) {
+  const auto due = job.retry_after.view().as_time();
+  return due ? host_now() - *due : duration{};
+}
+
+/// Finds jobs that are still running long after they were due.
+void find_hanging(const job_page& first, findings& into) {
+  duration longest{};
+  for (const auto& job : first.jobs)
+    if (job.state == job_state::in_work)
+      longest = std::max(longest, time_since_due(job));
+  if (longest >= long_work)
+    advise(into, "in work",
+           "a row that was due " + in_words(longest)
+             + " ago is in work still: its handler takes long or hangs, or it "
+               "waits behind such a one",
+           end_hanging);
+}
+
+/// Finds a job that has been ready for long.
+void find_waiting(const job_page& first, findings& into) {
+  const auto& jobs = first.jobs;
+  const auto ready = std::ranges::find(jobs, job_state::ready,
+                                       &job_summary::state);
+  const auto waited = ready == jobs.end() ? duration{} : time_since_due(*ready);
+  if (waited < long_wait)
+    return find_hanging(first, into);
+  const auto text = "a row has been ready for " + in_words(waited);
+  if (first.hides_work)
+    advise(into, "waiting",
+           "a row has been ready or in work for " + in_words(waited),
+           "the log and the metrics of its service tell which");
+  else if (std::ranges::count(jobs, job_state::in_work, &job_summary::state))
+    advise(into, "waiting",
+           text + ": there are too few workers, or handlers hang", end_hanging);
+  else
+    advise(into, "waiting", text + ", and none is seen in work",
+           "see whether a service runs for this queue");
+}
+
+/// Whether the examined queue or one of `others` reads that group of its table,
+/// or keeps dead letters there.
+bool is_known_group(const admin_call& call,
+                    const std::vector<subscription>& others,
+                    const std::string& group) {
+  const auto uses_it = [&](const subscription& queue) {
+    return queue.description.name() == call.queue.description.name()
+           && (queue.group() == group || queue.dead_letter_group() == group);
+  };
+  return uses_it(call.queue) || std::ranges::any_of(others, uses_it);
+}
+
+/// Finds jobs that wait for ever, for example in a misspelt group.
+void find_unknown_groups(const admin_call& call, findings& into) {
+  auto cursor = call.queue;
+  const admin_call scan{call.link, call.sql, cursor, call.database,
+                        call.settings};
+  std::vector<std::string> unknown;
+  for (cursor.settings.group = ""; unknown.size() <= most_shown;) {
+    const auto next = scan.read({admin_query::kind::next_group});
+    if (!next || (*next)->size() == 0)
+      break;
+    cursor.settings.group = (*next)->at(0, 0).as_octets().value_or("");
+    if (cursor.group().empty())
+      break;
+    if (!is_known_group(call, call.settings.queues, cursor.group()))
+      unknown.push_back(cursor.group());
+  }
+  if (!unknown.empty())
+    advise(into, "groups",
+           cursor.description.name().qualified()
+             + " has rows that no queue described here takes, of "
+             + name_list(unknown, "and more"),
+           "inboxctl move " + cursor.name + " --group "
+             + name_list({unknown.front()}, "")
+             + " --to QUEUE gives them to another one");
+}
+
+/// Finds records that wait for ever, for example under a misspelt name.
+void find_unknown_names(const admin_call& call, findings& into) {
+  const auto rows = call.read({admin_query::kind::count_record_names});
+  std::uint64_t count = 0;
+  std::vector<std::string> unknown;
+  for (std::size_t at = 0; rows && at < (*rows)->size(); ++at) {
+    const std::string name{(*rows)->at(at, 0).as_octets().value_or("")};
+    if (!is_known_group(call, call.settings.outboxes, name)) {
+      count += to_count((*rows)->at(at, 1));
+      unknown.push_back(name);
+    }
+  }
+  if (count > 0)
+    advise(into, "names",
+           std::to_string(count) + (count == 1 ? " record in " : " records in ")
+             + call.queue.description.name().qualified()
+             + (count == 1 ? " has a name" : " have names")
+             + " that no [outbox.NAME] sends: " + name_list(unknown, "..."));
+}
+
+/// Detects a table that is locked against readers. Every other check would wait
+/// for its time-out then.
+std::optional<finding> find_table_lock(const admin_call& call,
+                                       const doctor_options& options) {
+  const auto probe = options.lock_probe ? options.lock_probe->connect()
+                                        : nullptr;
+  if (probe && !probe->open())
+    return std::nullopt;
+  const auto& name = call.queue.description.name();
+  const auto read = (probe ? *probe : call.link)
+                      .execute("SELECT 1 FROM " + call.sql.quote_table(name)
+                                 + " WHERE 1 = 0",
+                               {});
+  // Behind a pooler it is the statement's time-out that ends the wait.
+  if (read
+      || (read.error().code() != errc::busy
+          && read.error().code() != errc::timed_out))
+    return std::nullopt;
+  return finding{"locked", finding::level::fault,
+                 "somebody keeps " + name.qualified()
+                   + " locked, as a migration does; no row is claimed or "
+                     "settled meanwhile",
+                 "let that session finish, or end it; then ask again"};
+}
+
+expected<void> add_diagnosis(const admin_call& call, findings& into) {
+  return run_diagnosis(**call.database.to, call.queue).map([&](findings found) {
+    std::ranges::move(found, std::back_inserter(into));
+    if (auto note = find_idle_workers(call.queue, call.database))
+      advise(into, "sessions", std::move(*note));
+  });
+}
+
+void advise_column(const table& records, column_role role, const char* purpose,
+                   findings& into) {
+  const std::string name{to_string(role)};
+  if (!records.has(role))
+    advise(into, name, "without " + name + " nobody can see " + purpose,
+           "add a column for it, and name it beside the others");
+}
+
+} // namespace
+
+expected<findings> admin::doctor(const subscription& queue,
+                                 const doctor_options& options) {
+  return run(queue, [&](const admin_call& call) -> expected<findings> {
+    if (auto lock = find_table_lock(call, options))
+      return findings{std::move(*lock)};
+    findings all;
+    admin same{pool_, call.link}; // never replaces the connection of `call`
+    if (const auto since = same.paused_since(queue); since && *since)
+      advise(all, "paused", "nobody claims its rows since " + **since,
+             "inboxctl resume " + queue.name);
+    else if (const auto first = same.list(
+               queue,
+               {.limit = look_statements::first, .order = job_order::preview}))
+      find_waiting(*first, all);
+    if (queue.description.has(column_role::group))
+      find_unknown_groups(call, all);
+    return add_diagnosis(call, all).map([&] {
+      if (const auto others = others_among_dead(queue, settings_.queues))
+        advise(all, "shared",
+               "its dead letters lie among " + *others
+                 + ", and redrive and prune cannot tell them apart",
+               "unless that is meant, give it a dead_letter of its own");
+      return all;
+    });
+  });
+}
+
+expected<findings> admin::doctor_outbox(const subscription& outbox,
+                                        const doctor_options& options) {
+  return run(outbox, [&](const admin_call& call) -> expected<findings> {
+    if (auto lock = find_table_lock(call, options))
+      return findings{std::move(*lock)};
+    findings all;
+    // Only a relay serves records as a queue, so their form may be unsupported.
+    const auto built = call.sql.build(outbox);
+    if (built || built.error().code() != errc::unsupported_form)
+      if (auto added = add_diagnosis(call, all); !added)
+        return tl::make_unexpected(added.error());
+    const auto& records = outbox.description;
+    advise_column(records, column_role::last_error, "why a record waits", all);
+    advise_column(records, column_role::created_at, "how old a record is", all);
+    find_unknown_names(call, all);
+    return all;
+  });
+}
+
+} // namespace inbox

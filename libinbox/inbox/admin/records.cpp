@@ -1,0 +1,131 @@
+// The calls of `admin` that read and change the records of an outbox.
+
+#include "inbox/admin/call.hpp"
+
+namespace inbox {
+
+namespace {
+
+using detail::admin_call;
+
+record_summary record_in(const row& r) {
+  const auto at = [&r](std::size_t column) {
+    return column < r.size() ? value::copy_of(r.at(column)) : value{};
+  };
+  return {
+    at(0), to_time_value(r.at(1)), to_time_value(r.at(2)), at(3), at(4), at(5),
+    at(6)};
+}
+
+expected<std::optional<record_summary>>
+read_record(const admin_call& call, admin_query::kind what, const value& id) {
+  return call.read({what}, id).map([](const shared_rows& rows) {
+    return rows->size() == 0 ? std::nullopt
+                             : std::optional{record_in({rows, 0})};
+  });
+}
+
+/// Runs `statements` for each record: for all of them or, on an error, none.
+expected<change_result> change_records(const admin_call& call,
+                                       const std::vector<value>& ids,
+                                       const std::vector<statement>& statements,
+                                       bool waiting_only) {
+  const auto typed = read_ids(ids, call.link, call.queue);
+  if (!typed)
+    return tl::make_unexpected(typed.error());
+  change_result result;
+  const auto change_all = [&]() -> expected<void> {
+    for (std::size_t at = 0; at < ids.size(); ++at) {
+      const auto& id = (*typed)[at];
+      const auto found = read_record(call, admin_query::kind::find_record, id);
+      if (!found)
+        return tl::make_unexpected(found.error());
+      if (!*found) {
+        result.missing.push_back(ids[at]);
+      } else if (waiting_only && !(*found)->processed_at.is_null()) {
+        ++result.kept;
+      } else {
+        for (const auto& one : statements)
+          if (const auto done = call.read(one, id); !done)
+            return tl::make_unexpected(done.error());
+        ++result.rows;
+      }
+    }
+    return {};
+  };
+  return call.transact(change_all).map([&] { return result; });
+}
+
+} // namespace
+
+expected<record_counts> admin::record_stats(const subscription& outbox) {
+  return run(outbox, [](const admin_call& call) {
+    return call.read({admin_query::kind::count_records})
+      .map([](const shared_rows& rows) {
+        return record_counts::read(*rows, host_now());
+      });
+  });
+}
+
+expected<std::uint64_t>
+admin::count_failed_records(const subscription& outbox) {
+  return run(outbox, [](const admin_call& call) {
+    return call.read({admin_query::kind::count_failed_records})
+      .map([](const shared_rows& rows) { return to_count(rows->at(0, 0)); });
+  });
+}
+
+expected<record_page> admin::list_records(const subscription& outbox,
+                                          const record_list_options& options) {
+  if (options.limit == 0)
+    return refuse(errc::invalid_setting, "limit is 0; set it to 1 or more");
+  admin_query query{admin_query::kind::list_records, {}, options.limit};
+  if (!options.with_processed)
+    query.state = job_state::ready;
+  return run(outbox, [&](const admin_call& call) {
+    return call.read_page(query, options.after).map([&](const auto& rows) {
+      record_page page;
+      for (std::size_t at = 0; at < rows->size(); ++at)
+        page.records.push_back(record_in({rows, at}));
+      if (rows->size() == options.limit)
+        page.next = page.records.back().id;
+      return page;
+    });
+  });
+}
+
+expected<std::optional<record_summary>>
+admin::show_record(const subscription& outbox, const value& id) {
+  return run(outbox, [&](const admin_call& call) {
+    return read_ids({&id, 1}, call.link, outbox).and_then([&](const auto& ids) {
+      return read_record(call, admin_query::kind::show_record, ids.front());
+    });
+  });
+}
+
+expected<change_result> admin::drop_records(const subscription& outbox,
+                                            const std::vector<value>& ids) {
+  return run(outbox, [&](const admin_call& call) {
+    return call.sql.records(outbox.description).and_then([&](auto all) {
+      // The outbox's custom discard, or else its mark of a single record.
+      all.custom.try_emplace(event::discard, 1, all.mark.back().text);
+      return change_records(call, ids, all.custom[event::discard], true);
+    });
+  });
+}
+
+expected<change_result> admin::resend_records(const subscription& outbox,
+                                              const std::vector<value>& ids) {
+  return run(outbox, [&](const admin_call& call) {
+    auto done = call.sql.administer(outbox, {admin_query::kind::resend_record})
+                  .and_then([&](const statement& reset) {
+                    const std::vector all(reset.text.empty() ? 0 : 1, reset);
+                    return change_records(call, ids, all, false);
+                  });
+    if (done && done->rows > 0)
+      call.wake(outbox);
+    return done;
+  });
+}
+
+} // namespace inbox

@@ -1,0 +1,93 @@
+#pragma once
+
+#include <vector>
+
+#include "inbox/admin/record_counts.hpp"
+#include "inbox/values/error.hpp"
+#include "inbox/values/job_state.hpp"
+
+namespace inbox {
+
+/// The number of jobs in each state.
+struct queue_stats {
+  std::array<std::uint64_t, job_states.size()> counts{}; ///< Read with `count`.
+  /// How long the oldest ready job has been due, if the table has due times.
+  std::optional<double> oldest_ready_seconds;
+  /// Unfinished jobs per attempt, ascending. The attempt is text, because a
+  /// SQLite column can hold anything.
+  std::vector<std::pair<std::string, std::uint64_t>> attempts;
+
+  /// The number of jobs in that state.
+  std::uint64_t count(job_state state) const noexcept {
+    return counts[static_cast<std::size_t>(state)];
+  }
+};
+
+/// One job of a list. A value is NULL if the table lacks its column, and is
+/// returned as stored if it is not of the expected type.
+struct job_summary {
+  value id;           ///< The job's id.
+  value group;        ///< Its group.
+  job_state state{};  ///< Its state.
+  value attempt;      ///< An integer.
+  value retry_after;  ///< When it is due.
+  value locked_until; ///< When its lease ends, if it has one.
+  value processed_at; ///< When it finished.
+  value last_error;   ///< Why it last failed.
+};
+
+/// One page of jobs.
+struct job_page {
+  std::vector<job_summary> jobs; ///< In the requested order.
+  /// Pass it as `after` to get the next page. Unset on the last page.
+  std::optional<value> next{};
+  /// True if claimed jobs are reported as ready: in the row lock form with
+  /// `workers_by_key`, telling them apart would disturb the order of claims.
+  bool hides_work = false;
+};
+
+/// One record of an outbox. A value is NULL if the table lacks its column.
+struct record_summary {
+  value id;           ///< The record's id.
+  value created_at;   ///< When it was written.
+  value processed_at; ///< NULL while it waits.
+  value attempt;      ///< An integer.
+  value last_error;   ///< Why it could not be sent.
+  value headers;      ///< Set by `admin::show_record` only.
+  value payload;      ///< Set by `admin::show_record` only.
+};
+
+/// One page of records.
+struct record_page {
+  std::vector<record_summary> records; ///< By id.
+  /// Pass it as `after` to get the next page. Unset on the last page.
+  std::optional<value> next{};
+};
+
+/// The result of a change of jobs or records.
+struct change_result {
+  std::uint64_t rows = 0; ///< Changed, or would be changed in a dry run.
+  /// Left as they were: jobs that the database refused to change, or records
+  /// that were already processed.
+  std::uint64_t kept = 0;
+  std::optional<failure> why{}; ///< The database's first refusal.
+  std::vector<value> missing{}; ///< Requested ids that matched nothing.
+  /// Columns that the destination table lacks. Their values are lost.
+  std::vector<std::string> lost{};
+};
+
+/// The result of cancelling one job.
+enum class cancel_state : std::uint8_t {
+  cancelled, ///< The job is finished.
+  in_work,   ///< Its handler was asked to stop and is still running.
+  not_found, ///< The queue has no unfinished job with that id.
+  not_tried, ///< The call was stopped first.
+};
+
+/// The slots of a schedule.
+struct schedule_status {
+  std::optional<time_point> last; ///< The last slot that a process took.
+  time_point next;                ///< The next slot.
+};
+
+} // namespace inbox

@@ -1,0 +1,32 @@
+#pragma once
+
+#include "inbox/values/job_state.hpp"
+
+namespace inbox {
+
+/// A statement that `admin` asks a dialect for. Its placeholders are now, id,
+/// group, destination and only_row.
+struct admin_query {
+  enum class kind : std::uint8_t {
+    count_jobs, ///< The columns of `look_statements::count_unfinished`.
+    list_jobs,  ///< The columns of a list of `look_statements`.
+    find_work,  ///< Returns a row if any job is due or claimed.
+    next_group, ///< The first group with unfinished jobs after the bound one.
+    count_records,        ///< As `record_counts::read` expects.
+    count_failed_records, ///< Waiting records that have an error.
+    count_record_names,   ///< Each name in the table, and its waiting records.
+    list_records,         ///< Id, created_at, processed_at, attempt, error.
+    find_record,          ///< One record, with the columns of `list_records`.
+    show_record,          ///< As `find_record`, then headers and payload.
+    resend_record,        ///< Empty where the table has nothing to reset.
+  };
+
+  kind what;
+  // The rest applies to lists.
+  std::optional<job_state> state{}; ///< For records: if set, only waiting ones.
+  std::uint32_t limit = 1;
+  bool by_id = true;     ///< False lists jobs in claim order.
+  bool after_id = false; ///< Starts after the bound id.
+};
+
+} // namespace inbox
