@@ -51,3 +51,21 @@ CONFORMANCE("O-1", "its lines change only from what was expected") {
   CAF_CHECK(!unbox(told.remove(bob.on(), "pause", name)));
   CAF_CHECK_EQUAL(unbox(told.read(ada.on())).size(), 3u);
 }
+
+CONFORMANCE("O-1", "a question mark in a schema's name is not a placeholder") {
+  stand s{where};
+  const operator_beside ada{s};
+  const auto schema = s.is_sqlite() ? "why?" : s.place_name() + "?";
+  const auto quoted = ada.speaks().quote(schema);
+  unbox(ada.on().execute(
+    (s.is_sqlite() ? "ATTACH ':memory:' AS " : "CREATE SCHEMA ") + quoted, {}));
+  const control_table told{ada.speaks(),
+                           unbox(table_name::make(schema, "jobs"))};
+  unbox(told.create(ada.on()));
+  CAF_CHECK(told.add(ada.on(), {"pause", "jobs", "one"}) == true);
+  CAF_CHECK(told.change(ada.on(), {"pause", "jobs", "two"}, "one") == true);
+  CAF_CHECK(told.read(ada.on(), "pause").map(names) == texts{"pause:jobs=two"});
+  CAF_CHECK(told.remove(ada.on(), "pause", "jobs") == true);
+  if (!s.is_sqlite())
+    s.db().run("DROP SCHEMA " + quoted + (s.is_postgres() ? " CASCADE" : ""));
+}

@@ -137,11 +137,12 @@ control_table::write(connection& on, std::string_view text,
   });
 }
 
-/// With the database's placeholders instead of question marks.
+/// With the database's placeholders instead of question marks. Those in the
+/// table's name, which comes first, are part of the name.
 std::string control_table::bound(std::string_view text) const {
-  std::string written;
+  std::string written{text.substr(0, text.find(quoted_) + quoted_.size())};
   std::size_t n = 0;
-  for (const char c : text)
+  for (const char c : text.substr(written.size()))
     written += c == '?' ? speaks_.placeholder(++n) : std::string{c};
   return written;
 }
