@@ -5,6 +5,7 @@
 #include <httplib.h>
 
 #include "inbox/actors/ui.hpp"
+#include "inbox/test/server.hpp"
 #include "inbox/test/stand.hpp"
 
 using namespace inbox;
@@ -60,4 +61,69 @@ CAF_TEST(a page that others could read wants a token) {
   CAF_CHECK_EQUAL(
     browser.Get("/api/queues", {{"Authorization", "Bearer " + token}})->status,
     200);
+}
+
+namespace {
+
+/// Counts the connections that are made to a real database.
+class counting_database final : public database {
+public:
+  explicit counting_database(shared_database real) : real_{std::move(real)} {}
+
+  const dialect& speaks() const noexcept override { return real_->speaks(); }
+  const std::string& description() const noexcept override {
+    return real_->description();
+  }
+  std::unique_ptr<connection> connect() const override {
+    ++connections;
+    return real_->connect();
+  }
+
+  mutable std::atomic<int> connections = 0;
+
+private:
+  shared_database real_;
+};
+
+} // namespace
+
+CAF_TEST(requests share one connection and replace it when it was closed) {
+  for (const auto where : {cell::postgres_lease, cell::mariadb_lease}) {
+    if (!is_there(where))
+      continue;
+    stand s{where};
+    s.add();
+    const auto counted = std::make_shared<counting_database>(
+      unbox(s.make_pool().to));
+    const auto page = unbox(
+      ui::open({shared_database{counted}}, {s.queue()}, {.port = 0}));
+    const auto url = page.url();
+    httplib::Client browser{url.substr(0, url.find("/#token="))};
+    const auto list = [&] {
+      return browser.Get("/api/rows?queue=emails&state=ready")->status;
+    };
+    for (int i = 0; i < 5; ++i)
+      CAF_CHECK_EQUAL(list(), 200);
+    CAF_CHECK(counted->connections <= 2); // the other one is for the plots
+    s.cut_sessions();
+    CAF_CHECK_EQUAL(list(), 200);
+  }
+}
+
+CAF_TEST(a request that waits for a lock ends at its deadline) {
+  if (!is_there(cell::postgres_lease))
+    return;
+  stand s{cell::postgres_lease};
+  s.how_connected.statement_timeout = 1h;
+  const auto page = unbox(ui::open(s.make_pool(), {s.queue()}, {.port = 0}));
+  const auto url = page.url();
+  httplib::Client browser{url.substr(0, url.find("/#token="))};
+  browser.set_read_timeout(600);
+  const auto* rows = "/api/rows?queue=emails&state=ready";
+  s.db().run("BEGIN; LOCK TABLE jobs");
+  const auto refused = browser.Get(rows);
+  s.db().run("COMMIT");
+  CAF_CHECK_EQUAL(refused->status, 503);
+  CAF_CHECK(refused->body.find("took longer") != std::string::npos);
+  CAF_CHECK_EQUAL(browser.Get(rows)->status, 200);
 }
