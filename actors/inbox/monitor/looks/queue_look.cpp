@@ -1,0 +1,161 @@
+#include "inbox/monitor/looks/queue_look.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "inbox/values/in_words.hpp"
+
+namespace inbox::actors {
+
+namespace {
+
+/// A queue that nobody serves may wait for so long until the page says so.
+constexpr auto unserved_after = 1min;
+/// Quick handlers are not at work in each moment.
+constexpr auto served_for = 20s;
+/// And one whose workers do not keep up.
+constexpr auto late_after = 5min;
+
+std::uint64_t number_in(const row_set& rows, std::size_t row,
+                        std::size_t column) {
+  const auto count = rows.at(row, column).as_integer().value_or(0);
+  return static_cast<std::uint64_t>(std::max<std::int64_t>(count, 0));
+}
+
+std::optional<std::uint64_t> count_in(const row_set* rows) {
+  if (!rows || rows->size() == 0)
+    return std::nullopt;
+  return number_in(*rows, 0, 0);
+}
+
+/// To the hundredth, which is more than anybody sees.
+template <class T>
+page_json or_null(const std::optional<T>& figure) {
+  if constexpr (std::is_floating_point_v<T>)
+    return figure ? page_json(std::round(*figure * 100) / 100) : page_json{};
+  else
+    return figure ? page_json(*figure) : page_json{};
+}
+
+std::string in_minutes(double seconds) {
+  const std::chrono::duration<double> span{seconds};
+  return in_words(std::chrono::floor<std::chrono::minutes>(span));
+}
+
+} // namespace
+
+void queue_look::take_unfinished(const row_set* lines, time_point at) {
+  const auto before = ready();
+  at_ = lines ? at : time_point{};
+  due_ = leased_ = delayed_ = 0;
+  std::optional<double> oldest;
+  for (std::size_t i = 0; lines && i < lines->size(); ++i) {
+    const auto state = lines->at(i, 0).as_text().value_or("");
+    auto& count = state == "ready"     ? due_
+                  : state == "in-work" ? leased_
+                                       : delayed_;
+    count += number_in(*lines, i, 2);
+    if (const auto age = lines->at(i, 3).as_real(); age && state == "ready")
+      oldest = std::max({oldest.value_or(0), *age, 0.0});
+  }
+  // Where locks tell who is in work, these ages are of all due rows.
+  if (!tells_locked_)
+    oldest_seconds_ = oldest;
+  if (in_work() > 0)
+    worked_at_ = at;
+  if (in_work() > 0 || before == 0 || ready() < before)
+    still_since_ = at;
+}
+
+void queue_look::take_locked(const row_set* rows, time_point) {
+  tells_locked_ = true;
+  locked_ = count_in(rows).value_or(0);
+  oldest_seconds_ = rows ? rows->at(0, 1).as_real() : std::nullopt;
+}
+
+void queue_look::growth::take(std::optional<std::uint64_t> now,
+                              time_point when) {
+  const std::chrono::duration<double> since = when - at;
+  a_second.reset();
+  // Somebody may delete old rows meanwhile, or start a service anew.
+  if (count && now >= count && since.count() > 0)
+    a_second = static_cast<double>(*now - *count) / since.count();
+  count = now;
+  at = when;
+}
+
+void queue_look::take_processed(const row_set* count, time_point at) {
+  processed_.take(count_in(count), at);
+}
+
+void queue_look::take_dead(const row_set* count, time_point) {
+  dead_ = count_in(count);
+}
+
+std::vector<queue_look::question>
+queue_look::questions(const look_statements& by) {
+  std::vector<question> all{
+    {&by.count_unfinished, &queue_look::take_unfinished}};
+  const auto add = [&all](const std::optional<statement>& asks, auto take) {
+    if (asks)
+      all.push_back({&*asks, take});
+  };
+  add(by.count_locked, &queue_look::take_locked);
+  add(by.count_processed, &queue_look::take_processed);
+  add(by.count_dead, &queue_look::take_dead);
+  return all;
+}
+
+queue_rows queue_look::to_rows(std::string queue) const {
+  queue_rows all{
+    std::move(queue),
+    {{"ready", ready()}, {"delayed", delayed_}, {"in-work", in_work()}},
+    waits()};
+  if (processed_.count)
+    all.by_state.emplace_back("processed", *processed_.count);
+  if (dead_)
+    all.by_state.emplace_back("dead", *dead_);
+  return all;
+}
+
+page_json queue_look::to_json() const {
+  if (!has_begun())
+    return nullptr;
+  return {{"at", to_rfc3339(at_)},
+          {"ready", ready()},
+          {"in_work", in_work()},
+          {"delayed", delayed_},
+          {"processed", or_null(processed_.count)},
+          {"dead", or_null(dead_)},
+          {"oldest_ready_seconds", or_null(waits())},
+          {"finished_a_second", or_null(finished_a_second())}};
+}
+
+page_json queue_look::to_point(std::int64_t milliseconds) const {
+  return page_json::array({milliseconds, ready(), in_work(), delayed_,
+                           or_null(waits()), or_null(finished_a_second())});
+}
+
+queue_look::verdict queue_look::judge(bool hides_work) const {
+  if (!has_begun())
+    return {"unknown", ""};
+  // A table without due times does not tell how long a row has waited.
+  const std::chrono::duration<double> still = at_ - still_since_;
+  const std::chrono::duration<double> waited{waits().value_or(still.count())};
+  const bool is_served = at_ - worked_at_ <= served_for
+                         || finished_a_second() > 0;
+  if (!is_served && !hides_work && waited >= unserved_after)
+    return {"stands",
+            "No row is seen in work, and the first one has been ready for "
+              + in_minutes(waited.count())
+              + ". Does a service run for this queue?"};
+  if (waited >= late_after && hides_work)
+    return {"lags", "A row has been ready or in work for "
+                      + in_minutes(waited.count()) + "."};
+  if (waited >= late_after)
+    return {"lags", "A row has been ready for " + in_minutes(waited.count())
+                      + ". There are too few workers, or their handlers hang."};
+  return {"runs", ""};
+}
+
+} // namespace inbox::actors

@@ -1,0 +1,97 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include <nlohmann/json.hpp>
+
+#include "inbox/monitor/metrics.hpp"
+#include "inbox/statements/dialect.hpp"
+
+namespace inbox::actors {
+
+/// A JSON document whose members keep their order.
+using page_json = nlohmann::ordered_json;
+
+/// What the last looks at a queue found. Each takes in what one statement of
+/// `look_statements` has answered; null, when it failed, forgets what it told.
+class queue_look {
+public:
+  void take_unfinished(const row_set* lines, time_point at);
+  void take_locked(const row_set* count, time_point at);
+  void take_processed(const row_set* count, time_point at);
+  void take_dead(const row_set* count, time_point at);
+  /// How many rows its services have finished so far; nothing when none says.
+  void take_finished(std::optional<std::uint64_t> count, time_point at) {
+    finished_.take(count, at);
+  }
+
+  /// One statement of `look_statements`, and what takes its answer in.
+  struct question {
+    const statement* asks;
+    void (queue_look::*take)(const row_set* answer, time_point at);
+  };
+  /// @param by outlives the answer.
+  static std::vector<question> questions(const look_statements& by);
+
+  std::uint64_t ready() const noexcept { return due_ - in_locks(); }
+  std::uint64_t in_work() const noexcept { return leased_ + in_locks(); }
+
+  /// Whether its rows have been counted.
+  bool has_begun() const noexcept { return at_ != time_point{}; }
+
+  /// With null for what the table does not tell; null before the first look.
+  page_json to_json() const;
+
+  /// For metrics; states that the table does not tell are left out.
+  queue_rows to_rows(std::string queue) const;
+
+  /// One point of the plots: the time, then ready, in work, delayed, seconds
+  /// that the oldest ready row has waited, and rows finished a second.
+  page_json to_point(std::int64_t milliseconds) const;
+
+  /// Whether somebody has to look after the queue, and why.
+  struct verdict {
+    std::string_view is; ///< "stands", "lags", "runs" or "unknown"
+    std::string why;     ///< a sentence or two; empty where it runs
+  };
+  /// @param hides_work rows in work count as ready, so that nothing tells
+  ///        whether it stands.
+  verdict judge(bool hides_work = false) const;
+
+private:
+  /// A count that grows, and how quickly.
+  struct growth {
+    std::optional<std::uint64_t> count;
+    std::optional<double> a_second;
+    time_point at{};
+
+    void take(std::optional<std::uint64_t> now, time_point when);
+  };
+
+  std::uint64_t in_locks() const noexcept { return std::min(locked_, due_); }
+  std::optional<double> waits() const noexcept {
+    return ready() > 0 ? oldest_seconds_ : std::nullopt;
+  }
+  /// The table knows better than its services, of which some may be unknown.
+  std::optional<double> finished_a_second() const noexcept {
+    return processed_.count ? processed_.a_second : finished_.a_second;
+  }
+
+  time_point at_{};
+  time_point worked_at_{}; ///< the last look that saw rows in work
+  /// Since when rows are ready, nobody works and none of them has gone.
+  time_point still_since_{};
+  std::uint64_t due_ = 0; ///< those that are locked are among them
+  std::uint64_t locked_ = 0;
+  bool tells_locked_ = false; ///< and how old the others are
+  std::uint64_t leased_ = 0;
+  std::uint64_t delayed_ = 0;
+  std::optional<double> oldest_seconds_;
+  growth processed_; ///< of those that the table keeps
+  growth finished_;  ///< as services tell
+  std::optional<std::uint64_t> dead_;
+};
+
+} // namespace inbox::actors

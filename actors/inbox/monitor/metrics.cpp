@@ -1,0 +1,181 @@
+#include "inbox/monitor/metrics.hpp"
+
+#include <charconv>
+
+namespace inbox {
+
+namespace {
+
+using kind = metrics_text::kind;
+
+std::string_view to_string(kind is) noexcept {
+  switch (is) {
+    case kind::counter: return "counter";
+    case kind::gauge: return "gauge";
+    case kind::histogram: break;
+  }
+  return "histogram";
+}
+
+double in_seconds(duration span) noexcept {
+  return std::chrono::duration<double>(span).count();
+}
+
+/// The shortest text that reads back as the number.
+std::string number(double value) {
+  char text[32];
+  const auto end = std::to_chars(text, text + sizeof text, value).ptr;
+  return {text, end};
+}
+
+/// "inbox_acked_rows_total", "inbox_empty_claims_total", "inbox_held_rows"
+std::string name_of(const queue_figure& figure) {
+  auto name = "inbox_" + std::string{figure.name};
+  const bool is_time = figure.unit == "microseconds";
+  if (!name.ends_with(figure.unit))
+    name += "_" + std::string{is_time ? "seconds" : figure.unit};
+  return name + (figure.is == queue_figure::kind::total ? "_total" : "");
+}
+
+double value_of(const queue_figure& figure, const queue_snapshot& queue) {
+  const auto value = static_cast<double>(queue.*figure.value);
+  return figure.unit == "microseconds" ? value / 1e6 : value;
+}
+
+void add_queues(metrics_text& to, const std::vector<queue_snapshot>& all) {
+  const auto each = [&](const auto& value) {
+    for (const auto& queue : all)
+      to.add(metrics_text::label("queue", queue.name), value(queue));
+  };
+  for (const auto& figure : queue_figures) {
+    to.begin(figure);
+    each([&](const auto& queue) { return value_of(figure, queue); });
+  }
+  to.begin("inbox_wait_seconds", "From a row's due time to its handler's call",
+           kind::histogram);
+  each([](const auto& queue) { return queue.waits; });
+  to.begin("inbox_run_seconds", "How long calls of handlers took",
+           kind::histogram);
+  each([](const auto& queue) { return queue.runs; });
+}
+
+/// Zero where nothing waits; where something does, maybe no column tells since
+/// when.
+void add_age(metrics_text& to, const std::string& labels, std::uint64_t waiting,
+             std::optional<double> oldest) {
+  if (oldest || waiting == 0)
+    to.add(labels, oldest.value_or(0));
+}
+
+void add_rows(metrics_text& to, const std::vector<queue_rows>& all) {
+  to.begin("inbox_table_rows", "Rows of a queue by state", kind::gauge);
+  for (const auto& [queue, by_state, oldest] : all)
+    for (const auto& [state, rows] : by_state)
+      to.add(metrics_text::label("queue", queue) + ","
+               + metrics_text::label("state", state),
+             static_cast<double>(rows));
+  to.begin("inbox_table_oldest_ready_seconds",
+           "How long the oldest row has waited that is due", kind::gauge);
+  for (const auto& each : all)
+    add_age(to, metrics_text::label("queue", each.queue),
+            each.by_state.empty() ? 0 : each.by_state.front().second,
+            each.oldest_ready_seconds);
+}
+
+void add_records(metrics_text& to, const std::vector<outbox_records>& all) {
+  to.begin("inbox_outbox_waiting_records", "Records that nobody has processed",
+           kind::gauge);
+  for (const auto& each : all)
+    to.add(metrics_text::label("outbox", each.outbox),
+           static_cast<double>(each.waiting));
+  to.begin("inbox_outbox_oldest_seconds", "The age of the oldest of them",
+           kind::gauge);
+  for (const auto& each : all)
+    add_age(to, metrics_text::label("outbox", each.outbox), each.waiting,
+            each.oldest_seconds);
+}
+
+} // namespace
+
+void metrics_text::begin(std::string name, std::string_view help, kind is) {
+  name_ = std::move(name);
+  text_ += "# HELP " + name_ + " " + std::string{help} + "\n# TYPE " + name_
+           + " " + std::string{to_string(is)} + "\n";
+}
+
+void metrics_text::begin(const queue_figure& figure) {
+  begin(name_of(figure), figure.help,
+        figure.is == queue_figure::kind::total ? kind::counter : kind::gauge);
+}
+
+void metrics_text::add(const std::string& labels, double value) {
+  line({}, labels, value);
+}
+
+void metrics_text::add(const std::string& labels, const time_histogram& seen) {
+  const auto upto = [&labels](std::string_view bound) {
+    return labels + (labels.empty() ? "" : ",") + label("le", bound);
+  };
+  double all = 0;
+  for (std::size_t i = 0; i < seen.bounds.size(); ++i) {
+    all += static_cast<double>(seen.counts[i]);
+    line("_bucket", upto(number(in_seconds(seen.bounds[i]))), all);
+  }
+  all += static_cast<double>(seen.counts.back());
+  line("_bucket", upto("+Inf"), all);
+  line("_sum", labels, in_seconds(seen.sum));
+  line("_count", labels, all);
+}
+
+std::string metrics_text::label(std::string_view name, std::string_view value) {
+  std::string text{name};
+  text += "=\"";
+  for (const char c : value)
+    if (c == '\n')
+      text += "\\n";
+    else
+      text += c == '"' || c == '\\' ? std::string{'\\', c} : std::string{c};
+  return text + '"';
+}
+
+void metrics_text::line(std::string_view suffix, const std::string& labels,
+                        double value) {
+  text_ += name_ + std::string{suffix}
+           + (labels.empty() ? "" : "{" + labels + "}") + " " + number(value)
+           + "\n";
+}
+
+std::string to_metrics(const service_snapshot& of) {
+  metrics_text to;
+  add_queues(to, of.queues);
+  const auto one = [&to](std::string name, std::string_view help, kind is,
+                         double value) {
+    to.begin(std::move(name), help, is);
+    to.add({}, value);
+  };
+  one("inbox_sessions_open", "Sessions with the database", kind::gauge,
+      of.sessions_open);
+  one("inbox_sessions_busy", "Sessions that are lent or being opened",
+      kind::gauge, of.sessions_busy);
+  one("inbox_sessions_lost_total", "Sessions that ended by themselves",
+      kind::counter, static_cast<double>(of.sessions_lost));
+  one("inbox_clock_skew_seconds", "This host's clock minus the database's",
+      kind::gauge, in_seconds(of.clock_skew));
+  one("inbox_listener_connected", "Whether new rows are heard of at once",
+      kind::gauge, of.listener_connected ? 1 : 0);
+  one("inbox_ready", "Whether the service takes rows into work", kind::gauge,
+      of.is_ready ? 1 : 0);
+  return std::move(to).take();
+}
+
+std::string to_metrics(const std::vector<queue_rows>& queues,
+                       const std::vector<outbox_records>& outboxes) {
+  metrics_text to;
+  if (!queues.empty())
+    add_rows(to, queues);
+  if (!outboxes.empty())
+    add_records(to, outboxes);
+  return std::move(to).take();
+}
+
+} // namespace inbox

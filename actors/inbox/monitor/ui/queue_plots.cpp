@@ -1,0 +1,146 @@
+#include "inbox/monitor/ui/queue_plots.hpp"
+
+#include "inbox/admin/pause.hpp"
+
+namespace inbox::actors {
+
+namespace {
+
+constexpr std::int64_t kept_for = 3'600'000; // milliseconds, as the next one
+/// Plots need no more points than that.
+constexpr std::int64_t point_every = 5'000;
+
+std::int64_t in_milliseconds(time_point t) {
+  return t.time_since_epoch() / 1ms;
+}
+
+std::int64_t time_of(const page_json& point) {
+  return point.front().get<std::int64_t>();
+}
+
+std::vector<control_reader>
+controls_for(const database& where, const std::vector<shown_queue>& queues) {
+  std::vector<control_reader> all;
+  for (const auto& q : queues)
+    all.emplace_back(where.speaks(), q.of.description.name());
+  return all;
+}
+
+} // namespace
+
+queue_plots::queue_plots(shared_database where,
+                         const std::vector<shown_queue>& queues,
+                         figures services)
+  : where_{std::move(where)},
+    queues_{queues},
+    services_{std::move(services)},
+    controls_{controls_for(*where_, queues)},
+    loop_{where_, looks(), [this](const failure& why) { lose_sight(why); }} {}
+
+std::vector<look_loop::look> queue_plots::looks() {
+  std::vector<look_loop::look> all;
+  for (std::size_t queue = 0; queue < queues_.size(); ++queue) {
+    for (const auto& by : queue_look::questions(queues_[queue].by))
+      all.push_back([=, this](connection& on) { return look(on, queue, by); });
+    all.push_back([=, this](connection& on) {
+      note_pause(on, queue);
+      return expected<void>{};
+    });
+  }
+  return all;
+}
+
+expected<void> queue_plots::look(connection& on, std::size_t queue,
+                                 const queue_look::question& by) {
+  const auto answer = execute(on, *by.asks, queues_[queue].of);
+  const auto now = host_now();
+  const auto at = in_milliseconds(now);
+  const std::lock_guard lock{mutex_};
+  auto& [seen, points, paused, trouble] = seen_[queue];
+  trouble_.clear();
+  trouble.erase(by.asks);
+  if (!answer) {
+    trouble.emplace(by.asks, answer.error().to_string());
+    return tl::make_unexpected(answer.error());
+  }
+  (seen.*by.take)(answer->rows.get(), now);
+  if (points.empty() || at - time_of(points.back()) >= point_every)
+    points.push_back(seen.to_point(at));
+  while (at - time_of(points.front()) > kept_for)
+    points.pop_front();
+  return {};
+}
+
+/// Who may count need not be allowed to read who paused.
+void queue_plots::note_pause(connection& on, std::size_t queue) {
+  const auto lines = controls_[queue].read(on,
+                                           std::chrono::steady_clock::now());
+  const auto paused = lines ? paused_since(*lines, queues_[queue].of)
+                            : std::nullopt;
+  const std::lock_guard lock{mutex_};
+  seen_[queue].paused = paused.value_or("");
+}
+
+void queue_plots::ask_services() {
+  try {
+    count_finished();
+  } catch (const std::exception&) {
+    // The host's function has its own ways to tell; the plot has a gap.
+  }
+}
+
+void queue_plots::count_finished() {
+  std::map<std::string, std::uint64_t> finished;
+  for (const auto& q : services_())
+    finished[q.name] += q.acked + q.dropped;
+  const std::lock_guard lock{mutex_};
+  for (std::size_t at = 0; at < queues_.size(); ++at) {
+    const auto q = finished.find(queues_[at].of.name);
+    seen_[at].now.take_finished(q == finished.end() ? std::nullopt
+                                                    : std::optional{q->second},
+                                host_now());
+  }
+}
+
+void queue_plots::lose_sight(const failure& why) {
+  const auto now = in_milliseconds(host_now());
+  const std::lock_guard lock{mutex_};
+  if (trouble_.empty())
+    for (auto& queue : seen_)
+      queue.points.push_back(page_json::array({now}));
+  trouble_ = why.to_string();
+}
+
+page_json queue_plots::tell(std::int64_t after) const {
+  const std::lock_guard lock{mutex_};
+  auto all = page_json::array();
+  for (std::size_t at = 0; at < queues_.size(); ++at)
+    all.push_back(tell(at, after));
+  return {{"database", where_->description()},
+          {"trouble", trouble_},
+          {"queues", std::move(all)}};
+}
+
+page_json queue_plots::tell(std::size_t queue, std::int64_t after) const {
+  const auto& of = queues_[queue].of;
+  const auto& [seen, points, paused, trouble] = seen_[queue];
+  const bool hides_work = of.description.kind() == form::row_lock
+                          && !queues_[queue].by.count_locked;
+  const auto how = paused.empty() ? seen.judge(hides_work)
+                                  : queue_look::verdict{
+                                    "paused", "Paused since " + paused + "."};
+  auto newer = page_json::array();
+  for (const auto& point : points)
+    if (time_of(point) > after)
+      newer.push_back(point);
+  return {{"name", of.name},
+          {"table", of.description.name().qualified()},
+          {"is", how.is},
+          {"why", how.why},
+          {"paused", paused},
+          {"trouble", trouble.empty() ? "" : trouble.begin()->second},
+          {"now", seen.to_json()},
+          {"points", std::move(newer)}};
+}
+
+} // namespace inbox::actors

@@ -1,0 +1,63 @@
+#pragma once
+
+#include <deque>
+#include <map>
+#include <mutex>
+#include <vector>
+
+#include "inbox/admin/control_reader.hpp"
+#include "inbox/monitor/looks/look_loop.hpp"
+#include "inbox/monitor/looks/queue_look.hpp"
+#include "inbox/monitor/looks/shown_queue.hpp"
+
+namespace inbox::actors {
+
+/// Looks at queues again and again and keeps what it saw for an hour. So
+/// whoever asks has the answer at once, and costs the database nothing.
+class queue_plots {
+public:
+  using figures = std::function<std::vector<queue_snapshot>()>;
+
+  /// @param queues outlive this.
+  /// @param services tell how many rows they have finished; may be empty.
+  queue_plots(shared_database where, const std::vector<shown_queue>& queues,
+              figures services);
+
+  /// How all queues are, with the points of their plots that are newer than
+  /// this, in milliseconds since 1970. Any thread.
+  page_json tell(std::int64_t after) const;
+
+  /// Reads how many jobs the services have finished. @pre `services` was set.
+  void ask_services();
+
+private:
+  struct seen_queue {
+    queue_look now;
+    std::deque<page_json> points; ///< the time alone where a gap begins
+    std::string paused;           ///< since when and by whom
+    /// Why a statement failed last.
+    std::map<const statement*, std::string> trouble;
+  };
+
+  std::vector<look_loop::look> looks();
+  expected<void> look(connection& on, std::size_t queue,
+                      const queue_look::question& by);
+  void note_pause(connection& on, std::size_t queue);
+  void count_finished();
+  void lose_sight(const failure& why);
+  page_json tell(std::size_t queue, std::int64_t after) const;
+
+  const shared_database where_;
+  const std::vector<shown_queue>& queues_;
+  const figures services_;
+
+  mutable std::mutex mutex_; ///< guards what it saw
+  std::vector<seen_queue> seen_{queues_.size()};
+  std::string trouble_ = "the database has not answered yet";
+
+  std::vector<control_reader>
+    controls_;     ///< beside each queue; the loop's alone
+  look_loop loop_; ///< Last: it uses the others.
+};
+
+} // namespace inbox::actors

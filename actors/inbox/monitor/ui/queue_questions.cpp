@@ -1,0 +1,186 @@
+#include "inbox/monitor/ui/queue_questions.hpp"
+
+#include "inbox/monitor/ui/row_history.hpp"
+#include "inbox/values/in_words.hpp"
+#include "inbox/values/utf8.hpp"
+
+namespace inbox::actors {
+
+namespace {
+
+constexpr auto to_look = 3s;
+constexpr auto to_change = 30s;
+
+/// What is shown of a column.
+constexpr std::size_t longest_text = 16'384;
+constexpr std::size_t longest_octets = 512;
+
+/// Whole characters, where the octets are text; each has up to four.
+std::string_view cut(std::string_view octets) {
+  if (octets.size() <= longest_text)
+    return octets;
+  auto end = longest_text;
+  while (end > longest_text - 3 && (octets[end] & 0xC0) == 0x80)
+    --end;
+  return octets.substr(0, end);
+}
+
+page_json brief(const value& v) {
+  return v.is_null() ? page_json{} : page_json(id_text(v));
+}
+
+page_json summary_of(const job_summary& job) {
+  return {{"id", id_text(job.id)},
+          {"state", to_string(job.state)},
+          {"attempt", brief(job.attempt)},
+          {"retry_after", brief(job.retry_after)},
+          {"locked_until", brief(job.locked_until)},
+          {"processed_at", brief(job.processed_at)},
+          {"last_error", brief(job.last_error)}};
+}
+
+/// Text as it is, other octets as digits, and how many there are where they are
+/// cut.
+page_json column_of(const table_column& c, const value_view& v) {
+  page_json column{{"name", c.name}, {"role", to_string(c.role)}};
+  const auto octets = v.as_octets();
+  if (!octets || c.role == column_role::id) {
+    column["text"] = v.is_null() ? page_json{} : page_json(id_text(v));
+    return column;
+  }
+  auto shown = cut(*octets);
+  if (is_utf8(shown)) {
+    column["text"] = shown;
+  } else {
+    shown = shown.substr(0, longest_octets);
+    column["octets"] = id_text(value_view::bytes(shown));
+  }
+  if (shown.size() < octets->size())
+    column["size"] = octets->size();
+  return column;
+}
+
+/// The described columns. Without any beside the roles a queue in row mode
+/// hands all of them to its handler, and so all are shown.
+page_json columns_of(const table& t, const row& seen) {
+  const bool shows_all = t.is_row_mode()
+                         && std::ranges::none_of(
+                           t.columns(), [](const table_column& c) {
+                             return c.role == column_role::data;
+                           });
+  auto columns = page_json::array();
+  for (std::size_t at = 0; at < seen.size(); ++at) {
+    const auto* described = find_named(t.columns(), seen.name(at));
+    if (described || shows_all)
+      columns.push_back(column_of(
+        described ? *described : table_column{seen.name(at)}, seen.at(at)));
+  }
+  return columns;
+}
+
+} // namespace
+
+expected<void> queue_questions::connect() {
+  // Reading the clock detects a connection that the server closed while idle.
+  if (is_open_ && !link_->is_lost() && link_->clock())
+    return {};
+  std::unique_lock lock{mutex_};
+  if (is_stopped_ || !deadline_)
+    return refuse(errc::closed, "the request was interrupted");
+  link_ = (*over_.to)->connect();
+  lock.unlock();
+  const auto opened = link_->open();
+  is_open_ = opened.has_value();
+  return opened.map([](const server_facts&) {});
+}
+
+expected<page_json> queue_questions::answer(const question& by,
+                                            duration at_most) {
+  const std::unique_lock turn{turn_, to_look};
+  if (!turn)
+    return refuse(errc::busy,
+                  "the page still answers somebody else; ask again");
+  std::unique_lock lock{mutex_};
+  deadline_ = std::chrono::steady_clock::now() + at_most;
+  lock.unlock();
+  auto told = connect().and_then([&] {
+    admin api{over_, *link_, {.log = {}}};
+    return by(api);
+  });
+  lock.lock();
+  const bool is_late = !std::exchange(deadline_, std::nullopt);
+  if (!told && is_late)
+    return refuse(errc::timed_out, "the database took longer than "
+                                     + in_words(at_most)
+                                     + ", and was asked no further");
+  return told;
+}
+
+void queue_questions::check_deadline() {
+  const std::lock_guard lock{mutex_};
+  if (!deadline_ || std::chrono::steady_clock::now() < *deadline_)
+    return;
+  deadline_.reset();
+  if (link_)
+    link_->interrupt();
+}
+
+void queue_questions::stop() {
+  const std::lock_guard lock{mutex_};
+  is_stopped_ = true;
+  if (link_)
+    link_->interrupt();
+}
+
+expected<page_json> queue_questions::rows(const shown_queue& queue,
+                                          std::string_view state) {
+  const list_options which{.state = parse_job_state(state),
+                           .limit = look_statements::page,
+                           .order = job_order::preview};
+  if (!which.state)
+    return refuse(
+      errc::invalid_setting,
+      "no row has the state \"" + std::string{state}
+        + "\"; there are ready, in-work, delayed, processed and dead");
+  const auto to_json = [](const job_page& page) {
+    auto all = page_json::array();
+    for (const auto& job : page.jobs)
+      all.push_back(summary_of(job));
+    return page_json{{"rows", std::move(all)}};
+  };
+  return answer(
+    [&](admin& api) { return api.list(queue.of, which).map(to_json); },
+    to_look);
+}
+
+expected<page_json> queue_questions::row(const shown_queue& queue,
+                                         const std::string& id, bool is_dead) {
+  const auto where = is_dead ? job_location::dead_letters : job_location::queue;
+  const auto to_json = [&](const auto& found) -> expected<page_json> {
+    if (!found)
+      return refuse(errc::invalid_setting, "there is no such row any more");
+    return page_json{{"columns", columns_of(queue.of.description, *found)},
+                     {"history", history_of(queue.of.description, *found)}};
+  };
+  return answer(
+    [&](admin& api) { return api.show(queue.of, id, where).and_then(to_json); },
+    to_look);
+}
+
+expected<page_json>
+queue_questions::redrive(const shown_queue& queue,
+                         const std::vector<std::string>& ids) {
+  if (ids.empty()) // none would mean all of them
+    return refuse(errc::invalid_setting, "name the dead letters in \"ids\"");
+  const redrive_options which{.ids = {ids.begin(), ids.end()}};
+  const auto to_json = [](const change_result& done) {
+    return page_json{{"redriven", done.rows},
+                     {"kept", done.kept},
+                     {"why", done.why ? done.why->to_string() : ""}};
+  };
+  return answer(
+    [&](admin& api) { return api.redrive(queue.of, which).map(to_json); },
+    to_change);
+}
+
+} // namespace inbox::actors

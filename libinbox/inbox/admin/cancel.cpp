@@ -1,0 +1,161 @@
+#include "inbox/admin/cancel.hpp"
+
+#include <utility>
+
+#include "inbox/admin/pause.hpp"
+#include "inbox/decisions/settle.hpp"
+#include "inbox/statements/driver.hpp"
+#include "inbox/values/short_id.hpp"
+
+namespace inbox {
+
+namespace {
+
+constexpr auto cancels = control_line::cancel;
+
+/// A queue whose claims take that row, whatever its place in the order.
+subscription queue_of(const subscription& queue, const value& id) {
+  subscription one{queue.name, queue.description.with_row_alone(id), {}};
+  one.settings.prefetch = 1;
+  one.settings.group = queue.settings.group;
+  return one;
+}
+
+std::string name_of(const subscription& queue, std::string_view id) {
+  return control_table::name_of(queue) + " " + std::string{id};
+}
+
+/// How a row's statements run that has no other in its trip.
+trip trip_of(const shared_statements& statements) {
+  trip alone;
+  alone.statements = statements;
+  return alone;
+}
+
+} // namespace
+
+row_cancel::row_cancel(connection& on, const dialect& speaks,
+                       const subscription& queue, value id, std::string by)
+  : on_{on},
+    speaks_{speaks},
+    of_{queue_of(queue, id)},
+    id_{std::move(id)},
+    by_{std::move(by)},
+    beside_{speaks, queue.description.name()},
+    line_{std::string{cancels}, name_of(queue, short_id(id_)), {}} {}
+
+row_cancel::~row_cancel() {
+  if (is_told_ && !on_.is_lost())
+    (void)beside_.remove(on_, line_.kind, line_.name);
+}
+
+expected<row_cancel::state> row_cancel::look() {
+  if (!beside_.is_possible())
+    return refuse(errc::declaration,
+                  std::string{speaks_.name()}
+                    + " keeps no tables, and so none of its rows can be found");
+  // The database's clock, since that of a laptop could end anybody's lease.
+  const auto now = on_.clock();
+  if (!now)
+    return tl::make_unexpected(now.error());
+  auto is = end_if_free(*now);
+  // On SQLite the process that serves a file may keep its lock keys to itself.
+  if (!is && is.error().code() == errc::busy)
+    is = find();
+  if (is == state::unknown && is_told_)
+    return state::ended; // by who held it
+  if (is != state::in_work)
+    return is;
+  // The clock again: the claim may have waited for longer than a line lasts.
+  return on_.clock()
+    .and_then([this](time_point then) { return tell(then); })
+    .map([] { return state::in_work; });
+}
+
+expected<row_cancel::state> row_cancel::end_if_free(time_point now) {
+  if (!statements_) {
+    auto built = speaks_.build(of_);
+    if (!built)
+      return tl::make_unexpected(built.error());
+    statements_ = std::move(*built);
+  }
+  auto request = trip_of(statements_);
+  request.claim = claim_order{1, 1};
+  const auto came = on_.run(request, now);
+  if (!*came.claim)
+    return tl::make_unexpected(came.claim->error());
+  if ((*came.claim)->rows->size() > 0)
+    return end(**came.claim, now);
+  return find();
+}
+
+expected<row_cancel::state> row_cancel::end(const claimed_rows& taken,
+                                            time_point now) {
+  const auto row = delivery::from_row(statements_, taken, 0, 1);
+  if (!row)
+    return tl::make_unexpected(row.error());
+  // A dialect of the service's own may claim by rules that know of no id.
+  const bool is_it = id_text(row->id()) == id_text(id_);
+  auto request = trip_of(statements_);
+  request.settlements.push_back(is_it ? cancel(*row).end : release(*row));
+  const auto went = on_.run(request, now).settlements.front();
+  if (went.went == settled::how::lost)
+    return state::in_work;
+  if (went.why)
+    return tl::make_unexpected(*went.why);
+  if (!is_it)
+    return refuse(errc::declaration, "the database's dialect claims rows in "
+                                     "its own way, and none by its id");
+  return state::ended;
+}
+
+/// A row that is there and not finished, and could not be taken, is in work.
+expected<row_cancel::state> row_cancel::find() const {
+  const auto& t = of_.description;
+  std::vector<value> values{id_};
+  std::string text = "SELECT 1 FROM " + speaks_.quote_table(t.name())
+                     + " WHERE " + speaks_.quote(t.id().name) + " = "
+                     + speaks_.placeholder(1);
+  if (const auto* group = t.find(column_role::group)) {
+    text += " AND " + speaks_.quote(group->name) + " = "
+            + speaks_.placeholder(2);
+    values.emplace_back(of_.group());
+  }
+  if (const auto* mark = t.find(column_role::processed_at))
+    text += " AND " + speaks_.quote(mark->name) + " IS NULL";
+  return on_.execute(text, values).map([](const execution& found) {
+    return found.rows->size() > 0 ? state::in_work : state::unknown;
+  });
+}
+
+/// Writes the line, or renews it once a second.
+expected<void> row_cancel::tell(time_point now) {
+  const auto before = std::exchange(line_.value, signed_by(by_, now));
+  if (is_told_
+      && (before == line_.value
+          || beside_.change(on_, line_, before).value_or(false)))
+    return {};
+  // Another command may have written one, or left it behind.
+  return beside_.create(on_)
+    .and_then([&] { return beside_.remove(on_, line_.kind, line_.name); })
+    .and_then([&](bool) { return beside_.add(on_, line_); })
+    .map([&](bool) { is_told_ = true; });
+}
+
+std::vector<std::string> cancelled_rows(std::span<const control_line> lines,
+                                        const subscription& queue,
+                                        connection& on) {
+  const auto beginning = name_of(queue, "");
+  const auto is_recent = [&on](const control_line& l) {
+    const auto now = on.clock();
+    const auto since = parse_time(l.value.substr(0, l.value.find(' ')));
+    return now && since && *now - *since < cancel_lasts;
+  };
+  std::vector<std::string> ids;
+  for (const auto& l : lines)
+    if (l.kind == cancels && l.name.starts_with(beginning) && is_recent(l))
+      ids.push_back(l.name.substr(beginning.size()));
+  return ids;
+}
+
+} // namespace inbox

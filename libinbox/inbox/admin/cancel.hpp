@@ -1,0 +1,72 @@
+#pragma once
+
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "inbox/admin/control_table.hpp"
+#include "inbox/statements/statement_set.hpp"
+#include "inbox/values/time.hpp"
+
+namespace inbox {
+
+/// A line that nobody has renewed for so long was left behind, and is not
+/// heeded: its id may be another row's by now.
+inline constexpr duration cancel_lasts = 5s;
+
+/// Ends one row for good, as `drop` does, whoever has it: call `look`, each
+/// second at least, until the row is not in work any more. Meanwhile a line of
+/// the control table has the services tell its handler, and this takes the line
+/// back when it goes. Used by one thread, which waits for the database.
+///
+/// A database that gives an id out again, as SQLite does without AUTOINCREMENT,
+/// may have another row by then.
+class row_cancel {
+public:
+  /// What has become of the row.
+  enum class state : std::uint8_t {
+    ended,   ///< It is finished.
+    in_work, ///< Somebody holds it, and its handler is told.
+    unknown, ///< The queue has no such row, or it was finished before.
+  };
+
+  /// @param on and `speaks` outlive this.
+  /// @param id of the type that the table's id has.
+  /// @param by who asks.
+  row_cancel(connection& on, const dialect& speaks, const subscription& queue,
+             value id, std::string by);
+  ~row_cancel();
+  row_cancel(const row_cancel&) = delete;
+  row_cancel& operator=(const row_cancel&) = delete;
+
+  /// Ends the row if nobody holds it, and has its handler told otherwise.
+  expected<state> look();
+
+private:
+  /// Takes the row as a claim does, and ends it.
+  expected<state> end_if_free(time_point now);
+  expected<state> end(const claimed_rows& taken, time_point now);
+  expected<state> find() const;
+  expected<void> tell(time_point now);
+
+  connection& on_;
+  const dialect& speaks_;
+  subscription of_; ///< a queue of that row alone
+  value id_;
+  std::string by_;
+  control_table beside_;
+  control_line line_;
+  shared_statements statements_;
+  bool is_told_ = false;
+};
+
+/// The rows of a queue whose handlers are to be told, as
+/// `short_id` writes their ids.
+/// @param on tells the time where there is such a line; none is heeded when it
+///        does not.
+std::vector<std::string> cancelled_rows(std::span<const control_line> lines,
+                                        const subscription& queue,
+                                        connection& on);
+
+} // namespace inbox

@@ -1,0 +1,72 @@
+#include "inbox/admin/ids.hpp"
+
+#include <charconv>
+
+#include "inbox/statements/driver.hpp"
+#include "inbox/statements/table_facts.hpp"
+#include "inbox/values/hex.hpp"
+#include "inbox/values/utf8.hpp"
+
+namespace inbox {
+
+namespace {
+
+bool is_digits(std::string_view text) {
+  return !text.empty() && text.find_first_not_of("0123456789") == text.npos;
+}
+
+/// MySQL would read "8,9" as 8, and change that row.
+bool is_id(std::string_view text, const stored_column& of) {
+  const bool has_fractions = of.type == column_type::real
+                             || of.holds == std::vector{value_kind::decimal};
+  if (of.type != column_type::integer && !has_fractions)
+    return true;
+  text.remove_prefix(text.starts_with('-') ? 1 : 0);
+  const auto dot = has_fractions ? text.find('.') : text.npos;
+  return is_digits(text.substr(0, dot))
+         && (dot == text.npos || is_digits(text.substr(dot + 1)));
+}
+
+value read_id(const std::string& text, column_type type) {
+  std::int64_t number = 0;
+  const auto* end = text.data() + text.size();
+  const auto [stop, error] = std::from_chars(text.data(), end, number);
+  if (type == column_type::integer && error == std::errc{} && stop == end)
+    return number;
+  if (type == column_type::bytes)
+    if (const auto octets = from_hex(text))
+      return value::copy_of(value_view::bytes(*octets));
+  return text;
+}
+
+} // namespace
+
+expected<std::vector<value>> read_ids(std::span<const value> given,
+                                      connection& from,
+                                      const subscription& of) {
+  std::vector<value> ids;
+  if (given.empty())
+    return ids;
+  const auto there = from.examine(of, of.description.name());
+  if (!there)
+    return tl::make_unexpected(there.error());
+  const auto* found = find_named(std::span{there->columns},
+                                 of.description.id().name);
+  const auto id = found ? *found : stored_column{};
+  for (const auto& one : given) {
+    const auto text = id_text(one);
+    if (one.kind() == value_kind::text && !is_id(text, id))
+      return refuse(
+        errc::invalid_setting,
+        "\"" + to_printable(text, 40)
+          + "\" is no id; those of this table are numbers, and each "
+            "is given by itself");
+    // MySQL would compare a text column with a number as numbers.
+    const bool is_text = one.kind() == value_kind::text
+                         || id.type == column_type::text;
+    ids.push_back(is_text ? read_id(text, id.type) : one);
+  }
+  return ids;
+}
+
+} // namespace inbox

@@ -1,0 +1,20 @@
+#pragma once
+
+#include <span>
+#include <vector>
+
+#include "inbox/table/subscription.hpp"
+#include "inbox/values/value.hpp"
+
+namespace inbox {
+
+class connection;
+
+/// Converts ids to the type of the table's id; a text is read as `id_text`
+/// writes it. The database is asked for the type if there are any ids.
+/// @returns `errc::schema` when there is no such table, and
+///          `errc::invalid_setting` for what is no number where ids are.
+expected<std::vector<value>> read_ids(std::span<const value> given,
+                                      connection& from, const subscription& of);
+
+} // namespace inbox
