@@ -1,14 +1,13 @@
 # The running system over CAF.
 inbox_library(actors
   SOURCES
+    inbox/actors/control/control_actor.cpp
+    inbox/actors/control/control_tables.cpp
     inbox/actors/delivery_log.cpp
-    inbox/actors/lease/call_timeouts.cpp
-    inbox/actors/lease/claimer.cpp
     inbox/actors/lease/endings.cpp
     inbox/actors/lease/lease_flow.cpp
     inbox/actors/lease/leaseholder.cpp
     inbox/actors/lease/settler.cpp
-    inbox/actors/lease/supervisor.cpp
     inbox/actors/locks/lock_registry.cpp
     inbox/actors/locks/session_claims.cpp
     inbox/actors/locks/session_threads.cpp
@@ -17,33 +16,37 @@ inbox_library(actors
     inbox/actors/notify/announcer.cpp
     inbox/actors/notify/listener.cpp
     inbox/actors/notify/lookout.cpp
-    inbox/actors/outbox/body.cpp
-    inbox/actors/outbox/connections.cpp
     inbox/actors/outbox/outbox.cpp
+    inbox/actors/outbox/outbox_actor.cpp
+    inbox/actors/outbox/outbox_client.cpp
+    inbox/actors/outbox/outbox_core.cpp
+    inbox/actors/outbox/outbox_part.cpp
     inbox/actors/outbox/pruning.cpp
-    inbox/actors/outbox/record_keeper.cpp
     inbox/actors/outbox/records.cpp
     inbox/actors/outbox/relay.cpp
-    inbox/actors/outbox/resend.cpp
-    inbox/actors/outbox/resender.cpp
-    inbox/actors/outbox/tracking.cpp
+    inbox/actors/outbox/resend_policy.cpp
+    inbox/actors/outbox/resend_task.cpp
+    inbox/actors/outbox/tracker.cpp
+    inbox/actors/queue/call_timeouts.cpp
+    inbox/actors/queue/claimer.cpp
+    inbox/actors/queue/queue_runtime.cpp
+    inbox/actors/queue/supervisor.cpp
+    inbox/actors/schedule/schedule_cursor.cpp
+    inbox/actors/schedule/scheduler.cpp
+    inbox/actors/schedule/scheduler_actor.cpp
     inbox/actors/service.cpp
     inbox/actors/service/asyncapi.cpp
     inbox/actors/service/body.cpp
-    inbox/actors/service/control.cpp
-    inbox/actors/service/control_watch.cpp
+    inbox/actors/service/declared_queues.cpp
     inbox/actors/service/end.cpp
-    inbox/actors/service/enqueue.cpp
-    inbox/actors/service/publish.cpp
-    inbox/actors/service/queue_runtime.cpp
-    inbox/actors/service/redrive.cpp
-    inbox/actors/service/schedules.cpp
+    inbox/actors/service/job_writer.cpp
+    inbox/actors/service/queue_commands.cpp
+    inbox/actors/service/queue_set.cpp
+    inbox/actors/service/queue_wakeups.cpp
+    inbox/actors/service/router.cpp
     inbox/actors/service/signal_watch.cpp
-    inbox/actors/service/slot_watch.cpp
-    inbox/actors/service/start.cpp
     inbox/actors/service/startup.cpp
-    inbox/actors/service/tables.cpp
-    inbox/actors/service/waking.cpp
+    inbox/actors/sessions/connection_pool.cpp
     inbox/actors/sessions/session.cpp
     inbox/actors/sessions/session_pool.cpp
     inbox/actors/sessions/shared_session.cpp
@@ -53,10 +56,14 @@ inbox_library(actors
     inbox/actors/workers/call_ends.cpp
     inbox/actors/workers/handler_pool.cpp
     inbox/actors/workers/key_limits.cpp
+    inbox/actors/workers/log_queue.cpp
     inbox/actors/workers/permits.cpp
+    inbox/actors/workers/remote_call.cpp
+    inbox/actors/workers/task_thread.cpp
     inbox/actors/workers/thread_team.cpp
     inbox/actors/workers/thread_workers.cpp
   HEADERS
+    inbox/actors/actor_handler.hpp
     inbox/actors/caf.hpp
     inbox/actors/caf_config.hpp
     inbox/actors/caf_messages.hpp
@@ -75,6 +82,12 @@ inbox_library(actors
     inbox/actors/time_histogram.hpp
     inbox/inbox.hpp
   PUBLIC inbox::core CAF::core Threads::Threads)
+
+set(INBOX_FIRST_TYPE_ID "" CACHE STRING
+  "The first of the 200 CAF 1.x type ids that libinbox uses; 1000 when empty")
+if(INBOX_FIRST_TYPE_ID)
+  target_compile_definitions(inbox_actors PUBLIC INBOX_FIRST_TYPE_ID=${INBOX_FIRST_TYPE_ID})
+endif()
 
 # CAF takes most of the time that a source of actors is compiled for.
 target_precompile_headers(inbox_actors PRIVATE

@@ -7,9 +7,12 @@
 #include <caf/actor_system_config.hpp>
 #include <caf/scoped_actor.hpp>
 
-#include "inbox/actors/message.hpp"
+#include "inbox/actors/actor_handler.hpp"
+#include "inbox/actors/outbox.hpp"
 #include "inbox/actors/spawn_service.hpp"
+#include "inbox/admin/cancel.hpp"
 #include "inbox/describe.hpp"
+#include "inbox/test/server.hpp"
 #include "inbox/test/stand.hpp"
 
 using namespace inbox;
@@ -68,6 +71,23 @@ struct host {
   std::unique_ptr<caf::scoped_actor> self;
 };
 
+/// Fails its job once it is asked to stop.
+stoppable_handler_actor::behavior_type
+works_until_stopped(stoppable_handler_actor::pointer self,
+                    std::atomic<bool>* is_running,
+                    std::atomic<stop_reason>* asked) {
+  auto job = std::make_shared<caf::typed_response_promise<outcome>>();
+  return {[=](const message&) {
+            *job = self->make_response_promise<outcome>();
+            *is_running = true;
+            return *job;
+          },
+          [=](const stop_request& request) {
+            *asked = request.why;
+            job->deliver(make_error(caf::sec::runtime_error));
+          }};
+}
+
 } // namespace
 
 CAF_TEST(a described struct and an actor go together) {
@@ -94,20 +114,119 @@ CAF_TEST(a described struct and an actor go together) {
   s.stop(served);
 }
 
-CAF_TEST(a queue of an actor has no policies for exceptions and no limits) {
-  stand s{cell::sqlite_lease};
+CAF_TEST(a typed actor is a handler) {
   host h;
-  const auto reader = h.system->spawn(
-    [] { return caf::behavior{[](const message&) { return ack(); }}; });
-  const auto check = [&](subscription_settings how, const char* named) {
-    service served{s.make_pool(), {.log = s.log()}}; // ends before the host
-    served.serve(s.queue(std::move(how)), reader);
-    const auto why = refusal(served.start());
-    CAF_CHECK(why.code() == errc::declaration);
-    CAF_CHECK(why.message().starts_with(named));
-  };
-  check({.on_error = {on<std::exception>(drop_it)}}, "on_error");
-  check({.most_at_once = 1}, "most_at_once");
+  stand s{cell::sqlite_lease, {.priority = true}};
+  s.add();
+  const auto typed = h.system->spawn([]() -> handler_actor::behavior_type {
+    return {[](const message&) { return ack(); }};
+  });
+  unbox(s.make_service().serve<mail>("emails", typed).start());
+  INBOX_UNTIL(s, s.count() == 0);
+  unbox(s.make_service().route<mail>("emails").serve("emails", typed).start());
+}
+
+CAF_TEST(layers limits and error policies apply to an actor) {
+  for (const auto where : cells) {
+    if (!is_there(where))
+      continue;
+    host h;
+    stand s{where, {.partition_key = true}};
+    for (const auto* payload : {"good", "good", "invalid", "filtered"})
+      s.add({.payload = payload, .partition_key = "one"});
+    const auto worker = h.system->spawn([] {
+      return caf::behavior{[](const message& m) -> caf::result<outcome> {
+        if (m.payload == "good")
+          return ack();
+        return make_error(m.payload == "invalid" ? caf::sec::invalid_argument
+                                                 : caf::sec::runtime_error);
+      }};
+    });
+    std::atomic<int> running{0};
+    std::atomic<int> overlaps{0};
+    auto& served = s.make_service();
+    served.layer([&](const delivery& d, context& about, const handler& next) {
+      overlaps += running++;
+      auto answer = d.payload() == "filtered" ? ack() : next(d, about);
+      --running;
+      return answer;
+    });
+    served.serve(s.queue({.workers = 2,
+                          .most_at_once = 1,
+                          .poll_interval = 20ms,
+                          .on_failure = fail_fast,
+                          .on_error = {on_actor_error(
+                            caf::sec::invalid_argument, drop_it)}}),
+                 worker);
+    unbox(served.start());
+    INBOX_UNTIL(s, s.count() == 0);
+    CAF_CHECK(served.stop().has_value());
+    CAF_CHECK_EQUAL(stand::figures(served).dropped, 1u);
+    CAF_CHECK_EQUAL(overlaps.load(), 0);
+    s.stop(served);
+  }
+}
+
+CAF_TEST(an actor is asked to stop a job that is cancelled or drained) {
+  for (const bool has_layer : {false, true})
+    for (const auto why : {stop_reason::cancelled, stop_reason::draining}) {
+      host h;
+      stand s{cell::sqlite_lease};
+      s.how_served.control_interval = 20ms;
+      const auto id = s.add();
+      std::atomic<bool> is_running{false};
+      std::atomic<stop_reason> asked{stop_reason::none};
+      auto& served = s.make_service();
+      if (has_layer)
+        served.layer([](const delivery& d, context& about,
+                        const handler& next) { return next(d, about); });
+      served.serve(s.queue(),
+                   h.system->spawn(works_until_stopped, &is_running, &asked));
+      unbox(served.start());
+      INBOX_UNTIL(s, is_running.load());
+      if (why == stop_reason::draining) {
+        served.drain(true);
+        unbox(served.stop());
+        CAF_CHECK(s.rows().at(0).attempt == 1); // the stop cost it none
+      } else {
+        const auto source = unbox(s.make_pool().to);
+        const auto connected = source->connect();
+        unbox(connected->open());
+        row_cancel cancel{*connected, source->speaks(), s.queue(), value{id},
+                          "a test"};
+        INBOX_UNTIL(s, cancel.look() != row_cancel::state::in_work);
+        CAF_CHECK_EQUAL(s.count(), 0);
+      }
+      CAF_CHECK(asked == why);
+      s.stop(served);
+    }
+}
+
+CAF_TEST(an actor consumes what an outbox tracks) {
+  for (const auto where : cells) {
+    if (!is_there(where))
+      continue;
+    host h;
+    stand s{where, {.headers = true}};
+    s.create("outbox", {.retry_after = false,
+                        .attempt = false,
+                        .processed_at = true,
+                        .headers = true});
+    outbox records{s.make_pool(), {.log = s.log()}};
+    records.track("emails", s.queue({}, "emails", "outbox").description);
+    service own{s.make_pool(), {.log = s.log()}};
+    own.use(records).route("emails", s.queue().description);
+    own.serve("emails", h.system->spawn([] {
+      return caf::behavior{[](const message&) { return ack(); }};
+    }));
+    const auto running = unbox(spawn_service(*h.system, std::move(own)));
+    unbox(
+      h.ask<publish_result>(running, publish_message{{"emails", "x"}}).sent);
+    INBOX_UNTIL(s, s.db().count("SELECT count(processed_at) FROM outbox") == 1);
+    CAF_CHECK_EQUAL(s.count(), 0);
+    h.tell(running, drain_service{});
+    h.await(running);
+  }
 }
 
 CAF_TEST(a host adds rows asks for figures and drains by messages) {

@@ -108,11 +108,14 @@ CONFORMANCE("L-2", "no more rows of a key begin within a minute than its limit")
   const auto how = s.queue({.workers = 4, .poll_interval = 10ms});
   auto limited = how;
   limited.settings.most_a_minute = 4;
-  std::vector<std::shared_ptr<actors::key_limits>> limits;
+  actors::private_system timers;
+  std::vector<std::shared_ptr<void>> stop_timers;
   for (int i = 0; i < 2; ++i) {
     auto kept = std::make_shared<actors::key_limits>(
       limited, unbox(s.make_pool().to), s.log(), minute);
     unbox(kept->open());
+    kept->start(timers.get());
+    stop_timers.emplace_back(nullptr, [kept](void*) { kept->stop(); });
     auto& served = s.make_service();
     served.layer(
       [kept](const delivery& d, context& about, const handler& next) {

@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "inbox/actors/node_port.hpp"
+#include "inbox/actors/outbox.hpp"
 #include "inbox/actors/worker_node.hpp"
 #include "inbox/admin/cancel.hpp"
 #include "inbox/json.hpp"
@@ -22,8 +23,9 @@ std::string at(std::uint16_t port) {
 
 /// A service whose rows are worked on by nodes, and such nodes.
 struct yard {
-  explicit yard(node_port_settings how = {}, cell where = cell::sqlite_lease)
-    : s{where} {
+  explicit yard(node_port_settings how = {}, cell where = cell::sqlite_lease,
+                shape has = {})
+    : s{where, has} {
     how.log = s.log();
     auto opened = node_port::open(std::move(how));
     if (!opened)
@@ -271,4 +273,49 @@ CAF_TEST(a table without leases is refused and so is a handler that writes) {
   const auto refused = node.start();
   CAF_REQUIRE(!refused);
   CAF_CHECK_EQUAL(refused.error().code(), errc::declaration);
+}
+
+CAF_TEST(on_error recognises the exception of a node by type and base class) {
+  yard y;
+  y.s.add({.payload = "derived"});
+  const auto other = y.s.add({.payload = "other"});
+  auto& served = y.serve({.poll_interval = 50ms,
+                          .on_failure = retry_by(fixed{1h}),
+                          .on_error = {on<std::logic_error>(drop_it)}});
+  y.join(adapt([](std::string_view payload) {
+    if (payload == "derived")
+      throw std::out_of_range{"a logic_error"};
+    throw std::runtime_error{"no logic_error"};
+  }));
+  INBOX_UNTIL(y.s, stand::figures(served).retried == 1 && y.s.count() == 1);
+  CAF_CHECK(y.s.find(other).has_value());
+}
+
+CAF_TEST(layers limits and an outbox apply to the jobs of nodes) {
+  yard y{{}, cell::sqlite_lease, {.headers = true, .partition_key = true}};
+  y.s.create("outbox", {.retry_after = false,
+                        .attempt = false,
+                        .processed_at = true,
+                        .headers = true});
+  outbox records{y.s.make_pool(), {.log = y.s.log()}};
+  records.track("emails", y.s.queue({}, "emails", "outbox").description);
+  const auto passed = std::make_shared<std::atomic<int>>(0);
+  auto& served = y.s.make_service();
+  served.use(records).route("emails", y.s.queue().description);
+  served.layer(
+    [passed](const delivery& d, context& about, const handler& next) {
+      ++*passed;
+      return next(d, about);
+    });
+  served.serve(y.s.queue({.most_at_once = 1, .poll_interval = 20ms}), *y.port);
+  unbox(served.start());
+  for (int i = 0; i < 10; ++i)
+    unbox(served.publish({.name = "emails", .partition_key = "one"}));
+  CAF_CHECK_EQUAL(stand::figures(served).claimed, 0u); // there is no node yet
+  y.join(y.s.seen.answering(ack()), {.slots = 4});
+  INBOX_UNTIL(y.s,
+              y.s.db().count("SELECT count(processed_at) FROM outbox") == 10);
+  CAF_CHECK_EQUAL(passed->load(), 10);
+  CAF_CHECK_EQUAL(y.s.seen.size(), 10u);
+  CAF_CHECK_EQUAL(y.s.seen.most_at_once(), 1);
 }

@@ -257,3 +257,123 @@ CONFORMANCE("C-307", "an outbox runs the statements of the service's own") {
   CAF_CHECK(seen.all() == (texts{"retry", "drop", "ack"}));
   CAF_CHECK_EQUAL(s.waiting(), 2);
 }
+
+CONFORMANCE("C-303", "a service starts and stays up while its broker is away") {
+  for (const bool has_times : {false, true}) {
+    recorded s{where, true, has_times};
+    payloads sent;
+    std::atomic<int> refusals{0};
+    for (const auto* order : {"a", "b", "c"})
+      s.leave(order);
+    auto& shop = s.make_service();
+    shop.use(
+      s.make_outbox({.when = processed::when_sent, .resend_after = 100ms}));
+    shop.route("orders", [&](const outgoing& m) -> expected<void> {
+      if (refusals++ < 3)
+        return refuse(errc::connection_lost, "it is away");
+      sent.add(m.payload);
+      return {};
+    });
+    unbox(shop.start());
+    INBOX_UNTIL(s, s.waiting() == 0);
+    CAF_CHECK(shop.stop().has_value());
+    CAF_CHECK_EQUAL(sent.all().at(0), "a");
+    CAF_CHECK_EQUAL(s.logged("nobody takes messages for now"), 1u);
+  }
+}
+
+CONFORMANCE("C-301", "two copies of a message that follow each other run once") {
+  for (const std::uint32_t batch_size : {1U, 2000U}) {
+    recorded s{where};
+    payloads seen;
+    auto& shop = s.make_service(s.bus);
+    shop.use(s.make_outbox());
+    const subscription_settings how{.workers = 2, .batch = batch_size};
+    if (batch_size == 1)
+      shop.serve(
+        "orders", [&](std::string_view order) { seen.add(order); }, how);
+    else
+      shop.serve(
+        "orders",
+        [&](batch<std::string_view>& orders) {
+          for (auto& order : orders)
+            seen.add(order.value());
+        },
+        how);
+    unbox(shop.start());
+    constexpr std::size_t orders = 20;
+    for (std::size_t i = 0; i < orders; ++i) {
+      const auto id = std::to_string(s.leave("x"));
+      for (int copy = 0; copy < 2; ++copy)
+        unbox(s.bus.as_publisher()({"orders", "x", {{"x-outbox-id", id}}}));
+    }
+    INBOX_UNTIL(s,
+                stand::figures(shop).acked == 2 * orders && s.waiting() == 0);
+    CAF_CHECK_EQUAL(seen.size(), orders);
+  }
+}
+
+CONFORMANCE("C-303", "a message that is sent again has lost nothing") {
+  for (const bool has_relay : {false, true}) {
+    recorded s{where, true, true};
+    s.db().run("ALTER TABLE outbox ADD COLUMN tenant varchar(20)");
+    const auto plain = s.records();
+    table_spec spec;
+    spec.schema = s.schema();
+    spec.name = "outbox";
+    spec.columns.assign(plain.columns().begin(), plain.columns().end());
+    if (s.is_advisory())
+      spec.lock_key = s.key_of("{id}", "outbox");
+    spec.columns.push_back({.name = "tenant",
+                            .role = column_role::data,
+                            .type = column_type::text,
+                            .is_header = true});
+    const outbox_settings how{.when = processed::when_sent,
+                              .relay = has_relay,
+                              .resend_after = 0s,
+                              .log = s.log()};
+    outbox box{s.make_pool(), how};
+    box.track("orders", table::make(spec));
+    const outgoing order{
+      "orders", "x", {{"tenant", "blue"}, {"k", "v"}}, "ada", 1h, 7, "order 1"};
+    { // a process that records the message, and ends before it is sent
+      outbox first{s.make_pool(), how};
+      first.track("orders", table::make(spec));
+      unbox(first.wrap(publisher{[](const outgoing&) -> expected<void> {
+        return refuse(errc::connection_lost, "it is away");
+      }})(order));
+    }
+    std::mutex mutex;
+    outgoing sent;
+    auto& shop = s.make_service();
+    shop.use(box).route("orders", [&](const outgoing& m) -> expected<void> {
+      const std::lock_guard lock{mutex};
+      sent = m;
+      return {};
+    });
+    unbox(shop.start());
+    INBOX_UNTIL(s, s.waiting() == 0);
+    unbox(shop.stop());
+    CAF_CHECK_EQUAL(sent.headers.erase("x-outbox-id"), 1u);
+    CAF_CHECK(sent.headers == order.headers);
+    CAF_CHECK(sent.partition_key == order.partition_key);
+    CAF_CHECK(sent.priority == order.priority);
+    CAF_CHECK(sent.unique_key == order.unique_key);
+    CAF_CHECK(sent.delay > 30min && sent.delay <= 1h);
+  }
+}
+
+CONFORMANCE("C-111", "connection_limit counts an outbox and its relay") {
+  recorded s{where, true, true};
+  const auto start = [&](std::uint32_t limit) {
+    auto source = s.make_pool();
+    source.size = 3;
+    source.connection_limit = limit;
+    auto& shop = s.make_service(source);
+    shop.use(s.make_outbox({.relay = true, .connections = 2}));
+    return shop.start();
+  };
+  check_refused(refusal(start(6)), errc::invalid_setting,
+                {"2 of an outbox", "of its relay", "3 of the pool"});
+  CAF_CHECK(start(8).has_value());
+}

@@ -6,6 +6,7 @@
 #include <atomic>
 
 #include "inbox/json.hpp"
+#include "inbox/memory/broker.hpp"
 #include "inbox/mysql/transaction.hpp"
 #include "inbox/postgres/transaction.hpp"
 #include "inbox/sqlite/transaction.hpp"
@@ -262,4 +263,20 @@ CONFORMANCE("C-405", "a transactional reply commits with the ack or not at all")
   INBOX_UNTIL(s, received >= 2 && s.count() == 0);
   CAF_CHECK_EQUAL(received.load(), 2);
   CAF_CHECK(s.notes() == (texts{"sold"}));
+}
+
+CONFORMANCE("C-250", "a message sets its job's key, delay and priority") {
+  stand s{where, {.priority = true, .partition_key = true, .unique_key = true}};
+  auto& shop = s.make_service();
+  unbox(shop.route("emails", s.queue().description).start());
+  const outgoing message{"emails", "x", {}, "ada", 1h, 7, "mail 1"};
+  unbox(shop.publish(message));
+  unbox(shop.publish(message));
+  CAF_CHECK_EQUAL(s.count(), 1);
+  CAF_CHECK_EQUAL(s.db().count("SELECT count(*) FROM jobs WHERE priority = 7 "
+                               "AND partition_key = 'ada'"),
+                  1);
+  CAF_CHECK(s.rows().at(0).due > host_now() + 30min);
+  check_refused(refusal(memory::broker{}.as_publisher()(message)),
+                errc::missing_role, {"a broker cannot keep"});
 }

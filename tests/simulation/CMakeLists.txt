@@ -19,6 +19,14 @@ inbox_in_batches(inbox_simulation)
 target_link_libraries(inbox_simulation
   PUBLIC inbox::actors inbox_scripted PRIVATE inbox::sql inbox::warnings)
 
+if(INBOX_SQLITE)
+  inbox_suites(simulation_outbox_suites
+    SOURCES outbox_test.cpp
+    LINK inbox_simulation inbox::sqlite
+    LABELS simulation
+    TIMEOUT 3600)
+endif()
+
 inbox_suites(simulation
   SOURCES
     lease_test.cpp

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "any_handler.hpp"
-#include "inbox/actors/service/queue_runtime.hpp"
+#include "inbox/actors/queue/queue_runtime.hpp"
 
 namespace inbox::simulation {
 

@@ -162,7 +162,7 @@ if(INBOX_VIRTUAL_TIME)
       actors/notify/lookout_test.cpp
       actors/notify/reopening_test.cpp
       actors/notify/wake_list_test.cpp
-      actors/service/control_looks_test.cpp
+      actors/service/control_actor_test.cpp
       actors/service/metrics_test.cpp
       actors/service/queue_keys_test.cpp
       actors/service/queue_test.cpp
@@ -187,9 +187,7 @@ inbox_suites(unit_service
   SOURCES
     actors/inspected_test.cpp
     actors/notify/listener_test.cpp
-    actors/service/control_watch_test.cpp
     actors/service/service_test.cpp
-    actors/service/slot_watch_test.cpp
   LINK inbox::actors inbox_scripted
   LABELS unit)
 

@@ -65,6 +65,11 @@ using interface = caf::typed_actor<
 
 #endif
 
+/// Whether a typed actor takes every message of an interface.
+template <class Actor, class Interface>
+inline constexpr bool implements = caf::detail::tl_subset_of<
+  typename Interface::signatures, typename Actor::signatures>::value;
+
 /// The object behind an actor of `Interface` whose state is `State`.
 template <class Interface, class State>
 using pointer_to = typename Interface::template stateful_pointer<State>;
@@ -163,6 +168,18 @@ inline std::string render([[maybe_unused]] const caf::actor_system& in,
 #else
   return in.render(why);
 #endif
+}
+
+/// The category and code of an error as text, without its context.
+inline std::string error_kind(const caf::error& why) {
+  if (!why)
+    return {};
+#if CAF_MAJOR_VERSION > 0
+  const std::string category{caf::query_type_name(why.category())};
+#else
+  const auto category = to_string(why.category());
+#endif
+  return category + ":" + std::to_string(why.code());
 }
 
 /// The instant on the actor's steady clock; virtual in tests.

@@ -27,6 +27,12 @@
 
 #include "inbox/values/type_name.hpp"
 
+// With CAF 1.x, libinbox uses 200 type ids from this one on. The CMake option
+// of the same name moves them; the library and all its users must agree.
+#ifndef INBOX_FIRST_TYPE_ID
+#define INBOX_FIRST_TYPE_ID 1000
+#endif
+
 namespace inbox {
 
 class outcome;
@@ -34,7 +40,10 @@ struct message;
 struct add_row;
 struct added_row;
 struct drain_service;
+struct publish_message;
+struct publish_result;
 struct service_figures;
+struct stop_request;
 struct take_snapshot;
 struct wake_queue;
 
@@ -67,18 +76,18 @@ struct message_list {
 /// Whatever worker nodes and the services that they join say to each other.
 /// Messages that cross nodes are first, and stay where they are: both sides
 /// have to number them alike.
-using node_messages
-  = message_list<1000, struct greeting, struct challenge, struct slot_offer,
-                 struct admission, struct call_order, struct stop_order,
-                 struct call_answer, struct alive, struct retreat,
-                 // none of these leaves its process
-                 struct begin_work, struct leave_service, struct work_ended>;
+using node_messages = message_list<
+  INBOX_FIRST_TYPE_ID, struct greeting, struct challenge, struct slot_offer,
+  struct admission, struct call_order, struct stop_order, struct call_answer,
+  struct alive, struct retreat,
+  // none of these leaves its process
+  struct begin_work, struct leave_service, struct work_ended>;
 
 /// What the actors of a service take and answer. These numbers are the higher
 /// ones: CAF's table grows for them when the program is loaded, and has room
 /// for the others once a system runs.
 using service_messages = message_list<
-  1100, message, outcome,
+  INBOX_FIRST_TYPE_ID + 100, message, outcome, stop_request,
   // none of these leaves its process
   add_row, added_row, drain_service, service_figures, take_snapshot, wake_queue,
   struct announced, struct arrived, struct begin, struct borrow,
@@ -91,7 +100,14 @@ using service_messages = message_list<
   struct serve_by, struct served_rows, struct session_news,
   struct session_opened, struct session_over, struct settle_now,
   struct settled_rows, struct supervise, struct tick, struct trip_done,
-  struct wake, struct want, struct withdraw, struct work, struct worker_free>;
+  struct wake, struct want, struct withdraw, struct work, struct worker_free,
+  publish_message, publish_result, struct check_record, struct check_schedules,
+  struct close_outbox, struct controls_read, struct mark_records,
+  struct marks_written, struct prune_records, struct read_controls,
+  struct record_checked, struct record_message, struct release_permit,
+  struct release_record, struct resend_later, struct resend_step_ended,
+  struct schedule_ran, struct set_paused, struct share_polls,
+  struct shared_poll_ended, struct stop_work>;
 
 /// A message that never leaves its process carries `using local = void;`.
 template <class T>

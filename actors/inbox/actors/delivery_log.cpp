@@ -10,7 +10,7 @@ namespace {
 /// table without them gets none of its rows (C-271).
 std::string unread(const subscription& of, const failure& why) {
   if (of.description.has(column_role::payload)
-      || !why.message().starts_with("the payload"))
+      || why.code() != errc::undecodable || !why.cause())
     return "the row does not decode";
   return "the handler reads a payload, and " + of.description.name().qualified()
          + " has none; let it take the described struct, or const inbox::row&";
@@ -56,6 +56,13 @@ void delivery_log::concluded(const delivery& d, const conclusion& c) {
 
 void delivery_log::cancelled(const delivery& d) {
   tell_row("the row is cancelled before it ran", d, {}, log_level::info);
+}
+
+void delivery_log::cancelled_while_running(const std::string& id) {
+  tell({log_level::info,
+        "the row is cancelled, and its handler told to end",
+        {{"queue", of_->of().name}, {"id", id}}},
+       {});
 }
 
 void delivery_log::lost_while_running(const delivery& d) {

@@ -24,6 +24,7 @@ public:
   void concluded(const delivery& d, const conclusion& c);
   /// Before a handler had it.
   void cancelled(const delivery& d);
+  void cancelled_while_running(const std::string& id);
   void lost_while_running(const delivery& d);
   /// Its handler runs past its time-out.
   void overdue(const delivery& d);

@@ -4,9 +4,14 @@
 #include <bit>
 
 // Whatever defines a message of services.
+#include "inbox/actors/actor_handler.hpp"
+#include "inbox/actors/control/control_actor.hpp"
 #include "inbox/actors/locks/lock_registry.hpp"
+#include "inbox/actors/outbox/protocol.hpp"
+#include "inbox/actors/schedule/scheduler_actor.hpp"
 #include "inbox/actors/spawn_service.hpp"
 #include "inbox/actors/workers/actor_workers.hpp"
+#include "inbox/actors/workers/permits.hpp"
 #include "inbox/values/outcome.hpp"
 
 namespace inbox {
@@ -96,6 +101,7 @@ void configure(caf::actor_system_config& host) {
   actors::add_message<message_column>(host, "inbox::message_column");
   actors::add_message<message>(host, "inbox::message");
   actors::add_message<outcome>(host, "inbox::outcome");
+  actors::add_message<stop_request>(host, "inbox::stop_request");
 }
 
 namespace actors {

@@ -71,8 +71,8 @@ struct message {
 };
 
 /// Makes the messages that cross nodes known to a host's configuration. Call
-/// it before the host's actor system exists. In CAF 1.x the type ids from 1000
-/// to 1199 are the library's.
+/// it before the host's actor system exists. In CAF 1.x the 200 type ids from
+/// `INBOX_FIRST_TYPE_ID`, 1000 by default, are the library's.
 void configure(caf::actor_system_config& host);
 
 } // namespace inbox

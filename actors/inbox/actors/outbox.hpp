@@ -31,21 +31,25 @@ enum class processed : std::uint8_t {
   when_sent,    ///< Whoever it was sent to has taken it.
 };
 
+namespace actors {
+class outbox_core;
+} // namespace actors
+
+namespace detail {
+
+/// Set while the program is loaded, by any source that defines INBOX_TESTING.
+inline bool is_test_build = false;
+
+#ifdef INBOX_TESTING
+inline const bool has_set_test_build = is_test_build = true;
+#endif
+
+} // namespace detail
+
 /// Whether outboxes work in this program: always, but in a test build of a
 /// service, one that defines INBOX_TESTING, only while the environment variable
 /// INBOX_OUTBOX is "on". Such a test needs no table of records.
-#ifdef INBOX_TESTING
-inline namespace in_tests { // another function than the one of the library
-inline bool has_outbox() {
-  static const char* const told = std::getenv("INBOX_OUTBOX");
-  return told && std::string_view{told} == "on";
-}
-} // namespace in_tests
-#else
-inline bool has_outbox() {
-  return true;
-}
-#endif
+bool has_outbox();
 
 /// How an outbox works. Plain data.
 struct outbox_settings {
@@ -69,7 +73,8 @@ struct outbox_settings {
   /// How long processed records are kept, and what `seen_before` remembers; for
   /// ever unless set.
   std::optional<duration> keep{};
-  /// Connections at most, beside those of a relay.
+  /// Connections at most in each service that uses it, beside the two of a
+  /// relay. All count towards the service's `connection_limit`.
   std::uint32_t connections = 4;
   log_sink log{}; ///< as a service's
   /// Where "now" comes from.
@@ -109,8 +114,7 @@ public:
                          const outgoing& message) const {
     return records_of(message.name)
       .and_then([&](const subscription* to) {
-        const new_row row{.payload = message.payload,
-                          .headers = message.headers};
+        const auto row = row_of(message);
         return enqueue_many(in, *to, std::span<const new_row>{&row, 1});
       })
       .map([](std::vector<row_id> ids) { return std::move(ids.front()); });
@@ -127,6 +131,7 @@ public:
 
   /// Sends what is not processed, once, by name and then by id.
   /// @returns how many records were sent; why one was not, by `unsent::fail`.
+  ///          Unlike a service, it does not wait for a broker that is away.
   expected<std::uint64_t> republish(const publisher& to) const;
 
   /// Deletes records that were processed before that instant, and what
@@ -136,11 +141,11 @@ public:
 
 private:
   friend class service;
-  class body;
 
   expected<const subscription*> records_of(std::string_view name) const;
+  new_row row_of(const outgoing& message) const;
 
-  std::shared_ptr<body> body_;
+  std::shared_ptr<actors::outbox_core> core_;
 };
 
 } // namespace inbox

@@ -9,6 +9,8 @@
 
 namespace inbox {
 
+struct actor_handler; // "inbox/actors/actor_handler.hpp"
+
 namespace actors {
 class call_ends;
 class worker_line;
@@ -28,7 +30,13 @@ namespace detail {
 /// Whether a handler is no function of this process.
 template <class F>
 inline constexpr bool runs_elsewhere
-  = std::is_same_v<F, caf::actor> || std::is_convertible_v<F, remote_workers>;
+  = std::is_same_v<
+      F,
+      caf::
+        actor> || std::is_same_v<F, actor_handler> || std::is_convertible_v<F, remote_workers>;
+
+template <class... Signatures>
+inline constexpr bool runs_elsewhere<caf::typed_actor<Signatures...>> = true;
 
 } // namespace detail
 

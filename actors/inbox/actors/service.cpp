@@ -2,6 +2,7 @@
 
 #include "inbox/actors/outbox.hpp"
 #include "inbox/actors/service/body.hpp"
+#include "inbox/actors/service/queue_commands.hpp"
 #include "inbox/actors/service/signal_watch.hpp"
 
 namespace inbox {
@@ -14,32 +15,36 @@ service& service::operator=(service&&) noexcept = default;
 service::~service() = default;
 
 service& service::serve(subscription queue, handler with) {
-  body_->declare(std::move(queue), std::move(with));
+  body_->queues.declared().add(std::move(queue), std::move(with));
   return *this;
 }
 
 service& service::serve(subscription queue, batch_handler with) {
-  body_->declare(std::move(queue), std::move(with));
+  body_->queues.declared().add(std::move(queue), std::move(with));
   return *this;
 }
 
 service& service::serve(expected<subscription> queue, handler with) {
-  body_->declare(std::move(queue), std::move(with));
+  body_->queues.declared().add(std::move(queue), std::move(with));
   return *this;
 }
 
 service& service::serve(expected<subscription> queue, batch_handler with) {
-  body_->declare(std::move(queue), std::move(with));
+  body_->queues.declared().add(std::move(queue), std::move(with));
   return *this;
 }
 
 service& service::serve(subscription queue, const caf::actor& with) {
-  body_->declare(std::move(queue), with);
-  return *this;
+  return serve(std::move(queue), actor_handler{with});
 }
 
 service& service::serve(expected<subscription> queue, const caf::actor& with) {
-  body_->declare(std::move(queue), with);
+  return serve(std::move(queue), actor_handler{with});
+}
+
+service& service::serve(expected<subscription> queue,
+                        const actor_handler& with) {
+  body_->queues.declared().add(std::move(queue), with);
   return *this;
 }
 
@@ -57,14 +62,14 @@ service& service::serve(expected<subscription> queue,
         .in_subscription(queue->name)
         .on_table(queue->description.name().qualified()));
   if (!queue) {
-    body_->declare(std::move(queue), handler{});
+    body_->queues.declared().add(std::move(queue), handler{});
     return *this;
   }
   // Their slots bound the rows in work, and come and go.
   queue->settings.workers = std::max(queue->settings.workers,
                                      queue->settings.prefetch);
   const auto name = queue->name;
-  body_->declare(
+  body_->queues.declared().add(
     std::move(queue),
     actors::own_workers{[by, name](auto ends) { return by.open(name, ends); },
                         nullptr});
@@ -76,16 +81,19 @@ expected<void> service::start() {
 }
 
 expected<void> service::run() {
-  const actors::signal_watch signals{
-    [this](int count) { body_->drain(count > 1); }};
+  const actors::signal_watch signals{[this](int count) { drain(count > 1); }};
   if (auto started = body_->start(); !started)
     return started;
-  body_->wait({});
+  body_->context.end->wait({}, true);
   return body_->stop();
 }
 
 void service::drain(bool at_once) {
-  body_->drain(at_once);
+  body_->context.end->drain(at_once);
+}
+
+void service::when_draining(std::function<void()> notify) {
+  body_->context.end->when_draining(std::move(notify));
 }
 
 expected<void> service::stop() {
@@ -93,7 +101,7 @@ expected<void> service::stop() {
 }
 
 bool service::wait(duration at_most) {
-  return body_->wait(at_most);
+  return body_->context.end->wait(at_most, true);
 }
 
 expected<row_id> service::enqueue(std::string_view queue, const new_row& row) {
@@ -104,37 +112,42 @@ expected<row_id> service::enqueue(std::string_view queue, const new_row& row) {
 
 expected<std::vector<row_id>>
 service::enqueue_many(std::string_view queue, std::span<const new_row> rows) {
-  return body_->enqueue(queue, rows);
+  const auto writer = body_->queues.writer();
+  return body_->queues.declared().find(queue).and_then(
+    [&](const subscription* to) {
+      return writer->write(*to, to->description,
+                           rows_of(*to, rows, writer->now()));
+    });
 }
 
 expected<std::vector<row_id>> service::enqueue_into(std::string_view queue,
                                                     const table& to,
                                                     const new_rows& rows) {
-  return body_->enqueue(queue, to, rows);
+  return actors::enqueue_rows(body_->queues, queue, to, rows);
 }
 
 service& service::route(std::string name, expected<table> into) {
-  body_->route(std::move(name), std::move(into));
+  body_->router.add_route(std::move(name), std::move(into));
   return *this;
 }
 
 service& service::route(std::string name, publisher::function by) {
-  body_->route(std::move(name), std::move(by));
+  body_->router.add_route(std::move(name), std::move(by));
   return *this;
 }
 
 service& service::layer(publish_layer around) {
-  body_->layer(std::move(around));
+  body_->router.add_layer(std::move(around));
   return *this;
 }
 
 service& service::layer(handler_layer around) {
-  body_->layer(std::move(around));
+  body_->queues.declared().add_layer(std::move(around));
   return *this;
 }
 
 service& service::use(const outbox& records) {
-  body_->use(records.body_);
+  body_->use(records.core_);
   return *this;
 }
 
@@ -151,56 +164,69 @@ service& service::schedule(std::string_view when, outgoing message,
 service& service::schedule_any(std::string_view when,
                                expected<outgoing> message,
                                schedule_settings how) {
-  body_->schedule(when, std::move(message), std::move(how));
+  body_->scheduler.add(when, std::move(message), std::move(how));
   return *this;
 }
 
 expected<void> service::publish(const outgoing& message) {
-  return body_->publish(message);
+  return body_->router.as_publisher()(message);
 }
 
 publisher service::as_publisher() const {
-  return body_->as_publisher();
+  return body_->router.as_publisher();
 }
 
 expected<subscription> service::routed(std::string name,
                                        subscription_settings how) {
-  return body_->routed(std::move(name), std::move(how));
+  return body_->router.queue_for(std::move(name), std::move(how));
 }
 
 expected<std::uint64_t> service::redrive(std::string_view queue,
                                          const redrive_options& which) {
-  return body_->redrive(queue, which);
+  auto moved = actors::redrive_queue(body_->queues, queue, which,
+                                     body_->context.settings.log);
+  body_->log.flush();
+  return moved;
 }
 
 expected<bool> service::pause(std::string_view queue, std::string_view by) {
-  return body_->pause(queue, by);
+  return actors::set_queue_paused(body_->queues, queue, by);
 }
 
 expected<bool> service::resume(std::string_view queue) {
-  return body_->resume(queue);
+  return actors::set_queue_paused(body_->queues, queue, std::nullopt);
 }
 
 void service::wake(std::string_view queue) {
-  body_->wake(queue);
+  body_->queues.wake(queue);
+  if (queue.empty())
+    body_->scheduler.wake();
 }
 
 expected<void>
 service::with_session(std::function<expected<void>(connection&)> work,
                       duration at_most) {
-  return body_->with_session(std::move(work), at_most);
+  return body_->queues.pool().run(work, at_most);
 }
 
 std::vector<actors::service_table> service::tables() const {
-  return body_->tables();
+  std::vector<actors::service_table> all;
+  if (const auto& source = body_->queues.declared().source().to)
+    for (const auto& queue : queues())
+      all.push_back({*source, queue});
+  for (const auto& records : body_->outboxes)
+    std::ranges::move(records->tables(), std::back_inserter(all));
+  return all;
 }
 
 std::vector<subscription> service::queues() const {
-  return body_->subscriptions();
+  return body_->queues.declared().subscriptions();
 }
 
 service_snapshot service::snapshot() const {
-  return body_->snapshot();
+  auto now = body_->queues.snapshot();
+  now.schedules = body_->scheduler.snapshot();
+  return now;
 }
 
 } // namespace inbox

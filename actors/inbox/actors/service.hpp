@@ -25,6 +25,7 @@ class outbox;  // "inbox/actors/outbox.hpp"
 class monitor; // "inbox/actors/monitor.hpp"
 namespace actors {
 struct service_table;
+class service_host_state;
 } // namespace actors
 
 /// Where in its life a service is.
@@ -94,6 +95,10 @@ public:
   /// The same for a queue that may have been refused already.
   service& serve(expected<subscription> queue, const caf::actor& with);
 
+  /// Serves one queue with a typed actor, or with an actor that takes stop
+  /// requests. Needs "inbox/actors/actor_handler.hpp".
+  service& serve(expected<subscription> queue, const actor_handler& with);
+
   /// Serves one queue by worker nodes that join this process. Its table has
   /// leases, since a node may be lost at any time. As many rows are in work as
   /// the nodes have slots, whatever `workers` says.
@@ -111,12 +116,15 @@ public:
                  with);
   }
 
-  /// Serves by a function the queue that this name leads to.
+  /// Serves the queue that this name leads to, with any kind of handler.
   /// @pre `route` was told where that is; `start` refuses it otherwise.
   template <class F>
   service& serve(std::string name, F with, subscription_settings how = {}) {
-    return serve(routed(std::move(name), std::move(how)),
-                 adapt(std::move(with)));
+    auto queue = routed(std::move(name), std::move(how));
+    if constexpr (detail::runs_elsewhere<F>)
+      return serve(std::move(queue), with);
+    else
+      return serve(std::move(queue), adapt(std::move(with)));
   }
 
   /// Leads messages of this name into a table, where each becomes a row whose
@@ -268,7 +276,8 @@ public:
 
   /// Runs `work` on a session of the pool, on that session's thread, and
   /// waits for it.
-  /// @returns `errc::no_session` when none comes free within `at_most`.
+  /// @returns `errc::no_session` when none comes free within `at_most`;
+  ///          `errc::handler_failed` when `work` throws, after a rollback.
   expected<void> with_session(std::function<expected<void>(connection&)> work,
                               duration at_most = 30s);
 
@@ -287,7 +296,10 @@ public:
 
 private:
   friend class monitor;
+  friend class actors::service_host_state;
 
+  /// Calls a function, on any thread, once the service drains.
+  void when_draining(std::function<void()> notify);
   /// Its queues' tables, and those of its outboxes.
   std::vector<actors::service_table> tables() const;
   service& schedule_any(std::string_view when, expected<outgoing> message,

@@ -9,7 +9,8 @@ namespace inbox {
 /// How a service runs. Plain data.
 struct service_settings {
   /// Receives what is worth telling; without one, warnings and errors go to
-  /// stderr.
+  /// stderr. It is called on a thread of its own, one entry at a time, so that
+  /// it may block or throw. `start` and `stop` wait up to 3 s for it.
   log_sink log{};
   /// Where "now" comes from.
   clock_source clock = host_now;

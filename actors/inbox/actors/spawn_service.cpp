@@ -1,10 +1,8 @@
 #include "inbox/actors/spawn_service.hpp"
 
-#include <thread>
-
 namespace inbox {
 
-namespace {
+namespace actors {
 
 using service_host = service_actor::extend_with<
   actors::interface<caf::result<void>(actors::tick)>>;
@@ -17,25 +15,24 @@ public:
   explicit service_host_state(service_host::pointer self) : self_{self} {}
 
   ~service_host_state() {
-    if (!served_)
-      return;
-    served_->drain(true);
-    watch_.join();
+    if (served_)
+      served_->drain(true);
   }
 
   service_host::behavior_type start(std::shared_ptr<service> served) {
     served_ = std::move(served);
-    watch_ = std::thread{[of = served_, me = service_host{self_}] {
-      while (!of->wait(1h)) {
-      }
-      actors::tell_anonymously(me, actors::tick{}); // it is over
-    }};
+    served_->when_draining([me = service_host{self_}] {
+      actors::tell_anonymously(me, actors::tick{});
+    });
     return {
       [this](drain_service d) { served_->drain(d.at_once); },
       [this](const wake_queue& w) { served_->wake(w.queue); },
       [this](take_snapshot) { return service_figures{served_->snapshot()}; },
       [this](const add_row& a) {
         return added_row{served_->enqueue(a.queue, a.row)};
+      },
+      [this](const publish_message& request) {
+        return publish_result{served_->publish(request.message)};
       },
       [this](actors::tick) {
         (void)served_->stop(); // a failure was logged when it came
@@ -47,15 +44,15 @@ public:
 private:
   service_host::pointer self_;
   std::shared_ptr<service> served_;
-  std::thread watch_;
 };
 
-} // namespace
+} // namespace actors
 
 expected<service_actor> spawn_service(caf::actor_system& host, service served) {
   auto shared = std::make_shared<service>(std::move(served));
   return shared->start().map([&]() -> service_actor {
-    return actors::spawn_state<service_host_state, caf::detached>(host, shared);
+    return actors::spawn_state<actors::service_host_state, caf::detached>(
+      host, shared);
   });
 }
 

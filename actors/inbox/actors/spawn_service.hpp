@@ -43,10 +43,24 @@ struct added_row {
   expected<row_id> id; ///< as `service::enqueue` answers it
 };
 
+/// Publishes a message as `service::publish` does. Answered by
+/// `publish_result`.
+struct publish_message {
+  using local = void;
+  outgoing message; ///< as `service::publish` takes it
+};
+
+/// The answer to `publish_message`.
+struct publish_result {
+  using local = void;
+  expected<void> sent; ///< as `service::publish` answers it
+};
+
 /// A service as an actor of its host.
 using service_actor = actors::interface<
   caf::result<void>(drain_service), caf::result<void>(wake_queue),
-  caf::result<service_figures>(take_snapshot), caf::result<added_row>(add_row)>;
+  caf::result<service_figures>(take_snapshot), caf::result<added_row>(add_row),
+  caf::result<publish_result>(publish_message)>;
 
 /// Starts a service and puts it behind an actor of the host's system, which has
 /// a thread of its own. It ends with the service: by itself after

@@ -22,7 +22,8 @@ public:
     return &memory::messages();
   }
   expected<void> send(const outgoing& message) const override {
-    return store_->deliver(message);
+    return check_no_job_options(message).and_then(
+      [&] { return store_->deliver(message); });
   }
   expected<std::shared_ptr<void>>
   subscribe(std::span<const shared_statements> queues,

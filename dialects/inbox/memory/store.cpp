@@ -5,6 +5,17 @@
 
 namespace inbox::memory {
 
+expected<void> check_no_job_options(const outgoing& message) {
+  if (!message.partition_key && !message.priority && !message.unique_key
+      && message.delay <= duration::zero())
+    return {};
+  return refuse(errc::missing_role,
+                "the message \"" + message.name
+                  + "\" has a partition key, delay, priority or unique key, "
+                    "which a broker cannot keep; route it into a table, or "
+                    "leave them out");
+}
+
 void store::join(const shared_statements& queue, news wake) {
   const std::lock_guard lock{mutex_};
   const auto [at, is_new] = all_.try_emplace(

@@ -22,6 +22,9 @@ struct broker_settings {
 /// Called with the name of a message that has come.
 using news = std::function<void(const std::string& name)>;
 
+/// Refuses a message with options that only a table can keep.
+expected<void> check_no_job_options(const outgoing& message);
+
 /// The mailboxes of all queues that subscribe to names of one broker. Any
 /// thread.
 class store {

@@ -35,7 +35,8 @@ public:
     return &memory::messages();
   }
   expected<void> send(const outgoing& message) const override {
-    return links_->publish(message);
+    return memory::check_no_job_options(message).and_then(
+      [&] { return links_->publish(message); });
   }
   expected<std::shared_ptr<void>>
   subscribe(std::span<const shared_statements> queues,

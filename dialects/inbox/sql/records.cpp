@@ -39,8 +39,12 @@ statement waiting(const dialect& speaks, const table& t, fragment behind) {
 
 statement read(const dialect& speaks, const table& t) {
   writer w{speaks};
-  w.text("SELECT ").list({{named(t.find(column_role::payload)),
-                           named(t.find(column_role::headers))}});
+  std::vector<fragment> columns{named(t.find(column_role::payload)),
+                                named(t.find(column_role::headers))};
+  for (const auto& column : t.columns())
+    if (column.is_header)
+      columns.push_back(named(&column));
+  w.text("SELECT ").list(columns);
   w.text(" FROM ").name(t.name());
   return w.where({has_id(t), not_processed(t)}).finish();
 }

@@ -38,9 +38,9 @@ struct pool {
   /// commit a lock that all of the server's share.
   bool listen_notify = false;
   /// Connections that a service may open at most: the pool's, those of its
-  /// queues' `handler_pool`, one for each queue with a limit by key and the one
-  /// that listens. One that would open more does not start. No limit by
-  /// default.
+  /// queues' `handler_pool`, one for each queue with a limit by key, the one
+  /// that listens, and those of its outboxes and their relays. One that would
+  /// open more does not start. No limit by default.
   std::optional<std::uint32_t> connection_limit = {};
 };
 

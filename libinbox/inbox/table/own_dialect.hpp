@@ -17,15 +17,15 @@ struct subscription;
 /// serves, and the SQL that it has in place of the driver's database's, by the
 /// rules of `custom_event`; nothing for an event in which they agree.
 ///
-///   struct cockroach {
-///     static constexpr std::string_view name = "cockroach";
+///   struct by_id {
+///     static constexpr std::string_view name = "by id";
 ///     static constexpr std::array forms{inbox::form::row_lock};
 ///     static std::string write(inbox::event what, const inbox::table& of);
 ///   };
 ///
-///   inbox::service service{inbox::postgres::pool<cockroach>(url)};
+///   inbox::service service{inbox::postgres::pool<by_id>(url)};
 ///
-/// A description that names it, by `role::spoken_by<cockroach>()`, does not
+/// A description that names it, by `role::spoken_by<by_id>()`, does not
 /// compile in a form that it lacks.
 template <class D>
 concept own_dialect = requires(event what, const table& of) {

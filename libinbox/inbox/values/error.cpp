@@ -48,8 +48,18 @@ std::string_view to_string(errc code) noexcept {
     case errc::interrupted: return "interrupted";
     case errc::lease_lost: return "lease_lost";
     case errc::closed: return "closed";
+    case errc::internal: return "internal";
   }
   return "unknown";
+}
+
+bool detail::remote_exception::is(const std::type_info& type) const noexcept {
+  const std::string_view name = type.name();
+  for (auto at = types.find(name); at != std::string::npos;
+       at = types.find(name, at + 1))
+    if (at > 0 && types[at - 1] == ' ' && types[at + name.size()] == ' ')
+      return true;
+  return false;
 }
 
 failure::failure(errc code, std::string message)

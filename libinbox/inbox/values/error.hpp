@@ -5,6 +5,7 @@
 #include <iosfwd>
 #include <string>
 #include <string_view>
+#include <typeinfo>
 
 #include <tl/expected.hpp>
 
@@ -20,7 +21,7 @@ enum class errc : std::uint8_t {
   invalid_config,      ///< The configuration file cannot be read or parsed.
   unknown_queue,       ///< No queue of that name is configured.
   no_route,            ///< A message's name leads nowhere.
-  declaration,         ///< `max_attempts` and `dead_letter` do not fit.
+  declaration,         ///< Settings, handler and table do not fit together.
   form_mismatch,       ///< A statement was asked for in another form.
   unsupported_form,    ///< The database cannot keep the table's form.
   unsupported_opening, ///< The database has no such isolation level or mode.
@@ -59,10 +60,24 @@ enum class errc : std::uint8_t {
   interrupted,    ///< The handler was ended from outside, as by a stop.
   lease_lost,     ///< Another claim holds the row, or it is gone.
   closed,         ///< The service has stopped.
+  internal,       ///< One of the service's own actors died.
 };
 
 /// The code as it is written in the source, for logs and tests.
 std::string_view to_string(errc code) noexcept;
+
+namespace detail {
+
+/// Stands for an exception that was thrown in a worker node.
+struct remote_exception {
+  /// The `typeid` names of its type and base classes, each between spaces.
+  std::string types;
+
+  /// Whether it has this type, or one derived from it.
+  bool is(const std::type_info& type) const noexcept;
+};
+
+} // namespace detail
 
 /// An error as a value: what happened, where, and what to do about it. The
 /// text never holds a credential. Copyable; not shared between threads while
@@ -103,8 +118,11 @@ public:
   /// Fills in the exception that it tells of.
   failure&& caused_by(std::exception_ptr thrown) &&;
 
+  /// The exception that it reports; null when there is none.
+  const std::exception_ptr& cause() const noexcept { return cause_; }
+
   /// Whether it tells of an exception of that type, or of one derived from it.
-  /// One that was thrown in another process is not known.
+  /// One that was thrown in a worker node is recognised by its class names.
   template <class Exception>
   bool is_caused_by() const noexcept {
     if (!cause_)
@@ -113,6 +131,8 @@ public:
       std::rethrow_exception(cause_);
     } catch (const Exception&) {
       return true;
+    } catch (const detail::remote_exception& remote) {
+      return remote.is(typeid(Exception));
     } catch (...) {
       return false;
     }

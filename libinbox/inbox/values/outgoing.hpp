@@ -1,8 +1,11 @@
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <string>
 
 #include "inbox/values/headers.hpp"
+#include "inbox/values/time.hpp"
 
 namespace inbox {
 
@@ -11,6 +14,14 @@ struct outgoing {
   std::string name;      ///< where it goes
   std::string payload{}; ///< octets; kept exactly
   header_map headers{};  ///< for whoever handles it
+
+  // These mean the same as in `new_row` when the message goes into a table. A
+  // table or broker that cannot keep one of them refuses the message.
+
+  std::optional<std::string> partition_key{}; ///< jobs of one key run in order
+  duration delay{};                           ///< until the job is due
+  std::optional<std::int64_t> priority{};     ///< smaller ones run first
+  std::optional<std::string> unique_key{};    ///< a table has one job of each
 };
 
 } // namespace inbox

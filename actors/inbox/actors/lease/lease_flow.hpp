@@ -1,9 +1,9 @@
 #pragma once
 
-#include "inbox/actors/lease/call_timeouts.hpp"
 #include "inbox/actors/lease/claim_credit.hpp"
 #include "inbox/actors/lease/endings.hpp"
 #include "inbox/actors/lease/protocol.hpp"
+#include "inbox/actors/queue/call_timeouts.hpp"
 
 namespace inbox::actors {
 

@@ -62,6 +62,17 @@ struct drain {
   using local = void;
 };
 
+/// An operator has paused or resumed the queue.
+struct set_paused {
+  using local = void;
+  bool paused = false;
+  /// The sender learns that every receiver has obeyed when this is released.
+  std::shared_ptr<void> receipt{};
+};
+
+/// An actor that claims.
+using pausable = interface<caf::result<void>(set_paused)>;
+
 /// A claim came back.
 struct claimed {
   using local = void;
@@ -90,11 +101,12 @@ struct worker_free {
 };
 
 /// Takes due rows of one table into work, never more than there is credit.
-using claimer = interface<
-  caf::result<void>(credit), caf::result<void>(recall), caf::result<void>(wake),
-  caf::result<void>(announced), caf::result<void>(poll),
-  caf::result<void>(drain), caf::result<void>(claimed),
-  caf::result<void>(claim_failed), caf::result<void>(worker_free)>;
+using claimer
+  = interface<caf::result<void>(credit), caf::result<void>(recall),
+              caf::result<void>(wake), caf::result<void>(announced),
+              caf::result<void>(poll), caf::result<void>(drain),
+              caf::result<void>(claimed), caf::result<void>(claim_failed),
+              caf::result<void>(worker_free), caf::result<void>(set_paused)>;
 
 /// A claim to make, and who waits for its count.
 struct want {
@@ -140,11 +152,14 @@ struct leases_lost {
   std::vector<delivery_number> deliveries;
 };
 
-/// Somebody cancelled a row that no handler has yet.
+/// An operator has cancelled a job.
 struct row_cancelled {
   using local = void;
   std::string id; ///< as `short_id` writes it
 };
+
+/// The part of the supervisor that the control actor sees.
+using job_canceller = interface<caf::result<void>(row_cancelled)>;
 
 /// The supervisor's own timer; `stage` says what it was armed for.
 struct supervise {

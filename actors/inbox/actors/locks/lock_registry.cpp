@@ -33,6 +33,7 @@ public:
       [this](calls_ended) { on_calls_ended(); },
       [this](session_news& n) { pass_on(std::move(n)); },
       [this](session_over& o) { on_rest(std::move(o.work)); },
+      [this](const set_paused& order) { of_->book->is_paused = order.paused; },
       [this](tick) {
         ticking_ = false;
         take_up();
@@ -65,7 +66,7 @@ private:
   void on_lent(const lent& l) {
     const auto order = orders_.extract(l.ticket);
     // It may have waited for long, and the queue is paused by now.
-    if (order.empty() || draining_ || of_->counters->is_paused()) {
+    if (order.empty() || draining_ || of_->book->is_paused) {
       tell(self_, pool_, end_loan{l.loan, true});
       if (!order.empty())
         answer_unclaimed(order.mapped());

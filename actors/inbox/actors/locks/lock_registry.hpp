@@ -27,7 +27,8 @@ using lock_registry
               caf::result<void>(drain), caf::result<void>(lent),
               caf::result<void>(not_lent), caf::result<void>(trip_done),
               caf::result<void>(calls_ended), caf::result<void>(session_news),
-              caf::result<void>(session_over), caf::result<void>(tick)>;
+              caf::result<void>(session_over), caf::result<void>(set_paused),
+              caf::result<void>(tick)>;
 
 /// Starts it. It waits for `serve_by`, and ends once it is told to drain and
 /// every session is back.

@@ -163,7 +163,7 @@ void session_work::abandon() {
 bool session_work::may_claim(instant now) const noexcept {
   const bool others_wait = session_.waiting && *session_.waiting > 0;
   return !trouble_ && !stops_ && !is_lost_ && !rolls_back_
-         && !of_->counters->is_paused()
+         && !of_->book->is_paused
          && (!others_wait || now - since_ < fair_share);
 }
 

@@ -20,7 +20,8 @@ struct work_book {
   /// Had from before a claim until its rows are in the book, where rows of one
   /// partition key keep their order (C-233).
   std::mutex turn;
-  std::mutex mutex; ///< of all that follows
+  std::atomic<bool> is_paused{false}; ///< set by the lock registry
+  std::mutex mutex;                   ///< of all that follows
   lock_book locks;
   trouble_book trouble;
   low_water_mark mark;

@@ -4,14 +4,14 @@
 #include "inbox/actors/nodes/network.hpp"
 #include "inbox/actors/nodes/reachable.hpp"
 #include "inbox/actors/nodes/tls.hpp"
+#include "inbox/actors/workers/log_queue.hpp"
 
 namespace inbox {
 
 class node_port::body {
 public:
   explicit body(const node_port_settings& how)
-    : hub_{std::make_shared<actors::node_hub>(how.log ? how.log
-                                                      : log_to_stderr)},
+    : hub_{std::make_shared<actors::node_hub>(log_.wrap(how.log))},
       in_{how.access.tls},
       gate_{actors::spawn_gate(in_.system(),
                                {hub_, how.access.secret, how.lost_after})} {}
@@ -27,6 +27,7 @@ public:
   const std::shared_ptr<actors::node_hub>& hub() const noexcept { return hub_; }
 
 private:
+  actors::log_queue log_;
   std::shared_ptr<actors::node_hub> hub_;
   actors::network in_;
   actors::node_gate gate_;

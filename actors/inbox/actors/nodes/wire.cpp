@@ -1,8 +1,37 @@
 #include "inbox/actors/nodes/wire.hpp"
 
+#include <cxxabi.h>
+
 #include "inbox/actors/nodes/link.hpp" // for make_known
 
 namespace inbox::actors {
+
+namespace {
+
+void add_with_bases(const std::type_info& type, std::string& names) {
+  names += std::string{type.name()} + " ";
+#ifdef __GLIBCXX__
+  if (const auto* one = dynamic_cast<const abi::__si_class_type_info*>(&type))
+    add_with_bases(*one->__base_type, names);
+  if (const auto* many = dynamic_cast<const abi::__vmi_class_type_info*>(&type))
+    for (const auto& base : std::span{many->__base_info, many->__base_count})
+      if (base.__is_public_p())
+        add_with_bases(*base.__base_type, names);
+#endif
+}
+
+/// As `remote_exception::types` has them.
+std::string type_names(const std::exception_ptr& thrown) {
+  std::string names = " ";
+  try {
+    std::rethrow_exception(thrown);
+  } catch (...) {
+    add_with_bases(*abi::__cxa_current_exception_type(), names);
+  }
+  return names;
+}
+
+} // namespace
 
 call_answer call_answer::of(node_ticket ticket, call_number call,
                             const handled& came, stop_reason asked) {
@@ -16,6 +45,8 @@ call_answer call_answer::of(node_ticket ticket, call_number call,
   } else {
     a.error = static_cast<std::uint8_t>(came.error().code());
     a.why = came.error().message();
+    if (const auto& thrown = came.error().cause())
+      a.answer = retry(type_names(thrown));
   }
   return a;
 }
@@ -23,7 +54,11 @@ call_answer call_answer::of(node_ticket ticket, call_number call,
 handled call_answer::read() const {
   if (has_outcome)
     return answer;
-  return refuse(static_cast<errc>(error), why);
+  failure failed{static_cast<errc>(error), why};
+  if (answer.reason().empty())
+    return tl::make_unexpected(std::move(failed));
+  return tl::make_unexpected(std::move(failed).caused_by(
+    std::make_exception_ptr(inbox::detail::remote_exception{answer.reason()})));
 }
 
 void add_wire_types(caf::actor_system_config& to) {

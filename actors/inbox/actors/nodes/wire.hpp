@@ -90,6 +90,8 @@ struct call_answer {
   node_ticket ticket = 0;
   call_number call = 0;
   bool has_outcome = false;
+  /// Without an outcome, its reason holds the types of the exception. A field
+  /// for them would break nodes and services of earlier releases.
   outcome answer;
   std::uint8_t error = 0; ///< an `errc`
   std::string why;

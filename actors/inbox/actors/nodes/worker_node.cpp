@@ -7,6 +7,7 @@
 #include "inbox/actors/nodes/service_seat.hpp"
 #include "inbox/actors/nodes/tls.hpp"
 #include "inbox/actors/service/signal_watch.hpp"
+#include "inbox/actors/workers/log_queue.hpp"
 
 namespace inbox {
 
@@ -45,8 +46,7 @@ std::string own_name() {
 class worker_node::body {
 public:
   explicit body(worker_node_settings how) {
-    if (!how.log)
-      how.log = log_to_stderr;
+    how.log = log_.wrap(std::move(how.log));
     if (how.name.empty())
       how.name = own_name();
     how.slots = std::max(how.slots, 1U);
@@ -111,9 +111,11 @@ public:
     drain();
     for (const auto& s : seats_)
       s->join();
+    log_.flush();
   }
 
 private:
+  actors::log_queue log_;
   std::shared_ptr<actors::node_work> work_;
   std::optional<failure> refused_; ///< the first
   std::vector<std::unique_ptr<actors::service_seat>> seats_;

@@ -148,9 +148,11 @@ void listener::line::cut() {
 listener::listener(caf::actor_system& sys, listener_settings settings)
   : log_{settings.log} {
   line_->live.add();
+  auto on_death = settings.on_death;
   actor_ = caf::actor_cast<caf::actor>(
     spawn_state<listener_state, caf::detached>(sys, std::move(settings),
                                                line_));
+  monitor_actor(actor_, "listener", std::move(on_death));
 }
 
 listener::~listener() {

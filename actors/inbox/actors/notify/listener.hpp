@@ -9,6 +9,7 @@
 #include "inbox/actors/notify/own_notifications.hpp"
 #include "inbox/actors/notify/wake_list.hpp"
 #include "inbox/actors/sessions/session.hpp"
+#include "inbox/actors/supervision.hpp"
 #include "inbox/values/log.hpp"
 
 namespace inbox::actors {
@@ -22,6 +23,7 @@ struct listener_settings {
   std::shared_ptr<own_notifications> own
     = std::make_shared<own_notifications>();
   log_sink log;
+  failure_sink on_death;
   /// Without a word for so long, the server is asked whether it is there.
   duration quiet = 10s;
 };

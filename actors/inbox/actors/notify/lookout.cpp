@@ -17,19 +17,6 @@ instant::duration rest_after(instant::duration took) {
   return std::min<instant::duration>(100 * took, 1min);
 }
 
-void look_later(const session_pool& sessions, std::shared_ptr<lookout> at) {
-  const auto wait = at->time_left(instant::max());
-  auto job = [sessions, at = std::move(at)](connection* on,
-                                            const failure* why) {
-    if (why && why->code() == errc::closed)
-      return;
-    (void)at->look(on); // the pool replaces a session that has ended
-    look_later(sessions, at);
-  };
-  tell_anonymously_after(sessions, wait,
-                         do_job{std::move(job), loan_purpose::spare});
-}
-
 } // namespace
 
 lookout::lookout(std::vector<post> posts, std::function<instant()> steady,
@@ -104,16 +91,6 @@ void lookout::wake(std::span<const std::size_t> those) const {
   duration after{};
   for (const auto i : those)
     posts_[i].wake(std::exchange(after, after + stagger));
-}
-
-void look_out_by(session_pool sessions, std::vector<post> posts,
-                 clock_source clock) {
-  const auto at = std::make_shared<lookout>(
-    std::move(posts),
-    [sys = &sessions.home_system()] { return sys->clock().now(); },
-    std::move(clock));
-  at->keep();
-  look_later(sessions, at);
 }
 
 } // namespace inbox::actors

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "inbox/actors/notify/due_poller.hpp"
-#include "inbox/actors/sessions/session_protocol.hpp"
+#include "inbox/statements/driver.hpp"
 
 namespace inbox::actors {
 
@@ -69,10 +69,5 @@ private:
   bool was_slow_ = false; ///< the last trip
   instant rests_until_{};
 };
-
-/// Keeps a lookout on whatever session is free, for as long as the pool lives.
-/// While none is, its posts look for themselves at their turns.
-void look_out_by(session_pool sessions, std::vector<post> posts,
-                 clock_source clock);
 
 } // namespace inbox::actors

@@ -1,45 +1,61 @@
-#include "inbox/actors/outbox/body.hpp"
+#include "inbox/actors/outbox/outbox_core.hpp"
 #include "inbox/actors/outbox/send_by.hpp"
+#include "inbox/actors/outbox/tracker.hpp"
 
 namespace inbox {
 
+bool has_outbox() {
+  static const char* const told = std::getenv("INBOX_OUTBOX");
+  return !detail::is_test_build || (told && std::string_view{told} == "on");
+}
+
 outbox::outbox(outbox_settings settings)
-  : body_{std::make_shared<body>(std::move(settings))} {}
+  : core_{std::make_shared<actors::outbox_core>(std::move(settings))} {}
 
 outbox::outbox(pool over, outbox_settings settings)
   : outbox{std::move(settings)} {
-  (void)body_->open(std::move(over)); // the first one is taken
+  (void)core_->open(std::move(over)); // the first one is taken
 }
 
 expected<void> outbox::open(pool over) {
-  return body_->open(std::move(over));
+  return core_->open(std::move(over));
 }
 
 outbox& outbox::track(std::string name, expected<table> records) {
-  body_->track(std::move(name), std::move(records));
+  core_->track(std::move(name), std::move(records));
   return *this;
 }
 
 expected<const subscription*> outbox::records_of(std::string_view name) const {
-  return body_->find_queue(name);
+  return core_->find(name);
+}
+
+new_row outbox::row_of(const outgoing& message) const {
+  return actors::record_for(message, core_->settings().clock());
 }
 
 publisher outbox::wrap(publisher to) const {
-  publisher guarded{[to = std::move(to)](const outgoing& message) {
+  publisher next{[to = std::move(to)](const outgoing& message) {
     return actors::send_by(to, message);
   }};
-  return publisher{
-    [in = body_, next = std::move(guarded)](const outgoing& message) {
-      return in->publish(message, next);
-    }};
+  if (!core_->settings().enabled)
+    return next;
+  return publisher{[core = core_, next = std::move(next)](const outgoing& m) {
+    return actors::publish_recorded(
+      *core->names(), [&core] { return core->client(true); }, m, next);
+  }};
 }
 
 expected<std::uint64_t> outbox::republish(const publisher& to) const {
-  return body_->republish(to);
+  if (const auto client = core_->client(false))
+    return client->republish(to, false);
+  return refuse(errc::not_recorded, "the outbox has no database yet; hand it "
+                                    "over by outbox::open");
 }
 
 expected<std::uint64_t> outbox::prune(time_point before) const {
-  return body_->prune(before);
+  const auto client = core_->client(false);
+  return client ? client->prune(before) : 0;
 }
 
 } // namespace inbox

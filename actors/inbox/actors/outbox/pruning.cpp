@@ -1,7 +1,7 @@
-#include "inbox/actors/outbox/body.hpp"
+#include "inbox/actors/outbox/records.hpp"
 #include "inbox/delivery/seen.hpp"
 
-namespace inbox {
+namespace inbox::actors {
 
 namespace {
 
@@ -19,7 +19,7 @@ expected<std::uint64_t> forget_seen(connection& on, const dialect& speaks,
                       + speaks.placeholder(1);
   const std::vector<value> until{before};
   std::uint64_t gone = 0;
-  const auto end = std::chrono::steady_clock::now() + actors::longest_pruning;
+  const auto end = std::chrono::steady_clock::now() + longest_pruning;
   while (std::chrono::steady_clock::now() < end) {
     const auto found = on.execute(old, until);
     if (!found)
@@ -44,22 +44,19 @@ expected<std::uint64_t> forget_seen(connection& on, const dialect& speaks,
 
 } // namespace
 
-expected<std::uint64_t> outbox::body::prune(time_point before) const {
+expected<std::uint64_t> prune_outbox(connection& database, const dialect& sql,
+                                     std::span<const shared_records> names,
+                                     time_point before) {
   std::uint64_t gone = 0;
-  if (!on_)
-    return gone;
-  const auto all = [&](connection& on) -> expected<void> {
-    for (const auto& t : names_) {
-      const auto by = t.by.load();
-      const auto some = by ? by->prune(on, before) : 0;
-      if (!some)
-        return tl::make_unexpected(some.error());
-      gone += *some;
-    }
-    return forget_seen(on, on_->to().speaks(), before)
-      .map([&gone](std::uint64_t some) { gone += some; });
-  };
-  return on_->run(all).map([&gone] { return gone; });
+  for (const auto& name : names) {
+    const auto some = name->prune(database, before);
+    if (!some)
+      return some;
+    gone += *some;
+  }
+  return forget_seen(database, sql, before).map([gone](std::uint64_t some) {
+    return gone + some;
+  });
 }
 
-} // namespace inbox
+} // namespace inbox::actors

@@ -8,6 +8,7 @@
 #include "inbox/actors/outbox.hpp"
 #include "inbox/admin/mend.hpp"
 #include "inbox/statements/insertion.hpp"
+#include "inbox/table/header_column.hpp"
 #include "inbox/values/hex.hpp"
 
 namespace inbox::actors {
@@ -16,18 +17,24 @@ namespace {
 
 constexpr std::string_view octets_mark = "\\x";
 
-/// @param headers may be NULL, or of a table without any.
-expected<outgoing> message_of(const std::string& name,
-                              const value_view& payload,
-                              const value_view& headers, const value_view& id) {
-  auto read = parse_headers(headers.as_text().value_or(""));
-  if (!read)
-    return tl::make_unexpected(read.error());
-  outgoing message{name, std::string{payload.as_octets().value_or("")},
-                   std::move(*read)};
-  message.headers.insert_or_assign(std::string{outbox_id_header},
-                                   records::write_id(id));
-  return message;
+constexpr std::size_t page_bytes = 4 << 20;
+
+constexpr auto partition_key_header = "x-outbox-partition-key";
+constexpr auto priority_header = "x-outbox-priority";
+constexpr auto unique_key_header = "x-outbox-unique-key";
+constexpr auto due_header = "x-outbox-due"; // microseconds since 1970
+
+std::optional<std::string> take_text(header_map& headers, const char* name) {
+  auto found = headers.extract(name);
+  return found ? std::optional{std::move(found.mapped())} : std::nullopt;
+}
+
+std::optional<std::int64_t> take_number(header_map& headers, const char* name) {
+  const auto text = take_text(headers, name).value_or("");
+  std::int64_t number = 0;
+  const auto [end, error] = std::from_chars(text.data(),
+                                            text.data() + text.size(), number);
+  return error == std::errc{} ? std::optional{number} : std::nullopt;
 }
 
 /// Whether the record holds that message, and not one of a sender whose records
@@ -47,6 +54,36 @@ value_view named_in(const row& r, const table_column* c) {
 }
 
 } // namespace
+
+new_row record_for(const outgoing& message, time_point now) {
+  new_row record{.payload = message.payload, .headers = message.headers};
+  auto& headers = record.headers;
+  if (message.partition_key)
+    headers[partition_key_header] = *message.partition_key;
+  if (message.priority)
+    headers[priority_header] = std::to_string(*message.priority);
+  if (message.unique_key)
+    headers[unique_key_header] = *message.unique_key;
+  if (message.delay > duration::zero())
+    headers[due_header] = std::to_string(
+      after_delay(now, message.delay).time_since_epoch().count());
+  return record;
+}
+
+outgoing message_from(std::string name, std::string_view payload,
+                      header_map headers, const value_view& id,
+                      time_point now) {
+  outgoing message{std::move(name), std::string{payload}};
+  message.partition_key = take_text(headers, partition_key_header);
+  message.priority = take_number(headers, priority_header);
+  message.unique_key = take_text(headers, unique_key_header);
+  if (const auto due = take_number(headers, due_header))
+    message.delay = std::max(time_point{duration{*due}}, now) - now;
+  headers.insert_or_assign(std::string{outbox_id_header},
+                           records::write_id(id));
+  message.headers = std::move(headers);
+  return message;
+}
 
 expected<records> records::make(subscription of, shared_database in,
                                 duration resend_after) {
@@ -103,7 +140,7 @@ expected<execution> records::run(connection& on, const statement& s,
 
 expected<value> records::add(connection& on, const outgoing& message,
                              time_point now) const {
-  new_row row{.payload = message.payload, .headers = message.headers};
+  auto row = record_for(message, now);
   if (of_.description.has(column_role::retry_after))
     row.delay = resend_after_;
   return insertions_of(in_->speaks(), of_.description,
@@ -170,63 +207,84 @@ expected<void> records::run_custom(connection& on, event how,
   return done;
 }
 
+expected<outgoing> records::message_in(const row& record, const value_view& id,
+                                       time_point now) const {
+  const auto& t = of_.description;
+  auto headers = parse_headers(
+    named_in(record, t.find(column_role::headers)).as_text().value_or(""));
+  if (!headers)
+    return tl::make_unexpected(headers.error());
+  for (const auto& column : t.columns())
+    if (column.is_header)
+      if (auto text = header_text(column, named_in(record, &column)))
+        headers->insert_or_assign(column.name, std::move(*text));
+  const auto payload = named_in(record, t.find(column_role::payload));
+  return message_from(name(), payload.as_octets().value_or(""),
+                      std::move(*headers), id, now);
+}
+
+expected<record_page> records::read_one(connection& on, const value& id,
+                                        time_point now) const {
+  const auto found = run(on, by_.read, {{}, id});
+  record_page page;
+  if (found && found->rows->size() > 0)
+    page.records.push_back({id, message_in({found->rows, 0}, id, now)});
+  else if (!found && found.error().code() == errc::too_large)
+    page.records.push_back({id, tl::make_unexpected(found.error())});
+  else if (!found)
+    return tl::make_unexpected(found.error());
+  return page;
+}
+
 /// One at a time, since each may be very large. It may have been processed
 /// since its id was read.
-expected<std::optional<outgoing>> records::read(connection& on,
-                                                const value& id) const {
-  const auto found = run(on, by_.read, {{}, id});
-  if (!found)
-    return tl::make_unexpected(found.error());
-  if (found->rows->size() == 0)
-    return std::nullopt;
-  const row r{found->rows, 0};
-  return message_of(name(), r.at(0), r.size() > 1 ? r.at(1) : value_view{}, id)
-    .map([](outgoing m) { return std::optional{std::move(m)}; });
-}
-
-expected<void> records::each_waiting(connection& on, time_point now,
-                                     const sink& send) const {
+expected<record_page> records::read_page(connection& on,
+                                         const std::optional<value>& after,
+                                         time_point now,
+                                         std::size_t limit) const {
   if (has_custom(event::recover))
-    return each_recovered(on, now, send);
+    return recover(on, now);
   const bool by_age = !of_.description.has(column_role::retry_after)
                       && of_.description.has(column_role::created_at);
-  bound_values with{by_age ? now - resend_after_ : now};
-  for (const auto* s = &by_.first;; s = &by_.next) {
-    const auto page = run(on, *s, with);
-    if (!page)
-      return tl::make_unexpected(page.error());
-    for (std::size_t i = 0; i < page->rows->size(); ++i) {
-      with.id = value::copy_of(page->rows->at(i, 0));
-      auto message = read(on, with.id);
-      if (message && !*message)
-        continue;
-      if (!send(with.id, std::move(message).map(
-                           [](std::optional<outgoing> m) { return *m; })))
-        return {};
+  const auto ids = run(
+    on, after ? by_.next : by_.first,
+    {by_age ? now - resend_after_ : now, after.value_or(value{})});
+  if (!ids)
+    return tl::make_unexpected(ids.error());
+  record_page page;
+  std::size_t read = 0;
+  for (std::size_t bytes = 0;
+       read < std::min(ids->rows->size(), limit) && bytes < page_bytes;
+       ++read) {
+    page.last_id = value::copy_of(ids->rows->at(read, 0));
+    auto one = read_one(on, *page.last_id, now);
+    if (!one)
+      return one;
+    for (auto& record : one->records) {
+      bytes += record.message ? record.message->payload.size() : 0;
+      page.records.push_back(std::move(record));
     }
-    if (page->rows->size() < by_.page)
-      return {};
   }
+  if (read == ids->rows->size() && read < by_.page)
+    page.last_id.reset();
+  return page;
 }
 
-expected<void> records::each_recovered(connection& on, time_point now,
-                                       const sink& send) const {
+expected<record_page> records::recover(connection& on, time_point now) const {
   const auto found = run(on, by_.custom.at(event::recover).front(), {now});
   if (!found)
     return tl::make_unexpected(found.error());
   const auto& t = of_.description;
+  record_page page;
   for (std::size_t i = 0; i < found->rows->size(); ++i) {
     const row r{found->rows, i};
     const auto id = named_in(r, &t.id());
     if (id.is_null())
       return refuse(errc::schema, "the custom recover answers no column \""
                                     + t.id().name + "\"");
-    if (!send(value::copy_of(id),
-              message_of(name(), named_in(r, t.find(column_role::payload)),
-                         named_in(r, t.find(column_role::headers)), id)))
-      return {};
+    page.records.push_back({value::copy_of(id), message_in(r, id, now)});
   }
-  return {};
+  return page;
 }
 
 expected<std::uint64_t> records::prune(connection& on,

@@ -1,6 +1,7 @@
 #pragma once
 
-#include "inbox/actors/outbox/connections.hpp"
+#include "inbox/statements/driver.hpp"
+#include "inbox/table/new_row.hpp"
 #include "inbox/table/subscription.hpp"
 #include "inbox/values/outgoing.hpp"
 
@@ -9,6 +10,25 @@ namespace inbox::actors {
 /// The rest of what is old waits for the next time, since others wait
 /// meanwhile.
 inline constexpr duration longest_pruning = 5s;
+
+/// An unprocessed record.
+struct stored_message {
+  value id;
+  expected<outgoing> message; ///< or why the record cannot be read
+};
+
+struct record_page {
+  std::vector<stored_message> records;
+  std::optional<value> last_id; ///< where the next page begins; none at the end
+};
+
+/// The record of a message. What the message has beside its payload is kept in
+/// headers, so that a table of records needs no further columns.
+new_row record_for(const outgoing& message, time_point now);
+
+/// The message of a record, with the record's id in its headers.
+outgoing message_from(std::string name, std::string_view payload,
+                      header_map headers, const value_view& id, time_point now);
 
 /// The records of one message's name, and what an outbox does with them. It
 /// blocks; any thread.
@@ -39,14 +59,15 @@ public:
   expected<void> mark(connection& on, std::span<const value> ids, event how,
                       time_point now) const;
 
-  /// The message of a record; nothing once that was processed.
-  expected<std::optional<outgoing>> read(connection& on, const value& id) const;
+  /// The page is empty once the record is processed.
+  expected<record_page> read_one(connection& on, const value& id,
+                                 time_point now) const;
 
-  /// Calls `send` with each message that waits, its record's id in its header,
-  /// until it answers false.
-  using sink = std::function<bool(const value& id, expected<outgoing> message)>;
-  expected<void> each_waiting(connection& on, time_point now,
-                              const sink& send) const;
+  /// Unprocessed records behind that id: at most `limit`, and a few megabytes.
+  /// A custom `recover` statement returns all of them, whatever is asked for.
+  expected<record_page> read_page(connection& on,
+                                  const std::optional<value>& after,
+                                  time_point now, std::size_t limit) const;
 
   expected<std::uint64_t> prune(connection& on, time_point before) const;
 
@@ -73,13 +94,22 @@ private:
                           const bound_values& with) const;
   expected<void> run_custom(connection& on, event how,
                             const bound_values& with) const;
-  expected<void> each_recovered(connection& on, time_point now,
-                                const sink& send) const;
+  expected<record_page> recover(connection& on, time_point now) const;
+  expected<outgoing> message_in(const row& record, const value_view& id,
+                                time_point now) const;
 
   subscription of_;
   shared_database in_;
   record_statements by_;
   duration resend_after_;
 };
+
+using shared_records = std::shared_ptr<const records>;
+
+/// Deletes the records of these names that were processed before that time, and
+/// what `seen_before` remembers from before it. @returns how many rows.
+expected<std::uint64_t> prune_outbox(connection& database, const dialect& sql,
+                                     std::span<const shared_records> names,
+                                     time_point before);
 
 } // namespace inbox::actors

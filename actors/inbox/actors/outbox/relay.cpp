@@ -1,6 +1,7 @@
 #include "inbox/actors/outbox/relay.hpp"
 
 #include "inbox/actors/outbox/records.hpp"
+#include "inbox/actors/outbox/resend_policy.hpp"
 #include "inbox/actors/pass_time.hpp"
 #include "inbox/delivery/delivery.hpp"
 
@@ -44,23 +45,20 @@ private:
     auto headers = d.headers();
     if (!headers)
       return refuse(errc::undecodable, headers.error().message());
-    outgoing message{d.of().group(), std::string{d.payload()},
-                     std::move(*headers)};
-    message.headers.insert_or_assign(std::string{outbox_id_header},
-                                     records::write_id(d.id()));
-    const auto sent = to_(message);
-    if (sent)
-      return how_.when == processed::when_sent
-               ? ack()
-               : retry_after(wait_for_handler(how_.resend_after, d.attempt()));
-    // It may be this message alone whose sender threw.
-    if (sent.error().code() == errc::handler_failed
-        || sent.error().code() == errc::not_recorded)
-      return retry_after(wait_for_handler(how_.resend_after, d.attempt()),
-                         sent.error().to_string());
-    if (!may_be_taken_later(sent.error()))
-      return refuse(errc::handler_failed,
-                    "the message is not taken: " + sent.error().to_string());
+    const auto sent = to_(message_from(
+      d.of().group(), d.payload(), std::move(*headers), d.id(), how_.clock()));
+    const resend_policy policy{how_};
+    const auto later = policy.consumer_time(d.attempt().value_or(1));
+    switch (resend_policy::judge(sent)) {
+      case send_verdict::sent:
+        return policy.marks_when_sent() ? ack() : retry_after(later);
+      case send_verdict::failed:
+        return retry_after(later, sent.error().to_string());
+      case send_verdict::rejected:
+        return refuse(errc::handler_failed,
+                      "the message is not taken: " + sent.error().to_string());
+      case send_verdict::outage: break;
+    }
     outage = sent.error();
     return refuse(errc::not_started, "nobody takes messages");
   }
@@ -75,8 +73,7 @@ private:
       how_.log({log_level::warning,
                 "nobody takes the outbox's messages; they wait in their table",
                 {{"error", outage->to_string()}}});
-    constexpr backoff waits{1s, 2.0, 5s, 0};
-    wait(waits.delay(outages_, 0), how_.clock, asked.token());
+    wait(resend_policy::retry_delay(outages_), how_.clock, asked.token());
   }
 
   publisher to_;
@@ -111,29 +108,8 @@ subscription_settings relayed(const outbox_settings& how) {
 
 duration wait_for_handler(duration resend_after,
                           const std::optional<std::uint64_t>& attempt) {
-  const backoff waits{resend_after, 2.0, std::max<duration>(resend_after, 1h),
-                      0};
-  return waits.delay(attempt.value_or(1), 0);
-}
-
-bool may_be_taken_later(const failure& why) {
-  return why.code() == errc::handler_failed || why.code() == errc::not_recorded
-         || why.is_retryable() || why.is_session_lost()
-         || why.is_outcome_unknown() || why.code() == errc::closed
-         || why.code() == errc::no_session;
-}
-
-expected<void> check_relay(const subscription& of, const outbox_settings& how) {
-  if (how.when == processed::when_sent
-      || of.description.has(column_role::retry_after))
-    return {};
-  return tl::make_unexpected(
-    failure{errc::declaration,
-            "a relay has to know when it sent what nobody has processed yet; "
-            "give the records a retry_after column, or let them be processed "
-            "when they are sent"}
-      .in_subscription(of.name)
-      .on_table(of.description.name().qualified()));
+  return resend_policy{{.resend_after = resend_after}}.consumer_time(
+    attempt.value_or(1));
 }
 
 } // namespace inbox::actors

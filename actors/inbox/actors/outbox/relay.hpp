@@ -11,12 +11,6 @@ batch_handler relay_by(publisher to, const outbox_settings& how);
 /// How a name's records are served to it.
 subscription_settings relayed(const outbox_settings& how);
 
-/// Whether the table can keep what the relay needs.
-expected<void> check_relay(const subscription& of, const outbox_settings& how);
-
-/// Whether a message that was not sent may be taken later as it is.
-bool may_be_taken_later(const failure& why);
-
 /// How long a message has until it is sent again, longer each time, where the
 /// table counts.
 duration wait_for_handler(duration resend_after,

@@ -4,9 +4,9 @@
 
 namespace inbox {
 
-std::string service::body::asyncapi(const service_title& title) const {
+std::string service::asyncapi(const service_title& title) const {
   std::vector<documented_queue> all;
-  for (const auto& d : declared_) {
+  for (const auto& d : body_->queues.declared().all()) {
     handler_types types;
     if (const auto* one = std::get_if<handler>(&d.target))
       types = one->types();
@@ -15,12 +15,8 @@ std::string service::body::asyncapi(const service_title& title) const {
     all.push_back(
       {d.queue, types.schema, types.replies, types.reply_schema, types.sends});
   }
-  return to_asyncapi(
-    title, over_.to ? (*over_.to)->description() : std::string{"unknown"}, all);
-}
-
-std::string service::asyncapi(const service_title& title) const {
-  return body_->asyncapi(title);
+  const auto& source = body_->queues.declared().source().to;
+  return to_asyncapi(title, source ? (*source)->description() : "unknown", all);
 }
 
 } // namespace inbox

@@ -15,16 +15,33 @@ namespace inbox {
 /// them, since they may end after it. Any thread.
 class service_end {
 public:
-  void add(actors::supervisor s, std::weak_ptr<actors::workers> handlers);
+  /// @param grace see `service_settings::drain_grace`.
+  explicit service_end(duration grace) : grace_{grace} {}
+
+  void add(actors::supervisor s, std::weak_ptr<actors::workers> handlers,
+           duration drain_timeout);
   /// Drains every queue, those added later too.
   void drain(bool at_once);
   void on_queue_end(std::optional<failure> why);
   /// Something beside the queues cannot go on, and ends the service.
   void stop_by(failure why);
+  /// An actor has died. Handlers are asked to end at once, and the queues are
+  /// not waited for beyond the grace, since one of them may never end.
+  void abort(failure why);
+
+  // Each calls its function once, at once if that has happened already. The
+  // function must not block or call back.
+  void when_draining(std::function<void()> notify);
+  /// @param notify receives the time that the queues have left.
+  void when_aborted(std::function<void(duration)> notify);
 
   /// Waits until every queue has ended; with `or_draining` no longer than
   /// until somebody drains. @returns false when `at_most` passed first.
   bool wait(std::optional<duration> at_most, bool or_draining);
+
+  /// Waits until every queue has drained.
+  /// @returns false when one is well past its drain time-out.
+  bool wait_for_queues();
 
   bool is_draining() const {
     const std::lock_guard lock{mutex_};
@@ -35,12 +52,19 @@ public:
   void forget();
 
 private:
+  bool have_queues_ended() const;
+
+  duration grace_;
   mutable std::mutex mutex_;
   std::condition_variable changed_;
   std::vector<actors::supervisor> queues_;
   std::vector<std::weak_ptr<actors::workers>> handlers_;
+  std::vector<std::function<void()>> on_draining_;
+  std::vector<std::function<void(duration)>> on_abort_;
+  duration longest_drain_{};
   std::size_t ended_ = 0;
   bool draining_ = false;
+  bool is_aborted_ = false;
   std::optional<failure> stopped_by_;
 };
 

@@ -13,7 +13,8 @@ namespace inbox::actors {
 
 namespace {
 
-using worker = interface<caf::result<void>(work), caf::result<void>(tick)>;
+using worker = interface<caf::result<void>(work), caf::result<void>(stop_work),
+                         caf::result<void>(tick)>;
 
 /// A request's own time-out stays with CAF's clock until it passes, answered
 /// or not; one timer of the worker's serves every call instead.
@@ -24,15 +25,17 @@ public:
 
   explicit worker_state(worker::pointer self) : self_{self} {}
 
-  worker::behavior_type start(caf::actor target, duration timeout,
+  worker::behavior_type start(const actor_handler& target, duration timeout,
                               std::shared_ptr<call_ends> out) {
-    target_ = std::move(target);
+    target_ = target.actor;
+    takes_stop_requests_ = target.takes_stop_requests;
     timeout_ = timeout;
     out_ = std::move(out);
     on_down(self_, target_,
             [this](const caf::error& why) { fail(running_, why); });
     return {
       [this](const work& w) { run(*w.row); },
+      [this](stop_work order) { request_stop(order.delivery, order.why); },
       [this](tick) { on_silence(); },
     };
   }
@@ -43,9 +46,21 @@ private:
     silent_until_ = steady_now(self_) + timeout_;
     arm();
     const auto d = running_;
-    ask(self_, target_, caf::infinite, message::of(row))
+    auto job = message::of(row);
+    if (takes_stop_requests_)
+      stop_ = {job.queue, job.id};
+    ask(self_, target_, caf::infinite, std::move(job))
       .then([this, d](outcome answer) { finish(d, answer); },
             [this, d](const caf::error& why) { fail(d, why); });
+  }
+
+  /// The first reason counts.
+  void request_stop(delivery_number d, stop_reason why) {
+    if (!takes_stop_requests_ || d != running_
+        || stop_.why != stop_reason::none)
+      return;
+    stop_.why = why;
+    tell_anonymously(target_, stop_);
   }
 
   void arm() {
@@ -60,18 +75,22 @@ private:
     if (running_ == 0)
       return;
     if (steady_now(self_) < silent_until_)
-      arm();
-    else
-      fail(running_, "nothing within " + in_words(timeout_));
+      return arm();
+    request_stop(running_, stop_reason::timed_out);
+    finish(running_, tl::make_unexpected(
+                       no_outcome("nothing within " + in_words(timeout_))));
   }
 
   void fail(delivery_number d, const caf::error& why) {
-    fail(d, render(self_->system(), why));
+    finish(
+      d,
+      tl::make_unexpected(
+        no_outcome(render(self_->system(), why)).with_native(error_kind(why))));
   }
 
-  void fail(delivery_number d, const std::string& why) {
-    finish(d, refuse(errc::handler_failed,
-                     "the handler's actor answered no outcome: " + why));
+  static failure no_outcome(const std::string& why) {
+    return {errc::handler_failed,
+            "the handler's actor answered no outcome: " + why};
   }
 
   /// The first end of a call counts.
@@ -79,11 +98,13 @@ private:
     if (d == 0 || d != running_)
       return;
     running_ = 0;
-    out_->put({d, std::move(answer)});
+    out_->put({d, std::move(answer), stop_.why});
   }
 
   worker::pointer self_;
   caf::actor target_;
+  bool takes_stop_requests_ = false;
+  stop_request stop_; ///< for the current call; sent once it has a reason
   duration timeout_{};
   std::shared_ptr<call_ends> out_;
   delivery_number running_ = 0;
@@ -93,12 +114,15 @@ private:
 
 class actor_workers : public worker_line {
 public:
-  actor_workers(const caf::actor& target, std::uint32_t count, duration timeout,
-                std::shared_ptr<call_ends> out)
+  actor_workers(const actor_handler& target, std::uint32_t count,
+                duration timeout, std::shared_ptr<call_ends> out,
+                const failure_sink& on_death)
     : out_{std::move(out)} {
-    for (std::uint32_t n = 0; n < count; ++n)
-      idle_.push_back(
-        spawn_state<worker_state>(target.home_system(), target, timeout, out_));
+    for (std::uint32_t n = 0; n < count; ++n) {
+      idle_.push_back(spawn_state<worker_state>(target.actor.home_system(),
+                                                target, timeout, out_));
+      monitor_actor(idle_.back(), "worker", on_death);
+    }
   }
 
   ~actor_workers() override {
@@ -148,6 +172,18 @@ public:
     return 0;
   }
 
+  void stop(delivery_number d, stop_reason why) override {
+    const std::lock_guard lock{mutex_};
+    if (const auto call = running_.find(d); call != running_.end())
+      tell_anonymously(call->second.by, stop_work{d, why});
+  }
+
+  void stop_all(stop_reason why) override {
+    const std::lock_guard lock{mutex_};
+    for (const auto& [d, call] : running_)
+      tell_anonymously(call.by, stop_work{d, why});
+  }
+
   std::vector<shared_delivery> abandon() override {
     const std::lock_guard lock{mutex_};
     std::vector<shared_delivery> all;
@@ -173,11 +209,13 @@ private:
 
 } // namespace
 
-std::unique_ptr<worker_line>
-make_actor_workers(caf::actor target, std::uint32_t count, duration timeout,
-                   std::shared_ptr<call_ends> out) {
-  return std::make_unique<actor_workers>(target, count, timeout,
-                                         std::move(out));
+std::unique_ptr<worker_line> make_actor_workers(const actor_handler& target,
+                                                std::uint32_t count,
+                                                duration timeout,
+                                                std::shared_ptr<call_ends> out,
+                                                const failure_sink& on_death) {
+  return std::make_unique<actor_workers>(target, count, timeout, std::move(out),
+                                         on_death);
 }
 
 } // namespace inbox::actors

@@ -2,8 +2,8 @@
 
 #include <memory>
 
-#include <caf/actor.hpp>
-
+#include "inbox/actors/actor_handler.hpp"
+#include "inbox/actors/supervision.hpp"
 #include "inbox/actors/workers/call_ends.hpp"
 #include "inbox/actors/workers/workers.hpp"
 
@@ -15,13 +15,20 @@ struct work {
   shared_delivery row;
 };
 
+/// The target is to end its work on that delivery early.
+struct stop_work {
+  using local = void;
+  delivery_number delivery = 0;
+  stop_reason why = stop_reason::none;
+};
+
 /// Workers in front of one actor of the host's, local or remote, that answers
 /// a `message` with an `outcome`; each asks it one delivery at a time. They
 /// live in its actor system, since actors ask only within one.
 /// @param timeout bound on its silence; zero means none.
-std::unique_ptr<worker_line> make_actor_workers(caf::actor target,
-                                                std::uint32_t count,
-                                                duration timeout,
-                                                std::shared_ptr<call_ends> out);
+std::unique_ptr<worker_line>
+make_actor_workers(const actor_handler& target, std::uint32_t count,
+                   duration timeout, std::shared_ptr<call_ends> out,
+                   const failure_sink& on_death = {});
 
 } // namespace inbox::actors

@@ -1,8 +1,11 @@
 #pragma once
 
-#include <memory>
+#include <atomic>
+#include <mutex>
+#include <unordered_map>
 #include <vector>
 
+#include "inbox/actors/workers/task_thread.hpp"
 #include "inbox/delivery/client.hpp"
 #include "inbox/statements/trip.hpp"
 #include "inbox/values/log.hpp"
@@ -14,10 +17,7 @@ namespace inbox::actors {
 /// the first of it. Any thread.
 class after_calls {
 public:
-  explicit after_calls(log_sink log);
-  ~after_calls() { close(); }
-  after_calls(const after_calls&) = delete;
-  after_calls& operator=(const after_calls&) = delete;
+  explicit after_calls(log_sink log) : log_{std::move(log)} {}
 
   void keep(std::vector<after_call> later);
 
@@ -29,8 +29,13 @@ public:
   void close();
 
 private:
-  class line;
-  std::shared_ptr<line> line_; ///< shared with the thread
+  void run(std::function<void()> call);
+
+  log_sink log_;
+  std::mutex mutex_;
+  std::unordered_multimap<delivery_number, after_call> kept_;
+  std::atomic<std::size_t> count_{0}; ///< of those; most rows have none
+  task_thread thread_;
 };
 
 } // namespace inbox::actors

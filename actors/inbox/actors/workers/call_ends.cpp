@@ -14,6 +14,8 @@ void call_ends::put(call_end end) {
 
 void call_ends::put(std::vector<call_end>& ends, std::size_t enough) {
   const std::lock_guard lock{mutex_};
+  if (forward_.take)
+    forward_.take(ends);
   if (nudge_)
     std::move(ends.begin(), ends.end(), std::back_inserter(ends_));
   ends.clear();
@@ -39,6 +41,7 @@ void call_ends::close() {
   std::function<void()> dropped;
   const std::lock_guard lock{mutex_};
   std::swap(dropped, nudge_);
+  forward_ = {};
 }
 
 } // namespace inbox::actors

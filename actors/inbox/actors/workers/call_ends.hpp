@@ -32,6 +32,13 @@ public:
   /// @param nudge called when there is something to take; must not call back.
   explicit call_ends(std::function<void()> nudge) : nudge_{std::move(nudge)} {}
 
+  /// Receives ends as they come, and an empty list when workers come or go.
+  struct forwarder {
+    std::function<void(std::vector<call_end>&)> take; ///< must not call back
+  };
+  /// One that gathers nothing.
+  explicit call_ends(forwarder target) : forward_{std::move(target)} {}
+
   void put(call_end end);
 
   /// Takes what is in `ends`, and leaves it empty.
@@ -51,6 +58,7 @@ public:
 private:
   mutable std::mutex mutex_;
   std::function<void()> nudge_;
+  forwarder forward_;
   bool nudged_ = false; ///< since they were taken last
   std::vector<call_end> ends_;
 };

@@ -20,7 +20,7 @@ std::optional<std::string> key_of(const delivery& d) {
 
 key_limits::key_limits(const subscription& queue, const shared_database& in,
                        log_sink log, duration minute)
-  : queue_{queue}, permits_{in, std::move(log)} {
+  : queue_{queue}, permits_{std::make_shared<permits>(in, std::move(log))} {
   const auto add = [this](const key_limit& how) {
     limits_.push_back({how, return_times{how}});
   };
@@ -30,6 +30,12 @@ key_limits::key_limits(const subscription& queue, const shared_database& in,
     add(begun_within(minute, *most));
 }
 
+void key_limits::start(caf::actor_system& system,
+                       const failure_sink& on_death) {
+  if (queue_.settings.most_a_minute)
+    permits_->start_timer(system, on_death);
+}
+
 handled key_limits::pass(const delivery& d, context& about,
                          const handler& next) {
   const auto key = key_of(d);
@@ -37,21 +43,21 @@ handled key_limits::pass(const delivery& d, context& about,
     return next(d, about);
   std::optional<std::int64_t> running;
   for (auto& limit : limits_) {
-    const auto permit = permits_.take(permits_of(queue_, limit.how, *key));
+    const auto permit = permits_->take(permits_of(queue_, limit.how, *key));
     if (!permit) {
       if (running)
-        permits_.give_back(*running);
+        permits_->give_back(*running);
       return put_off(limit, *key);
     }
     if (limit.how.kept > duration::zero())
-      permits_.give_back_at(steady_clock::now() + limit.how.kept, *permit);
+      permits_->give_back_after(limit.how.kept, *permit);
     else
       running = permit;
   }
   const auto begun = steady_clock::now();
   auto answer = next(d, about);
   if (running) {
-    permits_.give_back(*running);
+    permits_->give_back(*running);
     const std::lock_guard lock{mutex_};
     limits_.front().refused.on_run(
       *key, std::chrono::duration_cast<duration>(steady_clock::now() - begun));

@@ -22,7 +22,11 @@ public:
   }
 
   /// @returns why the limits cannot be kept.
-  expected<void> open() { return permits_.open(); }
+  expected<void> open() { return permits_->open(); }
+
+  /// Between these two, the permits of a rate limit come back.
+  void start(caf::actor_system& system, const failure_sink& on_death = {});
+  void stop() { permits_->stop_timer(); }
 
   /// A layer: calls the handler, or sends the row away for a while.
   handled pass(const delivery& d, context& about, const handler& next);
@@ -36,7 +40,7 @@ private:
   handled put_off(kept_limit& by, const std::string& key);
 
   subscription queue_;
-  permits permits_;
+  std::shared_ptr<permits> permits_;
   std::mutex mutex_;               ///< of the lines of those refused
   std::vector<kept_limit> limits_; ///< those at once first
 };

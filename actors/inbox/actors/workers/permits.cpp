@@ -19,10 +19,24 @@ permits::permits(shared_database in, log_sink log)
 
 expected<void> permits::open() {
   const std::lock_guard lock{mutex_};
-  return connect().map([this] {
-    thread_ = std::jthread{
-      [this](const std::stop_token& stop) { keep_time(stop); }};
-  });
+  return connect();
+}
+
+void permits::start_timer(caf::actor_system& system,
+                          const failure_sink& on_death) {
+  timer_.reset(system.spawn<caf::detached>(
+    [weak = weak_from_this()]() -> permit_timer::behavior_type {
+      return {[weak](release_permit due) {
+        if (const auto self = weak.lock())
+          self->give_back(due.permit);
+      }};
+    }));
+  monitor_actor(timer_.get(), "rate limit", on_death);
+}
+
+void permits::stop_timer() {
+  stop_actor(timer_.get());
+  timer_.reset();
 }
 
 expected<void> permits::connect() {
@@ -76,37 +90,16 @@ permits::lock_one(std::span<const std::int64_t> of) {
   return locks_->lock_one(of);
 }
 
+/// One that is not locked any more went with its session.
 void permits::give_back(std::int64_t permit) {
   const std::lock_guard lock{mutex_};
-  unlock(permit);
-}
-
-/// One that is not locked any more went with its session.
-void permits::unlock(std::int64_t permit) {
   held_.erase(permit);
   if (locks_)
     (void)locks_->unlock(permit);
 }
 
-void permits::give_back_at(instant when, std::int64_t permit) {
-  const std::lock_guard lock{mutex_};
-  later_.emplace(when, permit);
-  changed_.notify_all();
-}
-
-void permits::keep_time(const std::stop_token& stop) {
-  std::unique_lock lock{mutex_};
-  while (!stop.stop_requested()) {
-    const auto now = steady_clock::now();
-    const auto due = later_.upper_bound(now);
-    for (auto at = later_.begin(); at != due; ++at)
-      unlock(at->second);
-    later_.erase(later_.begin(), due);
-    const auto until = later_.empty() ? now + 1h : later_.begin()->first;
-    changed_.wait_until(lock, stop, until, [&] {
-      return !later_.empty() && later_.begin()->first < until;
-    });
-  }
+void permits::give_back_after(duration wait, std::int64_t permit) {
+  timer_.send_after(wait, release_permit{permit});
 }
 
 } // namespace inbox::actors

@@ -111,12 +111,20 @@ void thread_team::leave(worker_place& at) {
 }
 
 void thread_team::start(const std::shared_ptr<thread_team>& self) {
+  self_ = self;
+  grow_to(threads_at_start());
+}
+
+void thread_team::grow_to(std::size_t count) {
+  const std::lock_guard lock{mutex_};
   try {
-    for (auto& place : places_)
-      threads_.emplace_back([self, &place] { self->loop(place); });
+    while (!ending_ && threads_.size() < std::min(count, places_.size())) {
+      auto& place = places_[threads_.size()];
+      threads_.emplace_back(
+        [self = self_.lock(), &place] { self->loop(place); });
+      place.over = false;
+    }
   } catch (const std::exception& e) {
-    for (auto n = threads_.size(); n < places_.size(); ++n)
-      places_[n].over = true;
     trouble_ = failure{errc::invalid_setting,
                        "the system starts " + std::to_string(threads_.size())
                          + " threads for the handler and no more (" + e.what()

@@ -30,7 +30,7 @@ struct worker_place {
   std::shared_ptr<stop_signal> signal = std::make_shared<stop_signal>();
   lent_client* client = nullptr; ///< what its handler writes by, if any
   bool abandoned = false; ///< the call's end is nobody's business any more
-  bool over = false;      ///< the thread has ended
+  bool over = true;       ///< the thread has ended, or not started
 };
 
 /// Threads that run the handler of one queue, so that no user code runs on a
@@ -60,6 +60,11 @@ public:
 protected:
   using guard = std::unique_lock<std::mutex>;
 
+  /// The others start with `grow_to`.
+  virtual std::size_t threads_at_start() const { return places_.size(); }
+  /// Starts threads until there are so many, or one for each place.
+  void grow_to(std::size_t count);
+
   /// What a thread does from its start to its end.
   virtual void loop(worker_place& at) = 0;
   /// Calls the handler for the place's rows. @pre the mutex is not locked.
@@ -77,6 +82,7 @@ private:
   void request(stop_reason why, Which which);
 
   handler_call with_;
+  std::weak_ptr<thread_team> self_;
   std::vector<std::thread> threads_;
   std::optional<failure> trouble_; ///< some threads did not start
 };

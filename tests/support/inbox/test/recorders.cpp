@@ -80,6 +80,7 @@ claimer spawn_recorder(caf::actor_system& sys, claimer_log& to) {
               [log](wake) { ++log->wakes; },
               [](announced) {},
               [](poll) {},
+              [](const set_paused&) {},
               [self](drain) { self->quit(); },
               [log](const claimed& c) { log->counts.push_back(c); },
               [log](const claim_failed& c) { log->failures.push_back(c); },

@@ -4,7 +4,7 @@
 // down what they are sent. A log outlives the actor that writes it.
 
 #include "inbox/actors/lease/protocol.hpp"
-#include "inbox/actors/lease/supervisor.hpp"
+#include "inbox/actors/queue/supervisor.hpp"
 #include "inbox/actors/sessions/session_pool.hpp"
 
 namespace inbox::test {

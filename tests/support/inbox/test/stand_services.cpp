@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <condition_variable>
 
+#include "inbox/actors/workers/log_queue.hpp"
 #include "inbox/test/stand.hpp"
 #include "inbox/test/unit.hpp"
 
@@ -100,6 +101,7 @@ void stand::stop(service& which) {
 }
 
 std::size_t stand::logged(std::string_view part, log_level least) const {
+  actors::log_queue::flush_all();
   const std::lock_guard lock{log_mutex_};
   return std::count_if(log_.begin(), log_.end(), [&](const log_entry& e) {
     return e.level >= least && to_line(e).find(part) != std::string::npos;
@@ -107,6 +109,7 @@ std::size_t stand::logged(std::string_view part, log_level least) const {
 }
 
 std::string stand::whole_log() const {
+  actors::log_queue::flush_all();
   const std::lock_guard lock{log_mutex_};
   std::string text;
   for (const auto& e : log_)

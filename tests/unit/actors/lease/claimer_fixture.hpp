@@ -3,7 +3,7 @@
 // A claimer whose claims the test answers. Included after
 // "inbox/test/actors.hpp".
 
-#include "inbox/actors/lease/claimer.hpp"
+#include "inbox/actors/queue/claimer.hpp"
 
 namespace inbox::test {
 

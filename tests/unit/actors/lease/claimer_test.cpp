@@ -2,7 +2,7 @@
 #include "inbox/test/actors.hpp"
 
 #include "claimer_fixture.hpp"
-#include "inbox/actors/lease/wake_delay.hpp"
+#include "inbox/actors/queue/wake_delay.hpp"
 #include "inbox/test/recorders.hpp"
 
 using namespace inbox;
@@ -61,15 +61,15 @@ CAF_TEST(C-230 a full claim is followed at once and a short one by the poll) {
 CAF_TEST(a paused queue is left alone and looked at once it is resumed) {
   start({.poll_interval = 1s, .most = 10});
   send(claims, credit{20});
-  counters->set<&queue_snapshot::paused>(1);
+  send(claims, set_paused{true});
+  CAF_CHECK(counters->is_paused());
   answer(10); // there are more
   send(claims, wake{});
   send(claims, credit{5});
   advance(10s);
   CAF_CHECK(heard.wants.empty());
   CAF_CHECK(!watch->is_quiet);
-  counters->set<&queue_snapshot::paused>(0);
-  send(claims, wake{});
+  send(claims, set_paused{false});
   CAF_CHECK(!heard.wants.empty());
 }
 

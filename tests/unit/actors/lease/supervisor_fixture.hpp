@@ -3,7 +3,7 @@
 // A supervisor between stand-ins: the test says what the workers answer and
 // what the database did. Included after "inbox/test/fakes.hpp".
 
-#include "inbox/actors/lease/supervisor.hpp"
+#include "inbox/actors/queue/supervisor.hpp"
 
 namespace inbox::test {
 
@@ -27,6 +27,12 @@ struct fake_workers : actors::worker_line {
   bool runs(delivery_number d) const override {
     return std::ranges::any_of(
       calls, [d](const call& c) { return c.row->number() == d; });
+  }
+  delivery_number find(std::string_view id) const override {
+    for (const auto& c : calls)
+      if (c.row->id().to_display() == id)
+        return c.row->number();
+    return 0;
   }
   std::vector<delivery_number> take_back() override {
     std::vector<delivery_number> all;

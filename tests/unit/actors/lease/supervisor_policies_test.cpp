@@ -96,4 +96,18 @@ CAF_TEST(a failure policy of stop ends the queue with the failure) {
   CAF_CHECK(ended[0]->code() == errc::handler_failed);
 }
 
+CAF_TEST(the handler of a cancelled job is asked to stop once) {
+  start();
+  arrive_fresh(1, 2);
+  for (int poll = 0; poll < 2; ++poll)
+    send(work, row_cancelled{"1"});
+  CAF_CHECK(why(0) == stop_reason::cancelled);
+  CAF_CHECK_EQUAL(log.count("its handler told to end"), 1u);
+  send(work, row_cancelled{"2"}); // it waits for the worker
+  CAF_CHECK(write().what == event::discard);
+  answer(retry());
+  CAF_CHECK(write().what == event::discard);
+  CAF_CHECK(calls().empty());
+}
+
 CAF_TEST_FIXTURE_SCOPE_END()

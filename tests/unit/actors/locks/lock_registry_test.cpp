@@ -108,7 +108,7 @@ CAF_TEST(a session that comes when the queue is paused goes back unused) {
   table->insert_ids(1, 1);
   test::fake_session on{*this, table};
   ask(1);
-  rows->counters->set<&queue_snapshot::paused>(1);
+  send(locks, set_paused{true});
   on.lend(pool.take(), 10);
   CAF_CHECK(on.waiting.empty());
   CAF_CHECK_EQUAL(pool.returned.size(), 1u);

@@ -41,7 +41,7 @@ CAF_TEST(a session of a paused queue claims no more) {
   fixture f;
   const auto work = f.claim(2);
   CAF_CHECK(work->may_claim(start));
-  f.counters->set<&queue_snapshot::paused>(1);
+  f.rows->book->is_paused = true;
   CAF_CHECK(!work->may_claim(start));
   CAF_CHECK(!work->may_wait(start)); // its rows go back
 }

@@ -4,7 +4,7 @@
 // sessions over a table in memory. Included after a test's CAF_SUITE.
 
 #include "inbox/actors/message.hpp"
-#include "inbox/actors/service/queue_runtime.hpp"
+#include "inbox/actors/queue/queue_runtime.hpp"
 #include "inbox/test/actors.hpp"
 #include "inbox/test/slow_session.hpp"
 
@@ -44,7 +44,8 @@ struct queue_fixture : actor_fixture {
     using namespace actors;
     queue_settings q;
     q.statements = of;
-    q.target = spawn_handler();
+    q.target = actor_handler{spawn_handler()};
+    q.on_death = [this](const failure& why) { deaths.push_back(why); };
     q.clock = wall();
     q.log = log.sink();
     q.on_end = [this](std::optional<failure>) { ++ended; };
@@ -113,6 +114,7 @@ struct queue_fixture : actor_fixture {
   std::set<std::string> running;
   std::map<std::uint64_t, std::pair<std::string, outcome>> answers;
   int ended = 0;
+  std::vector<failure> deaths;
 };
 
 } // namespace inbox::test

@@ -248,4 +248,24 @@ CAF_TEST(idle hours cost one claim a second and pile up nothing) {
   }
 }
 
+CAF_TEST(the death of each actor of a queue is reported and a stop is not) {
+  for (const auto kind : both_forms) {
+    start(kind);
+    drain();
+    advance(1s);
+    stop();
+    CAF_CHECK(deaths.empty());
+    start(kind);
+    const auto spawned = queue->actors();
+    CAF_CHECK_EQUAL(spawned.size(), kind == form::lease ? 4u : 3u);
+    for (const auto& actor : spawned)
+      caf::anon_send_exit(actor, caf::exit_reason::kill);
+    messages();
+    CAF_REQUIRE_EQUAL(deaths.size(), spawned.size());
+    CAF_CHECK_EQUAL(deaths.front().subscription(), of->of().name);
+    deaths.clear();
+    stop();
+  }
+}
+
 CAF_TEST_FIXTURE_SCOPE_END()

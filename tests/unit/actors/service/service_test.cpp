@@ -12,6 +12,7 @@
 
 #include "inbox/actors/message.hpp"
 #include "inbox/actors/service.hpp"
+#include "inbox/test/eventually.hpp"
 #include "inbox/test/scripted_table.hpp"
 
 using namespace inbox;
@@ -302,4 +303,72 @@ CAF_TEST(B71 a trip that outlasts the stop is over before the service is) {
   }
   CAF_CHECK(with.ran_out_of_time());
   CAF_CHECK_EQUAL(with.table->connections(), 0u);
+}
+
+CAF_TEST(an exception in with_session is returned and costs no connection) {
+  setup with;
+  service s{with.over(2), with.settings};
+  CAF_REQUIRE(s.start().has_value());
+  for (int n = 0; n < 5; ++n) {
+    const auto why = test::refusal(s.with_session(
+      [](connection&) -> expected<void> { throw std::range_error{"oops"}; },
+      5s));
+    CAF_CHECK(why.is_caused_by<std::range_error>());
+  }
+  CAF_CHECK(s.with_session([](connection&) { return expected<void>{}; }, 5s)
+              .has_value());
+  CAF_CHECK(s.stop().has_value());
+  CAF_CHECK_EQUAL(with.table->connections(), 0u);
+}
+
+CAF_TEST(a log sink that throws or blocks holds up no job) {
+  for (const bool blocks : {false, true}) {
+    setup with;
+    with.queue.settings.on_failure = drop_it;
+    std::promise<void> release;
+    std::atomic<int> failures{0};
+    with.settings.log =
+      [&, released = release.get_future().share()](const log_entry& entry) {
+        if (entry.text != "the handler failed")
+          return;
+        ++failures;
+        if (!blocks)
+          throw std::runtime_error{"no room"};
+        released.wait();
+      };
+    with.table->insert_ids(1, 5);
+    service s{with.over(), with.settings};
+    s.serve(with.queue, [](const delivery&, context&) -> handled {
+      return refuse(errc::handler_failed, "it broke");
+    });
+    CAF_REQUIRE(s.start().has_value());
+    CAF_CHECK(setup::eventually(s, [&] { return with.table->size() == 0; }));
+    release.set_value();
+    CAF_CHECK(s.stop().has_value());
+    CAF_CHECK_EQUAL(failures.load(), 5);
+  }
+}
+
+/// The clock is user code that the actors call, so it can kill them.
+CAF_TEST(an actor that dies ends the service and frees its connections) {
+  setup with;
+  with.queue.settings.drain_timeout = 1h;
+  std::atomic<bool> is_broken{false};
+  with.settings.clock = [&is_broken] {
+    if (is_broken)
+      throw std::runtime_error{"no time"};
+    return host_now();
+  };
+  service s{with.over(), with.settings};
+  s.serve(with.queue, acknowledge);
+  CAF_REQUIRE(s.start().has_value());
+  is_broken = true;
+  CAF_REQUIRE(s.wait(20s));
+  CAF_CHECK(s.snapshot().has_failed);
+  CAF_CHECK(!s.snapshot().is_ready);
+  // Also in a program that never calls stop.
+  CAF_CHECK(test::eventually([&] { return with.table->connections() == 0; }));
+  const auto why = test::refusal(s.stop());
+  CAF_CHECK(why.code() == errc::internal);
+  CAF_CHECK(why.message().find("actor died") != std::string::npos);
 }

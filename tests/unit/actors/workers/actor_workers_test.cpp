@@ -16,7 +16,7 @@ struct fixture : test::actor_fixture {
     host = keep(sys.spawn([f](caf::event_based_actor* self) {
       return caf::behavior{[=](const message& m) { return f(self, m); }};
     }));
-    front = make_actor_workers(host, 1, timeout, out);
+    front = make_actor_workers(actor_handler{host}, 1, timeout, out);
   }
 
   /// A host's actor that never answers.
@@ -146,7 +146,7 @@ CAF_TEST(an actor that stays silent fails its call at the time-out) {
         open->at(t.timer).deliver(t.timer == 0 ? drop() : ack());
       }};
   }));
-  front = make_actor_workers(host, 1, 30s, out);
+  front = make_actor_workers(actor_handler{host}, 1, 30s, out);
   call(1);
   advance(29'999ms);
   CAF_CHECK(ends.empty());

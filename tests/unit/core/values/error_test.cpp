@@ -10,7 +10,7 @@ using namespace inbox;
 
 CAF_TEST(every code has a name of its own) {
   std::set<std::string_view> names;
-  for (int code = 0; code <= static_cast<int>(errc::closed); ++code)
+  for (int code = 0; code <= static_cast<int>(errc::internal); ++code)
     CAF_CHECK(names.insert(to_string(static_cast<errc>(code))).second);
   CAF_CHECK(!names.contains("unknown"));
 }

@@ -1,0 +1,181 @@
+#include "inbox/actors/control/control_actor.hpp"
+
+namespace inbox::actors {
+
+namespace {
+
+class control_state {
+public:
+  using interface_type = control_actor;
+  static inline const char* name = "inbox.control";
+
+  explicit control_state(control_actor::pointer self) : self_{self} {}
+
+  control_actor::behavior_type start(control_settings settings,
+                                     std::shared_ptr<control_tables> tables,
+                                     std::shared_ptr<queue_watch> watch) {
+    settings_ = std::move(settings);
+    tables_ = std::move(tables);
+    watch_ = std::move(watch);
+    is_paused_.resize(settings_.queues.size());
+    return {
+      [this](const read_controls& request) { on_request(request); },
+      [this](const controls_read& result) { on_read(result.orders); },
+      [this](share_polls& request) { on_share(std::move(request.posts)); },
+      [this](shared_poll_ended) { arm_shared_poll(); },
+      [this](tick due) { due.timer == own_poll ? on_poll() : poll_shared(); },
+    };
+  }
+
+private:
+  static constexpr std::uint64_t own_poll = 0;
+  static constexpr std::uint64_t shared_poll = 1;
+
+  using replies = std::vector<reply<void>>;
+
+  void on_request(const read_controls& request) {
+    if (request.done)
+      waiting_.push_back(*request.done);
+    read();
+  }
+
+  void on_poll() {
+    is_armed_ = false;
+    read();
+  }
+
+  void read() {
+    if (std::exchange(is_reading_, true))
+      return;
+    answered_by_read_ = std::exchange(waiting_, {});
+    request_read(loan_purpose::spare);
+  }
+
+  void request_read(loan_purpose purpose) {
+    auto job = [me = control_actor{self_},
+                tables = tables_](connection* database, const failure* why) {
+      tell_anonymously(me, database ? controls_read{tables->read(*database)}
+                                    : controls_read{tl::make_unexpected(*why)});
+    };
+    tell(self_, settings_.pool, do_job{std::move(job), purpose});
+  }
+
+  void on_read(const expected<std::vector<queue_orders>>& orders) {
+    if (!orders && orders.error().code() == errc::closed)
+      return;
+    // A busy pool may never have a spare connection, and a pause is urgent.
+    if (!orders)
+      return request_read(loan_purpose::settle);
+    const auto receipt = deliver_when_dropped(std::move(answered_by_read_));
+    for (const auto& of_queue : *orders)
+      forward(of_queue, receipt);
+    is_reading_ = false;
+    if (!waiting_.empty())
+      read();
+    else
+      arm_own_poll();
+  }
+
+  static std::shared_ptr<void> deliver_when_dropped(replies all) {
+    return {nullptr, [all = std::move(all)](void*) {
+              for (const auto& each : all)
+                each.deliver({});
+            }};
+  }
+
+  void forward(const queue_orders& orders,
+               const std::shared_ptr<void>& receipt) {
+    const auto& queue = settings_.queues[orders.queue];
+    for (const auto& id : orders.cancelled)
+      tell(self_, queue.jobs, row_cancelled{id});
+    const bool paused = orders.paused_since.has_value();
+    if (is_paused_[orders.queue] == paused)
+      return;
+    is_paused_[orders.queue] = paused;
+    log_pause(queue.statements->of().name, orders.paused_since);
+    for (const auto& claimer : queue.claimers)
+      tell(self_, claimer, set_paused{paused, receipt});
+  }
+
+  void log_pause(const std::string& queue,
+                 const std::optional<std::string>& since) const {
+    if (since)
+      settings_.log({log_level::warning,
+                     "the queue is paused: nobody claims its rows until it is "
+                     "resumed",
+                     {{"queue", queue}, {"since", *since}}});
+    else
+      settings_.log(
+        {log_level::info, "the queue is resumed", {{"queue", queue}}});
+  }
+
+  void arm_own_poll() {
+    if (settings_.interval > duration::zero() && !tables_->empty()
+        && !watch_->is_kept && !std::exchange(is_armed_, true))
+      tell_after(self_, control_actor{self_}, settings_.interval,
+                 tick{own_poll});
+  }
+
+  void on_share(std::vector<post> posts) {
+    lookout_ = std::make_shared<lookout>(
+      std::move(posts),
+      [system = &self_->home_system()] { return system->clock().now(); },
+      settings_.clock);
+    lookout_->keep();
+    arm_shared_poll();
+  }
+
+  void arm_shared_poll() {
+    tell_after(self_, control_actor{self_}, lookout_->time_left(instant::max()),
+               tick{shared_poll});
+  }
+
+  /// Without a spare connection, the lookout lets each queue poll for itself.
+  void poll_shared() {
+    auto job = [me = control_actor{self_},
+                shared = lookout_](connection* database, const failure* why) {
+      if (why && why->code() == errc::closed)
+        return;
+      (void)shared->look(database); // the pool replaces a lost connection
+      tell_anonymously(me, shared_poll_ended{});
+    };
+    tell(self_, settings_.pool, do_job{std::move(job), loan_purpose::spare});
+  }
+
+  control_actor::pointer self_;
+  control_settings settings_;
+  std::shared_ptr<control_tables> tables_;
+  std::shared_ptr<queue_watch> watch_; ///< says whether a shared poll runs
+  std::shared_ptr<lookout> lookout_;
+  std::vector<bool> is_paused_; ///< by queue
+  replies answered_by_read_;
+  replies waiting_; ///< for the read after the current one
+  bool is_reading_ = false;
+  bool is_armed_ = false;
+};
+
+} // namespace
+
+queue_control spawn_control(caf::actor_system& system,
+                            control_settings settings) {
+  std::vector<shared_statements> queues;
+  for (const auto& queue : settings.queues)
+    queues.push_back(queue.statements);
+  const auto tables = std::make_shared<control_tables>(settings.database,
+                                                       queues, settings.log);
+  const auto watch = std::make_shared<queue_watch>();
+  watch->is_quiet = true; // it is never too busy for its turn
+  const auto interval = settings.interval;
+  queue_control control{
+    spawn_state<control_state>(system, std::move(settings), tables, watch), {}};
+  const auto wake = [actor = control.actor](duration) {
+    tell_anonymously(actor, read_controls{});
+  };
+  if (interval > duration::zero())
+    for (const auto& probe : tables->probes())
+      control.posts.push_back(
+        {interval, [tables, probe] { return probe(); }, wake, watch, true});
+  return control;
+}
+
+} // namespace inbox::actors

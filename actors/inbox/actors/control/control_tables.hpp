@@ -1,0 +1,58 @@
+#pragma once
+
+#include <atomic>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "inbox/admin/control_reader.hpp"
+#include "inbox/statements/driver.hpp"
+#include "inbox/values/log.hpp"
+
+namespace inbox::actors {
+
+/// What operators currently ask of one queue.
+struct queue_orders {
+  std::size_t queue = 0; ///< its position among the service's queues
+  std::optional<std::string> paused_since; ///< when and by whom
+  std::vector<std::string> cancelled;      ///< ids, as `short_id` writes them
+};
+
+/// The control tables of a service's queues: one in each schema.
+class control_tables {
+public:
+  control_tables(shared_database database,
+                 const std::vector<shared_statements>& queues, log_sink log);
+
+  /// True for a broker, which has no tables.
+  bool empty() const noexcept { return tables_.empty(); }
+
+  /// Reads every table; one thread at a time. The queues of a table that cannot
+  /// be read are left out, so that they stay as they are.
+  std::vector<queue_orders> read(connection& database);
+
+  /// For each table, a function that returns a cheap query for whether `read`
+  /// would find anything. They are thread-safe, and valid while this lives.
+  std::vector<std::function<probe_order()>> probes() const;
+
+private:
+  struct watched_table {
+    watched_table(const dialect& sql, const table_name& queue_table)
+      : reader{sql, queue_table} {}
+
+    control_reader reader;
+    std::atomic<const statement*> probe{nullptr};
+    std::vector<std::size_t> queues;
+    bool has_logged_refusal = false;
+  };
+
+  void log_refusal(watched_table& table, const failure& why) const;
+
+  shared_database database_; ///< owns the dialect that the readers use
+  std::vector<shared_statements> queues_;
+  log_sink log_;
+  std::map<std::string, watched_table> tables_; ///< by schema
+};
+
+} // namespace inbox::actors

@@ -1,0 +1,71 @@
+#pragma once
+
+#include <algorithm>
+#include <deque>
+
+#include "inbox/actors/outbox/records.hpp"
+
+namespace inbox::actors {
+
+/// Marks that one statement or transaction writes.
+struct mark_batch {
+  shared_records table;
+  event kind = event::ack; ///< `ack`, `discard` or `retry`
+  std::vector<value> ids;
+};
+
+/// Marks that are not written yet, gathered into batches. No I/O; not
+/// thread-safe.
+class mark_queue {
+public:
+  /// A record whose mark does not fit stays unprocessed, and is sent again.
+  static constexpr std::size_t capacity = 100'000;
+
+  /// @returns false when the queue is full.
+  bool add(shared_records table, event kind, value id) {
+    if (size_ >= capacity)
+      return false;
+    ++size_;
+    // A custom statement must not run twice for a record, which a batch that
+    // fails halfway would cause.
+    const std::size_t limit = table->has_custom(kind) ? 1 : batch_size;
+    const auto recent = std::min(batches_.size(), open_batches);
+    const auto open = std::find_if(
+      batches_.end() - static_cast<std::ptrdiff_t>(recent), batches_.end(),
+      [&](const mark_batch& batch) {
+        return batch.table == table && batch.kind == kind
+               && batch.ids.size() < limit;
+      });
+    if (open == batches_.end())
+      batches_.push_back({std::move(table), kind, {std::move(id)}});
+    else
+      open->ids.push_back(std::move(id));
+    return true;
+  }
+
+  /// @pre it is not empty.
+  mark_batch take() {
+    auto first = std::move(batches_.front());
+    batches_.pop_front();
+    size_ -= first.ids.size();
+    return first;
+  }
+
+  /// A batch that failed goes last, so that it holds back no other.
+  void put_back(mark_batch batch) {
+    size_ += batch.ids.size();
+    batches_.push_back(std::move(batch));
+  }
+
+  bool empty() const noexcept { return batches_.empty(); }
+
+private:
+  static constexpr std::size_t batch_size = 100;
+  /// How far back `add` searches for a batch with room.
+  static constexpr std::size_t open_batches = 32;
+
+  std::deque<mark_batch> batches_;
+  std::size_t size_ = 0;
+};
+
+} // namespace inbox::actors

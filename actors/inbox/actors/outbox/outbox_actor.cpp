@@ -1,0 +1,311 @@
+#include "inbox/actors/outbox/outbox_actor.hpp"
+
+#include <set>
+
+#include "inbox/actors/outbox/resend_backlog.hpp"
+#include "inbox/actors/sessions/connection_pool.hpp"
+#include "inbox/values/fault_point.hpp"
+
+namespace inbox::actors {
+
+namespace {
+
+record_key key_of(const records& table, const value& id) {
+  return {table.name(), records::write_id(id)};
+}
+
+class outbox_state {
+public:
+  using interface_type = outbox_actor;
+  static inline const char* name = "inbox.outbox";
+
+  explicit outbox_state(outbox_actor::pointer self) : self_{self} {}
+
+  outbox_actor::behavior_type start(outbox_actor_settings settings) {
+    settings_ = std::make_shared<outbox_actor_settings>(std::move(settings));
+    backlog_ = resend_backlog{settings_->outbox.resend_after};
+    if (settings_->outbox.keep)
+      arm(prune_timer, prune_interval);
+    return {
+      [this](const record_message& request) { record(request); },
+      [this](const resend_later& request) { on_resend(request); },
+      [this](const resend_step_ended& step) { on_step_ended(step.report); },
+      [this](const check_record& request) { check(request); },
+      [this](const record_checked& result) { on_checked(result); },
+      [this](const release_record& request) { on_released(request); },
+      [this](const mark_records& request) { mark(request.marks); },
+      [this](const marks_written& written) { on_written(written); },
+      [this](const prune_records& request) { prune(request); },
+      [this](const close_outbox& request) { on_close(request); },
+      [this](tick due) { on_timer(due.timer); },
+    };
+  }
+
+private:
+  static constexpr std::uint64_t resend_timer = 0;
+  static constexpr std::uint64_t mark_timer = 1;
+  static constexpr std::uint64_t prune_timer = 2;
+  static constexpr duration prune_interval = 1min;
+
+  // -- publishing -------------------------------------------------------------
+
+  void record(const record_message& request) {
+    auto insert = [table = request.table, message = request.message,
+                   settings = settings_](connection& database) {
+      return table->add(database, *message, settings->outbox.clock());
+    };
+    submit(job_for(request.id, std::move(insert)),
+           request.is_retry ? loan_purpose::settle : loan_purpose::other);
+  }
+
+  void on_resend(const resend_later& request) {
+    if (request.delay > duration::zero())
+      backlog_.add_later(request.task, now() + request.delay);
+    else
+      backlog_.add(request.task);
+    if (request.cause && !backlog_.is_failing()) {
+      log_outage(*request.task, *request.cause);
+      backlog_.back_off(now());
+    }
+    resend();
+  }
+
+  void resend() {
+    if (closing_)
+      return;
+    if (auto task = backlog_.start(now()))
+      return submit(resend_step(std::move(task)));
+    const auto due = backlog_.next_due();
+    if (due && (resend_timers_.empty() || *due < *resend_timers_.begin())) {
+      resend_timers_.insert(*due);
+      arm(resend_timer, std::chrono::ceil<duration>(*due - now()));
+    }
+  }
+
+  /// The step holds no actor, because a publisher may outlive the system.
+  session_job resend_step(resend_backlog::task task) const {
+    return [task = std::move(task), settings = settings_](connection* database,
+                                                          const failure* why) {
+      auto page = database ? task->read(*database, settings->outbox.clock())
+                           : tl::make_unexpected(*why);
+      settings->run_sender([task, page = std::move(page),
+                            options = settings->outbox,
+                            stop = settings->stopping] {
+        resend_step_ended ended;
+        if (page)
+          ended.report = task->send(*page, resend_policy{options}, options.log,
+                                    stop);
+        else
+          ended.report.trouble = page.error();
+        return ended;
+      });
+    };
+  }
+
+  void on_step_ended(const resend_report& report) {
+    const auto task = backlog_.finish(report, now());
+    if (report.trouble)
+      log_outage(*task, *report.trouble);
+    else if (!backlog_.has_ready_tasks())
+      has_logged_outage_ = false;
+    if (report.fatal)
+      settings_->on_rejection(*report.fatal);
+    mark({task->table(), event::ack, report.processed});
+    resend();
+  }
+
+  void log_outage(const resend_task& task, const failure& why) {
+    if (why.code() != errc::closed && !std::exchange(has_logged_outage_, true))
+      warn("nobody takes messages for now; they are recorded, and will be sent",
+           *task.table(), why);
+  }
+
+  // -- handling ---------------------------------------------------------------
+
+  void check(const check_record& request) {
+    auto record = key_of(*request.table, request.id);
+    const auto arrival = book_.on_arrival(record, request.job, request.ticket);
+    if (arrival == delivery_book::arrival::undecided)
+      undecided_.emplace(std::move(record), request);
+    else
+      submit(lookup(request, arrival == delivery_book::arrival::copy));
+  }
+
+  /// A copy is looked up as well: only its payload tells it from the message of
+  /// another sender whose records have the same ids.
+  session_job lookup(const check_record& request, bool is_copy) const {
+    return [request, is_copy, me = outbox_actor{self_},
+            settings = settings_](connection* database, const failure* why) {
+      const bool is_wanted = request.state.begin();
+      expected<records::state> state = records::state::unknown;
+      if (is_wanted)
+        state = database
+                  ? request.table->look(*database, request.id, request.payload,
+                                        settings->outbox.clock())
+                  : tl::make_unexpected(*why);
+      const bool is_waiting = state == records::state::waiting;
+      // Before the reply, so that it arrives before the end of the delivery.
+      if (!is_copy)
+        tell_anonymously(me, record_checked{key_of(*request.table, request.id),
+                                            request.ticket, is_waiting});
+      if (is_wanted)
+        request.state.finish(is_copy && is_waiting ? records::state::processed
+                                                   : std::move(state));
+    };
+  }
+
+  void on_checked(const record_checked& result) {
+    book_.on_checked(result.record, result.ticket, result.is_waiting);
+    std::vector<check_record> again;
+    while (auto waiting = undecided_.extract(result.record))
+      again.push_back(std::move(waiting.mapped()));
+    for (const auto& request : again)
+      check(request);
+  }
+
+  void on_released(const release_record& request) {
+    book_.on_released(request.record, request.ticket);
+  }
+
+  // -- marking and pruning ----------------------------------------------------
+
+  void mark(const mark_batch& marks) {
+    const bool ends_deliveries = marks.kind != event::retry
+                                 && settings_->outbox.when
+                                      == processed::when_handled;
+    for (const auto& id : marks.ids) {
+      const bool is_queued = marks_.add(marks.table, marks.kind, id);
+      if (ends_deliveries)
+        book_.on_processed(key_of(*marks.table, id));
+      if (ends_deliveries && !is_queued)
+        book_.on_marked(key_of(*marks.table, id));
+    }
+    write_marks();
+  }
+
+  void write_marks() {
+    if (closing_ && !is_marking_ && marks_.empty() && !backlog_.is_running())
+      closing_->deliver({});
+    if (is_marking_ || marks_.empty())
+      return;
+    is_marking_ = true;
+    submit([marks = marks_.take(), me = outbox_actor{self_},
+            settings = settings_](connection* database, const failure* why) {
+      fault_point("handled");
+      auto result = database
+                      ? marks.table->mark(*database, marks.ids, marks.kind,
+                                          settings->outbox.clock())
+                      : tl::make_unexpected(*why);
+      fault_point("marked");
+      tell_anonymously(me, marks_written{marks, std::move(result)});
+    });
+  }
+
+  void on_written(const marks_written& written) {
+    const auto& [marks, result] = std::tie(written.marks, written.result);
+    if (!result && can_retry(marks, result.error())) {
+      if (++mark_failures_ == 1)
+        warn("records are not marked as processed for now, and would be sent "
+             "again after a restart",
+             *marks.table, result.error());
+      marks_.put_back(marks);
+      return arm(mark_timer, resend_policy::retry_delay(mark_failures_));
+    }
+    if (result)
+      mark_failures_ = 0;
+    else
+      warn("records may not be marked as processed, and are then sent again",
+           *marks.table, result.error());
+    if (marks.kind != event::retry)
+      for (const auto& id : marks.ids)
+        book_.on_marked(key_of(*marks.table, id));
+    is_marking_ = false;
+    write_marks();
+  }
+
+  /// The built-in mark changes nothing the second time; a custom one might. A
+  /// refusal, such as a missing right, can be fixed while the service runs.
+  bool can_retry(const mark_batch& marks, const failure& why) const {
+    if (why.is_outcome_unknown())
+      return !marks.table->has_custom(marks.kind);
+    return !closing_ || why.is_retryable();
+  }
+
+  void prune(const prune_records& request) {
+    submit(job_for(request.deleted, [settings = settings_,
+                                     before = request.before](auto& database) {
+      return settings->prune(database, before);
+    }));
+  }
+
+  void prune_old_records() {
+    submit([settings = settings_](connection* database, const failure*) {
+      const auto& outbox = settings->outbox;
+      if (!database) // the pool has logged the outage
+        return;
+      const auto deleted = settings->prune(*database,
+                                           outbox.clock() - *outbox.keep);
+      if (!deleted)
+        outbox.log({log_level::warning,
+                    "old records are not deleted for now",
+                    {{"error", deleted.error().to_string()}}});
+    });
+    arm(prune_timer, prune_interval);
+  }
+
+  void on_close(const close_outbox& request) {
+    closing_ = request.done;
+    write_marks();
+  }
+
+  // -- timers and connections -------------------------------------------------
+
+  void on_timer(std::uint64_t timer) {
+    if (timer == prune_timer)
+      return prune_old_records();
+    if (timer == mark_timer) {
+      is_marking_ = false;
+      return write_marks();
+    }
+    resend_timers_.erase(resend_timers_.begin());
+    resend();
+  }
+
+  void arm(std::uint64_t timer, duration wait) {
+    tell_after(self_, outbox_actor{self_}, wait, tick{timer});
+  }
+
+  void submit(session_job job, loan_purpose purpose = loan_purpose::other) {
+    tell(self_, settings_->pool, do_job{std::move(job), purpose});
+  }
+
+  void warn(std::string text, const records& table, const failure& why) const {
+    settings_->outbox.log(
+      {log_level::warning,
+       std::move(text),
+       {{"name", table.name()}, {"error", why.to_string()}}});
+  }
+
+  instant now() const { return steady_now(self_); }
+
+  outbox_actor::pointer self_;
+  std::shared_ptr<const outbox_actor_settings> settings_; ///< shared with jobs
+  resend_backlog backlog_{duration::zero()};
+  std::multiset<instant> resend_timers_; ///< when the armed ones fire
+  bool has_logged_outage_ = false;
+  delivery_book book_;
+  std::multimap<record_key, check_record> undecided_;
+  mark_queue marks_;
+  bool is_marking_ = false; ///< a batch is being written, or waits for a retry
+  std::uint64_t mark_failures_ = 0; ///< in a row
+  std::optional<reply<void>> closing_;
+};
+
+} // namespace
+
+outbox_actor spawn_outbox(caf::actor_system& system,
+                          outbox_actor_settings settings) {
+  return spawn_state<outbox_state>(system, std::move(settings));
+}
+
+} // namespace inbox::actors

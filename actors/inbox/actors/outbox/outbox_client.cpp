@@ -1,0 +1,220 @@
+#include "inbox/actors/outbox/outbox_client.hpp"
+
+#include <ranges>
+
+#include "inbox/delivery/delivery.hpp"
+#include "inbox/values/fault_point.hpp"
+
+namespace inbox::actors {
+
+namespace {
+
+constexpr duration close_limit = 5s;
+
+/// A scan passes over the young records of such a table.
+bool knows_record_age(const records& table) {
+  const auto& columns = table.of().description;
+  return columns.has(column_role::retry_after)
+         || columns.has(column_role::created_at);
+}
+
+} // namespace
+
+tl::unexpected<failure> no_outbox_database(std::string_view name) {
+  return refuse(errc::not_recorded,
+                "the outbox has no database yet, so that \"" + std::string{name}
+                  + "\" cannot be recorded; hand it over by outbox::open");
+}
+
+outbox_client::outbox_client(caf::actor_system& system, settings options)
+  : settings_{std::move(options)} {
+  const auto& outbox = settings_.outbox;
+  // Publishers fail while the pool backs off, so it does that only briefly.
+  pool_.open(system, {settings_.database,
+                      {.size = outbox.connections, .backoff_cap = 500ms},
+                      outbox.clock,
+                      outbox.log,
+                      settings_.on_death});
+  auto run_sender = [sender = sender_, actor = actor_,
+                     on_death = settings_.on_death](auto step) {
+    if (auto posted = sender->post([actor, step] { actor->send(step()); });
+        !posted)
+      on_death(posted.error());
+  };
+  auto prune = [source = settings_.database, names = settings_.names](
+                 connection& database, time_point before) {
+    return prune_outbox(database, source->speaks(), names->tables(), before);
+  };
+  actor_->reset(spawn_outbox(system, {outbox, pool_.actor(), run_sender,
+                                      stopping_.get_token(), prune,
+                                      settings_.on_rejection}));
+  monitor_actor(actor_->get(), "outbox", settings_.on_death);
+}
+
+template <class T, class MakeRequest>
+expected<T> outbox_client::request(duration at_most,
+                                   const MakeRequest& make) const {
+  pending_reply<T> pending;
+  actor_->send(make(pending.make_reply()));
+  auto result = pending.wait(at_most);
+  return result ? std::move(*result) : no_connection_within(at_most);
+}
+
+/// An insert on a connection that had been lost had no effect, so it is safe to
+/// repeat.
+expected<value>
+outbox_client::record(const shared_records& table,
+                      const std::shared_ptr<const outgoing>& message) const {
+  const auto insert = [&](bool is_retry, duration at_most) {
+    return request<value>(at_most, [&](reply<value> id) {
+      return record_message{table, message, std::move(id), is_retry};
+    });
+  };
+  return check_not_blocked(*settings_.database,
+                           "record the message in it, by outbox::record")
+    .and_then([&] {
+      auto id = insert(false, settings_.database->statement_timeout());
+      if (!id && id.error().code() == errc::connection_lost)
+        return insert(true, 2s);
+      return id;
+    });
+}
+
+expected<void> outbox_client::publish(const shared_records& table,
+                                      const outgoing& message,
+                                      const publisher& destination) const {
+  const auto sent = std::make_shared<outgoing>(message);
+  sent->headers.erase(std::string{outbox_id_header}); // of another record
+  auto id = record(table, sent);
+  if (!id)
+    return refuse(errc::not_recorded, "the message was not recorded, and so it "
+                                      "was not sent: "
+                                        + id.error().to_string());
+  sent->headers.emplace(outbox_id_header, records::write_id(*id));
+  fault_point("recorded");
+  auto result = destination(*sent);
+  fault_point("sent");
+  switch (resend_policy::judge(result)) {
+    case send_verdict::sent:
+      if (resend_policy{settings_.outbox}.marks_when_sent())
+        actor_->send(mark_records{{table, event::ack, {std::move(*id)}}});
+      return {};
+    case send_verdict::rejected:
+      actor_->send(mark_records{{table, event::discard, {std::move(*id)}}});
+      return result;
+    default:
+      resend_in_background(
+        resend_task::for_record(table, std::move(*id), destination),
+        result.error());
+      return {};
+  }
+}
+
+expected<records::state> outbox_client::check(const shared_records& table,
+                                              const value& id,
+                                              const delivery& job,
+                                              std::uint64_t ticket) const {
+  return request<records::state>(
+    settings_.database->statement_timeout(), [&](reply<records::state> state) {
+      return check_record{
+        table,         id,
+        job.payload(), job.of().name + " " + records::write_id(job.id()),
+        ticket,        std::move(state)};
+    });
+}
+
+expected<std::uint64_t> outbox_client::republish(const publisher& destination,
+                                                 bool keeps_trying) const {
+  const auto& outbox = settings_.outbox;
+  const auto target = without_recording(destination);
+  const auto deadline = std::chrono::steady_clock::now()
+                        + outbox.republish_at_most;
+  const auto tables = settings_.names->tables();
+  std::uint64_t total = 0;
+  for (const auto& table : tables | std::views::reverse) {
+    if (!outbox.republished.empty()
+        && !outbox.republished.contains(table->name()))
+      continue;
+    const auto time_left = std::chrono::floor<duration>(
+      deadline - std::chrono::steady_clock::now());
+    const auto sent = run_task(resend_task::for_name(table, target, time_left),
+                               keeps_trying);
+    if (!sent)
+      return sent;
+    total += *sent;
+    if (keeps_trying && knows_record_age(*table))
+      resend_in_background(
+        resend_task::for_name(table, target, outbox.republish_at_most), {},
+        outbox.resend_after);
+  }
+  return total;
+}
+
+expected<std::uint64_t> outbox_client::run_task(resend_task task,
+                                                bool keeps_trying) const {
+  const auto& outbox = settings_.outbox;
+  const resend_policy policy{outbox};
+  std::uint64_t sent = 0;
+  for (resend_report report; !report.is_finished;) {
+    const auto page = pool_.run([&](connection& database) {
+      return task.read(database, outbox.clock());
+    });
+    if (!page)
+      return tl::make_unexpected(page.error());
+    report = task.send(*page, policy, outbox.log, stopping_.get_token());
+    sent += report.sent;
+    actor_->send(mark_records{{task.table(), event::ack, report.processed}});
+    if (report.fatal)
+      return tl::make_unexpected(*report.fatal);
+    if (!report.trouble)
+      continue;
+    if (keeps_trying)
+      continue_in_background(std::move(task), report);
+    else if (policy.on_rejection() == unsent::fail)
+      return tl::make_unexpected(*report.trouble);
+    else
+      outbox.log({log_level::warning,
+                  "records were not sent again, and wait in their table",
+                  {{"name", task.table()->name()},
+                   {"error", report.trouble->to_string()}}});
+    break;
+  }
+  return sent;
+}
+
+void outbox_client::continue_in_background(resend_task task,
+                                           const resend_report& report) const {
+  for (const auto& id : report.failed)
+    resend_in_background(
+      resend_task::for_record(task.table(), id, task.destination()),
+      report.trouble);
+  if (!report.is_finished)
+    resend_in_background(std::move(task), report.trouble);
+}
+
+void outbox_client::resend_in_background(resend_task task,
+                                         std::optional<failure> cause,
+                                         duration delay) const {
+  actor_->send(resend_later{std::make_shared<resend_task>(std::move(task)),
+                            delay, std::move(cause)});
+}
+
+expected<std::uint64_t> outbox_client::prune(time_point before) const {
+  return request<std::uint64_t>(
+    settings_.database->statement_timeout(), [before](auto deleted) {
+      return prune_records{before, std::move(deleted)};
+    });
+}
+
+void outbox_client::close() {
+  if (!stopping_.request_stop())
+    return;
+  (void)request<void>(close_limit,
+                      [](auto done) { return close_outbox{std::move(done)}; });
+  stop_actor(actor_->get());
+  actor_->reset();
+  pool_.close();
+  sender_->close(close_limit);
+}
+
+} // namespace inbox::actors

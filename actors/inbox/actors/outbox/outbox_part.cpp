@@ -1,0 +1,167 @@
+#include "inbox/actors/outbox/outbox_part.hpp"
+
+#include "inbox/actors/outbox/relay.hpp"
+
+namespace inbox::actors {
+
+namespace {
+
+constexpr std::uint32_t relay_pool_size = 2;
+
+} // namespace
+
+outbox_part::outbox_part(std::shared_ptr<outbox_core> core,
+                         service_context context, const log_queue& log,
+                         declared_queues& queues, router& routes)
+  : core_{std::move(core)},
+    settings_{core_->settings()},
+    context_{std::move(context)},
+    queues_{queues},
+    router_{routes} {
+  settings_.log = log.wrap(settings_.log);
+  context_.settings = {.log = settings_.log, .clock = settings_.clock};
+  tracker_ = std::make_shared<tracker>(core_->names(), settings_.log);
+}
+
+std::vector<service_table> outbox_part::tables() const {
+  std::vector<service_table> all;
+  if (const auto source = core_->source())
+    for (const auto& records : core_->names()->tables())
+      all.push_back({*source->to, records->of(), true});
+  return all;
+}
+
+bool outbox_part::marks_when_handled() const noexcept {
+  return settings_.enabled && settings_.when == processed::when_handled;
+}
+
+/// A consumer finds the record of a message by a header.
+expected<void> outbox_part::check() {
+  if (auto valid = core_->check(); !valid || !marks_when_handled())
+    return valid;
+  for (const auto& tracked : core_->names()->all()) {
+    const auto& name = tracked.queue.name;
+    if (const auto* target = router_.table_for(name);
+        target && !target->has(column_role::headers))
+      return tl::make_unexpected(
+        failure{errc::missing_role,
+                "the outbox tracks \"" + name
+                  + "\", whose handlers could not say which record they have "
+                    "processed; give the table a headers column, or let "
+                    "records be processed when_sent"}
+          .on_table(target->name().qualified()));
+  }
+  return {};
+}
+
+std::vector<connection_use> outbox_part::connections() const {
+  if (!settings_.enabled)
+    return {};
+  std::vector<connection_use> uses{
+    {std::max(settings_.connections, 1U), "of an outbox"}};
+  if (!settings_.relay)
+    return uses;
+  auto& relay = uses.emplace_back(connection_use{0, "of its relay"});
+  if (const auto source = core_->source())
+    for (const auto& use : relay_queues(*source).connections())
+      relay.count += use.count;
+  else
+    relay.count = relay_pool_size;
+  return uses;
+}
+
+/// Its layer is added last, so that it records what the other layers have put
+/// into a message.
+expected<void> outbox_part::start() {
+  if (!settings_.enabled)
+    return {};
+  router_.add_layer(
+    [tracking = tracker_](const outgoing& message, const publisher& next) {
+      return tracking->publish(message, next);
+    });
+  for (auto& declared : queues_.all())
+    if (const auto* name = core_->names()->find(declared.queue.group());
+        name && marks_when_handled())
+      declared.wrappers.emplace_back(
+        [tracking = tracker_, name](handler_call inner) {
+          return tracking->wrap(*name, std::move(inner));
+        });
+  if (!core_->source())
+    settings_.log(
+      {log_level::warning,
+       "the outbox has no database, and sends nothing again until it has one",
+       {}});
+  return core_->when_open(this, [this] { return start_client(); });
+}
+
+expected<void> outbox_part::start_client() {
+  client_ = std::make_shared<outbox_client>(
+    context_.system,
+    outbox_client::settings{
+      settings_, *core_->source()->to, core_->names(),
+      [end = context_.end](const failure& why) { end->stop_by(why); },
+      context_.on_death});
+  tracker_->connect(client_);
+  core_->share_client(client_);
+  return {};
+}
+
+void outbox_part::stop() {
+  if (client_)
+    client_->close();
+}
+
+/// A record is a job, and the relay is a handler that sends it.
+declared_queues outbox_part::relay_queues(pool source) const {
+  source.size = relay_pool_size;
+  declared_queues queues{std::move(source)};
+  const auto destination = without_recording(router_.as_publisher());
+  for (const auto& tracked : core_->names()->all()) {
+    auto queue = tracked.queue;
+    queue.settings = relayed(settings_);
+    queue.ended_by_others = marks_when_handled();
+    queues.add(std::move(queue), relay_by(destination, settings_));
+  }
+  return queues;
+}
+
+expected<void> outbox_part::resending_part::start() {
+  if (!outbox_.settings_.enabled)
+    return {};
+  return outbox_.core_->when_open(this, [this] {
+    return outbox_.settings_.relay ? start_relay() : republish();
+  });
+}
+
+expected<void> outbox_part::resending_part::republish() const {
+  return outbox_.client_->republish(outbox_.router_.as_publisher(), true)
+    .map([this](std::uint64_t sent) {
+      if (sent > 0)
+        outbox_.settings_.log(
+          {log_level::info,
+           "sent again what nobody had processed: " + std::to_string(sent),
+           {}});
+    });
+}
+
+expected<void> outbox_part::resending_part::start_relay() {
+  if (!outbox_.core_->acquire_relay())
+    return refuse(errc::invalid_setting,
+                  "the outbox has its relay in another service; use an outbox "
+                  "of its own here, without a relay");
+  auto queues = outbox_.relay_queues(*outbox_.core_->source());
+  relay_ = std::make_unique<queue_set>(outbox_.context_, queues.source());
+  relay_->declared() = std::move(queues);
+  return relay_->check()
+    .and_then([this] { return relay_->connect(); })
+    .and_then([this] { return relay_->start(); });
+}
+
+void outbox_part::resending_part::stop() {
+  if (!relay_)
+    return;
+  relay_->stop();
+  outbox_.core_->release_relay();
+}
+
+} // namespace inbox::actors

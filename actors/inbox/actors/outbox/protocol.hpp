@@ -1,0 +1,106 @@
+#pragma once
+
+// What the outbox actor receives, in the order a message meets it. It never
+// blocks: statements run on its pool's connections, and publishers, which are
+// user code, on the caller's thread or on a sender thread.
+
+#include "inbox/actors/outbox/delivery_book.hpp"
+#include "inbox/actors/outbox/mark_queue.hpp"
+#include "inbox/actors/outbox/resend_task.hpp"
+#include "inbox/actors/reply.hpp"
+#include "inbox/actors/sessions/session_protocol.hpp"
+
+namespace inbox::actors {
+
+// -- 1. publishing ------------------------------------------------------------
+
+/// Insert the record of a message. The caller then sends the message itself.
+struct record_message {
+  using local = void;
+  shared_records table;
+  std::shared_ptr<const outgoing> message;
+  reply<value> id;
+  bool is_retry = false; ///< waits for a connection while the pool reconnects
+};
+
+/// The first attempt to send failed, or an earlier process left records: send
+/// them in the background.
+struct resend_later {
+  using local = void;
+  std::shared_ptr<resend_task> task;
+  duration delay{};
+  std::optional<failure> cause{}; ///< of the failed attempt
+};
+
+/// From the sender thread: one step of the current task has ended.
+struct resend_step_ended {
+  using local = void;
+  resend_report report;
+};
+
+// -- 2. handling --------------------------------------------------------------
+
+/// A job that names a record is about to run. The answer is `processed` also
+/// for a copy of a message that is running here, or waits for its mark.
+struct check_record {
+  using local = void;
+  shared_records table;
+  value id;
+  std::string_view payload; ///< valid while the caller waits for `state`
+  std::string job;          ///< its queue and id
+  std::uint64_t ticket = 0; ///< identifies this delivery
+  reply<records::state> state;
+};
+
+/// From a connection: the record was looked up for its first job.
+struct record_checked {
+  using local = void;
+  record_key record;
+  std::uint64_t ticket = 0;
+  bool is_waiting = false;
+};
+
+/// The delivery is over, and has not processed its record.
+struct release_record {
+  using local = void;
+  record_key record;
+  std::uint64_t ticket = 0;
+};
+
+// -- 3. marking and pruning ---------------------------------------------------
+
+/// Write these marks soon, together with others.
+struct mark_records {
+  using local = void;
+  mark_batch marks;
+};
+
+/// From a connection.
+struct marks_written {
+  using local = void;
+  mark_batch marks;
+  expected<void> result;
+};
+
+/// Delete records that were processed before that time.
+struct prune_records {
+  using local = void;
+  time_point before;
+  reply<std::uint64_t> deleted;
+};
+
+/// Resend nothing more. The reply comes once the pending marks are written.
+struct close_outbox {
+  using local = void;
+  reply<void> done;
+};
+
+using outbox_actor = interface<
+  caf::result<void>(record_message), caf::result<void>(resend_later),
+  caf::result<void>(resend_step_ended), caf::result<void>(check_record),
+  caf::result<void>(record_checked), caf::result<void>(release_record),
+  caf::result<void>(mark_records), caf::result<void>(marks_written),
+  caf::result<void>(prune_records), caf::result<void>(close_outbox),
+  caf::result<void>(tick)>;
+
+} // namespace inbox::actors

@@ -1,0 +1,269 @@
+#include "inbox/actors/queue/claimer.hpp"
+
+#include "inbox/actors/queue/later_looks.hpp"
+#include "inbox/actors/queue/wake_delay.hpp"
+
+namespace inbox::actors {
+
+namespace {
+
+/// How often a claimer polls while a lookout looks for its rows.
+constexpr duration own_look = 30s;
+
+/// The pool says why there is no session, and a service that it has stopped.
+constexpr bool is_told_by_others(errc code) noexcept {
+  return code == errc::closed || code == errc::connect
+         || code == errc::login_refused;
+}
+
+class claimer_state {
+public:
+  using interface_type = claimer;
+  static inline const char* name = "inbox.claimer";
+
+  explicit claimer_state(claimer::pointer self) : self_{self} {}
+
+  claimer::behavior_type start(claimer_settings settings,
+                               claim_carrier carrier) {
+    settings_ = std::move(settings);
+    carrier_ = std::move(carrier);
+    loop_.emplace(settings_.loop);
+    later_ = later_looks{settings_.second_look};
+    return {
+      [this](credit c) { on_credit(c); },
+      [this](const recall& r) { on_recall(r); },
+      [this](wake) { on_wake(); },
+      [this](announced) { on_announced(); },
+      [this](poll p) { on_poll(p); },
+      [this](drain) { on_drain(); },
+      [this](const claimed& c) { on_claimed(c); },
+      [this](const claim_failed& c) { on_failed(c); },
+      [this](const worker_free& f) { on_free(f); },
+      [this](const set_paused& order) { on_pause(order.paused); },
+    };
+  }
+
+private:
+  void on_credit(credit c) {
+    loop_->on_credit(c.rows);
+    follow();
+  }
+
+  void on_recall(const recall& r) {
+    creditor_ = r.asks;
+    loop_->on_recall();
+    follow();
+  }
+
+  void on_wake() {
+    later_.on_wake(loop_->order().number);
+    mark_.drop();
+    loop_->on_wake();
+    follow();
+  }
+
+  void on_pause(bool paused) {
+    settings_.counters->set<&queue_snapshot::paused>(paused ? 1 : 0);
+    loop_->on_pause(paused);
+    paused ? follow() : on_wake();
+  }
+
+  void on_announced() {
+    const auto wait = delay_.on_announced();
+    if (wait == duration::zero())
+      look_for_announced();
+    else if (wait)
+      tell_after(self_, claimer{self_}, *wait, poll{poll::timer::announced});
+  }
+
+  void look_for_announced() {
+    delay_.on_look();
+    on_wake();
+  }
+
+  void on_poll(poll p) {
+    switch (p.which) {
+      case poll::timer::sleep: return on_slept();
+      case poll::timer::announced: return look_for_announced();
+      case poll::timer::below: looks_below_ = false; return follow();
+      case poll::timer::turn: loop_->on_wake(); return follow();
+    }
+  }
+
+  void on_slept() {
+    armed_.pop_back();
+    if (!sleeps_until_)
+      return;
+    if (steady_now(self_) < *sleeps_until_)
+      return arm();
+    sleeps_until_.reset();
+    if (loop_->is_quiet())
+      later_.on_timer();
+    loop_->on_timer();
+    follow();
+  }
+
+  /// A probe looks at all rows, which is slow while a look below the mark has
+  /// to wait. Then the queue polls at its mark.
+  bool leaves_its_polls() const {
+    return loop_->is_quiet() && !mark_.wants_look(steady_now(self_));
+  }
+
+  void sleep() {
+    auto wait = loop_->wait_time();
+    if (settings_.watch->is_kept && leaves_its_polls())
+      wait = std::max(wait, own_look);
+    if (loop_->is_quiet())
+      wait = later_.shorten(wait);
+    sleeps_until_ = steady_now(self_) + wait;
+    arm();
+  }
+
+  /// Sends a message only when none is under way that comes in time: CAF holds
+  /// a delayed one until then, so a new one for each wake would pile up. One
+  /// that comes early is armed again for the rest.
+  void arm() {
+    if (!armed_.empty() && armed_.back() <= *sleeps_until_)
+      return;
+    armed_.push_back(*sleeps_until_);
+    tell_after(self_, claimer{self_}, *sleeps_until_ - steady_now(self_),
+               poll{poll::timer::sleep});
+  }
+
+  void on_drain() {
+    loop_->on_drain();
+    tell(self_, carrier_, drain{});
+    follow();
+  }
+
+  void on_claimed(const claimed& c) {
+    pace_.end(c.order.number, c.since, steady_now(self_));
+    delay_.on_claimed(c.rows > 0);
+    later_.on_claimed(c.order.number, c.rows > 0);
+    mark_.on_claimed(c.order, c.rows >= c.asked, c.first_due, c.rows);
+    loop_->on_claimed(c.order, c.asked, c.rows);
+    if (c.is_last)
+      loop_->on_dry();
+    follow();
+  }
+
+  void on_failed(const claim_failed& c) {
+    const auto now = steady_now(self_);
+    if (c.why.code() == errc::timed_out) // as a look among dead rows may
+      pace_.end(c.order.number, {}, now);
+    else
+      pace_.fail(c.order.number, now);
+    note_failure(c.why);
+    loop_->on_failed(c.order);
+    follow();
+  }
+
+  void on_free(const worker_free& f) {
+    loop_->on_credit(1);
+    if (f.why) {
+      note_failure(*f.why);
+      loop_->on_trouble();
+    } else if (f.is_dry) {
+      delay_.on_claimed(false);
+      loop_->on_dry();
+    } else {
+      loop_->on_wake(); // it gave the session to others; there may be more rows
+    }
+    follow();
+  }
+
+  /// The rows stay in the table, so a failed claim costs only a delay. One
+  /// line in the log for each kind of failure while they follow one another.
+  void note_failure(const failure& why) {
+    settings_.counters->add<&queue_snapshot::failed_claims>();
+    if (failures_.begins(steady_now(self_)))
+      told_.clear();
+    if (!is_told_by_others(why.code()) && settings_.log
+        && told_.insert(why.code()).second)
+      settings_.log({log_level::error,
+                     "a claim failed; trying again each second",
+                     {{"queue", settings_.queue}, {"error", why.to_string()}}});
+    mark_.drop();
+  }
+
+  void claim(claim_order order, bool may_look) {
+    const auto now = steady_now(self_);
+    if (settings_.marks)
+      order.since = mark_.begin(order.number, now,
+                                may_look && pace_.is_due(now));
+    if (!order.since)
+      pace_.begin(order.number, now);
+    tell(self_, carrier_, want{order, claimer{self_}});
+  }
+
+  /// Whether the next look below the mark goes beside the claims. Where they
+  /// come one at a time, the order of their rows counts.
+  bool looks_beside() const {
+    return pace_.is_long() && settings_.loop.allowed > 1;
+  }
+
+  /// Sees to it that no row stays below the mark for long: one claim in a while
+  /// looks there. One that takes long is not waited for.
+  void look_below() {
+    const auto now = steady_now(self_);
+    if (!mark_.wants_look(now))
+      return;
+    if (pace_.next() > now && !std::exchange(looks_below_, true))
+      tell_after(self_, claimer{self_}, *pace_.next() - now,
+                 poll{poll::timer::below});
+    if (!pace_.is_due(now))
+      return;
+    if (!looks_beside())
+      loop_->on_wake();
+    else if (const auto order = loop_->order_beside())
+      claim(*order, true);
+  }
+
+  /// Does what the loop says, until it says to wait.
+  void follow() {
+    look_below();
+    while (step()) {
+    }
+    settings_.watch->is_quiet = leaves_its_polls();
+  }
+
+  bool step() {
+    switch (loop_->next()) {
+      case claim_loop::step::none: return false;
+      case claim_loop::step::claim:
+        claim(loop_->order(), !looks_beside());
+        return true;
+      case claim_loop::step::sleep: sleep(); return true;
+      case claim_loop::step::repay:
+        tell(self_, std::exchange(creditor_, creditor{}), repaid{});
+        return true;
+      case claim_loop::step::stop: self_->quit(); return false;
+    }
+    return false;
+  }
+
+  claimer::pointer self_;
+  claimer_settings settings_;
+  creditor creditor_; ///< waits to be repaid
+  later_looks later_;
+  wake_delay delay_;
+  claim_carrier carrier_;
+  std::optional<claim_loop> loop_;
+  low_water_mark mark_;
+  look_pace pace_;
+  bool looks_below_ = false; ///< the timer for it is armed
+  std::optional<instant> sleeps_until_;
+  std::vector<instant> armed_; ///< when its timers fire, the next one last
+  burst failures_;
+  std::set<errc> told_; ///< of the failures that follow one another
+};
+
+} // namespace
+
+claimer spawn_claimer(caf::actor_system& sys, claimer_settings settings,
+                      claim_carrier carrier) {
+  return spawn_state<claimer_state>(sys, std::move(settings),
+                                    std::move(carrier));
+}
+
+} // namespace inbox::actors

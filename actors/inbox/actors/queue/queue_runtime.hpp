@@ -1,0 +1,123 @@
+#pragma once
+
+#include <variant>
+
+#include "inbox/actors/actor_handler.hpp"
+#include "inbox/actors/control/control_actor.hpp"
+#include "inbox/actors/notify/listener.hpp"
+#include "inbox/actors/queue/claimer.hpp"
+#include "inbox/actors/queue/supervisor.hpp"
+#include "inbox/actors/service.hpp"
+#include "inbox/actors/sessions/shared_session.hpp"
+#include "inbox/actors/workers/after_calls.hpp"
+#include "inbox/actors/workers/handler_pool.hpp"
+#include "inbox/actors/workers/key_limits.hpp"
+#include "inbox/actors/workers/remote_call.hpp"
+
+namespace inbox::actors {
+
+class session_threads;
+
+/// Workers that somebody else makes: a simulation, whose time is its own.
+struct own_workers {
+  line_factory line;
+  /// For rows that keep their sessions; without it the line is asked for them.
+  std::function<std::shared_ptr<session_threads>()> threads;
+};
+
+/// What runs a queue's handler.
+using handler_target
+  = std::variant<handler, batch_handler, actor_handler, own_workers>;
+
+/// Puts something around a handler that, unlike a layer, sees a whole batch.
+using handler_wrapper = std::function<handler_call(handler_call)>;
+
+/// The database that the handler has a `client` of; empty when it has none.
+std::string_view asked_by(const handler_target& target);
+
+struct queue_settings {
+  shared_database database;
+  shared_statements statements;
+  handler_target target;
+  clock_source clock;
+  log_sink log;
+  duration grace = 3s;
+  bool one_writer = false;
+  duration second_look{}; ///< of its claimer
+  std::function<void(std::optional<failure>)> on_end;
+  std::function<void()> on_stop;
+  failure_sink on_death;                 ///< of one of its actors; may be empty
+  std::optional<publisher> publishes;    ///< what handlers send
+  std::vector<handler_layer> layers;     ///< around the handler
+  std::vector<handler_wrapper> wrappers; ///< inside the layers
+  std::shared_ptr<key_limits> limits;    ///< null where there are none
+  tracer trace;                          ///< may be empty
+  shared_session shared;  ///< null where the database has no use for it
+  bool announces = false; ///< what handlers add to queues, to other services
+  std::function<void(const added_rows&)> on_added;
+};
+
+/// The actors of one subscription and their way in and out. Owned by the
+/// service, on the service's thread; `wake` and `snapshot` from any thread.
+class queue_runtime {
+public:
+  /// Spawns the actors and the workers.
+  queue_runtime(caf::actor_system& sys, queue_settings settings,
+                session_pool pool);
+  ~queue_runtime();
+  queue_runtime(const queue_runtime&) = delete;
+  queue_runtime& operator=(const queue_runtime&) = delete;
+
+  /// Why the queue cannot be served as it was asked for.
+  std::optional<failure> trouble() const { return parts_.workers->trouble(); }
+  /// Starts claiming.
+  void begin();
+
+  void wake() const;
+  /// Its rows have ended: waits for what handlers left to be done after them.
+  void finish_after() const { after_->close(); }
+  /// For a listener, which may keep it for as long as it likes.
+  waker notified() const;
+  /// For a lookout, as long; nothing where only a claim can tell of rows.
+  std::optional<post> awaited() const;
+  controlled_queue controlled() const;
+  const std::vector<caf::actor>& actors() const noexcept { return actors_; }
+  std::weak_ptr<workers> handlers() const { return parts_.workers; }
+  const shared_statements& statements() const noexcept { return statements_; }
+
+  const supervisor& supervised_by() const noexcept { return supervisor_; }
+  const subscription& of() const noexcept { return statements_->of(); }
+  queue_snapshot snapshot() const;
+
+private:
+  handler_call call_of(const queue_settings& settings) const;
+  /// Null for a function.
+  line_factory remote_line(const queue_settings& settings) const;
+  /// Monitors an actor, which ends with the queue.
+  template <class Actor>
+  Actor adopt(Actor actor, const char* name);
+  std::shared_ptr<worker_line> make_line(const queue_settings& settings,
+                                         std::shared_ptr<call_ends> ends);
+  std::shared_ptr<session_threads> make_threads(const queue_settings& settings);
+  void serve_by_lease(caf::actor_system& sys, const queue_settings& settings,
+                      const session_pool& pool);
+  void serve_by_sessions(caf::actor_system& sys, const queue_settings& settings,
+                         const session_pool& pool);
+
+  shared_statements statements_;
+  std::shared_ptr<queue_counters> counters_;
+  std::shared_ptr<queue_watch> watch_;
+  std::shared_ptr<handler_pool> clients_; ///< where handlers take any
+  std::shared_ptr<after_calls> after_;
+  std::shared_ptr<cancelled_calls> cancelled_;
+  std::shared_ptr<key_limits> limits_;
+  std::shared_ptr<remote_calls>
+    remote_; ///< where threads call an actor or node
+  failure_sink on_death_;
+  std::vector<pausable> claimers_;
+  supervisor supervisor_;
+  actors::begin parts_;            ///< what the supervisor begins with
+  std::vector<caf::actor> actors_; ///< ended with the queue
+};
+
+} // namespace inbox::actors

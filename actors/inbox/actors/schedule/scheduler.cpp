@@ -1,0 +1,95 @@
+#include "inbox/actors/schedule/scheduler.hpp"
+
+#include <set>
+
+namespace inbox::actors {
+
+void scheduler::add(std::string_view times, expected<outgoing> message,
+                    schedule_settings settings) {
+  if (message && settings.name.empty())
+    settings.name = message->name;
+  const auto parsed = message.and_then(
+    [times](const outgoing&) { return cron_expression::parse(times); });
+  if (parsed)
+    declared_.push_back({std::move(settings), *parsed, std::move(*message)});
+  else if (!invalid_)
+    invalid_ = in_schedule(settings.name, parsed.error());
+}
+
+expected<void> scheduler::check() {
+  if (invalid_)
+    return tl::make_unexpected(*invalid_);
+  cursors_.clear();
+  std::set<std::string_view> names;
+  for (const auto& schedule : declared_) {
+    const auto& name = schedule.settings.name;
+    if (!names.insert(name).second)
+      return refuse(errc::invalid_setting,
+                    "two schedules are called \"" + name
+                      + "\"; give one another name by schedule_settings::name");
+    if (auto prepared = prepare(schedule); !prepared)
+      return tl::make_unexpected(in_schedule(name, prepared.error()));
+  }
+  return {};
+}
+
+expected<void> scheduler::prepare(const declared_schedule& schedule) {
+  return queue_for(schedule.message.name).and_then([&](subscription queue) {
+    cursors_.push_back(std::make_shared<const schedule_cursor>(
+      schedule, std::move(queue), queues_.writer()));
+    return cursors_.back()->check();
+  });
+}
+
+expected<subscription> scheduler::queue_for(const std::string& name) const {
+  if (router_.broker())
+    return refuse(errc::declaration,
+                  "a broker keeps no rows; let a service over a database have "
+                  "the schedule, and its handler publish the message");
+  if (const auto* table = router_.table_for(name))
+    return subscription{name, *table, {}};
+  if (router_.has_route(name))
+    return refuse(errc::declaration,
+                  "the name \"" + name
+                    + "\" leads to a function, and a schedule adds rows to "
+                      "tables; let it add them to a queue whose handler "
+                      "publishes the message");
+  if (const auto served = queues_.declared().find(name))
+    return **served;
+  return refuse(errc::no_route,
+                "the service serves no queue \"" + name
+                  + "\", and no route leads that name into a table; name the "
+                    "queue that gets the rows");
+}
+
+expected<void> scheduler::start() {
+  if (cursors_.empty())
+    return {};
+  scheduler_settings settings{{},
+                              times_,
+                              queues_.pool().actor(),
+                              context_.settings.clock,
+                              context_.settings.log};
+  std::vector<schedule_snapshot> times;
+  for (const auto& cursor : cursors_) {
+    const auto run = [cursor](connection& database) {
+      return cursor->enqueue_due(database);
+    };
+    const auto next = queues_.pool().run(run);
+    if (!next)
+      return tl::make_unexpected(next.error());
+    settings.schedules.push_back({*next, run});
+    times.push_back({cursor->name(), *next});
+  }
+  times_->set(std::move(times));
+  actor_.reset(spawn_scheduler(context_.system, std::move(settings)));
+  monitor_actor(actor_.get(), "scheduler", context_.on_death);
+  return {};
+}
+
+void scheduler::drain() {
+  stop_actor(actor_.get());
+  actor_.reset();
+}
+
+} // namespace inbox::actors

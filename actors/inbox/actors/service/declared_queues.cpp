@@ -1,0 +1,140 @@
+#include "inbox/actors/service/declared_queues.hpp"
+
+#include <algorithm>
+
+#include "inbox/actors/service/startup.hpp"
+
+namespace inbox::actors {
+
+namespace {
+
+/// Why a handler cannot have what it takes of a database.
+std::string wrong_database(std::string_view what, std::string_view taken,
+                           std::string_view database) {
+  return "the handler takes the " + std::string{what} + " of "
+         + std::string{taken} + ", and the queue lies in "
+         + std::string{database} + "; let it take the " + std::string{what}
+         + " of that database";
+}
+
+/// Why a queue cannot be served by this handler; nothing when it can.
+std::optional<std::string> find_mismatch(const subscription& queue,
+                                         const handler_target& target,
+                                         std::string_view database) {
+  const auto& settings = queue.settings;
+  const auto* function = std::get_if<handler>(&target);
+  if (settings.batch > 1 && !std::holds_alternative<batch_handler>(target))
+    return "batch is " + std::to_string(settings.batch)
+           + ", but the handler takes one row at a time: let it take "
+             "inbox::batch<T>&, or set batch to 1";
+  if (settings.commit_every > 1 && !function)
+    return "commit_every is for a function that takes one row at a time; "
+           "remove it";
+  const auto writes_in = function ? function->needs().writes_in
+                                  : std::string_view{};
+  if (!writes_in.empty() && writes_in != database)
+    return wrong_database("transaction", writes_in, database);
+  const auto asked = asked_by(target);
+  if (!asked.empty() && asked != database)
+    return wrong_database("client", asked, database);
+  if (asked.empty() && settings.handler_pool)
+    return "handler_pool is for a function that takes an inbox::client<Db>&, "
+           "and this handler takes none; remove handler_pool";
+  return std::nullopt;
+}
+
+} // namespace
+
+void declared_queues::add(expected<subscription> queue, handler_target target) {
+  // Without a database, `check` reports that instead.
+  if (queue && pool_.to)
+    if (auto why = find_mismatch(*queue, target, (*pool_.to)->speaks().name()))
+      queue = tl::make_unexpected(
+        failure{errc::declaration, std::move(*why)}
+          .in_subscription(queue->name)
+          .on_table(queue->description.name().qualified()));
+  if (!queue) {
+    if (!invalid_)
+      invalid_ = std::move(queue).error();
+    return;
+  }
+  if (const auto* function = std::get_if<handler>(&target))
+    queue->transactional = !function->needs().writes_in.empty();
+  auto& settings = queue->settings;
+  if (!asked_by(target).empty())
+    settings.handler_pool = settings.handler_pool.value_or(settings.workers);
+  queues_.push_back({std::move(*queue), std::move(target)});
+}
+
+std::vector<subscription> declared_queues::subscriptions() const {
+  std::vector<subscription> all;
+  for (const auto& declared : queues_)
+    all.push_back(declared.queue);
+  return all;
+}
+
+expected<const subscription*>
+declared_queues::find(std::string_view name) const {
+  for (const auto& declared : queues_)
+    if (declared.queue.name == name)
+      return &declared.queue;
+  return refuse(errc::unknown_queue,
+                "the service serves no queue \"" + std::string{name} + "\"");
+}
+
+expected<void> declared_queues::check() const {
+  if (!pool_.to)
+    return tl::make_unexpected(pool_.to.error());
+  if (invalid_)
+    return tl::make_unexpected(*invalid_);
+  for (const auto& declared : queues_) {
+    const auto& settings = declared.queue.settings;
+    if (settings.batch > most_layered_rows
+        && (!layers_.empty() || key_limits::are_set(settings)))
+      return tl::make_unexpected(
+        failure{errc::declaration,
+                "a batch has " + std::to_string(most_layered_rows)
+                  + " rows at most where the service has layers, or the queue "
+                    "most_at_once or most_a_minute"}
+          .in_subscription(declared.queue.name));
+  }
+  return {};
+}
+
+std::uint32_t declared_queues::pool_size() const {
+  const bool holds = std::ranges::any_of(queues_, [](const auto& declared) {
+    return declared.queue.keeps_session();
+  });
+  // The writer, one that holds a job, and one that stays free for settling.
+  return std::max(pool_.size, (*pool_.to)->has_one_writer() && holds ? 3U : 2U);
+}
+
+std::vector<connection_use> declared_queues::connections() const {
+  std::vector<connection_use> uses{{pool_size(), "of the pool"}};
+  for (const auto& declared : queues_) {
+    const auto& [name, settings] = std::tie(declared.queue.name,
+                                            declared.queue.settings);
+    if (const auto& size = settings.handler_pool)
+      uses.push_back({*size, "of the handler_pool of \"" + name + "\""});
+    if (key_limits::are_set(settings))
+      uses.push_back({1, "that keeps the limits of \"" + name + "\""});
+  }
+  if (pool_.listen_notify)
+    uses.push_back({1, "that listens"});
+  return uses;
+}
+
+expected<std::vector<shared_statements>> declared_queues::build() const {
+  std::vector<shared_statements> all;
+  for (const auto& declared : queues_) {
+    auto built = check_unique(all, declared.queue).and_then([&] {
+      return build_statements((*pool_.to)->speaks(), declared.queue);
+    });
+    if (!built)
+      return tl::make_unexpected(built.error());
+    all.push_back(*built);
+  }
+  return all;
+}
+
+} // namespace inbox::actors

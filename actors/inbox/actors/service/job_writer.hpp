@@ -1,0 +1,69 @@
+#pragma once
+
+#include "inbox/actors/notify/announcer.hpp"
+#include "inbox/actors/service/part.hpp"
+#include "inbox/actors/sessions/connection_pool.hpp"
+#include "inbox/actors/shared_slot.hpp"
+#include "inbox/table/new_rows.hpp"
+
+namespace inbox::actors {
+
+/// The job that a message becomes in a table.
+new_row job_for_message(const outgoing& message);
+
+/// Inserts jobs, all or none, then announces them and wakes their queues. A
+/// write whose outcome is unknown is never repeated. Thread-safe.
+class job_writer {
+public:
+  /// Runs before the insert, in the same transaction. A failure cancels both.
+  using precondition = std::function<expected<void>(connection&)>;
+
+  job_writer(shared_database database,
+             std::shared_ptr<const connection_pool> pool,
+             const service_context& context)
+    : database_{std::move(database)},
+      pool_{std::move(pool)},
+      clock_{context.settings.clock},
+      added_{context.added} {}
+
+  /// From now on, new jobs are announced to other processes.
+  void announce_by(std::shared_ptr<announcer> sender) {
+    announcer_.store(std::move(sender));
+  }
+
+  time_point now() const { return clock_(); }
+  const dialect& sql() const noexcept { return database_->speaks(); }
+
+  /// Refuses a write that would wait for the handler that asks for it.
+  expected<void> may_write() const;
+
+  /// Writes on a connection of the pool, and waits.
+  /// @param target describes the rows; it has the name of the queue's table.
+  expected<std::vector<row_id>> write(const subscription& queue,
+                                      const table& target,
+                                      const new_rows& rows) const;
+
+  /// Writes on a connection that the caller has.
+  expected<std::vector<row_id>> write_on(connection& database,
+                                         const subscription& queue,
+                                         const new_rows& rows,
+                                         const precondition& first) const;
+
+  /// Announces jobs that became due in another way.
+  void announce(connection& database, const subscription& queue,
+                const announcer::groups& groups) const;
+
+private:
+  template <class Run>
+  expected<std::vector<row_id>>
+  insert(const subscription& queue, const table& target, const new_rows& rows,
+         const precondition& first, const Run& on_connection) const;
+
+  shared_database database_;
+  std::shared_ptr<const connection_pool> pool_;
+  clock_source clock_;
+  std::shared_ptr<const added_signal> added_;
+  shared_slot<announcer> announcer_;
+};
+
+} // namespace inbox::actors

@@ -1,0 +1,71 @@
+#pragma once
+
+#include <map>
+#include <mutex>
+
+#include "inbox/actors/service/end.hpp"
+#include "inbox/actors/service_settings.hpp"
+#include "inbox/actors/supervision.hpp"
+
+namespace inbox::actors {
+
+/// Wakes the queues whose jobs this process has just added. Thread-safe.
+class added_signal {
+public:
+  using listener = std::function<void(const added_rows&)>;
+
+  /// @param owner identifies the listener for `remove`.
+  void add(const void* owner, listener on_added) {
+    const std::lock_guard lock{mutex_};
+    listeners_[owner] = std::move(on_added);
+  }
+  void remove(const void* owner) {
+    const std::lock_guard lock{mutex_};
+    listeners_.erase(owner);
+  }
+  void notify(const added_rows& rows) const {
+    const std::lock_guard lock{mutex_};
+    for (const auto& [owner, on_added] : listeners_)
+      on_added(rows);
+  }
+
+private:
+  mutable std::mutex mutex_;
+  std::map<const void*, listener> listeners_;
+};
+
+/// What all parts of a service share.
+struct service_context {
+  caf::actor_system& system;
+  service_settings settings; ///< its log sink neither blocks nor throws
+  std::shared_ptr<service_end> end;
+  failure_sink on_death; ///< an actor died, which ends the service
+  std::shared_ptr<added_signal> added = std::make_shared<added_signal>();
+};
+
+/// Connections that a part may have open at once.
+struct connection_use {
+  std::uint32_t count = 0;
+  std::string purpose; ///< follows the count in a message: "of the pool"
+};
+
+/// One part of a service. Parts start in order, and drain and stop in reverse
+/// order, all on the thread that starts and stops the service. `drain` and
+/// `stop` are also called for a part that has not started.
+class service_part {
+public:
+  virtual ~service_part() = default;
+
+  /// Refuses what is declared wrongly. No I/O; may be called again.
+  virtual expected<void> check() { return {}; }
+  /// What counts towards `connection_limit`.
+  virtual std::vector<connection_use> connections() const { return {}; }
+  /// Called at most once.
+  virtual expected<void> start() = 0;
+  /// Begins no new work. Returns at once.
+  virtual void drain() {}
+  /// Handlers have ended or were abandoned: releases actors and connections.
+  virtual void stop() {}
+};
+
+} // namespace inbox::actors

@@ -1,0 +1,68 @@
+#pragma once
+
+#include "inbox/actors/service/declared_queues.hpp"
+#include "inbox/actors/service/job_writer.hpp"
+#include "inbox/actors/service/queue_wakeups.hpp"
+#include "inbox/actors/service_snapshot.hpp"
+
+namespace inbox::actors {
+
+/// The part of a service that serves the queues of one database, with their
+/// connection pool. A service has one, and one more for each outbox relay.
+class queue_set final : public service_part {
+public:
+  queue_set(service_context context, inbox::pool source);
+
+  declared_queues& declared() noexcept { return declared_; }
+  const declared_queues& declared() const noexcept { return declared_; }
+  const connection_pool& pool() const noexcept { return *pool_; }
+  std::shared_ptr<const job_writer> writer() const { return writer_; }
+  /// Sets where the messages go that handlers publish.
+  void publish_to(publisher target) { publisher_ = std::move(target); }
+
+  expected<void> check() override { return declared_.check(); }
+  std::vector<connection_use> connections() const override {
+    return declared_.connections();
+  }
+  /// Opens the pool and checks the tables. After a failure nothing is open, and
+  /// it may be called again.
+  expected<void> connect();
+  /// @pre `connect` succeeded.
+  expected<void> start() override;
+  void stop() override;
+
+  // Thread-safe.
+
+  /// @param queue every queue when it is empty.
+  void wake(std::string_view queue) const;
+  /// Returns once the queues obey what their control tables say now.
+  void refresh_controls() const { wakeups_.refresh_controls(); }
+  service_snapshot snapshot() const;
+
+private:
+  const database& source() const { return **declared_.source().to; }
+  expected<void> examine_when_reachable();
+  expected<void> examine(connection& database, const dialect& assumed);
+  expected<void> open_limits();
+  void log_notes() const;
+  queue_settings settings_for(std::size_t queue) const;
+  expected<void> begin_claiming(expected<void> ready);
+
+  service_context context_;
+  declared_queues declared_;
+  std::shared_ptr<connection_pool> pool_ = std::make_shared<connection_pool>();
+  std::shared_ptr<job_writer> writer_;
+  std::optional<publisher> publisher_;
+  std::vector<shared_statements> statements_;       ///< by queue
+  std::vector<std::shared_ptr<key_limits>> limits_; ///< by queue; may be null
+  std::vector<std::string> notes_; ///< warnings about the tables
+  shared_session shared_commits_;  ///< null where the database has none
+  queue_wakeups wakeups_;
+
+  mutable std::mutex mutex_; ///< guards the members below
+  std::vector<std::unique_ptr<queue_runtime>> running_;
+  std::vector<queue_snapshot> final_metrics_; ///< from the stop on
+  duration clock_skew_{};
+};
+
+} // namespace inbox::actors

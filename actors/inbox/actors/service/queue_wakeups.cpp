@@ -1,0 +1,143 @@
+#include "inbox/actors/service/queue_wakeups.hpp"
+
+namespace inbox::actors {
+
+namespace {
+
+bool serves(const subscription& queue, const added_rows& rows) {
+  return queue.description.name() == rows.to
+         && (!queue.description.has(column_role::group)
+             || rows.groups.contains("")
+             || rows.groups.contains(queue.group()));
+}
+
+} // namespace
+
+expected<void>
+queue_wakeups::prepare(const std::vector<shared_statements>& statements) {
+  channels_ = {};
+  if (!pool_.listen_notify || statements.empty())
+    return {};
+  for (const auto& queue : statements) {
+    auto channel = (*pool_.to)->speaks().channel(queue->description());
+    if (!channel)
+      return tl::make_unexpected(
+        std::move(channel.error()).in_subscription(queue->of().name));
+    const bool has_groups = queue->description().has(column_role::group);
+    channels_.add(std::move(*channel), has_groups
+                                         ? std::optional{queue->of().group()}
+                                         : std::nullopt);
+  }
+  announcer_ = std::make_shared<announcer>(
+    *pool_.to, context_.settings.announce_interval, context_.settings.log);
+  return {};
+}
+
+expected<void> queue_wakeups::attach(const queues& running,
+                                     const session_pool& connections) {
+  wake_on_added_jobs(running);
+  start_control(running, connections);
+  return subscribe_to_broker(running);
+}
+
+void queue_wakeups::wake_on_added_jobs(const queues& running) {
+  std::vector<std::pair<shared_statements, waker>> wakers;
+  for (const auto& queue : running)
+    wakers.emplace_back(queue->statements(), queue->notified());
+  context_.added->add(this, [wakers](const added_rows& rows) {
+    for (const auto& [statements, wake] : wakers)
+      if (serves(statements->of(), rows))
+        wake(duration::zero());
+  });
+}
+
+void queue_wakeups::start_control(const queues& running,
+                                  const session_pool& connections) {
+  const auto& service = context_.settings;
+  control_settings settings{*pool_.to,     {},
+                            connections,   service.control_interval,
+                            service.clock, service.log};
+  for (const auto& queue : running)
+    settings.queues.push_back(queue->controlled());
+  auto control = spawn_control(context_.system, std::move(settings));
+  monitor_actor(control.actor, "control", context_.on_death);
+  control_.reset(std::move(control.actor));
+  control_posts_ = std::move(control.posts);
+  if (!control_posts_.empty())
+    refresh_controls();
+}
+
+/// A read that fails changes nothing, and the next poll tries again.
+void queue_wakeups::refresh_controls() const {
+  pending_reply<void> pending;
+  control_.send(read_controls{pending.make_reply()});
+  (void)pending.wait(30s);
+}
+
+expected<void> queue_wakeups::subscribe_to_broker(const queues& running) {
+  const auto& broker = **pool_.to;
+  if (!broker.messages())
+    return {};
+  std::vector<shared_statements> statements;
+  for (const auto& queue : running)
+    statements.push_back(queue->statements());
+  return broker
+    .subscribe(statements,
+               [added = context_.added,
+                table = broker.messages()->name()](const std::string& name) {
+                 added->notify({table, {name}});
+               })
+    .map(
+      [this](std::shared_ptr<void> made) { subscription_ = std::move(made); });
+}
+
+/// A shared poll only pays where one round trip replaces two. So it takes the
+/// queues that poll no more often than the control actor, or none.
+void queue_wakeups::start_polling(const queues& running) {
+  if (announcer_)
+    return listen(running);
+  auto posts = control_posts_;
+  for (const auto& queue : running)
+    if (auto jobs = queue->awaited();
+        jobs && jobs->interval >= context_.settings.control_interval)
+      posts.push_back(std::move(*jobs));
+  if (!control_posts_.empty() && posts.size() > control_posts_.size())
+    control_.send(share_polls{std::move(posts)});
+}
+
+void queue_wakeups::listen(const queues& running) {
+  listener_settings settings;
+  settings.database = *pool_.to;
+  settings.channels = channels_;
+  settings.clock = context_.settings.clock;
+  settings.own = announcer_->own();
+  settings.log = context_.settings.log;
+  settings.on_death = context_.on_death;
+  settings.posts = control_posts_;
+  for (const auto& queue : running) {
+    settings.queues.push_back(queue->notified());
+    if (auto jobs = queue->awaited())
+      settings.posts.push_back(std::move(*jobs));
+  }
+  const std::lock_guard lock{mutex_};
+  listener_ = std::make_unique<listener>(context_.system, std::move(settings));
+}
+
+bool queue_wakeups::is_listening() const {
+  const std::lock_guard lock{mutex_};
+  return listener_ && listener_->is_connected();
+}
+
+void queue_wakeups::stop() {
+  subscription_ = nullptr;
+  context_.added->remove(this);
+  stop_actor(control_.get());
+  control_.reset();
+  control_posts_.clear();
+  // Destroyed after the lock is released: it waits for its connection to close.
+  std::unique_ptr<listener> stopped;
+  const std::lock_guard lock{mutex_};
+  std::swap(stopped, listener_);
+}
+
+} // namespace inbox::actors

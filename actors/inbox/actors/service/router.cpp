@@ -1,0 +1,127 @@
+#include "inbox/actors/service/router.hpp"
+
+#include "inbox/actors/outbox.hpp"
+#include "inbox/actors/outbox/send_by.hpp"
+#include "inbox/delivery/argument.hpp"
+#include "inbox/delivery/tracer.hpp"
+
+namespace inbox::actors {
+
+namespace {
+
+tl::unexpected<failure> no_route(std::string_view name) {
+  return refuse(errc::no_route, "no route leads the name \"" + std::string{name}
+                                  + "\" into a table; tell it by "
+                                    "service::route before it is needed");
+}
+
+} // namespace
+
+/// The innermost publisher, which messages that are being sent keep alive.
+class router::destinations {
+public:
+  struct destination {
+    std::optional<subscription> queue;
+    publisher::function send;
+  };
+
+  expected<void> send(const outgoing& message) const {
+    const auto* target = by_name.find(message.name);
+    if (!target)
+      return broker ? broker->send(message) : no_route(message.name);
+    return target->queue ? insert(*target->queue, message)
+                         : send_by(target->send, message);
+  }
+
+  routes<destination> by_name;
+  shared_database source;
+  const database* broker = nullptr; ///< the source, where that is one
+  std::shared_ptr<const job_writer> writer;
+
+private:
+  /// The message's name becomes the job's group, where the table has groups.
+  expected<void> insert(const subscription& queue,
+                        const outgoing& message) const {
+    const auto& target = queue.description;
+    auto job = job_for_message(message);
+    if (target.has(column_role::group))
+      job.group = message.name;
+    if (!target.has(column_role::headers))
+      job.headers.erase(std::string{outbox_id_header});
+    if (const auto* reply = inbox::detail::reply_scope::within(source.get()))
+      return reply->insert(queue, job, writer->now());
+    return writer
+      ->write(queue, target, rows_of(queue, {&job, 1}, writer->now()))
+      .map([](const auto&) {});
+  }
+};
+
+router::router(shared_database database,
+               std::shared_ptr<const job_writer> writer)
+  : destinations_{std::make_shared<destinations>()},
+    publisher_{[active = active_](const outgoing& message) -> expected<void> {
+      if (const auto send = active->load())
+        return (*send)(message);
+      return refuse(errc::closed, "the service is not running");
+    }} {
+  if (database && database->messages())
+    destinations_->broker = database.get();
+  destinations_->source = std::move(database);
+  destinations_->writer = std::move(writer);
+}
+
+void router::add_route(std::string name, expected<table> target) {
+  if (target) {
+    subscription queue{name, std::move(*target), {}};
+    destinations_->by_name.add(std::move(name), {std::move(queue), {}});
+  } else if (!invalid_) {
+    invalid_ = std::move(target.error());
+  }
+}
+
+void router::add_route(std::string name, publisher::function send) {
+  destinations_->by_name.add(std::move(name), {std::nullopt, std::move(send)});
+}
+
+const database* router::broker() const noexcept {
+  return destinations_->broker;
+}
+
+bool router::has_route(std::string_view name) const {
+  return destinations_->by_name.find(name) != nullptr;
+}
+
+const table* router::table_for(std::string_view name) const {
+  const auto* target = destinations_->by_name.find(name);
+  return target && target->queue ? &target->queue->description : nullptr;
+}
+
+expected<subscription> router::queue_for(std::string name,
+                                         subscription_settings settings) const {
+  if (name.ends_with('*'))
+    return refuse(errc::no_route, "\"" + name
+                                    + "\" stands for many names, and a queue "
+                                      "is served by one");
+  const auto* target = broker() && !has_route(name) ? broker()->messages()
+                                                    : table_for(name);
+  if (!target)
+    return no_route(name);
+  return subscription{std::move(name), *target, std::move(settings)};
+}
+
+expected<void> router::check() {
+  if (invalid_)
+    return tl::make_unexpected(*invalid_);
+  return {};
+}
+
+expected<void> router::start() {
+  publisher innermost{[target = destinations_](const outgoing& message) {
+    return target->send(message);
+  }};
+  active_->store(std::make_shared<const publisher>(
+    traced(wrap(layers_, std::move(innermost)))));
+  return {};
+}
+
+} // namespace inbox::actors
