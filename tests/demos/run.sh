@@ -201,3 +201,11 @@ until_answer "SELECT value > '2026-01-03', (SELECT count(*) FROM mail_jobs) FROM
 drain
 [ "$(grep -c 'a report for the board' "$folder/output")" = 1 ] || fail "no single report"
 echo "15_schedules: passed"
+
+fresh
+ask "INSERT INTO mail_jobs (queue, body) VALUES ('mails', '')"
+# Its input ends, as by Enter, once both jobs are gone.
+until_answer "SELECT max(seq), (SELECT count(*) FROM mail_jobs) FROM sqlite_sequence" "2|0" \
+  | "$programs/17_typed_actor" "$db" >"$folder/output" 2>&1 || fail "exit $?"
+[ "$(grep '^sent: ' "$folder/output")" = 'sent: Hello, Ada' ] || fail "other mails were sent"
+echo "17_typed_actor: passed"

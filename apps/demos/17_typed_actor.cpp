@@ -1,0 +1,73 @@
+// A typed actor as the handler, in a service that is an actor of its host.
+//
+//   17_typed_actor shop.db      the tables are in 01_first_queue.sql
+
+#include <iostream>
+
+#include <caf/scoped_actor.hpp>
+
+#include "inbox/actors/actor_handler.hpp"
+#include "inbox/actors/spawn_service.hpp"
+#include "inbox/inbox.hpp"
+#include "inbox/sqlite/pool.hpp"
+
+struct mail_job { std::int64_t id; std::string queue, body; };
+
+consteval auto inbox_table(std::type_identity<mail_job>) {
+  using namespace inbox::role;
+  return inbox::describe<mail_job, "mail_jobs">(
+    id<&mail_job::id>(generated), group<&mail_job::queue>(),
+    payload<&mail_job::body>(), retry_after<"due">(generated),
+    attempt<"attempt">(generated), locked_until<"locked_until">(generated));
+}
+
+// [actor]
+inbox::stoppable_handler_actor::behavior_type postman() {
+  return {
+    [](const inbox::message& mail) -> caf::result<inbox::outcome> {
+      if (mail.payload.empty())
+        return make_error(caf::sec::invalid_argument);
+      std::cout << "sent: " << mail.payload << std::endl;
+      return inbox::ack();
+    },
+    [](const inbox::stop_request& request) {
+      std::cout << "asked to stop job " << request.id << std::endl;
+    },
+  };
+}
+// [actor]
+
+int main(int, char** argv) {
+  // [host]
+  caf::actor_system_config config;
+  inbox::configure(config); // before the system exists
+  caf::actor_system host{config};
+
+  inbox::subscription_settings settings{.workers = 4};
+  settings.on_error = {
+    inbox::on_actor_error(caf::sec::invalid_argument, inbox::drop_it)};
+  inbox::service service{inbox::sqlite::pool(argv[1])};
+  service.route<mail_job>("mails").serve("mails", host.spawn(postman), settings);
+
+  const auto mails = inbox::spawn_service(host, std::move(service));
+  if (!mails) {
+    std::cerr << mails.error() << '\n';
+    return 1;
+  }
+  // [host]
+  // [publish]
+  const caf::scoped_actor self{host};
+  inbox::actors::ask(self.ptr(), *mails, std::chrono::seconds{30},
+                     inbox::publish_message{{"mails", "Hello, Ada"}})
+    .receive(
+      [](const inbox::publish_result& result) {
+        if (!result.sent)
+          std::cerr << result.sent.error() << '\n';
+      },
+      [](const caf::error&) { std::cerr << "the service has ended\n"; });
+  // [publish]
+  std::cout << "press Enter to stop" << std::endl;
+  std::cin.get();
+  inbox::actors::tell_anonymously(*mails, inbox::drain_service{});
+  self->wait_for(*mails);
+}
