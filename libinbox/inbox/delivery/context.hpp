@@ -52,7 +52,7 @@ public:
   ///        does.
   context(const delivery& d, std::shared_ptr<const stop_signal> signal,
           lent_client* client = nullptr)
-    : delivery_{d}, signal_{std::move(signal)}, client_{client} {}
+    : delivery_(d), signal_{std::move(signal)}, client_{client} {}
 
   /// Deliveries of this row so far, this one included; 1 where none is counted.
   std::uint64_t attempt() const noexcept;

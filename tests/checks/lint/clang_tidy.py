@@ -83,7 +83,8 @@ def run_clang_tidy(project, batch, folder):
     output = GUTTER.sub("  |", output)  # its line numbers are the batch's
     diagnostics = [text for text in FINDING.split(output) if text.strip()]
     if result.returncode not in (0, 1) or result.returncode and not diagnostics:
-        return [f"{CLANG_TIDY} failed on {batch[0].file}:\n{result.stderr}"]
+        report = re.sub(r"(?m)^( *#\d+ 0x|0\.\t).*\n", "", result.stderr)
+        return [f"{CLANG_TIDY} failed on {batch[0].file}:\n{report}"]
     return diagnostics
 
 
