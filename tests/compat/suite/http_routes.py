@@ -52,6 +52,7 @@ def observe_monitor(system):
     with system.start("serve", "--monitor", f"127.0.0.1:{port}", "mails",
                       "reports"):
         wait_for(port, "/health/ready", "status 200")
+        # The monitor first counts rows 30 seconds after the first request.
         wait_for(port, "/metrics", "inbox_table_rows label state=ready")
         for path in ("/metrics", "/health/live", "/health/ready"):
             yield f"GET {path}", request(port, "GET", path)

@@ -40,7 +40,7 @@ def background(command, **options):
 
 
 def wait_until(what, condition):
-    deadline = time.monotonic() + 60
+    deadline = time.monotonic() + 120
     while not condition():
         if time.monotonic() > deadline:
             raise Failure(f"timed out waiting for {what}")
