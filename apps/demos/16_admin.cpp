@@ -43,8 +43,10 @@ int main(int argc, char** argv) {
   if (argc != 2)
     return fail({inbox::errc::invalid_setting, "usage: 16_admin DATABASE"});
   // [admin]
-  const inbox::subscription mails{"mails", *inbox::to_table<mail_job>(),
-                                  {.max_attempts = 5, .dead_letter = "dead"}};
+  const inbox::subscription mails{
+    .name = "mails",
+    .description = *inbox::to_table<mail_job>(),
+    .settings = {.max_attempts = 5, .dead_letter = "dead"}};
   inbox::admin admin{inbox::sqlite::pool(argv[1]), {.queues = {mails}}};
 
   const auto stats = admin.stats(mails);

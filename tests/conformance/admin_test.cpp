@@ -92,9 +92,10 @@ CONFORMANCE("admin", "its pages hold each job once, also when jobs go") {
   }
   admin api{s.make_pool()};
   for (const std::uint32_t limit : {1, 3, 7}) {
-    CAF_CHECK_EQUAL(list_all(api, queue, {.limit = limit}), waiting);
-    CAF_CHECK_EQUAL(list_all(api, queue, {ready, limit}), waiting);
-    CAF_CHECK_EQUAL(list_all(api, queue, {dead, limit}), gone);
+    CAF_CHECK(list_all(api, queue, {.limit = limit}) == waiting);
+    CAF_CHECK(list_all(api, queue, {.state = ready, .limit = limit})
+              == waiting);
+    CAF_CHECK(list_all(api, queue, {.state = dead, .limit = limit}) == gone);
   }
   const auto page = unbox(api.list(queue, {.limit = 3}));
   s.db().run("DELETE FROM jobs WHERE id <= " + std::to_string(waiting[2]));
@@ -125,7 +126,7 @@ CONFORMANCE("admin", "it refuses bad input and changes nothing") {
   check_refused(refusal(api.stats(s.queue({.workers = 0}))),
                 errc::invalid_setting);
   CAF_CHECK_EQUAL(s.rows().at(0).group.value(), "dead");
-  admin nowhere{pool{refuse(errc::unknown_database, "no such database")}};
+  admin nowhere{pool{.to = refuse(errc::unknown_database, "no such database")}};
   check_refused(refusal(nowhere.stats(queue)), errc::unknown_database);
   check_refused(refusal(nowhere.ddl(queue)), errc::unknown_database);
 }
@@ -238,6 +239,20 @@ CONFORMANCE("admin", "its doctor reports why a queue is stalled") {
   CAF_CHECK_NOT_EQUAL(text_of(found, "statements"), "none");
   unbox(api.pause(queue, "ada"));
   CAF_CHECK(text_of(unbox(api.doctor(queue)), "paused").ends_with("by ada"));
+}
+
+CONFORMANCE("admin", "an exception in a callback is an error and adds no job") {
+  stand s{where};
+  const auto queue = s.queue();
+  admin api{s.make_pool()};
+  const auto put = [&](std::size_t at, row_values& to) {
+    if (at == 1500) // after the first insert
+      throw std::runtime_error{"no more"};
+    return put_values(queue, {.payload = "x"}, host_now(), to);
+  };
+  check_refused(refusal(api.enqueue(queue, {.count = 2000, .at = put})),
+                errc::handler_failed, {"no more"});
+  CAF_CHECK_EQUAL(unbox(api.stats(queue)).count(ready), 0u);
 }
 
 CAF_TEST(admin reconnects after the server closed its connection) {

@@ -26,6 +26,19 @@ expected<void> admin::connect() {
     [&](const server_facts&) { owned_ = std::move(fresh); });
 }
 
+failure callback_failure() {
+  std::string text = "a callback threw an exception";
+  try {
+    throw;
+  } catch (const std::exception& thrown) {
+    text.append(": ").append(thrown.what());
+  } catch (...) {
+    text.append(" of an unknown type");
+  }
+  return failure{errc::handler_failed, text}.caused_by(
+    std::current_exception());
+}
+
 namespace detail {
 
 expected<shared_rows> admin_call::read(const statement& what,
@@ -72,9 +85,9 @@ void admin_call::wake(const subscription& target,
     groups = {described.has(column_role::group) ? target.group() : ""};
   const auto sent = announce(link, sql, described, groups);
   if (!sent && settings.log)
-    settings.log({log_level::warning,
-                  "the rows were not announced; the poll finds them",
-                  {{"error", sent.error().to_string()}}});
+    settings.log({.level = log_level::warning,
+                  .text = "the rows were not announced; the poll finds them",
+                  .fields = {{"error", sent.error().to_string()}}});
 }
 
 } // namespace detail

@@ -5,6 +5,7 @@
 #include "inbox/admin/admin.hpp"
 #include "inbox/admin/ids.hpp"
 #include "inbox/statements/admin_query.hpp"
+#include "inbox/statements/insertion.hpp"
 
 namespace inbox {
 
@@ -42,20 +43,29 @@ inline value to_time_value(const value_view& cell) {
   return time ? value{*time} : value::copy_of(cell);
 }
 
+/// The error for the exception that is being handled.
+failure callback_failure();
+
 /// Validates the queue, connects, and names the queue in errors of `work`.
 template <class Work>
 std::invoke_result_t<Work, const detail::admin_call&>
 admin::run(const subscription& queue, Work work) {
+  using result = std::invoke_result_t<Work, const detail::admin_call&>;
   // A description of one row lacks columns that the settings refer to.
   const auto valid = queue.description.only_row() ? expected<void>{}
                                                   : check(queue);
-  return valid.and_then([this] { return connect(); }).and_then([&] {
-    const detail::admin_call call{borrowed_ ? *borrowed_ : *owned_,
-                                  (*pool_.to)->speaks(), queue, pool_,
-                                  settings_};
-    return work(call).map_error([&](failure error) -> failure {
-      return std::move(error).in_subscription(queue.name);
-    });
+  return valid.and_then([this] { return connect(); }).and_then([&]() -> result {
+    const detail::admin_call call{.link = borrowed_ ? *borrowed_ : *owned_,
+                                  .sql = (*pool_.to)->speaks(),
+                                  .queue = queue,
+                                  .database = pool_,
+                                  .settings = settings_};
+    try {
+      return work(call).map_error(naming(queue));
+    } catch (...) { // from a callback of the user
+      call.link.roll_back();
+      return result{tl::unexpect, naming(queue)(callback_failure())};
+    }
   });
 }
 

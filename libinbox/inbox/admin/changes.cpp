@@ -86,8 +86,9 @@ expected<change_result> admin::redrive(const subscription& queue,
       return tl::make_unexpected(own.error());
   const auto to = with_group(queue, which.to);
   return run(queue, [&](const admin_call& call) {
-    return change_jobs(call, {queue, mending::rows::dead, &to}, which.ids,
-                       options);
+    return change_jobs(call,
+                       {.of = queue, .which = mending::rows::dead, .to = &to},
+                       which.ids, options);
   });
 }
 
@@ -95,7 +96,8 @@ expected<change_result> admin::release(const subscription& queue,
                                        const std::vector<value>& ids,
                                        const change_options& options) {
   return run(queue, [&](const admin_call& call) {
-    return change_jobs(call, {queue, mending::rows::in_work}, ids, options);
+    return change_jobs(call, {.of = queue, .which = mending::rows::in_work},
+                       ids, options);
   });
 }
 
@@ -106,7 +108,8 @@ expected<change_result> admin::move(const subscription& from,
   const auto source = with_group(from, which.group);
   auto done = run(from, [&](const admin_call& call) {
     return rows_to_move(from, which).and_then([&](mending::rows rows) {
-      return change_jobs(call, {source, rows, &to}, which.ids, options);
+      return change_jobs(call, {.of = source, .which = rows, .to = &to},
+                         which.ids, options);
     });
   });
   // On SQLite the connection now holds the file's advisory locks, which would
@@ -124,7 +127,7 @@ expected<change_result> admin::prune(const subscription& queue,
       return tl::make_unexpected(own.error());
   const auto rows = which.dead ? mending::rows::dead : mending::rows::finished;
   return run(queue, [&](const admin_call& call) {
-    return change_jobs(call, {queue, rows}, {}, options,
+    return change_jobs(call, {.of = queue, .which = rows}, {}, options,
                        host_now() - which.older_than);
   });
 }

@@ -12,7 +12,9 @@ namespace {
 using level = finding::level;
 
 findings check_server(const server_facts& facts) {
-  findings all{{"server", level::fine, facts.product + " " + facts.version}};
+  findings all{{.check = "server",
+                .how = level::fine,
+                .text = facts.product + " " + facts.version}};
   for (const auto& note : facts.notes)
     all.push_back({"server", level::advice, note});
   return all;
@@ -23,16 +25,19 @@ finding check_statements(connection& on, const dialect& speaks,
                          const subscription& queue) {
   const auto refused = [](const failure& why) {
     const auto name = why.statement().substr(0, why.statement().find(' '));
-    return finding{"statements", level::fault,
-                   std::string{name} + ": " + why.message(),
-                   "make the description and the table agree"};
+    return finding{.check = "statements",
+                   .how = level::fault,
+                   .text = std::string{name} + ": " + why.message(),
+                   .fix = "make the description and the table agree"};
   };
   const auto set = speaks.build(queue);
   if (!set)
     return refused(set.error());
   if (const auto served = on.prepare(*set); !served)
     return refused(served.error());
-  return {"statements", level::fine, "the database takes each of them"};
+  return {.check = "statements",
+          .how = level::fine,
+          .text = "the database takes each of them"};
 }
 
 } // namespace
@@ -44,20 +49,27 @@ finding check_clock(const subscription& of, duration skew) {
                     + " the database's";
   const std::string fix = "synchronise both by NTP";
   if (of.description.kind() == form::lease && apart * 3 > of.settings.lease)
-    return {"clock", level::fault,
-            text + ", more than a third of the lease of "
-              + in_words(of.settings.lease) + ", and a service does not start",
-            fix};
+    return {.check = "clock",
+            .how = level::fault,
+            .text = text + ", more than a third of the lease of "
+                    + in_words(of.settings.lease)
+                    + ", and a service does not start",
+            .fix = fix};
   if (apart > 1s)
-    return {"clock", level::advice,
-            text + ": rows become due that much too early or too late", fix};
-  return {"clock", level::fine, "host and database agree within a second"};
+    return {.check = "clock",
+            .how = level::advice,
+            .text = text + ": rows become due that much too early or too late",
+            .fix = fix};
+  return {.check = "clock",
+          .how = level::fine,
+          .text = "host and database agree within a second"};
 }
 
 finding not_told(std::string check, const failure& why) {
-  return {std::move(check), level::fault,
-          "the database does not tell: " + why.message(),
-          "let the user read its catalogue, and look again"};
+  return {.check = std::move(check),
+          .how = level::fault,
+          .text = "the database does not tell: " + why.message(),
+          .fix = "let the user read its catalogue, and look again"};
 }
 
 expected<findings> run_diagnosis(const database& where,

@@ -94,11 +94,14 @@ bool is_known_group(const admin_call& call,
 /// Finds jobs that wait for ever, for example in a misspelt group.
 void find_unknown_groups(const admin_call& call, findings& into) {
   auto cursor = call.queue;
-  const admin_call scan{call.link, call.sql, cursor, call.database,
-                        call.settings};
+  const admin_call scan{.link = call.link,
+                        .sql = call.sql,
+                        .queue = cursor,
+                        .database = call.database,
+                        .settings = call.settings};
   std::vector<std::string> unknown;
   for (cursor.settings.group = ""; unknown.size() <= most_shown;) {
-    const auto next = scan.read({admin_query::kind::next_group});
+    const auto next = scan.read({.what = admin_query::kind::next_group});
     if (!next || (*next)->size() == 0)
       break;
     cursor.settings.group = (*next)->at(0, 0).as_octets().value_or("");
@@ -119,7 +122,7 @@ void find_unknown_groups(const admin_call& call, findings& into) {
 
 /// Finds records that wait for ever, for example under a misspelt name.
 void find_unknown_names(const admin_call& call, findings& into) {
-  const auto rows = call.read({admin_query::kind::count_record_names});
+  const auto rows = call.read({.what = admin_query::kind::count_record_names});
   std::uint64_t count = 0;
   std::vector<std::string> unknown;
   for (std::size_t at = 0; rows && at < (*rows)->size(); ++at) {
@@ -155,11 +158,12 @@ std::optional<finding> find_table_lock(const admin_call& call,
       || (read.error().code() != errc::busy
           && read.error().code() != errc::timed_out))
     return std::nullopt;
-  return finding{"locked", finding::level::fault,
-                 "somebody keeps " + name.qualified()
-                   + " locked, as a migration does; no row is claimed or "
-                     "settled meanwhile",
-                 "let that session finish, or end it; then ask again"};
+  return finding{.check = "locked",
+                 .how = finding::level::fault,
+                 .text = "somebody keeps " + name.qualified()
+                         + " locked, as a migration does; no row is claimed or "
+                           "settled meanwhile",
+                 .fix = "let that session finish, or end it; then ask again"};
 }
 
 expected<void> add_diagnosis(const admin_call& call, findings& into) {

@@ -37,10 +37,14 @@ queue_stats stats_in(const row_set& rows) {
 }
 
 job_summary job_in(const row& r) {
-  return {value::copy_of(r.at(0)), value::copy_of(r.at(1)),
-          state_in(r.at(2)),       value::copy_of(r.at(3)),
-          to_time_value(r.at(4)),  to_time_value(r.at(5)),
-          to_time_value(r.at(6)),  value::copy_of(r.at(7))};
+  return {.id = value::copy_of(r.at(0)),
+          .group = value::copy_of(r.at(1)),
+          .state = state_in(r.at(2)),
+          .attempt = value::copy_of(r.at(3)),
+          .retry_after = to_time_value(r.at(4)),
+          .locked_until = to_time_value(r.at(5)),
+          .processed_at = to_time_value(r.at(6)),
+          .last_error = value::copy_of(r.at(7))};
 }
 
 /// Unset if the table cannot have jobs in that state.
@@ -65,9 +69,11 @@ expected<shared_rows> read_jobs(const admin_call& call,
                   "only lists in id order have pages; set order to "
                   "job_order::id, or leave after unset");
   if (options.order != job_order::preview)
-    return call.read_page(
-      {admin_query::kind::list_jobs, options.state, options.limit, by_id},
-      options.after);
+    return call.read_page({.what = admin_query::kind::list_jobs,
+                           .state = options.state,
+                           .limit = options.limit,
+                           .by_id = by_id},
+                          options.after);
   const auto preview = preview_of(statements,
                                   options.state.value_or(job_state::ready));
   return preview ? call.read(*preview) : std::make_shared<const row_set>();
@@ -106,8 +112,9 @@ expected<std::optional<row>> find_job(const admin_call& call,
 expected<queue_stats> admin::stats(const subscription& queue) {
   return run(queue, [&](const admin_call& call) -> expected<queue_stats> {
     const auto statements = call.sql.look(queue);
-    const auto rows = statements.and_then(
-      [&](const auto&) { return call.read({admin_query::kind::count_jobs}); });
+    const auto rows = statements.and_then([&](const auto&) {
+      return call.read({.what = admin_query::kind::count_jobs});
+    });
     if (!rows)
       return tl::make_unexpected(rows.error());
     auto stats = stats_in(**rows);
@@ -148,7 +155,7 @@ expected<std::optional<row>> admin::show(const subscription& queue,
 
 expected<bool> admin::has_work(const subscription& queue) {
   return run(queue, [](const admin_call& call) {
-    return call.read({admin_query::kind::find_work})
+    return call.read({.what = admin_query::kind::find_work})
       .map([](const shared_rows& rows) { return rows->size() > 0; });
   });
 }

@@ -12,14 +12,18 @@ record_summary record_in(const row& r) {
   const auto at = [&r](std::size_t column) {
     return column < r.size() ? value::copy_of(r.at(column)) : value{};
   };
-  return {
-    at(0), to_time_value(r.at(1)), to_time_value(r.at(2)), at(3), at(4), at(5),
-    at(6)};
+  return {.id = at(0),
+          .created_at = to_time_value(r.at(1)),
+          .processed_at = to_time_value(r.at(2)),
+          .attempt = at(3),
+          .last_error = at(4),
+          .headers = at(5),
+          .payload = at(6)};
 }
 
 expected<std::optional<record_summary>>
 read_record(const admin_call& call, admin_query::kind what, const value& id) {
-  return call.read({what}, id).map([](const shared_rows& rows) {
+  return call.read({.what = what}, id).map([](const shared_rows& rows) {
     return rows->size() == 0 ? std::nullopt
                              : std::optional{record_in({rows, 0})};
   });
@@ -60,7 +64,7 @@ expected<change_result> change_records(const admin_call& call,
 
 expected<record_counts> admin::record_stats(const subscription& outbox) {
   return run(outbox, [](const admin_call& call) {
-    return call.read({admin_query::kind::count_records})
+    return call.read({.what = admin_query::kind::count_records})
       .map([](const shared_rows& rows) {
         return record_counts::read(*rows, host_now());
       });
@@ -70,7 +74,7 @@ expected<record_counts> admin::record_stats(const subscription& outbox) {
 expected<std::uint64_t>
 admin::count_failed_records(const subscription& outbox) {
   return run(outbox, [](const admin_call& call) {
-    return call.read({admin_query::kind::count_failed_records})
+    return call.read({.what = admin_query::kind::count_failed_records})
       .map([](const shared_rows& rows) { return to_count(rows->at(0, 0)); });
   });
 }
@@ -79,7 +83,9 @@ expected<record_page> admin::list_records(const subscription& outbox,
                                           const record_list_options& options) {
   if (options.limit == 0)
     return refuse(errc::invalid_setting, "limit is 0; set it to 1 or more");
-  admin_query query{admin_query::kind::list_records, {}, options.limit};
+  admin_query query{.what = admin_query::kind::list_records,
+                    .state = {},
+                    .limit = options.limit};
   if (!options.with_processed)
     query.state = job_state::ready;
   return run(outbox, [&](const admin_call& call) {
@@ -117,7 +123,9 @@ expected<change_result> admin::drop_records(const subscription& outbox,
 expected<change_result> admin::resend_records(const subscription& outbox,
                                               const std::vector<value>& ids) {
   return run(outbox, [&](const admin_call& call) {
-    auto done = call.sql.administer(outbox, {admin_query::kind::resend_record})
+    auto done = call.sql
+                  .administer(outbox,
+                              {.what = admin_query::kind::resend_record})
                   .and_then([&](const statement& reset) {
                     const std::vector all(reset.text.empty() ? 0 : 1, reset);
                     return change_records(call, ids, all, false);
