@@ -112,4 +112,17 @@ duration wait_for_handler(duration resend_after,
     attempt.value_or(1));
 }
 
+expected<void> check_relay(const subscription& of, const outbox_settings& how) {
+  if (how.when == processed::when_sent
+      || of.description.has(column_role::retry_after))
+    return {};
+  return tl::make_unexpected(
+    failure{errc::declaration,
+            "a relay has to know when it sent what nobody has processed yet; "
+            "give the records a retry_after column, or let them be processed "
+            "when they are sent"}
+      .in_subscription(of.name)
+      .on_table(of.description.name().qualified()));
+}
+
 } // namespace inbox::actors

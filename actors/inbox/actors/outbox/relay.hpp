@@ -11,6 +11,9 @@ batch_handler relay_by(publisher to, const outbox_settings& how);
 /// How a name's records are served to it.
 subscription_settings relayed(const outbox_settings& how);
 
+/// Whether the table can keep what the relay needs.
+expected<void> check_relay(const subscription& of, const outbox_settings& how);
+
 /// How long a message has until it is sent again, longer each time, where the
 /// table counts.
 duration wait_for_handler(duration resend_after,

@@ -10,6 +10,7 @@ namespace inbox::actors {
 /// handlers back when it ends.
 class signal_watch {
 public:
+  /// Installs the signal handlers.
   explicit signal_watch(std::function<void(int count)> on_signal);
   ~signal_watch();
   signal_watch(const signal_watch&) = delete;
