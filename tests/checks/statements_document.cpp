@@ -28,6 +28,9 @@ What is odd, and why:
 * **A claim's locking select is an array.** Postgres evaluates it once whatever
   the plan, so that a claim of n never takes more than n rows. Rows are found
   again by `ctid`, which needs no second search of an index.
+* **A lease claim checks `tableoid`.** A `ctid` is unique in one table only. On a
+  row of a partition or a child table the claim fails, and the connection
+  switches to one that matches `(tableoid, ctid)`. That one is not shown here.
 * **A claim with due times has two parts.** A NULL due time is due, and comes
   first. `retry_after IS NULL OR retry_after <= now` bounds no index, so that
   each poll would read every delayed row. Both parts walk the advised index,

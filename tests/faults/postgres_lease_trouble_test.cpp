@@ -128,14 +128,43 @@ CAF_TEST(prepare names table and statement when something is missing - C-103) {
   }
 }
 
-CAF_TEST(a lease over child tables is refused at prepare) {
-  auto fresh = connect();
-  unbox(fresh->begin());
-  unbox(fresh->execute("CREATE TABLE child () INHERITS (jobs)", {}));
-  const auto why = refusal(fresh->prepare(statements));
-  CAF_CHECK_EQUAL(why.code(), errc::unsupported_form);
-  CAF_CHECK_EQUAL(why.table(), table);
-  CAF_CHECK_EQUAL(why.subscription(), "emails");
+/// The first row of every partition has the same ctid.
+CAF_TEST(G16 a claim takes only its own rows once the table is partitioned) {
+  CAF_CHECK_EQUAL(claim(db(), 2).rows->size(), 0u); // prepared for a plain one
+  run(
+    "ALTER TABLE jobs RENAME TO jobs_old;"
+    "CREATE TABLE jobs (LIKE jobs_old INCLUDING DEFAULTS, "
+    "PRIMARY KEY (id, name)) PARTITION BY LIST (name);"
+    "CREATE TABLE emails PARTITION OF jobs FOR VALUES IN ('emails');"
+    "CREATE TABLE others PARTITION OF jobs DEFAULT;"
+    "INSERT INTO jobs (id, name, payload) VALUES (1, 'emails', 'a'), "
+    "(2, 'emails', 'b'), (3, 'emails', 'c'), (4, 'sms', 'd'), (5, 'sms', 'e')");
+  const auto taken = claim(db(), 2);
+  CAF_REQUIRE_EQUAL(taken.rows->size(), 2u);
+  CAF_CHECK_EQUAL(rows("attempt = 2 AND id IN (1, 2)"), 2);
+  // A connection that meets the partitions while it also settles.
+  const auto second = connect();
+  unbox(second->prepare(statements));
+  auto both = ask(5);
+  both.settlements = {end(taken, 0, event::ack),
+                      end(taken, 1, event::dead_letter)};
+  const auto result = second->run(both, now());
+  CAF_CHECK(hows(result) == std::vector({how::done, how::done}));
+  CAF_CHECK_EQUAL(unbox(*result.claim).rows->size(), 1u);
+  CAF_CHECK_EQUAL(rows("name = 'emails.dead' AND id = 2"), 1);
+  CAF_CHECK_EQUAL(rows("name = 'sms' AND attempt = 1"), 2);
+}
+
+CAF_TEST(G16 a claim keeps its limit and its order over child tables) {
+  enqueue(1);
+  run("CREATE TABLE child () INHERITS (jobs);"
+      "INSERT INTO child (id, name, payload) VALUES (2, 'emails', 'b')");
+  for (const std::int64_t id : {1, 2}) {
+    const auto taken = claim(db(), 1);
+    CAF_REQUIRE_EQUAL(taken.rows->size(), 1u);
+    CAF_CHECK(taken.rows->at(0, 0).as_integer() == id);
+    CAF_CHECK_EQUAL(rows("attempt = 2"), id);
+  }
 }
 
 CAF_TEST(an unknown outcome is read back - the row decides) {

@@ -43,6 +43,23 @@ std::vector<fragment> delivery_order(const table& t) {
   return keys;
 }
 
+/// Converting this to a `tid` is how a query raises an error.
+constexpr std::string_view partition_error = "'libinbox met a partition: '";
+
+/// An UPDATE gives rows back in no order, and so they are sorted in the end.
+statement update_and_return(writer& w, const table& t, const fragment& which) {
+  w.text("claimed AS (UPDATE ").name(t.name());
+  w.set({assign(t.find(column_role::locked_until),
+                bound(placeholder::meaning::token)),
+         assign(t.find(column_role::attempt), next_attempt(t))});
+  w.text(" WHERE ")
+    .put(which)
+    .text(" RETURNING ")
+    .list(postgres::before_claim(t));
+  w.text(") SELECT ").names(t.claimed()).text(" FROM claimed");
+  return w.order_by(delivery_order(t)).finish();
+}
+
 } // namespace
 
 std::vector<fragment> before_claim(const table& t) {
@@ -92,21 +109,42 @@ fragment next_attempt(const table& t) {
 
 /// The locking select is an array, which the server evaluates once whatever the
 /// plan: a claim never takes more rows than its limit (B01). Rows are found
-/// again by their ctid, which takes no second search of an index. An UPDATE
-/// gives rows back in no order, and so they are sorted in the end (B04).
+/// again by their ctid, which takes no second search of an index.
 statement lease_claim(const inbox::dialect& speaks, const table& t,
                       std::uint32_t limit, from begin) {
+  const auto is_own = "tableoid = " + quoted_text(speaks.quote_table(t.name()))
+                      + "::regclass";
+  const fragment checked_address = [&](writer& to) {
+    to.text("CASE WHEN ").text(is_own).text(" THEN ctid ELSE (");
+    to.text(partition_error).text(" || tableoid)::tid END AS ctid");
+  };
   writer w{speaks};
-  const std::vector address{literal("ctid")};
-  w.text("WITH claimed AS (UPDATE ").name(t.name());
-  w.set({assign(t.find(column_role::locked_until),
-                bound(placeholder::meaning::token)),
-         assign(t.find(column_role::attempt), next_attempt(t))});
-  w.text(" WHERE ctid = ANY(ARRAY(");
+  w.text("WITH ");
+  return update_and_return(w, t, [&](writer& to) {
+    to.text(is_own).text(" AND ctid = ANY(ARRAY(");
+    due_rows(to, t, {checked_address}, {literal("ctid")}, locking(limit),
+             begin);
+    to.text("))");
+  });
+}
+
+bool is_single_table_claim(const statement& claim) {
+  return claim.text.find(partition_error) != std::string::npos;
+}
+
+/// IS TRUE keeps the pairs a filter. As a join, they might take the place of
+/// the scan by ctid.
+statement partitioned_lease_claim(const inbox::dialect& speaks, const table& t,
+                                  std::uint32_t limit, from begin) {
+  const std::vector address{literal("tableoid"), literal("ctid")};
+  writer w{speaks};
+  w.text("WITH inbox_picked AS MATERIALIZED (");
   due_rows(w, t, address, address, locking(limit), begin);
-  w.text(")) RETURNING ").list(before_claim(t));
-  w.text(") SELECT ").names(t.claimed()).text(" FROM claimed");
-  return w.order_by(delivery_order(t)).finish();
+  w.text("), ");
+  return update_and_return(
+    w, t,
+    literal("ctid = ANY(ARRAY(SELECT ctid FROM inbox_picked)) AND ((tableoid, "
+            "ctid) IN (SELECT tableoid, ctid FROM inbox_picked)) IS TRUE"));
 }
 
 /// It also finds a row that somebody has locked to work on it.

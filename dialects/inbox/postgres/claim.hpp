@@ -36,9 +36,17 @@ void due_rows(sql::writer& w, const table& t,
 /// Answers a row when a claim would find any, and locks none.
 statement probe(const inbox::dialect& speaks, const table& t);
 
-/// Takes rows by writing a lease into them.
+/// Takes rows by writing a lease into them. It fails on a row of a partition or
+/// a child table; see `partitioned_claims`.
 statement lease_claim(const inbox::dialect& speaks, const table& t,
                       std::uint32_t limit, sql::from begin);
+
+/// Whether `lease_claim` wrote it, and not a custom statement.
+bool is_single_table_claim(const statement& claim);
+
+/// A lease claim for a table that may have partitions or child tables.
+statement partitioned_lease_claim(const inbox::dialect& speaks, const table& t,
+                                  std::uint32_t limit, sql::from begin);
 
 /// Takes rows by locking them in the transaction that is open.
 statement row_lock_claim(const inbox::dialect& speaks, const table& t,

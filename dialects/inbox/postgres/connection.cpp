@@ -43,22 +43,6 @@ failure not_answered(const failure& why) {
   return {errc::connect,
           "the server took the login and did not answer in time"};
 }
-/// A lease claim finds its rows by their place (`ctid`), which is unique within
-/// one table alone. Over partitions or child tables it would take rows that it
-/// did not select.
-expected<void> check_one_table(inbox::connection& on, const table& t) {
-  if (t.kind() != form::lease)
-    return {};
-  const auto found = on.execute(dialect{}.find_children(t), {});
-  if (!found)
-    return tl::make_unexpected(found.error());
-  if (found->rows->size() == 0)
-    return {};
-  return refuse(errc::unsupported_form,
-                "the table has partitions or child tables, over which a lease "
-                "claim cannot find its rows; serve one partition by its own "
-                "name, or leave out locked_until for the row lock form");
-}
 
 } // namespace
 
@@ -121,8 +105,6 @@ expected<void> connection::prepare(const shared_statements& statements) {
           *statements, s.what, session_.statements.find(s.text->text)->columns);
         !ok)
       return refused_at(ok.error(), s.what);
-  if (auto ok = check_one_table(*this, statements->description()); !ok)
-    return refused_at(ok.error(), event::claim);
   return {};
 }
 

@@ -150,9 +150,7 @@ private:
           if (!std::ranges::count(texts, s.text))
             texts.push_back(s.text);
     if (request_.claim)
-      texts.push_back(set_.claim(request_.claim->limit)
-                        .beginning(request_.claim->since.has_value())
-                        .text);
+      texts.push_back(on_.partitions.choose(set_, *request_.claim).text);
     // A statement that is refused here reports it where it is used.
     on_.statements.prepare(texts, on_.until());
   }
@@ -207,7 +205,9 @@ private:
   }
 
   void claim(segment steps, segment_result came) {
-    while (!came.is_done() && retries_.allow(steps, came)) {
+    while (!came.is_done()
+           && (on_.partitions.on_failure(set_, *came.why)
+               || retries_.allow(steps, came))) {
       if (fetches_)
         on_.roll_back();
       auto again = opened_claim();

@@ -147,8 +147,7 @@ expected<segment> claim_steps(session& on, const trip& request, time_point now,
                            .since = since};
   if (auto added = add_steps(steps, on, set.at(event::guard), with); !added)
     return tl::make_unexpected(added.error());
-  return add_step(steps, on, set.claim(limit).beginning(since.has_value()),
-                  with)
+  return add_step(steps, on, on.partitions.choose(set, *request.claim), with)
     .map([&] { return std::move(steps); });
 }
 

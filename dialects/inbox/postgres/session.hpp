@@ -1,5 +1,6 @@
 #pragma once
 
+#include "inbox/postgres/partitioned_claims.hpp"
 #include "inbox/postgres/pipeline.hpp"
 #include "inbox/sql/bindings.hpp"
 #include "inbox/sql/conflict_retries.hpp"
@@ -17,6 +18,7 @@ struct session {
   session_settings settings;
   std::minstd_rand random{std::random_device{}()};
   std::vector<sql::keyed_row> keyed; ///< rows whose keys it has locked
+  partitioned_claims partitions;
 
   bool in_transaction() const noexcept {
     return on.raw() && PQtransactionStatus(on.raw()) != PQTRANS_IDLE;

@@ -11,7 +11,8 @@ constexpr std::string_view be_quick
   = "SELECT set_config('lock_timeout', '50', true)";
 
 /// The texts that a trip sends in a shared commit.
-void add_texts(const trip& request, std::vector<std::string_view>& to) {
+void add_texts(session& on, const trip& request,
+               std::vector<std::string_view>& to) {
   const auto& set = *request.statements;
   for (const auto& s : request.settlements)
     for (const auto& text : set.at(s.what))
@@ -22,9 +23,7 @@ void add_texts(const trip& request, std::vector<std::string_view>& to) {
     return;
   for (const auto& text : set.at(event::guard))
     to.push_back(text.text);
-  to.push_back(set.claim(request.claim->limit)
-                 .beginning(request.claim->since.has_value())
-                 .text);
+  to.push_back(on.partitions.choose(set, *request.claim).text);
 }
 
 /// Prepares what is not known yet. That waits for a table that somebody has
@@ -32,7 +31,7 @@ void add_texts(const trip& request, std::vector<std::string_view>& to) {
 bool prepare_quickly(session& on, std::span<const trip* const> requests) {
   std::vector<std::string_view> texts{be_quick};
   for (const auto* r : requests)
-    add_texts(*r, texts);
+    add_texts(on, *r, texts);
   std::erase_if(texts, [&](auto text) { return on.statements.find(text); });
   std::ranges::sort(texts);
   const auto [same, end] = std::ranges::unique(texts);

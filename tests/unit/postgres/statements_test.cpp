@@ -39,7 +39,9 @@ CAF_TEST(a claim has only the clauses the table has columns for) {
   const written cases[] = {
     {"a lease", jobs(leased), event::claim,
      R"(WITH claimed AS (UPDATE "jobs" SET "locked_until" = $1 )"
-     R"(WHERE ctid = ANY(ARRAY(SELECT ctid FROM "jobs" )"
+     R"(WHERE tableoid = '"jobs"'::regclass AND ctid = ANY(ARRAY(SELECT CASE )"
+     R"(WHEN tableoid = '"jobs"'::regclass THEN ctid ELSE ('libinbox met a )"
+     R"(partition: ' || tableoid)::tid END AS ctid FROM "jobs" )"
      R"(WHERE ("locked_until" IS NULL OR "locked_until" <= $2) )"
      R"(ORDER BY "id" LIMIT 1 FOR NO KEY UPDATE SKIP LOCKED)) )"
      R"(RETURNING "id", NULL AS "locked_until", "payload") )"
@@ -68,16 +70,19 @@ CAF_TEST(a claim of one row alone names it and asks for no due time) {
   auto queue = jobs({role::id, role::group, role::priority, role::retry_after,
                      role::locked_until, role::payload});
   queue.description = queue.description.with_row_alone(7);
-  check(speaks,
-        {"a lease", queue, event::claim,
-         R"(WITH claimed AS (UPDATE "jobs" SET "locked_until" = $1 )"
-         R"(WHERE ctid = ANY(ARRAY(SELECT ctid FROM "jobs" )"
-         R"(WHERE "group" = $2 AND "id" = $3 )"
-         R"(AND ("locked_until" IS NULL OR "locked_until" <= $4) )"
-         R"(ORDER BY "id" LIMIT 1 FOR NO KEY UPDATE SKIP LOCKED)) )"
-         R"(RETURNING "id", "group", NULL AS "locked_until") )"
-         R"(SELECT "id", "group", "locked_until" FROM claimed ORDER BY "id")",
-         "token, group, the only row, now"});
+  check(
+    speaks,
+    {"a lease", queue, event::claim,
+     R"(WITH claimed AS (UPDATE "jobs" SET "locked_until" = $1 )"
+     R"(WHERE tableoid = '"jobs"'::regclass AND ctid = ANY(ARRAY(SELECT CASE )"
+     R"(WHEN tableoid = '"jobs"'::regclass THEN ctid ELSE ('libinbox met a )"
+     R"(partition: ' || tableoid)::tid END AS ctid FROM "jobs" )"
+     R"(WHERE "group" = $2 AND "id" = $3 )"
+     R"(AND ("locked_until" IS NULL OR "locked_until" <= $4) )"
+     R"(ORDER BY "id" LIMIT 1 FOR NO KEY UPDATE SKIP LOCKED)) )"
+     R"(RETURNING "id", "group", NULL AS "locked_until") )"
+     R"(SELECT "id", "group", "locked_until" FROM claimed ORDER BY "id")",
+     "token, group, the only row, now"});
 }
 
 CAF_TEST(a settlement names its rows and what holds them and no more) {
