@@ -70,7 +70,6 @@ inbox_library(actors
     inbox/actors/counters.hpp
     inbox/actors/inspected.hpp
     inbox/actors/message.hpp
-    inbox/actors/metrics.hpp
     inbox/actors/outbox.hpp
     inbox/actors/outbox/relay.hpp
     inbox/actors/remote_workers.hpp
@@ -136,8 +135,6 @@ if(INBOX_MONITOR)
       inbox/monitor/web_server.cpp
       "${CMAKE_CURRENT_BINARY_DIR}/page.cpp"
     HEADERS
-      inbox/actors/monitor.hpp
-      inbox/actors/ui.hpp
       inbox/monitor/monitor.hpp
       inbox/monitor/ui.hpp
     PUBLIC inbox::actors

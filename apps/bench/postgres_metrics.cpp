@@ -5,7 +5,7 @@
 #include <httplib.h>
 
 #include "databases.hpp"
-#include "inbox/actors/monitor.hpp"
+#include "inbox/monitor/monitor.hpp"
 #include "inbox/postgres/pool.hpp"
 #include "library.hpp"
 

@@ -60,4 +60,9 @@ inbox_compat_headers(core
   inbox/value.hpp)
 
 inbox_compat_headers(actors
-  inbox/actors/deprecated.hpp)
+  inbox/actors/deprecated.hpp
+  inbox/actors/metrics.hpp)
+
+inbox_compat_headers(monitor
+  inbox/actors/monitor.hpp
+  inbox/actors/ui.hpp)

@@ -16,9 +16,6 @@ function(layer folder ours foreign)
   if(NOT files AND NOT ARGN STREQUAL "optional")
     message(FATAL_ERROR "${folder} has no sources; does the layer still exist?")
   endif()
-  if(forwarding)
-    list(FILTER files EXCLUDE REGEX "${forwarding}")
-  endif()
   foreach(file IN LISTS files)
     file(STRINGS "${file}" lines REGEX "^[ \t]*#[ \t]*include")
     if(NOT file MATCHES "/settings" AND lines MATCHES "toml")
@@ -71,10 +68,10 @@ layer(dialects/inbox/redis "${core};memory;redis"
   "${core_foreign}|${posix}|^hiredis/")
 layer(dialects/inbox/any "${core};sql;postgres;mysql;sqlite;any" "${core_foreign}"
   optional)
-set(engine_foreign "${core_foreign}|${posix}|^(caf|openssl)/")
+set(engine_foreign "${core_foreign}|${posix}|^(caf|openssl)/|^cxxabi\\.h$")
 layer(actors/inbox "${core};actors;testing;monitor" "${engine_foreign}|^httplib\\.h$")
 # The engine includes neither monitor/ nor httplib, also not through the
-# headers that forward released include paths to monitor/.
+# released include paths that forward to monitor/.
 set(forwarding "inbox/actors/(metrics|monitor|ui)\\.hpp$")
 layer(actors/inbox/actors "${core};actors" "${engine_foreign}")
 layer(actors/inbox/testing "${core};actors;testing" "${engine_foreign}")

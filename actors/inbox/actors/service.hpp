@@ -22,7 +22,7 @@
 namespace inbox {
 
 class outbox;  // "inbox/actors/outbox.hpp"
-class monitor; // "inbox/actors/monitor.hpp"
+class monitor; // "inbox/monitor/monitor.hpp"
 namespace actors {
 struct service_table;
 class service_host_state;

@@ -1,7 +1,7 @@
 #define CAF_SUITE metrics
 #include "inbox/test/unit.hpp"
 
-#include "inbox/actors/metrics.hpp"
+#include "inbox/monitor/metrics.hpp"
 
 using namespace inbox;
 

@@ -1,5 +1,0 @@
-#pragma once
-
-// The include path of earlier releases.
-
-#include "inbox/monitor/metrics.hpp"

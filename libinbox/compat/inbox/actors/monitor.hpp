@@ -1,0 +1,6 @@
+#pragma once
+
+/// @file
+/// @deprecated Include "inbox/monitor/monitor.hpp".
+
+#include "inbox/monitor/monitor.hpp"

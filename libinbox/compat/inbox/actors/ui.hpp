@@ -1,0 +1,6 @@
+#pragma once
+
+/// @file
+/// @deprecated Include "inbox/monitor/ui.hpp".
+
+#include "inbox/monitor/ui.hpp"
