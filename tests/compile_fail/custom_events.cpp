@@ -6,9 +6,14 @@ using inbox::any_db;
 using inbox::postgres_db;
 
 // refused: inbox::describe: custom takes claim, fetch, ack, retry, retry_after,
-// snooze, discard, dead_letter, extend, lock, unlock and recover
+// snooze, discard, dead_letter, extend, lock, unlock, recover and insert
 constexpr auto not_custom = inbox::describe<job, "jobs">(
-  id<&job::number>(), custom<insert, any_db, "INSERT INTO jobs">());
+  id<&job::number>(), custom<guard, any_db, "SELECT 1">());
+
+// refused: inbox::describe: a custom insert uses a value that is not a role or
+// a column of the description
+constexpr auto insert_of_unknown = inbox::describe<job, "jobs">(
+  id<&job::number>(), custom<insert, any_db, "SELECT add(:id, :headers)">());
 
 // refused: inbox::describe: a custom event is given twice for one database
 constexpr auto twice = inbox::describe<job, "jobs">(
@@ -19,8 +24,8 @@ constexpr auto twice = inbox::describe<job, "jobs">(
 constexpr auto no_text = inbox::describe<job, "jobs">(
   id<&job::number>(), custom<ack, postgres_db>());
 
-// refused: inbox::describe: a custom claim, fetch, lock or unlock takes one
-// text
+// refused: inbox::describe: a custom claim, fetch, lock, unlock or insert takes
+// one text
 constexpr auto two_texts = inbox::describe<job, "jobs">(
   id<&job::number>(),
   custom<fetch, any_db, "SELECT :id", "SELECT number FROM jobs">());

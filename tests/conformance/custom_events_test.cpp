@@ -1,7 +1,6 @@
 // Settlements and extensions that the service writes itself.
 #define CAF_SUITE conformance_custom_events
-#include "inbox/test/conformance.hpp"
-#include "inbox/test/handler_sql.hpp"
+#include "recorded.hpp"
 
 using namespace inbox;
 using namespace inbox::test;
@@ -211,4 +210,72 @@ CONFORMANCE("C-244", "other ends stay the library's beside a function") {
   });
   INBOX_UNTIL(s, s.count() == 0);
   CAF_CHECK_EQUAL(s.noted("no use"), 2);
+}
+
+CONFORMANCE("C-307", "a custom insert writes an outbox's records") {
+  recorded s{where};
+  s.db().run("ALTER TABLE outbox ADD COLUMN origin varchar(100)");
+  const auto jobs = s.queue({.poll_interval = 20ms});
+  s.custom = {{event::insert,
+               {},
+               {"INSERT INTO " + s.name("outbox")
+                + " (name, payload, meta, origin) VALUES (:group, :payload, "
+                  ":headers, :group)"}}};
+  const auto box = s.make_outbox();
+  payloads ids;
+  const auto out = box.wrap(publisher{[&](const outgoing& m) -> expected<void> {
+    ids.add(m.headers.at("x-outbox-id"));
+    return {};
+  }});
+  unbox(out({"orders", "direct", {{"tenant", "blue"}}}));
+  s.add();
+  s.serve(jobs, writes_with_row(where, [&](const lent_sql& sql, context&) {
+            const auto id = sql.record(
+              box, {"orders", "\\ \xff", {{"tenant", "blue"}}});
+            ids.add(id ? id->view().to_display() : id.error().to_string());
+            return ack();
+          }));
+  INBOX_UNTIL(s, s.count() == 0);
+  const auto rows = s.db().ask(
+    "SELECT id, meta FROM outbox WHERE origin = 'orders' ORDER BY id");
+  CAF_REQUIRE_EQUAL(rows.size(), 2u);
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    CAF_CHECK_EQUAL(*rows[i][0], ids.all().at(i));
+    CAF_CHECK_NOT_EQUAL(rows[i][1]->find("blue"), std::string::npos);
+  }
+  CAF_CHECK_EQUAL(s.db().count("SELECT count(*) FROM outbox WHERE payload = "
+                               + s.db().octets("\\ \xff")),
+                  1);
+}
+
+CONFORMANCE("C-244", "a custom insert keeps one row of a unique key") {
+  stand s{where, {.unique_key = true}};
+  const auto key = s.queue().description.find(column_role::unique_key)->name;
+  s.custom = {{event::insert,
+               {},
+               {"INSERT INTO " + s.name() + " (name, payload, " + key
+                + ") VALUES (UPPER(:group), :payload, :unique_key)"
+                + (s.is_postgres() ? " ON CONFLICT DO NOTHING" : "")}}};
+  auto& served = s.make_service();
+  served.route("mails", s.queue().description);
+  served.serve(s.queue(), s.seen.answering(ack()));
+  unbox(served.start());
+  outgoing message{"mails", "x"};
+  for (const auto* unique : {"a", "b", "a"}) {
+    message.unique_key = unique;
+    unbox(served.publish(message));
+  }
+  CAF_CHECK_EQUAL(
+    s.db().count("SELECT count(*) FROM jobs WHERE name = 'MAILS'"), 2);
+}
+
+CONFORMANCE("C-103", "a wrong custom insert is refused before it runs") {
+  notebook s{where};
+  check_refused(refusal(s.queue().description.with_custom(
+                  {{event::insert, {}, {"SELECT add(:headers)"}}})),
+                errc::invalid_description, {"uses :headers", ":payload"});
+  s.write(event::insert, {"INSERT INTO nowhere VALUES (:payload)"});
+  const auto why = s.refusal_of(s.queue());
+  check_refused(why, errc::schema);
+  CAF_CHECK_EQUAL(why.statement(), "insert");
 }

@@ -280,3 +280,32 @@ CONFORMANCE("C-250", "a message sets its job's key, delay and priority") {
   check_refused(refusal(memory::broker{}.as_publisher()(message)),
                 errc::missing_role, {"a broker cannot keep"});
 }
+
+CONFORMANCE("C-250", "a route with a custom insert wakes the queue of its name") {
+  stand s{where};
+  s.db().run("ALTER TABLE jobs ADD COLUMN origin varchar(100)");
+  s.custom = {{event::insert,
+               {},
+               {"insert into " + s.name()
+                + " (origin, name, payload, retry_after) values (:group, "
+                  ":name, :payload, :now) -- all\n;"}}};
+  std::atomic<int> seen{0};
+  auto& shop = s.make_service();
+  shop.route("orders.*", s.queue().description);
+  shop.serve(
+    "orders.new", [&seen](const shop::order& o) { seen += o.number; },
+    hourly(s));
+  unbox(shop.start());
+  for (const int total : {7, 14, 21}) {
+    unbox(shop.publish(shop::order{7}));
+    INBOX_UNTIL(s, seen == total && s.count() == 0);
+  }
+  unbox(shop.publish(outgoing{"orders.old", "x"}));
+  CAF_CHECK_EQUAL(
+    s.db().count("SELECT count(*) FROM jobs WHERE origin = 'orders.old'"), 1);
+  outgoing later{"orders.old", "x"};
+  later.delay = 1h;
+  check_refused(refusal(shop.publish(later)), errc::missing_role,
+                {":retry_after", "custom insert does not use"});
+  CAF_CHECK_EQUAL(s.count(), 1);
+}

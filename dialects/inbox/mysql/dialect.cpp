@@ -122,6 +122,18 @@ expected<shared_statements> dialect::build(const subscription& s,
      .how = spell(*this, s.description, of_)});
 }
 
+statement dialect::returning_id(statement insert, const table& t) const {
+  if (of_ == product::mariadb)
+    return inbox::dialect::returning_id(std::move(insert), t);
+  const bool sets_id = std::ranges::any_of(insert.params, [&t](const auto& p) {
+    return p.what == inbox::placeholder::meaning::value
+           && t.position(column_role::id) == p.column;
+  });
+  if (!sets_id)
+    insert.text += gives_last_ids;
+  return insert;
+}
+
 expected<statement> dialect::insert(const table& t,
                                     std::span<const std::uint16_t> columns,
                                     std::size_t rows) const {

@@ -44,6 +44,8 @@ public:
   insert_unique(const table& t,
                 std::span<const std::uint16_t> columns) const override;
 
+  statement returning_id(statement insert, const table& t) const override;
+
   /// The protocol bounds the number of placeholders.
   std::size_t insert_limit(std::size_t columns) const noexcept override;
 

@@ -4,6 +4,7 @@
 #include "inbox/mysql/dialect.hpp"
 #include "inbox/mysql/errors.hpp"
 #include "inbox/mysql/set_up.hpp"
+#include "inbox/table/custom_text.hpp"
 
 namespace inbox::mysql {
 
@@ -113,8 +114,11 @@ expected<void> lent_session::bind(std::span<const value> values) {
 std::vector<value> lent_session::answer_of(const statement& what,
                                            std::span<const value> values,
                                            const table& of) {
-  const bool inserts = what.text.starts_with("INSERT");
-  if (what.text.starts_with("SELECT")
+  // A custom insert may be spelled in any way, or be a call of a function.
+  const bool is_custom = of.has_custom(event::insert);
+  const bool inserts = is_custom ? has_word(what.text, "insert")
+                                 : what.text.starts_with("INSERT");
+  if ((is_custom ? !inserts : what.text.starts_with("SELECT"))
       || (inserts && peer_.which == product::mariadb)) {
     const result_ptr rows{prepared_->executeQuery()};
     return first_values(*read_rows(*rows));

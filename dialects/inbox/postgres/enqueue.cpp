@@ -1,6 +1,7 @@
 #include "inbox/postgres/enqueue.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include <pqxx/except>
 
@@ -29,6 +30,11 @@ constexpr const char* base_text
     "typbasetype FROM base JOIN pg_catalog.pg_type ON pg_type.oid = type WHERE "
     "typbasetype <> 0) SELECT type FROM base JOIN pg_catalog.pg_type ON "
     "pg_type.oid = type WHERE typbasetype = 0";
+
+/// A query of the placeholders' types of a custom insert, in their order.
+constexpr const char* placeholders_text
+  = "SELECT pg_catalog.unnest(parameter_types)::pg_catalog.oid FROM "
+    "pg_catalog.pg_prepared_statements WHERE name = 'inbox_custom_insert'";
 
 /// Types that users define, such as domains, have numbers from here on.
 constexpr Oid first_made_by_users = 16'384;
@@ -99,11 +105,32 @@ private:
   bool is_prepared_ = false;
 };
 
+Oid base_type(pqxx::transaction_base& in, Oid type) {
+  return type < first_made_by_users
+           ? type
+           : run_with(in, base_text, {std::to_string(type)})[0][0].as<Oid>();
+}
+
+/// A custom insert may put a value anywhere, so that only the server knows its
+/// type.
+std::vector<Oid> placeholder_types(pqxx::transaction_base& in,
+                                   const std::string& text) {
+  run_with(in, "PREPARE inbox_custom_insert AS " + text, {});
+  const auto found = run_with(in, placeholders_text, {});
+  run_with(in, "DEALLOCATE inbox_custom_insert", {});
+  std::vector<Oid> types;
+  for (const auto& row : found)
+    types.push_back(base_type(in, row[0].as<Oid>()));
+  return types;
+}
+
 /// Runs statements about rows with libpqxx, and throws what libpqxx throws.
 class row_writer {
 public:
   row_writer(pqxx::transaction_base& in, const table& to, insert_runner& by)
-    : to_{to}, by_{by}, types_(to.columns().size()) {
+    : in_{in}, to_{to}, by_{by}, types_(to.columns().size()) {
+    if (to.has_custom(event::insert))
+      return;
     const dialect speaks;
     const auto name = sql::writer{speaks}.name(to.name()).finish().text;
     for (const auto& row : run_with(in, types_text, {name})) {
@@ -111,11 +138,8 @@ public:
         to.columns(), std::string_view{row[0].c_str()}, &table_column::name);
       if (column == to.columns().end())
         continue;
-      const auto type = row[1].as<Oid>();
       types_[static_cast<std::size_t>(column - to.columns().begin())]
-        = type < first_made_by_users
-            ? type
-            : run_with(in, base_text, {row[1].c_str()})[0][0].as<Oid>();
+        = base_type(in, row[1].as<Oid>());
     }
   }
 
@@ -126,14 +150,27 @@ public:
     for (std::size_t i = 0; i < what.params.size(); ++i) {
       const auto column = what.params[i].column;
       const auto v = values[i].view();
-      written.push_back(to_column_text(v, types_[column]));
+      const auto type = type_of(what, i);
+      written.push_back(to_column_text(v, type));
       if (!written.back() && !v.is_null())
-        return misfit(to_.columns()[column].name, v, types_[column]);
+        return misfit(what.params[i].what == placeholder::meaning::now
+                        ? ":now"
+                        : to_.columns()[column].name,
+                      v, type);
     }
     return send(what.text, written);
   }
 
 private:
+  Oid type_of(const statement& what, std::size_t param) {
+    if (!to_.has_custom(event::insert))
+      return types_[what.params[param].column];
+    auto& types = custom_types_[what.text];
+    if (types.empty())
+      types = placeholder_types(in_, what.text);
+    return types.at(param);
+  }
+
   expected<std::vector<value>> send(const std::string& text,
                                     const texts& values) {
     const auto answer = by_.run(text, values);
@@ -146,9 +183,11 @@ private:
     return first_values(*std::move(out).finish());
   }
 
+  pqxx::transaction_base& in_;
   const table& to_;
   insert_runner& by_;
   std::vector<Oid> types_; ///< of the table's columns
+  std::map<std::string, std::vector<Oid>> custom_types_; ///< by statement
 };
 
 /// Announces the rows when the transaction commits, and not at all if it does

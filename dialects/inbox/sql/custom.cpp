@@ -1,6 +1,7 @@
 #include "inbox/sql/custom.hpp"
 
 #include "inbox/sql/writer.hpp"
+#include "inbox/statements/detail/custom_insert.hpp"
 #include "inbox/table/custom_rules.hpp"
 
 namespace inbox::sql {
@@ -36,7 +37,15 @@ expected<void> check_lists(const custom_event& custom, const dialect& speaks,
 expected<void> put_custom(statement_set& to, const dialect& speaks,
                           bool binds_lists) {
   const auto& t = to.description();
+  if (t.has_custom(event::insert)) {
+    auto insert = detail::custom_insert(speaks, t);
+    if (!insert)
+      return tl::make_unexpected(insert.error());
+    to.put(event::insert, {std::move(*insert)});
+  }
   for (const auto e : custom_events) {
+    if (e == event::insert)
+      continue;
     const auto custom = find_custom(t.custom(), e, speaks.name());
     if (custom && *custom && (*custom)->call) {
       to.put_call(e, (*custom)->call);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <span>
 #include <string>
 #include <type_traits>
 #include <vector>
@@ -55,6 +56,37 @@ consteval bool is_free_of(list<Own...>, [[maybe_unused]] custom_fault fault) {
   return ((find_custom_fault(Own::what, In, Own::texts) != fault) && ...);
 }
 
+consteval bool names_columns(std::string_view sql,
+                             std::span<const fact> columns) {
+  while (!sql.empty()) {
+    const auto name = next_custom_step(sql).name;
+    bool is_known = name.empty() || name == "now";
+    for (const auto& column : columns)
+      is_known = is_known || name == column.name
+                 || (column.role < column_role::data
+                     && name == to_string(column.role));
+    if (!is_known)
+      return false;
+  }
+  return true;
+}
+
+template <class Own>
+consteval bool insert_names_columns(std::span<const fact> columns) {
+  if (Own::what == event::insert)
+    for (const auto text : Own::texts)
+      if (!names_columns(text, columns))
+        return false;
+  return true;
+}
+
+template <class... Own>
+consteval bool
+inserts_name_columns(list<Own...>,
+                     [[maybe_unused]] std::span<const fact> columns) {
+  return (insert_names_columns<Own>(columns) && ...);
+}
+
 /// C-012, C-014.
 template <class Described>
 consteval void check_custom() {
@@ -67,16 +99,16 @@ consteval void check_custom() {
   static_assert(
     is_free_of<in>(custom, not_custom),
     "inbox::describe: custom takes claim, fetch, ack, retry, "
-    "retry_after, snooze, discard, dead_letter, extend, lock, unlock and "
-    "recover");
+    "retry_after, snooze, discard, dead_letter, extend, lock, unlock, "
+    "recover and insert");
   static_assert(custom_differ(custom),
                 "inbox::describe: a custom event is given twice for one "
                 "database");
   static_assert(is_free_of<in>(custom, no_text),
                 "inbox::describe: a custom event has no SQL");
   static_assert(is_free_of<in>(custom, many_texts),
-                "inbox::describe: a custom claim, fetch, lock or unlock takes "
-                "one text");
+                "inbox::describe: a custom claim, fetch, lock, unlock or "
+                "insert takes one text");
   static_assert(is_free_of<in>(custom, other_form),
                 "inbox::describe: a custom claim is not for the advisory form, "
                 "extend for the lease form alone, lock and unlock for the "
@@ -84,6 +116,9 @@ consteval void check_custom() {
   static_assert(is_free_of<in>(custom, unknown_value),
                 "inbox::describe: a custom event names a value it does not "
                 "have; see inbox::custom_event for those it has");
+  static_assert(inserts_name_columns(custom, Described::facts),
+                "inbox::describe: a custom insert uses a value that is not a "
+                "role or a column of the description");
   static_assert(is_free_of<in>(custom, missing_value),
                 "inbox::describe: a custom event leaves out a value it rests "
                 "on: :id, :limit of a claim, :locked_until and :held_until of "

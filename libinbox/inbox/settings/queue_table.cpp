@@ -47,7 +47,7 @@ struct vocabulary {
 constexpr std::array queue_events{
   event::claim,       event::fetch,  event::ack,     event::retry,
   event::retry_after, event::snooze, event::discard, event::dead_letter,
-  event::extend,      event::lock,   event::unlock,
+  event::extend,      event::lock,   event::unlock,  event::insert,
 };
 
 constexpr std::array record_roles{
@@ -57,8 +57,9 @@ constexpr std::array record_roles{
   column_role::headers,    column_role::payload,
 };
 
-constexpr std::array record_events{event::fetch, event::ack, event::retry,
-                                   event::discard, event::recover};
+constexpr std::array record_events{event::fetch,   event::ack,
+                                   event::retry,   event::discard,
+                                   event::recover, event::insert};
 
 constexpr vocabulary of_queues{named_roles, queue_events, "group"};
 constexpr vocabulary of_records{record_roles, record_events, "name"};
@@ -193,12 +194,10 @@ void read_custom(section& in, table_spec& spec, const vocabulary& words) {
     if (custom->has(to_string(e)))
       spec.custom.push_back({e, {}, std::move(texts)});
   }
-  for (const auto* never : {"publish", "insert"})
-    if (custom->has(never))
-      in.refuse(key, "no event is called " + std::string{never}
-                       + ": a row is inserted by the service's own SQL, or by "
-                         "enqueue; the events are "
-                       + words.event_names());
+  if (custom->has("publish"))
+    in.refuse(key, "no event is called publish: a published message is added "
+                   "by insert; the events are "
+                     + words.event_names());
   in.take(custom->finish());
 }
 

@@ -217,6 +217,12 @@ public:
     (void)t;
     return std::nullopt;
   }
+
+  /// Makes a custom insert without RETURNING return the new row's id.
+  virtual statement returning_id(statement insert, const table& t) const {
+    insert.text += " RETURNING " + quote(t.id().name);
+    return insert;
+  }
 };
 
 } // namespace inbox

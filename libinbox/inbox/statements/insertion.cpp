@@ -1,5 +1,6 @@
 #include "inbox/statements/insertion.hpp"
 
+#include "inbox/statements/detail/custom_insert.hpp"
 #include "inbox/statements/unique_row.hpp"
 
 #include <algorithm>
@@ -36,6 +37,8 @@ insertions::insertions(const dialect& speaks, const table& to, consumer take)
 
 expected<void> insertions::add(const new_rows& rows) {
   now_ = rows.now;
+  if (to_.has_custom(event::insert))
+    return add_custom(rows);
   for (std::size_t at = 0; at < rows.count; ++at) {
     const auto from = told_.values.size();
     auto added = rows.at(at, told_).and_then([&] {
@@ -46,6 +49,43 @@ expected<void> insertions::add(const new_rows& rows) {
       return added;
   }
   return finish();
+}
+
+expected<void> insertions::add_custom(const new_rows& rows) {
+  auto text = detail::custom_insert(speaks_, to_);
+  if (!text)
+    return tl::make_unexpected(std::move(text.error()));
+  const auto insert = std::make_shared<const statement>(std::move(*text));
+  for (std::size_t at = 0; at < rows.count; ++at) {
+    told_.values.clear();
+    auto added = rows.at(at, told_).and_then([&] {
+      put_trace(to_, 0, told_);
+      return hand_over_custom(insert);
+    });
+    if (!added)
+      return added;
+  }
+  return {};
+}
+
+expected<void>
+insertions::hand_over_custom(std::shared_ptr<const statement> insert) {
+  auto values = detail::custom_values(*insert, to_, told_, now_);
+  insertion row{std::move(insert), std::move(values), 1, nullptr, now_};
+  if (!has_unique_key(0))
+    return take_(std::move(row));
+  if (!unique_) { // only its queries for an existing row are used
+    if (!detail::insert_uses(to_, *to_.position(column_role::unique_key)))
+      return refuse(errc::missing_role,
+                    "the row has a unique key, and the custom insert does not "
+                    "use :unique_key; add it to the insert");
+    auto made = speaks_.insert_unique(to_, told_.columns);
+    if (!made)
+      return tl::make_unexpected(std::move(made.error()));
+    unique_ = std::make_shared<const unique_row_statements>(std::move(*made));
+  }
+  row.unique = unique_;
+  return take_(std::move(row));
 }
 
 /// @param from where the last row's values begin.

@@ -31,7 +31,7 @@ using statement_runner = std::function<expected<std::vector<value>>(
 /// 1000 or 8 MiB of values at most, and only rows that follow one another and
 /// write the same columns. So the inserts' rows, one insert after the other,
 /// are the rows in the order they were added. A row that has a unique key goes
-/// alone.
+/// alone, and so does each row of a table with a custom insert.
 ///
 /// Only a few numbers of rows are used, so that a session keeps few texts
 /// prepared: 7 rows are an insert of 5 and one of 2.
@@ -49,6 +49,8 @@ public:
   expected<void> add(const new_rows& rows);
 
 private:
+  expected<void> add_custom(const new_rows& rows);
+  expected<void> hand_over_custom(std::shared_ptr<const statement> insert);
   expected<void> add_last(std::size_t from);
   void start();
   expected<void> finish();

@@ -43,6 +43,12 @@ using event_call
 /// - extend: `:id`, `:locked_until` and what the row holds. It must compare
 ///   these, and changes a row when the lease goes on (C-244).
 /// - lock, unlock: `:key`, the rendered key.
+/// - insert: one text that adds one row, for every enqueue, route, schedule and
+///   outbox record. Besides `:now`, its values are those of the description's
+///   columns, each named by its role (`:group`, `:payload`, `:headers`,
+///   `:retry_after`) or by its column name. It returns the new id; the library
+///   adds the clause for that to an INSERT without RETURNING. A row that sets a
+///   value which the text does not use is refused.
 ///
 /// Where the table keeps an outbox's records, its fetch answers a row for as
 /// long as the record has not been processed; ack, discard and retry run once
@@ -69,6 +75,7 @@ inline constexpr std::array custom_events{
   event::claim,       event::fetch,  event::ack,     event::retry,
   event::retry_after, event::snooze, event::discard, event::dead_letter,
   event::extend,      event::lock,   event::unlock,  event::recover,
+  event::insert,
 };
 
 /// Whether a service may write it itself.

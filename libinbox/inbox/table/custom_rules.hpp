@@ -50,7 +50,7 @@ constexpr bool is_lock(event e) noexcept {
 
 constexpr bool takes_one_text(event e) noexcept {
   return e == event::claim || e == event::fetch || e == event::recover
-         || is_lock(e);
+         || e == event::insert || is_lock(e);
 }
 
 constexpr bool has_event(form f, event e) noexcept {
@@ -69,6 +69,8 @@ constexpr bool has_event(form f, event e) noexcept {
 constexpr std::optional<placeholder::meaning>
 custom_meaning(event of, form in, std::string_view name) noexcept {
   using enum placeholder::meaning;
+  if (of == event::insert) // `table::make` checks that the column exists
+    return name == "now" ? now : placeholder::meaning::value;
   if (name == "group")
     return group;
   if (name == "now")
@@ -102,6 +104,8 @@ constexpr std::string_view missing_value(event of, form in,
         return true;
     return false;
   };
+  if (of == event::insert)
+    return "";
   const bool leases = in == form::lease;
   if (of == event::claim && !used("limit"))
     return "limit";

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "inbox/table/detail/insert_values.hpp"
 #include "inbox/table/header_column.hpp"
 #include "inbox/values/trace.hpp"
 #include "inbox/values/utf8.hpp"
@@ -48,6 +49,8 @@ bool is_written(const new_row& row, const table& t, const table_column& c) {
   if (c.role == column_role::id || c.role == column_role::locked_until
       || c.role == column_role::data || c.role == column_role::fetched)
     return false;
+  if (c.role == column_role::group && t.has_custom(event::insert))
+    return true; // a placeholder has no default to fall back on
   return !c.generated || is_set(row, c.role) || c.role == column_role::payload;
 }
 
@@ -138,11 +141,37 @@ expected<void> check_roles(const subscription& queue, const new_row& row) {
       .on_table(queue.description.name().qualified()));
 }
 
+/// Whether the row has something to store in that column. A trace is optional.
+bool needs_column(const new_row& row, const table& t, const table_column& c) {
+  if (c.role != column_role::headers)
+    return is_set(row, c.role) || header_for(row, t, c);
+  return std::ranges::any_of(row.headers, [&t](const auto& header) {
+    return !find_header_column(t, header.first)
+           && !is_trace_header(header.first);
+  });
+}
+
+/// A custom insert must not silently drop what the row sets.
+expected<void> check_custom_insert(const table& t, const new_row& row) {
+  if (!t.has_custom(event::insert))
+    return {};
+  const auto columns = t.columns();
+  for (std::size_t at = 0; at < columns.size(); ++at)
+    if (needs_column(row, t, columns[at]) && !detail::insert_uses(t, at))
+      return refuse(errc::missing_role,
+                    "the row sets " + detail::insert_name(columns[at])
+                      + ", which the custom insert does not use; add it to "
+                        "the insert, or leave it out of the row");
+  return {};
+}
+
 } // namespace
 
 expected<void> put_values(const subscription& queue, const new_row& row,
                           time_point now, row_values& to) {
   if (auto good = check_roles(queue, row); !good)
+    return good;
+  if (auto good = check_custom_insert(queue.description, row); !good)
     return good;
   const auto columns = queue.description.columns();
   to.columns.clear();

@@ -28,7 +28,7 @@ expected<subscription> written_by(const dialect_words& speaks,
         .on_table(t.name().qualified()));
   std::vector<custom_event> written;
   for (const auto e : custom_events)
-    if (!t.has_custom(e))
+    if (e != event::insert && !t.has_custom(e))
       if (auto text = speaks.write(e, t); !text.empty())
         written.push_back({e, {}, {std::move(text)}});
   auto spoken = t.with_custom(std::move(written));

@@ -4,6 +4,8 @@
 #include <iterator>
 #include <utility>
 
+#include "inbox/table/detail/insert_values.hpp"
+
 namespace inbox {
 
 namespace {
@@ -220,6 +222,8 @@ expected<table> table::make(table_spec spec) {
   for (auto& c : made.columns_)
     c.generated = c.generated || c.role == column_role::fetched;
   made.arrange();
+  if (auto checked = detail::check_inserts(made); !checked)
+    return on_table(std::move(checked), made.name_);
   return made;
 }
 
@@ -244,6 +248,8 @@ expected<table> table::with_custom(std::vector<custom_event> more) const {
   std::ranges::move(more, std::back_inserter(made.custom_));
   if (auto checked = check_custom(made.custom_, form_); !checked)
     return on_table(std::move(checked), name_);
+  if (auto checked = detail::check_inserts(made); !checked)
+    return on_table(std::move(checked), name_);
   made.choose_claimed();
   return made;
 }
@@ -256,7 +262,8 @@ table table::with_row_alone(value id) const {
                 [](const table_column& c) { return !ends_rows(c.role); });
   // What the service claims and reads by itself may know nothing of an id.
   std::erase_if(made.custom_, [](const custom_event& e) {
-    return e.what == event::claim || e.what == event::fetch;
+    return e.what == event::claim || e.what == event::fetch
+           || e.what == event::insert;
   });
   made.arrange();
   return made;

@@ -148,7 +148,13 @@ expected<value> records::add(connection& on, const outgoing& message,
     .and_then([&](const std::vector<insertion>& made) {
       return inbox::run(on, made.front());
     })
-    .map([](std::vector<row_id> ids) { return std::move(ids.front()); })
+    .and_then([this](std::vector<row_id> ids) -> expected<value> {
+      if (ids.front().is_null() && of_.description.has_custom(event::insert))
+        return refuse(errc::statement,
+                      "the custom insert returned no id for the record; make "
+                      "it add one row and return its id");
+      return value{std::move(ids.front())};
+    })
     .map_error([this](failure why) {
       return of_insert(std::move(why), of_.description);
     });

@@ -74,8 +74,8 @@ CAF_TEST(C-012 every event of the list can be written by the service) {
 }
 
 CAF_TEST(C-012 other events and twice the same are refused) {
-  CAF_CHECK(says(refusal_of(locked({custom(event::insert, {"x"})})),
-                 "the event insert cannot be the service's own; these can: "
+  CAF_CHECK(says(refusal_of(locked({custom(event::guard, {"x"})})),
+                 "the event guard cannot be the service's own; these can: "
                  "claim, fetch, ack, retry, retry_after, snooze, discard, "
                  "dead_letter, extend, lock, unlock"));
   CAF_CHECK(says(refusal_of(locked({custom(event::ack, {":id"}, "sqlite"),
