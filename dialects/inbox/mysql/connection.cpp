@@ -70,11 +70,13 @@ std::vector<std::string> names_of(const prepared& s) {
 } // namespace
 
 connection::connection(address where, session_settings settings,
-                       shared_product found)
-  : session_{.on = {std::move(where), settings}}, found_{std::move(found)} {}
+                       shared_product found, server_rules rules)
+  : session_{.on = {std::move(where), settings}},
+    found_{std::move(found)},
+    rules_{std::move(rules)} {}
 
 expected<server_facts> connection::open() {
-  auto met = session_.on.open();
+  auto met = session_.on.open(rules_);
   if (!met)
     return tl::make_unexpected(
       sql::not_opened(met.error(), session_.on.place()));

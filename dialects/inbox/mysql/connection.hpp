@@ -12,7 +12,8 @@ namespace inbox::mysql {
 class connection final : public inbox::connection {
 public:
   /// @param found the product that the sessions of the same pool met.
-  connection(address where, session_settings settings, shared_product found);
+  connection(address where, session_settings settings, shared_product found,
+             server_rules rules = {});
 
   /// @returns also `errc::connect` when the server is not of the product that
   ///          the first session of the pool met.
@@ -47,6 +48,7 @@ private:
 
   session session_;
   shared_product found_;
+  server_rules rules_;
 };
 
 } // namespace inbox::mysql

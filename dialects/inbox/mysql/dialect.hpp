@@ -16,7 +16,7 @@ std::string claim_index_name(const table& t);
 /// The statements of MySQL and MariaDB. In the lease form a settlement takes a
 /// list of ids that share a lease. In the row lock form it takes one id, in the
 /// transaction of the claim.
-class dialect final : public inbox::dialect {
+class dialect : public inbox::dialect {
 public:
   explicit dialect(product of) noexcept : of_{of} {}
 

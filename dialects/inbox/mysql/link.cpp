@@ -116,14 +116,14 @@ expected<void> link::usable() const {
   return {};
 }
 
-expected<server> link::open() {
+expected<server> link::open(const server_rules& rules) {
   try {
     client_ = open_client(where_, bounds_);
     plain_.reset(client_->createStatement());
   } catch (const std::exception& e) {
     return tl::make_unexpected(login_failure(e, where_.password));
   }
-  auto found = set_up(*this, where_.tls);
+  auto found = set_up(*this, where_.tls, rules);
   if (!found) {
     auto why = found.error();
     if (why.code() == errc::timed_out)

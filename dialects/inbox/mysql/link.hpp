@@ -69,7 +69,7 @@ public:
   link& operator=(const link&) = delete;
 
   /// Connects, logs in and sets the session up.
-  expected<server> open();
+  expected<server> open(const server_rules& rules = {});
 
   /// Runs a text without placeholders.
   expected<answer> run(std::string_view text);

@@ -3,6 +3,7 @@
 #include "inbox/mysql/address.hpp"
 #include "inbox/mysql/connection.hpp"
 #include "inbox/mysql/dialect.hpp"
+#include "inbox/sql/detail/spoken_dialect.hpp"
 #include "inbox/sql/session_locks.hpp"
 
 namespace inbox::mysql {
@@ -31,17 +32,21 @@ std::string unlock(std::int64_t number) {
 
 class database final : public inbox::database {
 public:
-  database(address where, session_settings settings)
+  database(address where, session_settings settings,
+           const std::optional<dialect_words>& speaks)
     : where_{std::move(where)},
       settings_{settings},
-      found_{std::make_shared<known_product>(where_.expected_product)} {}
+      found_{std::make_shared<known_product>(where_.expected_product)},
+      rules_{speaks ? speaks->server : server_rules{}},
+      mysql_{sql::make_dialect<dialect>(speaks, product::mysql)},
+      mariadb_{sql::make_dialect<dialect>(speaks, product::mariadb)} {}
 
   const inbox::dialect& speaks() const noexcept override {
-    return found_->get() == product::mysql ? mysql_ : mariadb_;
+    return found_->get() == product::mysql ? *mysql_ : *mariadb_;
   }
 
   std::unique_ptr<inbox::connection> connect() const override {
-    return std::make_unique<connection>(where_, settings_, found_);
+    return std::make_unique<connection>(where_, settings_, found_, rules_);
   }
 
   expected<std::unique_ptr<number_locks>> locks() const override {
@@ -61,19 +66,30 @@ private:
   address where_;
   session_settings settings_;
   shared_product found_;
-  dialect mysql_{product::mysql};
-  dialect mariadb_{product::mariadb};
+  server_rules rules_;
+  std::unique_ptr<const inbox::dialect> mysql_;
+  std::unique_ptr<const inbox::dialect> mariadb_;
 };
+
+inbox::pool make_pool(std::string_view url, const pool_settings& settings,
+                      const std::optional<dialect_words>& speaks) {
+  auto where = read_address(url);
+  if (!where)
+    return {tl::make_unexpected(where.error()), settings.size};
+  return {shared_database{std::make_shared<const database>(
+            std::move(*where), settings.sessions, speaks)},
+          settings.size};
+}
 
 } // namespace
 
 inbox::pool pool(std::string_view url, pool_settings settings) {
-  auto where = read_address(url);
-  if (!where)
-    return {tl::make_unexpected(where.error()), settings.size};
-  return {shared_database{std::make_shared<const database>(std::move(*where),
-                                                           settings.sessions)},
-          settings.size};
+  return make_pool(url, settings, std::nullopt);
+}
+
+inbox::pool pool(std::string_view url, pool_settings settings,
+                 dialect_words speaks) {
+  return make_pool(url, settings, std::move(speaks));
 }
 
 } // namespace inbox::mysql

@@ -4,6 +4,7 @@
 
 #include "inbox/statements/driver.hpp"
 #include "inbox/statements/pool.hpp"
+#include "inbox/table/own_dialect.hpp"
 
 /// MariaDB and MySQL, over mysql-connector-c++.
 namespace inbox::mysql {
@@ -22,5 +23,14 @@ struct pool_settings {
 /// a PEM file. This does not connect yet. The scheme says which of the two
 /// products the server is, until the first session finds out.
 inbox::pool pool(std::string_view url, pool_settings settings = {});
+
+/// A pool whose queues use a custom dialect in place of the driver's.
+inbox::pool pool(std::string_view url, pool_settings settings,
+                 dialect_words speaks);
+/// A pool with the custom dialect `D`.
+template <own_dialect D>
+inbox::pool pool(std::string_view url, pool_settings settings = {}) {
+  return pool(url, std::move(settings), words_of<D>());
+}
 
 } // namespace inbox::mysql

@@ -34,12 +34,16 @@ constexpr std::uint64_t packet_margin = 4096;
 
 } // namespace
 
-expected<server> check_server(std::string_view version) {
+expected<server> check_server(std::string_view version,
+                              const server_rules& rules) {
+  if (rules.accepts)
+    if (auto accepted = rules.check(version); !accepted)
+      return tl::make_unexpected(accepted.error());
   // Some MariaDBs put the number of an old MySQL in front, for the sake of old
   // clients.
   if (version.starts_with("5.5.5-"))
     version.remove_prefix(6);
-  if (version.find("TiDB") != version.npos)
+  if (!rules.accepts && version.find("TiDB") != version.npos)
     return refuse(errc::server_too_old,
                   "the server is TiDB, which takes SKIP LOCKED and then locks "
                   "no row; MySQL 8.0.1 or MariaDB 10.6 or newer is needed");
@@ -48,7 +52,7 @@ expected<server> check_server(std::string_view version) {
   server s;
   s.which = is_mariadb ? product::mariadb : product::mysql;
   s.facts = {is_mariadb ? "MariaDB" : "MySQL", plain(version)};
-  if (number_of(version) < oldest)
+  if (!rules.accepts && number_of(version) < oldest)
     return refuse(errc::server_too_old,
                   "the server is " + s.facts.product + " " + s.facts.version
                     + ", which has no SKIP LOCKED; "

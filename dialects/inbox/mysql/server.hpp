@@ -4,6 +4,7 @@
 
 #include "inbox/mysql/address.hpp"
 #include "inbox/statements/dialect.hpp"
+#include "inbox/table/own_dialect.hpp"
 #include "inbox/values/row.hpp"
 
 namespace inbox::mysql {
@@ -26,7 +27,8 @@ struct server {
 /// made for. SKIP LOCKED came with MySQL 8.0.1 and MariaDB 10.6.
 /// @param version as VERSION() says it: "10.11.19-MariaDB-0+deb12u1", "8.4.3".
 /// @returns `errc::server_too_old`, naming the server and what is needed.
-expected<server> check_server(std::string_view version);
+expected<server> check_server(std::string_view version,
+                              const server_rules& rules = {});
 
 /// Checks that a value is not larger than what the server takes at a time.
 /// @returns `errc::too_large` for a value that would end the session if it were

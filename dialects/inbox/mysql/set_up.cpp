@@ -38,14 +38,14 @@ expected<void> choose_settings(link& on) {
   return {};
 }
 
-expected<server> find_out(link& on) {
+expected<server> find_out(link& on, const server_rules& rules) {
   auto told = on.run("SHOW VARIABLES WHERE Variable_name IN ('version', "
                      "'max_allowed_packet', 'auto_increment_increment', "
                      "'log_bin', 'binlog_format', 'pseudo_thread_id')");
   if (!told)
     return tl::make_unexpected(told.error());
   const auto& rows = told->rows;
-  auto found = check_server(setting(*rows, "version"));
+  auto found = check_server(setting(*rows, "version"), rules);
   if (!found)
     return found;
   found->largest_packet = static_cast<std::uint64_t>(
@@ -82,18 +82,28 @@ expected<void> check_encryption(link& on) {
                 "there, or leave tls out of the URL");
 }
 
+expected<void> apply_settings(link& on, product which,
+                              const server_rules& rules) {
+  if (rules.set_up) {
+    for (const auto& text : *rules.set_up)
+      if (auto done = on.run(text); !done)
+        return tl::make_unexpected(done.error());
+    return {};
+  }
+  auto done = choose_settings(on);
+  return done && which == product::mariadb ? choose_mariadb_settings(on) : done;
+}
+
 } // namespace
 
-expected<server> set_up(link& on, bool must_encrypt) {
+expected<server> set_up(link& on, bool must_encrypt,
+                        const server_rules& rules) {
   // This comes first, since a server that is too old may not know the settings.
-  auto found = find_out(on);
+  auto found = find_out(on, rules);
   if (!found)
     return found;
-  if (auto done = choose_settings(on); !done)
+  if (auto done = apply_settings(on, found->which, rules); !done)
     return tl::make_unexpected(done.error());
-  if (found->which == product::mariadb)
-    if (auto done = choose_mariadb_settings(on); !done)
-      return tl::make_unexpected(done.error());
   if (must_encrypt)
     if (auto done = check_encryption(on); !done)
       return tl::make_unexpected(done.error());

@@ -15,6 +15,7 @@ inline constexpr auto strict_mode
 /// @param must_encrypt whether the URL asks for TLS.
 /// @returns what `check_server` returns, and `errc::connect` when the session
 ///          should be encrypted and is not.
-expected<server> set_up(link& on, bool must_encrypt);
+expected<server> set_up(link& on, bool must_encrypt,
+                        const server_rules& rules = {});
 
 } // namespace inbox::mysql

@@ -63,8 +63,10 @@ expected<void> check_one_table(inbox::connection& on, const table& t) {
 } // namespace
 
 connection::connection(address where, session_settings settings,
-                       shared_pooling through)
-  : where_{std::move(where)}, through_{std::move(through)} {
+                       shared_pooling through, server_rules rules)
+  : where_{std::move(where)},
+    through_{std::move(through)},
+    rules_{std::move(rules)} {
   session_.settings = settings;
   if (through_->is_expected)
     session_.statements.go_unnamed();
@@ -80,8 +82,9 @@ expected<server_facts> connection::open() {
     return tl::make_unexpected(sql::not_opened(ok.error(), where_.description));
   // The pooler first: behind one, settings would be left to other sessions.
   auto facts = check_pooler(*through_, session_.on, where_, until)
-                 .and_then(
-                   [this] { return set_up(session_, through_->is_expected); })
+                 .and_then([this] {
+                   return set_up(session_, through_->is_expected, rules_);
+                 })
                  .map_error([this](const failure& why) {
                    return sql::not_opened(not_answered(why),
                                           where_.description);

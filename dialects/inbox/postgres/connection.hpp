@@ -8,6 +8,7 @@
 #include "inbox/postgres/pooler.hpp"
 #include "inbox/postgres/session.hpp"
 #include "inbox/statements/driver.hpp"
+#include "inbox/table/own_dialect.hpp"
 
 namespace inbox::postgres {
 
@@ -20,7 +21,8 @@ class lent_session;
 class connection final : public inbox::connection {
 public:
   connection(address where, session_settings settings,
-             shared_pooling through = std::make_shared<pooling>());
+             shared_pooling through = std::make_shared<pooling>(),
+             server_rules rules = {});
   ~connection() override;
 
   expected<server_facts> open() override;
@@ -63,6 +65,7 @@ private:
 
   address where_;
   shared_pooling through_;
+  server_rules rules_;
   session session_;
   std::unique_ptr<lent_session> lent_; ///< null until a handler needs it
 };

@@ -4,25 +4,12 @@
 #include "inbox/postgres/connection.hpp"
 #include "inbox/postgres/dialect.hpp"
 #include "inbox/postgres/listener.hpp"
+#include "inbox/sql/detail/spoken_dialect.hpp"
 #include "inbox/sql/session_locks.hpp"
 
 namespace inbox::postgres {
 
 namespace {
-
-/// Postgres' statements but for those that a service's own dialect writes.
-class spoken_dialect final : public dialect {
-public:
-  explicit spoken_dialect(dialect_words words) : words_{std::move(words)} {}
-
-  expected<shared_statements> build(const subscription& s) const override {
-    return written_by(words_, s).and_then(
-      [this](const subscription& spoken) { return dialect::build(spoken); });
-  }
-
-private:
-  dialect_words words_;
-};
 
 /// The server stops at the first lock that it gets.
 std::string lock_one(std::span<const std::int64_t> of) {
@@ -40,17 +27,18 @@ std::string unlock(std::int64_t number) {
 class database final : public inbox::database {
 public:
   database(address where, const pool_settings& how,
-           std::unique_ptr<const dialect> speaks)
+           const std::optional<dialect_words>& speaks)
     : where_{std::move(where)},
       settings_{how.sessions},
-      dialect_{std::move(speaks)} {
+      rules_{speaks ? speaks->server : server_rules{}},
+      dialect_{sql::make_dialect<dialect>(speaks)} {
     through_->is_expected = !how.prepared_statements;
   }
 
   const inbox::dialect& speaks() const noexcept override { return *dialect_; }
 
   std::unique_ptr<inbox::connection> connect() const override {
-    return std::make_unique<connection>(where_, settings_, through_);
+    return std::make_unique<connection>(where_, settings_, through_, rules_);
   }
 
   std::unique_ptr<inbox::listener> listen() const override {
@@ -81,11 +69,12 @@ private:
   address where_;
   session_settings settings_;
   shared_pooling through_ = std::make_shared<pooling>();
-  std::unique_ptr<const dialect> dialect_;
+  server_rules rules_;
+  std::unique_ptr<const inbox::dialect> dialect_;
 };
 
 inbox::pool make_pool(std::string url, const pool_settings& settings,
-                      std::unique_ptr<const dialect> speaks) {
+                      const std::optional<dialect_words>& speaks) {
   auto where = read_address(std::move(url));
   if (!where)
     return {tl::make_unexpected(where.error()), settings.size};
@@ -96,21 +85,20 @@ inbox::pool make_pool(std::string url, const pool_settings& settings,
              "which loses what a session listens to; leave listen_notify "
              "out: queues are polled"),
       settings.size};
-  return {shared_database{std::make_shared<const database>(
-            std::move(*where), settings, std::move(speaks))},
+  return {shared_database{std::make_shared<const database>(std::move(*where),
+                                                           settings, speaks)},
           settings.size, settings.listen_notify};
 }
 
 } // namespace
 
 inbox::pool pool(std::string url, pool_settings settings) {
-  return make_pool(std::move(url), settings, std::make_unique<dialect>());
+  return make_pool(std::move(url), settings, std::nullopt);
 }
 
 inbox::pool pool(std::string url, pool_settings settings,
                  dialect_words speaks) {
-  return make_pool(std::move(url), settings,
-                   std::make_unique<spoken_dialect>(std::move(speaks)));
+  return make_pool(std::move(url), settings, std::move(speaks));
 }
 
 } // namespace inbox::postgres

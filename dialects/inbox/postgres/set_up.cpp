@@ -44,15 +44,33 @@ std::string bound_lock_waits(duration statement_timeout) {
   return "SET lock_timeout = " + std::to_string(longest.count()) + "; ";
 }
 
+std::string set_up_sql(const session& s, bool is_pooled,
+                       const server_rules& rules) {
+  if (!rules.set_up)
+    return is_pooled
+             ? set_up_pooled
+             : bound_lock_waits(s.settings.statement_timeout) + set_up_text;
+  std::string text;
+  for (const auto& statement : *rules.set_up)
+    text += statement + "\n;";
+  return text + "SELECT version()"
+         + (is_pooled ? ", current_setting('default_transaction_isolation')"
+                      : "");
+}
+
 } // namespace
+
 expected<server_facts> check_server(int number, std::string_view version,
-                                    std::string_view banner) {
+                                    std::string_view banner,
+                                    const server_rules& rules) {
+  server_facts facts{"PostgreSQL",
+                     std::string{version.substr(0, version.find(' '))}};
+  if (rules.accepts)
+    return rules.check(banner).map([&] { return facts; });
   if (banner.find("CockroachDB") != std::string_view::npos)
     return refuse(errc::server_too_old,
                   "the server is CockroachDB, whose row locks are not "
                   "Postgres'; PostgreSQL 12 or newer is needed");
-  server_facts facts{"PostgreSQL",
-                     std::string{version.substr(0, version.find(' '))}};
   if (number < oldest)
     return refuse(errc::server_too_old, "the server is PostgreSQL "
                                           + facts.version
@@ -60,10 +78,9 @@ expected<server_facts> check_server(int number, std::string_view version,
   return facts;
 }
 
-expected<server_facts> set_up(session& s, bool is_pooled) {
-  const auto text = is_pooled ? set_up_pooled
-                              : bound_lock_waits(s.settings.statement_timeout)
-                                  + set_up_text;
+expected<server_facts> set_up(session& s, bool is_pooled,
+                              const server_rules& rules) {
+  const auto text = set_up_sql(s, is_pooled, rules);
   auto result = s.on.ask(text.c_str(), within(s.settings.connect_timeout));
   if (!result)
     return tl::make_unexpected(result.error());
@@ -78,7 +95,7 @@ expected<server_facts> set_up(session& s, bool is_pooled) {
   const char* version = PQparameterStatus(s.on.raw(), "server_version");
   return check_server(PQserverVersion(s.on.raw()),
                       version ? version : "unknown",
-                      PQgetvalue(result->get(), 0, 0));
+                      PQgetvalue(result->get(), 0, 0), rules);
 }
 
 } // namespace inbox::postgres

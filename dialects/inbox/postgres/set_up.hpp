@@ -2,6 +2,7 @@
 
 #include "inbox/postgres/session.hpp"
 #include "inbox/statements/dialect.hpp"
+#include "inbox/table/own_dialect.hpp"
 
 namespace inbox::postgres {
 
@@ -12,7 +13,8 @@ namespace inbox::postgres {
 /// @param banner what `SELECT version()` answers.
 /// @returns `errc::server_too_old`, naming the server and what is needed.
 expected<server_facts> check_server(int number, std::string_view version,
-                                    std::string_view banner);
+                                    std::string_view banner,
+                                    const server_rules& rules = {});
 
 /// Prepares a new session in one round trip: it speaks UTC, works at READ
 /// COMMITTED and claims by the index, whatever the server's own settings are.
@@ -20,7 +22,8 @@ expected<server_facts> check_server(int number, std::string_view version,
 ///        server's.
 /// @returns what `check_server` returns. Behind a pooler, `errc::connect` for
 ///          sessions at another isolation level.
-expected<server_facts> set_up(session& s, bool is_pooled);
+expected<server_facts> set_up(session& s, bool is_pooled,
+                              const server_rules& rules = {});
 
 /// Takes back what `set_up` tells the planner, for a session that runs the
 /// queries of handlers instead of claims.

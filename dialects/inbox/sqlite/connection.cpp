@@ -99,7 +99,11 @@ expected<T> connection::note_loss(expected<T> result) {
 }
 
 expected<server_facts> connection::open() {
-  if (sqlite3_libversion_number() < oldest_version)
+  const auto& rules = settings_.rules;
+  if (rules.accepts)
+    if (auto accepted = rules.check(sqlite3_libversion()); !accepted)
+      return tl::make_unexpected(accepted.error());
+  if (!rules.accepts && sqlite3_libversion_number() < oldest_version)
     return refuse(errc::server_too_old,
                   std::string{"SQLite 3.35 or later is needed, this is "}
                     + sqlite3_libversion());
@@ -107,6 +111,10 @@ expected<server_facts> connection::open() {
   if (!file)
     return tl::make_unexpected(file.error());
   file_ = std::move(*file);
+  if (rules.set_up)
+    for (const auto& text : *rules.set_up)
+      if (auto done = execute(text, {}); !done)
+        return tl::make_unexpected(done.error());
   return note_loss(facts_of(*file_, settings_.wal));
 }
 
@@ -133,8 +141,9 @@ connection::keys_of(const shared_statements& statements) {
     return at->second.get();
   auto made = make_keys(*file_, served_, statements);
   if (made && has_book(*statements) && !writer_) {
-    auto writer = settings_.writers->get(settings_.where, settings_.bounds,
-                                         settings_.log);
+    auto writer = settings_.writers->get(
+      settings_.where, settings_.bounds, settings_.log,
+      settings_.rules.set_up.value_or(std::vector<std::string>{}));
     if (!writer)
       made = tl::make_unexpected(writer.error());
     else

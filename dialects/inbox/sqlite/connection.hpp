@@ -3,6 +3,7 @@
 #include <map>
 
 #include "inbox/sqlite/shared_writer.hpp"
+#include "inbox/table/own_dialect.hpp"
 
 namespace inbox::sqlite {
 
@@ -13,6 +14,7 @@ struct connection_settings {
   bool wal = false; ///< Switch the file to write-ahead logging.
   log_sink log;     ///< hears of due times that cannot be read; may be empty
   std::shared_ptr<writer_place> writers = std::make_shared<writer_place>();
+  server_rules rules{}; ///< of a custom dialect
 };
 
 /// A session on an SQLite file. Its own transactions are short: each is a BEGIN

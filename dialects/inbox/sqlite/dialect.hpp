@@ -9,7 +9,7 @@ namespace inbox::sqlite {
 /// The statements of SQLite, which serve the lease form and the advisory form.
 /// A claim is a SELECT and the `acquire` of its rows, in one BEGIN IMMEDIATE.
 /// The placeholder in a list of ids stands for one id or for many.
-class dialect final : public inbox::dialect {
+class dialect : public inbox::dialect {
 public:
   std::string_view name() const noexcept override { return "sqlite"; }
   std::string quote(std::string_view identifier) const override;

@@ -1,5 +1,6 @@
 #include "inbox/sqlite/pool.hpp"
 
+#include "inbox/sql/detail/spoken_dialect.hpp"
 #include "inbox/sqlite/connection.hpp"
 #include "inbox/sqlite/dialect.hpp"
 #include "inbox/sqlite/file_locks.hpp"
@@ -10,9 +11,14 @@ namespace {
 
 class file_database final : public database {
 public:
-  explicit file_database(connection_settings s) : settings_{std::move(s)} {}
+  file_database(connection_settings s,
+                const std::optional<dialect_words>& speaks)
+    : settings_{std::move(s)}, dialect_{sql::make_dialect<dialect>(speaks)} {
+    if (speaks)
+      settings_.rules = speaks->server;
+  }
 
-  const inbox::dialect& speaks() const noexcept override { return dialect_; }
+  const inbox::dialect& speaks() const noexcept override { return *dialect_; }
   std::unique_ptr<inbox::connection> connect() const override {
     return std::make_unique<connection>(settings_);
   }
@@ -29,7 +35,7 @@ public:
 
 private:
   connection_settings settings_;
-  dialect dialect_;
+  std::unique_ptr<const inbox::dialect> dialect_;
   std::string description_{"sqlite"};
 };
 
@@ -44,16 +50,27 @@ expected<location> place(const std::string& path_or_url, std::uint32_t size) {
   return where;
 }
 
-} // namespace
-
-inbox::pool pool(std::string path_or_url, pool_settings settings) {
+inbox::pool make_pool(const std::string& path_or_url, pool_settings settings,
+                      const std::optional<dialect_words>& speaks) {
   auto where = place(path_or_url, settings.size);
   if (!where)
     return {tl::make_unexpected(where.error()), settings.size};
   return {std::make_shared<const file_database>(
             connection_settings{std::move(*where), settings.sessions,
-                                settings.wal, std::move(settings.log)}),
+                                settings.wal, std::move(settings.log)},
+            speaks),
           settings.size};
+}
+
+} // namespace
+
+inbox::pool pool(std::string path_or_url, pool_settings settings) {
+  return make_pool(path_or_url, std::move(settings), std::nullopt);
+}
+
+inbox::pool pool(std::string path_or_url, pool_settings settings,
+                 dialect_words speaks) {
+  return make_pool(path_or_url, std::move(settings), std::move(speaks));
 }
 
 } // namespace inbox::sqlite

@@ -4,6 +4,7 @@
 
 #include "inbox/statements/driver.hpp"
 #include "inbox/statements/pool.hpp"
+#include "inbox/table/own_dialect.hpp"
 #include "inbox/values/log.hpp"
 
 /// SQLite, over SQLiteCpp.
@@ -31,5 +32,14 @@ struct pool_settings {
 ///          `errc::invalid_setting` for a database in memory with more than one
 ///          session (B53).
 inbox::pool pool(std::string path_or_url, pool_settings settings = {});
+
+/// A pool whose queues use a custom dialect in place of the driver's.
+inbox::pool pool(std::string path_or_url, pool_settings settings,
+                 dialect_words speaks);
+/// A pool with the custom dialect `D`.
+template <own_dialect D>
+inbox::pool pool(std::string path_or_url, pool_settings settings = {}) {
+  return pool(std::move(path_or_url), std::move(settings), words_of<D>());
+}
 
 } // namespace inbox::sqlite

@@ -20,10 +20,18 @@ bool is_of_one_trip(const failure& f) noexcept {
 
 expected<std::shared_ptr<shared_writer>>
 shared_writer::open(const location& where, const session_settings& bounds,
-                    log_sink log) {
+                    log_sink log, std::span<const std::string> set_up) {
   std::shared_ptr<shared_writer> made{
     new shared_writer{bounds, std::move(log)}};
   return open_file::open(where, bounds, made->idle_)
+    .and_then([set_up](std::unique_ptr<open_file> file)
+                -> expected<std::unique_ptr<open_file>> {
+      file->start_call();
+      for (const auto& text : set_up)
+        if (auto done = file->run(text.c_str()); !done)
+          return tl::make_unexpected(done.error());
+      return file;
+    })
     .map([&](std::unique_ptr<open_file> file) {
       made->file_ = std::move(file);
       return made;
@@ -159,11 +167,11 @@ expected<void> shared_writer::start(breaker& stop) {
 
 expected<std::shared_ptr<shared_writer>>
 writer_place::get(const location& where, const session_settings& bounds,
-                  const log_sink& log) {
+                  const log_sink& log, std::span<const std::string> set_up) {
   const std::lock_guard guard{mutex_};
   if (auto writer = writer_.lock(); writer && !writer->is_lost())
     return writer;
-  auto opened = shared_writer::open(where, bounds, log);
+  auto opened = shared_writer::open(where, bounds, log, set_up);
   if (opened)
     writer_ = *opened;
   return opened;

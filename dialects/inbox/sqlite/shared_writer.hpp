@@ -25,7 +25,8 @@ public:
 
   /// @param log hears of due times that cannot be read; may be empty.
   static expected<std::shared_ptr<shared_writer>>
-  open(const location& where, const session_settings& bounds, log_sink log);
+  open(const location& where, const session_settings& bounds, log_sink log,
+       std::span<const std::string> set_up = {});
 
   /// Runs the trip, or waits until another session has run it.
   trip_result run(const call& c);
@@ -67,9 +68,9 @@ private:
 /// Where the sessions of a pool find their writer. Any thread.
 class writer_place {
 public:
-  expected<std::shared_ptr<shared_writer>> get(const location& where,
-                                               const session_settings& bounds,
-                                               const log_sink& log);
+  expected<std::shared_ptr<shared_writer>>
+  get(const location& where, const session_settings& bounds,
+      const log_sink& log, std::span<const std::string> set_up = {});
 
 private:
   std::mutex mutex_;

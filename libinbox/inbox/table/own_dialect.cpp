@@ -15,6 +15,15 @@ std::string names_of(const std::vector<form>& forms) {
 
 } // namespace
 
+expected<void> server_rules::check(std::string_view banner) const {
+  if (accepts(banner))
+    return {};
+  return refuse(errc::server_too_old,
+                "the dialect \"" + std::string{dialect}
+                  + "\" does not accept the server \"" + std::string{banner}
+                  + "\"; connect to a server that it supports");
+}
+
 expected<subscription> written_by(const dialect_words& speaks,
                                   const subscription& queue) {
   const auto& t = queue.description;
