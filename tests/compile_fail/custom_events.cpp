@@ -63,7 +63,7 @@ constexpr auto lock_alone = inbox::describe<job, "jobs">(
 
 inbox::expected<void> run();
 
-// refused: inbox::describe: a function ends deliveries: ack, discard, retry,
-// retry_after, snooze and dead_letter
-constexpr auto called_claim = inbox::describe<job, "jobs">(
-  id<&job::number>(), custom<claim, postgres_db, run>());
+// refused: inbox::describe: a function may replace every custom event except
+// insert
+constexpr auto called_insert = inbox::describe<job, "jobs">(
+  id<&job::number>(), custom<insert, postgres_db, run>());

@@ -110,7 +110,7 @@ void put_advisory(statement_set& to, const inbox::dialect& speaks,
                   std::string_view index) {
   const auto& t = to.description();
   // Only the service knows which keys its own lock statement has locked.
-  const bool skips_locked = to.at(event::lock).empty();
+  const bool skips_locked = !t.has_custom(event::lock);
   sql::put_claims(to, [&](std::uint32_t limit, from) {
     return candidates(speaks, t, limit, index, skips_locked);
   });

@@ -35,6 +35,8 @@ public:
     return fetch_rows(on_, with_, now_, std::move(taken));
   }
 
+  inbox::connection* owner() noexcept override { return on_.owner; }
+
   bool is_lost() const noexcept override { return on_.on.is_lost(); }
   void lose(const failure& why) override { on_.on.lose(why); }
 

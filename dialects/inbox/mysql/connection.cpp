@@ -71,7 +71,7 @@ std::vector<std::string> names_of(const prepared& s) {
 
 connection::connection(address where, session_settings settings,
                        shared_product found, server_rules rules)
-  : session_{.on = {std::move(where), settings}},
+  : session_{.on = {std::move(where), settings}, .owner = this},
     found_{std::move(found)},
     rules_{std::move(rules)} {}
 
@@ -149,7 +149,15 @@ trip_result connection::run(const trip& request, time_point now) {
            .and_then([&](prepared_queue* with) {
              return write_row(session_, *with, s, now);
            });
-       }});
+       },
+     .fetch =
+       [&](claimed_rows taken) {
+         return session_.queue_of(request.statements)
+           .and_then([&](prepared_queue* with) {
+             return fetch_rows(session_, *with, now, std::move(taken));
+           });
+       },
+     .now = now});
 }
 
 expected<execution> connection::execute(std::string_view text,

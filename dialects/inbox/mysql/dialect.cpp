@@ -53,12 +53,14 @@ spelling spell(const inbox::dialect& speaks, const table& t, product of) {
 }
 
 expected<void> check_custom_claim(const table& t) {
-  if (t.kind() != form::lease || !t.has_custom(event::claim))
+  const auto claim = find_custom(t.custom(), event::claim, "mysql");
+  if (t.kind() != form::lease || !claim || !*claim || (*claim)->texts.empty())
     return {};
   return refuse(errc::declaration,
                 "MySQL has no statement that writes a lease and gives back the "
                 "rows, so that a claim of the lease form is the library's; "
-                "leave the custom claim out, or use the row lock form");
+                "leave the custom claim out, write it as a function, "
+                "or use the row lock form");
 }
 
 /// At this level a plain select locks what it reads.

@@ -140,6 +140,9 @@ expected<bool> write_row(session& on, prepared_queue& with, const settlement& s,
 expected<claimed_rows> fetch_rows(session& on, prepared_queue& with,
                                   time_point now, claimed_rows taken) {
   const auto& set = with.set();
+  if (set.query_of<rows_query>(event::fetch))
+    return sql::call_fetch(set, std::move(taken),
+                           [&on] { return on.owner->lend(); });
   return sql::fetch_rows(
     set, std::move(taken),
     [&](std::span<const value_view> ids) -> expected<std::vector<shared_rows>> {

@@ -16,7 +16,8 @@ struct session {
   std::map<shared_statements, prepared_queue> queues{};
   std::minstd_rand random{std::random_device{}()};
   std::vector<sql::keyed_row> keyed{}; ///< rows whose keys it has locked
-  bool has_turn = false; ///< of the FIFO group that it claims from
+  bool has_turn = false;              ///< of the FIFO group that it claims from
+  inbox::connection* owner = nullptr; ///< lent to the table's functions
 
   /// What is known of a queue. The server is asked now if it is not known yet.
   expected<prepared_queue*> queue_of(const shared_statements& statements);

@@ -47,6 +47,8 @@ public:
     return fetch_rows(on_, set_, now_, std::move(taken));
   }
 
+  inbox::connection* owner() noexcept override { return on_.owner; }
+
   bool is_lost() const noexcept override { return on_.on.is_lost(); }
   void lose(const failure& why) override { on_.on.lose(why); }
 

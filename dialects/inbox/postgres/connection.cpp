@@ -68,6 +68,7 @@ connection::connection(address where, session_settings settings,
     through_{std::move(through)},
     rules_{std::move(rules)} {
   session_.settings = settings;
+  session_.owner = this;
   if (through_->is_expected)
     session_.statements.go_unnamed();
   for (const auto& secret : where_.secrets)
@@ -146,7 +147,12 @@ trip_result connection::run(const trip& request, time_point now) {
            .map([](const auto&) {});
        },
      .write =
-       [&](const settlement& s) { return write_row(session_, set, s, now); }});
+       [&](const settlement& s) { return write_row(session_, set, s, now); },
+     .fetch =
+       [&](claimed_rows taken) {
+         return fetch_rows(session_, set, now, std::move(taken));
+       },
+     .now = now});
 }
 
 std::optional<std::vector<trip_result>>

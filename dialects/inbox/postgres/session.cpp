@@ -105,6 +105,9 @@ expected<bool> write_row(session& on, const statement_set& set,
 
 expected<claimed_rows> fetch_rows(session& on, const statement_set& set,
                                   time_point now, claimed_rows taken) {
+  if (set.query_of<rows_query>(event::fetch))
+    return sql::call_fetch(set, std::move(taken),
+                           [&on] { return on.owner->lend(); });
   const auto& text = set.at(event::fetch).front();
   return sql::fetch_rows(
     set, std::move(taken),

@@ -16,7 +16,8 @@ struct session {
   prepared_statements statements{on};
   session_settings settings;
   std::minstd_rand random{std::random_device{}()};
-  std::vector<sql::keyed_row> keyed; ///< rows whose keys it has locked
+  std::vector<sql::keyed_row> keyed;  ///< rows whose keys it has locked
+  inbox::connection* owner = nullptr; ///< lent to the table's functions
 
   bool in_transaction() const noexcept {
     return on.raw() && PQtransactionStatus(on.raw()) != PQTRANS_IDLE;

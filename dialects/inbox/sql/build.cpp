@@ -38,7 +38,8 @@ expected<shared_statements> build(const subscription& s,
   if (set->claims().empty())
     from.put_claims(*set);
   put_settlements(*set, from.how);
-  if (from.binds_lists || set->claims_by(event::fetch)) {
+  if (!set->query_of<rows_query>(event::fetch)
+      && (from.binds_lists || set->claims_by(event::fetch))) {
     writer read{speaks};
     read.text("SELECT ").names(t.columns()).text(" FROM ").name(t.name());
     read.where({from.binds_lists ? has_id_in_array(t) : has_id(t)});

@@ -1,7 +1,8 @@
 #include "inbox/sql/called_trip.hpp"
 
-#include "inbox/delivery/argument.hpp"
+#include "inbox/delivery/detail/event_calls.hpp"
 #include "inbox/sql/answers.hpp"
+#include "inbox/sql/batch_write.hpp"
 
 namespace inbox::sql {
 
@@ -19,6 +20,23 @@ public:
       rest_{request} {}
 
   trip_result run() {
+    const auto* claims = set_.query_of<ids_query>(event::claim);
+    const auto order = claims ? std::exchange(rest_.claim, {}) : std::nullopt;
+    auto extended = extend_all();
+    auto result = settle_all();
+    if (!extended.empty())
+      result.extensions = std::move(extended);
+    if (order)
+      result.claim = claim(*claims, *order);
+    if (on_.is_lost() && !result.session_lost)
+      result.session_lost = failure{
+        errc::connection_lost, "the connection ended during a custom claim"};
+    return result;
+  }
+
+private:
+  /// Also runs the parts of the request that no function implements.
+  trip_result settle_all() {
     std::vector<std::optional<settled>> called;
     for (const auto& row : rest_.settlements)
       called.push_back(set_.call_of(row.what) ? std::optional{settle(row)}
@@ -38,7 +56,69 @@ public:
     return result;
   }
 
-private:
+  event_request request() const {
+    return {.group = set_.of().group(),
+            .now = steps_.now,
+            .locked_until = lease_end(steps_.now, set_.of().settings.lease)};
+  }
+
+  std::vector<settled> extend_all() {
+    std::vector<settled> all;
+    if (const auto* query = set_.query_of<bool_query>(event::extend))
+      for (const auto& row : std::exchange(rest_.extensions, {}))
+        all.push_back(extend(*query, row));
+    return all;
+  }
+
+  settled extend(const bool_query& query, const extension& row) {
+    auto values = request();
+    values.ids = {&row.id, 1};
+    values.held_until = row.held.locked_until;
+    values.held_attempt = row.held.attempt;
+    const auto is_held = inbox::detail::call_in_transaction(on_, query, values);
+    if (!is_held)
+      return {row.delivery, ended_by(is_held.error()),
+              of_event(is_held.error(), set_, event::extend)};
+    if (!*is_held)
+      return {row.delivery, how::lost};
+    return {row.delivery,
+            how::done,
+            {},
+            token{values.locked_until, row.held.attempt}};
+  }
+
+  /// In the row lock form the transaction stays open while it holds rows.
+  expected<claimed_rows> claim(const ids_query& query,
+                               const claim_order& order) {
+    auto values = request();
+    values.limit = order.limit;
+    auto rows = steps_.begin()
+                  .and_then([&] {
+                    return inbox::detail::call_event(on_.lend(), query, values);
+                  })
+                  .and_then([&](const std::vector<value>& ids) {
+                    return steps_.fetch(claimed(order, values, ids));
+                  });
+    if (kind_ == form::lease || !rows || rows->rows->size() == 0)
+      rows = inbox::detail::end_transaction(on_, std::move(rows));
+    return std::move(rows).map_error(
+      [this](const failure& why) { return of_event(why, set_, event::claim); });
+  }
+
+  claimed_rows claimed(const claim_order& order, const event_request& values,
+                       const std::vector<value>& ids) const {
+    row_set::builder rows{{set_.description().id().name}};
+    for (const auto& id : ids)
+      rows.add(id.view());
+    return {.number = order.number,
+            .asked = order.limit,
+            .rows = std::move(rows).finish(),
+            .claimed_at = values.now,
+            .locked_until = kind_ == form::lease
+                              ? std::optional{values.locked_until}
+                              : std::nullopt};
+  }
+
   settled settle(const settlement& row) {
     const auto is_held = hold(row);
     if (is_held && !*is_held)
@@ -70,24 +150,7 @@ private:
   }
 
   expected<void> call(const settlement& row) {
-    const auto by = on_.lend();
-    if (!by)
-      return refuse(errc::connection_lost, "the session cannot be lent");
-    auto done = run(*set_.call_of(row.what), *by, row);
-    if (auto misuse = by->let_go(); misuse && done)
-      return tl::make_unexpected(std::move(*misuse));
-    return done;
-  }
-
-  /// What it throws is a refusal, as if its SQL were the library's.
-  static expected<void> run(const event_call& call, lent_client& by,
-                            const settlement& row) {
-    try {
-      return call(by, row);
-    } catch (...) {
-      return tl::make_unexpected(detail::exception_failure(
-        errc::statement, "the service's own function: "));
-    }
+    return inbox::detail::call_event(on_.lend(), *set_.call_of(row.what), row);
   }
 
   /// Takes off the lease of a row that the function has left in the table.

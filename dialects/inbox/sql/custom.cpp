@@ -51,6 +51,10 @@ expected<void> put_custom(statement_set& to, const dialect& speaks,
       to.put_call(e, (*custom)->call);
       continue;
     }
+    if (custom && *custom && (*custom)->query.index() != 0) {
+      to.put_query(e, (*custom)->query);
+      continue;
+    }
     if (custom && *custom)
       if (auto good = check_lists(**custom, speaks, binds_lists); !good)
         return good;

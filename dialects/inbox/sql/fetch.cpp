@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "inbox/delivery/detail/event_calls.hpp"
 #include "inbox/statements/fetched_rows.hpp"
 
 namespace inbox::sql {
@@ -27,6 +28,23 @@ expected<claimed_rows> fetch_rows(const statement_set& set, claimed_rows taken,
     })
     .map_error(
       [](failure why) { return std::move(why).at(to_string(event::fetch)); });
+}
+
+expected<claimed_rows> call_fetch(const statement_set& set, claimed_rows taken,
+                                  const lender& lend) {
+  const auto now = taken.claimed_at;
+  const auto read = [&](std::span<const value_view> views) {
+    std::vector<value> ids;
+    for (const auto& id : views)
+      ids.push_back(value::copy_of(id));
+    return inbox::detail::call_event(
+             lend(), *set.query_of<rows_query>(event::fetch),
+             event_request{.group = set.of().group(), .now = now, .ids = ids})
+      .map([](const shared_rows& rows) {
+        return std::vector<shared_rows>(rows->size() > 0 ? 1 : 0, rows);
+      });
+  };
+  return fetch_rows(set, std::move(taken), read);
 }
 
 std::vector<value_view> column_of(const row_set& rows, std::size_t column) {

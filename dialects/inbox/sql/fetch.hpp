@@ -3,6 +3,7 @@
 #include <functional>
 #include <span>
 
+#include "inbox/statements/lent_client.hpp"
 #include "inbox/statements/trip.hpp"
 
 namespace inbox::sql {
@@ -17,6 +18,14 @@ using fetch_reader = std::function<expected<std::vector<shared_rows>>(
 /// @returns a refusal, after which the transaction has to be rolled back.
 expected<claimed_rows> fetch_rows(const statement_set& set, claimed_rows taken,
                                   const fetch_reader& read);
+
+/// Lends the connection whose transaction took the rows.
+using lender = std::function<std::unique_ptr<lent_client>()>;
+
+/// Reads the rows whose ids a claim took by the table's fetch function.
+/// @pre the fetch is a function, and a transaction is open.
+expected<claimed_rows> call_fetch(const statement_set& set, claimed_rows taken,
+                                  const lender& lend);
 
 /// The values of one column, row by row.
 std::vector<value_view> column_of(const row_set& rows, std::size_t column);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "inbox/delivery/detail/event_calls.hpp"
 #include "inbox/sql/answers.hpp"
 #include "inbox/sql/batch_write.hpp"
 
@@ -82,10 +83,20 @@ private:
         break;
     }
     if (rows && set_.claims_by(event::fetch) && rows->rows->size() > 0)
-      rows = on_.fetch(std::move(*rows));
+      rows = fetch(std::move(*rows));
     if (!rows)
       undo_claim();
     return rows ? std::move(rows) : refused(rows.error());
+  }
+
+  /// A function is always lent a transaction.
+  expected<claimed_rows> fetch(claimed_rows taken) {
+    if (!set_.query_of<rows_query>(event::fetch))
+      return on_.fetch(std::move(taken));
+    return on_.owner()->begin().and_then([&] {
+      return inbox::detail::end_transaction(*on_.owner(),
+                                            on_.fetch(std::move(taken)));
+    });
   }
 
   /// Nobody will settle rows that could not be read: they go back uncounted.
@@ -160,12 +171,31 @@ private:
 
   /// Whether a statement that locks or unlocks a key did so.
   expected<bool> ask(event what, std::string_view key) {
+    if (const auto* query = set_.query_of<bool_query>(what))
+      return call(what, *query, key);
     auto rows = on_.read({what, set_.at(what), nullptr, key});
     if (!rows)
       return tl::make_unexpected(of_event(rows.error(), set_, what));
     if ((*rows)->size() == 0)
       return false;
     return says_yes((*rows)->at(0, 0));
+  }
+
+  /// A rollback does not free a session's lock, so a function that fails may
+  /// leave its key locked. Only the end of the session is sure to free it.
+  expected<bool> call(event what, const bool_query& query,
+                      std::string_view key) {
+    auto answer = inbox::detail::call_in_transaction(
+      *on_.owner(), query,
+      event_request{.group = set_.of().group(), .now = now_, .key = key});
+    if (answer)
+      return answer;
+    const auto why = of_event(answer.error(), set_, what);
+    on_.lose(
+      {errc::connection_lost,
+       "the custom " + std::string{to_string(what)}
+         + " failed and may have left its key locked: " + why.message()});
+    return tl::make_unexpected(why);
   }
 
   tl::unexpected<failure> refused(const failure& why) const {

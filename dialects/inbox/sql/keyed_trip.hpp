@@ -2,6 +2,7 @@
 
 #include <span>
 
+#include "inbox/statements/driver.hpp"
 #include "inbox/statements/statement_set.hpp"
 #include "inbox/statements/trip.hpp"
 
@@ -43,6 +44,9 @@ public:
 
   /// Reads the rows whose ids a claim took (C-185).
   virtual expected<claimed_rows> fetch(claimed_rows taken) = 0;
+
+  /// The connection that is lent to the table's functions.
+  virtual connection* owner() noexcept { return nullptr; }
 
   virtual bool is_lost() const noexcept = 0;
   virtual void lose(const failure& why) = 0;

@@ -33,6 +33,9 @@ struct lent_steps {
   /// Whether `event::held` locks its row. Then nobody else takes it while the
   /// transaction is open, even when its lease has ended.
   bool locks_rows = true;
+  /// Reads the rows that a claim function took, in the open transaction.
+  std::function<expected<claimed_rows>(claimed_rows)> fetch{};
+  time_point now{}; ///< the instant that functions get
 };
 
 /// Runs a trip of the lease or the advisory form. The row is held by its claim,

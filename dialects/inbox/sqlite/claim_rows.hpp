@@ -23,8 +23,8 @@ expected<claimed_rows> take_rows(prepared_queue& with, sql::bindings values,
                                  const claim_order& order);
 
 /// Reads the rows whose ids a claim took, in the transaction that took them.
-expected<claimed_rows> fetch_rows(prepared_queue& with, sql::bindings values,
-                                  claimed_rows taken);
+expected<claimed_rows> fetch_rows(open_file& in, prepared_queue& with,
+                                  sql::bindings values, claimed_rows taken);
 
 /// Checks that a claim and a fetch of the service's own give back what is
 /// needed.

@@ -3,6 +3,7 @@
 #include "inbox/sql/answers.hpp"
 #include "inbox/sql/lent_trip.hpp"
 #include "inbox/sqlite/book_keys.hpp"
+#include "inbox/sqlite/claim_rows.hpp"
 #include "inbox/sqlite/dialect.hpp"
 #include "inbox/sqlite/examine.hpp"
 #include "inbox/sqlite/file_facts.hpp"
@@ -46,7 +47,7 @@ expected<shared_rows> read_rows(prepared& text) {
 /// connection may write for the session that holds them.
 bool has_book(const statement_set& set) {
   return set.description().kind() == form::advisory
-         && set.at(event::lock).empty();
+         && !set.description().has_custom(event::lock);
 }
 
 /// The keys that a session holds for the rows of a queue.
@@ -197,7 +198,16 @@ trip_result connection::run(const trip& request, time_point now) {
                         .held = s.held ? &*s.held : nullptr});
            });
        },
-     .locks_rows = false});
+     .locks_rows = false,
+     .fetch =
+       [&](claimed_rows taken) {
+         return served_.of(*file_, request.statements)
+           .and_then([&](prepared_queue* with) {
+             return fetch_rows(
+               *file_, *with, {.of = set.of(), .now = taken.claimed_at}, taken);
+           });
+       },
+     .now = now_for(set.description(), now)});
 }
 
 trip_result connection::run_by_form(const trip& request, time_point now) {

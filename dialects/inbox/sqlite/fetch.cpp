@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "inbox/sql/fetch.hpp"
+#include "inbox/sqlite/handler_sessions.hpp"
 #include "inbox/statements/fetched_rows.hpp"
 
 namespace inbox::sqlite {
@@ -51,8 +52,12 @@ expected<claimed_rows> take_rows(prepared_queue& with, sql::bindings values,
                       .locked_until = values.lease_end};
 }
 
-expected<claimed_rows> fetch_rows(prepared_queue& with, sql::bindings values,
-                                  claimed_rows taken) {
+expected<claimed_rows> fetch_rows(open_file& in, prepared_queue& with,
+                                  sql::bindings values, claimed_rows taken) {
+  if (with.set().query_of<rows_query>(event::fetch))
+    return sql::call_fetch(with.set(), std::move(taken), [&in] {
+      return std::make_unique<database_client>(in);
+    });
   auto& fetch = with.at(event::fetch).front();
   return sql::fetch_rows(
     with.set(), std::move(taken),
@@ -84,7 +89,7 @@ expected<void> check_columns(prepared_queue& with) {
                       "the custom " + std::string{to_string(e)}
                         + " gives back no row, so that nobody can tell what "
                           "became of the key; end it with RETURNING 1"});
-  if (!set.claims_by(event::fetch))
+  if (!set.claims_by(event::fetch) || with.at(event::fetch).empty())
     return {};
   return check_returned(set, event::fetch,
                         with.at(event::fetch).front().text.columns());

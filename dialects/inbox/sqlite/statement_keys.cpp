@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "inbox/delivery/detail/event_calls.hpp"
 #include "inbox/sql/answers.hpp"
 #include "inbox/sqlite/errors.hpp"
+#include "inbox/sqlite/handler_sessions.hpp"
 
 namespace inbox::sqlite {
 
@@ -119,6 +121,13 @@ expected<void> statement_keys::unlock(const std::string& key) {
 
 /// Whether a statement that locks or unlocks a key did so.
 expected<bool> statement_keys::ask(event what, const std::string& key) {
+  const auto& set = with_.set();
+  if (const auto* query = set.query_of<bool_query>(what))
+    return inbox::detail::call_event(
+             std::make_unique<database_client>(in_), *query,
+             event_request{.group = set.of().group(), .now = now_, .key = key})
+      .map_error(
+        [&](const failure& why) { return sql::of_event(why, set, what); });
   auto& asked = with_.at(what).front();
   const auto got = asked
                      .bind({.of = with_.set().of(),

@@ -224,8 +224,9 @@ expected<void> trip_run::claim(const claim_order& order) {
   auto taken = set().claims_by(event::acquire)
                  ? acquire(order).and_then([&] { return *result_.claim; })
                  : take_rows(with_, bound(), order);
-  auto whole = taken.and_then(
-    [&](const claimed_rows& rows) { return fetch_rows(with_, bound(), rows); });
+  auto whole = taken.and_then([&](const claimed_rows& rows) {
+    return fetch_rows(in_, with_, bound(), rows);
+  });
   if (!whole)
     return tl::make_unexpected(whole.error());
   result_.claim = std::move(*whole);

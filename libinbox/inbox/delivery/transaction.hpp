@@ -74,6 +74,23 @@ struct event_caller {
   }
 };
 
+/// How a description's function is called that returns a result.
+template <class Db, auto Function, class Result>
+struct query_caller {
+  /// Within a transaction that the library ends.
+  static expected<Result> call(lent_client& by, const event_request& request) {
+    static_assert(
+      std::is_invocable_r_v<expected<Result>, decltype(Function),
+                            const transaction<Db>&, const event_request&>,
+      "inbox::describe: this function takes const inbox::transaction<Db>& and "
+      "const inbox::event_request&, and returns an inbox::expected of "
+      "std::vector<inbox::value> (claim), inbox::shared_rows (fetch, recover) "
+      "or bool (extend, lock, unlock)");
+    const transaction<Db> in{by};
+    return Function(in, request);
+  }
+};
+
 /// Adds rows to a queue by a handler's transaction, all or none. They can be
 /// claimed after its commit, which also wakes the service that serves them.
 /// @returns the new rows' ids, in the order of `rows`; what the database's own

@@ -14,6 +14,8 @@ namespace inbox {
 /// "inbox/delivery/transaction.hpp" defines it.
 template <class Db, auto Function>
 struct event_caller;
+template <class Db, auto Function, class Result>
+struct query_caller;
 
 } // namespace inbox
 
@@ -87,6 +89,16 @@ inserts_name_columns(list<Own...>,
   return (insert_names_columns<Own>(columns) && ...);
 }
 
+template <class... Own>
+consteval bool may_be_functions(list<Own...>) {
+  return ((is_custom_event(Own::what) && Own::what != event::insert) && ...);
+}
+
+template <form In, class... Own>
+consteval bool all_in_form(list<Own...>) {
+  return (has_event(In, Own::what) && ...);
+}
+
 /// C-012, C-014.
 template <class Described>
 consteval void check_custom() {
@@ -123,27 +135,45 @@ consteval void check_custom() {
                 "inbox::describe: a custom event leaves out a value it rests "
                 "on: :id, :limit of a claim, :locked_until and :held_until of "
                 "a lease, :key of a lock");
-  static_assert(all_settle(typename Described::called{}),
-                "inbox::describe: a function ends deliveries: ack, discard, "
-                "retry, retry_after, snooze and dead_letter");
-  static_assert(has_custom(custom, event::lock)
-                  == has_custom(custom, event::unlock),
-                "inbox::describe: a custom lock and a custom unlock come "
-                "together");
+  constexpr typename Described::called called;
+  static_assert(may_be_functions(called),
+                "inbox::describe: a function may replace every custom event "
+                "except insert");
+  static_assert(all_in_form<in>(called),
+                "inbox::describe: a custom claim is not for the advisory form, "
+                "extend for the lease form alone, lock and unlock for the "
+                "advisory form alone");
+  static_assert(
+    (has_custom(custom, event::lock) || has_custom(called, event::lock))
+      == (has_custom(custom, event::unlock)
+          || has_custom(called, event::unlock)),
+    "inbox::describe: a custom lock and a custom unlock come "
+    "together");
 }
 
-template <class... Own>
-consteval bool all_settle(list<Own...>) {
-  return (settles(Own::what) && ...);
+template <class Own, class Result>
+any_query query_for() {
+  return event_query<Result>{
+    query_caller<typename Own::db, Own::function, Result>::call};
+}
+
+template <class Own>
+custom_event called_event() {
+  custom_event made{Own::what, std::string{Own::database}, {}};
+  if constexpr (settles(Own::what))
+    made.call = event_caller<typename Own::db, Own::function>::call;
+  else if constexpr (Own::what == event::claim)
+    made.query = query_for<Own, std::vector<value>>();
+  else if constexpr (Own::what == event::fetch || Own::what == event::recover)
+    made.query = query_for<Own, std::shared_ptr<const row_set>>();
+  else
+    made.query = query_for<Own, bool>();
+  return made;
 }
 
 template <class... Own>
 void add_called(list<Own...>, std::vector<custom_event>& to) {
-  (to.push_back({Own::what,
-                 std::string{Own::database},
-                 {},
-                 event_caller<typename Own::db, Own::function>::call}),
-   ...);
+  (to.push_back(called_event<Own>()), ...);
 }
 
 template <class... Own>

@@ -177,8 +177,9 @@ consteval auto custom() {
 ///   custom<event::ack, inbox::postgres_db, keep_sent>()
 ///
 /// It needs the database's header, as "inbox/postgres/transaction.hpp". An
-/// exception or a failure leaves the row as it was. For ack, discard, retry,
-/// retry_after and dead_letter.
+/// exception or a failure leaves the row as it was. That signature is for ack,
+/// discard, retry, retry_after, snooze and dead_letter. The other events take
+/// `const inbox::event_request&` and return a result; see `event_query`.
 template <event What, class Db, auto Function>
 requires std::is_pointer_v<decltype(Function)>
 consteval auto custom() {

@@ -146,8 +146,10 @@ expected<void> check_returned(const statement_set& of, event what,
   const auto is_needed = [&](const table_column& c) {
     if (what == event::fetch)
       return c.role != column_role::locked_until;
+    // A claim function returns ids only; the fetch then reads the attempt.
     return c.role == column_role::id
-           || (c.role == column_role::attempt && t.kind() == form::lease);
+           || (c.role == column_role::attempt && t.kind() == form::lease
+               && !of.query_of<ids_query>(event::claim));
   };
   for (const auto& c : t.columns())
     if (is_needed(c) && !find_in(columns, c.name))

@@ -45,6 +45,14 @@ void statement_set::put_call(event e, event_call call) {
   has_calls_ = true;
 }
 
+void statement_set::put_query(event e, any_query query) {
+  queries_[static_cast<std::size_t>(e)] = std::move(query);
+  if (e == event::claim || e == event::fetch)
+    follow_claim(event::fetch);
+  if (e == event::claim || e == event::extend)
+    has_calls_ = true;
+}
+
 /// In the order of the events, whoever comes first.
 void statement_set::follow_claim(event by) {
   if (!claims_by(by))

@@ -85,18 +85,30 @@ public:
     const auto& call = calls_[static_cast<std::size_t>(e)];
     return call ? &call : nullptr;
   }
+  /// The function of an event that returns a result; null for none.
+  template <class Query>
+  const Query* query_of(event e) const noexcept {
+    return std::get_if<Query>(&queries_[static_cast<std::size_t>(e)]);
+  }
+  /// Whether a function settles, claims or extends, which no driver's own round
+  /// trip can do.
   bool has_calls() const noexcept { return has_calls_; }
 
   // Only while the set is built, from one source after the other. What the
   // first has put of an event stays.
   void put(event e, std::vector<statement> statements);
   void put_claim(sized_claim claim);
-  void put_probe(statement probe) { probe_ = std::move(probe); }
+  /// Only a claim function knows which rows it would take.
+  void put_probe(statement probe) {
+    if (!query_of<ids_query>(event::claim))
+      probe_ = std::move(probe);
+  }
   /// What takes the rows of a claim that only selects; it may write nothing.
   void put_acquire(std::vector<statement> statements);
   /// What a service writes itself, by the rules of `custom_event`.
   void put_custom(event e, std::vector<statement> statements);
   void put_call(event e, event_call call);
+  void put_query(event e, any_query query);
 
   friend bool operator==(const statement_set& a, const statement_set& b) {
     return a.by_event_ == b.by_event_ && a.claims_ == b.claims_
@@ -110,6 +122,7 @@ private:
   std::array<std::vector<statement>, event_count> by_event_;
   std::array<bool, event_count> unguarded_{};
   std::array<event_call, event_count> calls_{};
+  std::array<any_query, event_count> queries_{};
   bool has_calls_ = false;
   std::vector<sized_claim> claims_;
   std::vector<event> after_claim_;

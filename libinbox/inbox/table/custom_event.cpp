@@ -59,13 +59,38 @@ std::string why_value_is_missing(const custom_event& custom, form in) {
                               "asked");
 }
 
-result check_call(const custom_event& custom) {
-  if (!settles(custom.what))
-    return refuse_custom(custom.what,
-                         named(custom)
-                           + " is a function; those end deliveries: "
-                             "ack, discard, retry, retry_after, snooze and "
-                             "dead_letter");
+template <class Query>
+bool has_query(const custom_event& custom) {
+  const auto* query = std::get_if<Query>(&custom.query);
+  return query && *query && !custom.call;
+}
+
+/// What is wrong with the event's function; empty if nothing is.
+std::string_view function_problem(const custom_event& custom) {
+  using enum event;
+  if (settles(custom.what))
+    return custom.query.index() == 0 ? "" : "set call, not query";
+  switch (custom.what) {
+    case claim:
+      return has_query<ids_query>(custom) ? "" : "set query to an ids_query";
+    case fetch:
+    case recover:
+      return has_query<rows_query>(custom) ? "" : "set query to a rows_query";
+    case extend:
+    case lock:
+    case unlock:
+      return has_query<bool_query>(custom) ? "" : "set query to a bool_query";
+    default: return "this event takes none";
+  }
+}
+
+result check_call(const custom_event& custom, form in) {
+  if (const auto problem = function_problem(custom); !problem.empty())
+    return refuse_custom(custom.what, named(custom)
+                                        + " has a function that does not fit; "
+                                        + std::string{problem});
+  if (!detail::has_event(in, custom.what))
+    return refuse_custom(custom.what, why_not_in(custom.what, in));
   if (!custom.texts.empty())
     return refuse_custom(custom.what,
                          named(custom) + " has a function and SQL; keep one");
@@ -73,8 +98,8 @@ result check_call(const custom_event& custom) {
 }
 
 result check_one(const custom_event& custom, form in) {
-  if (custom.call)
-    return check_call(custom);
+  if (custom.call || custom.query.index() != 0)
+    return check_call(custom, in);
   using enum custom_fault;
   switch (find_custom_fault(custom.what, in, custom.texts)) {
     case none: return {};

@@ -1,24 +1,61 @@
 #pragma once
 
 #include <array>
+#include <cstdint>
 #include <functional>
+#include <memory>
+#include <optional>
+#include <span>
 #include <string>
 #include <string_view>
+#include <variant>
 #include <vector>
 
 #include "inbox/table/event.hpp"
 #include "inbox/table/form.hpp"
 #include "inbox/values/error.hpp"
+#include "inbox/values/time.hpp"
+#include "inbox/values/value.hpp"
 
 namespace inbox {
 
 class lent_client;
+class row_set;
 struct settlement;
 
 /// Ends a row by the client library that is lent, in the transaction that
 /// settles it.
 using event_call
   = std::function<expected<void>(lent_client& by, const settlement& row)>;
+
+/// The values of an event that a function implements. Each is what the
+/// placeholder of that name is in SQL. The views are valid during the call.
+struct event_request {
+  std::string_view group{};     ///< every event
+  time_point now{};             ///< every event
+  std::uint32_t limit = 0;      ///< claim
+  std::span<const value> ids{}; ///< fetch; extend has exactly one
+  time_point locked_until{};    ///< claim in the lease form, and extend
+  time_point held_until{};      ///< extend
+  std::optional<std::int64_t> held_attempt{}; ///< extend
+  std::string_view key{};                     ///< lock and unlock
+};
+
+/// A function in place of an event's SQL. It runs in a transaction, which a
+/// failure or an exception rolls back.
+template <class Result>
+using event_query
+  = std::function<expected<Result>(lent_client&, const event_request&)>;
+
+/// A claim: returns the ids that it locked or leased, in delivery order.
+using ids_query = event_query<std::vector<value>>;
+/// A fetch or a recover: returns rows with the description's column names.
+using rows_query = event_query<std::shared_ptr<const row_set>>;
+/// An extend, a lock or an unlock: returns whether it succeeded.
+using bool_query = event_query<bool>;
+/// The function of an event that returns a result, if it has one.
+using any_query
+  = std::variant<std::monostate, ids_query, rows_query, bool_query>;
 
 /// An event whose statements the service writes itself, in place of the
 /// dialect's. Every other event keeps the dialect's.
@@ -57,16 +94,18 @@ using event_call
 ///   records to send again, every column by its name, in the order to send
 ///   them.
 ///
-/// In place of texts a function may end a delivery.
+/// Every event but insert may be a function instead: `call` for those that end
+/// a delivery, `query` for the others.
 struct custom_event {
   event what = event::ack;        ///< the one that it stands for
   std::string database;           ///< As `dialect::name`; empty for whichever.
   std::vector<std::string> texts; ///< Run in this order, in one transaction.
   event_call call{};              ///< in place of texts
+  any_query query{};              ///< in place of texts
 
   friend bool operator==(const custom_event& a, const custom_event& b) {
     return a.what == b.what && a.database == b.database && a.texts == b.texts
-           && !a.call == !b.call;
+           && !a.call == !b.call && a.query.index() == b.query.index();
   }
 };
 

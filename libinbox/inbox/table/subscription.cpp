@@ -172,6 +172,13 @@ result check_commits(const subscription& s) {
 
 /// A function ends one row at a time, by the session that holds it.
 result check_calls(const subscription& s) {
+  for (const auto& e : s.description.custom())
+    if (s.transactional && e.query.index() != 0
+        && (e.what == event::claim || e.what == event::extend))
+      return refuse_setting(
+        "the custom " + std::string{to_string(e.what)}
+        + " is a function, which a handler that takes a transaction cannot "
+          "have; write it in SQL");
   const bool has_calls = std::ranges::any_of(
     s.description.custom(), [](const auto& e) { return bool{e.call}; });
   const bool is_shared = s.keeps_session() && s.rows_a_session() > 1;

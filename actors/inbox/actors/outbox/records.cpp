@@ -7,6 +7,7 @@
 
 #include "inbox/actors/outbox.hpp"
 #include "inbox/admin/mend.hpp"
+#include "inbox/delivery/detail/event_calls.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/table/header_column.hpp"
 #include "inbox/values/hex.hpp"
@@ -163,10 +164,10 @@ expected<value> records::add(connection& on, const outgoing& message,
 expected<records::state> records::look(connection& on, const value& id,
                                        std::string_view payload,
                                        time_point now) const {
-  if (const auto own = by_.custom.find(event::fetch); own != by_.custom.end())
-    return run(on, own->second.front(), {now, id})
-      .map([](const execution& found) {
-        return found.rows->size() > 0 ? state::waiting : state::processed;
+  if (has_custom(event::fetch))
+    return read_custom(on, event::fetch, {now, id})
+      .map([](const shared_rows& found) {
+        return found->size() > 0 ? state::waiting : state::processed;
       });
   const bool marks = of_.description.has(column_role::processed_at);
   const auto found = run(on, by_.state, {now, id});
@@ -201,8 +202,29 @@ expected<void> records::mark(connection& on, std::span<const value> ids,
   return {};
 }
 
+const custom_event* records::custom(event what) const {
+  return find_custom(of_.description.custom(), what, in_->speaks().name())
+    .value_or(nullptr);
+}
+
+expected<shared_rows> records::read_custom(connection& on, event what,
+                                           const bound_values& with) const {
+  const auto* query = std::get_if<rows_query>(&custom(what)->query);
+  if (!query)
+    return run(on, by_.custom.at(what).front(), with).map([](execution found) {
+      return std::move(found.rows);
+    });
+  event_request request{.group = name(), .now = with.now};
+  if (what == event::fetch)
+    request.ids = {&with.id, 1};
+  return inbox::detail::call_in_transaction(on, *query, request);
+}
+
 expected<void> records::run_custom(connection& on, event how,
                                    const bound_values& with) const {
+  if (const auto& call = custom(how)->call)
+    return inbox::detail::call_in_transaction(
+      on, call, settlement{.what = how, .id = with.id, .held = {}});
   auto done = on.begin();
   for (const auto& s : by_.custom.at(how))
     done = done.and_then(
@@ -277,13 +299,13 @@ expected<record_page> records::read_page(connection& on,
 }
 
 expected<record_page> records::recover(connection& on, time_point now) const {
-  const auto found = run(on, by_.custom.at(event::recover).front(), {now});
+  const auto found = read_custom(on, event::recover, {now});
   if (!found)
     return tl::make_unexpected(found.error());
   const auto& t = of_.description;
   record_page page;
-  for (std::size_t i = 0; i < found->rows->size(); ++i) {
-    const row r{found->rows, i};
+  for (std::size_t i = 0; i < (*found)->size(); ++i) {
+    const row r{*found, i};
     const auto id = named_in(r, &t.id());
     if (id.is_null())
       return refuse(errc::schema, "the custom recover answers no column \""

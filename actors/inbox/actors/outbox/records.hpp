@@ -47,7 +47,7 @@ public:
 
   const subscription& of() const noexcept { return of_; }
   const std::string& name() const noexcept { return of_.name; }
-  bool has_custom(event e) const { return by_.custom.contains(e); }
+  bool has_custom(event e) const { return of_.description.has_custom(e); }
 
   /// Writes a message's record, which nobody else sends for a while.
   expected<value> add(connection& on, const outgoing& message,
@@ -94,6 +94,11 @@ private:
                           const bound_values& with) const;
   expected<void> run_custom(connection& on, event how,
                             const bound_values& with) const;
+  /// The custom event for this database; null for none.
+  const custom_event* custom(event what) const;
+  /// Runs a custom fetch or recover, as SQL or as a function.
+  expected<shared_rows> read_custom(connection& on, event what,
+                                    const bound_values& with) const;
   expected<record_page> recover(connection& on, time_point now) const;
   expected<outgoing> message_in(const row& record, const value_view& id,
                                 time_point now) const;

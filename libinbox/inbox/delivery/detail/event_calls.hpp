@@ -1,0 +1,61 @@
+#pragma once
+
+#include <memory>
+#include <type_traits>
+#include <utility>
+
+#include "inbox/delivery/argument.hpp"
+#include "inbox/delivery/delivery.hpp"
+#include "inbox/statements/driver.hpp"
+
+/// Calls the functions that a description has in place of SQL.
+namespace inbox::detail {
+
+/// Calls a function in the client's open transaction. An exception, and a
+/// function that ends the transaction, become failures.
+/// @param client null if the connection could not be lent.
+template <class Function, class Argument>
+auto call_event(std::unique_ptr<lent_client> client, const Function& function,
+                const Argument& argument) {
+  using result = decltype(function(*client, argument));
+  if (!client)
+    return result{refuse(errc::connection_lost, "the session cannot be lent")};
+  auto done = [&]() -> result {
+    try {
+      return function(*client, argument);
+    } catch (...) {
+      return tl::make_unexpected(
+        exception_failure(errc::statement, "the service's own function: "));
+    }
+  }();
+  if (auto misuse = client->let_go(); misuse && done)
+    return result{tl::make_unexpected(std::move(*misuse))};
+  if constexpr (std::is_same_v<result, expected<shared_rows>>)
+    if (done && !*done)
+      done = std::make_shared<const row_set>();
+  return done;
+}
+
+/// Commits the open transaction if the work in it succeeded, and rolls it back
+/// otherwise.
+template <class T>
+expected<T> end_transaction(connection& database, expected<T> work) {
+  if (work)
+    if (auto committed = database.commit(); !committed)
+      work = tl::make_unexpected(std::move(committed.error()));
+  if (!work)
+    database.roll_back();
+  return work;
+}
+
+/// Calls a function in a transaction of its own.
+template <class Function, class Argument>
+auto call_in_transaction(connection& database, const Function& function,
+                         const Argument& argument) {
+  return database.begin().and_then([&] {
+    return end_transaction(database,
+                           call_event(database.lend(), function, argument));
+  });
+}
+
+} // namespace inbox::detail
