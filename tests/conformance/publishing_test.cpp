@@ -274,7 +274,7 @@ CONFORMANCE("C-250", "a message sets its job's key, delay and priority") {
   unbox(shop.publish(message));
   CAF_CHECK_EQUAL(s.count(), 1);
   CAF_CHECK_EQUAL(s.db().count("SELECT count(*) FROM jobs WHERE priority = 7 "
-                               "AND partition_key = 'ada'"),
+                               "AND customer = 'ada'"),
                   1);
   CAF_CHECK(s.rows().at(0).due > host_now() + 30min);
   check_refused(refusal(memory::broker{}.as_publisher()(message)),
