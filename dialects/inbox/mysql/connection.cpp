@@ -70,11 +70,13 @@ std::vector<std::string> names_of(const prepared& s) {
 } // namespace
 
 connection::connection(address where, session_settings settings,
-                       shared_product found)
-  : session_{.on = {std::move(where), settings}}, found_{std::move(found)} {}
+                       shared_product found, server_rules rules)
+  : session_{.on = {std::move(where), settings}, .owner = this},
+    found_{std::move(found)},
+    rules_{std::move(rules)} {}
 
 expected<server_facts> connection::open() {
-  auto met = session_.on.open();
+  auto met = session_.on.open(rules_);
   if (!met)
     return tl::make_unexpected(
       sql::not_opened(met.error(), session_.on.place()));
@@ -147,7 +149,15 @@ trip_result connection::run(const trip& request, time_point now) {
            .and_then([&](prepared_queue* with) {
              return write_row(session_, *with, s, now);
            });
-       }});
+       },
+     .fetch =
+       [&](claimed_rows taken) {
+         return session_.queue_of(request.statements)
+           .and_then([&](prepared_queue* with) {
+             return fetch_rows(session_, *with, now, std::move(taken));
+           });
+       },
+     .now = now});
 }
 
 expected<execution> connection::execute(std::string_view text,

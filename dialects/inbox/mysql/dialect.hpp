@@ -16,7 +16,7 @@ std::string claim_index_name(const table& t);
 /// The statements of MySQL and MariaDB. In the lease form a settlement takes a
 /// list of ids that share a lease. In the row lock form it takes one id, in the
 /// transaction of the claim.
-class dialect final : public inbox::dialect {
+class dialect : public inbox::dialect {
 public:
   explicit dialect(product of) noexcept : of_{of} {}
 
@@ -43,6 +43,8 @@ public:
   expected<unique_row_statements>
   insert_unique(const table& t,
                 std::span<const std::uint16_t> columns) const override;
+
+  statement returning_id(statement insert, const table& t) const override;
 
   /// The protocol bounds the number of placeholders.
   std::size_t insert_limit(std::size_t columns) const noexcept override;

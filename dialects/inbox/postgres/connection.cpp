@@ -47,9 +47,12 @@ failure not_answered(const failure& why) {
 } // namespace
 
 connection::connection(address where, session_settings settings,
-                       shared_pooling through)
-  : where_{std::move(where)}, through_{std::move(through)} {
+                       shared_pooling through, server_rules rules)
+  : where_{std::move(where)},
+    through_{std::move(through)},
+    rules_{std::move(rules)} {
   session_.settings = settings;
+  session_.owner = this;
   if (through_->is_expected)
     session_.statements.go_unnamed();
   for (const auto& secret : where_.secrets)
@@ -64,8 +67,9 @@ expected<server_facts> connection::open() {
     return tl::make_unexpected(sql::not_opened(ok.error(), where_.description));
   // The pooler first: behind one, settings would be left to other sessions.
   auto facts = check_pooler(*through_, session_.on, where_, until)
-                 .and_then(
-                   [this] { return set_up(session_, through_->is_expected); })
+                 .and_then([this] {
+                   return set_up(session_, through_->is_expected, rules_);
+                 })
                  .map_error([this](const failure& why) {
                    return sql::not_opened(not_answered(why),
                                           where_.description);
@@ -125,7 +129,12 @@ trip_result connection::run(const trip& request, time_point now) {
            .map([](const auto&) {});
        },
      .write =
-       [&](const settlement& s) { return write_row(session_, set, s, now); }});
+       [&](const settlement& s) { return write_row(session_, set, s, now); },
+     .fetch =
+       [&](claimed_rows taken) {
+         return fetch_rows(session_, set, now, std::move(taken));
+       },
+     .now = now});
 }
 
 std::optional<std::vector<trip_result>>

@@ -3,6 +3,7 @@
 #include "inbox/sql/answers.hpp"
 #include "inbox/sql/lent_trip.hpp"
 #include "inbox/sqlite/book_keys.hpp"
+#include "inbox/sqlite/claim_rows.hpp"
 #include "inbox/sqlite/dialect.hpp"
 #include "inbox/sqlite/examine.hpp"
 #include "inbox/sqlite/file_facts.hpp"
@@ -46,7 +47,7 @@ expected<shared_rows> read_rows(prepared& text) {
 /// connection may write for the session that holds them.
 bool has_book(const statement_set& set) {
   return set.description().kind() == form::advisory
-         && set.at(event::lock).empty();
+         && !set.description().has_custom(event::lock);
 }
 
 /// The keys that a session holds for the rows of a queue.
@@ -99,7 +100,11 @@ expected<T> connection::note_loss(expected<T> result) {
 }
 
 expected<server_facts> connection::open() {
-  if (sqlite3_libversion_number() < oldest_version)
+  const auto& rules = settings_.rules;
+  if (rules.accepts)
+    if (auto accepted = rules.check(sqlite3_libversion()); !accepted)
+      return tl::make_unexpected(accepted.error());
+  if (!rules.accepts && sqlite3_libversion_number() < oldest_version)
     return refuse(errc::server_too_old,
                   std::string{"SQLite 3.35 or later is needed, this is "}
                     + sqlite3_libversion());
@@ -107,6 +112,10 @@ expected<server_facts> connection::open() {
   if (!file)
     return tl::make_unexpected(file.error());
   file_ = std::move(*file);
+  if (rules.set_up)
+    for (const auto& text : *rules.set_up)
+      if (auto done = execute(text, {}); !done)
+        return tl::make_unexpected(done.error());
   return note_loss(facts_of(*file_, settings_.wal));
 }
 
@@ -133,8 +142,9 @@ connection::keys_of(const shared_statements& statements) {
     return at->second.get();
   auto made = make_keys(*file_, served_, statements);
   if (made && has_book(*statements) && !writer_) {
-    auto writer = settings_.writers->get(settings_.where, settings_.bounds,
-                                         settings_.log);
+    auto writer = settings_.writers->get(
+      settings_.where, settings_.bounds, settings_.log,
+      settings_.rules.set_up.value_or(std::vector<std::string>{}));
     if (!writer)
       made = tl::make_unexpected(writer.error());
     else
@@ -188,7 +198,16 @@ trip_result connection::run(const trip& request, time_point now) {
                         .held = s.held ? &*s.held : nullptr});
            });
        },
-     .locks_rows = false});
+     .locks_rows = false,
+     .fetch =
+       [&](claimed_rows taken) {
+         return served_.of(*file_, request.statements)
+           .and_then([&](prepared_queue* with) {
+             return fetch_rows(
+               *file_, *with, {.of = set.of(), .now = taken.claimed_at}, taken);
+           });
+       },
+     .now = now_for(set.description(), now)});
 }
 
 trip_result connection::run_by_form(const trip& request, time_point now) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <span>
 #include <string>
 #include <type_traits>
 #include <vector>
@@ -13,6 +14,8 @@ namespace inbox {
 /// "inbox/delivery/transaction.hpp" defines it.
 template <class Db, auto Function>
 struct event_caller;
+template <class Db, auto Function, class Result>
+struct query_caller;
 
 } // namespace inbox
 
@@ -55,6 +58,47 @@ consteval bool is_free_of(list<Own...>, [[maybe_unused]] custom_fault fault) {
   return ((find_custom_fault(Own::what, In, Own::texts) != fault) && ...);
 }
 
+consteval bool names_columns(std::string_view sql,
+                             std::span<const fact> columns) {
+  while (!sql.empty()) {
+    const auto name = next_custom_step(sql).name;
+    bool is_known = name.empty() || name == "now";
+    for (const auto& column : columns)
+      is_known = is_known || name == column.name
+                 || (column.role < column_role::data
+                     && name == to_string(column.role));
+    if (!is_known)
+      return false;
+  }
+  return true;
+}
+
+template <class Own>
+consteval bool insert_names_columns(std::span<const fact> columns) {
+  if (Own::what == event::insert)
+    for (const auto text : Own::texts)
+      if (!names_columns(text, columns))
+        return false;
+  return true;
+}
+
+template <class... Own>
+consteval bool
+inserts_name_columns(list<Own...>,
+                     [[maybe_unused]] std::span<const fact> columns) {
+  return (insert_names_columns<Own>(columns) && ...);
+}
+
+template <class... Own>
+consteval bool may_be_functions(list<Own...>) {
+  return ((is_custom_event(Own::what) && Own::what != event::insert) && ...);
+}
+
+template <form In, class... Own>
+consteval bool all_in_form(list<Own...>) {
+  return (has_event(In, Own::what) && ...);
+}
+
 /// C-012, C-014.
 template <class Described>
 consteval void check_custom() {
@@ -67,16 +111,16 @@ consteval void check_custom() {
   static_assert(
     is_free_of<in>(custom, not_custom),
     "inbox::describe: custom takes claim, fetch, ack, retry, "
-    "retry_after, snooze, discard, dead_letter, extend, lock, unlock and "
-    "recover");
+    "retry_after, snooze, discard, dead_letter, extend, lock, unlock, "
+    "recover and insert");
   static_assert(custom_differ(custom),
                 "inbox::describe: a custom event is given twice for one "
                 "database");
   static_assert(is_free_of<in>(custom, no_text),
                 "inbox::describe: a custom event has no SQL");
   static_assert(is_free_of<in>(custom, many_texts),
-                "inbox::describe: a custom claim, fetch, lock or unlock takes "
-                "one text");
+                "inbox::describe: a custom claim, fetch, lock, unlock or "
+                "insert takes one text");
   static_assert(is_free_of<in>(custom, other_form),
                 "inbox::describe: a custom claim is not for the advisory form, "
                 "extend for the lease form alone, lock and unlock for the "
@@ -84,31 +128,52 @@ consteval void check_custom() {
   static_assert(is_free_of<in>(custom, unknown_value),
                 "inbox::describe: a custom event names a value it does not "
                 "have; see inbox::custom_event for those it has");
+  static_assert(inserts_name_columns(custom, Described::facts),
+                "inbox::describe: a custom insert uses a value that is not a "
+                "role or a column of the description");
   static_assert(is_free_of<in>(custom, missing_value),
                 "inbox::describe: a custom event leaves out a value it rests "
                 "on: :id, :limit of a claim, :locked_until and :held_until of "
                 "a lease, :key of a lock");
-  static_assert(all_settle(typename Described::called{}),
-                "inbox::describe: a function ends deliveries: ack, discard, "
-                "retry, retry_after, snooze and dead_letter");
-  static_assert(has_custom(custom, event::lock)
-                  == has_custom(custom, event::unlock),
-                "inbox::describe: a custom lock and a custom unlock come "
-                "together");
+  constexpr typename Described::called called;
+  static_assert(may_be_functions(called),
+                "inbox::describe: a function may replace every custom event "
+                "except insert");
+  static_assert(all_in_form<in>(called),
+                "inbox::describe: a custom claim is not for the advisory form, "
+                "extend for the lease form alone, lock and unlock for the "
+                "advisory form alone");
+  static_assert(
+    (has_custom(custom, event::lock) || has_custom(called, event::lock))
+      == (has_custom(custom, event::unlock)
+          || has_custom(called, event::unlock)),
+    "inbox::describe: a custom lock and a custom unlock come "
+    "together");
 }
 
-template <class... Own>
-consteval bool all_settle(list<Own...>) {
-  return (settles(Own::what) && ...);
+template <class Own, class Result>
+any_query query_for() {
+  return event_query<Result>{
+    query_caller<typename Own::db, Own::function, Result>::call};
+}
+
+template <class Own>
+custom_event called_event() {
+  custom_event made{Own::what, std::string{Own::database}, {}};
+  if constexpr (settles(Own::what))
+    made.call = event_caller<typename Own::db, Own::function>::call;
+  else if constexpr (Own::what == event::claim)
+    made.query = query_for<Own, std::vector<value>>();
+  else if constexpr (Own::what == event::fetch || Own::what == event::recover)
+    made.query = query_for<Own, std::shared_ptr<const row_set>>();
+  else
+    made.query = query_for<Own, bool>();
+  return made;
 }
 
 template <class... Own>
 void add_called(list<Own...>, std::vector<custom_event>& to) {
-  (to.push_back({Own::what,
-                 std::string{Own::database},
-                 {},
-                 event_caller<typename Own::db, Own::function>::call}),
-   ...);
+  (to.push_back(called_event<Own>()), ...);
 }
 
 template <class... Own>

@@ -1,24 +1,61 @@
 #pragma once
 
 #include <array>
+#include <cstdint>
 #include <functional>
+#include <memory>
+#include <optional>
+#include <span>
 #include <string>
 #include <string_view>
+#include <variant>
 #include <vector>
 
 #include "inbox/table/event.hpp"
 #include "inbox/table/form.hpp"
 #include "inbox/values/error.hpp"
+#include "inbox/values/time.hpp"
+#include "inbox/values/value.hpp"
 
 namespace inbox {
 
 class lent_client;
+class row_set;
 struct settlement;
 
 /// Ends a row by the client library that is lent, in the transaction that
 /// settles it.
 using event_call
   = std::function<expected<void>(lent_client& by, const settlement& row)>;
+
+/// The values of an event that a function implements. Each is what the
+/// placeholder of that name is in SQL. The views are valid during the call.
+struct event_request {
+  std::string_view group{};     ///< every event
+  time_point now{};             ///< every event
+  std::uint32_t limit = 0;      ///< claim
+  std::span<const value> ids{}; ///< fetch; extend has exactly one
+  time_point locked_until{};    ///< claim in the lease form, and extend
+  time_point held_until{};      ///< extend
+  std::optional<std::int64_t> held_attempt{}; ///< extend
+  std::string_view key{};                     ///< lock and unlock
+};
+
+/// A function in place of an event's SQL. It runs in a transaction, which a
+/// failure or an exception rolls back.
+template <class Result>
+using event_query
+  = std::function<expected<Result>(lent_client&, const event_request&)>;
+
+/// A claim: returns the ids that it locked or leased, in delivery order.
+using ids_query = event_query<std::vector<value>>;
+/// A fetch or a recover: returns rows with the description's column names.
+using rows_query = event_query<std::shared_ptr<const row_set>>;
+/// An extend, a lock or an unlock: returns whether it succeeded.
+using bool_query = event_query<bool>;
+/// The function of an event that returns a result, if it has one.
+using any_query
+  = std::variant<std::monostate, ids_query, rows_query, bool_query>;
 
 /// An event whose statements the service writes itself, in place of the
 /// dialect's. Every other event keeps the dialect's.
@@ -43,6 +80,12 @@ using event_call
 /// - extend: `:id`, `:locked_until` and what the row holds. It must compare
 ///   these, and changes a row when the lease goes on (C-244).
 /// - lock, unlock: `:key`, the rendered key.
+/// - insert: one text that adds one row, for every enqueue, route, schedule and
+///   outbox record. Besides `:now`, its values are those of the description's
+///   columns, each named by its role (`:group`, `:payload`, `:headers`,
+///   `:retry_after`) or by its column name. It returns the new id; the library
+///   adds the clause for that to an INSERT without RETURNING. A row that sets a
+///   value which the text does not use is refused.
 ///
 /// Where the table keeps an outbox's records, its fetch answers a row for as
 /// long as the record has not been processed; ack, discard and retry run once
@@ -51,16 +94,18 @@ using event_call
 ///   records to send again, every column by its name, in the order to send
 ///   them.
 ///
-/// In place of texts a function may end a delivery.
+/// Every event but insert may be a function instead: `call` for those that end
+/// a delivery, `query` for the others.
 struct custom_event {
   event what = event::ack;        ///< the one that it stands for
   std::string database;           ///< As `dialect::name`; empty for whichever.
   std::vector<std::string> texts; ///< Run in this order, in one transaction.
   event_call call{};              ///< in place of texts
+  any_query query{};              ///< in place of texts
 
   friend bool operator==(const custom_event& a, const custom_event& b) {
     return a.what == b.what && a.database == b.database && a.texts == b.texts
-           && !a.call == !b.call;
+           && !a.call == !b.call && a.query.index() == b.query.index();
   }
 };
 
@@ -69,6 +114,7 @@ inline constexpr std::array custom_events{
   event::claim,       event::fetch,  event::ack,     event::retry,
   event::retry_after, event::snooze, event::discard, event::dead_letter,
   event::extend,      event::lock,   event::unlock,  event::recover,
+  event::insert,
 };
 
 /// Whether a service may write it itself.
