@@ -2,6 +2,7 @@
 #define CAF_SUITE conformance_custom_claims
 #include <SQLiteCpp/SQLiteCpp.h>
 
+#include "inbox/admin.hpp"
 #include "inbox/sqlite/transaction.hpp"
 #include "recorded.hpp"
 
@@ -459,6 +460,10 @@ CONFORMANCE("C-307", "an outbox calls its functions") {
   unbox(shop.start());
   INBOX_UNTIL(s, s.notes() == (texts{"ack2", "drop3", "retry4"}));
   CAF_CHECK(seen.all() == (texts{"ack", "drop", "retry"}));
+  const value dropped{s.leave("by an operator")};
+  unbox(admin{s.make_pool()}.drop_records(s.queue({}, "orders", "outbox"),
+                                          {dropped}));
+  CAF_CHECK(std::ranges::count(s.notes(), "drop" + number(dropped)) == 1);
 }
 
 CONFORMANCE("C-244", "a described struct has typed functions and an insert") {

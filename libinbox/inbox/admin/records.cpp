@@ -1,6 +1,7 @@
 // The calls of `admin` that read and change the records of an outbox.
 
 #include "inbox/admin/call.hpp"
+#include "inbox/delivery/detail/event_calls.hpp"
 
 namespace inbox {
 
@@ -29,10 +30,38 @@ read_record(const admin_call& call, admin_query::kind what, const value& id) {
   });
 }
 
-/// Runs `statements` for each record: for all of them or, on an error, none.
+using record_change = std::function<expected<void>(const value& id)>;
+
+record_change by_statements(const admin_call& call,
+                            std::vector<statement> statements) {
+  return [&call, statements = std::move(statements)](
+           const value& id) -> expected<void> {
+    for (const auto& one : statements)
+      if (const auto done = call.read(one, id); !done)
+        return tl::make_unexpected(done.error());
+    return {};
+  };
+}
+
+/// The outbox's custom discard, or else its mark of a single record.
+record_change discard(const admin_call& call, record_statements all) {
+  const auto* custom = find_custom(call.queue.description.custom(),
+                                   event::discard, call.sql.name())
+                         .value_or(nullptr);
+  if (custom && custom->call)
+    return [&call, custom](const value& id) {
+      return detail::call_event(
+        call.link.lend(), custom->call,
+        settlement{.what = event::discard, .id = id, .held = {}});
+    };
+  all.custom.try_emplace(event::discard, 1, all.mark.back().text);
+  return by_statements(call, all.custom[event::discard]);
+}
+
+/// Changes each record: all of them or, on an error, none.
 expected<change_result> change_records(const admin_call& call,
                                        const std::vector<value>& ids,
-                                       const std::vector<statement>& statements,
+                                       const record_change& change,
                                        bool waiting_only) {
   const auto typed = read_ids(ids, call.link, call.queue);
   if (!typed)
@@ -49,9 +78,8 @@ expected<change_result> change_records(const admin_call& call,
       } else if (waiting_only && !(*found)->processed_at.is_null()) {
         ++result.kept;
       } else {
-        for (const auto& one : statements)
-          if (const auto done = call.read(one, id); !done)
-            return tl::make_unexpected(done.error());
+        if (auto done = change(id); !done)
+          return done;
         ++result.rows;
       }
     }
@@ -113,9 +141,7 @@ expected<change_result> admin::drop_records(const subscription& outbox,
                                             const std::vector<value>& ids) {
   return run(outbox, [&](const admin_call& call) {
     return call.sql.records(outbox.description).and_then([&](auto all) {
-      // The outbox's custom discard, or else its mark of a single record.
-      all.custom.try_emplace(event::discard, 1, all.mark.back().text);
-      return change_records(call, ids, all.custom[event::discard], true);
+      return change_records(call, ids, discard(call, std::move(all)), true);
     });
   });
 }
@@ -123,13 +149,12 @@ expected<change_result> admin::drop_records(const subscription& outbox,
 expected<change_result> admin::resend_records(const subscription& outbox,
                                               const std::vector<value>& ids) {
   return run(outbox, [&](const admin_call& call) {
-    auto done = call.sql
-                  .administer(outbox,
-                              {.what = admin_query::kind::resend_record})
-                  .and_then([&](const statement& reset) {
-                    const std::vector all(reset.text.empty() ? 0 : 1, reset);
-                    return change_records(call, ids, all, false);
-                  });
+    auto done
+      = call.sql.administer(outbox, {.what = admin_query::kind::resend_record})
+          .and_then([&](const statement& reset) {
+            const std::vector all(reset.text.empty() ? 0 : 1, reset);
+            return change_records(call, ids, by_statements(call, all), false);
+          });
     if (done && done->rows > 0)
       call.wake(outbox);
     return done;
