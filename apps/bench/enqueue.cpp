@@ -23,6 +23,7 @@ public:
     rows_ = rows;
     return from_->fill(0);
   }
+  inbox::expected<void> clear() override { return from_->clear(); }
   inbox::expected<std::size_t> left() override {
     return from_->left().map([this](std::size_t in_table) {
       return what_ == left_is::in_the_table ? in_table

@@ -8,8 +8,8 @@ namespace {
 /// then starts over so often.
 constexpr int goes = 5;
 
-inbox::expected<measured> drain_once(stage& on, const subject& by,
-                                     std::size_t rows) {
+inbox::expected<measured> fill_and_drain(stage& on, const subject& by,
+                                         std::size_t rows) {
   if (auto filled = on.fill(rows); !filled)
     return tl::make_unexpected(filled.error());
   stopwatch watch{[&] { return on.server_cpu(); }};
@@ -21,6 +21,15 @@ inbox::expected<measured> drain_once(stage& on, const subject& by,
     return measured{watch.spent(), counted.handled(), counted.repeated(), left,
                     counted.latencies()};
   });
+}
+
+/// Clears the stage after a failed drain too, and reports the first error.
+inbox::expected<measured> drain_once(stage& on, const subject& by,
+                                     std::size_t rows) {
+  auto run = fill_and_drain(on, by, rows);
+  if (auto cleared = on.clear(); run && !cleared)
+    return tl::make_unexpected(cleared.error());
+  return run;
 }
 
 } // namespace

@@ -79,6 +79,10 @@ inbox::expected<void> mysql_stage::fill(std::size_t rows) {
   return {};
 }
 
+inbox::expected<void> mysql_stage::clear() {
+  return on_.run("DROP TABLE IF EXISTS " + name).map([](const auto&) {});
+}
+
 inbox::expected<std::size_t> mysql_stage::left() {
   return ask("SELECT count(*) FROM " + name).map([](const std::string& n) {
     return std::stoul(n);

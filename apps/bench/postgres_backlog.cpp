@@ -81,6 +81,11 @@ public:
     });
   }
 
+  inbox::expected<void> clear() override {
+    return on_.run("DROP TABLE IF EXISTS " + crowded + ", " + alone)
+      .map([](const pg_result&) {});
+  }
+
   /// Of the two, what is left in the one that was worked on.
   inbox::expected<std::size_t> left() override {
     std::size_t least = rows_;
@@ -158,7 +163,10 @@ public:
 
   inbox::expected<void> drain(std::uint32_t size, tally& rows) {
     while (rows.handled() < rows.rows()) {
-      auto claimed = claim(size, rows);
+      // The backlog is due too, and the tally has no place for its rows.
+      const auto wanted = std::min<std::size_t>(size,
+                                                rows.rows() - rows.handled());
+      auto claimed = claim(static_cast<std::uint32_t>(wanted), rows);
       if (!claimed)
         return tl::make_unexpected(claimed.error());
       if (claimed->rows->size() == 0)

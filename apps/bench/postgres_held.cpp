@@ -11,12 +11,7 @@ public:
   held_stage(std::shared_ptr<stage> in, pg_link by)
     : in_{std::move(in)}, by_{std::move(by)} {}
 
-  ~held_stage() override { (void)by_.run("ROLLBACK"); }
-
-  /// The transaction before ends with the table it saw.
   inbox::expected<void> fill(std::size_t rows) override {
-    if (auto ended = by_.run("ROLLBACK"); !ended)
-      return tl::make_unexpected(ended.error());
     if (auto filled = in_->fill(rows); !filled)
       return filled;
     for (const auto* text :
@@ -25,6 +20,12 @@ public:
       if (auto held = by_.run(text); !held)
         return tl::make_unexpected(held.error());
     return {};
+  }
+
+  inbox::expected<void> clear() override {
+    return by_.run("ROLLBACK").and_then([this](const pg_result&) {
+      return in_->clear();
+    });
   }
 
   inbox::expected<std::size_t> left() override { return in_->left(); }

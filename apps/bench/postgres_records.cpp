@@ -8,7 +8,8 @@ namespace bench {
 namespace {
 
 constexpr auto create
-  = "DROP TABLE IF EXISTS inbox_bench_records; "
+  = "SET client_min_messages = warning; DROP TABLE IF EXISTS "
+    "inbox_bench_records; "
     "CREATE TABLE inbox_bench_records (id bigint GENERATED "
     "BY DEFAULT AS IDENTITY PRIMARY KEY, name text NOT NULL, "
     "payload bytea NOT NULL, due timestamptz NOT NULL "
@@ -31,6 +32,10 @@ public:
                      + std::to_string(rows) + "); ANALYZE inbox_bench_records"
                  : std::string{};
     return by_.run(create + records).map([](const pg_result&) {});
+  }
+  inbox::expected<void> clear() override {
+    return by_.run("DROP TABLE IF EXISTS inbox_bench_records")
+      .map([](const pg_result&) {});
   }
   /// Records that nobody has processed; those that were just added wait.
   inbox::expected<std::size_t> left() override {

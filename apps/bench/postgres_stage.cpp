@@ -95,6 +95,10 @@ inbox::expected<void> postgres_stage::fill(std::size_t rows) {
   return {};
 }
 
+inbox::expected<void> postgres_stage::clear() {
+  return on_.run("DROP TABLE IF EXISTS " + name).map([](const auto&) {});
+}
+
 inbox::expected<std::size_t> postgres_stage::left() {
   return ask("SELECT count(*) FROM " + name).map([](const std::string& n) {
     return std::stoul(n);

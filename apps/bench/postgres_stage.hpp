@@ -17,6 +17,7 @@ public:
   ~postgres_stage() override;
 
   inbox::expected<void> fill(std::size_t rows) override;
+  inbox::expected<void> clear() override;
   inbox::expected<std::size_t> left() override;
   std::optional<inbox::duration> server_cpu() override;
   inbox::expected<facts> about() override;

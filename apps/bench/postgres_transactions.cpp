@@ -51,12 +51,18 @@ postgres_transactions_scenario(const std::shared_ptr<stage>& on,
                      std::bind_front(row_lock_as_handler, loop)};
   const subject raw{"rowlock_pipe1", how.workers,
                     std::bind_front(row_lock_with_notes, loop)};
-  const auto with_notes = std::make_shared<furnished_stage>(on, [link] {
+  const auto create_notes = [link] {
     return link
-      ->run("DROP TABLE IF EXISTS inbox_bench_notes; CREATE TABLE "
-            "inbox_bench_notes (id bigint)")
+      ->run("SET client_min_messages = warning; DROP TABLE IF EXISTS "
+            "inbox_bench_notes; CREATE TABLE inbox_bench_notes (id bigint)")
       .map([](const pg_result&) {});
-  });
+  };
+  const auto drop_notes = [link] {
+    return link->run("DROP TABLE IF EXISTS inbox_bench_notes")
+      .map([](const pg_result&) {});
+  };
+  const auto with_notes = std::make_shared<furnished_stage>(on, create_notes,
+                                                            drop_notes);
   return scenario{
     "postgres.transactions.w4", with_notes, {library, same, raw}, true};
 }

@@ -26,6 +26,10 @@ public:
   /// Makes the table anew, with the rows 1..n, all due.
   virtual inbox::expected<void> fill(std::size_t rows) = 0;
 
+  /// Removes all that `fill` made or began, even if `fill` failed, so that no
+  /// table or transaction affects the next measurement.
+  virtual inbox::expected<void> clear() = 0;
+
   /// Rows in the table.
   virtual inbox::expected<std::size_t> left() = 0;
 

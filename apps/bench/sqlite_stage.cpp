@@ -61,10 +61,14 @@ sqlite_stage::~sqlite_stage() {
 
 inbox::expected<void> sqlite_stage::fill(std::size_t rows) {
   of_new_connections = how_;
-  for (const auto* ending : {"", "-wal", "-shm"})
-    std::filesystem::remove(file() + ending);
   return sqlite_file::open(file()).and_then(
     [&](sqlite_file on) { return on.run(create_and_fill(rows)); });
+}
+
+inbox::expected<void> sqlite_stage::clear() {
+  for (const auto* ending : {"", "-wal", "-shm"})
+    std::filesystem::remove(file() + ending);
+  return {};
 }
 
 inbox::expected<std::size_t> sqlite_stage::left() {

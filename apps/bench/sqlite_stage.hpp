@@ -25,6 +25,7 @@ public:
   ~sqlite_stage() override;
 
   inbox::expected<void> fill(std::size_t rows) override;
+  inbox::expected<void> clear() override;
   inbox::expected<std::size_t> left() override;
   /// Nothing: SQLite works in this process.
   std::optional<inbox::duration> server_cpu() override { return std::nullopt; }

@@ -15,4 +15,8 @@ if(INBOX_SQLITE)
 endif()
 if(INBOX_POSTGRES)
   bench_test(postgres)
+  add_test(NAME bench_isolation COMMAND
+    "${CMAKE_CURRENT_SOURCE_DIR}/isolation.sh" $<TARGET_FILE:bench>)
+  set_tests_properties(bench_isolation PROPERTIES LABELS apps TIMEOUT 300
+    SKIP_REGULAR_EXPRESSION SKIPPED)
 endif()
