@@ -18,6 +18,10 @@ add_test(NAME readme COMMAND
   ${CMAKE_CURRENT_SOURCE_DIR}/readme.sh ${PROJECT_SOURCE_DIR})
 set_tests_properties(readme PROPERTIES LABELS checks TIMEOUT 60)
 
+add_test(NAME promises COMMAND
+  ${CMAKE_CURRENT_SOURCE_DIR}/promises.sh ${PROJECT_SOURCE_DIR})
+set_tests_properties(promises PROPERTIES LABELS checks TIMEOUT 60)
+
 # A sanitizer adds libraries that no package list names.
 if(TARGET inboxctl AND NOT INBOX_SANITIZE)
   add_test(NAME deployment COMMAND

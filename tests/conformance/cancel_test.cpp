@@ -78,8 +78,6 @@ CONFORMANCE("O-3", "a row that waits for a worker is finished while others run")
 }
 
 CONFORMANCE("O-3", "a row whose id begins like that of a cancelled one goes on") {
-  if (where != cell::sqlite_lease)
-    return;
   door never;
   std::atomic<int> calls{0};
   attentive s{where};
@@ -163,8 +161,6 @@ CONFORMANCE("O-3", "what a killed command left behind cancels no new row") {
 }
 
 CONFORMANCE("O-3", "a command that waits renews its line") {
-  if (!is_lease(where))
-    return; // the line is the same in each form
   attentive s{where};
   const operator_beside ada{s};
   const control_table told{ada.speaks(), s.queue().description.name()};
@@ -179,8 +175,6 @@ CONFORMANCE("O-3", "a command that waits renews its line") {
 }
 
 CONFORMANCE("O-3", "a row whose holder died is finished when its lease ends") {
-  if (!is_lease(where))
-    return; // a lock ends with its holder
   attentive s{where};
   const auto id = s.add({.leased_for = 1s});
   CAF_CHECK(operator_beside{s}.cancel(s.queue(), id) == state::ended);

@@ -89,8 +89,6 @@ CONFORMANCE("C-262", "a row that comes late is found while others keep coming") 
 }
 
 CONFORMANCE("C-262", "a wake is not lost while another claim hides its row") {
-  if (!is_mariadb(where) || is_advisory(where))
-    return;
   stand s{where};
   auto& served = s.serve(s.queue({.poll_interval = 1h}), ack());
   INBOX_UNTIL(s, s.figures(served).empty_claims == 1);
@@ -142,8 +140,12 @@ CONFORMANCE("B72", "structs are enqueued in their own table's queue alone") {
   INBOX_UNTIL(s, s.figures(served).empty_claims >= 1);
   CAF_CHECK(refusal(served.enqueue("emails", shop::note{})).code()
             == errc::unknown_queue);
-  if (!s.is_sqlite()) // whose stand has its table in a schema
-    return;
+}
+
+CONFORMANCE("B72", "structs are enqueued singly and in bulk") {
+  stand s{where};
+  auto& served = s.serve(s.queue({.poll_interval = 1h}), ack());
+  INBOX_UNTIL(s, s.figures(served).empty_claims >= 1);
   const std::vector<shop::order> some(2, {0, "emails", {std::byte{'a'}}});
   const auto first = unbox(served.enqueue("emails", some[0]));
   INBOX_UNTIL(s, s.seen.size() == 1);

@@ -172,8 +172,6 @@ CONFORMANCE("C-194", "a claim takes nothing while another has the turn") {
 }
 
 CONFORMANCE("B69", "groups of a locked table keep no other row from ending") {
-  if (!is_postgres(where) || !is_lease(where))
-    return; // where groups share commits
   door gate;
   stand s{where};
   s.sessions = 4;
@@ -300,8 +298,6 @@ CONFORMANCE("C-196", "the cap moves a failing head out, and the group goes on") 
 }
 
 CONFORMANCE("C-196", "after a crash the group waits for the lease's end") {
-  if (!is_lease(where))
-    return;
   stand s{where, {.priority = true}};
   const auto last = s.add({.priority = 3});
   const auto crashed = s.add({.priority = 2, .attempt = 2, .leased_for = 2s});
@@ -336,10 +332,9 @@ CONFORMANCE("C-084", "a lock key is the order's place in the advisory form") {
 }
 
 CONFORMANCE("C-263", "a head that falls due is found by the look for pauses") {
-  if (!is_postgres(where) || is_advisory(where))
-    return;
   stand s{where};
   s.how_served.control_interval = 20ms;
   s.serve(in_order(s, {.poll_interval = 20ms}), ack());
   s.trickle({.due_in = 100ms});
+  CAF_CHECK_EQUAL(s.seen.size(), 3u);
 }

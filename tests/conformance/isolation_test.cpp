@@ -73,8 +73,6 @@ CONFORMANCE("C-211", "a mode says from when on a handler keeps writers out") {
 
 CONFORMANCE("C-212", "a strict level costs no row, and no second run") {
   for (const auto mode : {repeatable_read, serializable}) {
-    if (counts_at_claim(where))
-      break; // there a claim commits at once, whatever the table says
     stand s{where};
     s.opens = mode;
     s.add_many(200);
@@ -129,5 +127,5 @@ CONFORMANCE("C-214", "a level or mode is refused where nothing opens by it") {
     check_refused(s.refusal_of(s.queue()), errc::invalid_setting,
                   {to_string(s.opens), "no transaction is open"});
   else
-    s.serve(s.queue(), ack());
+    CAF_CHECK(s.serve(s.queue(), ack()).stop().has_value());
 }

@@ -75,8 +75,6 @@ CONFORMANCE("C-634", "rows that are enqueued are announced once") {
 }
 
 CONFORMANCE("C-634", "announcements may be kept apart, and none is lost") {
-  if (!is_postgres(where))
-    return;
   stand s{where};
   const auto ear = ear_at(s);
   for (const duration apart : {duration{1h}, duration{300ms}}) {
@@ -93,8 +91,6 @@ CONFORMANCE("C-634", "announcements may be kept apart, and none is lost") {
 }
 
 CONFORMANCE("C-262", "a queue looks once for a row it is told of twice") {
-  if (!is_postgres(where) || !is_lease(where))
-    return; // where a row lock's claim is full, another one follows
   stand s{where};
   auto& served = s.listen(4);
   for (int i = 0; i < 20; ++i) {
@@ -109,15 +105,20 @@ CONFORMANCE("C-262", "a queue looks once for a row it is told of twice") {
   CAF_CHECK(looks < 40); // twice for each would be more
 }
 
+CONFORMANCE("C-263", "without a listener or a control poll a queue polls") {
+  stand s{where};
+  s.how_served.control_interval = {};
+  s.serve(s.queue({.poll_interval = 5ms}), ack());
+  s.add();
+  INBOX_UNTIL(s, s.count() == 0);
+  CAF_CHECK_EQUAL(s.seen.size(), 1u);
+}
+
 CONFORMANCE("C-263", "quiet queues leave their polls to who listens") {
   stand s{where};
-  s.listen_notify = is_postgres(where);
+  s.listen_notify = true;
   s.how_served.control_interval = {}; // whose probe looks like a queue's
   auto& served = s.serve(s.queue({.poll_interval = 5ms}), ack());
-  if (!is_postgres(where)) { // nobody listens; the poll finds it
-    s.add();
-    return INBOX_UNTIL(s, s.count() == 0);
-  }
   const auto looks = [&] {
     return s.db().ask(
       "SELECT query_start FROM pg_stat_activity WHERE application_name = '"

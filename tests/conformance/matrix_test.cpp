@@ -38,22 +38,35 @@ results read_results() {
   return all;
 }
 
-/// The promises of this stage, which are named in promises.txt.
+/// The numbers in promises.txt that need a body: those above its definitions.
 std::set<std::string> read_promises() {
   std::ifstream in{INBOX_PROMISES};
   std::set<std::string> all;
-  for (std::string line; std::getline(in, line);)
+  for (std::string line; std::getline(in, line) && line != "[definitions]";)
     if (!line.empty() && line.front() != '#')
       all.insert(line.substr(0, line.find(' ')));
   return all;
 }
 
+/// "-" if no body is served, and "passed(2/3)" if one of three is not.
 std::string judge(const bodies& went) {
-  std::string worst = went.empty() ? "MISSING" : "passed";
+  if (went.empty())
+    return "MISSING";
+  std::size_t passed = 0;
+  std::string worst;
   for (const auto& [sentence, how] : went)
-    if (how != "passed")
+    if (how == "passed")
+      ++passed;
+    else if (how != "not-served" && worst != "failed")
       worst = how;
-  return worst;
+  if (!worst.empty())
+    return worst;
+  if (passed == 0)
+    return "-";
+  if (passed == went.size())
+    return "passed";
+  return "passed(" + std::to_string(passed) + "/" + std::to_string(went.size())
+         + ")";
 }
 
 } // namespace
@@ -74,7 +87,7 @@ CAF_TEST(every promise is kept in every cell or listed as not served) {
                                : judge(seen[number][std::string{to_string(c)}]);
       skipped |= how == "skipped";
       matrix << ' ' << to_string(c) << '=' << how;
-      if (how != "passed" && how != "skipped" && !excused)
+      if (!how.starts_with("passed") && how != "skipped" && how != "-")
         CAF_ERROR(number << " in " << to_string(c) << ": " << how);
     }
     matrix << '\n';
@@ -87,6 +100,13 @@ CAF_TEST(every promise is kept in every cell or listed as not served) {
 CAF_TEST(what is listed as not served names a promise) {
   const auto numbers = read_promises();
   for (const auto& l : not_served().lines())
-    if (!numbers.contains(l.number))
+    if (l.sentence.empty() && !numbers.contains(l.number))
       CAF_ERROR("promises.txt lacks " << l.number);
+}
+
+CAF_TEST(a body that is not served does not count as passed) {
+  CAF_CHECK_EQUAL(judge({{"a", "not-served"}}), "-");
+  CAF_CHECK_EQUAL(judge({{"a", "not-served"}, {"b", "passed"}}), "passed(1/2)");
+  CAF_CHECK_EQUAL(judge({{"a", "failed"}, {"b", "not-served"}}), "failed");
+  CAF_CHECK_EQUAL(judge({{"a", "failed"}, {"b", "skipped"}}), "failed");
 }

@@ -43,10 +43,6 @@ CONFORMANCE("M-1", "a row that is taken back stays, whatever its holder says") {
   served.drain();
   gate.open();
   s.stop(served);
-  if (!is_lease(where)) {
-    check_refused(refusal(done), errc::form_mismatch, {"session"});
-    return;
-  }
   CAF_CHECK_EQUAL(unbox(done).rows, 1u);
   CAF_CHECK_EQUAL(unbox(again).rows, 0u);
   CAF_CHECK_EQUAL(s.settlements(), 0);
@@ -54,10 +50,20 @@ CONFORMANCE("M-1", "a row that is taken back stays, whatever its holder says") {
   CAF_CHECK(s.find(id)->attempt == 2); // as the claim had counted it
 }
 
+CONFORMANCE("M-1", "a locked row cannot be taken back") {
+  door gate;
+  stand s{where};
+  s.add();
+  const auto queue = s.queue();
+  s.serve(queue, after(gate, ack()));
+  INBOX_UNTIL(s, s.seen.size() == 1);
+  const auto done = operating{s}.mend({queue, rows::in_work});
+  gate.open();
+  INBOX_UNTIL(s, s.count() == 0);
+  check_refused(refusal(done), errc::form_mismatch, {"session"});
+}
+
 CONFORMANCE("M-2", "rows that wait go to another queue, those in work do not") {
-  // The same process knows which keys it holds; another one is refused.
-  if (is_sqlite(where) && is_advisory(where))
-    return;
   stand s{where};
   door gate;
   const auto held = s.add();

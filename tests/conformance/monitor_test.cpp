@@ -99,8 +99,6 @@ CAF_TEST(an address that is taken is refused) {
 }
 
 CONFORMANCE("C-235", "who counts the rows of a key does not change their order") {
-  if (is_sqlite(where))
-    return; // it locks no rows
   stand s{where, {.partition_key = true}};
   for (int i = 0; i < 120; ++i)
     s.add({.partition_key = "ada"});

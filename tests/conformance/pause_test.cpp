@@ -94,8 +94,6 @@ CONFORMANCE("O-2", "a service that does not look is not paused by others") {
 }
 
 CONFORMANCE("O-2", "a service that listens hears of pauses whatever becomes of table and sessions") {
-  if (!is_postgres(where))
-    return;
   attentive s{where};
   s.listen_notify = true;
   auto& served = s.serve(s.slow(), ack());
@@ -117,8 +115,6 @@ CONFORMANCE("O-2", "a service that listens hears of pauses whatever becomes of t
 }
 
 CONFORMANCE("O-2", "a locked table hides neither a pause nor the rows of another") {
-  if (!is_postgres(where))
-    return;
   attentive s{where};
   s.how_connected = waits_for_ever;
   s.create("letters", {});
@@ -139,8 +135,6 @@ CONFORMANCE("O-2", "a locked table hides neither a pause nor the rows of another
 }
 
 CONFORMANCE("O-2", "the look for pauses is the poll of a quiet queue") {
-  if (!is_postgres(where))
-    return;
   attentive s{where};
   auto& served = s.serve(s.queue({.poll_interval = 20ms}), ack());
   const auto has_stopped_claiming = [&] {

@@ -43,8 +43,6 @@ CONFORMANCE("C-040", "dead letters of a group come back as fresh rows") {
 }
 
 CONFORMANCE("C-040", "a dead letter that somebody holds stays where it is") {
-  if (!is_lease(where))
-    return;
   stand s{where};
   s.add({.group = "dead", .leased_for = 1h});
   auto& served = serve(s, quiet(s, "dead"));

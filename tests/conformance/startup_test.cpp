@@ -59,8 +59,6 @@ CONFORMANCE("B69", "workers that never get a session are told of at start") {
 }
 
 CONFORMANCE("C-100", "a refused login is told without the password") {
-  if (is_sqlite(where))
-    return; // a file asks for no login
   stand s{where};
   s.other_url = s.over_tcp(0, "locked:wr0ng-s3cret");
   const auto why = s.refusal_of(s.queue());
@@ -249,14 +247,15 @@ CONFORMANCE("B22", "a due time that the server moves by itself is refused") {
 
 CONFORMANCE("B20", "clocks too far apart for the lease are refused") {
   for (const auto skew : {12s, -12s}) {
-    if (!is_lease(where))
-      break; // a row lock reads no clock
     stand s{where};
     s.how_served.clock = [skew] { return host_now() + skew; };
     const auto why = s.refusal_of(s.queue({.lease = 30s}));
     check_refused(why, errc::clock_skew);
     CAF_CHECK_EQUAL(why.subscription(), "emails");
   }
+}
+
+CONFORMANCE("B20", "a small clock skew is accepted and reported") {
   stand s{where};
   s.how_served.clock = [] { return host_now() + 5s; };
   s.add();

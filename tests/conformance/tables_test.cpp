@@ -52,8 +52,6 @@ CONFORMANCE("D3", "a column that no row would read is refused, with both types")
 }
 
 CONFORMANCE("D3", "on SQLite a column counts by what it stores") {
-  if (!is_sqlite(where))
-    return;
   stand s{where};
   s.db().run("ALTER TABLE jobs ADD COLUMN tenant integer");
   const table_column tenant{"tenant", column_role::data, false,

@@ -73,8 +73,6 @@ CONFORMANCE("C-595", "an ack that is refused undoes the handler's writes") {
 }
 
 CONFORMANCE("C-200", "an ack is refused once the server has undone the writes") {
-  if (!is_mariadb(where))
-    return; // the others refuse every statement after that
   noted s{where};
   s.add();
   std::atomic<int> calls{0};
@@ -128,8 +126,6 @@ CONFORMANCE("C-592", "a task added by the transaction comes with the ack") {
 }
 
 CONFORMANCE("C-600", "a keyed row has one lock and one transaction") {
-  if (where != cell::postgres_advisory)
-    return;
   stand s{where};
   const auto beside = s.client();
   const auto sessions = [&](const std::string& that) {
@@ -173,8 +169,6 @@ CONFORMANCE("C-598", "a row in a handler's transaction is nobody else's") {
 }
 
 CONFORMANCE("C-598", "what a handler writes is undone when its lease was lost") {
-  if (where != cell::sqlite_lease)
-    return; // elsewhere the transaction locks the row, and nobody can take it
   door gate;
   std::atomic<bool> has_begun{false};
   noted s{where};

@@ -158,8 +158,6 @@ CONFORMANCE("U-4", "a row in work is not replaced") {
 CONFORMANCE("U-4", "who had a row before it was replaced does not end it") {
   door gate;
   stand s{where, {.unique_key = true, .replaces = true}};
-  if (!s.is_lease())
-    return; // whoever works on it has it
   auto& served = s.serve(s.queue({.poll_interval = 5s, .lease = 2s}),
                          after(gate, ack()));
   unbox(served.enqueue("emails", task("a", "old", {})));

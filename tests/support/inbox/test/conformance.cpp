@@ -36,9 +36,9 @@ promise::promise(std::string suite, std::string number, std::string sentence,
     where_{where} {}
 
 void promise::run_test_impl() {
-  if (const auto why = not_served().reason(number_, where_)) {
+  if (const auto why = not_served().reason(number_, where_, sentence_)) {
     CAF_MESSAGE("not served here: " << *why);
-    return;
+    return note("not-served");
   }
   note("failed"); // until it has passed
   if (!is_there(where_))

@@ -10,18 +10,20 @@
 namespace inbox::test {
 
 /// What `tests/not_served.txt` lists: promises that a cell does not serve, and
-/// why. A line is NUMBER WHERE REASON; WHERE is a cell, a database, a form or
-/// "all".
+/// why. The head of that file describes its format.
 class not_served_list {
 public:
   explicit not_served_list(const std::string& file);
 
-  std::optional<std::string> reason(std::string_view number, cell where) const;
+  /// Without a `sentence`, only lines for all bodies of the number count.
+  std::optional<std::string> reason(std::string_view number, cell where,
+                                    std::string_view sentence = {}) const;
 
   struct line {
     std::string number;
     std::string where;
     std::string reason;
+    std::string sentence; ///< Of one body; empty for all with the number.
   };
   const std::vector<line>& lines() const { return lines_; }
 
