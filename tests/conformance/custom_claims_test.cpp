@@ -39,16 +39,6 @@ struct letters : stand {
                        + " AS l ON l.job = j.id WHERE " + condition + more}});
   }
 
-  /// MySQL has no statement that writes leases and gives back their rows, so
-  /// that a custom claim of them is refused.
-  bool refuses_claims() {
-    if (!is_mariadb() || !is_lease())
-      return false;
-    check_refused(refusal_of(queue()), errc::declaration,
-                  {"leave the custom claim out"});
-    return true;
-  }
-
   /// Takes the rows with the largest ids first.
   void claim() {
     const auto rows = "SELECT id FROM " + name()
@@ -89,8 +79,6 @@ bool is_in_order(const stand& of, const std::vector<std::int64_t>& ids,
 CONFORMANCE("C-241", "rows come in the order of a custom claim, fetched by the library") {
   letters s{where};
   s.claim();
-  if (s.refuses_claims())
-    return;
   std::vector<std::int64_t> ids;
   for (int i = 0; i < 20; ++i)
     ids.push_back(s.add({.payload = "p" + std::to_string(i)}));
@@ -104,12 +92,23 @@ CONFORMANCE("C-241", "rows come in the order of a custom claim, fetched by the l
     CAF_CHECK(is_in_order(s, s.seen.ids(), false));
 }
 
+// MySQL has no statement that writes leases and returns their rows.
+CONFORMANCE("C-241", "a custom claim of leases is refused on MySQL") {
+  letters s{where};
+  s.claim();
+  const auto check = [&] {
+    check_refused(s.refusal_of(s.queue()), errc::declaration,
+                  {"leave the custom claim out"});
+  };
+  check();
+  s.fetch();
+  check();
+}
+
 CONFORMANCE("C-241", "a custom claim and a custom fetch go together") {
   letters s{where};
   s.claim();
   s.fetch();
-  if (s.refuses_claims())
-    return;
   const auto first = s.post("one");
   const auto second = s.post("two");
   s.serve(
@@ -315,8 +314,6 @@ consteval auto inbox_table(std::type_identity<called_job>) {
 } // namespace
 
 CONFORMANCE("C-244", "a claim function chooses the rows") {
-  if (is_advisory(where)) // it has lock and unlock instead
-    return;
   for (const bool fetches : {false, true}) {
     stand s{where};
     s.custom = {{event::claim, {}, {}, {}, claim_newest(s)}};
@@ -350,8 +347,6 @@ CONFORMANCE("C-244", "a fetch function reads the rows of the library's claim") {
 }
 
 CONFORMANCE("C-244", "an extend function says whether the lease goes on") {
-  if (!is_lease(where))
-    return;
   door gate;
   noted s{where};
   const bool_query extend = [&s](lent_client& by, const event_request& row) {
@@ -467,8 +462,6 @@ CONFORMANCE("C-307", "an outbox calls its functions") {
 }
 
 CONFORMANCE("C-244", "a described struct has typed functions and an insert") {
-  if (!is_sqlite(where) || !is_lease(where))
-    return;
   payloads seen;
   stand s{where};
   auto& served = s.make_service();

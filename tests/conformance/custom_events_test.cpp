@@ -129,9 +129,6 @@ CONFORMANCE("C-158", "a custom ack runs only while its row is held") {
 }
 
 CONFORMANCE("C-244", "a custom extend says whether the lease goes on") {
-  // There is no lease to extend.
-  if (!is_lease(where))
-    return;
   door gate;
   notebook s{where};
   s.write(event::extend,

@@ -67,14 +67,18 @@ CONFORMANCE("C-245", "a queue runs what its dialect writes and else the driver's
     ids.push_back(s.add());
   auto& served = s.make_service(pool_of<newest_first>(s));
   served.serve(s.queue({.poll_interval = 20ms}), s.seen.answering(ack()));
-  const auto began = served.start();
-  if (s.is_lease() || s.is_advisory())
-    return check_refused(refusal(began), errc::unsupported_form,
-                         {"newest first serves the row lock form"});
-  unbox(began);
+  unbox(served.start());
   INBOX_UNTIL(s, s.count() == 0);
   CAF_CHECK_EQUAL(s.seen.ids(),
                   (std::vector<std::int64_t>{ids.rbegin(), ids.rend()}));
+}
+
+CONFORMANCE("C-245", "a form that the dialect does not serve is refused") {
+  stand s{where};
+  auto& served = s.make_service(pool_of<newest_first>(s));
+  served.serve(s.queue(), s.seen.answering(ack()));
+  check_refused(refusal(served.start()), errc::unsupported_form,
+                {"newest first serves the row lock form"});
 }
 
 CONFORMANCE("C-245", "a dialect sets up each connection that runs its statements") {

@@ -121,8 +121,6 @@ CONFORMANCE("C-330", "a handler of the row costs no more than one of octets") {
 }
 
 CONFORMANCE("C-331", "a text id costs one allocation more than a number") {
-  if (!is_lease(where) || is_mariadb(where)) // whose connector copies it
-    return;
   stand numbers{where};
   const auto of_numbers = per_row(numbers, queue_of(numbers), octets());
   stand words{where};

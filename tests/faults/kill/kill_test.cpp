@@ -195,8 +195,6 @@ CONFORMANCE("kill", "loses no row that waits for its partition key") {
 }
 
 CONFORMANCE("kill", "keeps a FIFO group in its order") {
-  if (is_advisory(where))
-    return;
   stand s{where, shape_of_killed};
   kill_often(s, served_by_program{s, "fifo"}.command(), 10);
   CAF_CHECK_EQUAL(s.db().count("SELECT count(*) FROM jobs a JOIN jobs b ON "
@@ -215,8 +213,6 @@ CONFORMANCE("kill", "leaves what handlers write with their rows there once") {
 }
 
 CONFORMANCE("B27", "a row that kills its process is dead-lettered") {
-  if (where != cell::postgres_lease && where != cell::sqlite_lease)
-    return;
   stand s{where, {.processed_at = true}};
   s.add_many(10);
   const auto boom = s.add({.payload = "boom"});
@@ -239,8 +235,6 @@ CONFORMANCE("B27", "a row that kills its process is dead-lettered") {
 }
 
 CONFORMANCE("B26", "a row outlives the process that held it") {
-  if (where != cell::sqlite_lease)
-    return;
   stand s{where, {.processed_at = true}};
   const auto id = s.add();
   {

@@ -44,11 +44,14 @@ void promise::run_test_impl() {
   if (!is_there(where_))
     return note("skipped");
   const auto bad = this->bad();
+  const auto good = this->good();
   try {
     body_(where_);
   } catch (const std::exception& e) {
     CAF_ERROR(e.what());
   }
+  if (this->bad() == bad && this->good() == good)
+    CAF_ERROR("the body ran no check; list it in tests/not_served.txt");
   if (this->bad() == bad)
     note("passed");
 }

@@ -191,10 +191,13 @@ public:
   void until(Condition holds, const char* what) {
     for (int round = 0; !holds(); ++round)
       give_up_after(round, what);
+    count_as_check();
   }
 
 private:
   void give_up_after(int round, const char* what);
+  /// A wait that ends has verified its condition.
+  static void count_as_check();
   table described(const std::string& table) const;
 
   cell where_;

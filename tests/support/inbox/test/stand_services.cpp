@@ -117,6 +117,11 @@ std::string stand::whole_log() const {
   return text;
 }
 
+void stand::count_as_check() {
+  if (auto* running = caf::test::engine::current_test())
+    running->pass();
+}
+
 void stand::give_up_after(int round, const char* what) {
   if (round >= rounds)
     throw std::runtime_error{"this never held: " + std::string{what} + "\n"
