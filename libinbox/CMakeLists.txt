@@ -87,6 +87,8 @@ inbox_library(core
     inbox/values/trace.cpp
     inbox/values/utf8.cpp
     inbox/values/value.cpp
+    inbox/values/detail/json_depth.cpp
+    inbox/values/detail/shell_quote.cpp
   HEADERS
     inbox/admin.hpp
     inbox/admin/admin.hpp
@@ -158,6 +160,7 @@ inbox_library(core
     inbox/table/subscription.hpp
     inbox/table/table.hpp
     inbox/table/table_name.hpp
+    inbox/values/detail/json_depth.hpp
     inbox/values/error.hpp
     inbox/values/escape.hpp
     inbox/values/headers.hpp

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "inbox/values/detail/json_depth.hpp"
 #include "inbox/values/utf8.hpp"
 
 #include "octets.hpp"
@@ -27,7 +28,7 @@ std::string real_json(double number) {
 
 /// A decimal or a JSON column: already JSON, apart from NaN and its like.
 std::string verbatim_json(std::string_view text) {
-  return json::accept(text) ? std::string{text} : json_string(text);
+  return is_usable_json(text) ? std::string{text} : json_string(text);
 }
 
 std::string value_json(const value_view& v) {
@@ -46,6 +47,10 @@ std::string value_json(const value_view& v) {
 }
 
 } // namespace
+
+bool is_usable_json(std::string_view text) {
+  return !inbox::detail::is_json_too_deep(text) && json::accept(text);
+}
 
 std::string json_string(std::string_view text) {
   return json(text).dump(-1, ' ', false, json::error_handler_t::replace);

@@ -12,6 +12,10 @@ namespace inboxctl {
 /// A JSON document whose members keep their order.
 using json = nlohmann::ordered_json;
 
+/// Whether text is valid JSON within the nesting limit. Other text is shown as
+/// a string.
+bool is_usable_json(std::string_view text);
+
 /// A JSON string; octets that are no UTF-8 become U+FFFD.
 std::string json_string(std::string_view text);
 

@@ -6,6 +6,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "inbox/values/detail/json_depth.hpp"
+
 namespace inbox {
 
 namespace {
@@ -144,7 +146,9 @@ private:
   }
 
   static json parse(std::string_view schema) {
-    return schema.empty() ? json{} : json::parse(schema, nullptr, false);
+    if (schema.empty() || detail::is_json_too_deep(schema))
+      return {};
+    return json::parse(schema, nullptr, false);
   }
 
   /// A channel whose messages are of one kind.

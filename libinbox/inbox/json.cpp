@@ -22,10 +22,20 @@ std::string content_type_of(const delivery& d) {
   return headers->find(content_type)->second;
 }
 
+bool is_payload_too_deep(std::string_view payload, std::string_view type) {
+  if (type == cbor)
+    return is_cbor_too_deep(payload);
+  if (type == message_pack)
+    return is_message_pack_too_deep(payload);
+  return is_json_too_deep(payload);
+}
+
 } // namespace
 
 expected<nlohmann::json> parse_payload(const delivery& d) {
   const auto type = content_type_of(d);
+  if (is_payload_too_deep(d.payload(), type))
+    return refuse(errc::undecodable, too_deep_message("the payload"));
   try {
     if (type == cbor)
       return nlohmann::json::from_cbor(d.payload());

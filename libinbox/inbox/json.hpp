@@ -13,6 +13,7 @@
 
 #include "inbox/delivery/handler_adapt.hpp"
 #include "inbox/describe/column.hpp"
+#include "inbox/values/detail/json_depth.hpp"
 
 namespace inbox {
 
@@ -109,6 +110,8 @@ struct json_column {
     const auto text = from.as_text();
     if (!text)
       return refuse_value(from, "JSON");
+    if (detail::is_json_too_deep(*text))
+      return refuse(errc::wrong_type, detail::too_deep_message("the value"));
     const auto parsed = nlohmann::json::parse(*text, nullptr, false);
     if (parsed.is_discarded())
       return refuse_value(from, "JSON, which this is not");

@@ -18,6 +18,7 @@ if(TARGET inboxctl AND INBOX_SQLITE)
       inboxctl_redrive.cpp
       inboxctl_refusals.cpp
       inboxctl_relay.cpp
+      inboxctl_row_text.cpp
       inboxctl_rows.cpp
       inboxctl_schedule.cpp
       inboxctl_secrets.cpp

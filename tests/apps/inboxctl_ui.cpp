@@ -190,6 +190,12 @@ CAF_TEST(dead letters go back for whoever has the token) {
     CAF_CHECK_EQUAL(redrive(two, from_afar), 403);
     for (const json& none : {json{}, json{{"ids", json::array()}}, json{17}})
       CAF_CHECK_EQUAL(redrive(none, seen.with_token()), 400);
+    const auto deep = json::parse(std::string(1000, '[')
+                                  + std::string(1000, ']'));
+    const auto refused = seen.post("redrive?queue=emails", {{"ids", deep}},
+                                   seen.with_token());
+    CAF_CHECK_EQUAL(refused->status, 400);
+    CAF_CHECK_EQUAL(count_of(refused->body, "limit of 1000 levels"), 1u);
     CAF_CHECK_EQUAL(seen.rows("emails&state=dead").size(), 3u);
     const auto done = seen.post("redrive?queue=emails", two, seen.with_token());
     CAF_CHECK_EQUAL(json::parse(done->body)["redriven"], 2);

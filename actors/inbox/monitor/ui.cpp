@@ -5,6 +5,7 @@
 #include "inbox/monitor/ui/queue_plots.hpp"
 #include "inbox/monitor/ui/queue_questions.hpp"
 #include "inbox/monitor/web_server.hpp"
+#include "inbox/values/detail/json_depth.hpp"
 
 namespace inbox {
 
@@ -49,6 +50,9 @@ int status_of(const failure& why) {
 }
 
 expected<std::vector<std::string>> read_ids_of(const std::string& body) {
+  if (detail::is_json_too_deep(body))
+    return refuse(errc::invalid_setting,
+                  detail::too_deep_message("the request's body"));
   const auto asked = page_json::parse(body, nullptr, false);
   std::vector<std::string> ids;
   if (asked.is_object() && asked.contains("ids") && asked["ids"].is_array())

@@ -116,8 +116,8 @@ std::string octets_of(const inbox::value& v) {
 void print_json(const named_record& r) {
   auto object = record_json(r);
   const auto headers = octets_of(r.record.headers);
-  object["headers"] = json::accept(headers) ? json::parse(headers)
-                                            : cell_json(r.record.headers);
+  object["headers"] = is_usable_json(headers) ? json::parse(headers)
+                                              : cell_json(r.record.headers);
   const auto payload = octets_of(r.record.payload);
   if (inbox::is_utf8(payload))
     object["payload"] = payload;

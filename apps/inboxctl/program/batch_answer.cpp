@@ -2,6 +2,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "inbox/values/detail/json_depth.hpp"
+
 namespace inboxctl {
 
 using inbox::errc;
@@ -35,6 +37,9 @@ expected<outcome> read_outcome(const nlohmann::json& seen) {
 
 expected<std::vector<handled>> read_outcomes(const std::string& output,
                                              std::size_t rows) {
+  if (inbox::detail::is_json_too_deep(output))
+    return inbox::refuse(errc::handler_failed,
+                         inbox::detail::too_deep_message("it"));
   const auto array = nlohmann::json::parse(output, nullptr, false);
   if (!array.is_array())
     return inbox::refuse(errc::handler_failed, "it is no JSON array");

@@ -7,6 +7,7 @@
 #include "inbox/admin/dead_letters.hpp"
 #include "inbox/admin/diagnosis.hpp"
 #include "inbox/checks/idle_workers.hpp"
+#include "inbox/values/detail/shell_quote.hpp"
 #include "inbox/values/escape.hpp"
 #include "inbox/values/in_words.hpp"
 
@@ -37,6 +38,26 @@ std::string name_list(const std::vector<std::string>& names, const char* more) {
     text.append(at == 0 ? "" : ", ")
       .append(at < most_shown ? '"' + escape_controls(names[at]) + '"' : more);
   return text;
+}
+
+/// A command for pasting. A queue name that looks like an option goes last,
+/// after "--".
+std::string command_for(const std::string& command, const std::string& queue,
+                        const std::string& options = {}) {
+  const auto name = detail::shell_word(queue);
+  return "inboxctl " + command
+         + (queue.starts_with('-') ? options + " -- " + name
+                                   : " " + name + options);
+}
+
+std::string move_advice(const std::string& queue, const std::string& group) {
+  // The shell would cut the name there, and another group would be moved.
+  if (group.find('\0') != std::string::npos)
+    return "the group's name contains a NUL byte; change it with SQL";
+  return command_for("move", queue,
+                     (group.starts_with('-') ? " --group=" : " --group ")
+                       + detail::shell_quote(group) + " --to QUEUE")
+         + " gives them to another one";
 }
 
 duration time_since_due(const job_summary& job) {
@@ -115,9 +136,7 @@ void find_unknown_groups(const admin_call& call, findings& into) {
            cursor.description.name().qualified()
              + " has rows that no queue described here takes, of "
              + name_list(unknown, "and more"),
-           "inboxctl move " + cursor.name + " --group "
-             + name_list({unknown.front()}, "")
-             + " --to QUEUE gives them to another one");
+           move_advice(cursor.name, unknown.front()));
 }
 
 /// Finds records that wait for ever, for example under a misspelt name.
@@ -192,8 +211,9 @@ expected<findings> admin::doctor(const subscription& queue,
     findings all;
     admin same{pool_, call.link}; // never replaces the connection of `call`
     if (const auto since = same.paused_since(queue); since && *since)
-      advise(all, "paused", "nobody claims its rows since " + **since,
-             "inboxctl resume " + queue.name);
+      advise(all, "paused",
+             "nobody claims its rows since " + escape_controls(**since),
+             command_for("resume", queue.name));
     else if (const auto first = same.list(
                queue,
                {.limit = look_statements::first, .order = job_order::preview}))
