@@ -50,6 +50,7 @@ inbox_suites(unit_core
     core/table/table_test.cpp
     core/values/error_test.cpp
     core/values/headers_test.cpp
+    core/values/json_depth_test.cpp
     core/values/row_test.cpp
     core/values/time_test.cpp
     core/values/utf8_test.cpp

@@ -59,9 +59,9 @@ findings check_times(const check_context& p) {
          "column \"" + c.name
            + "\" has no time zone; the library writes UTC, others "
              "what their session's zone makes of it",
-         "ALTER TABLE ... ALTER COLUMN \"" + c.name
-           + "\" TYPE timestamptz USING \"" + c.name
-           + "\" AT TIME ZONE 'UTC'"});
+         "ALTER TABLE ... ALTER COLUMN " + p.speaks.quote(c.name)
+           + " TYPE timestamptz USING " + p.speaks.quote(c.name)
+           + " AT TIME ZONE 'UTC'"});
   }
   return found;
 }

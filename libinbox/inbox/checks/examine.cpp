@@ -1,6 +1,7 @@
 #include "inbox/checks/examine.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <charconv>
 #include <optional>
 
@@ -111,14 +112,25 @@ finding too_short(const char* check, const table_name& of,
           "make it a column of type text"};
 }
 
+/// Whether a name needs no quotes. Databases quote differently and these checks
+/// know no dialect, so they describe the fix in words for any other name.
+bool is_plain_sql_name(std::string_view name) {
+  return std::ranges::all_of(name, [](unsigned char c) {
+    return c >= 0x80 || std::isalnum(c) != 0 || c == '_' || c == '.';
+  });
+}
+
 finding repeats(const table& of, const table_column& c) {
+  const auto create = is_plain_sql_name(of.name().qualified() + c.name)
+                        ? "CREATE UNIQUE INDEX " + of.name().name()
+                            + "_unique ON " + of.name().qualified() + " ("
+                            + c.name + ")"
+                        : "create a unique index on that column";
   return {columns_check, level::fault,
           "column \"" + c.name + "\" of " + of.name().qualified()
             + " names tasks as unique_key and has no unique index, so that a "
               "task could be there twice",
-          "CREATE UNIQUE INDEX " + of.name().name() + "_unique ON "
-            + of.name().qualified() + " (" + c.name
-            + "), or take unique_key out of the description"};
+          create + ", or take unique_key out of the description"};
 }
 
 /// The described column of that name, or one without a role.
@@ -131,8 +143,10 @@ finding lost(const table_name& to, const stored_column& c) {
   return {dead_check, level::advice,
           to.qualified() + " has no column \"" + c.name
             + "\", so that a dead letter loses what its row has there",
-          "ALTER TABLE " + to.qualified() + " ADD COLUMN " + c.name + " "
-            + c.declared};
+          is_plain_sql_name(to.qualified() + c.name)
+            ? "ALTER TABLE " + to.qualified() + " ADD COLUMN " + c.name + " "
+                + c.declared
+            : "add that column to it"};
 }
 
 finding unfilled(const table_name& to, const stored_column& c) {

@@ -14,6 +14,41 @@ namespace inbox::settings {
 
 namespace {
 
+/// toml++ limits the nesting of values, but recurses once for each part of a
+/// dotted key.
+constexpr std::size_t max_key_dots = 1000;
+
+/// The length of the string literal that `text` begins with.
+std::size_t literal_length(std::string_view text) {
+  const char quote = text.front();
+  const std::string triple(3, quote);
+  const auto mark = text.substr(0, text.starts_with(triple) ? 3 : 1);
+  auto at = mark.size();
+  while (at < text.size() && !text.substr(at).starts_with(mark))
+    at += quote == '"' && text[at] == '\\' ? 2 : 1;
+  return std::min(text.find_first_not_of(quote, at), text.size());
+}
+
+/// The line of the first statement with too many dots outside of strings.
+std::optional<std::uint32_t> find_deep_key(std::string_view text) {
+  std::size_t dots = 0;
+  std::ptrdiff_t brackets = 0;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const char next = text[at];
+    if (next == '"' || next == '\'')
+      at += literal_length(text.substr(at)) - 1;
+    else if (next == '#')
+      at = std::min(text.find('\n', at), text.size()) - 1;
+    else if (next == '[' || next == ']')
+      brackets += next == '[' ? 1 : -1;
+    else if (next == '\n' && brackets == 0)
+      dots = 0;
+    else if (next == '.' && ++dots >= max_key_dots)
+      return 1 + std::ranges::count(text.substr(0, at), '\n');
+  }
+  return std::nullopt;
+}
+
 /// Copies toml++'s tree into ours; keeps the first fault.
 class tree_copier {
 public:
@@ -109,6 +144,11 @@ private:
 
 expected<node> parse_tree(std::string_view text, const std::string& file,
                           const environment_lookup& variables) {
+  if (const auto line = find_deep_key(text))
+    return tl::make_unexpected(
+      fault_at(file, *line,
+               "a key is nested deeper than the limit of "
+                 + std::to_string(max_key_dots) + " levels"));
   const auto parsed = toml::parse(text, file);
   if (!parsed) {
     const auto& error = parsed.error();

@@ -10,6 +10,7 @@
 #include "inbox/delivery/detail/event_calls.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/table/header_column.hpp"
+#include "inbox/values/detail/json_depth.hpp"
 #include "inbox/values/hex.hpp"
 
 namespace inbox::actors {
@@ -45,6 +46,9 @@ bool is_same(const value_view& kept, std::string_view payload) {
   const auto octets = kept.as_octets().value_or("");
   if (kept.kind() != value_kind::json || octets == payload)
     return octets == payload;
+  if (inbox::detail::is_json_too_deep(octets)
+      || inbox::detail::is_json_too_deep(payload))
+    return false;
   const auto first = nlohmann::json::parse(octets, nullptr, false);
   return first == nlohmann::json::parse(payload, nullptr, false);
 }

@@ -141,6 +141,15 @@ CAF_TEST(X-9 a dead letter takes along what both tables have) {
                   "ALTER TABLE shop.dead ADD COLUMN secret varchar(40)");
 }
 
+CAF_TEST(a name that needs quotes is not put into SQL for pasting) {
+  auto of = orders();
+  auto from = columns();
+  from.push_back(text("a int; DROP TABLE jobs; --"));
+  const auto found = dead_letters(of, from, columns());
+  CAF_REQUIRE_EQUAL(found.size(), 1u);
+  CAF_CHECK_EQUAL(found[0].fix, "add that column to it");
+}
+
 CAF_TEST(a column that the dead letters compute is left out) {
   auto of = orders();
   auto there = columns();

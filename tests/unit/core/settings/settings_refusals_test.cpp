@@ -269,6 +269,21 @@ CAF_TEST(a schedule is refused with its line) {
     check(c);
 }
 
+CAF_TEST(a key with too many parts is refused) {
+  std::string key = "a";
+  while (key.size() < 200'000)
+    key += ".a";
+  for (const auto& text :
+       {key + " = 1", "[" + key + "]", "a = {b = '#', " + key + " = 1}"})
+    CAF_CHECK_EQUAL(
+      refusal(parse("\n" + text)).message(),
+      "jobs.toml:2: a key is nested deeper than the limit of 1000 levels");
+  for (const auto& text : {"a = '" + key + "'", R"(a = "\")" + key + '"',
+                           "a = '''it's\n" + key + "'''", "a = 1 # " + key})
+    CAF_CHECK(
+      refusal(parse(text)).message().starts_with("jobs.toml:1: unknown key"));
+}
+
 CAF_TEST(a file that cannot be read is refused and named) {
   for (const auto* file : {"/no/such/inboxctl.toml", "/"}) {
     const auto why = refusal(read_configuration(file));
