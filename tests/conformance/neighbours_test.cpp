@@ -186,3 +186,23 @@ CONFORMANCE("B69", "handlers that enqueue never wait for each other") {
   CAF_CHECK_EQUAL(s.settlements({}, "more"), 40);
   s.stop(both);
 }
+
+CONFORMANCE("C-133", "more queues than connections settle each job once") {
+  stand s{where};
+  constexpr int queues = 6;
+  s.sessions = 3;
+  auto& served = s.make_service();
+  for (int n = 0; n < queues; ++n) {
+    const auto name = "queue" + std::to_string(n);
+    for (int job = 0; job < 15; ++job)
+      s.add({.group = name});
+    served.serve(s.queue({.poll_interval = 20ms}, name),
+                 s.seen.answering([](const call& c, context&) {
+                   return c.id % 5 == 0 && c.attempt == 1 ? retry() : ack();
+                 }));
+  }
+  unbox(served.start());
+  INBOX_UNTIL(s, s.count() == 0);
+  CAF_CHECK_EQUAL(s.settlements(), queues * 15);
+  CAF_CHECK_EQUAL(s.seen.size(), queues * (15u + 3));
+}

@@ -40,8 +40,8 @@ public:
   /// @param now the instant bound as now; a lease starts from it.
   virtual trip_result run(const trip& request, time_point now) = 0;
 
-  /// Runs trips of the lease form in one commit. Each has at most one row to
-  /// settle and one to claim.
+  /// Runs trips of the lease form in one commit. Each may settle rows and claim
+  /// others.
   /// @returns nothing when they have to run one by one, since one was refused
   ///          or the database cannot do it. Nothing was written then.
   virtual std::optional<std::vector<trip_result>>

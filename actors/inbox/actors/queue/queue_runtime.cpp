@@ -29,12 +29,12 @@ claimer_settings claiming(const queue_settings& settings,
   return c;
 }
 
-/// A FIFO group settles one row and claims the next, by statements of ours.
+/// Only built-in statements can share a commit.
 bool may_share(const statement_set& of) {
   bool is_ours = !of.claims_by(event::fetch) && !of.has_calls();
   for (std::uint8_t e = 0; e < event_count; ++e)
     is_ours = is_ours && of.checks_hold(static_cast<event>(e));
-  return of.description().is_fifo() && is_ours;
+  return is_ours;
 }
 
 template <class Actor>

@@ -109,6 +109,13 @@ std::uint32_t declared_queues::pool_size() const {
   return std::max(pool_.size, (*pool_.to)->has_one_writer() && holds ? 3U : 2U);
 }
 
+bool declared_queues::crowd_the_pool() const {
+  const auto leased = std::ranges::count_if(queues_, [](const auto& declared) {
+    return !declared.queue.keeps_session();
+  });
+  return leased > pool_size();
+}
+
 std::vector<connection_use> declared_queues::connections() const {
   std::vector<connection_use> uses{{pool_size(), "of the pool"}};
   for (const auto& declared : queues_) {

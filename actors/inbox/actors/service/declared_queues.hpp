@@ -37,6 +37,8 @@ public:
 
   /// The size of the pool, which may be larger than the one asked for.
   std::uint32_t pool_size() const;
+  /// Whether there are more lease queues than connections.
+  bool crowd_the_pool() const;
   std::vector<connection_use> connections() const;
   /// The statements of each queue, in the order of `all`.
   expected<std::vector<shared_statements>> build() const;

@@ -132,7 +132,8 @@ queue_settings queue_set::settings_for(std::size_t queue) const {
   settings.log = context_.settings.log;
   settings.grace = context_.settings.drain_grace;
   settings.one_writer = source().has_one_writer();
-  settings.shared = shared_commits_;
+  if (statements_[queue]->description().is_fifo() || declared_.crowd_the_pool())
+    settings.shared = shared_commits_;
   if (source().speaks().claims_pass_over_free_rows(
         statements_[queue]->description()))
     settings.second_look = longer_than_a_claim;

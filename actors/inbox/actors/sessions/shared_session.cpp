@@ -12,7 +12,12 @@ namespace {
 /// Trips of one commit. All of them wait for the last one.
 constexpr std::size_t most_together = 32;
 
-/// Shared commits under way at once. With more, fewer trips would share one.
+/// A commit is full with so many rows to settle or claim. Its own cost is then
+/// small beside theirs.
+constexpr std::size_t full_commit_rows = 1000;
+
+/// Shared commits under way at once, unless the next one is full. With more,
+/// fewer trips would share one.
 constexpr std::uint32_t most_commits = 2;
 
 /// A queue whose trip took longer has the next one by itself, and nobody waits
@@ -21,6 +26,11 @@ constexpr auto quick = 50ms;
 
 bool settles(const run_trip& r) {
   return !r.request.settlements.empty() || !r.request.read_backs.empty();
+}
+
+std::size_t rows_of(const run_trip& r) {
+  const auto& claim = r.request.claim;
+  return r.request.settlements.size() + (claim ? claim->limit : 0);
 }
 
 /// Of a trip that gives up where it would wait for a lock.
@@ -111,11 +121,24 @@ private:
     going_ = false;
     if (asked_for_ || together_.empty())
       return;
-    if (commits_ >= most_commits)
+    if (commits_ >= most_commits && next_commit().rows < full_commit_rows)
       return wait_for_a_commit();
     asked_for_ = std::ranges::min(together_
                                   | std::views::transform(purpose_of));
     ask(shared_ticket, *asked_for_);
+  }
+
+  struct commit_size {
+    std::size_t trips = 0;
+    std::size_t rows = 0;
+  };
+
+  commit_size next_commit() const {
+    commit_size size;
+    while (size.trips < std::min(together_.size(), most_together)
+           && size.rows < full_commit_rows)
+      size.rows += rows_of(together_[size.trips++]);
+    return size;
   }
 
   /// Not for long: a trigger may take its time, while leases run out.
@@ -166,7 +189,7 @@ private:
   std::vector<run_trip> take_together() {
     asked_for_.reset();
     std::ranges::stable_partition(together_, settles);
-    const auto count = std::min(together_.size(), most_together);
+    const auto count = next_commit().trips;
     const auto end = together_.begin() + static_cast<std::ptrdiff_t>(count);
     std::vector<run_trip> leaving{std::make_move_iterator(together_.begin()),
                                   std::make_move_iterator(end)};

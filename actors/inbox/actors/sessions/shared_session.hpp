@@ -13,7 +13,7 @@ using shared_session
               caf::result<void>(trip_done), caf::result<void>(tick)>;
 
 /// Starts one over the sessions of a pool; it ends with the pool. It is for
-/// trips of the lease form that settle one row and claim one. One that is slow,
+/// trips of the lease form that settle rows and claim others. One that is slow,
 /// or that the database refuses, runs by itself until it is quick again, so
 /// that no queue waits for long for another one's.
 shared_session spawn_shared_session(caf::actor_system& sys, session_pool pool);

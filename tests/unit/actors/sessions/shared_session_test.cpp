@@ -102,6 +102,23 @@ CAF_TEST(what waits while two commits run leaves in the next one) {
   CAF_CHECK_EQUAL(together.back().trips.size(), 2u);
 }
 
+CAF_TEST(a full commit does not wait for the two that run) {
+  auto large = claims();
+  large.claim->limit = 500;
+  for (std::size_t by = 0; by < 2; ++by) {
+    give(by, claims());
+    lend_next();
+  }
+  give(2, large);
+  CAF_CHECK(pool.borrows.empty());
+  give(3, large);
+  give(0, large);
+  lend_next();
+  CAF_REQUIRE_EQUAL(together.size(), 3u);
+  CAF_CHECK_EQUAL(together.back().trips.size(), 2u);
+  CAF_CHECK(pool.borrows.empty());
+}
+
 CAF_TEST(trips that cannot share a commit run one by one) {
   give(0, settles());
   lend_next();
