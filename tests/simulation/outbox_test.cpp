@@ -73,7 +73,7 @@ private:
     value record;
     std::string payload;
     std::uint64_t ticket = 0;
-    std::optional<actors::pending_reply<state>> check{};
+    std::optional<outbox_world::record_check> check{};
     bool is_running = false;
   };
 
@@ -136,9 +136,11 @@ private:
       each.check = world_.begin_check(each.record, each.payload, each.number,
                                       each.ticket);
     }
-    if (!each.check->is_ready())
+    const auto ended = world_.end_check(*each.check);
+    if (!ended)
       return false;
-    const auto found = *std::exchange(each.check, std::nullopt)->wait(0s);
+    each.check.reset();
+    const auto& found = *ended;
     if (found == state::waiting)
       run(each);
     return found == state::processed;
@@ -176,7 +178,7 @@ private:
             "a record was marked although its message was not handled");
   }
 
-  std::list<job> jobs_; ///< outlives requests that refer to a payload
+  std::list<job> jobs_;
   std::set<std::string> done_;
   std::set<std::string> done_since_start_;
   std::uint64_t last_order_ = 0;

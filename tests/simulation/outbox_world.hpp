@@ -8,7 +8,7 @@
 #include "inbox/test/unit.hpp"
 #include "virtual_system.hpp"
 
-#include "inbox/actors/sessions/session_pool.hpp"
+#include "inbox/actors/sessions/connection_pool.hpp"
 
 namespace inbox::simulation {
 
@@ -100,6 +100,7 @@ public:
     actors::session_pool_settings pool;
     pool.database = database;
     pool.book = {.size = 2, .backoff_cap = 500ms};
+    pool.parking = std::make_shared<actors::parked_connections>();
     pool.make_session = [this](actors::session_place place,
                                std::shared_ptr<connection> made) {
       return spawn_cooperative_session(time.actors(), std::move(place),
@@ -166,15 +167,42 @@ public:
       actors::resend_task::for_name(table, broker(), 1h))});
   }
 
-  /// @param payload outlives the request.
-  actors::pending_reply<state> begin_check(const value& id,
-                                           std::string_view payload,
-                                           std::uint64_t job,
-                                           std::uint64_t ticket) {
-    actors::pending_reply<state> pending;
-    send(actors::check_record{table, id, payload, std::to_string(job), ticket,
-                              pending.make_reply()});
-    return pending;
+  /// The two requests that a handler's thread makes before it runs a job.
+  struct record_check {
+    actors::record_key record;
+    std::uint64_t ticket = 0;
+    actors::pending_reply<bool> is_copy{};
+    actors::pending_reply<state> found{};
+  };
+
+  record_check begin_check(const value& id, const std::string& payload,
+                           std::uint64_t job, std::uint64_t ticket) {
+    record_check check{{"orders", actors::records::write_id(id)}, ticket};
+    send(actors::check_record{check.record, std::to_string(job), ticket,
+                              check.is_copy.make_reply()});
+    const auto look_up = [this, id, payload](connection& connected) {
+      return table->look(connected, id, payload, settings_.clock());
+    };
+    actors::tell_anonymously(
+      pool_, actors::do_job{job_for(check.found.make_reply(), look_up)});
+    return check;
+  }
+
+  /// Nothing while a reply is missing.
+  std::optional<expected<state>> end_check(record_check& check) {
+    if (!check.is_copy.is_ready() || !check.found.is_ready())
+      return std::nullopt;
+    const bool is_copy = test::unbox(*check.is_copy.wait(0s));
+    auto found = *check.found.wait(0s);
+    const bool is_waiting = found == state::waiting;
+    if (!is_copy)
+      send(actors::record_checked{check.record, check.ticket, is_waiting});
+    return is_copy && is_waiting ? state::processed : found;
+  }
+
+  expected<state> await(record_check& check) {
+    time.run_for(1s);
+    return end_check(check).value();
   }
 
   void mark(const value& id) {

@@ -57,6 +57,8 @@ public:
     batches_.push_back(std::move(batch));
   }
 
+  /// Whether waiting would not make the next batch larger.
+  bool has_full_batch() const noexcept { return batches_.size() > 1; }
   bool empty() const noexcept { return batches_.empty(); }
 
 private:

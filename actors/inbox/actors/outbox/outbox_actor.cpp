@@ -123,35 +123,14 @@ private:
   // -- handling ---------------------------------------------------------------
 
   void check(const check_record& request) {
-    auto record = key_of(*request.table, request.id);
+    const auto& record = request.record;
     const auto arrival = book_.on_arrival(record, request.job, request.ticket);
     if (arrival == delivery_book::arrival::undecided)
-      undecided_.emplace(std::move(record), request);
-    else
-      submit(lookup(request, arrival == delivery_book::arrival::copy));
-  }
-
-  /// A copy is looked up as well: only its payload tells it from the message of
-  /// another sender whose records have the same ids.
-  session_job lookup(const check_record& request, bool is_copy) const {
-    return [request, is_copy, me = outbox_actor{self_},
-            settings = settings_](connection* database, const failure* why) {
-      const bool is_wanted = request.state.begin();
-      expected<records::state> state = records::state::unknown;
-      if (is_wanted)
-        state = database
-                  ? request.table->look(*database, request.id, request.payload,
-                                        settings->outbox.clock())
-                  : tl::make_unexpected(*why);
-      const bool is_waiting = state == records::state::waiting;
-      // Before the reply, so that it arrives before the end of the delivery.
-      if (!is_copy)
-        tell_anonymously(me, record_checked{key_of(*request.table, request.id),
-                                            request.ticket, is_waiting});
-      if (is_wanted)
-        request.state.finish(is_copy && is_waiting ? records::state::processed
-                                                   : std::move(state));
-    };
+      undecided_.emplace(record, request);
+    else if (request.is_copy.begin())
+      request.is_copy.finish(arrival == delivery_book::arrival::copy);
+    else // the caller has given up
+      on_checked({record, request.ticket, false});
   }
 
   void on_checked(const record_checked& result) {
@@ -219,6 +198,9 @@ private:
     if (marks.kind != event::retry)
       for (const auto& id : marks.ids)
         book_.on_marked(key_of(*marks.table, id));
+    // More marks share a commit after a short wait.
+    if (!closing_ && !marks_.has_full_batch())
+      return arm(mark_timer, 2ms);
     is_marking_ = false;
     write_marks();
   }

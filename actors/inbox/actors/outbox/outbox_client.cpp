@@ -34,7 +34,8 @@ outbox_client::outbox_client(caf::actor_system& system, settings options)
                       {.size = outbox.connections, .backoff_cap = 500ms},
                       outbox.clock,
                       outbox.log,
-                      settings_.on_death});
+                      settings_.on_death,
+                      true});
   auto run_sender = [sender = sender_, actor = actor_,
                      on_death = settings_.on_death](auto step) {
     if (auto posted = sender->post([actor, step] { actor->send(step()); });
@@ -73,10 +74,14 @@ outbox_client::record(const shared_records& table,
   return check_not_blocked(*settings_.database,
                            "record the message in it, by outbox::record")
     .and_then([&] {
-      auto id = insert(false, settings_.database->statement_timeout());
-      if (!id && id.error().code() == errc::connection_lost)
+      auto id = pool_.try_run([&](connection& database) {
+        return table->add(database, *message, settings_.outbox.clock());
+      });
+      if (!id)
+        id = insert(false, settings_.database->statement_timeout());
+      if (!*id && id->error().code() == errc::connection_lost)
         return insert(true, 2s);
-      return id;
+      return std::move(*id);
     });
 }
 
@@ -114,13 +119,27 @@ expected<records::state> outbox_client::check(const shared_records& table,
                                               const value& id,
                                               const delivery& job,
                                               std::uint64_t ticket) const {
-  return request<records::state>(
-    settings_.database->statement_timeout(), [&](reply<records::state> state) {
-      return check_record{
-        table,         id,
-        job.payload(), job.of().name + " " + records::write_id(job.id()),
-        ticket,        std::move(state)};
-    });
+  const auto time_limit = settings_.database->statement_timeout();
+  const record_key record{table->name(), records::write_id(id)};
+  pending_reply<bool> pending;
+  actor_->send(check_record{record,
+                            job.of().name + " " + records::write_id(job.id()),
+                            ticket, pending.make_reply()});
+  // A copy is looked up as well: only its payload tells it from the message of
+  // another sender whose records have the same ids.
+  const auto look_up = [&](connection& database) {
+    return table->look(database, id, job.payload(), settings_.outbox.clock());
+  };
+  auto found = pool_.try_run(look_up);
+  auto state = found ? std::move(*found) : pool_.run(look_up, time_limit);
+  const auto is_copy = pending.wait(time_limit);
+  if (!is_copy || !*is_copy)
+    return is_copy ? tl::make_unexpected(is_copy->error())
+                   : no_connection_within(time_limit);
+  const bool is_waiting = state == records::state::waiting;
+  if (!**is_copy)
+    actor_->send(record_checked{record, ticket, is_waiting});
+  return **is_copy && is_waiting ? records::state::processed : std::move(state);
 }
 
 expected<std::uint64_t> outbox_client::republish(const publisher& destination,

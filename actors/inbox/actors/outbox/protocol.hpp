@@ -14,7 +14,8 @@ namespace inbox::actors {
 
 // -- 1. publishing ------------------------------------------------------------
 
-/// Insert the record of a message. The caller then sends the message itself.
+/// Insert the record of a message. The caller then sends the message itself. A
+/// caller that finds one of the actor's connections parked inserts on that.
 struct record_message {
   using local = void;
   shared_records table;
@@ -40,24 +41,23 @@ struct resend_step_ended {
 
 // -- 2. handling --------------------------------------------------------------
 
-/// A job that names a record is about to run. The answer is `processed` also
-/// for a copy of a message that is running here, or waits for its mark.
+/// A job that names a record is about to run. Send this before looking the
+/// record up: a mark that the lookup misses is then still known to the actor.
 struct check_record {
   using local = void;
-  shared_records table;
-  value id;
-  std::string_view payload; ///< valid while the caller waits for `state`
+  record_key record;
   std::string job;          ///< its queue and id
   std::uint64_t ticket = 0; ///< identifies this delivery
-  reply<records::state> state;
+  /// Whether another job has the record: it runs, or its mark is pending.
+  reply<bool> is_copy;
 };
 
-/// From a connection: the record was looked up for its first job.
+/// The record was looked up for a job that is no copy.
 struct record_checked {
   using local = void;
   record_key record;
   std::uint64_t ticket = 0;
-  bool is_waiting = false;
+  bool is_waiting = false; ///< the delivery holds the record from now on
 };
 
 /// The delivery is over, and has not processed its record.

@@ -32,9 +32,9 @@ void connection_pool::open(caf::actor_system& system, const settings& options) {
     monitor_actor(spawned, "connection", options.on_death);
     return spawned;
   };
-  auto spawned = spawn_session_pool(system, {options.database, options.book,
-                                             std::move(make_session),
-                                             options.log, counters_});
+  auto spawned = spawn_session_pool(
+    system, {options.database, options.book, std::move(make_session),
+             options.log, counters_, options.parks ? parking_ : nullptr});
   monitor_actor(spawned, "connection pool", options.on_death);
   actor_.reset(std::move(spawned));
 }

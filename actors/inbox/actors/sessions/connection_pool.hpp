@@ -1,6 +1,7 @@
 #pragma once
 
 #include "inbox/actors/reply.hpp"
+#include "inbox/actors/sessions/parked_connections.hpp"
 #include "inbox/actors/sessions/session_pool.hpp"
 #include "inbox/actors/supervision.hpp"
 #include "inbox/delivery/argument.hpp"
@@ -48,6 +49,7 @@ public:
     clock_source clock;
     log_sink log;
     failure_sink on_death; ///< of the pool actor or one of its connections
+    bool parks = false;    ///< keeps idle connections for `try_run`
   };
 
   /// Spawns the pool. It opens connections when they are first needed.
@@ -77,7 +79,30 @@ public:
                     : result{no_connection_within(at_most)};
   }
 
+  /// Runs `work(connection&)` on this thread, if a connection is parked.
+  /// @pre `work` does not throw.
+  template <class Work>
+  auto try_run(const Work& work) const {
+    std::optional<std::invoke_result_t<const Work&, connection&>> result;
+    while (!result) {
+      const auto loan = parking_->take();
+      if (!loan)
+        break;
+      const auto database = loan->database.lock();
+      const bool is_open = database && !database->has_ended();
+      if (is_open)
+        result = work(*database);
+      // The pool replaces one that ended while it was idle, without a backoff.
+      const bool is_lost = is_open && database->is_lost();
+      if (!is_open || is_lost || !parking_->park(*loan))
+        actor_.send(end_loan{loan->number, !is_lost});
+    }
+    return result;
+  }
+
 private:
+  std::shared_ptr<parked_connections> parking_
+    = std::make_shared<parked_connections>();
   guarded_handle<session_pool> actor_;
   std::shared_ptr<pool_counters> counters_ = std::make_shared<pool_counters>();
   log_sink log_;

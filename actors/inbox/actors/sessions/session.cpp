@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "inbox/actors/sessions/parked_connections.hpp"
 #include "inbox/decisions/low_water_mark.hpp"
 
 namespace inbox::actors {
@@ -125,7 +126,10 @@ private:
 
   void run(const run_job& r) {
     r.job(connection_.get(), nullptr);
-    tell(self_, place_.owner, end_loan{r.loan, !connection_->is_lost()});
+    const bool is_usable = !connection_->is_lost();
+    if (!is_usable || !place_.parking
+        || !place_.parking->park({r.loan, connection_}))
+      tell(self_, place_.owner, end_loan{r.loan, is_usable});
   }
 
   void close() {

@@ -7,6 +7,8 @@
 
 namespace inbox::actors {
 
+class parked_connections;
+
 /// How many session actors there are; any thread.
 class live_count {
 public:
@@ -27,6 +29,7 @@ struct session_place {
   std::uint64_t generation = 0; ///< tells it from earlier ones of that slot
   session_owner owner;
   std::shared_ptr<live_count> live;
+  std::shared_ptr<parked_connections> parking{}; ///< may be null
 };
 
 /// Starts the actor that owns `on`, on a thread of its own. `on` is shared

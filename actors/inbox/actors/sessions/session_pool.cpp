@@ -3,6 +3,7 @@
 #include <map>
 
 #include "inbox/actors/random.hpp"
+#include "inbox/actors/sessions/parked_connections.hpp"
 
 namespace inbox::actors {
 
@@ -67,6 +68,11 @@ private:
   }
 
   void on_end_loan(end_loan g) {
+    take_back(g);
+    follow();
+  }
+
+  void take_back(end_loan g) {
     const auto found = requests_.find(g.loan);
     if (found == requests_.end() || !found->second.slot)
       return;
@@ -75,7 +81,6 @@ private:
     if (!g.usable)
       lose(at);
     book_->end_loan(g.loan, g.usable, steady_now(self_), random_part());
-    follow();
   }
 
   void on_opened(const session_opened& s) {
@@ -102,6 +107,9 @@ private:
   /// Does what the book says. Refuses afterwards, so that the request that
   /// comes once a backoff has passed opens a session instead.
   void follow() {
+    if (settings_.parking)
+      for (const auto loan : settings_.parking->recall(book_->waiting()))
+        take_back({loan, true});
     using kind = session_book::step::kind;
     const auto ended = [this](std::uint32_t at) {
       return slots_[at].on->has_ended();
@@ -117,6 +125,8 @@ private:
         loan, outage_.value_or(failure{errc::connection_lost,
                                        "the database's sessions were lost"}));
     *waiting_ = book_->waiting();
+    if (settings_.parking)
+      settings_.parking->update(*waiting_ > 0, book_->busy() == slots_.size());
     settings_.counters->busy = book_->busy();
     arm();
   }
@@ -135,10 +145,10 @@ private:
     auto& s = slots_[at];
     s.on = settings_.database->connect();
     ++s.generation;
-    s.actor = settings_.make_session({at, s.generation,
-                                      caf::actor_cast<session_owner>(self_),
-                                      settings_.counters->live},
-                                     s.on);
+    s.actor = settings_.make_session(
+      {at, s.generation, caf::actor_cast<session_owner>(self_),
+       settings_.counters->live, settings_.parking},
+      s.on);
     tell(self_, s.actor, open_session{});
   }
 

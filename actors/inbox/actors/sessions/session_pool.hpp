@@ -43,6 +43,8 @@ struct session_pool_settings {
   session_maker make_session;
   log_sink log;
   std::shared_ptr<pool_counters> counters = std::make_shared<pool_counters>();
+  /// Where connections wait after a job; null returns them to the pool.
+  std::shared_ptr<parked_connections> parking{};
 };
 
 /// Starts the pool; it opens sessions as they are asked for.
