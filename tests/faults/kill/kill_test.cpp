@@ -236,14 +236,13 @@ CONFORMANCE("B27", "a row that kills its process is dead-lettered") {
 
 CONFORMANCE("B26", "a row outlives the process that held it") {
   stand s{where, {.processed_at = true}};
-  const auto id = s.add();
+  const auto id = s.add({.payload = "boom"});
   {
     victim v{serve_by_function(s)};
-    INBOX_UNTIL(s, s.find(id)->locked_until || s.find(id)->processed_at);
-    v.kill();
-    if (s.find(id)->processed_at) // it was quicker
-      return;
+    INBOX_UNTIL(s, v.has_ended());
+    CAF_CHECK(s.find(id)->locked_until.has_value());
   }
+  s.db().run("UPDATE jobs SET payload = 'harmless'");
   victim next{serve_by_function(s)};
   INBOX_UNTIL(s, s.find(id)->processed_at.has_value());
   CAF_CHECK(s.find(id)->attempt == 3); // the crash counted
