@@ -27,11 +27,11 @@ inbox::stoppable_handler_actor::behavior_type postman() {
     [](const inbox::message& mail) -> caf::result<inbox::outcome> {
       if (mail.payload.empty())
         return make_error(caf::sec::invalid_argument);
-      std::cout << "sent: " << mail.payload << std::endl;
+      std::cout << "sent: " << mail.payload << '\n';
       return inbox::ack();
     },
     [](const inbox::stop_request& request) {
-      std::cout << "asked to stop job " << request.id << std::endl;
+      std::cout << "asked to stop job " << request.id << '\n';
     },
   };
 }
@@ -58,7 +58,7 @@ int main(int, char** argv) {
   // [publish]
   const caf::scoped_actor self{host};
   inbox::actors::ask(self.ptr(), *mails, std::chrono::seconds{30},
-                     inbox::publish_message{{"mails", "Hello, Ada"}})
+                     inbox::publish_message{{.name = "mails", .payload = "Hello, Ada"}})
     .receive(
       [](const inbox::publish_result& result) {
         if (!result.sent)
@@ -66,7 +66,7 @@ int main(int, char** argv) {
       },
       [](const caf::error&) { std::cerr << "the service has ended\n"; });
   // [publish]
-  std::cout << "press Enter to stop" << std::endl;
+  std::cout << "press Enter to stop" << '\n';
   std::cin.get();
   inbox::actors::tell_anonymously(*mails, inbox::drain_service{});
   self->wait_for(*mails);

@@ -103,7 +103,9 @@ private:
     if (!id)
       return;
     const auto sent = world_.broker()(
-      {"orders", payload, {{"x-outbox-id", actors::records::write_id(*id)}}});
+      {.name = "orders",
+       .payload = payload,
+       .headers = {{"x-outbox-id", actors::records::write_id(*id)}}});
     if (!sent)
       world_.resend(*id, sent.error());
   }

@@ -81,13 +81,23 @@ public:
     settings_.clock = [this] { return epoch_ + time.now(); };
     table_spec spec;
     spec.name = "outbox";
-    spec.columns = {{"id", column_role::id, true, column_type::integer},
-                    {"name", column_role::group},
-                    {"payload", column_role::payload, false, column_type::text},
-                    {"processed_at", column_role::processed_at, true}};
+    spec.columns = {{.name = "id",
+                     .role = column_role::id,
+                     .generated = true,
+                     .type = column_type::integer},
+                    {.name = "name", .role = column_role::group},
+                    {.name = "payload",
+                     .role = column_role::payload,
+                     .generated = false,
+                     .type = column_type::text},
+                    {.name = "processed_at",
+                     .role = column_role::processed_at,
+                     .generated = true}};
     table = std::make_shared<const actors::records>(
       test::unbox(actors::records::make(
-        {"orders", test::unbox(inbox::table::make(std::move(spec))), {}},
+        {.name = "orders",
+         .description = test::unbox(inbox::table::make(std::move(spec))),
+         .settings = {}},
         database, settings_.resend_after)));
     start();
   }
@@ -119,9 +129,12 @@ public:
     };
     link_->reset(actors::spawn_outbox(
       time.actors(),
-      {settings_, pool_, run_sender, {}, prune, [this](const failure& why) {
-         stopped_by = why;
-       }}));
+      {.outbox = settings_,
+       .pool = pool_,
+       .run_sender = run_sender,
+       .stopping = {},
+       .prune = prune,
+       .on_rejection = [this](const failure& why) { stopped_by = why; }}));
   }
 
   /// Everything that the actor knows is lost.
@@ -148,23 +161,26 @@ public:
 
   expected<value> record(const std::string& payload) {
     actors::pending_reply<value> pending;
-    send(actors::record_message{
-      table, std::make_shared<const outgoing>(outgoing{"orders", payload}),
-      pending.make_reply()});
+    send(
+      actors::record_message{.table = table,
+                             .message = std::make_shared<const outgoing>(
+                               outgoing{.name = "orders", .payload = payload}),
+                             .id = pending.make_reply()});
     return await(pending);
   }
 
   void resend(const value& id, const failure& cause) {
     send(actors::resend_later{
-      std::make_shared<actors::resend_task>(
+      .task = std::make_shared<actors::resend_task>(
         actors::resend_task::for_record(table, id, broker())),
-      {},
-      cause});
+      .delay = {},
+      .cause = cause});
   }
 
   void resend_all() {
-    send(actors::resend_later{std::make_shared<actors::resend_task>(
-      actors::resend_task::for_name(table, broker(), 1h))});
+    send(actors::resend_later{
+      .task = std::make_shared<actors::resend_task>(
+        actors::resend_task::for_name(table, broker(), 1h))});
   }
 
   /// The two requests that a handler's thread makes before it runs a job.
@@ -177,14 +193,18 @@ public:
 
   record_check begin_check(const value& id, const std::string& payload,
                            std::uint64_t job, std::uint64_t ticket) {
-    record_check check{{"orders", actors::records::write_id(id)}, ticket};
-    send(actors::check_record{check.record, std::to_string(job), ticket,
-                              check.is_copy.make_reply()});
+    record_check check{
+      .record = {.name = "orders", .id = actors::records::write_id(id)},
+      .ticket = ticket};
+    send(actors::check_record{.record = check.record,
+                              .job = std::to_string(job),
+                              .ticket = ticket,
+                              .is_copy = check.is_copy.make_reply()});
     const auto look_up = [this, id, payload](connection& connected) {
       return table->look(connected, id, payload, settings_.clock());
     };
     actors::tell_anonymously(
-      pool_, actors::do_job{job_for(check.found.make_reply(), look_up)});
+      pool_, actors::do_job{.job = job_for(check.found.make_reply(), look_up)});
     return check;
   }
 
@@ -196,7 +216,9 @@ public:
     auto found = *check.found.wait(0s);
     const bool is_waiting = found == state::waiting;
     if (!is_copy)
-      send(actors::record_checked{check.record, check.ticket, is_waiting});
+      send(actors::record_checked{.record = check.record,
+                                  .ticket = check.ticket,
+                                  .is_waiting = is_waiting});
     return is_copy && is_waiting ? state::processed : found;
   }
 
@@ -206,12 +228,14 @@ public:
   }
 
   void mark(const value& id) {
-    send(actors::mark_records{{table, event::ack, {id}}});
+    send(
+      actors::mark_records{{.table = table, .kind = event::ack, .ids = {id}}});
   }
 
   void release(const value& id, std::uint64_t ticket) {
-    send(actors::release_record{{"orders", actors::records::write_id(id)},
-                                ticket});
+    send(actors::release_record{
+      .record = {.name = "orders", .id = actors::records::write_id(id)},
+      .ticket = ticket});
   }
 
   publisher broker() {

@@ -66,10 +66,9 @@ inline actor_handler stoppable(caf::actor dynamic) {
 /// inbox::drop_it)}`.
 inline error_policy on_actor_error(const caf::error& kind,
                                    const failure_policy& policy) {
-  return {[code = actors::error_kind(kind)](const failure& why) {
-            return why.native() == code;
-          },
-          policy};
+  return {.fits = [code = actors::error_kind(kind)](
+                    const failure& why) { return why.native() == code; },
+          .what = policy};
 }
 
 } // namespace inbox

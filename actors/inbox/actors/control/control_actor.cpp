@@ -57,7 +57,8 @@ private:
       tell_anonymously(me, database ? controls_read{tables->read(*database)}
                                     : controls_read{tl::make_unexpected(*why)});
     };
-    tell(self_, settings_.pool, do_job{std::move(job), purpose});
+    tell(self_, settings_.pool,
+         do_job{.job = std::move(job), .purpose = purpose});
   }
 
   void on_read(const expected<std::vector<queue_orders>>& orders) {
@@ -94,19 +95,21 @@ private:
     is_paused_[orders.queue] = paused;
     log_pause(queue.statements->of().name, orders.paused_since);
     for (const auto& claimer : queue.claimers)
-      tell(self_, claimer, set_paused{paused, receipt});
+      tell(self_, claimer, set_paused{.paused = paused, .receipt = receipt});
   }
 
   void log_pause(const std::string& queue,
                  const std::optional<std::string>& since) const {
     if (since)
-      settings_.log({log_level::warning,
-                     "the queue is paused: nobody claims its rows until it is "
-                     "resumed",
-                     {{"queue", queue}, {"since", *since}}});
-    else
       settings_.log(
-        {log_level::info, "the queue is resumed", {{"queue", queue}}});
+        {.level = log_level::warning,
+         .text = "the queue is paused: nobody claims its rows until it is "
+                 "resumed",
+         .fields = {{"queue", queue}, {"since", *since}}});
+    else
+      settings_.log({.level = log_level::info,
+                     .text = "the queue is resumed",
+                     .fields = {{"queue", queue}}});
   }
 
   void arm_own_poll() {
@@ -139,7 +142,8 @@ private:
       (void)shared->look(database); // the pool replaces a lost connection
       tell_anonymously(me, shared_poll_ended{});
     };
-    tell(self_, settings_.pool, do_job{std::move(job), loan_purpose::spare});
+    tell(self_, settings_.pool,
+         do_job{.job = std::move(job), .purpose = loan_purpose::spare});
   }
 
   control_actor::pointer self_;
@@ -166,8 +170,9 @@ queue_control spawn_control(caf::actor_system& system,
   const auto watch = std::make_shared<queue_watch>();
   watch->is_quiet = true; // it is never too busy for its turn
   const auto interval = settings.interval;
-  queue_control control{
-    spawn_state<control_state>(system, std::move(settings), tables, watch), {}};
+  queue_control control{.actor = spawn_state<control_state>(
+                          system, std::move(settings), tables, watch),
+                        .posts = {}};
   const auto wake = [actor = control.actor](duration) {
     tell_anonymously(actor, read_controls{});
   };

@@ -41,18 +41,20 @@ void control_tables::log_refusal(watched_table& table,
                                  const failure& why) const {
   if (why.code() == errc::statement
       && !std::exchange(table.has_logged_refusal, true))
-    log_({log_level::warning,
-          "the control table cannot be read, so that a pause of the queue is "
-          "not seen; let the service's role SELECT from it",
-          {{"queue", queues_[table.queues.front()]->of().name},
-           {"error", why.to_string()}}});
+    log_({.level = log_level::warning,
+          .text
+          = "the control table cannot be read, so that a pause of the queue is "
+            "not seen; let the service's role SELECT from it",
+          .fields = {{"queue", queues_[table.queues.front()]->of().name},
+                     {"error", why.to_string()}}});
 }
 
 std::vector<std::function<probe_order()>> control_tables::probes() const {
   std::vector<std::function<probe_order()>> all;
   for (const auto& entry : tables_)
     all.push_back([this, table = &entry.second] {
-      return probe_order{table->probe, &queues_[table->queues.front()]->of()};
+      return probe_order{.asks = table->probe,
+                         .of = &queues_[table->queues.front()]->of()};
     });
   return all;
 }

@@ -40,7 +40,7 @@ public:
       return arrival::undecided;
     if (!is_new && (known.now == stage::marking || known.job != job))
       return arrival::copy;
-    known = {stage::checking, job, ticket};
+    known = {.now = stage::checking, .job = job, .ticket = ticket};
     return arrival::first;
   }
 

@@ -11,7 +11,7 @@ namespace inbox::actors {
 namespace {
 
 record_key key_of(const records& table, const value& id) {
-  return {table.name(), records::write_id(id)};
+  return {.name = table.name(), .id = records::write_id(id)};
 }
 
 class outbox_state {
@@ -110,7 +110,7 @@ private:
       has_logged_outage_ = false;
     if (report.fatal)
       settings_->on_rejection(*report.fatal);
-    mark({task->table(), event::ack, report.processed});
+    mark({.table = task->table(), .kind = event::ack, .ids = report.processed});
     resend();
   }
 
@@ -130,7 +130,8 @@ private:
     else if (request.is_copy.begin())
       request.is_copy.finish(arrival == delivery_book::arrival::copy);
     else // the caller has given up
-      on_checked({record, request.ticket, false});
+      on_checked(
+        {.record = record, .ticket = request.ticket, .is_waiting = false});
   }
 
   void on_checked(const record_checked& result) {
@@ -176,7 +177,8 @@ private:
                                           settings->outbox.clock())
                       : tl::make_unexpected(*why);
       fault_point("marked");
-      tell_anonymously(me, marks_written{marks, std::move(result)});
+      tell_anonymously(
+        me, marks_written{.marks = marks, .result = std::move(result)});
     });
   }
 
@@ -228,9 +230,9 @@ private:
       const auto deleted = settings->prune(*database,
                                            outbox.clock() - *outbox.keep);
       if (!deleted)
-        outbox.log({log_level::warning,
-                    "old records are not deleted for now",
-                    {{"error", deleted.error().to_string()}}});
+        outbox.log({.level = log_level::warning,
+                    .text = "old records are not deleted for now",
+                    .fields = {{"error", deleted.error().to_string()}}});
     });
     arm(prune_timer, prune_interval);
   }
@@ -258,14 +260,15 @@ private:
   }
 
   void submit(session_job job, loan_purpose purpose = loan_purpose::other) {
-    tell(self_, settings_->pool, do_job{std::move(job), purpose});
+    tell(self_, settings_->pool,
+         do_job{.job = std::move(job), .purpose = purpose});
   }
 
   void warn(std::string text, const records& table, const failure& why) const {
     settings_->outbox.log(
-      {log_level::warning,
-       std::move(text),
-       {{"name", table.name()}, {"error", why.to_string()}}});
+      {.level = log_level::warning,
+       .text = std::move(text),
+       .fields = {{"name", table.name()}, {"error", why.to_string()}}});
   }
 
   instant now() const { return steady_now(self_); }

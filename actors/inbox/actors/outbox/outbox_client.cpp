@@ -30,12 +30,13 @@ outbox_client::outbox_client(caf::actor_system& system, settings options)
   : settings_{std::move(options)} {
   const auto& outbox = settings_.outbox;
   // Publishers fail while the pool backs off, so it does that only briefly.
-  pool_.open(system, {settings_.database,
-                      {.size = outbox.connections, .backoff_cap = 500ms},
-                      outbox.clock,
-                      outbox.log,
-                      settings_.on_death,
-                      true});
+  pool_.open(system,
+             {.database = settings_.database,
+              .book = {.size = outbox.connections, .backoff_cap = 500ms},
+              .clock = outbox.clock,
+              .log = outbox.log,
+              .on_death = settings_.on_death,
+              .parks = true});
   auto run_sender = [sender = sender_, actor = actor_,
                      on_death = settings_.on_death](auto step) {
     if (auto posted = sender->post([actor, step] { actor->send(step()); });
@@ -46,9 +47,12 @@ outbox_client::outbox_client(caf::actor_system& system, settings options)
                  connection& database, time_point before) {
     return prune_outbox(database, source->speaks(), names->tables(), before);
   };
-  actor_->reset(spawn_outbox(system, {outbox, pool_.actor(), run_sender,
-                                      stopping_.get_token(), prune,
-                                      settings_.on_rejection}));
+  actor_->reset(spawn_outbox(system, {.outbox = outbox,
+                                      .pool = pool_.actor(),
+                                      .run_sender = run_sender,
+                                      .stopping = stopping_.get_token(),
+                                      .prune = prune,
+                                      .on_rejection = settings_.on_rejection}));
   monitor_actor(actor_->get(), "outbox", settings_.on_death);
 }
 
@@ -68,7 +72,10 @@ outbox_client::record(const shared_records& table,
                       const std::shared_ptr<const outgoing>& message) const {
   const auto insert = [&](bool is_retry, duration at_most) {
     return request<value>(at_most, [&](reply<value> id) {
-      return record_message{table, message, std::move(id), is_retry};
+      return record_message{.table = table,
+                            .message = message,
+                            .id = std::move(id),
+                            .is_retry = is_retry};
     });
   };
   return check_not_blocked(*settings_.database,
@@ -102,10 +109,12 @@ expected<void> outbox_client::publish(const shared_records& table,
   switch (resend_policy::judge(result)) {
     case send_verdict::sent:
       if (resend_policy{settings_.outbox}.marks_when_sent())
-        actor_->send(mark_records{{table, event::ack, {std::move(*id)}}});
+        actor_->send(mark_records{
+          {.table = table, .kind = event::ack, .ids = {std::move(*id)}}});
       return {};
     case send_verdict::rejected:
-      actor_->send(mark_records{{table, event::discard, {std::move(*id)}}});
+      actor_->send(mark_records{
+        {.table = table, .kind = event::discard, .ids = {std::move(*id)}}});
       return result;
     default:
       resend_in_background(
@@ -120,11 +129,13 @@ expected<records::state> outbox_client::check(const shared_records& table,
                                               const delivery& job,
                                               std::uint64_t ticket) const {
   const auto time_limit = settings_.database->statement_timeout();
-  const record_key record{table->name(), records::write_id(id)};
+  const record_key record{.name = table->name(), .id = records::write_id(id)};
   pending_reply<bool> pending;
-  actor_->send(check_record{record,
-                            job.of().name + " " + records::write_id(job.id()),
-                            ticket, pending.make_reply()});
+  actor_->send(
+    check_record{.record = record,
+                 .job = job.of().name + " " + records::write_id(job.id()),
+                 .ticket = ticket,
+                 .is_copy = pending.make_reply()});
   // A copy is looked up as well: only its payload tells it from the message of
   // another sender whose records have the same ids.
   const auto look_up = [&](connection& database) {
@@ -138,7 +149,8 @@ expected<records::state> outbox_client::check(const shared_records& table,
                    : no_connection_within(time_limit);
   const bool is_waiting = state == records::state::waiting;
   if (!**is_copy)
-    actor_->send(record_checked{record, ticket, is_waiting});
+    actor_->send(record_checked{
+      .record = record, .ticket = ticket, .is_waiting = is_waiting});
   return **is_copy && is_waiting ? records::state::processed : std::move(state);
 }
 
@@ -182,7 +194,8 @@ expected<std::uint64_t> outbox_client::run_task(resend_task task,
       return tl::make_unexpected(page.error());
     report = task.send(*page, policy, outbox.log, stopping_.get_token());
     sent += report.sent;
-    actor_->send(mark_records{{task.table(), event::ack, report.processed}});
+    actor_->send(mark_records{
+      {.table = task.table(), .kind = event::ack, .ids = report.processed}});
     if (report.fatal)
       return tl::make_unexpected(*report.fatal);
     if (!report.trouble)
@@ -192,10 +205,11 @@ expected<std::uint64_t> outbox_client::run_task(resend_task task,
     else if (policy.on_rejection() == unsent::fail)
       return tl::make_unexpected(*report.trouble);
     else
-      outbox.log({log_level::warning,
-                  "records were not sent again, and wait in their table",
-                  {{"name", task.table()->name()},
-                   {"error", report.trouble->to_string()}}});
+      outbox.log(
+        {.level = log_level::warning,
+         .text = "records were not sent again, and wait in their table",
+         .fields = {{"name", task.table()->name()},
+                    {"error", report.trouble->to_string()}}});
     break;
   }
   return sent;
@@ -214,8 +228,10 @@ void outbox_client::continue_in_background(resend_task task,
 void outbox_client::resend_in_background(resend_task task,
                                          std::optional<failure> cause,
                                          duration delay) const {
-  actor_->send(resend_later{std::make_shared<resend_task>(std::move(task)),
-                            delay, std::move(cause)});
+  actor_->send(
+    resend_later{.task = std::make_shared<resend_task>(std::move(task)),
+                 .delay = delay,
+                 .cause = std::move(cause)});
 }
 
 expected<std::uint64_t> outbox_client::prune(time_point before) const {

@@ -14,9 +14,13 @@ struct outbox_core::standalone {
     auto outbox = core.settings();
     outbox.log = log.wrap(outbox.log);
     const auto report = [sink = outbox.log](const failure& why) {
-      sink({log_level::error, why.to_string(), {}});
+      sink({.level = log_level::error, .text = why.to_string(), .fields = {}});
     };
-    return {outbox, std::move(database), core.names(), report, report};
+    return {.outbox = outbox,
+            .database = std::move(database),
+            .names = core.names(),
+            .on_rejection = report,
+            .on_death = report};
   }
 
   log_queue log;
@@ -66,7 +70,9 @@ void outbox_core::track(std::string name, expected<table> records) {
     invalid_ = records.error();
   if (invalid_)
     return;
-  auto& added = names_->add({std::move(name), std::move(*records), {}});
+  auto& added = names_->add({.name = std::move(name),
+                             .description = std::move(*records),
+                             .settings = {}});
   if (auto ready = source_ ? prepare(added, *source_) : expected<void>{};
       !ready)
     invalid_ = ready.error();

@@ -58,10 +58,11 @@ std::vector<connection_use> outbox_part::connections() const {
   if (!settings_.enabled)
     return {};
   std::vector<connection_use> uses{
-    {std::max(settings_.connections, 1U), "of an outbox"}};
+    {.count = std::max(settings_.connections, 1U), .purpose = "of an outbox"}};
   if (!settings_.relay)
     return uses;
-  auto& relay = uses.emplace_back(connection_use{0, "of its relay"});
+  auto& relay = uses.emplace_back(
+    connection_use{.count = 0, .purpose = "of its relay"});
   if (const auto source = core_->source())
     for (const auto& use : relay_queues(*source).connections())
       relay.count += use.count;
@@ -88,9 +89,10 @@ expected<void> outbox_part::start() {
         });
   if (!core_->source())
     settings_.log(
-      {log_level::warning,
-       "the outbox has no database, and sends nothing again until it has one",
-       {}});
+      {.level = log_level::warning,
+       .text
+       = "the outbox has no database, and sends nothing again until it has one",
+       .fields = {}});
   return core_->when_open(this, [this] { return start_client(); });
 }
 
@@ -98,9 +100,12 @@ expected<void> outbox_part::start_client() {
   client_ = std::make_shared<outbox_client>(
     context_.system,
     outbox_client::settings{
-      settings_, *core_->source()->to, core_->names(),
-      [end = context_.end](const failure& why) { end->stop_by(why); },
-      context_.on_death});
+      .outbox = settings_,
+      .database = *core_->source()->to,
+      .names = core_->names(),
+      .on_rejection =
+        [end = context_.end](const failure& why) { end->stop_by(why); },
+      .on_death = context_.on_death});
   tracker_->connect(client_);
   core_->share_client(client_);
   return {};
@@ -137,10 +142,10 @@ expected<void> outbox_part::resending_part::republish() const {
   return outbox_.client_->republish(outbox_.router_.as_publisher(), true)
     .map([this](std::uint64_t sent) {
       if (sent > 0)
-        outbox_.settings_.log(
-          {log_level::info,
-           "sent again what nobody had processed: " + std::to_string(sent),
-           {}});
+        outbox_.settings_.log({.level = log_level::info,
+                               .text = "sent again what nobody had processed: "
+                                       + std::to_string(sent),
+                               .fields = {}});
     });
 }
 

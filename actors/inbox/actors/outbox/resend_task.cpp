@@ -62,10 +62,11 @@ resend_report resend_task::send(const record_page& page,
     if (stop.stop_requested())
       return report;
     if (budget_ <= duration::zero()) {
-      log({log_level::warning,
-           "there was no time to send all records again; the rest waits for "
-           "the next start, or for a relay",
-           {{"name", table_->name()}}});
+      log({.level = log_level::warning,
+           .text
+           = "there was no time to send all records again; the rest waits for "
+             "the next start, or for a relay",
+           .fields = {{"name", table_->name()}}});
       report.is_finished = true;
       return report;
     }
@@ -122,9 +123,9 @@ void resend_task::reject(const value& id, const failure& why,
   const bool skips = policy.on_rejection() == unsent::skip;
   if (skips)
     report.processed.push_back(id);
-  log({log_level::warning,
-       record + (skips ? " is skipped" : " waits for the next start"),
-       {{"name", table_->name()}, {"error", why.to_string()}}});
+  log({.level = log_level::warning,
+       .text = record + (skips ? " is skipped" : " waits for the next start"),
+       .fields = {{"name", table_->name()}, {"error", why.to_string()}}});
 }
 
 } // namespace inbox::actors

@@ -23,15 +23,16 @@ public:
 
   ~record_hold() {
     if (!is_processed_)
-      actor_->send(
-        release_record{{table_->name(), records::write_id(id_)}, ticket_});
+      actor_->send(release_record{
+        .record = {.name = table_->name(), .id = records::write_id(id_)},
+        .ticket = ticket_});
   }
 
   record_hold(const record_hold&) = delete;
   record_hold& operator=(const record_hold&) = delete;
 
   void mark(event kind) {
-    actor_->send(mark_records{{table_, kind, {id_}}});
+    actor_->send(mark_records{{.table = table_, .kind = kind, .ids = {id_}}});
     is_processed_ = kind != event::retry;
   }
 
@@ -46,8 +47,9 @@ private:
 void mark_when_settled(const delivery& job, const records& table,
                        const std::shared_ptr<record_hold>& hold) {
   const auto mark_after = [&](outcome::kind end, event kind) {
-    handler_scope::leave(
-      {job.number(), end, [hold, kind] { hold->mark(kind); }});
+    handler_scope::leave({.delivery = job.number(),
+                          .end = end,
+                          .run = [hold, kind] { hold->mark(kind); }});
   };
   mark_after(outcome::kind::ack, event::ack);
   mark_after(outcome::kind::drop, event::discard);
@@ -84,9 +86,10 @@ std::optional<handled> tracker::admit(const tracked_name& name,
   const auto state = claim_record(name, id, job);
   if (!state) {
     if (!has_logged_outage_.exchange(true))
-      log_({log_level::warning,
-            "deliveries wait, since their records cannot be read",
-            {{"name", name.queue.name}, {"error", state.error().to_string()}}});
+      log_({.level = log_level::warning,
+            .text = "deliveries wait, since their records cannot be read",
+            .fields = {{"name", name.queue.name},
+                       {"error", state.error().to_string()}}});
     pass_time(outage_pause, signal.token());
     return handled{refuse(errc::not_started, state.error().to_string())};
   }
@@ -95,11 +98,12 @@ std::optional<handled> tracker::admit(const tracked_name& name,
     return handled{ack()};
   if (*state == records::state::unknown
       && !has_logged_unknown_record_.exchange(true))
-    log_({log_level::warning,
-          "a message names a record that the outbox does not have (\"" + id
+    log_({.level = log_level::warning,
+          .text
+          = "a message names a record that the outbox does not have (\"" + id
             + "\"), and is handled as one without: does its sender record it "
               "in another database?",
-          {{"name", name.queue.name}}});
+          .fields = {{"name", name.queue.name}}});
   return std::nullopt;
 }
 

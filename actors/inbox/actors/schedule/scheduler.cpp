@@ -47,7 +47,7 @@ expected<subscription> scheduler::queue_for(const std::string& name) const {
                   "a broker keeps no rows; let a service over a database have "
                   "the schedule, and its handler publish the message");
   if (const auto* table = router_.table_for(name))
-    return subscription{name, *table, {}};
+    return subscription{.name = name, .description = *table, .settings = {}};
   if (router_.has_route(name))
     return refuse(errc::declaration,
                   "the name \"" + name
@@ -65,11 +65,11 @@ expected<subscription> scheduler::queue_for(const std::string& name) const {
 expected<void> scheduler::start() {
   if (cursors_.empty())
     return {};
-  scheduler_settings settings{{},
-                              times_,
-                              queues_.pool().actor(),
-                              context_.settings.clock,
-                              context_.settings.log};
+  scheduler_settings settings{.schedules = {},
+                              .times = times_,
+                              .pool = queues_.pool().actor(),
+                              .clock = context_.settings.clock,
+                              .log = context_.settings.log};
   std::vector<schedule_snapshot> times;
   for (const auto& cursor : cursors_) {
     const auto run = [cursor](connection& database) {

@@ -69,11 +69,12 @@ private:
     auto job = [me = scheduler_actor{self_}, schedule,
                 run = settings_.schedules[schedule].run](connection* database,
                                                          const failure* why) {
-      tell_anonymously(
-        me, schedule_ran{schedule, database ? run(*database)
-                                            : tl::make_unexpected(*why)});
+      tell_anonymously(me, schedule_ran{.schedule = schedule,
+                                        .next = database
+                                                  ? run(*database)
+                                                  : tl::make_unexpected(*why)});
     };
-    tell(self_, settings_.pool, do_job{std::move(job)});
+    tell(self_, settings_.pool, do_job{.job = std::move(job)});
   }
 
   void on_ran(const schedule_ran& result) {
@@ -94,9 +95,9 @@ private:
     if (why.code() != errc::conflict && why.code() != errc::closed
         && failing_.insert(schedule).second)
       settings_.log(
-        {log_level::warning,
-         "a slot could not be taken, and is tried again until it is",
-         {{"error", why.to_string()}}});
+        {.level = log_level::warning,
+         .text = "a slot could not be taken, and is tried again until it is",
+         .fields = {{"error", why.to_string()}}});
   }
 
   scheduler_actor::pointer self_;

@@ -117,7 +117,8 @@ bool declared_queues::crowd_the_pool() const {
 }
 
 std::vector<connection_use> declared_queues::connections() const {
-  std::vector<connection_use> uses{{pool_size(), "of the pool"}};
+  std::vector<connection_use> uses{
+    {.count = pool_size(), .purpose = "of the pool"}};
   for (const auto& declared : queues_) {
     const auto& [name, settings] = std::tie(declared.queue.name,
                                             declared.queue.settings);

@@ -98,7 +98,7 @@ job_writer::insert(const subscription& queue, const table& target,
                                  .in_subscription(queue.name)
                                  .on_table(target.name().qualified())
                                  .at("insert"));
-  added_->notify({target.name(), groups.all()});
+  added_->notify({.to = target.name(), .groups = groups.all()});
   return ids;
 }
 

@@ -85,11 +85,11 @@ expected<std::uint64_t> redrive_queue(const queue_set& queues,
   if (!done)
     return tl::make_unexpected(done.error());
   if (done->why)
-    log({log_level::warning,
-         "dead letters stay where they are: the database refuses them",
-         {{"queue", std::string{queue}},
-          {"rows", std::to_string(done->kept)},
-          {"error", done->why->to_string()}}});
+    log({.level = log_level::warning,
+         .text = "dead letters stay where they are: the database refuses them",
+         .fields = {{"queue", std::string{queue}},
+                    {"rows", std::to_string(done->kept)},
+                    {"error", done->why->to_string()}}});
   queues.wake(queue);
   return done->rows;
 }

@@ -20,12 +20,13 @@ expected<void> queue_set::connect() {
   if (!prepared)
     return prepared;
   const auto& settings = context_.settings;
-  pool_->open(context_.system, {*declared_.source().to,
-                                {.size = declared_.pool_size(),
-                                 .one_writer = source().has_one_writer()},
-                                settings.clock,
-                                settings.log,
-                                context_.on_death});
+  pool_->open(context_.system,
+              {.database = *declared_.source().to,
+               .book = {.size = declared_.pool_size(),
+                        .one_writer = source().has_one_writer()},
+               .clock = settings.clock,
+               .log = settings.log,
+               .on_death = context_.on_death});
   return examine_when_reachable()
     .and_then([this] { return open_limits(); })
     .map_error([this](failure why) {
@@ -114,10 +115,14 @@ void queue_set::log_notes() const {
   auto notes = pool_->counters().notes();
   notes.insert(notes.end(), notes_.begin(), notes_.end());
   for (const auto& note : notes)
-    log({log_level::warning, note, {{"database", source().description()}}});
+    log({.level = log_level::warning,
+         .text = note,
+         .fields = {{"database", source().description()}}});
   for (const auto& declared : declared_.all())
     if (auto note = find_idle_workers(declared.queue, declared_.source()))
-      log({log_level::warning, *note, {{"queue", declared.queue.name}}});
+      log({.level = log_level::warning,
+           .text = *note,
+           .fields = {{"queue", declared.queue.name}}});
 }
 
 queue_settings queue_set::settings_for(std::size_t queue) const {

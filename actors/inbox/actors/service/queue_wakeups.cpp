@@ -54,9 +54,12 @@ void queue_wakeups::wake_on_added_jobs(const queues& running) {
 void queue_wakeups::start_control(const queues& running,
                                   const session_pool& connections) {
   const auto& service = context_.settings;
-  control_settings settings{*pool_.to,     {},
-                            connections,   service.control_interval,
-                            service.clock, service.log};
+  control_settings settings{.database = *pool_.to,
+                            .queues = {},
+                            .pool = connections,
+                            .interval = service.control_interval,
+                            .clock = service.clock,
+                            .log = service.log};
   for (const auto& queue : running)
     settings.queues.push_back(queue->controlled());
   auto control = spawn_control(context_.system, std::move(settings));
@@ -85,7 +88,7 @@ expected<void> queue_wakeups::subscribe_to_broker(const queues& running) {
     .subscribe(statements,
                [added = context_.added,
                 table = broker.messages()->name()](const std::string& name) {
-                 added->notify({table, {name}});
+                 added->notify({.to = table, .groups = {name}});
                })
     .map(
       [this](std::shared_ptr<void> made) { subscription_ = std::move(made); });

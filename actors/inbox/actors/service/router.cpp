@@ -72,15 +72,18 @@ router::router(shared_database database,
 
 void router::add_route(std::string name, expected<table> target) {
   if (target) {
-    subscription queue{name, std::move(*target), {}};
-    destinations_->by_name.add(std::move(name), {std::move(queue), {}});
+    subscription queue{
+      .name = name, .description = std::move(*target), .settings = {}};
+    destinations_->by_name.add(std::move(name),
+                               {.queue = std::move(queue), .send = {}});
   } else if (!invalid_) {
     invalid_ = std::move(target.error());
   }
 }
 
 void router::add_route(std::string name, publisher::function send) {
-  destinations_->by_name.add(std::move(name), {std::nullopt, std::move(send)});
+  destinations_->by_name.add(std::move(name),
+                             {.queue = std::nullopt, .send = std::move(send)});
 }
 
 const database* router::broker() const noexcept {
@@ -106,7 +109,9 @@ expected<subscription> router::queue_for(std::string name,
                                                     : table_for(name);
   if (!target)
     return no_route(name);
-  return subscription{std::move(name), *target, std::move(settings)};
+  return subscription{.name = std::move(name),
+                      .description = *target,
+                      .settings = std::move(settings)};
 }
 
 expected<void> router::check() {

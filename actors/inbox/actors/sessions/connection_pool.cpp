@@ -33,8 +33,12 @@ void connection_pool::open(caf::actor_system& system, const settings& options) {
     return spawned;
   };
   auto spawned = spawn_session_pool(
-    system, {options.database, options.book, std::move(make_session),
-             options.log, counters_, options.parks ? parking_ : nullptr});
+    system, {.database = options.database,
+             .book = options.book,
+             .make_session = std::move(make_session),
+             .log = options.log,
+             .counters = counters_,
+             .parking = options.parks ? parking_ : nullptr});
   monitor_actor(spawned, "connection pool", options.on_death);
   actor_.reset(std::move(spawned));
 }
@@ -44,9 +48,9 @@ void connection_pool::close() {
     return;
   actor_.reset();
   if (!counters_->live->wait_for_none(5s))
-    log_({log_level::warning,
-          "sessions did not close in time; they are left behind",
-          {}});
+    log_({.level = log_level::warning,
+          .text = "sessions did not close in time; they are left behind",
+          .fields = {}});
 }
 
 } // namespace inbox::actors

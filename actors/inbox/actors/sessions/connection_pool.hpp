@@ -95,7 +95,7 @@ public:
       // The pool replaces one that ended while it was idle, without a backoff.
       const bool is_lost = is_open && database->is_lost();
       if (!is_open || is_lost || !parking_->park(*loan))
-        actor_.send(end_loan{loan->number, !is_lost});
+        actor_.send(end_loan{.loan = loan->number, .usable = !is_lost});
     }
     return result;
   }

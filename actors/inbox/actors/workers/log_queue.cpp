@@ -58,16 +58,19 @@ private:
       const auto why = inbox::detail::exception_failure(
         errc::handler_failed, "the log sink threw an exception: ");
       if (!std::exchange(has_thrown_, true))
-        log_to_stderr({log_level::error, why.message(), {}});
+        log_to_stderr(
+          {.level = log_level::error, .text = why.message(), .fields = {}});
       log_to_stderr(entry);
     }
   }
 
   void report_dropped(const log_sink& sink) {
     if (dropped_ > 0 && thread_.pending() <= 1)
-      write(sink, {log_level::warning,
-                   "log entries were dropped because the log sink is too slow",
-                   {{"dropped", std::to_string(dropped_.exchange(0))}}});
+      write(
+        sink,
+        {.level = log_level::warning,
+         .text = "log entries were dropped because the log sink is too slow",
+         .fields = {{"dropped", std::to_string(dropped_.exchange(0))}}});
   }
 
   task_thread thread_;

@@ -56,18 +56,22 @@ struct controlled : one_connection {
     }));
     const auto statements = std::make_shared<const statement_set>(
       test::jobs({column_role::id}));
-    control = spawn_control(sys, {database,
-                                  {{statements, {claimer}, jobs}},
-                                  pool,
-                                  500ms,
-                                  wall(),
-                                  log.sink()});
+    control = spawn_control(sys, {.database = database,
+                                  .queues = {{.statements = statements,
+                                              .claimers = {claimer},
+                                              .jobs = jobs}},
+                                  .pool = pool,
+                                  .interval = 500ms,
+                                  .clock = wall(),
+                                  .log = log.sink()});
     keep(control.actor);
     send(control.actor, read_controls{});
     table.reads = 0;
   }
 
-  void pause() { table.lines = {{"pause", "jobs", "now by ada"}}; }
+  void pause() {
+    table.lines = {{.kind = "pause", .name = "jobs", .value = "now by ada"}};
+  }
 
   queue_control control;
   std::vector<bool> pauses;
@@ -79,15 +83,19 @@ struct controlled : one_connection {
 /// A scheduler actor with one schedule, whose runs return scripted results.
 struct scheduled : one_connection {
   scheduled() {
-    times->set({{"reports", first_slot}});
+    times->set({{.name = "reports", .next = first_slot}});
     const auto run = [this](connection&) -> expected<time_point> {
       runs.push_back(elapsed());
       if (runs.size() <= failures.size())
         return refuse(failures[runs.size() - 1], "scripted");
       return wall()() + 1h;
     };
-    scheduler = keep(spawn_scheduler(
-      sys, {{{first_slot, run}}, times, pool, wall(), log.sink()}));
+    scheduler = keep(
+      spawn_scheduler(sys, {.schedules = {{.next = first_slot, .run = run}},
+                            .times = times,
+                            .pool = pool,
+                            .clock = wall(),
+                            .log = log.sink()}));
   }
 
   time_point first_slot = wall()() + 90s;
@@ -112,7 +120,9 @@ CAF_TEST(a pause and a resume are each sent and logged once) {
 
 CAF_TEST(a cancelled job is reported to its supervisor) {
   controlled f;
-  f.table.lines = {{"cancel", "jobs 17", signed_by("ada", host_now())}};
+  f.table.lines = {{.kind = "cancel",
+                    .name = "jobs 17",
+                    .value = signed_by("ada", host_now())}};
   f.advance(500ms);
   CAF_CHECK(f.cancelled == std::vector<std::string>{"17"});
 }
@@ -144,11 +154,11 @@ CAF_TEST(a pause is seen although the connection is always wanted) {
   for (const auto purpose : {loan_purpose::quick_claim, loan_purpose::settle}) {
     controlled f;
     f.pause();
-    f.send(f.pool, borrow{1, purpose, f.asks});
+    f.send(f.pool, borrow{.ticket = 1, .purpose = purpose, .asks = f.asks});
     f.advance(500ms);
-    f.send(f.pool, borrow{2, purpose, f.asks});
+    f.send(f.pool, borrow{.ticket = 2, .purpose = purpose, .asks = f.asks});
     CAF_CHECK(f.pauses.empty());
-    f.send(f.pool, end_loan{f.loans.at(0).loan, true});
+    f.send(f.pool, end_loan{.loan = f.loans.at(0).loan, .usable = true});
     CAF_CHECK(f.pauses == std::vector{true});
     CAF_CHECK_EQUAL(f.loans.size(), 2u);
   }
@@ -171,10 +181,11 @@ CAF_TEST(a shared poll on a busy pool leaves no pause unseen) {
   f.send(f.control.actor, share_polls{f.control.posts});
   f.advance(1200ms);
   f.pause();
-  f.send(f.pool, borrow{1, loan_purpose::settle, f.asks});
+  f.send(f.pool,
+         borrow{.ticket = 1, .purpose = loan_purpose::settle, .asks = f.asks});
   f.advance(1min);
   const auto reads = f.table.reads;
-  f.send(f.pool, end_loan{f.loans.at(0).loan, true});
+  f.send(f.pool, end_loan{.loan = f.loans.at(0).loan, .usable = true});
   CAF_CHECK(f.pauses == std::vector{true});
   CAF_CHECK_EQUAL(f.table.reads, reads + 1); // they did not pile up
 }
