@@ -117,6 +117,23 @@ CAF_TEST(advice does not fail) {
   });
 }
 
+CAF_TEST(advice for a partitioned table runs and keeps its primary key) {
+  for_each_server(queues, [](const place& at) {
+    if (at.product() != "Postgres")
+      return;
+    at.sql("ALTER TABLE @jobs RENAME TO old");
+    at.sql("CREATE TABLE @jobs (LIKE @old INCLUDING DEFAULTS, PRIMARY KEY "
+           "(queue, id)) PARTITION BY LIST (queue)");
+    at.sql("CREATE TABLE @rest PARTITION OF @jobs DEFAULT");
+    at.sql("CREATE INDEX ON @jobs (queue, due, id)");
+    at.sql("ALTER TABLE @rest SET (fillfactor = 100)");
+    const auto all = healthy(at);
+    CAF_CHECK(!says(of_check(all, "settlements"), "pkey"));
+    at.sql(of_check(all, "fillfactor")["fix"].get<std::string>());
+    CAF_CHECK_EQUAL(of_check(healthy(at), "fillfactor")["level"], "fine");
+  });
+}
+
 CAF_TEST(a queue that stands still is told why) {
   for_each_place(queues, [](const place& at) {
     at.run({"enqueue", "emails", "--payload", "x", "--count", "2"});

@@ -72,8 +72,8 @@ CAF_TEST(advice for ordinary names has no extra quotes) {
   const auto at = sqlite_place(lease_queue());
   at->run({"enqueue", "emails", "--payload", "x", "--group", "emials"});
   CAF_CHECK_EQUAL(fix_for(*at, "emails", "groups"),
-                  "inboxctl move emails --group \"emials\" --to QUEUE gives "
-                  "them to another one");
+                  "inboxctl move emails --group \"emials\" --to QUEUE # gives "
+                  "them to another queue");
 }
 
 CAF_TEST(no command is printed for a group that a shell cannot pass) {

@@ -119,9 +119,34 @@ finding check_claim(const check_context& p) {
   return seen ? check_plan(*seen) : not_told("plan", seen.error());
 }
 
+/// A partitioned table has no fillfactor; each of its partitions has one.
+/// @returns nothing for another table.
+std::optional<finding> check_partitions_fillfactor(const check_context& p) {
+  const auto fixes = ask(
+    p.on, "SELECT COALESCE((SELECT string_agg('ALTER TABLE ' || relid::text || "
+          "' SET (fillfactor = 50);', ' ' ORDER BY relid) FROM "
+          "pg_partition_tree(t.oid) JOIN pg_class AS c ON c.oid = relid WHERE "
+          "c.relkind = 'r' AND NOT EXISTS (SELECT FROM "
+          "pg_options_to_table(c.reloptions) WHERE option_name = 'fillfactor' "
+          "AND option_value <> '100')), '') FROM pg_class AS t WHERE "
+          "t.relkind = 'p' AND t.oid = "
+            + as_regclass(p));
+  if (!fixes || !*fixes)
+    return std::nullopt;
+  if (p.of.description.kind() != form::lease || (*fixes)->empty())
+    return finding{"fillfactor", level::fine,
+                   "needs no change in any partition"};
+  return finding{"fillfactor", level::advice,
+                 "100 in some partitions: each lease moves its row to another "
+                 "page; 50 drains up to twice as fast",
+                 **fixes};
+}
+
 /// An update can keep its row in the same page if there is room. A queue
 /// updates each row once or twice.
 finding check_fillfactor(const check_context& p) {
+  if (auto of_partitions = check_partitions_fillfactor(p))
+    return *of_partitions;
   const auto seen = ask(
     p.on, "SELECT COALESCE((SELECT option_value FROM "
           "pg_options_to_table(reloptions) WHERE option_name = 'fillfactor'), "
@@ -154,7 +179,8 @@ finding check_settlements(const check_context& p) {
           "pg_attribute AS a ON a.attrelid = i.indrelid AND a.attnum = "
           "ANY(i.indkey::int2[]) AND a.attnum <> i.indkey[0] WHERE i.indrelid "
           "= "
-            + as_regclass(p) + " AND i.indpred IS NULL AND a.attname = "
+            + as_regclass(p)
+            + " AND i.indpred IS NULL AND NOT i.indisunique AND a.attname = "
             + quoted_text(t.id().name) + " ORDER BY 1 LIMIT 1");
   if (!seen)
     return not_told("settlements", seen.error());

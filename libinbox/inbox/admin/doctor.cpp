@@ -57,7 +57,7 @@ std::string move_advice(const std::string& queue, const std::string& group) {
   return command_for("move", queue,
                      (group.starts_with('-') ? " --group=" : " --group ")
                        + detail::shell_quote(group) + " --to QUEUE")
-         + " gives them to another one";
+         + " # gives them to another queue";
 }
 
 duration time_since_due(const job_summary& job) {
