@@ -125,7 +125,8 @@ CAF_TEST(advice for a partitioned table runs and keeps its primary key) {
     at.sql("CREATE TABLE @jobs (LIKE @old INCLUDING DEFAULTS, PRIMARY KEY "
            "(queue, id)) PARTITION BY LIST (queue)");
     at.sql("CREATE TABLE @rest PARTITION OF @jobs DEFAULT");
-    at.sql("CREATE INDEX ON @jobs (queue, due, id)");
+    at.sql("CREATE INDEX ON @jobs (queue, urgency, due, id) WHERE done_at "
+           "IS NULL");
     at.sql("ALTER TABLE @rest SET (fillfactor = 100)");
     const auto all = healthy(at);
     CAF_CHECK(!says(of_check(all, "settlements"), "pkey"));

@@ -204,8 +204,10 @@ echo "15_schedules: passed"
 
 fresh
 ask "INSERT INTO mail_jobs (queue, body) VALUES ('mails', '')"
+ask "CREATE TABLE ended (id); CREATE TRIGGER note_end AFTER DELETE ON mail_jobs
+  BEGIN INSERT INTO ended VALUES (old.id); END"
 # Its input ends, as by Enter, once both jobs are gone.
-until_answer "SELECT max(seq), (SELECT count(*) FROM mail_jobs) FROM sqlite_sequence" "2|0" \
+until_answer "SELECT count(*) FROM ended" 2 \
   | "$programs/17_typed_actor" "$db" >"$folder/output" 2>&1 || fail "exit $?"
 [ "$(grep '^sent: ' "$folder/output")" = 'sent: Hello, Ada' ] || fail "other mails were sent"
 echo "17_typed_actor: passed"
