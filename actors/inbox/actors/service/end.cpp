@@ -9,7 +9,7 @@ namespace {
 /// Time a stopping service gives its last settlements beyond the handlers'.
 constexpr duration settle_margin = 10s;
 
-/// The same after an actor has died.
+/// Time that settlements get beyond the grace once an actor has died.
 constexpr duration abort_margin = 1s;
 
 } // namespace
