@@ -209,6 +209,36 @@ if(INBOX_REDIS)
     PRIVATE inbox::memory Hiredis::hiredis Threads::Threads)
 endif()
 
+# NATS JetStream
+if(INBOX_NATS)
+endif()
+
+# RabbitMQ
+if(INBOX_RABBITMQ)
+endif()
+
+# Kafka
+if(INBOX_KAFKA)
+endif()
+
+# Webhooks
+if(INBOX_HTTP)
+endif()
+
+# Any transport by URL
+inbox_library(transports
+  SOURCES inbox/transports/by_url.cpp
+  HEADERS inbox/transports/by_url.hpp
+  PUBLIC inbox::core)
+foreach(transport IN ITEMS redis nats rabbitmq kafka http)
+  if(TARGET inbox_${transport}
+     AND EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/inbox/${transport}/transport.hpp")
+    string(TOUPPER ${transport} option)
+    target_link_libraries(inbox_transports PRIVATE inbox::${transport})
+    target_compile_definitions(inbox_transports PRIVATE INBOX_WITH_${option})
+  endif()
+endforeach()
+
 # Any database by URL
 inbox_library(any
   SOURCES

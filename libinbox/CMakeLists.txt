@@ -116,6 +116,7 @@ inbox_library(core
     inbox/admin/adopt/survey_reader.cpp
     inbox/values/detail/small_file.cpp
     inbox/values/detail/text_decoder.cpp
+    inbox/transport/broker_url.cpp
   HEADERS
     inbox/admin.hpp
     inbox/admin/admin.hpp
@@ -196,6 +197,10 @@ inbox_library(core
     inbox/table/subscription.hpp
     inbox/table/table.hpp
     inbox/table/table_name.hpp
+    inbox/transport/broker_url.hpp
+    inbox/transport/settings.hpp
+    inbox/transport/sink.hpp
+    inbox/transport/source.hpp
     inbox/values/detail/json_depth.hpp
     inbox/values/detail/shell_quote.hpp
     inbox/values/detail/small_file.hpp
@@ -210,6 +215,7 @@ inbox_library(core
     inbox/values/or_exit.hpp
     inbox/values/outcome.hpp
     inbox/values/outgoing.hpp
+    inbox/values/progress.hpp
     inbox/values/row.hpp
     inbox/values/time.hpp
     inbox/values/type_name.hpp

@@ -88,7 +88,7 @@ add_library(inboxctl_parts STATIC
 target_include_directories(inboxctl_parts PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}")
 target_include_directories(inboxctl_parts SYSTEM PUBLIC "${CLI11_INCLUDE_DIR}")
 target_link_libraries(inboxctl_parts
-  PUBLIC inbox::actors inbox::any fmt::fmt
+  PUBLIC inbox::actors inbox::any inbox::transports fmt::fmt
   PRIVATE inbox::warnings)
 if(TARGET inbox::monitor)
   target_sources(inboxctl_parts PRIVATE

@@ -7,8 +7,13 @@ set(INBOX_POSTGRES AUTO CACHE STRING "Postgres, over libpqxx")
 set(INBOX_MYSQL AUTO CACHE STRING "MySQL and MariaDB, over mysql-connector-c++")
 set(INBOX_SQLITE AUTO CACHE STRING "SQLite, over SQLiteCpp")
 set(INBOX_REDIS AUTO CACHE STRING "Messages over Redis, by hiredis")
+set(INBOX_NATS AUTO CACHE STRING "NATS JetStream, over nats.c")
+set(INBOX_RABBITMQ AUTO CACHE STRING "RabbitMQ, over rabbitmq-c")
+set(INBOX_KAFKA AUTO CACHE STRING "Kafka, over librdkafka")
+set(INBOX_HTTP AUTO CACHE STRING "Webhooks and HTTP handlers, over libcurl")
 set_property(CACHE INBOX_ACTORS INBOX_NODES INBOX_MONITOR INBOX_POSTGRES
-  INBOX_MYSQL INBOX_SQLITE INBOX_REDIS PROPERTY STRINGS AUTO ON OFF)
+  INBOX_MYSQL INBOX_SQLITE INBOX_REDIS INBOX_NATS INBOX_RABBITMQ INBOX_KAFKA
+  INBOX_HTTP PROPERTY STRINGS AUTO ON OFF)
 
 # Settles one of the options above: ON or OFF afterwards. Behind Debian's package
 # stands what a user of pkg-config needs: its modules, or -l where it has none.
@@ -64,6 +69,12 @@ macro(inbox_find_dependencies)
   inbox_settle_component(INBOX_SQLITE sqlite SQLiteCpp libsqlitecpp-dev
     -lSQLiteCpp sqlite3)
   inbox_settle_component(INBOX_REDIS redis Hiredis libhiredis-dev hiredis)
+  inbox_settle_component(INBOX_NATS nats Nats libnats-dev libnats)
+  inbox_settle_component(INBOX_RABBITMQ rabbitmq Rabbitmq librabbitmq-dev
+    librabbitmq)
+  inbox_settle_component(INBOX_KAFKA kafka Rdkafka librdkafka-dev rdkafka)
+  inbox_settle_component(INBOX_HTTP http CURL libcurl4-openssl-dev libcurl
+    libcrypto)
   if(NOT INBOX_ACTORS AND (INBOX_APPS OR INBOX_TESTS))
     message(STATUS "inbox: without CAF there are no programs and no tests")
     set(INBOX_APPS OFF)

@@ -45,7 +45,7 @@ endfunction()
 # What each layer may use: of ours, and of others. Within the core a folder is a
 # floor, and includes only those below it.
 set(core core)
-foreach(below IN ITEMS values schedule table describe settings statements delivery decisions checks admin)
+foreach(below IN ITEMS values schedule table describe settings statements delivery transport workflow decisions checks admin)
   list(APPEND core ${below})
   set(allowed ${core})
   if(below STREQUAL "values")
@@ -66,6 +66,13 @@ layer(dialects/inbox/sqlite "${core};sql;sqlite"
 layer(dialects/inbox/memory "${core};memory" "${core_foreign}")
 layer(dialects/inbox/redis "${core};memory;redis"
   "${core_foreign}|${posix}|^hiredis/")
+layer(dialects/inbox/nats "${core};nats" "${core_foreign}|${posix}|^nats/")
+layer(dialects/inbox/rabbitmq "${core};rabbitmq"
+  "${core_foreign}|${posix}|^amqp[a-z_]*\\.h$|^rabbitmq-c/")
+layer(dialects/inbox/kafka "${core};kafka" "${core_foreign}|^librdkafka/")
+layer(dialects/inbox/http "${core};http" "${core_foreign}|^(curl|openssl)/")
+layer(dialects/inbox/transports "${core};redis;nats;rabbitmq;kafka;http;transports"
+  "${core_foreign}")
 layer(dialects/inbox/any "${core};sql;postgres;mysql;sqlite;any" "${core_foreign}"
   optional)
 set(engine_foreign "${core_foreign}|${posix}|^(caf|openssl)/|^cxxabi\\.h$")

@@ -76,7 +76,11 @@ std::string definition(const table_column& c, place where) {
     case column_role::locked_until: return lease_definition;
     case column_role::processed_at: return "datetime(6)";
     case column_role::last_error:
+    case column_role::progress:
     case column_role::history: return "text";
+    case column_role::result: return "mediumtext";
+    case column_role::run_id:
+    case column_role::parent: return "varchar(255)";
     case column_role::headers: return "json NOT NULL DEFAULT ('{}')";
     case column_role::payload: return type_name(c, "longblob");
     case column_role::data:

@@ -39,6 +39,10 @@ std::string create_version_1(const inbox::dialect& speaks,
   headers json NOT NULL DEFAULT ('{}'),
   last_error text,
   errors text,
+  result mediumtext,
+  progress text,
+  run_id varchar(255),
+  parent varchar(255),
   active_key )"
          + name_type
          + "\n    AS (IF(finished_at IS NULL, unique_key, NULL)) STORED,\n  "

@@ -26,7 +26,11 @@ constexpr auto version_1_columns = R"( (
   partition_key text,
   headers jsonb NOT NULL DEFAULT '{}',
   last_error text,
-  errors text
+  errors text,
+  result text,
+  progress text,
+  run_id text,
+  parent text
 ) WITH (fillfactor = 45, autovacuum_vacuum_scale_factor = 0.01,
         vacuum_index_cleanup = on, vacuum_truncate = off))";
 

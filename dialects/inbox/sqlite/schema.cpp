@@ -52,6 +52,10 @@ std::string definition(const table_column& c, place where) {
     case column_role::locked_until:
     case column_role::processed_at: return "TEXT";
     case column_role::last_error:
+    case column_role::result:
+    case column_role::progress:
+    case column_role::run_id:
+    case column_role::parent:
     case column_role::history: return "TEXT";
     case column_role::headers: return "TEXT NOT NULL DEFAULT '{}'";
     case column_role::payload: return type_name(c, "BLOB");

@@ -26,7 +26,11 @@ constexpr auto version_1_columns = R"( (
   partition_key TEXT,
   headers TEXT NOT NULL DEFAULT '{}',
   last_error TEXT,
-  errors TEXT
+  errors TEXT,
+  result TEXT,
+  progress TEXT,
+  run_id TEXT,
+  parent TEXT
 ))";
 
 /// What precedes the name of an object in the table's schema.

@@ -42,6 +42,9 @@ bool is_ours(column_role role) noexcept {
     case column_role::status:
     case column_role::processed_at:
     case column_role::last_error:
+    case column_role::result:
+    case column_role::progress:
+    case column_role::run_id:
     case column_role::history: return true;
     default: return false;
   }

@@ -13,6 +13,7 @@
 #include "inbox/statements/lent_client.hpp"
 #include "inbox/values/headers.hpp"
 #include "inbox/values/outcome.hpp"
+#include "inbox/values/progress.hpp"
 #include "inbox/values/row.hpp"
 
 namespace inbox {
@@ -79,6 +80,13 @@ public:
   /// a row that failed, or is delivered again, ends as `retry`. It runs on a
   /// thread of the service's own, one after the other. A crash may lose it.
   void after(outcome::kind end, std::function<void()> run) const;
+
+  /// Reports how far the job has come, for the table's `progress` column. It
+  /// returns at once; of frequent reports only the latest is written.
+  void report(job_progress progress) const;
+
+  /// The delivery that this call is for.
+  const delivery& job() const noexcept { return delivery_; }
 
   /// What a `transaction` writes by. Null where the handler takes none.
   lent_client* client() const noexcept { return client_; }

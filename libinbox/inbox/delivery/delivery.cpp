@@ -66,8 +66,12 @@ bool fits(column_role role, value_kind kind) noexcept {
     case column_role::processed_at:
     case column_role::created_at: return kind == time;
     case column_role::attempt: return kind == integer;
+    case column_role::run_id:
+    case column_role::parent: return kind == text;
     case column_role::headers: return is_one_of(kind, {text, json});
     case column_role::last_error:
+    case column_role::result:
+    case column_role::progress:
     case column_role::history: return true; // written, and never needed
     case column_role::payload: return is_one_of(kind, {text, json, bytes});
     case column_role::priority:

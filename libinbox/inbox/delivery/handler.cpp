@@ -46,6 +46,11 @@ const row& row_of(const delivery& d) noexcept {
 
 } // namespace detail
 
+void context::report(job_progress progress) const {
+  if (const auto& report = delivery_.of().on_progress)
+    report(delivery_, std::move(progress));
+}
+
 std::uint64_t context::attempt() const noexcept {
   return delivery_.attempt().value_or(1);
 }

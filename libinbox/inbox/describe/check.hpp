@@ -53,6 +53,14 @@ consteval void check_roles() {
                 "inbox::describe: the role last_error is given twice");
   static_assert(count(all, history) < 2,
                 "inbox::describe: the role history is given twice");
+  static_assert(count(all, result) < 2,
+                "inbox::describe: the role result is given twice");
+  static_assert(count(all, progress) < 2,
+                "inbox::describe: the role progress is given twice");
+  static_assert(count(all, run_id) < 2,
+                "inbox::describe: the role run_id is given twice");
+  static_assert(count(all, parent) < 2,
+                "inbox::describe: the role parent is given twice");
   static_assert(count(all, headers) < 2,
                 "inbox::describe: the role headers is given twice");
   static_assert(count(all, payload) < 2,
@@ -111,6 +119,11 @@ consteval void check_types() {
                 "inbox::describe: the last_error column takes text");
   static_assert(types_fit(all, history),
                 "inbox::describe: the history column takes text");
+  static_assert(types_fit(all, result) && types_fit(all, progress),
+                "inbox::describe: the columns result and progress take text or "
+                "JSON");
+  static_assert(types_fit(all, run_id) && types_fit(all, parent),
+                "inbox::describe: the columns run_id and parent take text");
   static_assert(types_fit(all, headers),
                 "inbox::describe: the headers column takes a JSON object, as "
                 "inbox::header_map, JSON or text");

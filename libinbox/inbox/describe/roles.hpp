@@ -130,6 +130,30 @@ consteval auto history(Flags...) {
   return detail::play<column_role::history, Column, Name, Flags...>();
 }
 
+/// What the handler returned. The library writes it when the job is done.
+template <detail::field_or_name Column, detail::text Name = "", class... Flags>
+consteval auto result(Flags...) {
+  return detail::play<column_role::result, Column, Name, Flags...>();
+}
+
+/// What the running handler last reported. The library writes it.
+template <detail::field_or_name Column, detail::text Name = "", class... Flags>
+consteval auto progress(Flags...) {
+  return detail::play<column_role::progress, Column, Name, Flags...>();
+}
+
+/// Names a workflow run. The library writes it; NULL in any other job.
+template <detail::field_or_name Column, detail::text Name = "", class... Flags>
+consteval auto run_id(Flags...) {
+  return detail::play<column_role::run_id, Column, Name, Flags...>();
+}
+
+/// Links a child job to what waits for it. The library writes it.
+template <detail::field_or_name Column, detail::text Name = "", class... Flags>
+consteval auto parent(Flags...) {
+  return detail::play<column_role::parent, Column, Name, Flags...>();
+}
+
 /// A JSON object of strings.
 template <detail::field_or_name Column, detail::text Name = "", class... Flags>
 consteval auto headers(Flags...) {

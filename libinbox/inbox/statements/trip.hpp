@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -24,6 +25,8 @@ struct token {
   friend bool operator==(const token&, const token&) = default;
 };
 
+struct job_writes; // "inbox/workflow/job_writes.hpp"
+
 /// A decided end of one delivery, ready to be written.
 struct settlement {
   event what = event::ack;      ///< how it ends
@@ -34,6 +37,8 @@ struct settlement {
   /// Why the delivery failed, for the table's `last_error` and `history`; may
   /// be empty.
   std::string error{};
+  /// What commits with it, such as a result; null for a plain job.
+  std::shared_ptr<const job_writes> writes{};
 
   friend bool operator==(const settlement&, const settlement&) = default;
 };
@@ -43,6 +48,8 @@ struct extension {
   delivery_number delivery = 0; ///< its number
   value id;                     ///< the row's
   token held;                   ///< what it holds now
+  /// What commits with it, such as a checkpoint; usually null.
+  std::shared_ptr<const job_writes> writes{};
 
   friend bool operator==(const extension&, const extension&) = default;
 };

@@ -58,7 +58,11 @@ constexpr bool can_play(column_type type, column_role role) noexcept {
     case column_role::processed_at:
     case column_role::created_at: return type == time;
     case column_role::last_error:
+    case column_role::run_id:
+    case column_role::parent:
     case column_role::history: return type == text;
+    case column_role::result:
+    case column_role::progress:
     case column_role::headers: return type == json || type == text;
     case column_role::payload:
       return type == bytes || type == text || type == json;
@@ -83,7 +87,11 @@ constexpr std::string_view types_of(column_role role) noexcept {
     case column_role::processed_at:
     case column_role::created_at: return "a time";
     case column_role::last_error:
+    case column_role::run_id:
+    case column_role::parent:
     case column_role::history: return "text";
+    case column_role::result:
+    case column_role::progress: return "text or JSON";
     case column_role::headers: return "a JSON object, as JSON or text";
     case column_role::payload: return "bytes, text or JSON";
     case column_role::data:

@@ -24,6 +24,10 @@ enum class column_role : std::uint8_t {
   created_at,    ///< When the row was added; read for its age alone.
   last_error,    ///< Why the last delivery failed, if it did.
   history,       ///< A line for each delivery that failed, the last one below.
+  result,        ///< What the handler returned, written when the job is done.
+  progress,      ///< What the running handler last reported, as JSON.
+  run_id,        ///< Names a workflow run; its checkpoints are keyed by it.
+  parent,        ///< The wait that counts this job's end, if it is a child.
   headers,       ///< A JSON object of strings.
   payload,       ///< The message.
   data,          ///< A column of the service's own.
@@ -50,6 +54,10 @@ inline constexpr std::array named_roles{
   column_role::created_at,
   column_role::last_error,
   column_role::history,
+  column_role::result,
+  column_role::progress,
+  column_role::run_id,
+  column_role::parent,
   column_role::headers,
   column_role::payload,
 };
@@ -70,6 +78,10 @@ constexpr std::string_view to_string(column_role role) noexcept {
     case column_role::created_at: return "created_at";
     case column_role::last_error: return "last_error";
     case column_role::history: return "history";
+    case column_role::result: return "result";
+    case column_role::progress: return "progress";
+    case column_role::run_id: return "run_id";
+    case column_role::parent: return "parent";
     case column_role::headers: return "headers";
     case column_role::payload: return "payload";
     case column_role::data: return "data";

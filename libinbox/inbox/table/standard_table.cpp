@@ -51,7 +51,11 @@ std::vector<table_column> standard_columns() {
           defaulted_column("partition_key", role::partition_key, type::text),
           defaulted_column("headers", role::headers, type::json),
           defaulted_column("last_error", role::last_error, type::text),
-          defaulted_column("errors", role::history, type::text)};
+          defaulted_column("errors", role::history, type::text),
+          defaulted_column("result", role::result, type::text),
+          defaulted_column("progress", role::progress, type::text),
+          defaulted_column("run_id", role::run_id, type::text),
+          defaulted_column("parent", role::parent, type::text)};
 }
 
 } // namespace

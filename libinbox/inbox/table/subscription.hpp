@@ -1,14 +1,18 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "inbox/table/policy.hpp"
 #include "inbox/table/table.hpp"
+#include "inbox/values/progress.hpp"
 
 namespace inbox {
+
+class delivery; // "inbox/delivery/delivery.hpp"
 
 /// How one queue is served. Plain data; `check` holds the rules.
 struct subscription_settings {
@@ -75,6 +79,10 @@ struct subscription_settings {
   /// The service deletes jobs that finished longer ago than this. Dead letters
   /// stay. The table needs a processed_at column.
   std::optional<duration> keep_finished = {};
+  /// Jobs with the same partition key run one at a time and oldest first, in
+  /// all processes together. A job that waits for a retry holds back the later
+  /// jobs of its key, and no others.
+  bool ordered_by_key = false;
 };
 
 /// What a row takes along to the dead-letter table. `examine` finds it before a
@@ -97,6 +105,9 @@ struct subscription {
   bool transactional = false;
   /// Somebody else may end a row that is in work, which is nothing to tell.
   bool ended_by_others = false;
+  /// Takes what handlers report, on any thread, and does not block. Set by
+  /// whoever serves the queue; may be empty.
+  std::function<void(const delivery&, job_progress)> on_progress{};
 
   /// Whether a row keeps its session from the claim to the commit.
   bool keeps_session() const noexcept {

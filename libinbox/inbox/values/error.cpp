@@ -49,6 +49,9 @@ std::string_view to_string(errc code) noexcept {
     case errc::lease_lost: return "lease_lost";
     case errc::closed: return "closed";
     case errc::internal: return "internal";
+    case errc::no_receiver: return "no_receiver";
+    case errc::no_such_job: return "no_such_job";
+    case errc::job_failed: return "job_failed";
   }
   return "unknown";
 }

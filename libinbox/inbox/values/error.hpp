@@ -61,6 +61,10 @@ enum class errc : std::uint8_t {
   lease_lost,     ///< Another claim holds the row, or it is gone.
   closed,         ///< The service has stopped.
   internal,       ///< One of the service's own actors died.
+  // -- brokers and results --------------------------------------------------
+  no_receiver, ///< A message was published, and nobody was listening.
+  no_such_job, ///< The table has no job with that id.
+  job_failed,  ///< The job that was waited for ended without success.
 };
 
 /// The code as it is written in the source, for logs and tests.

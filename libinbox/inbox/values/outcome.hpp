@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include "inbox/values/time.hpp"
@@ -37,6 +38,12 @@ public:
   /// be empty.
   const std::string& reason() const noexcept { return reason_; }
 
+  /// What the job returned, for the table's `result` column. Empty unless
+  /// `ack_with` made this outcome.
+  std::string_view result() const noexcept {
+    return what_ == kind::ack ? std::string_view{reason_} : std::string_view{};
+  }
+
   friend bool operator==(const outcome&, const outcome&) = default;
 
   /// Lets an outcome cross nodes as a message.
@@ -48,12 +55,19 @@ public:
 private:
   kind what_;
   duration delay_;
+  /// An ack has no reason and keeps its result here, so that outcomes have the
+  /// same wire format on nodes of every release.
   std::string reason_;
 };
 
 /// The row is done: it is deleted, or marked.
 inline outcome ack() noexcept {
   return outcome{outcome::kind::ack};
+}
+/// The job is done, and this is its result: UTF-8 text, usually JSON. It is
+/// stored if the table has a `result` column.
+inline outcome ack_with(std::string result) noexcept {
+  return outcome{outcome::kind::ack, {}, std::move(result)};
 }
 /// The row is not done, and comes back at once.
 inline outcome retry(std::string reason = {}) noexcept {

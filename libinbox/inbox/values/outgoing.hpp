@@ -22,6 +22,10 @@ struct outgoing {
   duration delay{};                           ///< until the job is due
   std::optional<std::int64_t> priority{};     ///< smaller ones run first
   std::optional<std::string> unique_key{};    ///< a table has one job of each
+
+  /// The same each time that the message is sent, so that brokers and consumers
+  /// recognise a duplicate. An outbox sets it.
+  std::string message_id{};
 };
 
 } // namespace inbox

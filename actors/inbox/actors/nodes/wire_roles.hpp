@@ -37,6 +37,10 @@ inline constexpr std::array<wire_role, role_count + 1> wire_roles{{
   {.role = column_role::fetched},
   {.role = column_role::status},
   {.role = column_role::attempt, .counts_from_zero = true},
+  {.role = column_role::result},
+  {.role = column_role::progress},
+  {.role = column_role::run_id},
+  {.role = column_role::parent},
 }};
 static_assert(wire_roles.back() != wire_role{},
               "inbox: append the new role to wire_roles");

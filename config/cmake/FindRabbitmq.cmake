@@ -1,0 +1,15 @@
+# Finds rabbitmq-c and defines Rabbitmq::rabbitmq.
+include(FindPackageHandleStandardArgs)
+
+find_path(RABBITMQ_INCLUDE_DIR amqp.h)
+find_library(RABBITMQ_LIBRARY rabbitmq)
+
+find_package_handle_standard_args(Rabbitmq
+  REQUIRED_VARS RABBITMQ_LIBRARY RABBITMQ_INCLUDE_DIR)
+
+if(Rabbitmq_FOUND AND NOT TARGET Rabbitmq::rabbitmq)
+  add_library(Rabbitmq::rabbitmq UNKNOWN IMPORTED)
+  set_target_properties(Rabbitmq::rabbitmq PROPERTIES
+    IMPORTED_LOCATION "${RABBITMQ_LIBRARY}"
+    INTERFACE_INCLUDE_DIRECTORIES "${RABBITMQ_INCLUDE_DIR}")
+endif()

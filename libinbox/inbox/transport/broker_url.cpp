@@ -1,0 +1,115 @@
+#include "inbox/transport/broker_url.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <charconv>
+
+namespace inbox {
+
+namespace {
+
+tl::unexpected<failure> invalid_broker_url(const std::string& why) {
+  return refuse(errc::invalid_setting, "the broker's URL " + why);
+}
+
+/// Removes the text up to the first `separator` from `rest`, and returns it.
+std::string_view take_until(std::string_view& rest, char separator) {
+  const auto end = std::min(rest.find(separator), rest.size());
+  const auto taken = rest.substr(0, end);
+  rest.remove_prefix(std::min(end + 1, rest.size()));
+  return taken;
+}
+
+/// @returns false for a percent sign without two hexadecimal digits, or %00.
+bool decode_percent(std::string_view text, std::string& into) {
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    auto byte = static_cast<unsigned char>(text[at]);
+    if (byte == '%') {
+      const auto digits = text.substr(at + 1, 2);
+      const auto* end = digits.data() + digits.size();
+      if (digits.size() < 2
+          || std::from_chars(digits.data(), end, byte, 16).ptr != end)
+        return false;
+      at += 2;
+    }
+    if (byte == 0)
+      return false;
+    into += static_cast<char>(byte);
+  }
+  return true;
+}
+
+bool read_url_options(std::string_view query, broker_url& url) {
+  while (!query.empty()) {
+    auto option = take_until(query, '&');
+    std::string name;
+    std::string value;
+    if (!decode_percent(take_until(option, '='), name)
+        || !decode_percent(option, value))
+      return false;
+    url.options[name] = value;
+  }
+  return true;
+}
+
+bool read_url_authority(std::string_view authority, broker_url& url) {
+  const auto at = authority.rfind('@');
+  if (at == std::string_view::npos) {
+    url.hosts = authority;
+    return true;
+  }
+  url.hosts = authority.substr(at + 1);
+  auto login = authority.substr(0, at);
+  return decode_percent(take_until(login, ':'), url.user)
+         && decode_percent(login, url.password);
+}
+
+bool is_scheme_character(unsigned char c) {
+  return std::isalnum(c) != 0 || c == '+';
+}
+
+} // namespace
+
+expected<broker_url> broker_url::parse(std::string_view url) {
+  const auto end = url.find("://");
+  const auto scheme = url.substr(0, end);
+  if (end == std::string_view::npos || scheme.empty()
+      || !std::ranges::all_of(scheme, is_scheme_character))
+    return invalid_broker_url("must begin with a scheme, such as nats://");
+  auto query = url.substr(end + 3);
+  auto path = take_until(query, '?');
+  const auto authority = take_until(path, '/');
+  // Part of a password would be taken for the host, which is printed.
+  if (url.substr(end + 3 + authority.size()).find('@') != std::string::npos)
+    return invalid_broker_url("has an @ after its host; write it as %40, and / "
+                              "and ? in a password as %2F and %3F");
+  broker_url parts;
+  for (const unsigned char c : scheme)
+    parts.scheme += static_cast<char>(std::tolower(c));
+  if (!read_url_authority(authority, parts) || !decode_percent(path, parts.path)
+      || !read_url_options(query, parts))
+    return invalid_broker_url("has an invalid percent escape; write % as %25");
+  return parts;
+}
+
+expected<void>
+broker_url::allow_only(std::initializer_list<std::string_view> known) const {
+  const auto is_known = [known](const auto& option) {
+    return std::ranges::count(known, option.first) > 0;
+  };
+  if (std::ranges::all_of(options, is_known))
+    return {};
+  std::string names;
+  for (const auto name : known)
+    names.append(names.empty() ? "" : ", ").append(name);
+  return invalid_broker_url("has an unknown option; " + scheme + ":// takes "
+                            + (names.empty() ? "none" : names));
+}
+
+std::string broker_url::option(std::string_view name,
+                               std::string_view fallback) const {
+  const auto found = options.find(name);
+  return found == options.end() ? std::string{fallback} : found->second;
+}
+
+} // namespace inbox
