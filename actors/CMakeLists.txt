@@ -67,6 +67,9 @@ inbox_library(actors
     inbox/actors/sessions/schema_watch.cpp
     inbox/actors/sessions/watched_connection.cpp
     inbox/actors/sessions/watched_database.cpp
+    inbox/actors/ingest/ingest_part.cpp
+    inbox/actors/ingest/ingest_reader.cpp
+    inbox/actors/ingest/ingest_store.cpp
   HEADERS
     inbox/actors/actor_handler.hpp
     inbox/actors/caf.hpp

@@ -117,6 +117,9 @@ inbox_library(core
     inbox/values/detail/small_file.cpp
     inbox/values/detail/text_decoder.cpp
     inbox/transport/broker_url.cpp
+    inbox/transport/ingested_ids.cpp
+    inbox/transport/ingested_job.cpp
+    inbox/settings/ingest.cpp
   HEADERS
     inbox/admin.hpp
     inbox/admin/admin.hpp
@@ -198,6 +201,7 @@ inbox_library(core
     inbox/table/table.hpp
     inbox/table/table_name.hpp
     inbox/transport/broker_url.hpp
+    inbox/transport/ingest_settings.hpp
     inbox/transport/settings.hpp
     inbox/transport/sink.hpp
     inbox/transport/source.hpp

@@ -39,6 +39,7 @@ void add_check(CLI::App& to, action& chosen);
 void add_ddl(CLI::App& to, action& chosen);
 void add_doctor(CLI::App& to, action& chosen);
 void add_enqueue(CLI::App& to, action& chosen);
+void add_ingest(CLI::App& to, action& chosen);
 void add_init(CLI::App& to, action& chosen);
 void add_list(CLI::App& to, action& chosen);
 void add_metrics(CLI::App& to, action& chosen);

@@ -182,6 +182,7 @@ int run_command_line(std::vector<std::string> words) {
   add_prune(app, chosen);
   add_relay(app, chosen);
   add_outbox(app, chosen);
+  add_ingest(app, chosen);
   add_schedule(app, chosen);
   add_ddl(app, chosen);
   add_asyncapi(app, chosen);

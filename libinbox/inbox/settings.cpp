@@ -5,6 +5,7 @@
 #include <system_error>
 #include <utility>
 
+#include "inbox/settings/ingest.hpp"
 #include "inbox/settings/queue.hpp"
 #include "inbox/settings/schedule.hpp"
 #include "inbox/settings/section.hpp"
@@ -157,6 +158,9 @@ parse_configuration(std::string_view text, std::string file,
   made.schedules = read_each(root, "schedule", [&made](settings::section& in) {
     settings::declare_scheduled_queue(in, made);
     return settings::read_schedule(in, made);
+  });
+  made.ingests = read_each(root, "ingest", [&made](settings::section& in) {
+    return settings::read_ingest(in, made);
   });
   if (auto read = root.finish(); !read)
     return tl::make_unexpected(std::move(read).error());

@@ -10,6 +10,8 @@
 
 #include "inbox/schedule/schedule.hpp"
 #include "inbox/table/subscription.hpp"
+#include "inbox/transport/ingest_settings.hpp"
+#include "inbox/transport/settings.hpp"
 #include "inbox/values/outgoing.hpp"
 
 namespace inbox {
@@ -74,6 +76,15 @@ struct scheduled_rows {
   schedule_settings how; ///< its name is the section's
 };
 
+/// One section [ingest.NAME]: messages that are copied from a broker.
+struct configured_ingest {
+  std::string from;         ///< the broker's URL; may hold a password
+  source_settings source;   ///< what to read there
+  std::string queue;        ///< a configured one, which gets the messages
+  ingest_settings settings; ///< its name is the section's
+  std::string where;        ///< "inboxctl.toml:12", for messages about the URL
+};
+
 /// A configuration file, read and checked as far as that needs no database.
 struct configuration {
   /// As it was given, for messages.
@@ -86,6 +97,7 @@ struct configuration {
   /// The section [standard_table]: what a queue without a table of its own
   /// starts from.
   std::optional<queue_settings> standard{};
+  std::vector<configured_ingest> ingests{}; ///< in the file's order
 
   /// Adds a queue of the standard table to `queues`, unless one has that name.
   /// Invalidates what `find` has returned.

@@ -28,6 +28,7 @@ if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
       matrix_test.cpp
       mend_test.cpp
       migrations_test.cpp
+      ingest_test.cpp
       mistakes_test.cpp
       neighbours_test.cpp
       order_test.cpp

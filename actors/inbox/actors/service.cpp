@@ -151,6 +151,13 @@ service& service::use(const outbox& records) {
   return *this;
 }
 
+service& service::ingest(expected<shared_source> from,
+                         expected<subscription> queue,
+                         ingest_settings settings) {
+  body_->ingests.add(std::move(from), std::move(queue), std::move(settings));
+  return *this;
+}
+
 service& service::at(stage when, std::function<expected<void>()> call) {
   body_->at(when, std::move(call));
   return *this;
@@ -227,6 +234,7 @@ std::vector<subscription> service::queues() const {
 service_snapshot service::snapshot() const {
   auto now = body_->queues.snapshot();
   now.schedules = body_->scheduler.snapshot();
+  body_->ingests.add_to(now);
   return now;
 }
 

@@ -18,6 +18,8 @@
 #include "inbox/describe/new_rows.hpp"
 #include "inbox/schedule/schedule.hpp"
 #include "inbox/statements/pool.hpp"
+#include "inbox/transport/ingest_settings.hpp"
+#include "inbox/transport/source.hpp"
 
 namespace inbox {
 
@@ -176,6 +178,34 @@ public:
   /// Whatever other layers put into a message is recorded, too. Once the
   /// service has started, it sends again what nobody has processed.
   service& use(const outbox& records);
+
+  /// Copies a broker's messages into a queue, once for each message id, and
+  /// acknowledges them after the commit. Any service may serve that queue. The
+  /// ids are kept in the table "inbox_ingested", which is created if it is
+  /// missing. A broker that is away does not fail the start.
+  ///
+  ///   service.ingest(inbox::make_source("nats://bus", {.topic = "orders"}),
+  ///                  orders);
+  ///
+  /// @pre the service has not started.
+  service& ingest(expected<shared_source> from, expected<subscription> queue,
+                  ingest_settings settings = {});
+  /// The same for a queue of the standard table.
+  template <class Job>
+  service& ingest(expected<shared_source> from, const job_queue<Job>& queue,
+                  ingest_settings settings = {}) {
+    return ingest(std::move(from), queue.to_subscription(),
+                  std::move(settings));
+  }
+  /// The same for a queue of a described struct's table.
+  template <described Row>
+  service& ingest(expected<shared_source> from, std::string queue,
+                  ingest_settings settings = {}) {
+    return ingest(std::move(from), to_table<Row>().map([&queue](table t) {
+      return subscription{std::move(queue), std::move(t), {}};
+    }),
+                  std::move(settings));
+  }
 
   /// Adds a row with this message whenever its time comes: exactly one for each
   /// slot, however many processes have the schedule. Whoever adds it changes

@@ -13,6 +13,16 @@ struct schedule_snapshot {
   time_point next;  ///< its next slot, or one that is being taken
 };
 
+/// What has been copied from one source since the service started.
+struct ingest_snapshot {
+  std::string name;             ///< as in its settings
+  std::uint64_t stored = 0;     ///< messages that became jobs
+  std::uint64_t duplicates = 0; ///< messages whose id was seen before
+  std::uint64_t rejected = 0;   ///< messages dropped under `skip_rejected`
+  std::uint64_t errors = 0;     ///< failed calls of the broker or the database
+  bool is_failing = false;      ///< nothing is copied at the moment
+};
+
 /// What a service has done, and holds at this moment.
 struct service_snapshot {
   std::vector<queue_snapshot> queues; ///< in the order they were declared
@@ -29,6 +39,7 @@ struct service_snapshot {
   /// queue's last claim failed.
   bool is_ready = false;
   bool has_failed = false; ///< It ended by itself; `stop` says why.
+  std::vector<ingest_snapshot> ingests{}; ///< in the order they were declared
 };
 
 } // namespace inbox

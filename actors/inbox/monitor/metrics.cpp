@@ -59,6 +59,28 @@ void add_queues(metrics_text& to, const std::vector<queue_snapshot>& all) {
   each([](const auto& queue) { return queue.runs; });
 }
 
+void add_ingests(metrics_text& to, const std::vector<ingest_snapshot>& all) {
+  const auto each = [&](const char* name, const char* help, kind is,
+                        auto member) {
+    to.begin(name, help, is);
+    for (const auto& ingest : all)
+      to.add(metrics_text::label("ingest", ingest.name),
+             static_cast<double>(ingest.*member));
+  };
+  each("inbox_ingest_stored_total", "Messages that became jobs", kind::counter,
+       &ingest_snapshot::stored);
+  each("inbox_ingest_duplicates_total", "Messages that were seen before",
+       kind::counter, &ingest_snapshot::duplicates);
+  each("inbox_ingest_rejected_total",
+       "Messages dropped because the table refused them", kind::counter,
+       &ingest_snapshot::rejected);
+  each("inbox_ingest_errors_total",
+       "Failed calls of the broker or the database", kind::counter,
+       &ingest_snapshot::errors);
+  each("inbox_ingest_failing", "Whether no messages can be copied", kind::gauge,
+       &ingest_snapshot::is_failing);
+}
+
 /// Zero where nothing waits; where something does, maybe no column tells since
 /// when.
 void add_age(metrics_text& to, const std::string& labels, std::uint64_t waiting,
@@ -148,6 +170,8 @@ void metrics_text::line(std::string_view suffix, const std::string& labels,
 std::string to_metrics(const service_snapshot& of) {
   metrics_text to;
   add_queues(to, of.queues);
+  if (!of.ingests.empty())
+    add_ingests(to, of.ingests);
   const auto one = [&to](std::string name, std::string_view help, kind is,
                          double value) {
     to.begin(std::move(name), help, is);

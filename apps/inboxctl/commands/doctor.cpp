@@ -3,6 +3,7 @@
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
 
+#include "commands/ingest.hpp"
 #include "commands/relay_checks.hpp"
 #include "commands/served_queues.hpp"
 #include "json_text.hpp"
@@ -67,6 +68,8 @@ public:
           found.insert(std::ranges::find(found, "shared", &finding::check),
                        more.begin(), more.end());
         }
+        std::ranges::move(check_ingests(work_, of.queue.name),
+                          std::back_inserter(found));
         keep({&of.queue, std::move(found)});
       });
   }

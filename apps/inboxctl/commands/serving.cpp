@@ -65,6 +65,8 @@ expected<exit_code> serving::run() {
     return not_started(started.error());
   for (const auto& q : queues_)
     tell_.say(q.line);
+  for (const auto& line : announcements_)
+    tell_.say(line);
   wait_for_end();
   auto stopped = service_.stop();
   if (signals_seen_ == 0) // only now are the last rows counted

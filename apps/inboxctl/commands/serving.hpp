@@ -48,6 +48,9 @@ public:
     queues_.push_back({queue, std::move(line), std::move(has_work)});
   }
 
+  /// Says a line once the service has started.
+  void announce(std::string line) { announcements_.push_back(std::move(line)); }
+
   /// Does what needs the database before the start. Where `wait` is set, it is
   /// done again until the database can be reached, or this process is told to
   /// stop.
@@ -80,6 +83,7 @@ private:
   settings how_;
   const reporter& tell_;
   std::vector<served> queues_;
+  std::vector<std::string> announcements_;
   std::atomic<int> signals_seen_{0};
   std::stop_source told_to_stop_;
   std::uint64_t told_ = 0; ///< rows ended when progress was told last

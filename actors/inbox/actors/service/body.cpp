@@ -28,7 +28,8 @@ service::body::body(pool source, service_settings settings)
     queues{context, source},
     router{source.to.value_or(nullptr), queues.writer()},
     scheduler{context, queues, router},
-    pruner{context, queues} {
+    pruner{context, queues},
+    ingests{context, queues} {
   queues.publish_to(router.as_publisher());
 }
 
@@ -47,7 +48,7 @@ std::vector<actors::service_part*> service::body::parts() {
   all.insert(all.end(), {&router, &queues});
   for (const auto& outbox : outboxes)
     all.push_back(&outbox->resending());
-  all.insert(all.end(), {&scheduler, &pruner});
+  all.insert(all.end(), {&scheduler, &pruner, &ingests});
   return all;
 }
 

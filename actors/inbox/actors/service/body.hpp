@@ -1,5 +1,6 @@
 #pragma once
 
+#include "inbox/actors/ingest/ingest_part.hpp"
 #include "inbox/actors/outbox/outbox_part.hpp"
 #include "inbox/actors/schedule/scheduler.hpp"
 #include "inbox/actors/service.hpp"
@@ -32,6 +33,7 @@ public:
   actors::router router;
   actors::scheduler scheduler;
   actors::pruner pruner;
+  actors::ingest_part ingests;
   std::vector<std::unique_ptr<actors::outbox_part>> outboxes;
 
 private:

@@ -17,6 +17,7 @@ public:
   declared_queues& declared() noexcept { return declared_; }
   const declared_queues& declared() const noexcept { return declared_; }
   const connection_pool& pool() const noexcept { return *pool_; }
+  std::shared_ptr<const connection_pool> shared_pool() const { return pool_; }
   std::shared_ptr<const job_writer> writer() const { return writer_; }
   /// Under a `connection_limit` the monitor and the page borrow from the pool.
   /// Empty without a limit.

@@ -1,0 +1,132 @@
+#include "inbox/actors/ingest/ingest_part.hpp"
+
+#include "inbox/actors/pass_time.hpp"
+#include "inbox/admin/migrations.hpp"
+
+namespace inbox::actors {
+
+namespace {
+
+expected<void> check_ingest_settings(const ingest_settings& settings) {
+  const auto invalid = [&settings](const std::string& why) {
+    return refuse(errc::invalid_setting,
+                  "ingest \"" + settings.name + "\": " + why);
+  };
+  if (settings.batch < 1 || settings.batch > max_ingest_batch)
+    return invalid("batch must be 1 to " + std::to_string(max_ingest_batch));
+  if (settings.keep_ids < 1s)
+    return invalid("keep_ids must be at least one second");
+  return {};
+}
+
+/// A batch that is stored is still acknowledged, which saves its redelivery.
+void copy_until_stopped(ingest_reader& reader, const std::stop_token& stop) {
+  while (!stop.stop_requested())
+    if (const auto wait = reader.step(stop); wait > duration::zero())
+      pass_time(wait, stop);
+  if (reader.owes_acknowledgement())
+    reader.step(stop);
+}
+
+} // namespace
+
+void ingest_part::add(expected<shared_source> from,
+                      expected<subscription> queue, ingest_settings settings) {
+  if (from && !*from)
+    from = refuse(errc::invalid_setting, "ingest was given a null source");
+  if (queue && settings.name.empty())
+    settings.name = queue->name;
+  declared_.push_back({.from = std::move(from),
+                       .queue = std::move(queue),
+                       .settings = std::move(settings)});
+}
+
+expected<void> ingest_part::check() {
+  std::set<std::string_view> names;
+  for (const auto& [from, queue, settings] : declared_) {
+    if (!from || !queue)
+      return tl::make_unexpected(from ? queue.error() : from.error());
+    if (!names.insert(settings.name).second)
+      return refuse(errc::invalid_setting,
+                    "two ingests are called \"" + settings.name
+                      + "\"; give each its own ingest_settings::name");
+    if (auto valid = check_ingest_settings(settings); !valid)
+      return valid;
+  }
+  return {};
+}
+
+expected<void> ingest_part::start() {
+  for (const auto& ingest : declared_)
+    if (auto started = start_one(ingest); !started)
+      return started;
+  // Without this, reading would go on until somebody calls `stop`.
+  context_.end->when_draining([stop = stop_] { stop.request_stop(); });
+  return {};
+}
+
+expected<void> ingest_part::start_one(const declared& ingest) {
+  const ingest_store store{*ingest.queue, queues_.writer()};
+  auto prepared = queues_.pool().run([&](connection& link) {
+    return check_standard_version(link, **queues_.declared().source().to,
+                                  store.queue().description)
+      .and_then([&] { return store.prepare(link); });
+  });
+  if (!prepared)
+    return prepared;
+  auto reader = std::make_shared<ingest_reader>(
+    *ingest.from, store, ingest.settings, queues_.shared_pool(),
+    context_.settings.log);
+  const std::lock_guard lock{mutex_};
+  auto& added = running_.emplace_back();
+  added.reader = reader;
+  added.pruning = prune_ids(reader);
+  return added.thread.post(
+    [reader, stop = stop_.get_token()] { copy_until_stopped(*reader, stop); });
+}
+
+std::unique_ptr<periodic_job>
+ingest_part::prune_ids(std::shared_ptr<const ingest_reader> reader) const {
+  auto job = [reader = std::move(reader), clock = context_.settings.clock](
+               connection* link, const failure*) -> duration {
+    const auto keep = reader->settings().keep_ids;
+    // An error leaves the ids to the next run, and the reader reports it.
+    const bool has_more
+      = link
+        && reader->store().ids().prune(*link, clock() - keep).value_or(false);
+    return has_more ? duration{10ms} : std::min<duration>(keep, 1min);
+  };
+  return std::make_unique<periodic_job>(
+    context_.system, periodic_job::settings{
+                       .name = "ingest pruning",
+                       .pool = [pool = queues_.shared_pool()] { return pool; },
+                       .job = std::move(job),
+                       .first_delay = {},
+                       .on_death = context_.on_death});
+}
+
+void ingest_part::stop() {
+  stop_.request_stop();
+  for (auto& ingest : running_) {
+    ingest.pruning.reset();
+    if (!ingest.thread.close(context_.settings.drain_grace + 5s))
+      context_.settings.log(
+        {.level = log_level::warning,
+         .text = "a source did not stop in time; the broker delivers its "
+                 "unacknowledged messages again",
+         .fields = {{"ingest", ingest.reader->settings().name}}});
+  }
+}
+
+void ingest_part::add_to(service_snapshot& snapshot) const {
+  const std::lock_guard lock{mutex_};
+  for (const auto& ingest : running_)
+    snapshot.ingests.push_back(ingest.reader->snapshot());
+  // A service that also serves queues stays ready while a broker is away.
+  if (!running_.empty() && snapshot.queues.empty())
+    snapshot.is_ready = !stop_.stop_requested() && snapshot.sessions_open > 0
+                        && std::ranges::none_of(snapshot.ingests,
+                                                &ingest_snapshot::is_failing);
+}
+
+} // namespace inbox::actors

@@ -1,0 +1,35 @@
+#include "inbox/settings/ingest.hpp"
+
+namespace inbox::settings {
+
+expected<configured_ingest> read_ingest(section& in, configuration& config) {
+  configured_ingest made{.from = {},
+                         .source = {.topic = in.key()},
+                         .queue = in.key(),
+                         .settings = {.name = in.key()},
+                         .where = in.where("from")};
+  in.read("from", made.from);
+  in.read("topic", made.source.topic);
+  in.read("group", made.source.group);
+  in.read("timeout", made.source.timeout, std::chrono::milliseconds{1});
+  in.read("queue", made.queue);
+  in.read("batch", made.settings.batch, 1);
+  in.read("keep_ids", made.settings.keep_ids, std::chrono::seconds{1});
+  in.read("skip_rejected", made.settings.skip_rejected);
+  if (auto read = in.finish(); !read)
+    return tl::make_unexpected(std::move(read.error()));
+  if (made.from.empty())
+    in.refuse("from", "from is missing; name the broker, as in from = "
+                      "\"nats://localhost:4222\"");
+  if (made.settings.batch > max_ingest_batch)
+    in.refuse("batch",
+              "batch is " + std::to_string(max_ingest_batch) + " at most");
+  if (!config.declare(made.queue))
+    in.refuse("queue",
+              "the file does not describe the queue \"" + made.queue
+                + "\"; set queue to the one that gets the messages",
+              errc::unknown_queue);
+  return in.finish().map([&made] { return std::move(made); });
+}
+
+} // namespace inbox::settings
