@@ -14,8 +14,12 @@ from conan.tools.files import copy
 # for monitoring are left out: nobody has tried them with libraries that Conan brings.
 OPTIONAL = {
     "actors": "caf/[>=0.17.6 <2]",
+    "http": "libcurl/[>=7.88 <9]",
+    "kafka": "librdkafka/[>=2 <3]",
+    "nats": "cnats/[>=3.4 <4]",
     "nodes": "openssl/[>=3 <4]",
     "postgres": "libpqxx/[>=6.4 <8]",
+    "rabbitmq": "rabbitmq-c/[>=0.11 <1]",
     "redis": "hiredis/[>=0.14 <2]",
     "sqlite": "sqlitecpp/[>=3.2 <4]",
 }
@@ -28,12 +32,19 @@ NEEDS = {
     "memory": ["core"],
     "any": ["sql"],
     "actors": ["core"],
+    "http": ["core"],
+    "kafka": ["core"],
+    "nats": ["core"],
     "nodes": ["actors"],
+    "rabbitmq": ["core"],
     "postgres": ["sql"],
     "redis": ["memory"],
     "sqlite": ["sql"],
     "testing": ["actors"],
+    "transports": ["core"],
 }
+
+TRANSPORTS = ("http", "kafka", "nats", "rabbitmq", "redis")
 
 
 class Inbox(ConanFile):
@@ -67,6 +78,8 @@ class Inbox(ConanFile):
         self.requires("tomlplusplus/[>=3.3 <4]")
         for name in self.chosen:
             self.requires(OPTIONAL[name], transitive_headers=True)
+        if "http" in self.chosen and "nodes" not in self.chosen:
+            self.requires(OPTIONAL["nodes"])  # OpenSSL signs webhooks
 
     def validate(self):
         check_min_cppstd(self, 20)
@@ -77,7 +90,10 @@ class Inbox(ConanFile):
     def generate(self):
         libraries = CMakeDeps(self)
         for package, name, target in (("libpqxx", "Pqxx", "Pqxx::pqxx"),
-                                      ("hiredis", "Hiredis", "Hiredis::hiredis")):
+                                      ("hiredis", "Hiredis", "Hiredis::hiredis"),
+                                      ("cnats", "Nats", "Nats::nats"),
+                                      ("rabbitmq-c", "Rabbitmq", "Rabbitmq::rabbitmq"),
+                                      ("librdkafka", "Rdkafka", "Rdkafka::rdkafka")):
             libraries.set_property(package, "cmake_file_name", name)
             libraries.set_property(package, "cmake_target_name", target)
         libraries.generate()
@@ -114,3 +130,7 @@ class Inbox(ConanFile):
                 part.requires.append(f"{package}::{package}")
         self.cpp_info.components["any"].requires += [
             name for name in self.chosen if name in ("postgres", "sqlite")]
+        self.cpp_info.components["transports"].requires += [
+            name for name in self.chosen if name in TRANSPORTS]
+        if "http" in self.chosen:
+            self.cpp_info.components["http"].requires.append("openssl::openssl")

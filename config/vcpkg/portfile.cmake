@@ -4,8 +4,12 @@ set(SOURCE_PATH "${CURRENT_PORT_DIR}/../..")
 vcpkg_check_linkage(ONLY_STATIC_LIBRARY)
 vcpkg_check_features(OUT_FEATURE_OPTIONS components FEATURES
   actors INBOX_ACTORS
+  http INBOX_HTTP
+  kafka INBOX_KAFKA
+  nats INBOX_NATS
   nodes INBOX_NODES
   postgres INBOX_POSTGRES
+  rabbitmq INBOX_RABBITMQ
   redis INBOX_REDIS
   sqlite INBOX_SQLITE)
 vcpkg_cmake_configure(SOURCE_PATH "${SOURCE_PATH}" OPTIONS ${components}

@@ -33,6 +33,18 @@ add_test(NAME package COMMAND "${CMAKE_COMMAND}"
 set_tests_properties(package PROPERTIES
   FIXTURES_REQUIRED installed LABELS package TIMEOUT 300)
 
+# A project that fetches the sources. It builds the libraries once more, so it
+# is started early.
+if(NOT INBOX_SANITIZE)
+  add_test(NAME fetch_content COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/fetch_content.sh"
+    "${PROJECT_SOURCE_DIR}" "${CMAKE_CURRENT_BINARY_DIR}/fetching"
+    "-DCMAKE_CXX_COMPILER=${CMAKE_CXX_COMPILER}"
+    "-DCMAKE_CXX_COMPILER_LAUNCHER=${CMAKE_CXX_COMPILER_LAUNCHER}"
+    "-DCMAKE_PREFIX_PATH=${CMAKE_PREFIX_PATH}")
+  set_tests_properties(fetch_content PROPERTIES
+    LABELS package TIMEOUT 1500 COST 1000)
+endif()
+
 # The Debian packages that cpack makes of this build, over Debian's CAF.
 if(TARGET inboxctl AND NOT INBOX_SANITIZE AND NOT CAF_DIR)
   add_test(NAME debian_packages COMMAND

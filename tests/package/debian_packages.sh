@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# cpack makes two Debian packages of a build, each with what belongs into it.
+# cpack makes two Debian packages of a build, each with what belongs into it,
+# and a first job runs from them.
 #   debian_packages.sh BUILD_FOLDER
 set -euo pipefail
 work=$(mktemp -d)
@@ -36,15 +37,30 @@ diff - <(files_of inboxctl) <<'TEXT' || wrong=1
 ./usr/share/man/man1/inboxctl.1.gz
 ./usr/share/zsh/vendor-completions/_inboxctl
 TEXT
-expect_dependency inboxctl libcaf-core
+for library in libcaf-core libcurl libhiredis libnats librabbitmq librdkafka; do
+  expect_dependency inboxctl "$library"
+done
 
 # Services are built with these, among others.
 files_of libinbox-dev >"$work/files"
-for file in include/inbox/{inbox,version}.hpp lib/libinbox_{core,actors}.a \
+for file in include/inbox/{inbox,version}.hpp \
+  lib/libinbox_{core,actors,redis,nats,rabbitmq,kafka,http,transports}.a \
   lib/cmake/inbox/inbox-config.cmake lib/pkgconfig/inbox-actors.pc; do
   grep -qx "./usr/$file" "$work/files" && continue
   echo "libinbox-dev lacks /usr/$file"
   wrong=1
 done
 expect_dependency libinbox-dev libcaf-dev
+expect_dependency libinbox-dev librdkafka-dev
+
+# The commands with which apps/quickstart ends, outside the checkout.
+commands=$(grep '^  inboxctl ' "$(dirname "$0")/../../apps/quickstart")
+dpkg-deb --extract "$work"/inboxctl_*.deb "$work/root"
+mkdir "$work/first"
+output=$(cd "$work/first" && PATH=$work/root/usr/bin:$PATH bash -ec "$commands" 2>&1) \
+  || wrong=1
+if [[ $output != *hello* || $output != *"1 acked"* ]]; then
+  echo "the first job did not run from the package: $output"
+  wrong=1
+fi
 exit $wrong
