@@ -223,6 +223,21 @@ endif()
 
 # Webhooks
 if(INBOX_HTTP)
+  find_package(OpenSSL REQUIRED COMPONENTS Crypto)
+  inbox_library(http
+    SOURCES
+      inbox/http/client.cpp
+      inbox/http/endpoint.cpp
+      inbox/http/parallel_post.cpp
+      inbox/http/request_headers.cpp
+      inbox/http/signature.cpp
+      inbox/http/transfer.cpp
+      inbox/http/webhook_sink.cpp
+    HEADERS
+      inbox/http/client.hpp
+      inbox/http/transport.hpp
+    PUBLIC inbox::core
+    PRIVATE CURL::libcurl OpenSSL::Crypto)
 endif()
 
 # Any transport by URL

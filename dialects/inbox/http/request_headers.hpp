@@ -1,0 +1,22 @@
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "inbox/http/endpoint.hpp"
+
+namespace inbox::http {
+
+/// True if the text has no control character other than a tab.
+bool is_header_value(std::string_view text);
+
+/// The text with its ASCII letters in lower case.
+std::string to_lower(std::string_view text);
+
+/// A request's header lines in libcurl's notation, signed for the time `now`.
+/// @returns `errc::undecodable` for a header that HTTP cannot carry.
+expected<std::vector<std::string>>
+header_lines(const endpoint& target, const request& message, time_point now);
+
+} // namespace inbox::http
