@@ -211,6 +211,19 @@ endif()
 
 # NATS JetStream
 if(INBOX_NATS)
+  inbox_library(nats
+    SOURCES
+      inbox/nats/address.cpp
+      inbox/nats/connection.cpp
+      inbox/nats/consumer.cpp
+      inbox/nats/message.cpp
+      inbox/nats/publisher.cpp
+      inbox/nats/sink.cpp
+      inbox/nats/source.cpp
+    HEADERS
+      inbox/nats/transport.hpp
+    PUBLIC inbox::core
+    PRIVATE Nats::nats Threads::Threads)
 endif()
 
 # RabbitMQ

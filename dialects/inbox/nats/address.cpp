@@ -1,0 +1,111 @@
+#include "inbox/nats/address.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <charconv>
+#include <cstdint>
+
+#include "inbox/transport/broker_url.hpp"
+
+namespace inbox::nats {
+
+namespace {
+
+/// The server closes a connection whose protocol line exceeds 4096 bytes.
+constexpr std::size_t longest_subject = 3000;
+
+tl::unexpected<failure> invalid_url(const std::string& why) {
+  return refuse(errc::invalid_setting, "the NATS URL " + why);
+}
+
+std::vector<std::string_view> split(std::string_view text, char separator) {
+  std::vector<std::string_view> parts;
+  for (std::size_t end = 0; end != std::string_view::npos;) {
+    end = text.find(separator);
+    parts.push_back(text.substr(0, end));
+    text.remove_prefix(std::min(parts.back().size() + 1, text.size()));
+  }
+  return parts;
+}
+
+bool is_port(std::string_view text) {
+  std::uint16_t port = 0;
+  const auto* end = text.data() + text.size();
+  return std::from_chars(text.data(), end, port).ptr == end && port != 0;
+}
+
+bool is_host(std::string_view host) {
+  const bool is_ipv6 = host.starts_with('[') && host.ends_with(']');
+  if (is_ipv6)
+    host = host.substr(1, host.size() - 2);
+  return !host.empty() && std::ranges::all_of(host, [=](unsigned char c) {
+    return std::isalnum(c) != 0 || c == '.' || c == '-' || c == '_'
+           || (is_ipv6 && c == ':');
+  });
+}
+
+expected<void> read_servers(std::string_view hosts, address& into) {
+  for (const auto each : split(hosts, ',')) {
+    std::string server{each};
+    if (each.ends_with(']') || each.find(':') == std::string_view::npos)
+      server += ":4222";
+    const auto colon = server.rfind(':');
+    if (!is_host(server.substr(0, colon)) || !is_port(server.substr(colon + 1)))
+      return invalid_url("has an invalid host or port; write "
+                         "nats://user:password@host:4222");
+    into.description += (into.servers.empty() ? "nats at " : ",") + server;
+    into.servers.push_back("nats://" + server);
+  }
+  return {};
+}
+
+expected<address> address_of(const broker_url& url) {
+  if (url.scheme != "nats" && url.scheme != "natss")
+    return invalid_url("must begin with nats://, or natss:// for TLS");
+  if (!url.path.empty())
+    return invalid_url("has a path; a message's name is its subject");
+  address result;
+  result.user = url.user;
+  result.password = url.password;
+  result.requires_tls = url.scheme == "natss";
+  result.ca_file = url.option("ca_file");
+  result.cert_file = url.option("cert_file");
+  result.key_file = url.option("key_file");
+  result.credentials_file = url.option("credentials_file");
+  if (result.cert_file.empty() != result.key_file.empty())
+    return invalid_url("needs both cert_file and key_file, or neither");
+  if (!result.requires_tls && !(result.ca_file + result.cert_file).empty())
+    return invalid_url("has TLS options, so it must begin with natss://");
+  return url
+    .allow_only({"ca_file", "cert_file", "key_file", "credentials_file"})
+    .and_then([&] { return read_servers(url.hosts, result); })
+    .map([&] { return result; });
+}
+
+} // namespace
+
+expected<address> read_address(std::string_view url) {
+  return broker_url::parse(url).and_then(address_of);
+}
+
+expected<void> check_subject(std::string_view subject, bool allow_wildcards) {
+  const auto invalid = [](const std::string& why) {
+    return refuse(errc::invalid_setting, "a NATS subject " + why);
+  };
+  if (subject.size() > longest_subject)
+    return invalid("has at most " + std::to_string(longest_subject) + " bytes");
+  if (std::ranges::any_of(subject,
+                          [](unsigned char c) { return c <= ' ' || c == 127; }))
+    return invalid("has no spaces or control characters");
+  if (subject.starts_with('$') || subject.starts_with("_INBOX."))
+    return invalid("that begins with $ or _INBOX. is reserved");
+  for (const auto token : split(subject, '.')) {
+    if (token.empty())
+      return invalid("consists of non-empty tokens between dots");
+    if (!allow_wildcards && (token == "*" || token == ">"))
+      return invalid("to publish to has no wildcards");
+  }
+  return {};
+}
+
+} // namespace inbox::nats

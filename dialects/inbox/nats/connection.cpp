@@ -1,0 +1,146 @@
+#include "inbox/nats/connection.hpp"
+
+#include <algorithm>
+
+#include <nlohmann/json.hpp>
+
+namespace inbox::nats {
+
+namespace {
+
+/// Connecting cannot be interrupted. This is the default of libnats.
+constexpr duration longest_connect = 2s;
+constexpr duration ping_interval = 10s;
+
+/// The text of the last error in this thread, without its "(file.c:12): ".
+std::string error_text(natsStatus status) {
+  natsStatus last = NATS_OK;
+  const char* text = nats_GetLastError(&last);
+  if (text == nullptr || last != status)
+    return natsStatus_GetText(status);
+  const std::string_view all{text};
+  const auto end = all.find("): ");
+  return std::string{all.substr(end == std::string_view::npos ? 0 : end + 3)};
+}
+
+natsStatus set_login(natsOptions* options, const address& target) {
+  if (!target.credentials_file.empty())
+    return natsOptions_SetUserCredentialsFromFiles(
+      options, target.credentials_file.c_str(), nullptr);
+  if (!target.password.empty())
+    return natsOptions_SetUserInfo(options, target.user.c_str(),
+                                   target.password.c_str());
+  return target.user.empty()
+           ? NATS_OK
+           : natsOptions_SetToken(options, target.user.c_str());
+}
+
+natsStatus set_tls(natsOptions* options, const address& target) {
+  auto status = natsOptions_SetSecure(options, true);
+  if (status == NATS_OK && !target.ca_file.empty())
+    status = natsOptions_LoadCATrustedCertificates(options,
+                                                   target.ca_file.c_str());
+  if (status == NATS_OK && !target.cert_file.empty())
+    status = natsOptions_LoadCertificatesChain(
+      options, target.cert_file.c_str(), target.key_file.c_str());
+  return status;
+}
+
+natsStatus configure(natsOptions* options, const address& target,
+                     duration timeout) {
+  natsOptions_SetAllowReconnect(options, false);
+  natsOptions_SetTimeout(options,
+                         to_milliseconds(std::min(timeout, longest_connect)));
+  natsOptions_SetWriteDeadline(options, to_milliseconds(timeout));
+  natsOptions_SetPingInterval(options, to_milliseconds(ping_interval));
+  // Without a handler, libnats prints errors to stderr. See `last_error`.
+  natsOptions_SetErrorHandler(
+    options, [](natsConnection*, natsSubscription*, natsStatus, void*) {},
+    nullptr);
+  std::vector<const char*> servers;
+  for (const auto& server : target.servers)
+    servers.push_back(server.c_str());
+  auto status = natsOptions_SetServers(options, servers.data(),
+                                       static_cast<int>(servers.size()));
+  if (status == NATS_OK)
+    status = set_login(options, target);
+  return status == NATS_OK && target.requires_tls ? set_tls(options, target)
+                                                  : status;
+}
+
+} // namespace
+
+std::int64_t to_milliseconds(duration span) {
+  return std::max<std::int64_t>(
+    std::chrono::ceil<std::chrono::milliseconds>(span).count(), 1);
+}
+
+std::string_view payload_of(const natsMsg& message) {
+  return {natsMsg_GetData(&message),
+          static_cast<std::size_t>(natsMsg_GetDataLength(&message))};
+}
+
+expected<connection> connection::open(const address& target, duration timeout) {
+  natsOptions* created = nullptr;
+  auto status = natsOptions_Create(&created);
+  const handle<natsOptions> options{created};
+  if (status == NATS_OK)
+    status = configure(options.get(), target, timeout);
+  natsConnection* connected = nullptr;
+  if (status == NATS_OK)
+    status = natsConnection_Connect(&connected, options.get());
+  connection result{target.description, timeout};
+  result.handle_.reset(connected);
+  if (status == NATS_OK)
+    return result;
+  if (status == NATS_CONNECTION_AUTH_FAILED)
+    return refuse(errc::login_refused,
+                  target.description
+                    + " refused the login; check the credentials in the URL");
+  return refuse(errc::connect, target.description
+                                 + " cannot be reached: " + error_text(status));
+}
+
+bool connection::is_open() const {
+  return natsConnection_Status(get()) == NATS_CONN_STATUS_CONNECTED;
+}
+
+expected<std::string>
+connection::find_stream(const std::string& subject) const {
+  using json = nlohmann::json;
+  const auto request = json{{"subject", subject}}.dump(
+    -1, ' ', false, json::error_handler_t::replace);
+  natsMsg* received = nullptr;
+  const auto status = natsConnection_RequestString(
+    &received, get(), "$JS.API.STREAM.NAMES", request.c_str(),
+    to_milliseconds(timeout_));
+  const handle<natsMsg> reply{received};
+  if (status != NATS_OK && status != NATS_NO_RESPONDERS)
+    return error(status);
+  auto body = reply ? json::parse(payload_of(*reply), nullptr, false) : json{};
+  if (!body.is_object() || body.contains("error"))
+    return refuse(errc::connect,
+                  description_ + ": JetStream is disabled or unavailable");
+  const auto& streams = body["streams"];
+  if (streams.is_array() && streams.size() == 1 && streams[0].is_string())
+    return streams[0].get<std::string>();
+  return refuse(errc::no_route,
+                description_ + " has "
+                  + (streams.empty() ? "no stream" : "several streams")
+                  + " for the subject " + subject + "; it needs exactly one");
+}
+
+std::string connection::last_error() const {
+  const char* text = nullptr;
+  natsConnection_GetLastError(get(), &text);
+  return text == nullptr ? "" : text;
+}
+
+tl::unexpected<failure> connection::error(natsStatus status) const {
+  auto text = description_ + ": " + error_text(status);
+  if (const auto reported = last_error(); !reported.empty())
+    text += " (" + reported + ")";
+  return refuse(errc::connect, std::move(text));
+}
+
+} // namespace inbox::nats

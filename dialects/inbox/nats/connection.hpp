@@ -1,0 +1,64 @@
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <string>
+
+#include <nats/nats.h>
+
+#include "inbox/nats/address.hpp"
+#include "inbox/values/time.hpp"
+
+namespace inbox::nats {
+
+struct destroy {
+  void operator()(natsOptions* p) const { natsOptions_Destroy(p); }
+  void operator()(natsConnection* p) const { natsConnection_Destroy(p); }
+  void operator()(natsSubscription* p) const { natsSubscription_Destroy(p); }
+  void operator()(natsMsg* p) const { natsMsg_Destroy(p); }
+  void operator()(jsCtx* p) const { jsCtx_Destroy(p); }
+  void operator()(jsConsumerInfo* p) const { jsConsumerInfo_Destroy(p); }
+};
+
+/// Owns an object of libnats.
+template <class T>
+using handle = std::unique_ptr<T, destroy>;
+
+/// libnats cannot interrupt a wait, so stop tokens are checked this often.
+inline constexpr std::chrono::milliseconds wait_slice{100};
+
+/// For libnats, which counts in milliseconds and treats 0 specially.
+std::int64_t to_milliseconds(duration span);
+
+std::string_view payload_of(const natsMsg& message);
+
+/// A connection that does not reconnect: libnats would buffer messages in the
+/// meantime, and send them after their batch has been given up.
+class connection {
+public:
+  /// @returns `errc::connect`, `errc::login_refused`.
+  static expected<connection> open(const address& target, duration timeout);
+
+  natsConnection* get() const { return handle_.get(); }
+  bool is_open() const;
+
+  /// The name of the stream that stores a subject.
+  /// @returns `errc::no_route` if there is none, or more than one.
+  expected<std::string> find_stream(const std::string& subject) const;
+
+  /// The most recent `-ERR` of the server, such as a denied permission.
+  std::string last_error() const;
+
+  /// Describes the call that has just failed in this thread.
+  tl::unexpected<failure> error(natsStatus status) const;
+
+private:
+  connection(std::string description, duration timeout)
+    : description_{std::move(description)}, timeout_{timeout} {}
+
+  handle<natsConnection> handle_;
+  std::string description_;
+  duration timeout_;
+};
+
+} // namespace inbox::nats

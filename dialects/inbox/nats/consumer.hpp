@@ -1,0 +1,58 @@
+#pragma once
+
+#include <map>
+#include <optional>
+
+#include "inbox/nats/connection.hpp"
+#include "inbox/transport/settings.hpp"
+#include "inbox/values/outgoing.hpp"
+
+namespace inbox::nats {
+
+/// A connection to a durable pull consumer.
+///
+/// JetStream delivers an unacknowledged message again only after the consumer's
+/// `ack_wait`, and newer ones in the meantime. So if messages are outstanding
+/// when it connects, it returns nothing until they have been delivered again or
+/// another process has acknowledged them, and then sorts what it has.
+class pull_consumer {
+public:
+  /// Connects, and creates the consumer if it does not exist.
+  static expected<std::unique_ptr<pull_consumer>>
+  open(const address& target, const source_settings& settings);
+
+  pull_consumer(connection server, const source_settings& settings);
+
+  /// Waits at most `wait` for the oldest unacknowledged messages.
+  expected<std::vector<outgoing>> next(std::size_t limit, duration wait);
+
+  /// Acknowledges what `next` returned last, and waits for the server.
+  expected<void> acknowledge();
+
+private:
+  /// The messages that an earlier connection did not acknowledge.
+  struct backlog {
+    std::size_t count;
+    std::uint64_t last_sequence;
+    instant due;      ///< The server delivers them again from then on.
+    instant deadline; ///< Those still missing then are no longer awaited.
+  };
+
+  expected<void> bind();
+  expected<handle<jsConsumerInfo>> find_or_create();
+  expected<void> fetch(std::size_t limit, duration wait);
+  expected<void> recover(duration wait);
+
+  connection server_;
+  source_settings settings_;
+  std::string name_;
+  std::string stream_;
+  handle<jsCtx> context_;
+  handle<natsSubscription> subscription_;
+  std::optional<backlog> backlog_;
+  /// Fetched and not acknowledged, by stream sequence.
+  std::map<std::uint64_t, handle<natsMsg>> fetched_;
+  std::size_t returned_ = 0; ///< how many of them `next` returned last
+};
+
+} // namespace inbox::nats

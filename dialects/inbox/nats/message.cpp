@@ -1,0 +1,169 @@
+#include "inbox/nats/message.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <cstdlib>
+#include <span>
+
+#include "inbox/transport/settings.hpp"
+
+namespace inbox::nats {
+
+namespace {
+
+constexpr auto escaped_header = "x-escaped-headers";
+constexpr auto deduplication_header = "Nats-Msg-Id";
+
+/// Server 2.9 searches the whole header block for the names that it obeys, so
+/// they must not appear in a value either.
+bool is_plain_value(std::string_view text) {
+  return !text.empty() && text.front() != ' ' && text.back() != ' '
+         && text.find("Nats-") == std::string_view::npos
+         && std::ranges::none_of(
+           text, [](unsigned char c) { return c < ' ' || c == 127; });
+}
+
+/// Clients take a message with "Status" for a notice of the server.
+bool is_plain_name(std::string_view name) {
+  return is_plain_value(name) && name != "Status" && name != escaped_header
+         && std::ranges::none_of(name, [](unsigned char c) {
+              return c == ' ' || c == ':' || c > 127;
+            });
+}
+
+std::string percent_encoded(std::string_view text) {
+  constexpr std::string_view digits = "0123456789ABCDEF";
+  std::string encoded;
+  for (const unsigned char c : text) {
+    if (c > ' ' && c < 127 && c != '%' && c != '&' && c != '=' && c != '+'
+        && !(c == '-' && encoded.ends_with("Nats")))
+      encoded += static_cast<char>(c);
+    else
+      encoded += {'%', digits[c >> 4], digits[c & 15]};
+  }
+  return encoded;
+}
+
+std::string percent_decoded(std::string_view text) {
+  std::string decoded;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    auto byte = static_cast<unsigned char>(text[at]);
+    if (byte == '%' && at + 2 < text.size()) {
+      std::from_chars(&text[at + 1], &text[at + 1] + 2, byte, 16);
+      at += 2;
+    }
+    decoded += static_cast<char>(byte);
+  }
+  return decoded;
+}
+
+class header_writer {
+public:
+  explicit header_writer(natsMsg& message) : message_(message) {}
+
+  void add(const std::string& name, const std::string& value) {
+    if (is_plain_name(name) && is_plain_value(value))
+      set(name.c_str(), value);
+    else
+      escaped_ += (escaped_.empty() ? "" : "&") + percent_encoded(name) + "="
+                  + percent_encoded(value);
+  }
+
+  void set(const char* name, const std::string& value) {
+    failed_ |= natsMsgHeader_Set(&message_, name, value.c_str()) != NATS_OK;
+  }
+
+  /// @returns false if a header could not be set.
+  bool finish() {
+    if (!escaped_.empty())
+      set(escaped_header, escaped_);
+    return !failed_;
+  }
+
+private:
+  natsMsg& message_;
+  std::string escaped_;
+  bool failed_ = false;
+};
+
+/// Joins the values of a repeated header with commas, as HTTP does.
+std::string header_value(natsMsg& message, const char* name) {
+  const char** values = nullptr;
+  int count = 0;
+  natsMsgHeader_Values(&message, name, &values, &count);
+  std::string joined;
+  for (const char* value : std::span(values, static_cast<std::size_t>(count)))
+    joined.append(joined.empty() ? "" : ", ").append(value);
+  std::free(static_cast<void*>(values));
+  return joined;
+}
+
+header_map headers_of(natsMsg& message) {
+  const char** names = nullptr;
+  int count = 0;
+  natsMsgHeader_Keys(&message, &names, &count);
+  header_map headers;
+  for (const char* name : std::span(names, static_cast<std::size_t>(count)))
+    headers.emplace(name, header_value(message, name));
+  std::free(static_cast<void*>(names));
+  return headers;
+}
+
+std::optional<std::string> take_header(header_map& headers,
+                                       std::string_view name) {
+  const auto found = headers.find(name);
+  if (found == headers.end())
+    return std::nullopt;
+  return std::move(headers.extract(found).mapped());
+}
+
+void add_escaped_headers(std::string_view escaped, header_map& headers) {
+  while (!escaped.empty()) {
+    const auto pair = escaped.substr(0, escaped.find('&'));
+    escaped.remove_prefix(std::min(pair.size() + 1, escaped.size()));
+    if (const auto equals = pair.find('='); equals != std::string_view::npos)
+      headers[percent_decoded(pair.substr(0, equals))] = percent_decoded(
+        pair.substr(equals + 1));
+  }
+}
+
+} // namespace
+
+handle<natsMsg> to_nats(const outgoing& message, const std::string& reply) {
+  natsMsg* created = nullptr;
+  if (natsMsg_Create(&created, message.name.c_str(), reply.c_str(),
+                     message.payload.data(),
+                     static_cast<int>(message.payload.size()))
+      != NATS_OK)
+    return nullptr;
+  handle<natsMsg> result{created};
+  header_writer headers{*result};
+  const bool has_id = !message.message_id.empty();
+  for (const auto& [name, value] : message.headers)
+    if (!(has_id && name == message_id_header)
+        && !(message.partition_key && name == message_key_header))
+      headers.add(name, value);
+  if (message.partition_key)
+    headers.add(std::string{message_key_header}, *message.partition_key);
+  if (has_id) {
+    headers.add(std::string{message_id_header}, message.message_id);
+    headers.set(deduplication_header, percent_encoded(message.message_id));
+  }
+  return headers.finish() ? std::move(result) : nullptr;
+}
+
+outgoing from_nats(natsMsg& message) {
+  outgoing result{.name = natsMsg_GetSubject(&message),
+                  .payload = std::string{payload_of(message)},
+                  .headers = headers_of(message)};
+  auto& headers = result.headers;
+  const auto broker_id = take_header(headers, deduplication_header);
+  add_escaped_headers(take_header(headers, escaped_header).value_or(""),
+                      headers);
+  result.partition_key = take_header(headers, message_key_header);
+  result.message_id
+    = take_header(headers, message_id_header).value_or(broker_id.value_or(""));
+  return result;
+}
+
+} // namespace inbox::nats

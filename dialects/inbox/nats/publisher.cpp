@@ -1,0 +1,177 @@
+#include "inbox/nats/publisher.hpp"
+
+#include <charconv>
+
+#include <nlohmann/json.hpp>
+
+#include "inbox/nats/message.hpp"
+
+namespace inbox::nats {
+
+namespace {
+
+// JetStream's error codes.
+constexpr int exceeds_stream_limit = 10054;
+constexpr int headers_too_large = 10097;
+constexpr int store_failed = 10077; ///< such as a full stream
+constexpr int stream_sealed = 10109;
+
+send_result failed(send_status status, std::string reason) {
+  return {.status = status, .reason = std::move(reason)};
+}
+
+std::optional<send_result> read_refusal(std::string_view reply) {
+  auto body = nlohmann::json::parse(reply, nullptr, false);
+  if (!body.is_object() || !body["error"].contains("err_code"))
+    return std::nullopt;
+  auto& error = body["error"];
+  const auto& code = error["err_code"];
+  const auto status = code == exceeds_stream_limit || code == headers_too_large
+                        ? send_status::rejected
+                      : code == store_failed || code == stream_sealed
+                        ? send_status::retry_later
+                        : send_status::unavailable;
+  return failed(status, "JetStream reports " + error["description"].dump());
+}
+
+/// A stream replies `{"stream":"orders","seq":7}`, also to a duplicate, and
+/// puts "error" first otherwise. The usual case needs no JSON parser.
+/// @returns nothing for the reply of an ordinary subscriber.
+std::optional<send_result> read_acknowledgement(std::string_view reply) {
+  if (reply.starts_with(R"({"stream":)")
+      && reply.find(R"("seq":)") != std::string_view::npos
+      && reply.find(R"("error":)") == std::string_view::npos)
+    return send_result{.status = send_status::confirmed};
+  return read_refusal(reply);
+}
+
+bool is_awaited(const send_result& result) {
+  return result.status == send_status::unknown && result.reason.empty();
+}
+
+} // namespace
+
+struct batch_publisher::progress {
+  std::span<const outgoing> messages;
+  instant deadline;
+  std::vector<send_result> results{};
+  /// Replies that have yet to arrive. A "no responders" reply counts, although
+  /// libnats does not reveal which message it is for.
+  std::size_t outstanding = 0;
+
+  void record(std::size_t position, send_result result) {
+    if (position < results.size() && is_awaited(results[position])
+        && outstanding > 0) {
+      results[position] = std::move(result);
+      --outstanding;
+    }
+  }
+};
+
+expected<std::unique_ptr<batch_publisher>>
+batch_publisher::open(const address& target, duration timeout) {
+  auto server = connection::open(target, timeout);
+  if (!server)
+    return tl::make_unexpected(server.error());
+  auto self = std::make_unique<batch_publisher>(std::move(*server), timeout);
+  natsInbox* name = nullptr;
+  if (const auto status = natsInbox_Create(&name); status != NATS_OK)
+    return self->server_.error(status);
+  self->reply_prefix_ = std::string{name} + ".";
+  natsInbox_Destroy(name);
+  natsSubscription* replies = nullptr;
+  const auto status = natsConnection_SubscribeSync(
+    &replies, self->server_.get(), (self->reply_prefix_ + "*").c_str());
+  self->replies_.reset(replies);
+  if (status != NATS_OK)
+    return self->server_.error(status);
+  natsSubscription_SetPendingLimits(replies, -1, -1);
+  return self;
+}
+
+std::vector<send_result> batch_publisher::send(std::span<const outgoing> batch,
+                                               const std::stop_token& stop) {
+  progress state{.messages = batch,
+                 .deadline = std::chrono::steady_clock::now() + timeout_};
+  state.results.reserve(batch.size());
+  for (const auto& message : batch) {
+    state.results.push_back(publish(message, state.results.size()));
+    state.outstanding += is_awaited(state.results.back()) ? 1 : 0;
+  }
+  // Without a flush, libnats keeps the end of the batch for a millisecond.
+  natsConnection_FlushTimeout(server_.get(), wait_slice.count());
+  const auto why_missing = collect(state, stop);
+  missed_reply_ |= !why_missing.empty();
+  for (auto& result : state.results)
+    if (is_awaited(result))
+      result = why_missing.empty()
+                 ? failed(send_status::retry_later,
+                          "no JetStream stream stores this subject")
+                 : failed(send_status::unknown, why_missing);
+  return std::move(state.results);
+}
+
+send_result batch_publisher::publish(const outgoing& message,
+                                     std::size_t position) {
+  if (missed_reply_)
+    return failed(send_status::unavailable, "the connection to NATS is lost");
+  if (const auto valid = check_subject(message.name, false); !valid)
+    return failed(send_status::rejected, valid.error().message());
+  const auto limit = natsConnection_GetMaxPayload(server_.get());
+  auto status = NATS_MAX_PAYLOAD;
+  if (static_cast<std::int64_t>(message.payload.size()) <= limit) {
+    const auto copy = to_nats(message,
+                              reply_prefix_ + std::to_string(position));
+    status = copy ? natsConnection_PublishMsg(server_.get(), copy.get())
+                  : NATS_NO_MEMORY;
+  }
+  if (status == NATS_OK)
+    return {};
+  if (status == NATS_MAX_PAYLOAD)
+    return failed(send_status::rejected,
+                  "the message and its headers exceed the max_payload of NATS, "
+                    + std::to_string(limit) + " bytes");
+  missed_reply_ = true;
+  return failed(send_status::unknown, server_.error(status).value().message());
+}
+
+std::string batch_publisher::collect(progress& batch,
+                                     const std::stop_token& stop) {
+  while (batch.outstanding > 0) {
+    natsMsg* received = nullptr;
+    const auto status = natsSubscription_NextMsg(&received, replies_.get(),
+                                                 wait_slice.count());
+    if (const handle<natsMsg> reply{received}; reply) {
+      const auto number = std::string_view{natsMsg_GetSubject(received)}.substr(
+        reply_prefix_.size());
+      auto position = batch.results.size();
+      std::from_chars(number.data(), number.data() + number.size(), position);
+      if (auto result = read_acknowledgement(payload_of(*reply)))
+        batch.record(position, std::move(*result));
+    } else if (status == NATS_NO_RESPONDERS) {
+      --batch.outstanding;
+    } else if (status != NATS_TIMEOUT) {
+      return server_.error(status).value().message();
+    } else if (stop.stop_requested()) {
+      return "stopped before NATS acknowledged the message";
+    } else if (std::chrono::steady_clock::now() >= batch.deadline) {
+      return "no JetStream stream acknowledged the message in time";
+    } else {
+      fail_denied_subject(batch);
+    }
+  }
+  return {};
+}
+
+/// The server sends no reply to a denied message, but an error that names its
+/// subject.
+void batch_publisher::fail_denied_subject(progress& batch) {
+  const auto error = server_.last_error();
+  for (std::size_t i = 0; i < batch.messages.size() && !error.empty(); ++i)
+    if (error.ends_with("Publish to \"" + batch.messages[i].name + '"')) {
+      batch.record(i, failed(send_status::retry_later, error));
+      missed_reply_ = true; // The error would stay with this connection.
+    }
+}
+
+} // namespace inbox::nats

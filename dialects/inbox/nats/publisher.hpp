@@ -1,0 +1,44 @@
+#pragma once
+
+#include <span>
+#include <stop_token>
+
+#include "inbox/nats/connection.hpp"
+#include "inbox/transport/sink.hpp"
+
+namespace inbox::nats {
+
+/// Publishes one batch at a time on its own connection. It sends the whole
+/// batch, each message with its position in the reply subject, and then reads
+/// the streams' acknowledgements. `js_PublishMsgAsync` uses the same protocol,
+/// but its wait can neither be stopped nor notice a lost connection.
+class batch_publisher {
+public:
+  static expected<std::unique_ptr<batch_publisher>> open(const address& target,
+                                                         duration timeout);
+
+  batch_publisher(connection server, duration timeout)
+    : server_{std::move(server)}, timeout_{timeout} {}
+
+  std::vector<send_result> send(std::span<const outgoing> batch,
+                                const std::stop_token& stop);
+
+  /// False once a reply was missed: it could be taken for the next batch's.
+  bool is_open() const { return !missed_reply_ && server_.is_open(); }
+
+private:
+  struct progress;
+
+  send_result publish(const outgoing& message, std::size_t position);
+  /// @returns why replies are missing, if some are.
+  std::string collect(progress& batch, const std::stop_token& stop);
+  void fail_denied_subject(progress& batch);
+
+  connection server_;
+  duration timeout_;
+  std::string reply_prefix_;
+  handle<natsSubscription> replies_;
+  bool missed_reply_ = false;
+};
+
+} // namespace inbox::nats

@@ -1,0 +1,72 @@
+#include "inbox/nats/publisher.hpp"
+#include "inbox/nats/transport.hpp"
+#include "inbox/transport/detail/idle_connections.hpp"
+
+namespace inbox::nats {
+
+namespace {
+
+/// Each batch in flight has a connection to itself.
+class jetstream_sink final : public sink {
+public:
+  jetstream_sink(address target, duration timeout)
+    : target_{std::move(target)}, timeout_{timeout} {}
+
+  std::vector<send_result> send(std::span<const outgoing> batch,
+                                const std::stop_token& stop) override {
+    if (batch.empty())
+      return {};
+    auto publisher = find_publisher(stop);
+    if (!publisher)
+      return std::vector<send_result>(batch.size(),
+                                      {.status = send_status::unavailable,
+                                       .reason = publisher.error().message()});
+    auto results = (*publisher)->send(batch, stop);
+    if ((*publisher)->is_open())
+      idle_.put_back(std::move(*publisher));
+    else
+      idle_.clear();
+    return results;
+  }
+
+  expected<void> check(std::span<const std::string> topics) override {
+    const auto server = connection::open(target_, timeout_);
+    if (!server)
+      return tl::make_unexpected(server.error());
+    for (const auto& topic : topics) {
+      if (const auto valid = check_subject(topic, false); !valid)
+        return refuse(errc::no_route, valid.error().message());
+      if (const auto stream = server->find_stream(topic); !stream)
+        return tl::make_unexpected(stream.error());
+    }
+    return {};
+  }
+
+  std::string description() const override { return target_.description; }
+
+private:
+  expected<std::unique_ptr<batch_publisher>>
+  find_publisher(const std::stop_token& stop) {
+    if (stop.stop_requested())
+      return refuse(errc::closed, "stopped before the message was sent");
+    if (auto publisher = idle_.take())
+      return publisher;
+    return batch_publisher::open(target_, timeout_);
+  }
+
+  address target_;
+  duration timeout_;
+  detail::idle_connections<batch_publisher> idle_;
+};
+
+} // namespace
+
+expected<shared_sink> make_sink(std::string_view url,
+                                const sink_settings& settings) {
+  return read_address(url).map([&](address target) -> shared_sink {
+    return std::make_shared<jetstream_sink>(std::move(target),
+                                            settings.timeout);
+  });
+}
+
+} // namespace inbox::nats
