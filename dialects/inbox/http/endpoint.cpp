@@ -57,7 +57,7 @@ expected<void> read_fragment(std::string_view fragment, endpoint& into) {
 expected<void> check_options(const endpoint& target) {
   if (!is_header_value(target.token))
     return refuse(errc::invalid_setting,
-                  "the HTTP URL's token contains a control character");
+                  "the HTTP URL's token is not a valid header value");
   if (!target.origin.starts_with("https:")
       && !(target.ca_file + target.cert_file + target.key_file).empty())
     return refuse(errc::invalid_setting,

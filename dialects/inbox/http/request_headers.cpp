@@ -92,15 +92,15 @@ std::vector<std::string> own_lines(const endpoint& target,
 
 /// libcurl removes a header that is written "name:", and sends "name;" empty.
 std::string header_line(const std::string& name, const std::string& value) {
-  const bool blank = value.find_first_not_of(" \t") == std::string::npos;
-  return blank ? name + ";" : name + ": " + value;
+  return value.empty() ? name + ";" : name + ": " + value;
 }
 
 } // namespace
 
 bool is_header_value(std::string_view text) {
-  return std::ranges::none_of(
-    text, [](unsigned char c) { return (c < ' ' && c != '\t') || c == 0x7f; });
+  const auto is_control = [](unsigned char c) { return c < ' ' || c == 0x7f; };
+  return std::ranges::none_of(text, is_control) && is_utf8(text)
+         && !text.starts_with(' ') && !text.ends_with(' ');
 }
 
 std::string to_lower(std::string_view text) {
@@ -121,7 +121,8 @@ header_lines(const endpoint& target, const request& message, time_point now) {
     if (!is_header_name(lower) || !is_header_value(value))
       return refuse(errc::undecodable,
                     "the header \"" + to_printable(name, 60)
-                      + "\" has a character that HTTP does not allow");
+                      + "\" cannot be sent over HTTP; remove its control "
+                        "characters, outer spaces and invalid UTF-8");
     if (is_reserved(lower))
       continue;
     has_type = has_type || lower == "content-type";

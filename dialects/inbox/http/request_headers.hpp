@@ -8,7 +8,8 @@
 
 namespace inbox::http {
 
-/// True if the text has no control character other than a tab.
+/// True for UTF-8 without control characters, and without the outer spaces that
+/// a server would trim.
 bool is_header_value(std::string_view text);
 
 /// The text with its ASCII letters in lower case.

@@ -11,6 +11,9 @@ source "$here/process.sh"
 # Installs the locked npm packages once, and prints their directory.
 node_modules() {
   local hash cache
+  # Not in config/packages/test, since npm may come with another Node.js.
+  command -v npm >/dev/null \
+    || "$here/../../../config/packages/install" lint-javascript >&2
   hash=$(sha256sum <"$here/webhooks/package-lock.json")
   cache=${XDG_CACHE_HOME:-$HOME/.cache}/inbox-test/npm-${hash:0:16}
   mkdir -p "$cache"

@@ -9,6 +9,8 @@
 //   x-test-body-bytes: N    returns a body of that size
 //   x-test-wait-for: N      responds once N such requests are waiting
 //   x-test-action: drop     closes the connection without a response
+//
+// A body over 1 MiB gets 413, and the topic "missing" gets 404.
 "use strict";
 
 const fs = require("node:fs");
@@ -17,7 +19,7 @@ const https = require("node:https");
 const path = require("node:path");
 const { Webhook } = require("standardwebhooks");
 
-const MAX_BODY = 4 * 1024 * 1024;
+const MAX_BODY = 1024 * 1024;
 
 const [directory, secure] = process.argv.slice(2);
 const file = (name) => path.join(directory, name);
@@ -72,6 +74,7 @@ function statusOf(request, body) {
   if (!isLoggedIn(request)) return 401;
   if (body.length > MAX_BODY) return 413;
   if (!isSigned(request, body)) return 400;
+  if (request.headers["x-message-topic"] === "missing") return 404;
   return Number(request.headers["x-test-status"] ?? 200);
 }
 
