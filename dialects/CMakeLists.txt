@@ -228,10 +228,37 @@ endif()
 
 # RabbitMQ
 if(INBOX_RABBITMQ)
+  inbox_library(rabbitmq
+    SOURCES
+      inbox/rabbitmq/address.cpp
+      inbox/rabbitmq/confirm_channel.cpp
+      inbox/rabbitmq/connection.cpp
+      inbox/rabbitmq/exchange_sink.cpp
+      inbox/rabbitmq/new_socket.cpp
+      inbox/rabbitmq/pending_confirms.cpp
+      inbox/rabbitmq/properties.cpp
+      inbox/rabbitmq/queue_source.cpp
+    HEADERS
+      inbox/rabbitmq/transport.hpp
+    PUBLIC inbox::core
+    PRIVATE Rabbitmq::rabbitmq)
 endif()
 
 # Kafka
 if(INBOX_KAFKA)
+  inbox_library(kafka
+    SOURCES
+      inbox/kafka/client.cpp
+      inbox/kafka/configuration.cpp
+      inbox/kafka/consumer.cpp
+      inbox/kafka/group_source.cpp
+      inbox/kafka/producer.cpp
+      inbox/kafka/records.cpp
+      inbox/kafka/topic_sink.cpp
+    HEADERS
+      inbox/kafka/transport.hpp
+    PUBLIC inbox::core
+    PRIVATE Rdkafka::rdkafka)
 endif()
 
 # Webhooks

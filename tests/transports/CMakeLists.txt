@@ -5,6 +5,13 @@ inbox_program(transport_tests
     conformance_test.cpp
     profiles.cpp
   LINK inbox::transports inbox::test_support CAF::core CAF::io)
+target_sources(transport_tests PRIVATE webhook_log.cpp)
+foreach(transport IN ITEMS rabbitmq kafka http)
+  if(TARGET inbox_${transport})
+    target_sources(transport_tests PRIVATE ${transport}_test.cpp)
+    target_link_libraries(transport_tests PRIVATE inbox::${transport})
+  endif()
+endforeach()
 target_precompile_headers(transport_tests REUSE_FROM inbox_test_main)
 target_compile_definitions(transport_tests PRIVATE
   INBOX_BROKER_SCRIPTS="${PROJECT_SOURCE_DIR}/tests/support/brokers")

@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "profile.hpp"
+#include "webhook_log.hpp"
 
 namespace inbox::test {
 
@@ -14,6 +15,12 @@ std::vector<transport_profile> all_profiles() {
      .strict_options = "create_streams=false&max_message_bytes=1048576",
      .ca_option = ""},
     {.name = "nats"},
+    {.name = "rabbitmq"},
+    {.name = "kafka", .has_secure_mode = false},
+    {.name = "http",
+     .check_logs_in = false,
+     .check_finds_topics = false,
+     .read_back = read_webhook_log},
   };
 }
 

@@ -58,10 +58,12 @@ end_server() {
 }
 
 # Writes a password, key.pem, and the self-signed ca.pem for 127.0.0.1.
+# rabbitmq-c compares only DNS names, so the address is also given as one.
 make_credentials() {
   [[ ! -e $directory/password ]] || return 0
   openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes \
-    -days 30 -subj /CN=127.0.0.1 -addext subjectAltName=IP:127.0.0.1 \
+    -days 30 -subj /CN=127.0.0.1 \
+    -addext subjectAltName=IP:127.0.0.1,DNS:127.0.0.1 \
     -keyout "$directory/key.pem" -out "$directory/ca.pem" 2>>"$directory/log"
   openssl rand -hex 12 >"$directory/password"
 }

@@ -1,0 +1,70 @@
+#include "inbox/kafka/consumer.hpp"
+#include "inbox/kafka/transport.hpp"
+
+namespace inbox::kafka {
+
+namespace {
+
+instant deadline_after(duration span) {
+  return instant::clock::now() + std::min(span, max_delay);
+}
+
+/// Joins the group when it is first used, and again after an error.
+class group_source final : public source {
+public:
+  group_source(configuration cluster, source_settings settings)
+    : cluster_(std::move(cluster)), settings_(std::move(settings)) {}
+
+  expected<std::vector<outgoing>>
+  receive(std::size_t limit, duration wait,
+          const std::stop_token& stop) override {
+    auto batch = join().and_then(
+      [&] { return consumer_->receive(limit, deadline_after(wait), stop); });
+    if (!batch)
+      consumer_.reset();
+    return batch;
+  }
+
+  expected<void> acknowledge() override {
+    if (!consumer_)
+      return refuse(errc::connect, "not connected to " + description());
+    auto outcome = consumer_->commit(deadline_after(settings_.timeout));
+    if (!outcome)
+      consumer_.reset();
+    return outcome;
+  }
+
+  expected<void> check() override {
+    return client::check(cluster_, {&settings_.topic, 1}, settings_.timeout);
+  }
+
+  std::string description() const override { return cluster_.description(); }
+
+private:
+  expected<void> join() {
+    if (consumer_)
+      return {};
+    consumer_ = std::make_unique<consumer>();
+    return consumer_->open(cluster_, settings_);
+  }
+
+  configuration cluster_;
+  source_settings settings_;
+  std::unique_ptr<consumer> consumer_;
+};
+
+} // namespace
+
+expected<shared_source> make_source(std::string_view url,
+                                    const source_settings& settings) {
+  if (!is_topic_name(settings.topic))
+    return refuse(errc::invalid_setting, std::string{topic_name_rule});
+  if (settings.group.empty())
+    return refuse(errc::invalid_setting, "a Kafka source needs a group's name");
+  return configuration::parse(url).map(
+    [&](configuration cluster) -> shared_source {
+      return std::make_shared<group_source>(std::move(cluster), settings);
+    });
+}
+
+} // namespace inbox::kafka

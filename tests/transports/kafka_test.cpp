@@ -1,0 +1,128 @@
+#define CAF_SUITE transport_kafka
+
+#include <cstdlib>
+
+#include "fixture.hpp"
+#include "inbox/transport/broker_url.hpp"
+#include "shell.hpp"
+
+using namespace inbox;
+using namespace inbox::test;
+
+namespace {
+
+struct kafka_fixture : transport_fixture {
+  std::string kcat(const std::string& words) const {
+    return "kcat -q -b " + unbox(broker_url::parse(broker.url())).hosts + " -t "
+           + topic + " " + words;
+  }
+
+  /// Makes the next requests of one kind fail with these error codes.
+  void fail_next(const std::string& api, const std::string& codes) const {
+    broker.run("control", {"fail", api, codes});
+  }
+
+  // Numbers from Kafka's protocol.
+  std::string produce_api = "0";
+  std::string commit_api = "8";
+};
+
+} // namespace
+
+CAF_TEST_FIXTURE_SCOPE(kafka_tests, kafka_fixture)
+
+CAF_TEST(a URL cannot weaken the guarantees and its values are not repeated) {
+  for (const char* rest :
+       {"?acks=1", "?topic.request.required.acks=0", "?enable.auto.commit=true",
+        "?enable.idempotence=false", "?hidden=1", "?linger.ms=hidden",
+        "?ca_file=hidden", "/hidden"}) {
+    const auto why = refusal(make_sink(broker.url() + rest));
+    CAF_CHECK(why.code() == errc::invalid_setting);
+    CAF_CHECK(!mentions(why.message(), "hidden"));
+  }
+}
+
+// Java's murmur2 gives these keys -973932308, -790332482 and 479470107. Its
+// partitioner clears the sign bit, and divides by the number of partitions.
+CAF_TEST(kcat finds each key in the partition that Java would choose) {
+  topic += "-partitioned";
+  broker.run("topic", {topic, "11"});
+  const std::map<std::string, int> hashes{
+    {"21", -973932308}, {"foobar", -790332482}, {"abc", 479470107}};
+  for (const auto& [key, hash] : hashes) {
+    auto batch = numbered(0, 1);
+    batch[0].partition_key = key;
+    require_confirmed(*output, batch);
+  }
+  const auto records = output_of(kcat("-C -e -f '%k %p %s %h\\n'"));
+  for (const auto& [key, hash] : hashes)
+    CAF_CHECK(mentions(records, key + " "
+                                  + std::to_string((hash & 0x7fffffff) % 11)
+                                  + " 0 x-message-id=" + topic + "-0\n"));
+}
+
+CAF_TEST(a record that the broker refuses does not condemn its record batch) {
+  const auto patient = sink_at(broker.url() + "?linger.ms=500");
+  fail_next(produce_api, "10 0 10"); // too large: the batch, then its second
+  const auto results = patient->send(numbered(0, 3), {});
+  CAF_CHECK(is_confirmed(results.at(0)) && is_confirmed(results.at(2)));
+  CAF_CHECK(results.at(1).status == send_status::rejected);
+  CAF_CHECK_EQUAL(output_of(kcat("-C -e")), "0\n2\n");
+}
+
+CAF_TEST(a record that may have been stored is unknown) {
+  const auto once = sink_at(broker.url() + "?retries=1");
+  fail_next(produce_api, "20 20"); // not enough replicas after the append
+  CAF_CHECK(once->send(numbered(0, 1), {}).at(0).status
+            == send_status::unknown);
+  require_confirmed(*once, numbered(0, 1));
+}
+
+CAF_TEST(a login or TLS that the broker lacks sends nothing in the clear) {
+  const auto hosts = unbox(broker_url::parse(broker.url())).hosts;
+  for (const char* start : {"kafka://user:hidden@", "kafkas://"}) {
+    const auto secured = unbox(make_sink(start + hosts, {.timeout = 2s}));
+    const auto result = secured->send(numbered(0, 1), {}).at(0);
+    CAF_CHECK(is_outage(result) && !mentions(result.reason, "hidden"));
+  }
+  CAF_CHECK_EQUAL(output_of(kcat("-C -e")), "");
+}
+
+CAF_TEST(foreign records keep their ids through a rebalance) {
+  output_of("printf 'k:a\\nk:\\n' | " + kcat("-P -K: -Z -H tenant=t"));
+  const auto reader = new_source(topic);
+  const auto first = next_batch(*reader, 1).at(0);
+  CAF_CHECK(first.payload == "a" && first.partition_key == "k");
+  CAF_CHECK_EQUAL(first.headers.at("tenant"), "t");
+  CAF_CHECK(first.message_id.starts_with(topic + ":0:0:"));
+  fail_next(commit_api, "22"); // illegal generation
+  unbox(reader->acknowledge());
+  const auto again = next_batch(*reader, 1).at(0);
+  CAF_CHECK_EQUAL(again.message_id, first.message_id);
+  unbox(reader->acknowledge());
+  CAF_CHECK(consume(*reader, 1).at(0).payload.empty());
+}
+
+CAF_TEST(the cluster in INBOX_TEST_KAFKA_URL or else the mock relays in order) {
+  const char* real = std::getenv("INBOX_TEST_KAFKA_URL");
+  const std::string url = real ? real : broker.url();
+  const auto run = std::to_string(host_now().time_since_epoch().count());
+  auto batch = numbered(0, 100);
+  for (auto& message : batch) {
+    message.name = "inbox-test";
+    message.message_id = run + "-" + message.payload;
+  }
+  require_confirmed(*sink_at(url), batch);
+  const auto reader = unbox(
+    make_source(url, {.topic = "inbox-test", .group = "inbox-test"}));
+  message_list ours; // Earlier runs may have left messages.
+  while (ours.size() < batch.size()) {
+    for (const auto& message : next_batch(*reader, 1000))
+      if (message.message_id.starts_with(run))
+        ours.push_back(message);
+    unbox(reader->acknowledge());
+  }
+  CAF_CHECK_EQUAL(ids_of(ours), ids_of(batch));
+}
+
+CAF_TEST_FIXTURE_SCOPE_END()
