@@ -1,6 +1,7 @@
 #define CAF_SUITE transport_kafka
 
 #include <cstdlib>
+#include <set>
 
 #include "fixture.hpp"
 #include "inbox/transport/broker_url.hpp"
@@ -101,6 +102,37 @@ CAF_TEST(foreign records keep their ids through a rebalance) {
   CAF_CHECK_EQUAL(again.message_id, first.message_id);
   unbox(reader->acknowledge());
   CAF_CHECK(consume(*reader, 1).at(0).payload.empty());
+}
+
+CAF_TEST(no message is lost while a second consumer joins the group) {
+  topic += "-shared";
+  broker.run("topic", {topic, "4"});
+  const std::array readers{new_source(topic), new_source(topic)};
+  std::set<std::string> seen;
+  const auto store_from = [&](source& reader) {
+    const auto batch = unbox(reader.receive(3, 100ms, {}));
+    for (const auto& message : batch)
+      seen.insert(message.message_id);
+    unbox(reader.acknowledge());
+    return !batch.empty();
+  };
+  int sent = 0;
+  const auto send_one = [&] {
+    auto batch = numbered(sent++, 1);
+    batch[0].partition_key = batch[0].payload;
+    require_confirmed(*output, batch);
+  };
+  while (!store_from(*readers[0]))
+    send_one();
+  while (!store_from(*readers[1])) {
+    send_one();
+    store_from(*readers[0]);
+  }
+  const auto deadline = std::chrono::steady_clock::now() + 90s;
+  while (std::ssize(seen) < sent && std::chrono::steady_clock::now() < deadline)
+    for (const auto& reader : readers)
+      store_from(*reader);
+  CAF_CHECK_EQUAL(std::ssize(seen), sent);
 }
 
 CAF_TEST(the cluster in INBOX_TEST_KAFKA_URL or else the mock relays in order) {

@@ -15,8 +15,9 @@ tl::unexpected<failure> invalid_url(const std::string& why) {
 /// @returns -1 unless the text is a number from 0 to 65535.
 int to_uint16(std::string_view text) {
   std::uint16_t number = 0;
-  const auto* end = text.data() + text.size();
-  const auto read = std::from_chars(text.data(), end, number);
+  const auto* begin = text.data();
+  const auto* end = begin + text.size();
+  const auto read = std::from_chars(begin, end, number);
   return read.ec == std::errc{} && read.ptr == end ? number : -1;
 }
 
