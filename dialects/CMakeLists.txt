@@ -203,8 +203,14 @@ if(INBOX_REDIS)
       inbox/redis/kept_links.cpp
       inbox/redis/link.cpp
       inbox/redis/subscriber.cpp
+      inbox/redis/stream_connection.cpp
+      inbox/redis/stream_entry.cpp
+      inbox/redis/stream_sink.cpp
+      inbox/redis/stream_source.cpp
+      inbox/redis/stream_url.cpp
     HEADERS
       inbox/redis/broker.hpp
+      inbox/redis/transport.hpp
     PUBLIC inbox::core
     PRIVATE inbox::memory Hiredis::hiredis Threads::Threads)
 endif()

@@ -92,6 +92,7 @@ expected<void> read_place(std::string_view text, address& into) {
   const auto [server, database] = split(text, '/');
   if (!database.value_or("").empty() && !number_in<std::uint32_t>(*database))
     return unreadable("text after its host that is not a number");
+  into.database = number_in<std::uint32_t>(database.value_or("")).value_or(0);
   const auto [login, host] = split(server, '@');
   if (!host)
     return read_host(server, into);
@@ -116,6 +117,10 @@ expected<void> read_setting(std::string_view text, address& into) {
 
 expected<address> read_address(std::string_view url) {
   const auto [scheme, rest] = split(url, ':');
+  if (scheme == "rediss")
+    return refuse(errc::unknown_database,
+                  "rediss:// is not supported, because the Redis client has no "
+                  "TLS; use redis:// through a local TLS proxy");
   if (scheme != "redis" || !rest)
     return refuse(errc::unknown_database,
                   "not a Redis URL; it must start with redis://");

@@ -16,11 +16,12 @@ struct address {
   std::uint16_t port = 6379;
   std::string socket;      ///< a path; empty for TCP
   std::string description; ///< "redis at db:6379" (C-117)
+  std::uint32_t database = 0;
 };
 
 /// Reads `redis://user:password@host:port/number`, where all but the host may
-/// be missing, or `redis:?socket=/path`. The number of a database is read and
-/// means nothing: what is published in one is heard in all of them.
+/// be missing, or `redis:?socket=/path`. The number of a database applies
+/// to streams only: Pub/Sub channels are shared by the whole server.
 /// @returns `errc::unknown_database` for anything else. The message shows
 ///          nothing that may be a password.
 expected<address> read_address(std::string_view url);

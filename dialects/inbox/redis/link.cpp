@@ -87,6 +87,17 @@ expected<void> link::connect(const address& to, instant until) {
 /// Asks for something in any case, since a server may take a connection and
 /// refuse all that comes by it.
 expected<void> link::log_in(const address& to, instant until) {
+  // As in redis-cli, redis://secret@host has a password. If the server refuses
+  // that, it is the name of a user who needs none.
+  if (!to.user.empty() && to.password.empty()) {
+    const auto accepted = send({"AUTH", to.user}, until).and_then([&] {
+      return receive(until);
+    });
+    if (accepted)
+      return {};
+    if (!context_)
+      return tl::make_unexpected(accepted.error());
+  }
   const bool has_login = !to.user.empty() || !to.password.empty();
   const auto sent = !has_login ? send({"PING"}, until)
                     : to.user.empty()
@@ -109,8 +120,10 @@ expected<void> link::log_in(const address& to, instant until) {
 
 expected<void> link::send(const std::vector<std::string_view>& words,
                           instant until) {
-  const auto all = command_of(words);
-  std::string_view rest = all;
+  return send_encoded(command_of(words), until);
+}
+
+expected<void> link::send_encoded(std::string_view rest, instant until) {
   while (!rest.empty()) {
     const auto sent = ::send(context_->fd, rest.data(), rest.size(),
                              MSG_NOSIGNAL | MSG_DONTWAIT);

@@ -34,6 +34,10 @@ public:
   expected<void> send(const std::vector<std::string_view>& words,
                       instant until);
 
+  /// Sends commands that are already in the server's protocol. After a failure
+  /// the server may have run some of them.
+  expected<void> send_encoded(std::string_view rest, instant until);
+
   /// The next thing that the server says.
   /// @returns as `send`; `errc::statement` when it is a refusal.
   expected<reply> receive(instant until);

@@ -1,0 +1,87 @@
+#include "inbox/redis/stream_entry.hpp"
+
+#include "inbox/transport/settings.hpp"
+
+namespace inbox::redis {
+
+namespace {
+
+constexpr std::string_view payload_field = "payload";
+constexpr std::string_view header_prefix = "header:";
+
+/// Calls `add(word, prefix)` for each word of the command.
+template <class Add>
+void for_each_word(const outgoing& message, const stream_url& target, Add add) {
+  const auto add_all = [&add](std::initializer_list<std::string_view> words) {
+    for (const auto word : words)
+      add(word, "");
+  };
+  add_all({"XADD", message.name});
+  if (!target.create_streams)
+    add_all({"NOMKSTREAM"});
+  if (target.max_length > 0)
+    add_all({"MAXLEN", "~", std::to_string(target.max_length)});
+  add_all({"*", payload_field, message.payload});
+  const bool has_id = !message.message_id.empty();
+  if (has_id)
+    add_all({message_id_header, message.message_id});
+  if (message.partition_key)
+    add_all({message_key_header, *message.partition_key});
+  for (const auto& [name, value] : message.headers) {
+    if ((has_id && name == message_id_header)
+        || (message.partition_key && name == message_key_header))
+      continue;
+    const bool clashes = name == payload_field
+                         || name.starts_with(header_prefix);
+    add(name, clashes ? header_prefix : "");
+    add(value, "");
+  }
+}
+
+} // namespace
+
+void append_xadd(std::string& pipeline, const outgoing& message,
+                 const stream_url& target) {
+  std::size_t words = 0;
+  for_each_word(message, target,
+                [&words](std::string_view, std::string_view) { ++words; });
+  pipeline.append("*").append(std::to_string(words)).append("\r\n");
+  for_each_word(
+    message, target, [&](std::string_view word, std::string_view prefix) {
+      pipeline.append("$").append(std::to_string(prefix.size() + word.size()));
+      pipeline.append("\r\n").append(prefix).append(word).append("\r\n");
+    });
+}
+
+outgoing read_entry(const std::string& stream, std::string_view entry_id,
+                    std::span<const std::string_view> fields) {
+  outgoing message{.name = stream};
+  bool has_payload = false;
+  for (std::size_t i = 0; i + 1 < fields.size(); i += 2) {
+    auto name = fields[i];
+    const auto value = fields[i + 1];
+    if (name == payload_field && !has_payload) {
+      message.payload = value;
+      has_payload = true;
+    } else if (name == message_id_header) {
+      message.message_id = value;
+    } else if (name == message_key_header) {
+      message.partition_key = value;
+    } else {
+      if (name.starts_with(header_prefix))
+        name.remove_prefix(header_prefix.size());
+      message.headers[std::string{name}] = value;
+    }
+  }
+  // Fields that are not UTF-8 do not fit into JSON, and stay headers.
+  if (!has_payload)
+    if (auto json = to_json(message.headers)) {
+      message.payload = std::move(*json);
+      message.headers.clear();
+    }
+  if (message.message_id.empty())
+    message.message_id = stream + "/" + std::string{entry_id};
+  return message;
+}
+
+} // namespace inbox::redis

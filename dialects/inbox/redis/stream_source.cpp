@@ -1,0 +1,209 @@
+#include <algorithm>
+
+#include "inbox/redis/stream_connection.hpp"
+#include "inbox/redis/stream_entry.hpp"
+#include "inbox/redis/transport.hpp"
+
+namespace inbox::redis {
+
+namespace {
+
+/// Every process reads under this name, so each sees the entries that any of
+/// them has not acknowledged. None has to be claimed from a dead consumer.
+constexpr std::string_view shared_consumer = "inbox";
+
+using reply_list = std::span<redisReply* const>;
+
+reply_list elements_of(const redisReply* array) {
+  return array != nullptr && array->type == REDIS_REPLY_ARRAY
+           ? reply_list{array->element, array->elements}
+           : reply_list{};
+}
+
+/// @returns null if there is no such element.
+const redisReply* element_of(const redisReply* array, std::size_t position) {
+  const auto all = elements_of(array);
+  return position < all.size() ? all[position] : nullptr;
+}
+
+/// The id of an entry in the reply to XREADGROUP or XPENDING.
+std::string_view id_of(const redisReply* entry) {
+  const auto* id = element_of(entry, 0);
+  return id != nullptr ? bytes_of(*id) : "";
+}
+
+/// Each batch starts at the oldest entry that is not acknowledged.
+class stream_source final : public source {
+public:
+  stream_source(stream_url target, source_settings settings)
+    : target_{std::move(target)}, settings_{std::move(settings)} {}
+
+  expected<std::vector<outgoing>>
+  receive(std::size_t limit, duration wait,
+          const std::stop_token& stop) override {
+    ids_.clear();
+    if (limit == 0 || stop.stop_requested())
+      return {};
+    const bool is_new = !connection_ || !connection_->is_open();
+    if (is_new)
+      connection_.emplace();
+    auto batch = [&] {
+      const auto interruption = connection_->interrupt_on(stop);
+      return (is_new ? join_group() : expected<void>{}).and_then([&] {
+        return read_oldest(limit, wait);
+      });
+    }();
+    if (batch)
+      return batch;
+    auto error = disconnect(batch.error());
+    return stop.stop_requested() ? expected<message_list>{} : std::move(error);
+  }
+
+  expected<void> acknowledge() override {
+    if (ids_.empty())
+      return {};
+    // A stop that came after the batch has made the connection unusable.
+    if (!connection_->is_open())
+      connection_.emplace();
+    const auto answer = connection_->connect(target_.server, deadline())
+                          .and_then([&] { return send_xack(); });
+    ids_.clear();
+    return answer ? expected<void>{} : disconnect(answer.error());
+  }
+
+  expected<void> check() override {
+    stream_connection connection;
+    return connection.connect(target_.server, deadline()).and_then([&] {
+      return connection.check_stream(settings_.topic, target_.create_streams,
+                                     deadline());
+    });
+  }
+
+  std::string description() const override {
+    return target_.server.description;
+  }
+
+private:
+  using message_list = std::vector<outgoing>;
+
+  instant deadline() const {
+    return std::chrono::steady_clock::now() + settings_.timeout;
+  }
+
+  tl::unexpected<failure> disconnect(const failure& why) {
+    connection_.reset();
+    ids_.clear();
+    if (why.code() == errc::login_refused || why.code() == errc::no_route
+        || why.code() == errc::connect)
+      return tl::make_unexpected(why);
+    return refuse(errc::connect, description() + ": " + why.message());
+  }
+
+  expected<void> join_group() {
+    auto ready = connection_->connect(target_.server, deadline()).and_then([&] {
+      return connection_->check_stream(settings_.topic, target_.create_streams,
+                                       deadline());
+    });
+    if (!ready)
+      return ready;
+    const auto created = connection_->ask(
+      {"XGROUP", "CREATE", settings_.topic, settings_.group, "0", "MKSTREAM"},
+      deadline());
+    // If the server refuses, the group usually exists. Otherwise the next
+    // command reports that it does not.
+    if (created || !created.error().native().empty())
+      return {};
+    return tl::make_unexpected(created.error());
+  }
+
+  expected<message_list> read_oldest(std::size_t limit, duration wait) {
+    auto batch = read_pending(limit);
+    if (!batch || !batch->empty())
+      return batch;
+    batch = read(">", limit, wait);
+    if (!batch || batch->empty())
+      return batch;
+    // Another process may have taken older entries in the meantime.
+    const auto pending = connection_->ask({"XPENDING", settings_.topic,
+                                           settings_.group, "-", "+", "1",
+                                           shared_consumer},
+                                          deadline());
+    if (!pending)
+      return tl::make_unexpected(pending.error());
+    if (id_of(element_of(pending->get(), 0)) == ids_.front())
+      return batch;
+    return read_pending(limit);
+  }
+
+  /// Acknowledges a batch whose entries have all been deleted from the stream.
+  expected<message_list> read_pending(std::size_t limit) {
+    for (;;) {
+      auto batch = read("0", limit, {});
+      if (!batch || !batch->empty() || ids_.empty())
+        return batch;
+      if (const auto answer = send_xack(); !answer)
+        return tl::make_unexpected(answer.error());
+    }
+  }
+
+  expected<reply> send_xack() {
+    std::vector<std::string_view> command{"XACK", settings_.topic,
+                                          settings_.group};
+    command.insert(command.end(), ids_.begin(), ids_.end());
+    return connection_->ask(command, deadline());
+  }
+
+  /// @param from "0" for pending entries, or ">" for new ones.
+  expected<message_list> read(std::string_view from, std::size_t limit,
+                              duration wait) {
+    const auto block = std::chrono::ceil<std::chrono::milliseconds>(
+      std::clamp<duration>(wait, 0s, 24h));
+    const auto count = std::to_string(std::min<std::size_t>(limit, 100'000));
+    const auto milliseconds = std::to_string(block.count());
+    std::vector<std::string_view> command{
+      "XREADGROUP", "GROUP", settings_.group, shared_consumer, "COUNT", count};
+    if (block > 0ms) // BLOCK 0 would wait for ever.
+      command.insert(command.end(), {"BLOCK", milliseconds});
+    command.insert(command.end(), {"STREAMS", settings_.topic, from});
+    return connection_->ask(command, deadline() + block)
+      .map([this](const reply& streams) {
+        return take(elements_of(element_of(element_of(streams.get(), 0), 1)));
+      });
+  }
+
+  /// A pending entry that was deleted from the stream has no fields.
+  message_list take(reply_list entries) {
+    ids_.clear();
+    message_list batch;
+    std::vector<std::string_view> fields;
+    for (const auto* entry : entries) {
+      ids_.emplace_back(id_of(entry));
+      fields.clear();
+      for (const auto* field : elements_of(element_of(entry, 1)))
+        fields.push_back(bytes_of(*field));
+      if (!fields.empty())
+        batch.push_back(read_entry(settings_.topic, ids_.back(), fields));
+    }
+    return batch;
+  }
+
+  stream_url target_;
+  source_settings settings_;
+  std::optional<stream_connection> connection_;
+  std::vector<std::string> ids_; ///< the entries of the last batch
+};
+
+} // namespace
+
+expected<shared_source> make_source(std::string_view url,
+                                    const source_settings& settings) {
+  if (settings.topic.empty() || settings.group.empty())
+    return refuse(errc::invalid_setting,
+                  "a Redis source needs a topic, which is the stream's key, "
+                  "and a group");
+  return read_stream_url(url).map([&](stream_url target) -> shared_source {
+    return std::make_shared<stream_source>(std::move(target), settings);
+  });
+}
+
+} // namespace inbox::redis

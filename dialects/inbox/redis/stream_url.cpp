@@ -1,0 +1,65 @@
+#include "inbox/redis/stream_url.hpp"
+
+#include <charconv>
+
+#include "inbox/transport/broker_url.hpp"
+
+namespace inbox::redis {
+
+namespace {
+
+tl::unexpected<failure> invalid_option(const std::string& name,
+                                       const std::string& allowed) {
+  return refuse(errc::invalid_setting,
+                "the option " + name + " of a Redis URL must be " + allowed);
+}
+
+expected<void> read_count(const broker_url& url, const std::string& name,
+                          std::uint64_t& into) {
+  if (!url.options.contains(name))
+    return {};
+  const auto text = url.option(name);
+  const auto* end = text.data() + text.size();
+  std::int64_t count = 0;
+  if (std::from_chars(text.data(), end, count).ptr != end || count <= 0)
+    return invalid_option(name, "a positive whole number");
+  into = static_cast<std::uint64_t>(count);
+  return {};
+}
+
+expected<void> read_options(const broker_url& url, stream_url& into) {
+  const auto create = url.option("create_streams", "true");
+  if (create != "true" && create != "false")
+    return invalid_option("create_streams", "true or false");
+  into.create_streams = create == "true";
+  return url
+    .allow_only({"socket", "create_streams", "max_length", "max_message_bytes"})
+    .and_then([&] { return read_count(url, "max_length", into.max_length); })
+    .and_then([&] {
+      return read_count(url, "max_message_bytes", into.max_message_bytes);
+    });
+}
+
+} // namespace
+
+expected<stream_url> read_stream_url(std::string_view url) {
+  // Pub/Sub writes a socket without the slashes.
+  const auto text = url.starts_with("redis:?")
+                      ? "redis://" + std::string{url.substr(url.find('?'))}
+                      : std::string{url};
+  const auto parts = broker_url::parse(text);
+  if (!parts)
+    return tl::make_unexpected(parts.error());
+  // `read_address` knows no other option, and needs a socket without a host.
+  const auto socket = parts->option("socket");
+  auto server = read_address(
+    parts->scheme + text.substr(0, text.find('?')).substr(parts->scheme.size())
+    + (socket.empty() ? "" : "?socket=-"));
+  if (!server)
+    return refuse(errc::invalid_setting, server.error().message());
+  server->socket = socket;
+  stream_url result{.server = std::move(*server)};
+  return read_options(*parts, result).map([&] { return result; });
+}
+
+} // namespace inbox::redis
