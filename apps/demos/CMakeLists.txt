@@ -20,6 +20,8 @@ if(INBOX_SQLITE)
   endif()
 endif()
 
+inbox_program(custom_sink SOURCES custom_sink.cpp LINK inbox::core)
+
 if(INBOX_POSTGRES)
   inbox_program(13_own_dialect SOURCES 13_own_dialect.cpp
     LINK inbox::actors inbox::postgres)

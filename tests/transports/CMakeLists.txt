@@ -2,12 +2,19 @@
 inbox_program(transport_tests
   SOURCES
     $<TARGET_OBJECTS:inbox_test_main>
+    broker_url_test.cpp
     conformance_test.cpp
+    nats_test.cpp
+    redis_test.cpp
     profiles.cpp
   LINK inbox::transports inbox::test_support CAF::core CAF::io)
 target_precompile_headers(transport_tests REUSE_FROM inbox_test_main)
 target_compile_definitions(transport_tests PRIVATE
   INBOX_BROKER_SCRIPTS="${PROJECT_SOURCE_DIR}/tests/support/brokers")
+
+add_test(NAME broker_url COMMAND transport_tests -n -v 4 -s "^broker_url$")
+set_tests_properties(broker_url PROPERTIES
+  LABELS unit FAIL_REGULAR_EXPRESSION "suites:  0")
 
 # A transport's entry also runs the suite transport_NAME, if there is one.
 foreach(transport IN ITEMS redis nats rabbitmq kafka http)
@@ -19,3 +26,9 @@ foreach(transport IN ITEMS redis nats rabbitmq kafka http)
       TIMEOUT 300 LABELS transports FAIL_REGULAR_EXPRESSION "suites:  0")
   endif()
 endforeach()
+
+if(TARGET custom_sink)
+  add_test(NAME custom_sink COMMAND custom_sink custom_sink.txt)
+  set_tests_properties(custom_sink PROPERTIES LABELS apps
+    PASS_REGULAR_EXPRESSION "^confirmed\nthe payload has a line break\n$")
+endif()

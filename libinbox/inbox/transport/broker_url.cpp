@@ -39,17 +39,22 @@ bool decode_percent(std::string_view text, std::string& into) {
   return true;
 }
 
-bool read_url_options(std::string_view query, broker_url& url) {
+tl::unexpected<failure> invalid_percent_escape() {
+  return invalid_broker_url("has an invalid percent escape; write % as %25");
+}
+
+expected<void> read_url_options(std::string_view query, broker_url& url) {
   while (!query.empty()) {
     auto option = take_until(query, '&');
     std::string name;
     std::string value;
     if (!decode_percent(take_until(option, '='), name)
         || !decode_percent(option, value))
-      return false;
-    url.options[name] = value;
+      return invalid_percent_escape();
+    if (!url.options.emplace(name, value).second)
+      return invalid_broker_url("has the same option twice");
   }
-  return true;
+  return {};
 }
 
 bool read_url_authority(std::string_view authority, broker_url& url) {
@@ -62,6 +67,10 @@ bool read_url_authority(std::string_view authority, broker_url& url) {
   auto login = authority.substr(0, at);
   return decode_percent(take_until(login, ':'), url.user)
          && decode_percent(login, url.password);
+}
+
+bool is_control_character(unsigned char c) {
+  return c < ' ' || c == 127;
 }
 
 bool is_scheme_character(unsigned char c) {
@@ -83,13 +92,17 @@ expected<broker_url> broker_url::parse(std::string_view url) {
   if (url.substr(end + 3 + authority.size()).find('@') != std::string::npos)
     return invalid_broker_url("has an @ after its host; write it as %40, and / "
                               "and ? in a password as %2F and %3F");
+  if (std::ranges::any_of(url, is_control_character))
+    return invalid_broker_url("has a line break or another control character");
   broker_url parts;
   for (const unsigned char c : scheme)
     parts.scheme += static_cast<char>(std::tolower(c));
-  if (!read_url_authority(authority, parts) || !decode_percent(path, parts.path)
-      || !read_url_options(query, parts))
-    return invalid_broker_url("has an invalid percent escape; write % as %25");
-  return parts;
+  if (!read_url_authority(authority, parts)
+      || !decode_percent(path, parts.path))
+    return invalid_percent_escape();
+  if (parts.hosts.find(' ') != std::string::npos)
+    return invalid_broker_url("has a space in its host");
+  return read_url_options(query, parts).map([&parts] { return parts; });
 }
 
 expected<void>
