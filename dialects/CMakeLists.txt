@@ -29,6 +29,7 @@ inbox_library(sql
     inbox/sql/standard_schema.cpp
     inbox/sql/exact_text.cpp
     inbox/sql/similar_groups.cpp
+    inbox/sql/writing_trip.cpp
   PUBLIC inbox::core)
 
 # Postgres
@@ -75,6 +76,7 @@ if(INBOX_POSTGRES)
       inbox/postgres/hazards.cpp
       inbox/postgres/login.cpp
       inbox/postgres/unusable_indexes.cpp
+      inbox/postgres/write_rows.cpp
     HEADERS
       inbox/postgres/enqueue.hpp
       inbox/postgres/jobs.hpp

@@ -117,6 +117,16 @@ inbox_library(core
     inbox/values/detail/small_file.cpp
     inbox/values/detail/text_decoder.cpp
     inbox/transport/broker_url.cpp
+    inbox/decisions/write_book.cpp
+    inbox/workflow/batch_sql.cpp
+    inbox/workflow/children.cpp
+    inbox/workflow/fan_in.cpp
+    inbox/workflow/fan_out.cpp
+    inbox/workflow/job_channel.cpp
+    inbox/workflow/job_end.cpp
+    inbox/workflow/job_writes.cpp
+    inbox/workflow/parent_address.cpp
+    inbox/workflow/schema.cpp
   HEADERS
     inbox/admin.hpp
     inbox/admin/admin.hpp
@@ -222,6 +232,7 @@ inbox_library(core
     inbox/values/utf8.hpp
     inbox/values/value.hpp
     inbox/version.hpp
+    inbox/workflow/child.hpp
   PUBLIC nlohmann_json::nlohmann_json tl::expected
   PRIVATE $<LINK_ONLY:date::date-tz>)
 

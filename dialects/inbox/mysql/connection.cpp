@@ -6,7 +6,7 @@
 #include "inbox/mysql/examine.hpp"
 #include "inbox/sql/answers.hpp"
 #include "inbox/sql/fetch.hpp"
-#include "inbox/sql/lent_trip.hpp"
+#include "inbox/sql/writing_trip.hpp"
 
 namespace inbox::mysql {
 
@@ -135,36 +135,40 @@ trip_result connection::run(const trip& request, time_point now) {
     if (const auto unsafe = check_cluster(session_.on.peer(), set.of()))
       return all_failed(
         request, {errc::unsupported_form, unsafe->text + "; " + unsafe->fix});
-  if (!sql::lends(set))
+  const bool has_writes = sql::has_writes(request);
+  if (!has_writes && !sql::lends(set))
     return by_form(request);
-  return sql::run_lending(
-    *this, request,
-    {.by_form = by_form,
-     .begin =
-       [&] {
-         return session_.on
-           .begin(*dialect{product::mysql}.level(set.description()))
-           .and_then([&] { return session_.on.run(sql::before_handler); })
-           .map([](const answer&) {});
-       },
-     .write =
-       [&](const settlement& s) {
-         auto kept = s.what == event::ack ? end_handler(session_.on, s.what)
-                                          : expected<void>{};
-         return kept
-           .and_then([&] { return session_.queue_of(request.statements); })
-           .and_then([&](prepared_queue* with) {
-             return write_row(session_, *with, s, now);
-           });
-       },
-     .fetch =
-       [&](claimed_rows taken) {
-         return session_.queue_of(request.statements)
-           .and_then([&](prepared_queue* with) {
-             return fetch_rows(session_, *with, now, std::move(taken));
-           });
-       },
-     .now = now});
+  const sql::lent_steps steps{
+    .by_form = by_form,
+    .begin =
+      [&] {
+        return session_.on
+          .begin(*dialect{product::mysql}.level(set.description()))
+          .and_then([&] { return session_.on.run(sql::before_handler); })
+          .map([](const answer&) {});
+      },
+    .write =
+      [&](const settlement& s) {
+        auto kept = s.what == event::ack && set.of().transactional
+                      ? end_handler(session_.on, s.what)
+                      : expected<void>{};
+        return kept
+          .and_then([&] { return session_.queue_of(request.statements); })
+          .and_then([&](prepared_queue* with) {
+            return write_row(session_, *with, s, now);
+          });
+      },
+    .fetch =
+      [&](claimed_rows taken) {
+        return session_.queue_of(request.statements)
+          .and_then([&](prepared_queue* with) {
+            return fetch_rows(session_, *with, now, std::move(taken));
+          });
+      },
+    .now = now};
+  return has_writes
+           ? sql::run_writing(*this, dialect{found_->get()}, request, steps)
+           : sql::run_lending(*this, request, steps);
 }
 
 expected<execution> connection::execute(std::string_view text,

@@ -7,9 +7,10 @@
 #include "inbox/postgres/examine.hpp"
 #include "inbox/postgres/probes.hpp"
 #include "inbox/postgres/set_up.hpp"
+#include "inbox/postgres/write_rows.hpp"
 #include "inbox/sql/answers.hpp"
 #include "inbox/sql/fetch.hpp"
-#include "inbox/sql/lent_trip.hpp"
+#include "inbox/sql/writing_trip.hpp"
 
 namespace inbox::postgres {
 
@@ -118,31 +119,38 @@ trip_result connection::run(const trip& request, time_point now) {
     return sql::run_by_form(session_, rest, now);
   };
   const auto& set = *request.statements;
-  if (!sql::lends(set))
+  const bool has_writes = sql::has_writes(request);
+  if (!has_writes && !sql::lends(set))
     return by_form(request);
-  return sql::run_lending(
-    *this, request,
-    {.by_form = by_form,
-     .begin =
-       [&] {
-         auto text = *dialect{}.begin(set.description());
-         if (through_->is_expected)
-           text.append("; ").append(lift_transaction_limits);
-         return session_.on.ask(text.c_str(), session_.until())
-           .map([](const auto&) {});
-       },
-     .write =
-       [&](const settlement& s) { return write_row(session_, set, s, now); },
-     .fetch =
-       [&](claimed_rows taken) {
-         return fetch_rows(session_, set, now, std::move(taken));
-       },
-     .now = now});
+  const sql::lent_steps steps{
+    .by_form = by_form,
+    .begin =
+      [&] {
+        auto text = *dialect{}.begin(set.description());
+        if (through_->is_expected)
+          text.append("; ").append(lift_transaction_limits);
+        return session_.on.ask(text.c_str(), session_.until())
+          .map([](const auto&) {});
+      },
+    .write =
+      [&](const settlement& s) { return write_row(session_, set, s, now); },
+    .fetch =
+      [&](claimed_rows taken) {
+        return fetch_rows(session_, set, now, std::move(taken));
+      },
+    .now = now};
+  if (!has_writes)
+    return sql::run_lending(*this, request, steps);
+  return sql::run_writing(*this, dialect{}, request, steps,
+                          [&](std::span<const settlement> rows) {
+                            return write_rows(session_, set, rows, now);
+                          });
 }
 
 std::optional<std::vector<trip_result>>
 connection::run_as_one(std::span<const trip* const> requests, time_point now) {
-  if (!session_.on.usable())
+  const auto has_writes = [](const trip* r) { return sql::has_writes(*r); };
+  if (!session_.on.usable() || std::ranges::any_of(requests, has_writes))
     return std::nullopt;
   auto results = run_leases_as_one(session_, requests, now);
   if (results && session_.on.is_lost())

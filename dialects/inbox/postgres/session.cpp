@@ -122,7 +122,9 @@ expected<bool> write_row(session& on, const statement_set& set,
                              {.of = set.of(),
                               .now = now,
                               .ids = id,
-                              .held = s.held ? &*s.held : nullptr});
+                              .held = s.held ? &*s.held : nullptr,
+                              .delay = s.delay,
+                              .error = s.error});
       !added)
     return tl::make_unexpected(added.error());
   if (steps.empty())

@@ -166,6 +166,8 @@ std::vector<beginning> beginnings(const mending& what,
     {t.find(column_role::group), bound(meaning::destination)},
     {keeps_time ? nullptr : t.find(column_role::retry_after), how.now},
     {t.find(column_role::attempt), first_attempt(t)},
+    {t.find(column_role::result), literal("NULL")},
+    {t.find(column_role::progress), literal("NULL")},
     {t.find(column_role::status),
      literal(inbox::detail::status_literal(t.status_values().ready))}};
   std::erase_if(all, [](const beginning& b) { return !b.column; });

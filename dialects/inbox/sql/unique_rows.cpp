@@ -30,6 +30,9 @@ fragment begun_anew(const table& t, const table_column& c,
   switch (c.role) {
     case column_role::retry_after: return how.now;
     case column_role::attempt: return first_attempt(t);
+    case column_role::result:
+    case column_role::progress:
+    case column_role::run_id:
     case column_role::last_error: return literal("NULL");
     case column_role::history: return literal("''");
     default: return {};

@@ -1,7 +1,7 @@
 #include "inbox/sqlite/connection.hpp"
 
 #include "inbox/sql/answers.hpp"
-#include "inbox/sql/lent_trip.hpp"
+#include "inbox/sql/writing_trip.hpp"
 #include "inbox/sqlite/book_keys.hpp"
 #include "inbox/sqlite/claim_rows.hpp"
 #include "inbox/sqlite/dialect.hpp"
@@ -179,42 +179,48 @@ expected<void> connection::prepare(const shared_statements& statements) {
 
 trip_result connection::run(const trip& request, time_point now) {
   const auto& set = *request.statements;
-  if (!sql::lends(set))
+  const bool has_writes = sql::has_writes(request);
+  if (!has_writes && !sql::lends(set))
     return run_by_form(request, now);
   if (auto ready = start_call(); !ready)
     return all_failed(request, ready.error());
-  return sql::run_lending(
-    *this, request,
-    {.by_form = [&](const trip& rest) { return run_by_form(rest, now); },
-     .begin =
-       [&] {
-         // A function reads before it writes, and must not have to start over.
-         return note_loss(file_->begin(set.has_calls()
-                                         ? transaction_mode::immediate
-                                         : set.description().opens()));
-       },
-     .write =
-       [&](const settlement& s) {
-         return served_.of(*file_, request.statements)
-           .and_then([&](prepared_queue* with) {
-             const value_view id[] = {s.id.view()};
-             return row_events{*file_, *with}.settle(
-               s.what, {.of = set.of(),
-                        .now = now_for(set.description(), now),
-                        .ids = id,
-                        .held = s.held ? &*s.held : nullptr});
-           });
-       },
-     .locks_rows = false,
-     .fetch =
-       [&](claimed_rows taken) {
-         return served_.of(*file_, request.statements)
-           .and_then([&](prepared_queue* with) {
-             return fetch_rows(
-               *file_, *with, {.of = set.of(), .now = taken.claimed_at}, taken);
-           });
-       },
-     .now = now_for(set.description(), now)});
+  const sql::lent_steps steps{
+    .by_form = [&](const trip& rest) { return run_by_form(rest, now); },
+    .begin =
+      [&] {
+        // A function reads before it writes, and must not have to start over.
+        return note_loss(file_->begin(set.has_calls()
+                                        ? transaction_mode::immediate
+                                        : set.description().opens()));
+      },
+    .write =
+      [&](const settlement& s) {
+        return served_.of(*file_, request.statements)
+          .and_then([&](prepared_queue* with) {
+            const value_view id[] = {s.id.view()};
+            const sql::bindings row{.of = set.of(),
+                                    .now = now_for(set.description(), now),
+                                    .ids = id,
+                                    .held = s.held ? &*s.held : nullptr,
+                                    .delay = s.delay,
+                                    .error = s.error};
+            row_events events{*file_, *with};
+            return s.what == event::held ? events.is_held(row)
+                                         : events.settle(s.what, row);
+          });
+      },
+    .locks_rows = false,
+    .fetch =
+      [&](claimed_rows taken) {
+        return served_.of(*file_, request.statements)
+          .and_then([&](prepared_queue* with) {
+            return fetch_rows(*file_, *with,
+                              {.of = set.of(), .now = taken.claimed_at}, taken);
+          });
+      },
+    .now = now_for(set.description(), now)};
+  return has_writes ? sql::run_writing(*this, dialect{}, request, steps)
+                    : sql::run_lending(*this, request, steps);
 }
 
 trip_result connection::run_by_form(const trip& request, time_point now) {

@@ -4,6 +4,7 @@
 
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/migrations.hpp"
+#include "inbox/workflow/schema.hpp"
 
 namespace inbox {
 
@@ -68,6 +69,20 @@ expected<void> run_script(connection& link, std::string_view script) {
   return {};
 }
 
+/// Most calls find the tables, and need no lock for that.
+expected<void> add_workflow_tables(const admin_call& call,
+                                   const schema_source& source) {
+  const auto& jobs = call.queue.description;
+  if (!uses_workflow_tables(jobs))
+    return {};
+  const auto exist = has_workflow_tables(call.link, call.sql, jobs.name());
+  if (!exist || *exist)
+    return exist.map([](bool) {});
+  return with_migration_lock(call.link, source.lock_for_changes(), [&] {
+    return create_workflow_tables(call.link, call.sql, jobs.name());
+  });
+}
+
 std::vector<std::string> sorted_first_column(const execution& found) {
   std::vector<std::string> names;
   for (std::size_t at = 0; at < found.rows->size(); ++at)
@@ -87,8 +102,13 @@ expected<migration_result> admin::migrate(std::string_view table) {
         // Refuses a name that the database would cut short.
         return call.sql.build(call.queue).and_then([&](const auto&) {
           return apply_migrations(
-            call.link, source->lock_for_changes(),
-            source->schema_of(call.sql, call.queue.description.name()));
+                   call.link, source->lock_for_changes(),
+                   source->schema_of(call.sql, call.queue.description.name()))
+            .and_then([&](migration_result versions) {
+              return add_workflow_tables(call, *source).map([&] {
+                return versions;
+              });
+            });
         });
       });
     })
@@ -118,9 +138,9 @@ expected<void> admin::create_tables(const subscription& queue) {
     .and_then([&](const schema_source* source) {
       return run(queue, [source](const admin_call& call) {
         return call.sql.ddl(call.queue).and_then([&](const std::string& ddl) {
-          return with_migration_lock(
-            call.link, source->lock_for_changes(),
-            [&] { return run_script(call.link, ddl); });
+          return with_migration_lock(call.link, source->lock_for_changes(),
+                                     [&] { return run_script(call.link, ddl); })
+            .and_then([&] { return add_workflow_tables(call, *source); });
         });
       });
     });

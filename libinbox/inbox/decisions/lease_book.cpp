@@ -42,6 +42,19 @@ std::vector<extension> lease_book::take_due(instant now, std::size_t most) {
   return taken;
 }
 
+bool lease_book::is_held(delivery_number d, instant now) const {
+  const auto at = held_.find(d);
+  return at != held_.end() && !at->second.is_ended(now);
+}
+
+std::optional<extension> lease_book::take_fence(delivery_number d) {
+  auto& e = held_.at(d);
+  if (std::exchange(e.extending, true))
+    return std::nullopt;
+  e.is_fence = true;
+  return extension{d, e.id, e.held};
+}
+
 std::optional<instant> lease_book::next_due() const noexcept {
   std::optional<instant> next;
   for (const auto& [number, e] : held_) {
@@ -75,6 +88,8 @@ lease_book::on_extended(const std::vector<settled>& results, instant since,
 void lease_book::note(entry& e, const settled& result, instant since,
                       instant now) {
   e.extending = false;
+  if (std::exchange(e.is_fence, false) && result.went != settled::how::lost)
+    return;
   switch (result.went) {
     case settled::how::done:
       e.held = result.now_held.value_or(e.held);

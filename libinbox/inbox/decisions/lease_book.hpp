@@ -29,6 +29,16 @@ public:
   /// the next twentieth of the lease come along, so that one trip serves them.
   std::vector<extension> take_due(instant now, std::size_t most);
 
+  /// Whether the delivery is in the book, with or without its lease.
+  bool contains(delivery_number d) const { return held_.contains(d); }
+
+  /// Whether the delivery is in the book and its lease has not ended.
+  bool is_held(delivery_number d, instant now) const;
+
+  /// The token for a write that leaves the lease as it is. The delivery is
+  /// extending after; nothing if it is so already. @pre it is in the book.
+  std::optional<extension> take_fence(delivery_number d);
+
   /// When `take_due` or `take_lost` will have something; nothing when empty.
   std::optional<instant> next_due() const noexcept;
 
@@ -60,7 +70,8 @@ private:
     instant due;     ///< of the next extension
     instant expires; ///< of the lease, never later than in the database
     bool extending = false;
-    bool lost = false; ///< and said so
+    bool is_fence = false; ///< what is under way does not extend the lease
+    bool lost = false;     ///< and said so
     bool taken_over = false;
     std::optional<settlement> waiting;
   };

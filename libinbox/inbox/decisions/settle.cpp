@@ -4,16 +4,21 @@
 #include <tuple>
 
 #include "inbox/values/utf8.hpp"
+#include "inbox/workflow/job_end.hpp"
 
 namespace inbox {
 
 namespace {
 
-settlement ended_by(const delivery& d, event what) {
-  return {.what = what,
-          .delivery = d.number(),
-          .id = d.shared_id(),
-          .held = d.held()};
+settlement ended_by(const delivery& d, event what,
+                    std::string_view result = {}) {
+  settlement end{.what = what,
+                 .delivery = d.number(),
+                 .id = d.shared_id(),
+                 .held = d.held()};
+  if (!comes_back(what))
+    add_end_writes(end, d, result);
+  return end;
 }
 
 /// Why a row that is not done must not come back; `none` when it may.
@@ -49,7 +54,7 @@ decided go_on(const delivery& d, const outcome& answer) {
 
 decided settle(const delivery& d, const outcome& answer) {
   if (answer.what() == outcome::kind::ack)
-    return {ended_by(d, event::ack)};
+    return {ended_by(d, event::ack, answer.result())};
   auto ends = answer.what() == outcome::kind::drop
                 ? decided{ended_by(d, event::discard)}
                 : go_on(d, answer);
@@ -67,7 +72,7 @@ decided keep(const delivery& d, const outcome& later) {
 }
 
 decided cancel(const delivery& d) {
-  return settle(d, drop("cancelled"));
+  return settle(d, drop(std::string{cancelled_reason}));
 }
 
 std::optional<decided> over_cap(const delivery& d) {

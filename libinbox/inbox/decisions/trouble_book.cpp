@@ -175,6 +175,7 @@ std::optional<settlement> trouble_book::end_again(const delivery& d) {
   end.delay = e.is_away ? away_after(e.failures, d.id()) : e.refused->delay;
   end.error = e.is_away ? error_text("the job's outcome was rejected: " + e.why)
                         : e.refused->error;
+  end.writes = e.is_away ? nullptr : e.refused->writes;
   return end;
 }
 

@@ -182,7 +182,7 @@ bool ends_rows(column_role role) {
   using enum column_role;
   return role == id || role == group || role == attempt || role == locked_until
          || role == status || role == processed_at || role == last_error
-         || role == history;
+         || role == history || role == run_id || role == parent;
 }
 
 /// @param columns in the order of their roles.

@@ -53,7 +53,9 @@ expected<void> count_children(write_batch& batch,
                               std::span<const child_end> ends);
 
 /// Deletes the fan-outs of these runs, with their records of children.
+/// @param keep_unfinished keeps those whose children may have to be cancelled.
 expected<void> delete_fan_outs(write_batch& batch,
-                               std::span<const value> run_ids);
+                               std::span<const value> run_ids,
+                               bool keep_unfinished = false);
 
 } // namespace inbox

@@ -72,6 +72,9 @@ public:
   /// Adds the attached writes and the last report, and forgets the jobs.
   void complete(std::span<settlement> ends);
 
+  /// Forgets a report that came after the job's settlement.
+  void forget(delivery_number job);
+
 private:
   struct job_entry {
     std::vector<shared_write> attached{};

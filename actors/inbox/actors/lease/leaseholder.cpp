@@ -1,10 +1,17 @@
 #include "inbox/actors/lease/leaseholder.hpp"
 
-#include "inbox/decisions/lease_book.hpp"
+#include "inbox/decisions/write_book.hpp"
 
 namespace inbox::actors {
 
 namespace {
+
+/// A queue writes the progress of its jobs this often at most.
+constexpr duration progress_interval = 250ms;
+
+/// Ticks that are not numbered by `arm`, which counts from 1.
+constexpr std::uint64_t channel_tick = 0;
+constexpr auto progress_tick = ~std::uint64_t{0};
 
 class leaseholder_state {
 public:
@@ -12,6 +19,12 @@ public:
   static inline const char* name = "inbox.leaseholder";
 
   explicit leaseholder_state(leaseholder::pointer self) : self_{self} {}
+
+  ~leaseholder_state() {
+    if (channel_)
+      channel_->close();
+    writes_.fail_all();
+  }
 
   leaseholder::behavior_type start(leaseholder_settings settings,
                                    session_pool pool, settler to,
@@ -21,6 +34,11 @@ public:
     settler_ = std::move(to);
     work_ = std::move(work);
     book_.emplace(settings_.statements->of().settings.lease);
+    channel_ = job_channel::of(settings_.statements->of());
+    if (channel_)
+      channel_->open([self = leaseholder{self_}] {
+        tell_anonymously(self, tick{channel_tick});
+      });
     return {
       [this](hold& h) { on_hold(h); },
       [this](finish& f) { on_finish(f); },
@@ -42,6 +60,8 @@ private:
   void on_finish(finish& f) {
     std::vector<settlement> ready;
     ready.reserve(f.ends.size());
+    if (channel_)
+      channel_->complete(f.ends);
     for (auto& end : f.ends)
       if (auto filled = book_->finish(std::move(end)))
         ready.push_back(std::move(*filled));
@@ -53,7 +73,23 @@ private:
       tell(self_, settler_, settle_now{std::move(ready)});
   }
 
+  /// Takes what handlers have submitted. After a write of progress, further
+  /// reports gather in the channel for an interval.
+  void on_channel(bool is_interval_over) {
+    writes_.add(channel_->take_writes());
+    progress_rests_ = progress_rests_ && !is_interval_over;
+    if (!progress_rests_ && channel_->has_progress()) {
+      writes_.add(channel_->take_progress());
+      progress_rests_ = true;
+      tell_after(self_, leaseholder{self_}, progress_interval,
+                 tick{progress_tick});
+    }
+    ask_if_due(steady_now(self_));
+  }
+
   void on_tick(tick t) {
+    if (t.timer == channel_tick || t.timer == progress_tick)
+      return on_channel(t.timer == progress_tick);
     if (t.timer != timer_)
       return;
     armed_.reset();
@@ -65,8 +101,10 @@ private:
   }
 
   void ask_if_due(instant now) {
-    const auto due = book_->next_due();
-    if (asked_ || !due || *due > now)
+    if (asked_)
+      return;
+    if (const auto due = writes_.has_waiting() ? now : book_->next_due();
+        !due || *due > now)
       return;
     asked_ = true;
     tell(self_, pool_, borrow{0, loan_purpose::extend, borrower{self_}});
@@ -75,7 +113,13 @@ private:
   void on_lent(const lent& l) {
     trip request;
     request.statements = settings_.statements;
-    request.extensions = book_->take_due(steady_now(self_), settings_.chunk);
+    const auto now = steady_now(self_);
+    request.extensions = book_->take_due(now, settings_.chunk);
+    if (channel_)
+      writes_.add(channel_->take_writes());
+    for (const auto job :
+         writes_.take(*book_, now, settings_.chunk, request.extensions))
+      channel_->forget(job);
     if (request.extensions.empty()) {
       asked_ = false;
       tell(self_, pool_, end_loan{l.loan, true});
@@ -85,8 +129,9 @@ private:
     tell(self_, l.on, run_trip{l.loan, std::move(request), borrower{self_}});
   }
 
-  void on_not_lent(const not_lent&) {
+  void on_not_lent(const not_lent& n) {
     asked_ = false;
+    writes_.fail_waiting(n.why);
     arm();
   }
 
@@ -95,6 +140,7 @@ private:
     tell(self_, pool_, end_loan{t.loan, !t.result.session_lost});
     const auto now = steady_now(self_);
     pass_on(book_->on_extended(t.result.extensions, t.since, now));
+    writes_.on_written(t.result.extensions);
     tell_lost(now);
     ask_if_due(now); // a chunk may have been left out
     arm();
@@ -139,6 +185,9 @@ private:
   settler settler_;
   supervisor work_;
   std::optional<lease_book> book_;
+  std::shared_ptr<job_channel> channel_; ///< null if the table needs none
+  write_book writes_;
+  bool progress_rests_ = false; ///< a `progress_tick` is under way
   std::optional<instant> armed_;
   std::uint64_t timer_ = 0;
   bool asked_ = false; ///< a session, or an extension is under way

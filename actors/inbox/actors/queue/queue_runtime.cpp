@@ -7,6 +7,7 @@
 #include "inbox/actors/locks/lock_registry.hpp"
 #include "inbox/actors/workers/actor_workers.hpp"
 #include "inbox/actors/workers/thread_workers.hpp"
+#include "inbox/workflow/job_channel.hpp"
 
 namespace inbox::actors {
 
@@ -96,6 +97,8 @@ queue_runtime::queue_runtime(caf::actor_system& sys, queue_settings settings,
   if (const auto& size = of().settings.handler_pool)
     clients_ = std::make_shared<handler_pool>(sys, settings.database, *size,
                                               on_death_);
+  if (const auto channel = job_channel::of(of()))
+    channel->wake_by(settings.on_added);
   if (of().keeps_session())
     serve_by_sessions(sys, settings, pool);
   else
@@ -290,6 +293,8 @@ void queue_runtime::serve_by_sessions(caf::actor_system& sys,
 queue_runtime::~queue_runtime() {
   if (parts_.ends)
     parts_.ends->close();
+  if (const auto channel = job_channel::of(of()))
+    channel->close();
   for (const auto& actor : actors_)
     stop_actor(actor);
   if (remote_)

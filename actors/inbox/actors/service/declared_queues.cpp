@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "inbox/actors/service/startup.hpp"
+#include "inbox/workflow/job_channel.hpp"
 
 namespace inbox::actors {
 
@@ -62,6 +63,7 @@ void declared_queues::add(expected<subscription> queue, handler_target target) {
   auto& settings = queue->settings;
   if (!asked_by(target).empty())
     settings.handler_pool = settings.handler_pool.value_or(settings.workers);
+  job_channel::install(*queue);
   queues_.push_back({std::move(*queue), std::move(target)});
 }
 

@@ -1,0 +1,45 @@
+#include "inbox/postgres/write_rows.hpp"
+
+#include <algorithm>
+
+#include "inbox/postgres/settled_answers.hpp"
+#include "inbox/sql/lists.hpp"
+
+namespace inbox::postgres {
+
+expected<std::vector<bool>> write_rows(session& on, const statement_set& set,
+                                       std::span<const settlement> rows,
+                                       time_point now) {
+  const std::vector<settlement> all(rows.begin(), rows.end());
+  std::vector<settled> answers;
+  auto writes = sql::writes_of(all, answers);
+  const bool takes_lists = std::ranges::all_of(
+    all, [&set](const auto& row) { return sql::takes_many(set.at(row.what)); });
+  const auto batches = takes_lists ? gather(std::move(writes))
+                                   : each_alone(std::move(writes));
+  segment steps;
+  for (const auto& batch : batches) {
+    const auto what = batch.lead().what;
+    const auto ids = ids_of(batch);
+    const auto values = bindings_for(
+      batch.lead(), ids,
+      {.of = set.of(), .now = now, .bounds = {due_step(on, set, what)}});
+    if (auto added = add_steps(steps, on, set.at(what), values); !added)
+      return tl::make_unexpected(added.error());
+  }
+  const auto came = on.run(steps);
+  if (came.why) {
+    // A statement that a schema change has outdated is prepared again.
+    if (came.is_stale)
+      conflict_retries{on}.allow(steps, came);
+    return tl::make_unexpected(*came.why);
+  }
+  settled_answers{set, {}}.read(batches, came);
+  std::vector<bool> held;
+  held.reserve(answers.size());
+  for (const auto& answer : answers)
+    held.push_back(answer.went == settled::how::done);
+  return held;
+}
+
+} // namespace inbox::postgres

@@ -1,0 +1,23 @@
+#pragma once
+
+#include "inbox/sql/lent_trip.hpp"
+
+namespace inbox::sql {
+
+/// Writes one event of each of these rows in the open transaction.
+/// @returns for each row whether it was still held.
+using rows_writer
+  = std::function<expected<std::vector<bool>>(std::span<const settlement>)>;
+
+/// Whether a settlement or an extension of the trip has `job_writes`.
+bool has_writes(const trip& request) noexcept;
+
+/// Runs a trip that has `job_writes`, in any form. The jobs that have some
+/// share one transaction, and the rest of the trip runs as usual. An extension
+/// with writes only checks the lease, and leaves its token as it is.
+/// @param write_rows may be empty; `steps.write` then writes each row.
+trip_result run_writing(connection& database, const dialect& sql,
+                        const trip& request, const lent_steps& steps,
+                        const rows_writer& write_rows = {});
+
+} // namespace inbox::sql

@@ -1,0 +1,45 @@
+#pragma once
+
+#include <map>
+
+#include "inbox/decisions/lease_book.hpp"
+#include "inbox/workflow/job_channel.hpp"
+
+namespace inbox {
+
+/// Keeps the fenced writes of running jobs until they are answered. All that
+/// wait leave in one round trip, and a job's writes keep their order. Not
+/// thread-safe; kept by the leaseholder alone.
+class write_book {
+public:
+  /// The writes wait for the next round trip.
+  void add(std::vector<fenced_write> writes);
+
+  /// Whether any write waits.
+  bool has_waiting() const noexcept { return !waiting_.empty(); }
+
+  /// Adds the waiting writes of up to `most` jobs to `trip`. Those of a job
+  /// whose lease is being extended go on waiting, and those of a job that has
+  /// lost it fail.
+  /// @returns the jobs that have been settled meanwhile.
+  std::vector<delivery_number> take(lease_book& leases, instant now,
+                                    std::size_t most,
+                                    std::vector<extension>& trip);
+
+  /// Answers the writes that were sent.
+  void on_written(const std::vector<settled>& results);
+
+  /// Fails the writes that wait.
+  void fail_waiting(const failure& why);
+
+  /// Fails every write, also those that were sent.
+  void fail_all();
+
+private:
+  using writes_by_job = std::map<delivery_number, std::vector<fenced_write>>;
+
+  writes_by_job waiting_;
+  writes_by_job sent_;
+};
+
+} // namespace inbox

@@ -1,0 +1,181 @@
+// Adds children.
+
+#include <algorithm>
+#include <array>
+#include <random>
+
+#include "inbox/statements/insertion.hpp"
+#include "inbox/workflow/batch_sql.hpp"
+#include "inbox/workflow/children.hpp"
+#include "inbox/workflow/parent_address.hpp"
+#include "inbox/workflow/schema.hpp"
+
+namespace inbox {
+
+namespace {
+
+expected<void> require_role(const subscription& queue, column_role role,
+                            const std::string& purpose) {
+  if (queue.description.has(role))
+    return {};
+  return tl::make_unexpected(failure{
+    errc::missing_role,
+    purpose + " needs a column with the role " + std::string{to_string(role)}}
+                               .in_subscription(queue.name)
+                               .on_table(queue.description.name().qualified()));
+}
+
+expected<void> check_children_of(const table& parents,
+                                 const child_jobs& children) {
+  const auto& jobs = children.queue.description;
+  if (jobs.name().schema() != parents.name().schema())
+    return refuse(errc::invalid_setting,
+                  "the tables " + parents.name().qualified() + " and "
+                    + jobs.name().qualified()
+                    + " must name the same schema, or none, to hold a parent "
+                      "and its children");
+  if (jobs.has_custom(event::insert))
+    return refuse(errc::invalid_setting,
+                  "children cannot be added by the custom insert of table "
+                    + jobs.name().qualified());
+  if (std::ranges::any_of(children.jobs, [](const new_row& job) {
+        return job.unique_key.has_value();
+      }))
+    return refuse(errc::invalid_setting,
+                  "a child cannot have a unique key, because a job has one "
+                  "parent only; remove the key");
+  return require_role(children.queue, column_role::parent, "a child job");
+}
+
+/// @returns the number of children.
+expected<std::size_t> check_fan_out(const subscription& queue,
+                                    std::span<const child_jobs> children) {
+  const std::string purpose = "a job that waits for children";
+  auto valid = require_role(queue, column_role::run_id, purpose).and_then([&] {
+    return require_role(queue, column_role::retry_after, purpose);
+  });
+  std::size_t count = 0;
+  for (const auto& some : children) {
+    count += some.jobs.size();
+    if (valid)
+      valid = check_children_of(queue.description, some);
+  }
+  if (count > max_children)
+    return refuse(errc::invalid_setting,
+                  std::to_string(count) + " children are more than the limit "
+                    + "of " + std::to_string(max_children)
+                    + "; give each child more work");
+  return valid.map([count] { return count; });
+}
+
+/// Gives the last row of `row` a value for its parent column.
+void put_link(std::uint16_t column, std::string link, row_values& row) {
+  const auto at = std::ranges::lower_bound(row.columns, column);
+  const auto place = row.values.end() - (row.columns.end() - at);
+  if (at != row.columns.end() && *at == column) {
+    *place = std::move(link);
+    return;
+  }
+  row.values.emplace(place, std::move(link));
+  row.columns.insert(at, column);
+}
+
+/// @param first the ordinal of the first of these children.
+expected<std::vector<row_id>> insert_child_jobs(write_batch& batch,
+                                                const child_jobs& children,
+                                                const std::string& key,
+                                                std::size_t first) {
+  const auto& jobs = children.queue.description;
+  const auto column = static_cast<std::uint16_t>(
+    jobs.position(column_role::parent).value_or(0));
+  auto rows = rows_of(children.queue, children.jobs, batch.now);
+  rows.at = [&, plain = rows.at](std::size_t at, row_values& row) {
+    return plain(at, row).map(
+      [&] { put_link(column, key + ":" + std::to_string(first + at), row); });
+  };
+  std::vector<row_id> ids;
+  const auto run_insert = [&](const insertion& insert) {
+    return run(batch.database, insert).map([&ids](const auto& added) {
+      ids.insert(ids.end(), added.begin(), added.end());
+    });
+  };
+  return insertions{batch.sql, jobs, run_insert}.add(rows).map(
+    [&ids] { return std::move(ids); });
+}
+
+expected<void> record_children(write_batch& batch, const child_jobs& children,
+                               std::span<const row_id> ids,
+                               const std::string& key, std::size_t first) {
+  constexpr std::array<std::string_view, 6> columns{
+    "fan_out_key", "ordinal", "queue", "job_table", "job_id", "state"};
+  const auto& jobs = children.queue.description;
+  added_rows due{.to = jobs.name(), .groups = {}};
+  std::vector<value> values;
+  for (std::size_t at = 0; at < ids.size(); ++at) {
+    const auto group = children.jobs[at].group.value_or(children.queue.group());
+    values.insert(values.end(),
+                  {key, static_cast<std::int64_t>(first + at), group,
+                   jobs.name().qualified(), id_text(ids[at]),
+                   to_string(child_state::unfinished)});
+    due.groups.insert(jobs.has(column_role::group) ? group : "");
+  }
+  batch.due.push_back(std::move(due));
+  return detail::insert_rows(batch.database, batch.sql,
+                             workflow_table(jobs.name(), children_table),
+                             columns, values);
+}
+
+expected<void> record_fan_out(write_batch& batch, const fan_out& parent,
+                              const std::string& key, std::size_t count) {
+  constexpr std::array<std::string_view, 6> columns{
+    "fan_out_key", "run_id", "name", "remaining", "added_us", "parent"};
+  const std::array<value, 6> values{
+    key,
+    parent.run_id,
+    parent.name,
+    static_cast<std::int64_t>(count),
+    static_cast<std::int64_t>(batch.now.time_since_epoch().count()),
+    detail::parent_address(batch.queue, parent.parent_id)};
+  return detail::insert_rows(
+    batch.database, batch.sql,
+    workflow_table(batch.queue.description.name(), fan_outs_table), columns,
+    values);
+}
+
+std::mt19937_64 seeded_engine() {
+  std::random_device device;
+  std::seed_seq seed{device(), device(), device(),
+                     device(), device(), device()};
+  return std::mt19937_64{seed};
+}
+
+} // namespace
+
+std::string new_run_id() {
+  constexpr std::string_view digits = "0123456789abcdef";
+  thread_local auto engine = seeded_engine();
+  std::string id(32, '0');
+  for (auto& digit : id)
+    digit = digits[engine() % digits.size()];
+  return id;
+}
+
+expected<void> add_children(write_batch& batch, const fan_out& parent,
+                            std::span<const child_jobs> children) {
+  const auto key = new_run_id();
+  auto done = check_fan_out(batch.queue, children).and_then([&](auto count) {
+    return record_fan_out(batch, parent, key, count);
+  });
+  std::size_t first = 0;
+  for (const auto& some : children) {
+    if (done && !some.jobs.empty())
+      done = insert_child_jobs(batch, some, key, first)
+               .and_then([&](const std::vector<row_id>& ids) {
+                 return record_children(batch, some, ids, key, first);
+               });
+    first += some.jobs.size();
+  }
+  return done;
+}
+
+} // namespace inbox

@@ -1,0 +1,145 @@
+#include "inbox/workflow/job_channel.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "inbox/workflow/job_end.hpp"
+
+namespace inbox {
+
+namespace {
+
+/// The `on_progress` of a queue that has a channel. Every delivery refers to
+/// its subscription, so this is also how a handler finds the channel.
+struct channel_reporter {
+  std::shared_ptr<job_channel> channel;
+
+  void operator()(const delivery& job, job_progress progress) const {
+    channel->report(job, std::move(progress));
+  }
+};
+
+} // namespace
+
+failure lease_lost_error() {
+  return {errc::interrupted, "the job no longer holds its lease"};
+}
+
+void job_channel::install(subscription& queue) {
+  const auto& jobs = queue.description;
+  if (jobs.has(column_role::progress) || jobs.has(column_role::run_id)
+      || jobs.has(column_role::parent))
+    queue.on_progress = channel_reporter{std::make_shared<job_channel>()};
+}
+
+std::shared_ptr<job_channel> job_channel::of(const subscription& queue) {
+  const auto* reporter = queue.on_progress.target<channel_reporter>();
+  return reporter ? reporter->channel : nullptr;
+}
+
+void job_channel::submit(const delivery& job, job_writes writes,
+                         write_callback done) {
+  std::unique_lock lock{mutex_};
+  if (!notify_) {
+    lock.unlock();
+    if (done)
+      done(tl::make_unexpected(lease_lost_error()));
+    return;
+  }
+  writes_.push_back({.delivery = job.number(),
+                     .writes = std::move(writes),
+                     .done = std::move(done)});
+  if (writes_.size() == 1)
+    notify_();
+}
+
+void job_channel::attach(const delivery& job, shared_write write) {
+  const std::lock_guard lock{mutex_};
+  if (notify_)
+    jobs_[job.number()].attached.push_back(std::move(write));
+}
+
+void job_channel::report(const delivery& job, job_progress progress) {
+  if (!job.of().description.has(column_role::progress))
+    return;
+  const std::lock_guard lock{mutex_};
+  if (!notify_)
+    return;
+  auto& entry = jobs_[job.number()];
+  entry.progress = std::move(progress);
+  entry.is_written = false;
+  if (!std::exchange(has_progress_, true))
+    notify_();
+}
+
+void job_channel::wake(const added_rows& rows) const {
+  std::unique_lock lock{mutex_};
+  const auto waker = waker_;
+  lock.unlock();
+  if (waker)
+    waker(rows);
+}
+
+void job_channel::wake_by(std::function<void(const added_rows&)> waker) {
+  const std::lock_guard lock{mutex_};
+  waker_ = std::move(waker);
+}
+
+void job_channel::open(std::function<void()> notify) {
+  const std::lock_guard lock{mutex_};
+  notify_ = std::move(notify);
+}
+
+void job_channel::close() {
+  std::unique_lock lock{mutex_};
+  const auto notify = std::exchange(notify_, nullptr);
+  const auto waiting = std::exchange(writes_, {});
+  waker_ = nullptr;
+  jobs_.clear();
+  has_progress_ = false;
+  lock.unlock();
+  for (const auto& write : waiting)
+    if (write.done)
+      write.done(tl::make_unexpected(lease_lost_error()));
+}
+
+std::vector<fenced_write> job_channel::take_writes() {
+  const std::lock_guard lock{mutex_};
+  return std::exchange(writes_, {});
+}
+
+bool job_channel::has_progress() const {
+  const std::lock_guard lock{mutex_};
+  return has_progress_;
+}
+
+std::vector<fenced_write> job_channel::take_progress() {
+  std::vector<fenced_write> reports;
+  const std::lock_guard lock{mutex_};
+  has_progress_ = false;
+  for (auto& [number, entry] : jobs_)
+    if (entry.progress && !std::exchange(entry.is_written, true))
+      reports.push_back({.delivery = number,
+                         .writes = {.all = {progress_write(*entry.progress)}}});
+  return reports;
+}
+
+void job_channel::complete(std::span<settlement> ends) {
+  const std::lock_guard lock{mutex_};
+  for (auto end = ends.begin(); end != ends.end() && !jobs_.empty(); ++end) {
+    const auto job = jobs_.extract(end->delivery);
+    if (!job)
+      continue;
+    for (const auto& write : job.mapped().attached)
+      add_write(*end, write);
+    if (const auto& progress = job.mapped().progress)
+      add_write(*end, progress_write(*progress));
+  }
+}
+
+void job_channel::forget(delivery_number job) {
+  const std::lock_guard lock{mutex_};
+  jobs_.erase(job);
+}
+
+} // namespace inbox

@@ -1,0 +1,239 @@
+#include "inbox/workflow/job_end.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include "inbox/values/utf8.hpp"
+#include "inbox/workflow/batch_sql.hpp"
+#include "inbox/workflow/children.hpp"
+#include "inbox/workflow/schema.hpp"
+
+namespace inbox {
+
+namespace {
+
+constexpr std::size_t max_progress_message = 1000;
+constexpr std::size_t max_refusal_text = 200;
+
+/// Undoes the statements of `work` if the database refuses them, and leaves the
+/// transaction usable. @returns the refusal, if there was one.
+template <class Work>
+expected<std::optional<failure>> try_in_savepoint(connection& database,
+                                                  Work work) {
+  return database.execute("SAVEPOINT inbox_optional", {})
+    .and_then([&](const execution&) -> expected<std::optional<failure>> {
+      const auto done = work();
+      if (done)
+        return std::optional<failure>{};
+      if (database.is_lost() || done.error().is_retryable())
+        return tl::make_unexpected(done.error());
+      return database.execute("ROLLBACK TO SAVEPOINT inbox_optional", {})
+        .map([&](const execution&) { return std::optional{done.error()}; });
+    });
+}
+
+/// Sets a column that a job can do without.
+template <column_role Role>
+class column_write final : public job_write {
+public:
+  explicit column_write(std::string text) : text_{std::move(text)} {}
+
+  write_stage stage() const noexcept override { return write_stage::job_row; }
+
+  expected<void> apply(write_batch& batch,
+                       std::span<const pending_write> writes) const override {
+    if (!batch.is_last_try)
+      return set(batch, writes);
+    return try_in_savepoint(batch.database, [&] { return set(batch, writes); })
+      .and_then([&](const std::optional<failure>& refusal) {
+        return refusal ? on_refused(batch, writes, *refusal) : expected<void>{};
+      });
+  }
+
+private:
+  static expected<void> set(write_batch& batch,
+                            std::span<const pending_write> writes) {
+    std::vector<value> ids;
+    std::vector<value> texts;
+    // The first value of an id wins, and so the latest write goes first.
+    for (auto at = writes.size(); at-- > 0;) {
+      ids.push_back(*writes[at].id);
+      texts.emplace_back(writes[at].as<column_write>().text_);
+    }
+    return detail::set_column(batch.database, batch.sql,
+                              batch.queue.description, Role, ids, texts);
+  }
+
+  expected<void> on_refused(write_batch& batch,
+                            std::span<const pending_write> writes,
+                            const failure& why) const {
+    expected<void> done;
+    if (writes.size() > 1) {
+      for (std::size_t at = 0; done && at < writes.size(); ++at)
+        done = apply(batch, writes.subspan(at, 1));
+    } else if (Role == column_role::result
+               && batch.queue.description.has(column_role::last_error)) {
+      const column_write<column_role::last_error> note{
+        std::string{result_not_stored}
+        + to_ascii(to_printable(why.message(), max_refusal_text))};
+      const pending_write write{.write = &note, .id = writes.front().id};
+      done = note.apply(batch, {&write, 1});
+    }
+    return done;
+  }
+
+  std::string text_;
+};
+
+/// Why a result cannot be stored; empty if it can.
+std::string result_problem(std::string_view result) {
+  if (result.size() > max_result_size)
+    return std::string{result_not_stored} + "it has "
+           + std::to_string(result.size()) + " bytes, and the limit is "
+           + std::to_string(max_result_size)
+           + "; store large data elsewhere and return its location";
+  if (!is_utf8(result) || result.find('\0') != std::string_view::npos)
+    return std::string{result_not_stored}
+           + "it is not UTF-8 text without NUL characters; encode binary data, "
+             "for example as base64";
+  return {};
+}
+
+/// Tells a child's parent how the child has ended.
+class child_end_write final : public job_write {
+public:
+  child_end_write(std::string link, std::optional<std::string> result)
+    : link_{std::move(link)}, result_{std::move(result)} {}
+
+  write_stage stage() const noexcept override { return write_stage::parent; }
+
+  expected<void> apply(write_batch& batch,
+                       std::span<const pending_write> writes) const override {
+    std::vector<child_end> ends;
+    ends.reserve(writes.size());
+    for (const auto& write : writes)
+      if (!comes_back(write.end->what))
+        ends.push_back(write.as<child_end_write>().end_by(*write.end));
+    return count_children(batch, ends);
+  }
+
+private:
+  child_end end_by(const settlement& end) const {
+    if (end.what == event::ack)
+      return {.link = link_, .state = child_state::done, .text = result_};
+    if (end.what == event::dead_letter)
+      return {.link = link_, .state = child_state::dead, .text = end.error};
+    return {.link = link_,
+            .state = end.error == cancelled_reason ? child_state::cancelled
+                                                   : child_state::dropped,
+            .text = end.error};
+  }
+
+  std::string link_;
+  std::optional<std::string> result_;
+};
+
+class run_end_write final : public job_write {
+public:
+  explicit run_end_write(std::string run_id) : run_id_{std::move(run_id)} {}
+
+  write_stage stage() const noexcept override { return write_stage::clean_up; }
+
+  expected<void> apply(write_batch& batch,
+                       std::span<const pending_write> writes) const override {
+    if (keeps_finished_jobs(batch.queue.description))
+      return {};
+    std::vector<value> done;
+    std::vector<value> dropped;
+    for (const auto& write : writes) {
+      const auto what = write.end ? write.end->what : event::extend;
+      if (what == event::ack || what == event::discard)
+        (what == event::ack ? done : dropped)
+          .emplace_back(write.as<run_end_write>().run_id_);
+    }
+    return delete_runs(batch, done).and_then([&] {
+      return delete_runs(batch, dropped, true);
+    });
+  }
+
+private:
+  std::string run_id_;
+};
+
+/// Empty for NULL, and where the table has no such column.
+std::string_view text_of_role(const delivery& job, column_role role) {
+  const auto at = job.of().description.position(role);
+  if (!at || *at >= job.columns().size())
+    return {};
+  return job.columns().at(*at).as_octets().value_or("");
+}
+
+void add_result(settlement& end, const table& jobs, std::string_view result,
+                const std::string& problem) {
+  if (!jobs.has(column_role::result))
+    return;
+  if (problem.empty())
+    add_write(end, std::make_shared<column_write<column_role::result>>(
+                     std::string{result}));
+  else if (jobs.has(column_role::last_error))
+    add_write(end,
+              std::make_shared<column_write<column_role::last_error>>(problem));
+}
+
+} // namespace
+
+bool keeps_finished_jobs(const table& jobs) noexcept {
+  return jobs.has(column_role::status) || jobs.has(column_role::processed_at);
+}
+
+void add_end_writes(settlement& end, const delivery& job,
+                    std::string_view result) {
+  std::optional<std::string> for_parent;
+  const auto link = text_of_role(job, column_role::parent);
+  if (!result.empty()) {
+    const auto problem = result_problem(result);
+    add_result(end, job.of().description, result, problem);
+    if (!link.empty())
+      for_parent = problem.empty() ? std::string{result} : problem;
+  } else if (end.what == event::ack
+             && !job.of().description.has(column_role::status)
+             && !text_of_role(job, column_role::last_error).empty()) {
+    // An empty result tells this job from one that was dropped with the error.
+    add_result(end, job.of().description, result, {});
+  }
+  if (!link.empty())
+    add_write(end, std::make_shared<child_end_write>(std::string{link},
+                                                     std::move(for_parent)));
+  const auto run_id = text_of_role(job, column_role::run_id);
+  if (!run_id.empty() && end.what != event::dead_letter
+      && !keeps_finished_jobs(job.of().description))
+    add_write(end, end_of_run(std::string{run_id}));
+}
+
+shared_write end_of_run(std::string run_id) {
+  return std::make_shared<run_end_write>(std::move(run_id));
+}
+
+shared_write progress_write(const job_progress& progress) {
+  const nlohmann::json fields{
+    {"done", progress.done},
+    {"total", progress.total},
+    {"message", to_printable(progress.message, max_progress_message)}};
+  return std::make_shared<column_write<column_role::progress>>(fields.dump());
+}
+
+expected<void> delete_runs(write_batch& batch, std::span<const value> run_ids,
+                           bool keep_children) {
+  const auto steps = workflow_table(batch.queue.description.name(),
+                                    steps_table);
+  for (auto rest = run_ids; !rest.empty();) {
+    const auto some = rest.first(detail::chunk_size(rest));
+    detail::sql_text remove{batch.sql};
+    remove.text("DELETE FROM ").name(steps).text(" WHERE run_id IN ");
+    if (const auto done = remove.bind_list(some).run(batch.database); !done)
+      return tl::make_unexpected(done.error());
+    rest = rest.subspan(some.size());
+  }
+  return delete_fan_outs(batch, run_ids, keep_children);
+}
+
+} // namespace inbox

@@ -1,0 +1,67 @@
+#include "inbox/workflow/parent_address.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include "inbox/workflow/batch_sql.hpp"
+
+namespace inbox::detail {
+
+namespace {
+
+nlohmann::json id_to_json(const value_view& id) {
+  if (const auto number = id.as_integer())
+    return *number;
+  if (const auto text = id.as_text())
+    return *text;
+  const auto bytes = id.as_octets().value_or("");
+  return std::vector<std::uint8_t>(bytes.begin(), bytes.end());
+}
+
+value id_from_json(const nlohmann::json& id) {
+  if (id.is_number())
+    return id.get<std::int64_t>();
+  if (id.is_string())
+    return id.get<std::string>();
+  const auto bytes = id.get<std::vector<std::uint8_t>>();
+  return value::bytes(std::as_bytes(std::span{bytes}));
+}
+
+} // namespace
+
+std::string parent_address(const subscription& queue, const value& id) {
+  const auto& jobs = queue.description;
+  const nlohmann::json address{
+    {"table", jobs.name().qualified()},
+    {"group", jobs.has(column_role::group) ? queue.group() : ""},
+    {"id", id_to_json(id)},
+    {"id_column", jobs.id().name},
+    {"run_id_column", jobs.find(column_role::run_id)->name},
+    {"due_column", jobs.find(column_role::retry_after)->name}};
+  return address.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+}
+
+expected<void> wake_parent(write_batch& batch, std::string_view address,
+                           std::string_view run_id) {
+  sql_text update{batch.sql};
+  try {
+    const auto fields = nlohmann::json::parse(address);
+    const auto field = [&fields](const char* name) {
+      return fields.at(name).get<std::string>();
+    };
+    const auto jobs = table_name::parse(field("table"));
+    if (!jobs)
+      return tl::make_unexpected(jobs.error());
+    update.text("UPDATE ").name(*jobs).text(" SET ").name(field("due_column"));
+    update.text(" = ").bind(batch.now).text(" WHERE ").name(field("id_column"));
+    update.text(" = ").bind(id_from_json(fields.at("id"))).text(" AND ");
+    update.name(field("run_id_column")).text(" = ").bind(run_id);
+    batch.due.push_back({.to = *jobs, .groups = {field("group")}});
+  } catch (const nlohmann::json::exception& error) {
+    return refuse(errc::undecodable,
+                  "inbox_fan_outs.parent cannot be read for run "
+                    + std::string{run_id} + ": " + error.what());
+  }
+  return update.run(batch.database).map([](const execution&) {});
+}
+
+} // namespace inbox::detail

@@ -1,0 +1,15 @@
+#pragma once
+
+#include "inbox/workflow/job_writes.hpp"
+
+namespace inbox::detail {
+
+/// Describes a parent's row as JSON. The process that ends the last child need
+/// not know the parent's queue.
+std::string parent_address(const subscription& queue, const value& id);
+
+/// Makes the parent due now, if its row still belongs to that run.
+expected<void> wake_parent(write_batch& batch, std::string_view address,
+                           std::string_view run_id);
+
+} // namespace inbox::detail
