@@ -37,8 +37,10 @@ expected<std::vector<bool>> write_rows(session& on, const statement_set& set,
   settled_answers{set, {}}.read(batches, came);
   std::vector<bool> held;
   held.reserve(answers.size());
-  for (const auto& answer : answers)
-    held.push_back(answer.went == settled::how::done);
+  for (std::size_t at = 0; at < all.size(); ++at)
+    held.push_back(answers[at].went
+                   == (all[at].what == event::held ? settled::how::held
+                                                   : settled::how::done));
   return held;
 }
 
