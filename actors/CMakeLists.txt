@@ -67,6 +67,7 @@ inbox_library(actors
     inbox/actors/sessions/schema_watch.cpp
     inbox/actors/sessions/watched_connection.cpp
     inbox/actors/sessions/watched_database.cpp
+    inbox/actors/result_reader.cpp
   HEADERS
     inbox/actors/actor_handler.hpp
     inbox/actors/caf.hpp
@@ -80,6 +81,7 @@ inbox_library(actors
     inbox/actors/remote_workers.hpp
     inbox/actors/service.hpp
     inbox/actors/service/signal_watch.hpp
+    inbox/actors/result_reader.hpp
     inbox/actors/service_settings.hpp
     inbox/actors/service_snapshot.hpp
     inbox/actors/spawn_service.hpp

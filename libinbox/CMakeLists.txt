@@ -127,11 +127,16 @@ inbox_library(core
     inbox/workflow/job_writes.cpp
     inbox/workflow/parent_address.cpp
     inbox/workflow/schema.cpp
+    inbox/admin/family_cancel.cpp
+    inbox/admin/job_result.cpp
+    inbox/admin/leaving_jobs.cpp
+    inbox/admin/run_after.cpp
   HEADERS
     inbox/admin.hpp
     inbox/admin/admin.hpp
     inbox/admin/migration_result.hpp
     inbox/admin/job_counter.hpp
+    inbox/admin/job_result.hpp
     inbox/admin/adopt/adoption.hpp
     inbox/admin/adopt/plan.hpp
     inbox/admin/adopt/survey.hpp

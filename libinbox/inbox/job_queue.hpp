@@ -25,6 +25,13 @@ struct job_options {
   bool notify = false;
 };
 
+/// The job is done, and this is its result, which is stored as JSON.
+template <class Result>
+outcome ack_with_json(const Result& result) {
+  return ack_with(nlohmann::json(result).dump(
+    -1, ' ', false, nlohmann::json::error_handler_t::replace));
+}
+
 /// Writes jobs through a `Target`, such as a client library's transaction.
 /// "inbox/postgres/jobs.hpp" and its siblings define it for each database.
 template <class Target>
@@ -93,7 +100,69 @@ public:
     });
   }
 
+  /// Jobs of this queue as children, for `enqueue_after`. Adds nothing yet.
+  expected<child_jobs> as_children(const std::vector<Job>& jobs,
+                                   const job_options& options = {}) const {
+    auto children = queue_.map(
+      [](const subscription& queue) { return child_jobs{.queue = queue}; });
+    for (auto job = jobs.begin(); children && job != jobs.end(); ++job) {
+      auto row = to_row(*job, options);
+      if (!row)
+        return tl::make_unexpected(std::move(row).error());
+      children->jobs.push_back(std::move(*row));
+    }
+    return children;
+  }
+
+  /// Adds the children, and a job that runs when all of them have ended, in one
+  /// transaction. Its handler reads their outcomes with `admin::children`.
+  expected<row_id> enqueue_after(admin& producer, const Job& job,
+                                 std::vector<expected<child_jobs>> children,
+                                 const job_options& options = {}) const {
+    std::vector<child_jobs> all;
+    for (auto& some : children) {
+      if (!some)
+        return tl::make_unexpected(std::move(some).error());
+      all.push_back(std::move(*some));
+    }
+    return to_row(job, options).and_then([&](new_row row) {
+      return producer.enqueue_after(*queue_, std::move(row), all);
+    });
+  }
+
+  /// Waits for a job to end, and reads its result as JSON; a `std::string` is
+  /// returned as it is stored.
+  /// @returns `errc::job_failed` with the job's final error,
+  ///          `errc::undecodable`, and the errors of `admin::wait_for_result`.
+  template <class Result = std::string>
+  expected<Result> wait(admin& reader, const value& id,
+                        duration timeout) const {
+    return queue_
+      .and_then([&](const subscription& queue) {
+        return reader.wait_for_result(queue, id, timeout);
+      })
+      .and_then(&job_queue::from_result<Result>);
+  }
+
 private:
+  template <class Result>
+  static expected<Result> from_result(const job_result& job) {
+    if (job.state != result_state::done || !job.error.empty())
+      return refuse(errc::job_failed,
+                    "the job is " + std::string{to_string(job.state)}
+                      + (job.error.empty() ? "" : ": " + job.error));
+    try {
+      if constexpr (std::is_same_v<Result, std::string>)
+        return job.result.value_or("");
+      else
+        return nlohmann::json::parse(job.result.value_or("null"))
+          .template get<Result>();
+    } catch (...) {
+      return tl::make_unexpected(detail::exception_failure(
+        errc::undecodable, "the job's result cannot be read: "));
+    }
+  }
+
   template <class Target>
   using writer = job_target<std::remove_const_t<Target>>;
 

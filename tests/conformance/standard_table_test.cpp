@@ -59,7 +59,7 @@ struct standard_stand : stand {
 
 /// What a later release would add: one column, and version 2.
 std::vector<std::string> second_migration(standard_stand& s) {
-  const auto add = "ALTER TABLE " + s.table + " ADD COLUMN progress text";
+  const auto add = "ALTER TABLE " + s.table + " ADD COLUMN later text";
   const auto label = "'" + std::string{version_label} + "2'";
   if (s.is_postgres())
     return {add, "COMMENT ON TABLE " + s.table + " IS " + label};
@@ -164,7 +164,7 @@ CONFORMANCE("T-21", "a later migration runs once and keeps the jobs") {
   const auto step = second_migration(s);
   CAF_CHECK_EQUAL(
     race([&] { return migrate_further(database, s.table, step); }), 1);
-  CAF_CHECK_EQUAL(s.jobs_where("progress IS NULL AND status = 'pending'"), 1);
+  CAF_CHECK_EQUAL(s.jobs_where("later IS NULL AND status = 'pending'"), 1);
   check_refused(refusal(migrate(database, s.table)), errc::schema,
                 {"has version 2", "uses version 1", "upgrade"});
   check_refused(s.refusal_of(unbox(s.mails.to_subscription())), errc::schema,

@@ -38,6 +38,8 @@ namespace inbox {
 class outcome;
 struct message;
 struct add_row;
+struct await_result;
+struct result_reply;
 struct added_row;
 struct drain_service;
 struct publish_message;
@@ -108,7 +110,7 @@ using service_messages = message_list<
   struct record_checked, struct record_message, struct release_record,
   struct resend_later, struct resend_step_ended, struct schedule_ran,
   struct set_paused, struct share_polls, struct shared_poll_ended,
-  struct stop_work>;
+  struct stop_work, await_result, result_reply>;
 
 /// A message that never leaves its process carries `using local = void;`.
 template <class T>

@@ -8,6 +8,7 @@
 #include "inbox/actors/control/control_actor.hpp"
 #include "inbox/actors/locks/lock_registry.hpp"
 #include "inbox/actors/outbox/protocol.hpp"
+#include "inbox/actors/result_reader.hpp"
 #include "inbox/actors/schedule/scheduler_actor.hpp"
 #include "inbox/actors/spawn_service.hpp"
 #include "inbox/actors/workers/actor_workers.hpp"

@@ -1,11 +1,13 @@
 #pragma once
 
+#include "inbox/admin/job_result.hpp"
 #include "inbox/admin/migration_result.hpp"
 #include "inbox/admin/options.hpp"
 #include "inbox/admin/results.hpp"
 #include "inbox/statements/driver.hpp"
 #include "inbox/table/new_rows.hpp"
 #include "inbox/table/standard_table.hpp"
+#include "inbox/workflow/child.hpp"
 
 namespace inbox {
 
@@ -121,6 +123,24 @@ public:
   expected<void>
   check_dead_letters(const subscription& queue,
                      std::string_view remedy = "set with_others") const;
+
+  /// Reads a job's state, result or error, and progress.
+  /// @returns `errc::no_such_job`, and `errc::missing_role` for a table without
+  ///          a result column.
+  expected<job_result> result(const subscription& queue, const value& id);
+  /// Polls until the job has ended, in whichever way, and returns its `result`.
+  /// @returns `errc::timed_out`, and `errc::interrupted` after a stop request;
+  ///          the job stays in its queue then.
+  expected<job_result> wait_for_result(const subscription& queue,
+                                       const value& id, duration timeout,
+                                       const std::stop_token& stop = {});
+  /// Adds the children, and a job that becomes due when all of them have ended,
+  /// in one transaction. @returns the id of that job.
+  expected<row_id> enqueue_after(const subscription& queue, new_row job,
+                                 std::span<const child_jobs> children);
+  /// The children of a job, with their results, in the order they were added.
+  expected<std::vector<child_status>> children(const subscription& queue,
+                                               const value& id);
 
   /// Counts waiting and processed records.
   expected<record_counts> record_stats(const subscription& outbox);

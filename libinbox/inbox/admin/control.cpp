@@ -3,11 +3,12 @@
 #include <condition_variable>
 
 #include "inbox/admin/call.hpp"
-#include "inbox/admin/cancel.hpp"
+#include "inbox/admin/family_cancel.hpp"
 #include "inbox/admin/migrations.hpp"
 #include "inbox/admin/pause.hpp"
 #include "inbox/admin/slot_line.hpp"
 #include "inbox/schedule/cron_expression.hpp"
+#include "inbox/workflow/schema.hpp"
 
 namespace inbox {
 
@@ -35,9 +36,13 @@ expected<std::vector<cancel_state>> cancel_jobs(const admin_call& call,
                                                 const cancel_options& options) {
   const auto begun = std::chrono::steady_clock::now();
   std::vector states(ids.size(), cancel_state::not_tried);
-  std::map<std::size_t, row_cancel> open;
+  const family_cancel::context shared{.database = call.link,
+                                      .sql = call.sql,
+                                      .queues = call.settings.queues,
+                                      .options = options};
+  std::map<std::size_t, family_cancel> open;
   for (std::size_t at = 0; at < ids.size(); ++at)
-    open.try_emplace(at, call.link, call.sql, call.queue, ids[at], options.by);
+    open.try_emplace(at, shared, call.queue, ids[at]);
   do {
     for (auto job = open.begin();
          job != open.end() && !options.stop.stop_requested();) {
@@ -118,6 +123,9 @@ expected<std::string> admin::ddl(const subscription& queue,
     return tl::make_unexpected(valid.error());
   const auto& sql = (*pool_.to)->speaks();
   return table_ddl(**pool_.to, queue).map([&](std::string text) {
+    if (uses_workflow_tables(queue.description))
+      for (const auto& statement : workflow_ddl(sql, queue.description.name()))
+        text += statement + ";\n";
     if (pool_.listen_notify)
       text += sql.announcing_trigger(queue.description);
     if (with_control)

@@ -26,6 +26,8 @@ bool begins_anew(const mending& what, column_role role,
     case column_role::attempt:
     case column_role::locked_until:
     case column_role::status:
+    case column_role::result:
+    case column_role::progress:
     case column_role::processed_at: return true;
     default: return there.is_computed;
   }

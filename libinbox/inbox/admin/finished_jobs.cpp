@@ -14,7 +14,8 @@ constexpr std::size_t max_pages_read = 50;
 constexpr std::size_t max_pages_deleted = 10;
 
 /// Deletes jobs from at most `pages` pages.
-expected<pruned_batch> prune_pages(connection& link, const subscription& queue,
+expected<pruned_batch> prune_pages(connection& link, const dialect& sql,
+                                   const subscription& queue,
                                    const mending_statements& statements,
                                    time_point cutoff, std::size_t pages) {
   bool is_full = false;
@@ -27,7 +28,7 @@ expected<pruned_batch> prune_pages(connection& link, const subscription& queue,
   };
   const mending_options options{.now = cutoff, .goes_on = continues};
   const mending what{.of = queue, .which = mending::rows::finished};
-  return mender{link, statements, what, options}.all().map(
+  return mender{link, sql, statements, what, options}.all().map(
     [&is_full](change_result deleted) {
       return pruned_batch{.deleted = std::move(deleted), .is_full = is_full};
     });
@@ -41,7 +42,7 @@ expected<finished_jobs> finished_jobs::make(const dialect& sql,
   if (!statements)
     return tl::make_unexpected(
       std::move(statements.error()).in_subscription(queue.name));
-  return finished_jobs{std::move(queue), std::move(*statements)};
+  return finished_jobs{sql, std::move(queue), std::move(*statements)};
 }
 
 expected<pruned_batch> finished_jobs::prune_batch(connection& link,
@@ -50,7 +51,7 @@ expected<pruned_batch> finished_jobs::prune_batch(connection& link,
   // In id order, the database would read every finished job to find none.
   auto unordered = statements_;
   unordered.first = statements_.unordered;
-  auto first = prune_pages(link, queue_, unordered, cutoff, 1);
+  auto first = prune_pages(link, *sql_, queue_, unordered, cutoff, 1);
   if (!first || first->deleted.kept <= statements_.page / 2)
     return first;
   // Other errors, such as a missing privilege, would refuse every job.
@@ -59,7 +60,7 @@ expected<pruned_batch> finished_jobs::prune_batch(connection& link,
     return first;
   // Refused jobs, such as those that a foreign key refers to, would fill the
   // same page again. Only in id order can the query continue after them.
-  return prune_pages(link, queue_, statements_, cutoff, max_pages_read)
+  return prune_pages(link, *sql_, queue_, statements_, cutoff, max_pages_read)
     .map([&first](pruned_batch rest) {
       rest.deleted.rows += first->deleted.rows;
       return rest;

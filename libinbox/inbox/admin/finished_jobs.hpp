@@ -16,7 +16,7 @@ struct pruned_batch {
 /// rows, so processes that prune the same queue do not wait for each other.
 class finished_jobs {
 public:
-  /// @pre the queue has `keep_finished`.
+  /// @pre the queue has `keep_finished`, and `sql` outlives the result.
   static expected<finished_jobs> make(const dialect& sql, subscription queue);
 
   const subscription& queue() const noexcept { return queue_; }
@@ -29,9 +29,13 @@ public:
   duration pause_after(bool is_full, duration elapsed) const noexcept;
 
 private:
-  finished_jobs(subscription queue, mending_statements statements)
-    : queue_{std::move(queue)}, statements_{std::move(statements)} {}
+  finished_jobs(const dialect& sql, subscription queue,
+                mending_statements statements)
+    : sql_{&sql},
+      queue_{std::move(queue)},
+      statements_{std::move(statements)} {}
 
+  const dialect* sql_;
   subscription queue_;
   mending_statements statements_;
 };

@@ -65,7 +65,7 @@ expected<mended> mend(connection& on, const dialect& speaks, mending what,
   auto lost = prepare(on, speaks, what);
   return lost.and_then([&](const auto&) { return speaks.mend(what); })
     .and_then([&](const mending_statements& by) {
-      mender rows{on, by, what, how};
+      mender rows{on, speaks, by, what, how};
       if (!ids.empty())
         return rows.named(ids);
       return how.dry_run ? rows.count() : rows.all();

@@ -1,12 +1,15 @@
 #include "inbox/admin/mender.hpp"
 
+#include "inbox/admin/leaving_jobs.hpp"
 #include "inbox/statements/bindings.hpp"
 
 namespace inbox {
 
-mender::mender(connection& on, const mending_statements& by,
+mender::mender(connection& on, const dialect& sql, const mending_statements& by,
                const mending& what, const mending_options& how)
   : on_{on},
+    sql_{sql},
+    what_{what},
     by_{by},
     how_{how},
     bound_{what.of},
@@ -87,7 +90,7 @@ expected<void> mender::change_found(const statement& find, const value& by,
                   for (std::size_t i = 0; i < answer.rows->size(); ++i)
                     found.push_back(value::copy_of(answer.rows->at(i, 0)));
                   return how_.dry_run ? expected<std::uint64_t>{found.size()}
-                                      : change(found);
+                                      : change_with_links(found);
                 })
                 .and_then([&](std::uint64_t rows) {
                   changed = rows;
@@ -98,6 +101,15 @@ expected<void> mender::change_found(const statement& find, const value& by,
   else
     on_.roll_back();
   return done;
+}
+
+expected<std::uint64_t> mender::change_with_links(ids rows) {
+  leaving_jobs links{on_, sql_, what_};
+  return links.read(rows)
+    .and_then([&] { return change(rows); })
+    .and_then([&links](std::uint64_t changed) {
+      return links.finish().map([changed] { return changed; });
+    });
 }
 
 expected<std::uint64_t> mender::change(ids rows) {

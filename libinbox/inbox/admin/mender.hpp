@@ -11,8 +11,8 @@ struct execution;
 class mender {
 public:
   /// All of them outlive this.
-  mender(connection& on, const mending_statements& by, const mending& what,
-         const mending_options& how);
+  mender(connection& on, const dialect& sql, const mending_statements& by,
+         const mending& what, const mending_options& how);
 
   /// Changes none.
   expected<mended> count();
@@ -31,12 +31,16 @@ private:
   /// is written.
   expected<void> change_found(const statement& find, const value& by,
                               std::vector<value>& found);
+  /// Also tells the parents of these jobs, and deletes their runs.
+  expected<std::uint64_t> change_with_links(ids rows);
   expected<std::uint64_t> change(ids rows);
   expected<std::uint64_t> write(const std::vector<statement>& texts, ids rows);
   expected<execution> run(const statement& what, ids rows);
   tl::unexpected<failure> ended(failure why) const;
 
   connection& on_;
+  const dialect& sql_;
+  const mending& what_;
   const mending_statements& by_;
   const mending_options& how_;
   subscription bound_; ///< its group is the source, its dead letter the target

@@ -316,12 +316,23 @@ result check_declaration(const subscription& s) {
                                                : check_target_table(s);
 }
 
+result check_result_column(const subscription& s) {
+  const auto& t = s.description;
+  if (!t.has(column_role::result) || t.has(column_role::status)
+      || t.has(column_role::processed_at))
+    return {};
+  return refuse(errc::declaration,
+                "the table has a result column, but a finished job is deleted "
+                "with its result; describe a status or a processed_at column");
+}
+
 using rule = result (*)(const subscription&);
 
 constexpr rule rules[] = {
-  check_group, check_counts, check_durations,   check_policies,
-  check_order, check_limits, check_commits,     check_opening,
-  check_calls, check_lease,  check_declaration, check_keep_finished};
+  check_group,        check_counts, check_durations,   check_policies,
+  check_order,        check_limits, check_commits,     check_opening,
+  check_calls,        check_lease,  check_declaration, check_keep_finished,
+  check_result_column};
 
 } // namespace
 
