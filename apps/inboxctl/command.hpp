@@ -50,6 +50,7 @@ void add_prune(CLI::App& to, action& chosen);
 void add_redrive(CLI::App& to, action& chosen);
 void add_relay(CLI::App& to, action& chosen);
 void add_release(CLI::App& to, action& chosen);
+void add_result(CLI::App& to, action& chosen);
 void add_resume(CLI::App& to, action& chosen);
 void add_schedule(CLI::App& to, action& chosen);
 /// @param rest what follows --exec on the line; nothing without it.

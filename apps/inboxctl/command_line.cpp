@@ -170,6 +170,7 @@ int run_command_line(std::vector<std::string> words) {
   add_metrics(app, chosen);
   add_list(app, chosen);
   add_show(app, chosen);
+  add_result(app, chosen);
 #ifdef INBOXCTL_WITH_MONITOR
   add_ui(app, chosen);
 #endif

@@ -7,6 +7,7 @@
 
 #include "commands/enqueued_jobs.hpp"
 #include "commands/new_row.hpp"
+#include "commands/waiting_enqueue.hpp"
 #include "input/read_payloads.hpp"
 #include "progress.hpp"
 #include "size_option.hpp"
@@ -29,6 +30,7 @@ struct enqueue_options {
   std::uint32_t count = 1;
   std::uint64_t max_payload_size = default_max_payload_size;
   std::size_t max_depth = inbox::json_depth_limit();
+  waiting_options waiting{};
 
   bool has_lines() const { return lines || jsonl; }
 };
@@ -40,7 +42,9 @@ constexpr auto enqueue_example
     "Example:\n"
     "  inboxctl enqueue emails --payload hello --header lang=en --delay 10s\n"
     "  inboxctl enqueue emails --jsonl --file emails.jsonl\n"
-    "  inboxctl enqueue emails --lines < addresses.txt";
+    "  inboxctl enqueue emails --lines < addresses.txt\n"
+    "  inboxctl enqueue thumbnails --payload cat.png --wait\n"
+    "  inboxctl enqueue pages --lines --then books --then-payload 7 < pages";
 
 /// A table without a payload column takes rows of nothing but their roles, and
 /// standard input stays unread.
@@ -131,7 +135,7 @@ expected<void> enqueue_payloads(const workspace& work,
 
 expected<exit_code> enqueue(const enqueue_options& how,
                             const surroundings& with) {
-  auto work = open_workspace(with, {how.queue});
+  auto work = open_workspace(with, how.waiting.queues_with(how.queue));
   if (!work)
     return tl::unexpected{std::move(work.error())};
   const auto& queue = work->queues.front();
@@ -145,6 +149,13 @@ expected<exit_code> enqueue(const enqueue_options& how,
                                 with.tell);
   if (!payloads)
     return tl::unexpected{with_note(payloads.error(), "No job was enqueued")};
+  if (how.waiting.is_set())
+    return enqueue_waiting(*work, how.waiting,
+                           {.queue = how.queue,
+                            .row = row_of(how.row),
+                            .payloads = *payloads,
+                            .count = payloads->size() * how.count},
+                           with);
   if (auto done = enqueue_payloads(*work, how, *payloads, with); !done)
     return tl::unexpected{std::move(done.error())};
   if (how.row.group)
@@ -190,6 +201,7 @@ void add_enqueue(CLI::App& to, action& chosen) {
   command->add_option("--count", how->count, "Add the job this many times")
     ->type_name("N")
     ->check(whole_number());
+  add_waiting_options(*command, how->waiting);
   add_limit_options(*command, *how);
   command->footer(enqueue_example);
   command->callback([how, &chosen] {

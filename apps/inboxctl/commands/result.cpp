@@ -1,0 +1,176 @@
+#include "commands/result.hpp"
+
+#include <iostream>
+
+#include <CLI/CLI.hpp>
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include "duration_option.hpp"
+#include "json_text.hpp"
+#include "octets.hpp"
+#include "text_table.hpp"
+
+namespace inboxctl {
+
+using inbox::expected;
+
+namespace {
+
+constexpr auto result_example
+  = "Exits with 0 if the job is done, and with 1 if it has failed or has not\n"
+    "ended yet.\n"
+    "Example:\n"
+    "  inboxctl result thumbnails 17 --wait --timeout 1m\n"
+    "  inboxctl result books 18 --children --json";
+
+struct result_options {
+  std::string queue{};
+  std::string id{};
+  result_request request{};
+};
+
+json text_or_null(const std::string& text) {
+  return text.empty() ? json(nullptr) : json(text);
+}
+
+json progress_json(const std::optional<inbox::job_progress>& progress) {
+  if (!progress)
+    return nullptr;
+  return {{"done", progress->done},
+          {"total", progress->total},
+          {"message", progress->message}};
+}
+
+json children_json(const std::vector<inbox::child_status>& children) {
+  auto all = json::array();
+  for (const auto& child : children)
+    all.push_back({{"queue", child.queue},
+                   {"id", child.id},
+                   {"state", to_string(child.state)},
+                   {"result", text_or_null(child.result.value_or(""))},
+                   {"error", text_or_null(child.error)}});
+  return all;
+}
+
+void print_children(const std::vector<inbox::child_status>& children) {
+  std::vector<std::vector<std::string>> lines{
+    {"queue", "id", "state", "result or error"}};
+  for (const auto& child : children)
+    lines.push_back({printable(child.queue), printable(child.id),
+                     std::string{to_string(child.state)},
+                     printable(child.result.value_or(child.error))});
+  std::cout << aligned(lines);
+}
+
+/// A terminal gets escapes, and a pipe gets the result as it is stored.
+void print_result_text(const std::string& result) {
+  std::cout << (isatty(STDOUT_FILENO) != 0 ? printable_lines(result) : result);
+  if (!result.ends_with('\n'))
+    std::cout << '\n';
+}
+
+std::string describe_result(const inbox::job_result& job,
+                            const inbox::value& id) {
+  auto text = fmt::format("job {} is {}", id_text(id), to_string(job.state));
+  if (const auto& at = job.progress; at && !job.has_ended())
+    text += fmt::format(" ({}{}{})", at->done,
+                        at->total > 0 ? fmt::format(" of {}", at->total) : "",
+                        at->message.empty() ? "" : ", " + at->message);
+  if (!job.error.empty() && job.state != inbox::result_state::cancelled)
+    text += (job.has_ended() ? ": " : "; its last error: ") + job.error;
+  return printable(text);
+}
+
+/// After a time-out, reads what there is to say of the unfinished job.
+expected<inbox::job_result> fetch_result(inbox::admin& admin,
+                                         const inbox::subscription& queue,
+                                         const inbox::value& id,
+                                         const result_request& request) {
+  if (request.waits) {
+    auto ended = admin.wait_for_result(
+      queue, id, request.timeout.value_or(inbox::max_delay));
+    if (ended || ended.error().code() != inbox::errc::timed_out)
+      return ended;
+  }
+  return admin.result(queue, id);
+}
+
+expected<exit_code> run_result(const result_options& options,
+                               const surroundings& with) {
+  const auto work = open_workspace(with, {options.queue});
+  auto admin = work.and_then(open_admin);
+  if (!admin)
+    return tl::unexpected{admin.error()};
+  const auto& queue = work->queues.front().queue;
+  return admin->parse_ids(queue, ids_given({options.id}))
+    .map_error(explaining(queue))
+    .and_then([&](const std::vector<inbox::value>& ids) {
+      return print_result(*admin, queue, ids.front(), options.request, with);
+    });
+}
+
+} // namespace
+
+void add_wait_options(CLI::App& to, result_request& request) {
+  auto* wait = to.add_flag(
+    "--wait", request.waits,
+    "Wait until the job has ended, and print its result");
+  add_duration(to, "--timeout", request.timeout,
+               "How long to wait at most (default: no limit)")
+    ->needs(wait);
+}
+
+expected<exit_code> print_result(inbox::admin& admin,
+                                 const inbox::subscription& queue,
+                                 const inbox::value& id,
+                                 const result_request& request,
+                                 const surroundings& with) {
+  const auto job = fetch_result(admin, queue, id, request);
+  const auto children = job.and_then([&](const auto&) {
+    return request.with_children ? admin.children(queue, id)
+                                 : std::vector<inbox::child_status>{};
+  });
+  if (!children)
+    return tl::unexpected{explain(children.error(), queue)};
+  if (with.options.json) {
+    json fields{{"queue", queue.name},
+                {"id", id_json(id)},
+                {"state", to_string(job->state)},
+                {"result", text_or_null(job->result.value_or(""))},
+                {"error", text_or_null(job->error)},
+                {"progress", progress_json(job->progress)}};
+    if (request.with_children)
+      fields["children"] = children_json(*children);
+    std::cout << document(fields);
+  } else if (request.with_children) {
+    print_children(*children);
+  } else if (const auto& result = job->result) {
+    print_result_text(*result);
+  }
+  // A job's own handler asks for its children, and so the job has not ended.
+  if ((request.with_children && !request.waits)
+      || (job->state == inbox::result_state::done && job->error.empty()))
+    return exit_code::success;
+  with.tell.complain(describe_result(*job, id));
+  return exit_code::failed;
+}
+
+void add_result(CLI::App& to, action& chosen) {
+  auto options = std::make_shared<result_options>();
+  auto* command = to.add_subcommand(
+    "result", "Print a job's result, or its error or progress");
+  command->add_option("QUEUE", options->queue, "The queue")->required();
+  command->add_option("ID", options->id, "The job's id")->required();
+  add_wait_options(*command, options->request);
+  command->add_flag("--children", options->request.with_children,
+                    "Print the results of the job's children");
+  command->footer(result_example);
+  command->callback([options, &chosen] {
+    chosen = [options](const surroundings& with) {
+      return run_result(*options, with);
+    };
+  });
+}
+
+} // namespace inboxctl

@@ -1,0 +1,25 @@
+#pragma once
+
+#include "workspace.hpp"
+
+namespace inboxctl {
+
+/// Which job's result to print, and whether to wait for it.
+struct result_request {
+  bool waits = false;
+  std::optional<inbox::duration> timeout{}; ///< none by default
+  bool with_children = false;
+};
+
+/// Declares --wait and --timeout.
+void add_wait_options(CLI::App& to, result_request& request);
+
+/// Prints a job's result to standard output, and why it has none to standard
+/// error. @returns success only for a job that is done.
+inbox::expected<exit_code> print_result(inbox::admin& admin,
+                                        const inbox::subscription& queue,
+                                        const inbox::value& id,
+                                        const result_request& request,
+                                        const surroundings& with);
+
+} // namespace inboxctl
