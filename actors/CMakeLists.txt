@@ -70,6 +70,7 @@ inbox_library(actors
     inbox/actors/ingest/ingest_part.cpp
     inbox/actors/ingest/ingest_reader.cpp
     inbox/actors/ingest/ingest_store.cpp
+    inbox/actors/result_reader.cpp
   HEADERS
     inbox/actors/actor_handler.hpp
     inbox/actors/caf.hpp
@@ -83,6 +84,7 @@ inbox_library(actors
     inbox/actors/remote_workers.hpp
     inbox/actors/service.hpp
     inbox/actors/service/signal_watch.hpp
+    inbox/actors/result_reader.hpp
     inbox/actors/service_settings.hpp
     inbox/actors/service_snapshot.hpp
     inbox/actors/spawn_service.hpp

@@ -120,11 +120,26 @@ inbox_library(core
     inbox/transport/ingested_ids.cpp
     inbox/transport/ingested_job.cpp
     inbox/settings/ingest.cpp
+    inbox/decisions/write_book.cpp
+    inbox/workflow/batch_sql.cpp
+    inbox/workflow/children.cpp
+    inbox/workflow/fan_in.cpp
+    inbox/workflow/fan_out.cpp
+    inbox/workflow/job_channel.cpp
+    inbox/workflow/job_end.cpp
+    inbox/workflow/job_writes.cpp
+    inbox/workflow/parent_address.cpp
+    inbox/workflow/schema.cpp
+    inbox/admin/family_cancel.cpp
+    inbox/admin/job_result.cpp
+    inbox/admin/leaving_jobs.cpp
+    inbox/admin/run_after.cpp
   HEADERS
     inbox/admin.hpp
     inbox/admin/admin.hpp
     inbox/admin/migration_result.hpp
     inbox/admin/job_counter.hpp
+    inbox/admin/job_result.hpp
     inbox/admin/adopt/adoption.hpp
     inbox/admin/adopt/plan.hpp
     inbox/admin/adopt/survey.hpp
@@ -226,6 +241,7 @@ inbox_library(core
     inbox/values/utf8.hpp
     inbox/values/value.hpp
     inbox/version.hpp
+    inbox/workflow/child.hpp
   PUBLIC nlohmann_json::nlohmann_json tl::expected
   PRIVATE $<LINK_ONLY:date::date-tz>)
 
