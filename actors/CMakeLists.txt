@@ -67,8 +67,10 @@ inbox_library(actors
     inbox/actors/sessions/schema_watch.cpp
     inbox/actors/sessions/watched_connection.cpp
     inbox/actors/sessions/watched_database.cpp
+    inbox/actors/workers/async_line.cpp
   HEADERS
     inbox/actors/actor_handler.hpp
+    inbox/actors/async_handler.hpp
     inbox/actors/caf.hpp
     inbox/actors/caf_config.hpp
     inbox/actors/caf_messages.hpp
@@ -164,6 +166,7 @@ if(INBOX_NODES)
       inbox/actors/nodes/tls.cpp
       inbox/actors/nodes/wire.cpp
       inbox/actors/nodes/worker_node.cpp
+      inbox/actors/nodes/node_workers.cpp
     HEADERS
       inbox/actors/node_access.hpp
       inbox/actors/node_port.hpp

@@ -4,6 +4,7 @@
 #include "inbox/actors/service/body.hpp"
 #include "inbox/actors/service/queue_commands.hpp"
 #include "inbox/actors/service/signal_watch.hpp"
+#include "inbox/actors/workers/async_line.hpp"
 
 namespace inbox {
 
@@ -54,6 +55,16 @@ service& service::serve(subscription queue, const remote_workers& by) {
 
 service& service::serve(expected<subscription> queue,
                         const remote_workers& by) {
+  if (const auto* async = by.open.target<actors::async_line_factory>();
+      async && queue) {
+    auto open = *async;
+    open.concurrency = queue->settings.workers;
+    body_->queues.declared().add(
+      std::move(queue),
+      actors::own_workers{[open](auto ends) { return open({}, ends); },
+                          nullptr});
+    return *this;
+  }
   if (queue && queue->description.kind() != form::lease)
     queue = tl::make_unexpected(
       failure{errc::unsupported_form,

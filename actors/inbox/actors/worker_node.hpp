@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "inbox/actors/async_handler.hpp"
 #include "inbox/actors/node_access.hpp"
 #include "inbox/delivery/handler_adapt.hpp"
 #include "inbox/delivery/tracer.hpp"
@@ -66,6 +67,11 @@ public:
   worker_node& serve(std::string queue, F with) {
     return serve(std::move(queue), handler{adapt(std::move(with))});
   }
+
+  /// Takes jobs of that queue for a handler that needs no thread for each. It
+  /// gets up to `slots` jobs from each service.
+  worker_node& serve_async(std::string queue,
+                           std::shared_ptr<async_handler> with);
 
   /// Begins to look for the services.
   /// @returns `errc::invalid_setting` or `errc::declaration`.

@@ -34,7 +34,8 @@ private:
   doorkeeper me_; ///< an actor that nobody knows would end
 };
 
-using gate = node_gate::extend_with<interface<caf::result<void>(tick)>>;
+using gate
+  = node_gate::extend_with<batch_gate, interface<caf::result<void>(tick)>>;
 
 class gate_state {
 public:
@@ -49,6 +50,7 @@ public:
       [this](const call_answer& a) { settings_.hub->on_answer(a); },
       [this](alive a) { settings_.hub->on_alive(a.ticket, steady_now(self_)); },
       [this](retreat r) { settings_.hub->retreat(r.ticket); },
+      [this](const answer_batch& b) { settings_.hub->on_batch(b); },
       [this](tick) {
         settings_.hub->look(steady_now(self_) - settings_.lost_after);
         look_again();
@@ -89,7 +91,7 @@ private:
     // Linked, so that it ends with the gate.
     spawn_state<doorkeeper_state, caf::linked>(*self_, settings_.hub, ticket,
                                                node);
-    return {ticket};
+    return {ticket, std::string{batches_offered}};
   }
 
   gate::pointer self_;
@@ -121,6 +123,7 @@ private:
     if (content.match_elements<greeting>())
       return content.get_as<greeting>(0).nonce.size() <= longest_nonce;
     return content.match_elements<call_answer>()
+           || content.match_elements<answer_batch>()
            || content.match_elements<actors::alive>()
            || content.match_elements<slot_offer>()
            || content.match_elements<retreat>()

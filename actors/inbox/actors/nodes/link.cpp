@@ -1,5 +1,6 @@
 #include "inbox/actors/nodes/link.hpp"
 
+#include "inbox/actors/nodes/pending_progress.hpp"
 #include "inbox/actors/nodes/proof.hpp"
 #include "inbox/actors/nodes/received_rows.hpp"
 #include "inbox/values/in_words.hpp"
@@ -22,7 +23,9 @@ public:
       end(failure{errc::connection_lost, "the connection closed"});
     });
     return {
-      [this](const call_order& o) { on_order(o); },
+      [this](const call_order& o) {
+        on_orders({&o, 1});
+      },
       [this](stop_order s) {
         if (is_ours(s.ticket))
           line_->stop(s.call, static_cast<stop_reason>(s.why));
@@ -31,6 +34,7 @@ public:
         if (is_ours(a.ticket))
           heard_ = steady_now(self_);
       },
+      [this](const order_batch& b) { on_orders(b.orders); },
       [this](begin_work& b) { on_begin(b); },
       [this](work_ended) { on_ended(); },
       [this](leave_service) { on_leave(); },
@@ -46,6 +50,12 @@ private:
   void on_begin(begin_work& b) {
     line_ = std::move(b.line);
     ends_ = std::move(b.ends);
+    rows_ = received_rows{[pending = progress_, ends = ends_](
+                            const delivery& job, job_progress progress) {
+      pending->put(job.number(), std::move(progress));
+      std::vector<call_end> none;
+      ends->put(none, 0);
+    }};
     nonce_ = draw_nonce();
     ask(self_, gate_, settings_.lost_after, greeting{nonce_})
       .then([this](const challenge& c) { answer(c); },
@@ -68,6 +78,10 @@ private:
     if (a.ticket == 0)
       return end(failure{errc::login_refused, a.why});
     ticket_ = a.ticket;
+    if (a.why == batches_offered) {
+      batch_gate_ = caf::actor_cast<batch_gate>(gate_);
+      tell(self_, batch_gate_, answer_batch{ticket_});
+    }
     heard_ = steady_now(self_);
     settings_.log({log_level::info,
                    "working for " + settings_.service,
@@ -79,30 +93,42 @@ private:
 
   // -- rows -------------------------------------------------------------------
 
-  void on_order(const call_order& o) {
-    if (!is_ours(o.ticket))
-      return;
-    ++open_;
-    if (auto d = rows_.read(o))
-      line_->run({std::move(*d)});
-    else
-      answer(o.call, tl::make_unexpected(d.error()), stop_reason::none);
+  void on_orders(std::span<const call_order> orders) {
+    std::vector<shared_delivery> jobs;
+    for (const auto& o : orders) {
+      if (!is_ours(o.ticket))
+        continue;
+      ++open_;
+      if (auto d = rows_.read(o))
+        jobs.push_back(std::move(*d));
+      else
+        ends_->put({o.call, tl::make_unexpected(d.error()), stop_reason::none});
+    }
+    if (!jobs.empty())
+      line_->run(std::move(jobs));
   }
 
   void on_ended() {
     std::vector<call_end> ended;
     ends_->take(ended);
+    answer_batch batch{ticket_, progress_->take()};
     for (const auto& e : ended) {
       line_->on_end(e.delivery);
-      answer(e.delivery, e.answer, e.asked);
+      --open_;
+      batch.answers.push_back(
+        call_answer::of(ticket_, e.delivery, e.answer, e.asked));
     }
+    send(std::move(batch));
     if (leaving_ && open_ == 0)
       end(std::nullopt);
   }
 
-  void answer(call_number call, const handled& came, stop_reason asked) {
-    --open_;
-    tell(self_, gate_, call_answer::of(ticket_, call, came, asked));
+  /// A service of an earlier release takes single answers, and no progress.
+  void send(answer_batch batch) {
+    if (batch_gate_)
+      return tell(self_, batch_gate_, std::move(batch));
+    for (auto& single : batch.answers)
+      tell(self_, gate_, std::move(single));
   }
 
   // -- staying and leaving ----------------------------------------------------
@@ -142,6 +168,9 @@ private:
   link::pointer self_;
   link_settings settings_;
   node_gate gate_;
+  batch_gate batch_gate_; ///< null unless the service takes batches
+  std::shared_ptr<pending_progress> progress_
+    = std::make_shared<pending_progress>();
   std::shared_ptr<worker_line> line_;
   std::shared_ptr<call_ends> ends_;
   std::string nonce_;

@@ -46,7 +46,7 @@ std::uint32_t node_book::free_slots(std::string_view queue) const noexcept {
 
 std::optional<std::pair<call_number, node_ticket>>
 node_book::begin(std::string_view queue, line_number line,
-                 delivery_number row) {
+                 const shared_delivery& job) {
   auto best = nodes_.end();
   for (auto at = nodes_.begin(); at != nodes_.end(); ++at)
     if (at->second.slots > 0 && at->second.queues.contains(queue)
@@ -56,8 +56,15 @@ node_book::begin(std::string_view queue, line_number line,
   if (best == nodes_.end())
     return std::nullopt;
   ++best->second.busy;
-  calls_[++last_] = {best->first, line, row};
+  calls_[++last_] = {best->first, line, job->number(), job};
   return std::pair{last_, best->first};
+}
+
+shared_delivery node_book::job_of(node_ticket ticket,
+                                  call_number number) const {
+  const auto found = calls_.find(number);
+  const bool has_it = found != calls_.end() && found->second.by == ticket;
+  return has_it ? found->second.job.lock() : nullptr;
 }
 
 std::optional<node_book::call> node_book::end(node_ticket ticket,

@@ -31,6 +31,7 @@ public:
     node_ticket by = 0;
     line_number line = 0;
     delivery_number row = 0;
+    std::weak_ptr<const delivery> job{}; ///< for its progress
   };
 
   /// It takes rows once it is heard of again, which shows that it knows its
@@ -48,7 +49,10 @@ public:
   /// Gives a row to the node with the most free slots.
   /// @returns nothing when none takes rows of that queue.
   std::optional<std::pair<call_number, node_ticket>>
-  begin(std::string_view queue, line_number line, delivery_number row);
+  begin(std::string_view queue, line_number line, const shared_delivery& job);
+
+  /// The job of a call; null when that node does not have the call.
+  shared_delivery job_of(node_ticket ticket, call_number number) const;
 
   /// @returns nothing when that node does not have the call.
   std::optional<call> end(node_ticket ticket, call_number number);

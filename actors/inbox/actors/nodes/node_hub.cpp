@@ -7,6 +7,9 @@ namespace inbox::actors {
 
 namespace {
 
+/// A batch is sent once its columns have this many bytes.
+constexpr std::size_t full_batch_size = std::size_t{1} << 20U;
+
 std::vector<message_column> wire_columns(const delivery& job) {
   const auto& description = job.of().description;
   auto columns = columns_of(job);
@@ -46,6 +49,17 @@ void node_hub::tell_lines(const node_book::node& changed) {
       l.ends->put(none, 0);
 }
 
+/// A node's queues share its slots. A queue whose jobs wait for one has no call
+/// that could end, so it has to hear of the others'. It hears first, which
+/// makes the queues take turns.
+void node_hub::tell_other_lines(node_ticket ticket, line_number freed_by) {
+  const auto& queues = book_.find(ticket)->queues;
+  std::vector<call_end> none;
+  for (const auto& [number, l] : lines_)
+    if (number != freed_by && queues.contains(l.queue))
+      l.ends->put(none, 0);
+}
+
 void node_hub::on_alive(node_ticket ticket, instant now) {
   const std::lock_guard lock{mutex_};
   if (!book_.on_alive(ticket, now))
@@ -63,9 +77,37 @@ void node_hub::on_answer(const call_answer& a) {
   const auto ended = book_.end(a.ticket, a.call);
   if (!ended)
     return; // too late: the row went to somebody else
+  tell_other_lines(a.ticket, ended->line);
   if (const auto by = lines_.find(ended->line); by != lines_.end())
     by->second.ends->put(
       {ended->row, a.read(), static_cast<stop_reason>(a.asked)});
+}
+
+void node_hub::report_progress(const answer_batch& batch) {
+  for (const auto& [call, progress] : batch.progress) {
+    std::unique_lock lock{mutex_};
+    const auto job = book_.job_of(batch.ticket, call);
+    lock.unlock();
+    if (job && job->of().on_progress)
+      job->of().on_progress(*job, progress);
+  }
+}
+
+void node_hub::on_batch(const answer_batch& batch) {
+  report_progress(batch);
+  const std::lock_guard lock{mutex_};
+  if (book_.find(batch.ticket))
+    batching_.insert(batch.ticket);
+  std::map<line_number, std::vector<call_end>> by_line;
+  for (const auto& a : batch.answers)
+    if (const auto ended = book_.end(batch.ticket, a.call))
+      by_line[ended->line].push_back(
+        {ended->row, a.read(), static_cast<stop_reason>(a.asked)});
+  for (auto& [number, ends] : by_line) {
+    tell_other_lines(batch.ticket, number);
+    if (const auto by = lines_.find(number); by != lines_.end())
+      by->second.ends->put(ends);
+  }
 }
 
 void node_hub::retreat(node_ticket ticket) {
@@ -88,6 +130,7 @@ void node_hub::lose(node_ticket ticket, const std::string& why) {
   const auto gone = *known;
   const auto had = book_.remove(ticket);
   links_.erase(ticket);
+  batching_.erase(ticket);
   if (!had.empty() || gone.slots > 0)
     log_({log_level::warning,
           "worker node " + gone.name + " is lost: " + why,
@@ -118,17 +161,41 @@ std::uint32_t node_hub::slots(const std::string& queue, bool free) const {
   return free ? book_.free_slots(queue) : book_.slots(queue);
 }
 
-void node_hub::run(line_number by, const delivery& row) {
+void node_hub::run(line_number by, const std::vector<shared_delivery>& jobs) {
   const std::lock_guard lock{mutex_};
   const auto& from = lines_.at(by);
-  const auto given = book_.begin(from.queue, by, row.number());
-  if (!given)
-    return from.ends->put({row.number(),
-                           refuse(errc::not_started, "every worker node left"),
-                           stop_reason::none});
-  const auto& [call, ticket] = *given;
-  tell_anonymously(links_.at(ticket),
-                   call_order{ticket, call, from.queue, wire_columns(row)});
+  std::map<node_ticket, std::vector<call_order>> by_node;
+  for (const auto& job : jobs)
+    if (const auto given = book_.begin(from.queue, by, job))
+      by_node[given->second].push_back(
+        {given->second, given->first, from.queue, wire_columns(*job)});
+    else
+      from.ends->put({job->number(),
+                      refuse(errc::not_started, "every worker node left"),
+                      stop_reason::none});
+  for (auto& [ticket, orders] : by_node)
+    send_orders(ticket, std::move(orders));
+}
+
+void node_hub::send_orders(node_ticket ticket, std::vector<call_order> orders) {
+  const auto& node = links_.at(ticket);
+  order_batch batch;
+  std::size_t bytes = 0;
+  for (auto& order : orders) {
+    if (!batching_.contains(ticket)) {
+      tell_anonymously(node, std::move(order));
+      continue;
+    }
+    for (const auto& column : order.row)
+      bytes += column.octets.size();
+    batch.orders.push_back(std::move(order));
+    if (bytes >= full_batch_size) {
+      tell_anonymously(node, std::exchange(batch, {}));
+      bytes = 0;
+    }
+  }
+  if (!batch.orders.empty())
+    tell_anonymously(node, std::move(batch));
 }
 
 void node_hub::stop(line_number by, delivery_number row, stop_reason why) {

@@ -25,6 +25,8 @@ public:
   void join(node_ticket ticket, node_book::node joined, node_link to);
   void on_alive(node_ticket ticket, instant now);
   void on_answer(const call_answer& a);
+  /// From its first batch on, the node is sent batches too.
+  void on_batch(const answer_batch& batch);
   void retreat(node_ticket ticket);
   /// Its rows go back to their queues, and what it says later changes nothing.
   void lose(node_ticket ticket, const std::string& why);
@@ -41,18 +43,22 @@ private:
 
   // For the lines:
   std::uint32_t slots(const std::string& queue, bool free) const;
-  void run(line_number by, const delivery& row);
+  void run(line_number by, const std::vector<shared_delivery>& jobs);
   void stop(line_number by, delivery_number row, stop_reason why);
   /// Nobody waits for its answer any more.
   void leave_alone(line_number by, const delivery& row);
   void close(line_number by);
 
+  void send_orders(node_ticket ticket, std::vector<call_order> orders);
+  void report_progress(const answer_batch& batch);
+  void tell_other_lines(node_ticket ticket, line_number freed_by);
   void tell_lines(const node_book::node& changed);
 
   log_sink log_;
   mutable std::mutex mutex_;
   node_book book_;
   std::map<node_ticket, node_link> links_;
+  std::set<node_ticket> batching_; ///< nodes that take batches
   std::map<line_number, line> lines_;
   line_number last_ = 0;
 };

@@ -6,13 +6,12 @@ namespace inbox::actors {
 
 void node_line::run(std::vector<shared_delivery> rows) {
   const auto now = std::chrono::steady_clock::now();
-  for (auto& d : rows) {
-    {
-      const std::lock_guard lock{mutex_};
+  {
+    const std::lock_guard lock{mutex_};
+    for (const auto& d : rows)
       calls_[d->number()] = {d, now};
-    }
-    hub_->run(number_, *d);
   }
+  hub_->run(number_, rows);
 }
 
 void node_line::on_end(delivery_number d) {

@@ -37,8 +37,11 @@ expected<shared_statements> received_rows::describe(const call_order& order) {
       spec.attempts_from = 0;
   }
   return table::make(std::move(spec)).map([&](table made) {
-    return known = std::make_shared<const statement_set>(
-             subscription{order.queue, std::move(made), {}});
+    subscription queue{order.queue, std::move(made), {}};
+    // The service knows the timeout, and sends a stop order when it passes.
+    queue.settings.timeout = {};
+    queue.on_progress = on_progress_;
+    return known = std::make_shared<const statement_set>(std::move(queue));
   });
 }
 

@@ -3,9 +3,9 @@
 #include <caf/event_based_actor.hpp>
 
 #include "inbox/actors/nodes/network.hpp"
+#include "inbox/actors/nodes/node_workers.hpp"
 #include "inbox/actors/random.hpp"
 #include "inbox/actors/supervision.hpp"
-#include "inbox/actors/workers/thread_workers.hpp"
 #include "inbox/table/policy.hpp"
 
 namespace inbox::actors {
@@ -130,11 +130,7 @@ private:
     connection_->actor = actor;
     connection_->ends = std::make_shared<call_ends>(
       [actor] { tell_anonymously(actor, work_ended{}); });
-    connection_->line = hire<thread_workers>(
-      handler{[work = work_](const delivery& d, context& about) {
-        return work->run(d, about);
-      }},
-      work_->settings.slots, 1, connection_->ends);
+    connection_->line = make_node_workers(work_, connection_->ends);
     tell_anonymously(actor, begin_work{connection_->line, connection_->ends});
   }
 
@@ -143,6 +139,8 @@ private:
     link_settings s;
     s.name = how.name;
     for (const auto& [queue, by] : work_->handlers)
+      s.queues.push_back(queue);
+    for (const auto& [queue, by] : work_->async_handlers)
       s.queues.push_back(queue);
     s.slots = how.slots;
     s.secret = how.access.secret;

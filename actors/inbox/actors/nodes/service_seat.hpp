@@ -19,6 +19,8 @@ public:
 
   worker_node_settings settings;
   std::map<std::string, handler, std::less<>> handlers; ///< by queue
+  std::map<std::string, std::shared_ptr<async_handler>, std::less<>>
+    async_handlers; ///< by queue
 
 private:
   std::counting_semaphore<> slots_;

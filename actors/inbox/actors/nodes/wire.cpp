@@ -78,6 +78,8 @@ void add_wire_types(caf::actor_system_config& to) {
   add_message<call_answer>(to, "inbox::call_answer");
   add_message<alive>(to, "inbox::alive");
   add_message<retreat>(to, "inbox::retreat");
+  add_message<order_batch>(to, "inbox::order_batch");
+  add_message<answer_batch>(to, "inbox::answer_batch");
 }
 
 } // namespace inbox::actors

@@ -108,6 +108,45 @@ struct call_answer {
   }
 };
 
+/// A service that takes batches puts this into `admission::why`, which nodes of
+/// earlier releases ignore. A node accepts by sending an empty `answer_batch`.
+inline constexpr std::string_view batches_offered = "batches";
+
+/// Several jobs in one message.
+struct order_batch {
+  std::vector<call_order> orders;
+
+  template <class Inspector>
+  friend auto inspect(Inspector& f, order_batch& m) {
+    return inspect_fields(f, "inbox::order_batch", m.orders);
+  }
+};
+
+/// The latest progress of a running call.
+struct call_progress {
+  call_number call = 0;
+  job_progress progress;
+
+  template <class Inspector>
+  friend auto inspect(Inspector& f, call_progress& m) {
+    return inspect_fields(f, "inbox::call_progress", m.call, m.progress.done,
+                          m.progress.total, m.progress.message);
+  }
+};
+
+/// Several reports and answers in one message.
+struct answer_batch {
+  node_ticket ticket = 0;
+  std::vector<call_progress> progress{};
+  std::vector<call_answer> answers{};
+
+  template <class Inspector>
+  friend auto inspect(Inspector& f, answer_batch& m) {
+    return inspect_fields(f, "inbox::answer_batch", m.ticket, m.progress,
+                          m.answers);
+  }
+};
+
 /// Said each second, by both.
 struct alive {
   node_ticket ticket = 0;
@@ -134,10 +173,14 @@ using node_gate = interface<
   caf::result<void>(call_answer), caf::result<void>(alive),
   caf::result<void>(retreat)>;
 
+/// What the gate also takes if it has offered batches. It is not part of
+/// `node_gate`, so that a node still finds a service of an earlier release.
+using batch_gate = interface<caf::result<void>(answer_batch)>;
+
 /// Where a node is given work.
 using node_link
   = interface<caf::result<void>(call_order), caf::result<void>(stop_order),
-              caf::result<void>(alive)>;
+              caf::result<void>(alive), caf::result<void>(order_batch)>;
 
 /// Registers the type ids of these messages, for a system that loads no module.
 void make_node_messages_known();

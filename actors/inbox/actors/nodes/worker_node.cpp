@@ -65,19 +65,22 @@ public:
                          "worker node has none; run it in the service, or open "
                          "a connection in the node"}
                    .in_subscription(queue);
-    if (!refused_ && work_->handlers.contains(queue))
-      refused_ = failure{errc::already_subscribed,
-                         "the queue has two handlers; remove one"}
-                   .in_subscription(queue);
+    check_unique(queue);
     work_->handlers.emplace(std::move(queue),
                             traced(std::move(with), work_->settings.trace));
+  }
+
+  void declare(std::string queue, std::shared_ptr<async_handler> with) {
+    check_unique(queue);
+    work_->async_handlers.emplace(std::move(queue), std::move(with));
   }
 
   expected<void> start() {
     if (refused_)
       return tl::make_unexpected(*refused_);
     const auto& services = work_->settings.services;
-    if (services.empty() || work_->handlers.empty())
+    if (services.empty()
+        || (work_->handlers.empty() && work_->async_handlers.empty()))
       return refuse(errc::invalid_setting,
                     services.empty() ? "no service address is configured"
                                      : "the node serves no queue");
@@ -121,6 +124,15 @@ public:
   }
 
 private:
+  void check_unique(const std::string& queue) {
+    if (!refused_
+        && (work_->handlers.contains(queue)
+            || work_->async_handlers.contains(queue)))
+      refused_ = failure{errc::already_subscribed,
+                         "the queue has two handlers; remove one"}
+                   .in_subscription(queue);
+  }
+
   actors::log_queue log_;
   std::shared_ptr<actors::node_work> work_;
   std::optional<failure> refused_;               ///< the first
@@ -143,6 +155,12 @@ worker_node::~worker_node() {
 }
 
 worker_node& worker_node::serve(std::string queue, handler with) {
+  body_->declare(std::move(queue), std::move(with));
+  return *this;
+}
+
+worker_node& worker_node::serve_async(std::string queue,
+                                      std::shared_ptr<async_handler> with) {
   body_->declare(std::move(queue), std::move(with));
   return *this;
 }
