@@ -84,7 +84,13 @@ add_library(inboxctl_parts STATIC
   escaped_output.cpp
   input/payload_parser.cpp
   input/read_payloads.cpp
-  input/spool.cpp)
+  input/spool.cpp
+  commands/node_access.cpp
+  program/job_dispatch.cpp
+  program/long_running.cpp
+  program/worker_process.cpp
+  program/worker_protocol.cpp
+  program/worker_supervisor.cpp)
 target_include_directories(inboxctl_parts PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}")
 target_include_directories(inboxctl_parts SYSTEM PUBLIC "${CLI11_INCLUDE_DIR}")
 target_link_libraries(inboxctl_parts
@@ -96,6 +102,11 @@ if(TARGET inbox::monitor)
   target_link_libraries(inboxctl_parts PRIVATE
     inbox::monitor Httplib::httplib)
   target_compile_definitions(inboxctl_parts PRIVATE INBOXCTL_WITH_MONITOR)
+endif()
+if(TARGET inbox::nodes)
+  target_sources(inboxctl_parts PRIVATE commands/node.cpp)
+  target_link_libraries(inboxctl_parts PRIVATE inbox::nodes)
+  target_compile_definitions(inboxctl_parts PRIVATE INBOXCTL_WITH_NODES)
 endif()
 
 target_precompile_headers(inboxctl_parts PRIVATE
@@ -128,4 +139,7 @@ install(FILES "${PROJECT_SOURCE_DIR}/config/Dockerfile"
   "${PROJECT_SOURCE_DIR}/config/inboxctl.example.toml"
   "${PROJECT_SOURCE_DIR}/config/monitoring/grafana.json"
   "${PROJECT_SOURCE_DIR}/config/monitoring/inbox.rules.yml"
+  DESTINATION "${CMAKE_INSTALL_DATADIR}/inboxctl" COMPONENT inboxctl)
+install(PROGRAMS "${PROJECT_SOURCE_DIR}/apps/demos/workers/worker.py"
+  "${PROJECT_SOURCE_DIR}/apps/demos/workers/worker.mjs"
   DESTINATION "${CMAKE_INSTALL_DATADIR}/inboxctl" COMPONENT inboxctl)

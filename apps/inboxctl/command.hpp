@@ -44,6 +44,9 @@ void add_list(CLI::App& to, action& chosen);
 void add_metrics(CLI::App& to, action& chosen);
 void add_migrate(CLI::App& to, action& chosen);
 void add_move(CLI::App& to, action& chosen);
+/// @param rest what follows --exec on the line; nothing without it.
+void add_node(CLI::App& to, action& chosen,
+              const std::optional<std::vector<std::string>>& rest);
 void add_outbox(CLI::App& to, action& chosen);
 void add_pause(CLI::App& to, action& chosen);
 void add_prune(CLI::App& to, action& chosen);

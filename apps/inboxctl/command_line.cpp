@@ -141,7 +141,8 @@ int carry_out(const action& chosen, const common_options& common,
 } // namespace
 
 split_line split_exec(std::vector<std::string> words) {
-  const auto serve = std::find(words.begin(), words.end(), "serve");
+  const auto serve = std::ranges::find_if(
+    words, [](const auto& word) { return word == "serve" || word == "node"; });
   const auto exec = std::find(serve, words.end(), "--exec");
   if (exec == words.end())
     return {std::move(words), std::nullopt};
@@ -164,6 +165,9 @@ int run_command_line(std::vector<std::string> words) {
   add_init(app, chosen);
   add_migrate(app, chosen);
   add_serve(app, chosen, line.exec);
+#ifdef INBOXCTL_WITH_NODES
+  add_node(app, chosen, line.exec);
+#endif
   add_enqueue(app, chosen);
   add_stats(app, chosen);
   add_top(app, chosen);

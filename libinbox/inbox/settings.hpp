@@ -44,6 +44,9 @@ struct queue_settings {
   table_spec declared;
   /// "inboxctl.toml:12", for messages about the queue.
   std::string where;
+  /// The program stays alive and exchanges JSON lines, instead of running once
+  /// for each job.
+  bool long_running = false;
 };
 
 /// One section [outbox.NAME]: the records of the messages of that name.

@@ -77,3 +77,16 @@ if(TARGET 16_admin)
     "${PROJECT_SOURCE_DIR}" "$<TARGET_FILE:16_admin>")
   set_tests_properties(admin_demo PROPERTIES LABELS apps TIMEOUT 60)
 endif()
+
+if(TARGET inboxctl AND INBOX_SQLITE)
+  set(scripts long_running)
+  if(TARGET inbox::nodes)
+    list(APPEND scripts node)
+  endif()
+  foreach(script IN LISTS scripts)
+    add_test(NAME inboxctl_${script} COMMAND python3 -B
+      "${CMAKE_CURRENT_SOURCE_DIR}/programs/${script}_test.py")
+    set_tests_properties(inboxctl_${script} PROPERTIES LABELS apps TIMEOUT 300
+      ENVIRONMENT "INBOXCTL=$<TARGET_FILE:inboxctl>")
+  endforeach()
+endif()

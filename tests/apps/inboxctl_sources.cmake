@@ -12,6 +12,9 @@ if(NOT installed OR NOT tool OR NOT page)
 endif()
 # A build without the page compiles no source that includes its headers.
 list(APPEND installed /inbox/monitor/monitor.hpp /inbox/monitor/ui.hpp)
+# A build without worker nodes compiles none of the lines that include theirs.
+list(APPEND installed /inbox/actors/node_access.hpp /inbox/actors/node_port.hpp
+  /inbox/actors/worker_node.hpp)
 
 set(failures "")
 foreach(file IN LISTS tool)

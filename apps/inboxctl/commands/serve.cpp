@@ -2,10 +2,9 @@
 #include <fmt/format.h>
 
 #include "commands/monitored.hpp"
+#include "commands/node_access.hpp"
 #include "commands/served_queues.hpp"
 #include "commands/serving.hpp"
-#include "program/handler.hpp"
-#include "size_option.hpp"
 #include "whole_number.hpp"
 
 namespace inboxctl {
@@ -21,7 +20,8 @@ struct serve_options {
   std::optional<std::string> monitor;
   bool leaves_counting = false;
   serve_overrides instead;
-  std::uint64_t max_output_size = default_max_output_size;
+  std::optional<std::string> nodes;
+  node_access_options access;
 };
 
 constexpr auto serve_example
@@ -34,7 +34,7 @@ constexpr auto serve_example
     "30s\"\n"
     "on file descriptor 3 delays the retry; \"snooze 30s\" delays it without "
     "using\n"
-    "an attempt.\n"
+    "an attempt. With exit code 0, \"result TEXT\" there is the job's result.\n"
     "\n"
     "With batch = 2 or more in the configuration, the program reads several "
     "jobs\n"
@@ -49,6 +49,14 @@ constexpr auto serve_example
     "{\"snooze\":\"30s\"}]\n"
     "Any other exit code applies to all jobs of the batch.\n"
     "\n"
+    "With --long-running, one process handles all jobs, up to --workers at "
+    "once.\n"
+    "It writes {\"ready\":true}, then reads jobs and writes outcomes as JSON "
+    "lines:\n"
+    "  "
+    "{\"call\":1,\"id\":7,\"attempt\":1,\"headers\":{},\"payload\":\"text\"}\n"
+    "  {\"call\":1,\"outcome\":\"ack\"}\n"
+    "\n"
     "Example:\n"
     "  inboxctl serve emails --workers 4 --exec ./send-mail --quiet";
 
@@ -61,39 +69,74 @@ expected<void> complete_descriptions(const workspace& work,
   return run.when_reachable([&] { return read_tables(work, queues); });
 }
 
-void add(const served_queue& q, const std::shared_ptr<spawner>& spawns,
-         serving& to, const reporter& tell) {
+void add(const served_queue& q, const queue_handler& handler, serving& to) {
   const auto workers = q.queue.settings.workers;
-  auto line = fmt::format("serving {} ({}, {} worker{})", q.queue.name,
+  auto line = fmt::format("serving {} ({}, {} worker{}{})", q.queue.name,
                           to_string(q.queue.description.kind()), workers,
-                          workers == 1 ? "" : "s");
-  if (q.queue.settings.batch > 1)
-    to.add(q.queue,
-           program_batch_handler(q.handles, spawns, tell.sink(), to.stopping()),
-           std::move(line));
+                          workers == 1 ? "" : "s",
+                          q.long_running ? ", long-running" : "");
+  if (const auto* async = std::get_if<shared_async_handler>(&handler))
+    to.add(q.queue, inbox::async_workers(*async), std::move(line));
+  else if (const auto* batch = std::get_if<inbox::batch_handler>(&handler))
+    to.add(q.queue, *batch, std::move(line));
   else
-    to.add(q.queue,
-           program_handler(q.handles, spawns, tell.sink(), to.stopping()),
-           std::move(line));
+    to.add(q.queue, std::get<inbox::handler>(handler), std::move(line));
+}
+
+/// @param handlers keeps them until the service has ended, so that no actor has
+///        to wait for a program's exit.
+expected<void> serve_here(const std::vector<served_queue>& queues,
+                          const handler_environment& environment, serving& run,
+                          std::vector<queue_handler>& handlers) {
+  for (const auto& q : queues) {
+    auto handler = make_handler(q, environment);
+    if (!handler)
+      return tl::unexpected{std::move(handler.error())};
+    add(q, handlers.emplace_back(std::move(*handler)), run);
+  }
+  return {};
+}
+
+expected<void> serve_on_nodes(const std::vector<served_queue>& queues,
+                              const serve_options& how, serving& run,
+                              const reporter& tell) {
+  return open_node_port(*how.nodes, how.access, tell)
+    .map([&](const inbox::remote_workers& nodes) {
+      for (const auto& q : queues)
+        run.add(q.queue, nodes,
+                fmt::format("serving {} ({}, on worker nodes)", q.queue.name,
+                            to_string(q.queue.description.kind())));
+    });
 }
 
 expected<exit_code> serve(const serve_options& how, const surroundings& with) {
+  if (how.nodes
+      && (how.instead.exec || how.instead.long_running || how.instead.workers))
+    return inbox::refuse(inbox::errc::invalid_setting,
+                         "with --nodes, the nodes run the jobs; give --exec, "
+                         "--long-running and --workers to inboxctl node");
   const auto work = open_workspace(with, how.queues);
   if (!work)
     return tl::unexpected{work.error()};
   auto queues = prepare_queues(*work, how.instead);
   if (!queues)
     return tl::unexpected{std::move(queues.error())};
-  for (auto& q : *queues)
-    q.handles.max_output_size = how.max_output_size;
   const auto spawns = make_spawner();
   if (!spawns)
     return tl::unexpected{spawns.error()};
+  if (!how.nodes)
+    take_node_secret();
+  std::vector<queue_handler> handlers;
   serving run{*work, {how.until_empty, how.wait}, with.tell};
   if (const auto full = complete_descriptions(*work, *queues, run); !full)
     return run.not_started(full.error());
-  for (const auto& q : *queues)
-    add(q, *spawns, run, with.tell);
+  const auto added = how.nodes
+                       ? serve_on_nodes(*queues, how, run, with.tell)
+                       : serve_here(*queues,
+                                    {*spawns, with.tell.sink(), run.stopping()},
+                                    run, handlers);
+  if (!added)
+    return tl::unexpected{added.error()};
   for (const auto& s : work->schedules)
     run.service().schedule(s.at, s.message, s.how);
   const auto seen = monitored(run.service(), how.monitor, !how.leaves_counting);
@@ -118,7 +161,7 @@ void add_serve(CLI::App& to, action& chosen,
   command
     ->add_option(
       "--workers", how->instead.workers,
-      "Programs to run at once (10000 at most); overrides the configuration")
+      "Jobs to run at once (10000 at most); overrides the configuration")
     ->type_name("N")
     ->check(whole_number(most_workers));
   command
@@ -129,16 +172,16 @@ void add_serve(CLI::App& to, action& chosen,
   command->add_flag("--no-counting", how->leaves_counting,
                     "Leave job counts out of the metrics; only one of several "
                     "processes needs to count them");
-  // Shown by --help alone: the line is split at it before it is parsed.
-  command
-    ->add_option("--exec",
-                 "Run this program; takes the rest of the command line")
-    ->type_name("PROGRAM ARG...");
-  add_size(*command, "--max-output-size", how->max_output_size,
-           "Limit for a program's output for one batch")
-    ->envname("INBOXCTL_MAX_OUTPUT_SIZE");
+  add_program_options(*command, how->instead);
+  auto* nodes = command
+                  ->add_option(
+                    "--nodes", how->nodes,
+                    "Let worker nodes join at this port and run the jobs")
+                  ->type_name("[ADDRESS:]PORT");
+  add_node_access(*command, how->access, nodes);
   command->footer(serve_example);
   command->callback([how, &chosen] {
+    how->instead.runs_on_nodes = how->nodes.has_value();
     chosen = [how](const surroundings& with) { return serve(*how, with); };
   });
 }

@@ -4,6 +4,9 @@
 #include <filesystem>
 
 #include "commands/new_row.hpp"
+#include "program/handler.hpp"
+#include "program/long_running.hpp"
+#include "size_option.hpp"
 
 namespace inboxctl {
 
@@ -40,13 +43,26 @@ expected<served_queue> prepare(const inbox::queue_settings& from,
   // A claim ahead takes at least what the workers can start.
   queue.settings.prefetch = std::max(
     queue.settings.prefetch, queue.settings.workers * queue.settings.batch);
+  if (instead.runs_on_nodes)
+    return served_queue{std::move(queue), {}};
+  // The configuration's setting describes the configuration's program.
+  const bool long_running = instead.long_running
+                            || (from.long_running
+                                && (!instead.exec || from.exec.empty()));
+  if (long_running && queue.settings.batch > 1)
+    return tl::make_unexpected(
+      inbox::failure{errc::invalid_setting,
+                     "a long-running program takes no batches; remove batch, "
+                     "and set workers to the number of jobs in flight"}
+        .in_subscription(queue.name));
   // A program of the command line is looked up from where it was typed.
   auto found = instead.exec ? find_program(*instead.exec, fs::current_path())
                             : find_program(from.exec, folder);
   if (!found)
     return tl::make_unexpected(
       std::move(found.error()).in_subscription(queue.name));
-  return served_queue{std::move(queue), std::move(*found)};
+  found->max_output_size = instead.max_output_size;
+  return served_queue{std::move(queue), std::move(*found), long_running};
 }
 
 constexpr auto launch_program = "inboxctl-launch";
@@ -73,14 +89,51 @@ prepare_queues(const workspace& work, const serve_overrides& instead) {
       errc::unknown_queue,
       "name the queues to serve, as in inboxctl serve mails "
       "--exec ./send; inboxctl stats lists those that have jobs");
+  return prepare_queues(work.queues, work.config.folder(), instead);
+}
+
+expected<std::vector<served_queue>>
+prepare_queues(const std::vector<inbox::queue_settings>& queues,
+               const fs::path& folder, const serve_overrides& instead) {
   std::vector<served_queue> all;
-  for (const auto& q : work.queues) {
-    auto ready = prepare(q, work.config.folder(), instead);
+  for (const auto& q : queues) {
+    auto ready = prepare(q, folder, instead);
     if (!ready)
       return tl::unexpected{std::move(ready.error())};
     all.push_back(std::move(*ready));
   }
   return all;
+}
+
+void add_program_options(CLI::App& command, serve_overrides& overrides) {
+  // Shown by --help alone: the line is split at it before it is parsed.
+  command
+    .add_option("--exec",
+                "Run this program; takes the rest of the command line")
+    ->type_name("PROGRAM ARG...");
+  command.add_flag("--long-running", overrides.long_running,
+                   "Keep the program alive and exchange JSON lines with it");
+  add_size(command, "--max-output-size", overrides.max_output_size,
+           "Limit for a program's output for one batch, or for one JSON line")
+    ->envname("INBOXCTL_MAX_OUTPUT_SIZE");
+}
+
+expected<queue_handler> make_handler(const served_queue& served,
+                                     const handler_environment& environment) {
+  const auto& [spawns, log, stopping] = environment;
+  const auto& settings = served.queue.settings;
+  if (served.long_running)
+    return long_running_handler({.executable = served.handles,
+                                 .queue = served.queue.name,
+                                 .concurrency = settings.workers,
+                                 .spawns = spawns,
+                                 .log = log},
+                                stopping)
+      .map([](shared_async_handler made) { return queue_handler{made}; });
+  if (settings.batch > 1)
+    return queue_handler{
+      program_batch_handler(served.handles, spawns, log, stopping)};
+  return queue_handler{program_handler(served.handles, spawns, log, stopping)};
 }
 
 bool has_tables_to_read(const workspace& work) {

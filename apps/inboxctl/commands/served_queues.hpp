@@ -2,8 +2,12 @@
 
 #include <memory>
 #include <optional>
+#include <stop_token>
 #include <string>
+#include <variant>
 #include <vector>
+
+#include "inbox/actors/async_handler.hpp"
 
 #include "program/find.hpp"
 #include "program/spawner.hpp"
@@ -19,19 +23,50 @@ inline constexpr std::uint32_t most_workers = 10'000;
 struct served_queue {
   inbox::subscription queue;
   program handles;
+  bool long_running = false;
 };
 
 /// What the command line says instead of the configuration.
 struct serve_overrides {
   std::optional<std::uint32_t> workers;
   std::optional<std::vector<std::string>> exec;
+  bool long_running = false;
+  std::uint64_t max_output_size = default_max_output_size;
+  bool runs_on_nodes = false; ///< so that no program is needed here
 };
+
+/// Declares --exec, --long-running and --max-output-size.
+/// @param overrides outlives the parsing.
+void add_program_options(CLI::App& command, serve_overrides& overrides);
+
+/// What the handlers of all queues share.
+struct handler_environment {
+  std::shared_ptr<spawner> spawns;
+  inbox::log_sink log;
+  std::stop_token stopping; ///< requested when this process is told to stop
+};
+
+using shared_async_handler = std::shared_ptr<inbox::async_handler>;
+using queue_handler
+  = std::variant<inbox::handler, inbox::batch_handler, shared_async_handler>;
+
+/// Makes the handler that a queue's settings ask for, in `serve` and `node`.
+inbox::expected<queue_handler>
+make_handler(const served_queue& served,
+             const handler_environment& environment);
 
 /// Finds each queue's program and checks what only `serve` refuses.
 /// @returns `errc::invalid_setting` for a queue without a program or with more
 ///          than `most_workers`, and `errc::handler_failed` for a missing one.
 inbox::expected<std::vector<served_queue>>
 prepare_queues(const workspace& work, const serve_overrides& instead);
+
+/// Prepares queues without a database, for a worker node.
+/// @param folder where relative programs start from.
+inbox::expected<std::vector<served_queue>>
+prepare_queues(const std::vector<inbox::queue_settings>& queues,
+               const std::filesystem::path& folder,
+               const serve_overrides& instead);
 
 /// Reads the columns of the tables that are served whole, and the types of
 /// those that schedules write to.

@@ -5,6 +5,8 @@
 
 #include <sysexits.h>
 
+#include "inbox/values/utf8.hpp"
+
 namespace inboxctl {
 
 namespace {
@@ -20,11 +22,26 @@ program_answer read_retry(const program_end& end) {
     if (auto later = read_delayed(said.substr(0, space), said.substr(space + 1),
                                   end.complaint))
       return {std::move(*later), {}};
+  const auto said_sample = end.said.substr(0, 4096);
   return {inbox::retry(end.complaint),
           "expected a line like \"retry_after 30s\" or \"snooze 30s\" on file "
           "descriptor 3, but got \""
-            + inbox::value_view::text(end.said).to_display()
+            + inbox::value_view::text(said_sample).to_display()
             + "\"; the job is retried at once"};
+}
+
+program_answer read_success(const program_end& end) {
+  constexpr std::string_view prefix = "result ";
+  std::string_view result{end.said};
+  if (!result.starts_with(prefix))
+    return {inbox::ack(), {}};
+  if (result.size() > max_answer_size || !inbox::is_utf8(result))
+    return {inbox::ack(), "the job is done, but its result is not stored: it "
+                          "must be UTF-8 text of 1 MiB at most"};
+  result.remove_prefix(prefix.size());
+  if (result.ends_with('\n'))
+    result.remove_suffix(1);
+  return {inbox::ack_with(std::string{result}), {}};
 }
 
 /// "exit code 3: no such mailbox".
@@ -47,7 +64,7 @@ std::optional<inbox::outcome> read_delayed(std::string_view word,
 
 program_answer read_answer(const program_end& end) {
   if (end.exit_code == 0)
-    return {inbox::ack(), {}};
+    return read_success(end);
   if (end.exit_code == EX_TEMPFAIL)
     return read_retry(end);
   if (end.exit_code == EX_DATAERR)

@@ -8,6 +8,9 @@
 
 namespace inboxctl {
 
+/// The most that a program may write to file descriptor 3, in bytes.
+inline constexpr std::size_t max_answer_size = std::size_t{1} << 20U;
+
 /// How a program ended and what it had to say.
 struct program_end {
   std::optional<int> exit_code; ///< Nothing when a signal ended it.
@@ -25,7 +28,7 @@ struct program_answer {
 
 /// Exit 0 is an ack, 75 a retry, 65 a drop; any other end is a failure. With
 /// 75, a line "retry_after 30s" makes the retry a delayed one, and "snooze 30s"
-/// one that spends no attempt.
+/// one that spends no attempt. With 0, "result TEXT" gives the job a result.
 program_answer read_answer(const program_end& end);
 
 /// The outcome for one of those two words and its delay; nothing when they do

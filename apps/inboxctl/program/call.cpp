@@ -81,10 +81,14 @@ run_settings program_call::watching(const program& what,
 }
 
 failure program_call::timed_out(const program_end& end) const {
+  // A worker node does not know the timeout; its service enforces it.
+  const auto limit = of_.settings.timeout;
+  const auto length = limit == inbox::duration::zero()
+                        ? std::string{}
+                        : " of " + inbox::in_words(limit);
   return {errc::handler_failed,
-          "the program ran longer than the queue's timeout of "
-            + inbox::in_words(of_.settings.timeout) + " and was ended with "
-            + to_string(end)};
+          "the program ran longer than the queue's timeout" + length
+            + " and was ended with " + to_string(end)};
 }
 
 failure program_call::stopped(const program_end& end) const {

@@ -20,8 +20,9 @@ namespace {
 
 using steady = std::chrono::steady_clock;
 
-/// What is kept of a program's file descriptor 3.
-constexpr std::size_t longest_answer = 4 * 1024;
+/// What is kept of a program's file descriptor 3: one byte more shows an
+/// excess.
+constexpr std::size_t longest_answer = max_answer_size + 1;
 
 /// Octets of the last line on its standard error that are kept.
 constexpr std::size_t longest_complaint = 1000;

@@ -157,6 +157,10 @@ expected<queue_settings> read_queue(section& in,
   const auto how = read_settings(in, standard ? standard->queue.settings
                                               : subscription_settings{});
   auto exec = read_exec(in);
+  // The setting describes a program, so it is inherited only with the program.
+  bool long_running = standard && standard->long_running
+                      && (exec.empty() || standard->exec.empty());
+  in.read("long_running", long_running);
   if (standard && exec.empty())
     exec = standard->exec;
   if (const auto named = standard_queue(in.key()); standard && !named)
@@ -179,7 +183,7 @@ expected<queue_settings> read_queue(section& in,
   if (auto read = in.finish(); !read)
     return tl::make_unexpected(std::move(read).error());
   return queue_settings{std::move(queue), std::move(exec), all_columns,
-                        std::move(spec), in.where()};
+                        std::move(spec),  in.where(),      long_running};
 }
 
 expected<record_settings> read_outbox(section& in) {

@@ -83,6 +83,8 @@ def tsc(project, files):
     command = [node_tools() / "node_modules/.bin/tsc", "--noEmit", "--allowJs",
                "--checkJs", "--strict", "--target", "es2022", "--module",
                "es2022", "--moduleResolution", "bundler", "--pretty", "false"]
+    if any(str(file).endswith(".mjs") for file in files):
+        command += ["--typeRoots", node_tools() / "node_modules/@types"]
     result = run([*command, *files], cwd=project.root, capture_output=True)
     # tsc also checks imported files, which may be exempt.
     errors = re.findall(r"^\S.*\n(?:\s.*\n)*", result.stdout, re.MULTILINE)

@@ -20,3 +20,15 @@ foreach(cell IN LISTS cells)
   set_tests_properties(${name} PROPERTIES TIMEOUT 600 LABELS "faults;kill"
     FAIL_REGULAR_EXPRESSION "suites:  0;checks: 0")
 endforeach()
+
+# The same with other kinds of handler, on SQLite.
+set(cases long_running)
+if(TARGET inbox::nodes)
+  list(APPEND cases node node_long_running)
+endif()
+foreach(case IN LISTS cases)
+  add_test(NAME kill_${case} COMMAND python3 -B
+    "${CMAKE_CURRENT_SOURCE_DIR}/handler_kills.py" ${case})
+  set_tests_properties(kill_${case} PROPERTIES TIMEOUT 300 LABELS "faults;kill"
+    ENVIRONMENT "INBOXCTL=$<TARGET_FILE:inboxctl>;PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/apps/programs")
+endforeach()

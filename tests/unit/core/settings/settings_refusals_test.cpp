@@ -65,7 +65,7 @@ CAF_TEST(each refusal names file and line and what to do) {
      "prefetch, handler_pool, timeout, "
      "poll_interval, lease, max_attempts, max_age, dead_letter, "
      "on_decode_failure, on_failure, backoff, drain_timeout, keep_finished, "
-     "exec"},
+     "exec, long_running"},
     {queue("workers = 0"), errc::invalid_setting,
      "jobs.toml:3: [queue.q] workers must be a whole number, 1 or more; it is "
      "0"},

@@ -1,0 +1,149 @@
+#include "commands/node_access.hpp"
+
+#include <cstdlib>
+#include <fstream>
+
+#include <fmt/format.h>
+
+#include "inbox/settings.hpp"
+
+#ifdef INBOXCTL_WITH_NODES
+#include "inbox/actors/node_port.hpp"
+
+#include "commands/listening.hpp"
+#endif
+
+namespace inboxctl {
+
+namespace {
+
+constexpr auto secret_variable = "INBOXCTL_NODE_SECRET";
+
+} // namespace
+
+void add_node_access(CLI::App& command, node_access_options& options,
+                     CLI::Option* parent) {
+  const auto add_file = [&](const char* name, auto& into, const char* help) {
+    auto* option = command.add_option(name, into, help)->type_name("FILE");
+    return parent ? option->needs(parent) : option;
+  };
+  add_file("--secret-file", options.secret_file,
+           "Secret that a service and its nodes share (default: "
+           "$INBOXCTL_NODE_SECRET)");
+  auto* certificate = add_file("--tls-cert", options.certificate,
+                               "Certificate of this process, in PEM format");
+  auto* key = add_file("--tls-key", options.key, "Its private key");
+  auto* authority = add_file("--tls-ca", options.authority,
+                             "Authority that signs the peers' certificates");
+  certificate->needs(key, authority);
+  key->needs(certificate);
+  authority->needs(certificate);
+}
+
+std::optional<std::string> take_node_secret() {
+  auto secret = inbox::process_environment(secret_variable);
+  unsetenv(secret_variable);
+  return secret;
+}
+
+#ifdef INBOXCTL_WITH_NODES
+
+namespace {
+
+constexpr std::size_t max_secret_size = 4096;
+
+inbox::expected<std::string> check_secret(std::string secret,
+                                          const std::string& source) {
+  const bool is_too_long = secret.size() > max_secret_size;
+  secret.erase(secret.find_last_not_of("\r\n") + 1);
+  if (secret.empty() || is_too_long)
+    return inbox::refuse(
+      inbox::errc::invalid_setting,
+      fmt::format("{} must hold a secret of 1 to {} bytes; generate one with "
+                  "`openssl rand -hex 32`",
+                  source, max_secret_size));
+  return secret;
+}
+
+inbox::expected<std::string> read_secret(const node_access_options& options) {
+  const auto inherited = take_node_secret();
+  if (!options.secret_file)
+    return inherited ? check_secret(*inherited, secret_variable)
+                     : std::string{};
+  const auto source = "--secret-file " + *options.secret_file;
+  std::ifstream file{*options.secret_file, std::ios::binary};
+  std::string secret(max_secret_size + 1, '\0');
+  file.read(secret.data(), static_cast<std::streamsize>(secret.size()));
+  if (!file.is_open() || file.bad())
+    return inbox::refuse(inbox::errc::invalid_setting,
+                         source + ": cannot read the file");
+  secret.resize(static_cast<std::size_t>(file.gcount()));
+  return check_secret(std::move(secret), source);
+}
+
+/// The library's messages name its settings; users of inboxctl set options.
+std::string with_option_names(std::string text) {
+  const auto replace = [&text](std::string_view setting, const char* option) {
+    if (const auto at = text.find(setting); at != std::string::npos)
+      text.replace(at, setting.size(), option);
+  };
+  replace("access.secret is", "the secret is");
+  replace("access.secret", "--secret-file");
+  replace("access.tls", "--tls-cert");
+  return text;
+}
+
+} // namespace
+
+inbox::expected<inbox::node_access>
+read_node_access(const node_access_options& options) {
+  return read_secret(options).map([&options](std::string secret) {
+    inbox::node_access access{.secret = std::move(secret)};
+    if (options.certificate)
+      access.tls = inbox::tls_files{.certificate = *options.certificate,
+                                    .key = options.key,
+                                    .authority = options.authority};
+    return access;
+  });
+}
+
+inbox::expected<inbox::remote_workers>
+open_node_port(const std::string& address, const node_access_options& options,
+               const reporter& tell) {
+  const auto here = read_address("--nodes", address);
+  if (!here)
+    return tl::unexpected{here.error()};
+  auto access = read_node_access(options);
+  if (!access)
+    return tl::unexpected{std::move(access.error())};
+  const auto port = inbox::node_port::open(
+    {.port = here->port,
+     .address = here->host,
+     .access = std::move(*access),
+     .log = [log = tell.sink()](inbox::log_entry entry) {
+       entry.text = with_option_names(std::move(entry.text));
+       log(entry);
+     }});
+  if (!port)
+    return inbox::refuse(port.error().code(),
+                         with_option_names(port.error().message()));
+  const bool is_ipv6 = here->host.find(':') != std::string::npos;
+  tell.say(fmt::format("worker nodes can join at {}:{}",
+                       is_ipv6 ? "[" + here->host + "]" : here->host,
+                       port->port()));
+  return inbox::remote_workers(*port);
+}
+
+#else
+
+inbox::expected<inbox::remote_workers>
+open_node_port(const std::string&, const node_access_options&,
+               const reporter&) {
+  return inbox::refuse(
+    inbox::errc::invalid_setting,
+    "--nodes is not part of this build; rebuild with -DINBOX_NODES=ON");
+}
+
+#endif
+
+} // namespace inboxctl

@@ -1,0 +1,108 @@
+"""Tests inboxctl node and inboxctl serve --nodes."""
+
+import json
+import subprocess
+import unittest
+
+from project import LONG_RUNNING, WORKER, Project
+
+
+class Node(unittest.TestCase):
+    def setUp(self):
+        self.project = self.enterContext(Project())
+
+    def join(self, address, *options, **environment):
+        return self.project.start("node", "q", "--join", address, *options,
+                                  **environment)
+
+    def test_one_shot_program_needs_no_configuration(self):
+        self.project.configure("max_attempts = 1")
+        self.project.enqueue("0", "3")
+        _, address = self.project.start_service()
+        node = self.join(address, "--config", "missing.toml", "--exec", "sh",
+                         "-c", "exit $(cat)")
+        self.project.wait_for_jobs()
+        self.assertEqual(self.project.jobs("status"), [("done",), ("failed",)])
+        node.stop()
+
+    def test_handlers_from_the_configuration(self):
+        (self.project.folder / "node.toml").write_text(
+            "[standard_table]\n[queue.q]\nworkers = 3\nlong_running = true\n"
+            f'exec = {json.dumps(WORKER)}\n[queue.r]\nexec = ["true"]\n')
+        self.project.enqueue("hold", "hold", "release", *["ok"] * 300)
+        self.project.run("enqueue", "r", "--payload", "")
+        service, address = self.project.start_service("r")
+        node = self.project.start("node", "--config", "node.toml",
+                                  "--join", address)
+        self.project.wait_for_jobs()
+        self.assertEqual(self.project.jobs("status, attempts"),
+                         [("done", 1)] * 304)
+        service.expect("slots=4")
+        node.stop()
+        self.assertEqual(len(self.project.events("exit")), 1)
+
+    def test_only_the_jobs_at_fault_fail(self):
+        self.project.configure("max_attempts = 1", 'timeout = "1s"')
+        self.project.enqueue("ok", "hang", "ok", "crash", "ok")
+        _, address = self.project.start_service()
+        self.join(address, "--workers", "5", *LONG_RUNNING)
+        self.project.wait_for_jobs()
+        self.assertEqual(self.project.jobs("payload", "status = 'failed'"),
+                         [("hang",), ("crash",)])
+
+    def test_cancel_and_drain(self):
+        self.project.enqueue("hold", "hold")
+        _, address = self.project.start_service()
+        node = self.join(address, "--workers", "2", "--drain-timeout", "50ms",
+                         *LONG_RUNNING)
+        self.project.wait_until(lambda: len(self.project.events("job")) == 2)
+        self.project.run("cancel", "q", "1")
+        node.stop()
+        self.assertEqual(self.project.events("cancel"),
+                         ["cancelled", "shutdown"])
+        self.project.wait_until(lambda: self.project.jobs(
+            "status, attempts", "id = 2") == [("pending", 0)])
+
+    def test_secret(self):
+        (self.project.folder / "secret").write_text("open sesame\n")
+        self.project.enqueue("ok")
+        _, address = self.project.start_service("--secret-file", "secret")
+        stranger = self.join(address, "--exec", "true",
+                             INBOXCTL_NODE_SECRET="another")
+        stranger.expect("give both the same secret")
+        self.assertEqual(self.project.jobs("attempts"), [(0,)])
+        self.join(address, *LONG_RUNNING, INBOXCTL_NODE_SECRET="open sesame")
+        self.project.wait_for_jobs()
+        self.assertEqual(self.project.events("secret"), ["unset"])
+
+    def test_tls(self):
+        subprocess.run(
+            "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 "
+            "-nodes -subj /CN=test -keyout key.pem -out cert.pem".split(),
+            cwd=self.project.folder, check=True, capture_output=True)
+        tls = "--tls-cert cert.pem --tls-key key.pem --tls-ca cert.pem".split()
+        self.project.enqueue("ok")
+        _, address = self.project.start_service(*tls)
+        self.join(address, *tls, *LONG_RUNNING)
+        self.project.wait_for_jobs()
+        self.assertEqual(self.project.jobs("status"), [("done",)])
+
+    def test_refusals(self):
+        (self.project.folder / "empty").write_text("\n")
+        for line, message in [
+            ("serve q --nodes 0 --exec true", "the nodes run the jobs"),
+            ("serve q --nodes port", "write a port"),
+            ("serve q --nodes 0 --secret-file empty", "must hold a secret"),
+            ("serve q --nodes 0 --secret-file none", "cannot read"),
+            ("serve q --nodes 0 --tls-cert empty", "requires --tls-"),
+            ("serve q --secret-file empty", "requires --nodes"),
+            ("node q --exec true", "--join is required"),
+            ("node q --join nowhere --exec true", "host:port"),
+            ("node --join nowhere --exec true", "name the queues"),
+        ]:
+            with self.subTest(line):
+                self.assertIn(message, self.project.run(*line.split(), code=2))
+
+
+if __name__ == "__main__":
+    unittest.main()

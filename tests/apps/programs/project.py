@@ -1,0 +1,124 @@
+"""A directory with a SQLite job table, and the inboxctl processes that use it.
+
+The environment variable INBOXCTL names the program under test.
+"""
+
+import contextlib
+import os
+import pathlib
+import re
+import sqlite3
+import subprocess
+import sys
+import tempfile
+import time
+
+HERE = pathlib.Path(__file__).resolve().parent
+INBOXCTL = os.path.abspath(os.environ["INBOXCTL"])
+WORKER = [sys.executable, "-S", str(HERE / "scripted_worker.py")]
+LONG_RUNNING = ["--long-running", "--exec", *WORKER]
+PATIENCE = 60  # seconds; only a failing test waits that long
+
+
+def wait_until(condition, describe=lambda: ""):
+    deadline = time.monotonic() + PATIENCE
+    while not (value := condition()):
+        assert time.monotonic() < deadline, f"timed out\n{describe()}"
+        time.sleep(0.005)
+    return value
+
+
+def is_running(pid):
+    try:
+        stat = pathlib.Path(f"/proc/{pid}/stat").read_text()
+    except OSError:
+        return False
+    return stat.rpartition(") ")[2][0] != "Z"
+
+
+class Process(subprocess.Popen):
+    """inboxctl, with its output in a file."""
+
+    def __init__(self, folder, arguments, environment):
+        with tempfile.NamedTemporaryFile(dir=folder, delete=False) as output:
+            self.output = pathlib.Path(output.name)
+            super().__init__([INBOXCTL, *arguments], cwd=folder,
+                             env={**os.environ, **environment},
+                             stdin=subprocess.DEVNULL, stdout=output,
+                             stderr=output)
+
+    def log(self):
+        return self.output.read_text(errors="replace")
+
+    def expect(self, pattern):
+        return wait_until(lambda: re.search(pattern, self.log()), self.log)
+
+    def finish(self, code=0):
+        wait_until(lambda: self.poll() is not None, self.log)
+        assert self.returncode == code, f"{self.returncode}\n{self.log()}"
+        return self.log()
+
+    def stop(self):
+        self.terminate()
+        return self.finish()
+
+
+class Project(contextlib.ExitStack):
+    """Jobs go to the queue "q" of the standard table."""
+
+    def __init__(self):
+        super().__init__()
+        self.folder = pathlib.Path(
+            self.enter_context(tempfile.TemporaryDirectory()))
+        self.processes = []
+        self.run("init", "sqlite:jobs.db")
+        self.database = sqlite3.connect(self.folder / "jobs.db",
+                                        timeout=PATIENCE)
+        self.callback(self.database.close)
+        self.configure()
+
+    def configure(self, *lines):
+        (self.folder / "inboxctl.toml").write_text("\n".join([
+            '[database]\nurl = "sqlite:jobs.db"',
+            '[standard_table]\npoll_interval = "20ms"', *lines, ""]))
+
+    def start(self, *arguments, **environment):
+        process = Process(self.folder, arguments, environment)
+        self.callback(process.wait)
+        self.callback(process.kill)
+        self.processes.append(process)
+        return process
+
+    def run(self, *arguments, code=0, **environment):
+        return self.start(*arguments, **environment).finish(code)
+
+    def start_service(self, *options, port=0, **environment):
+        """Returns a service that lets nodes join, and its address."""
+        service = self.start("serve", "q", "--nodes", str(port), *options,
+                             **environment)
+        return service, service.expect(r"can join at (\S+)\n")[1]
+
+    def enqueue(self, *payloads):
+        with self.database:
+            self.database.executemany(
+                "INSERT INTO inbox_jobs (queue, payload) VALUES ('q', ?)",
+                [(payload,) for payload in payloads])
+
+    def jobs(self, columns, where="1"):
+        return self.database.execute(
+            f"SELECT {columns} FROM inbox_jobs WHERE {where} ORDER BY id"
+        ).fetchall()
+
+    def wait_until(self, condition):
+        return wait_until(condition, lambda: "\n".join(
+            process.log() for process in self.processes[-3:]))
+
+    def wait_for_jobs(self):
+        self.wait_until(lambda: not self.jobs("id", "finished_at IS NULL"))
+
+    def events(self, kind):
+        """The details of each event of that kind that a worker recorded."""
+        file = self.folder / "events"
+        lines = file.read_text().split("\n")[:-1] if file.exists() else []
+        return [line.partition(" ")[2] for line in lines
+                if line.startswith(kind + " ")]
