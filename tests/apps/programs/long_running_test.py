@@ -24,9 +24,17 @@ class LongRunning(unittest.TestCase):
                          "--long-running", "--exec", str(EXAMPLES / name))
         self.assertEqual(self.project.jobs("status, attempts"),
                          [("done", 1)] * 201)
+        self.assertEqual(
+            [json.loads(result) for result, in self.project.jobs("result")],
+            [{"length": 5}] * 200 + [{"length": 300_000}])
 
     def test_python_example(self):
         self.check_example("worker.py")
+
+    def test_manual_shows_the_python_example(self):
+        page = HERE.parents[2] / "config/site/worker-protocol.md"
+        code = (EXAMPLES / "worker.py").read_text().split("\n", 2)[2]
+        self.assertIn(code, page.read_text())
 
     def test_node_js_example(self):
         self.check_example("worker.mjs")
@@ -51,6 +59,24 @@ class LongRunning(unittest.TestCase):
         self.project.enqueue("hold", "hold", "hold", "release")
         self.serve_all("--workers", "4")
         self.assertEqual(self.project.jobs("status"), [("done",)] * 4)
+
+    def test_progress(self):
+        self.project.enqueue("hold")
+        self.serve()
+        (progress,), = self.project.wait_until(
+            lambda: self.project.jobs("progress", "progress IS NOT NULL"))
+        self.assertEqual(json.loads(progress),
+                         {"done": 1, "total": 2, "message": "half"})
+
+    def test_result_of_a_one_shot_program(self):
+        self.project.enqueue("echo result 42", "echo other text",
+                             "printf 'result \\377'",
+                             "printf 'result %1048576s' x")
+        log = self.project.run("serve", "q", "--until-empty",
+                               "--exec", "sh", "-c", "sh >&3")
+        self.assertEqual(self.project.jobs("status, result"),
+                         [("done", "42")] + [("done", None)] * 3)
+        self.assertEqual(log.count("its result is not stored"), 2)
 
     def test_outcomes(self):
         self.project.configure("max_attempts = 2", 'backoff = {first = "9m"}')
@@ -119,7 +145,7 @@ class LongRunning(unittest.TestCase):
         self.project.enqueue("hold", "hang", "ok")
         self.serve("--workers", "3")
         self.project.wait_until(lambda: "2" in self.project.events("job"))
-        self.project.run("cancel", "q", "2")  # ignored, so the program is killed
+        self.project.run("cancel", "q", "2")  # ignored: the program is killed
         self.project.wait_until(lambda: "3" in self.project.events("job"))
         self.project.run("cancel", "q", "1")
         self.project.wait_for_jobs()

@@ -25,7 +25,7 @@ class Node(unittest.TestCase):
         self.assertEqual(self.project.jobs("status"), [("done",), ("failed",)])
         node.stop()
 
-    def test_handlers_from_the_configuration(self):
+    def test_configured_queues_share_the_slots(self):
         (self.project.folder / "node.toml").write_text(
             "[standard_table]\n[queue.q]\nworkers = 3\nlong_running = true\n"
             f'exec = {json.dumps(WORKER)}\n[queue.r]\nexec = ["true"]\n')
@@ -49,6 +49,14 @@ class Node(unittest.TestCase):
         self.project.wait_for_jobs()
         self.assertEqual(self.project.jobs("payload", "status = 'failed'"),
                          [("hang",), ("crash",)])
+
+    def test_result_and_progress(self):
+        self.project.enqueue("hold", '{"outcome": "ack", "result": [1]}')
+        _, address = self.project.start_service()
+        self.join(address, "--workers", "2", *LONG_RUNNING)
+        self.project.wait_until(
+            lambda: self.project.jobs("id", "progress LIKE '%half%'") == [(1,)]
+            and self.project.jobs("result", "id = 2") == [("[1]",)])
 
     def test_cancel_and_drain(self):
         self.project.enqueue("hold", "hold")

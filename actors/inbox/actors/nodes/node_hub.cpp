@@ -18,6 +18,25 @@ std::vector<message_column> wire_columns(const delivery& job) {
   return columns;
 }
 
+constexpr std::uint8_t wire_index(column_role role) {
+  return static_cast<std::uint8_t>(
+    std::ranges::find(wire_roles, role, &wire_role::role) - wire_roles.begin());
+}
+
+/// A node that takes no batches may know only the roles up to `fetched`, and
+/// counts attempts from 1.
+call_order for_earlier_release(call_order order) {
+  for (auto& column : order.row)
+    if (wire_roles[column.role].counts_from_zero) {
+      column.role = wire_index(column_role::attempt);
+      ++column.number;
+    }
+  std::erase_if(order.row, [](const message_column& column) {
+    return column.role > wire_index(column_role::fetched);
+  });
+  return order;
+}
+
 std::string list(const std::set<std::string, std::less<>>& names) {
   std::string all;
   for (const auto& n : names)
@@ -183,7 +202,7 @@ void node_hub::send_orders(node_ticket ticket, std::vector<call_order> orders) {
   std::size_t bytes = 0;
   for (auto& order : orders) {
     if (!batching_.contains(ticket)) {
-      tell_anonymously(node, std::move(order));
+      tell_anonymously(node, for_earlier_release(std::move(order)));
       continue;
     }
     for (const auto& column : order.row)
