@@ -67,6 +67,10 @@ inbox_library(actors
     inbox/actors/sessions/schema_watch.cpp
     inbox/actors/sessions/watched_connection.cpp
     inbox/actors/sessions/watched_database.cpp
+    inbox/actors/outbox/broker_link.cpp
+    inbox/actors/outbox/message_id.cpp
+    inbox/actors/outbox/outage_gate.cpp
+    inbox/actors/outbox/record_message.cpp
   HEADERS
     inbox/actors/actor_handler.hpp
     inbox/actors/caf.hpp

@@ -75,6 +75,7 @@ if(INBOX_POSTGRES)
       inbox/postgres/hazards.cpp
       inbox/postgres/login.cpp
       inbox/postgres/unusable_indexes.cpp
+      inbox/postgres/outbox_schema.cpp
     HEADERS
       inbox/postgres/enqueue.hpp
       inbox/postgres/jobs.hpp
@@ -123,6 +124,7 @@ if(INBOX_MYSQL)
       inbox/mysql/key_checks.cpp
       inbox/mysql/tls.cpp
       inbox/mysql/surveyor.cpp
+      inbox/mysql/outbox_schema.cpp
     HEADERS
       inbox/mysql/enqueue.hpp
       inbox/mysql/jobs.hpp
@@ -170,6 +172,7 @@ if(INBOX_SQLITE)
       inbox/sqlite/index_checks.cpp
       inbox/sqlite/wal_check.cpp
       inbox/sqlite/surveyor.cpp
+      inbox/sqlite/outbox_schema.cpp
     HEADERS
       inbox/sqlite/enqueue.hpp
       inbox/sqlite/jobs.hpp

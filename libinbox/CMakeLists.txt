@@ -117,6 +117,9 @@ inbox_library(core
     inbox/values/detail/small_file.cpp
     inbox/values/detail/text_decoder.cpp
     inbox/transport/broker_url.cpp
+    inbox/settings/relay.cpp
+    inbox/table/outbox_tables.cpp
+    inbox/transport/relay_settings.cpp
   HEADERS
     inbox/admin.hpp
     inbox/admin/admin.hpp
@@ -192,12 +195,14 @@ inbox_library(core
     inbox/table/placeholder.hpp
     inbox/table/policy.hpp
     inbox/table/role.hpp
+    inbox/table/outbox_tables.hpp
     inbox/table/standard_table.hpp
     inbox/table/status.hpp
     inbox/table/subscription.hpp
     inbox/table/table.hpp
     inbox/table/table_name.hpp
     inbox/transport/broker_url.hpp
+    inbox/transport/relay_settings.hpp
     inbox/transport/settings.hpp
     inbox/transport/sink.hpp
     inbox/transport/source.hpp

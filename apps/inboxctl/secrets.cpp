@@ -41,16 +41,40 @@ void hide_password(std::string& text, std::size_t begin, std::size_t end) {
     hide(text, begin + colon + 1, end_of_word(text, begin));
 }
 
-/// Hides the values of "password=", "passwd=" and the like.
-void hide_parameters(std::string& text) {
-  for (auto at = text.find("pass"); at != npos;
-       at = text.find("pass", at + 1)) {
+/// Hides the values of parameters whose names begin with `stem`, such as
+/// "password=" and "passwd=".
+void hide_parameters(std::string& text, std::string_view stem) {
+  for (auto at = text.find(stem); at != npos; at = text.find(stem, at + 1)) {
     const auto equals = text.find_first_not_of("abcdefghijklmnopqrstuvwxyz",
                                                at);
     if (equals == npos || text[equals] != '=')
       continue;
     const auto end = std::min(text.find('&', equals), end_of_word(text, at));
     hide(text, equals + 1, end);
+  }
+}
+
+/// NATS takes a token in place of a user and a password.
+void hide_tokens(std::string& text) {
+  for (const std::string_view scheme : {"nats://", "natss://"})
+    for (auto at = text.find(scheme); at != npos;
+         at = text.find(scheme, at + 1)) {
+      const auto begin = at + scheme.size();
+      const auto end = text.find_first_of(":@ ", begin);
+      if (end != npos && text[end] == '@')
+        hide(text, begin, end);
+    }
+}
+
+void hide_signing_secrets(std::string& text) {
+  constexpr std::string_view prefix = "whsec_";
+  for (auto at = text.find(prefix); at != npos;
+       at = text.find(prefix, at + 1)) {
+    const auto begin = at + prefix.size();
+    const auto end = std::min(text.find_first_of(" \"',;.\n", begin),
+                              text.size());
+    if (end > begin)
+      hide(text, begin, end);
   }
 }
 
@@ -69,7 +93,10 @@ std::string without_passwords(std::string text) {
   for (auto at = text.find(scheme_end); at != npos;
        at = text.find(scheme_end, at + 1))
     hide_password(text, at + scheme_end.size(), end_of_word(text, at));
-  hide_parameters(text);
+  for (const auto* stem : {"pass", "token", "secret"})
+    hide_parameters(text, stem);
+  hide_tokens(text);
+  hide_signing_secrets(text);
   return text;
 }
 

@@ -10,6 +10,7 @@
 
 #include "inbox/schedule/schedule.hpp"
 #include "inbox/table/subscription.hpp"
+#include "inbox/transport/relay_settings.hpp"
 #include "inbox/values/outgoing.hpp"
 
 namespace inbox {
@@ -46,6 +47,16 @@ struct queue_settings {
   std::string where;
 };
 
+/// The keys of [outbox.NAME] that say where and how `inboxctl relay` sends.
+struct relay_destination {
+  /// The broker; empty if there is none. May hold a password: never print it.
+  std::string url{};
+  std::vector<std::string> secrets{}; ///< sign webhooks; never print them
+  std::optional<duration> timeout{};  ///< for the broker's answers
+  bool cloudevents = false;  ///< whether messages get CloudEvents headers
+  relay_settings settings{}; ///< batches, order and topic
+};
+
 /// One section [outbox.NAME]: the records of the messages of that name.
 struct record_settings {
   /// The records as a queue, from which they are sent. Its name is that of the
@@ -59,6 +70,7 @@ struct record_settings {
   duration resend_after = 30s;
   /// How long processed records are kept; for ever unless set.
   std::optional<duration> keep{};
+  relay_destination relay{}; ///< where and how the records are sent
 };
 
 /// One line of [routes]: where messages lead.

@@ -356,6 +356,7 @@ CONFORMANCE("C-303", "a message that is sent again has lost nothing") {
     INBOX_UNTIL(s, s.waiting() == 0);
     unbox(shop.stop());
     CAF_CHECK_EQUAL(sent.headers.erase("x-outbox-id"), 1u);
+    CAF_CHECK_EQUAL(sent.headers.erase("x-message-id"), 1u);
     CAF_CHECK(sent.headers == order.headers);
     CAF_CHECK(sent.partition_key == order.partition_key);
     CAF_CHECK(sent.priority == order.priority);

@@ -10,6 +10,9 @@
 #include "inbox/delivery/transaction.hpp"
 #include "inbox/describe/new_rows.hpp"
 #include "inbox/statements/pool.hpp"
+#include "inbox/table/outbox_tables.hpp"
+#include "inbox/transport/relay_settings.hpp"
+#include "inbox/transport/sink.hpp"
 #include "inbox/values/log.hpp"
 
 namespace inbox {
@@ -31,11 +34,28 @@ enum class processed : std::uint8_t {
   when_sent,    ///< Whoever it was sent to has taken it.
 };
 
+// "inbox/job_queue.hpp"
+template <class Target>
+struct job_target;
+struct job_options;
+
+/// How a message is recorded in the caller's transaction.
+struct record_options {
+  /// In a libpqxx transaction: wakes the relays that use `listen_notify` at the
+  /// commit. Ignored elsewhere.
+  bool notify = false;
+};
+
 namespace actors {
 class outbox_core;
 } // namespace actors
 
 namespace detail {
+
+template <class T>
+inline constexpr bool is_lent_transaction = false;
+template <class Db>
+inline constexpr bool is_lent_transaction<transaction<Db>> = true;
 
 /// Set while the program is loaded, by any source that defines INBOX_TESTING.
 inline bool is_test_build = false;
@@ -79,6 +99,10 @@ struct outbox_settings {
   log_sink log{}; ///< as a service's
   /// Where "now" comes from.
   clock_source clock = host_now;
+  relay_settings relaying{}; ///< a relay's batches, order and topic
+  /// Where the relay sends, instead of the service's routes. Setting it implies
+  /// `relay` and `processed::when_sent`. See also `outbox::relay_to`.
+  shared_sink sink{};
 };
 
 /// Keeps what a service publishes in a table of its own until it has been
@@ -105,6 +129,16 @@ public:
   }
   /// The same for any table.
   outbox& track(std::string name, expected<table> records);
+  /// Records messages of this name in the standard outbox table.
+  outbox& track(std::string name) {
+    return track(std::move(name), standard_outbox());
+  }
+
+  /// Relays all records to a sink: `relay_to(inbox::make_sink(url))`. A record
+  /// is processed once the sink has confirmed it. An error is kept for the
+  /// service's start.
+  /// @pre no service uses the outbox yet.
+  outbox& relay_to(expected<shared_sink> target);
 
   /// Records a message in a handler's transaction, with all that belongs to it,
   /// and has the relay send it after the commit.
@@ -114,7 +148,7 @@ public:
                          const outgoing& message) const {
     return records_of(message.name)
       .and_then([&](const subscription* to) {
-        const auto row = row_of(message);
+        const auto row = row_of(message, *to);
         return enqueue_many(in, *to, std::span<const new_row>{&row, 1});
       })
       .map([](std::vector<row_id> ids) { return std::move(ids.front()); });
@@ -124,6 +158,42 @@ public:
   expected<value> record(const transaction<Db>& in, const T& message) const {
     return output_of<T>::write(message, encoding::json)
       .and_then([&](const outgoing& m) { return record(in, m); });
+  }
+
+  /// Records a message in the caller's own transaction. It needs no running
+  /// service; a relay sends the message after the commit.
+  /// @param in a `pqxx::work`, `SQLite::Database` or `sql::Connection`. Include
+  ///        "inbox/postgres/jobs.hpp", or its sibling for the database.
+  /// @returns the record's id; `errc::no_route` for a name that is not tracked.
+  template <class Target, class JobOptions = job_options>
+  requires(!detail::is_lent_transaction<std::remove_const_t<Target>>)
+    expected<value> record(Target& in, const outgoing& message,
+                           record_options options = {})
+  const {
+    using writer = job_target<std::remove_const_t<Target>>;
+    const auto to = records_of(message.name);
+    if (!to)
+      return tl::make_unexpected(to.error());
+    const auto row = row_of(message, **to);
+    JobOptions job;
+    job.notify = options.notify;
+    if constexpr (requires { &writer::add_one; })
+      return writer::add_one(in, **to, row, job).map([](row_id id) -> value {
+        return static_cast<value&&>(id);
+      });
+    else
+      return writer::add(in, **to, {&row, 1}, job)
+        .map([](std::vector<row_id> ids) -> value { return ids.front(); });
+  }
+  /// Records a value of a `published` type, written as JSON, in the caller's
+  /// own transaction.
+  template <class Target, published T>
+  requires(!detail::is_lent_transaction<std::remove_const_t<Target>>)
+    expected<value> record(Target& in, const T& message,
+                           record_options options = {})
+  const {
+    return output_of<T>::write(message, encoding::json)
+      .and_then([&](const outgoing& m) { return record(in, m, options); });
   }
 
   /// Records what is sent by another publisher than a service's.
@@ -143,7 +213,7 @@ private:
   friend class service;
 
   expected<const subscription*> records_of(std::string_view name) const;
-  new_row row_of(const outgoing& message) const;
+  new_row row_of(const outgoing& message, const subscription& to) const;
 
   std::shared_ptr<actors::outbox_core> core_;
 };

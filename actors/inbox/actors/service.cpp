@@ -215,6 +215,9 @@ std::vector<actors::service_table> service::tables() const {
     for (const auto& queue : queues())
       all.push_back({*source, queue, false, body_->queues.pool_for_monitoring(),
                      body_->queues.declared().source().listen_notify});
+  for (const auto& read : body_->relay_reports)
+    for (const auto name = read().name; auto& served : all)
+      served.has_records = served.has_records || served.of.name == name;
   for (const auto& records : body_->outboxes)
     std::ranges::move(records->tables(), std::back_inserter(all));
   return all;
@@ -227,7 +230,25 @@ std::vector<subscription> service::queues() const {
 service_snapshot service::snapshot() const {
   auto now = body_->queues.snapshot();
   now.schedules = body_->scheduler.snapshot();
+  for (const auto& read : body_->relay_reports)
+    now.relays.push_back(read());
+  const bool only_relays = now.queues.size() == now.relays.size();
+  std::optional<bool> are_relays_ready;
+  for (const auto& records : body_->outboxes)
+    if (auto relay = records->snapshot()) {
+      are_relays_ready = are_relays_ready.value_or(true) && relay->is_ready;
+      std::ranges::move(relay->relays, std::back_inserter(now.relays));
+    }
+  if (only_relays)
+    now.is_ready = are_relays_ready.value_or(now.is_ready)
+                   && std::ranges::all_of(now.relays,
+                                          &relay_snapshot::is_available);
   return now;
+}
+
+service& service::report_relay(std::function<relay_snapshot()> read) {
+  body_->relay_reports.push_back(std::move(read));
+  return *this;
 }
 
 } // namespace inbox

@@ -318,6 +318,12 @@ public:
   /// and also after the stop.
   service_snapshot snapshot() const;
 
+  /// Declares that the queue of the snapshot's name is a relay, whose state
+  /// `snapshot` and the monitor then report. `use` does this for its outbox.
+  /// @param read called on any thread.
+  /// @pre the service has not started.
+  service& report_relay(std::function<relay_snapshot()> read);
+
 private:
   friend class monitor;
   friend class ui;

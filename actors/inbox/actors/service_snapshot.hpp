@@ -13,6 +13,15 @@ struct schedule_snapshot {
   time_point next;  ///< its next slot, or one that is being taken
 };
 
+/// The relay of one message name at this moment.
+struct relay_snapshot {
+  std::string name;            ///< of the outbox's messages
+  bool is_available = true;    ///< false during an outage of the destination
+  std::uint64_t confirmed = 0; ///< messages that the destination has stored
+  std::uint64_t retried = 0;   ///< attempts that failed for one message
+  std::uint64_t rejected = 0;  ///< attempts that were refused permanently
+};
+
 /// What a service has done, and holds at this moment.
 struct service_snapshot {
   std::vector<queue_snapshot> queues; ///< in the order they were declared
@@ -29,6 +38,8 @@ struct service_snapshot {
   /// queue's last claim failed.
   bool is_ready = false;
   bool has_failed = false; ///< It ended by itself; `stop` says why.
+  /// A service that only relays is not ready while a destination is down.
+  std::vector<relay_snapshot> relays{};
 };
 
 } // namespace inbox

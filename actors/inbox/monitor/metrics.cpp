@@ -59,6 +59,25 @@ void add_queues(metrics_text& to, const std::vector<queue_snapshot>& all) {
   each([](const auto& queue) { return queue.runs; });
 }
 
+void add_relays(metrics_text& to, const std::vector<relay_snapshot>& all) {
+  const auto each = [&](std::string name, std::string_view help, kind is,
+                        auto member) {
+    to.begin(std::move(name), help, is);
+    for (const auto& relay : all)
+      to.add(metrics_text::label("outbox", relay.name),
+             static_cast<double>(relay.*member));
+  };
+  each("inbox_relay_available",
+       "Whether the relay's destination takes messages", kind::gauge,
+       &relay_snapshot::is_available);
+  each("inbox_relay_confirmed_total", "Messages that the destination confirmed",
+       kind::counter, &relay_snapshot::confirmed);
+  each("inbox_relay_retried_total", "Attempts that failed for one message",
+       kind::counter, &relay_snapshot::retried);
+  each("inbox_relay_rejected_total", "Attempts that were refused permanently",
+       kind::counter, &relay_snapshot::rejected);
+}
+
 /// Zero where nothing waits; where something does, maybe no column tells since
 /// when.
 void add_age(metrics_text& to, const std::string& labels, std::uint64_t waiting,
@@ -148,6 +167,8 @@ void metrics_text::line(std::string_view suffix, const std::string& labels,
 std::string to_metrics(const service_snapshot& of) {
   metrics_text to;
   add_queues(to, of.queues);
+  if (!of.relays.empty())
+    add_relays(to, of.relays);
   const auto one = [&to](std::string name, std::string_view help, kind is,
                          double value) {
     to.begin(std::move(name), help, is);

@@ -15,7 +15,8 @@ public:
       const auto now = of.snapshot();
       answer.set_content(
         to_metrics(now)
-          + tables_of(of, !now.queues.empty() && now.sessions_open > 0),
+          + tables_of(of, (!now.queues.empty() || !now.relays.empty())
+                            && now.sessions_open > 0),
         "text/plain; version=0.0.4; charset=utf-8");
     });
     const auto health = [](httplib::Response& answer, bool is_good) {

@@ -3,6 +3,7 @@
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
 
+#include "commands/outbox_broker.hpp"
 #include "commands/relay_checks.hpp"
 #include "commands/served_queues.hpp"
 #include "json_text.hpp"
@@ -76,10 +77,9 @@ public:
     return check_description(records, true)
       .and_then([&] { return admin_.doctor_outbox(records, options_); })
       .map([&](findings found) {
-        const auto good = check_outbox(work_, of, tell_);
-        if (!good && !is_locked(found))
-          found.insert(found.begin(), {"relay", finding::level::fault,
-                                       good.error().message()});
+        if (const auto relay = is_locked(found) ? std::nullopt
+                                                : check_destination(of))
+          found.insert(found.begin(), *relay);
         keep({&records, std::move(found), true});
       });
   }
@@ -87,6 +87,20 @@ public:
   std::vector<examined> all;
 
 private:
+  /// An outbox without a destination may be delivered by a C++ service.
+  std::optional<finding>
+  check_destination(const inbox::record_settings& of) const {
+    if (!has_destination(work_, of))
+      return finding{"relay", finding::level::fine,
+                     "no url, exec or route is set, so a C++ service or "
+                     "inboxctl relay --to must send the records"};
+    if (const auto good = check_outbox(work_, of, tell_); !good)
+      return finding{"relay", finding::level::fault, good.error().message()};
+    if (of.relay.url.empty())
+      return std::nullopt;
+    return check_outbox_broker(of);
+  }
+
   /// What no database can fix is an error of the configuration.
   expected<void> check_description(const inbox::subscription& queue,
                                    bool is_outbox) const {

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "inbox/any/by_url.hpp"
+#include "inbox/migrate.hpp"
 
 #include "adopt/adopt.hpp"
 #include "commands/migrate.hpp"
@@ -45,7 +46,26 @@ name = {}
 # [queue.mails]
 # workers = 4
 # exec = ["./send"]
+
+# To relay the outbox's records named "orders" to a broker:
+# [outbox.orders]
+{}# url = "nats://localhost:4222"
 )";
+
+/// The standard outbox lies in the schema of the job table.
+std::string outbox_beside(const std::string& job_table) {
+  const auto jobs = inbox::table_name::parse(job_table);
+  const std::string name{inbox::standard_outbox_name};
+  return jobs && !jobs->schema().empty() ? jobs->schema() + "." + name : name;
+}
+
+/// The lines that name the outbox's table, unless it is the default.
+std::string outbox_table_lines(const std::string& table) {
+  if (table == inbox::standard_outbox_name)
+    return {};
+  return fmt::format("# preset = \"standard\"\n# table = {}\n",
+                     json_string(table));
+}
 
 /// Whether the existing configuration already names this database and table.
 bool is_configured(const std::string& file, const init_options& options) {
@@ -78,7 +98,9 @@ expected<bool> configure_standard_table(const std::string& file,
                      .connect()
                      .has_value();
   const auto text = database_section(options.url, wal)
-                    + fmt::format(standard_section, json_string(options.name));
+                    + fmt::format(
+                      standard_section, json_string(options.name),
+                      outbox_table_lines(outbox_beside(options.name)));
   auto written = write_config(file, text, options.force);
   if (written && !*written && !is_configured(file, options))
     return refuse_to_overwrite(file);
@@ -89,11 +111,14 @@ void print_init(const init_options& options, const common_options& common,
                 const inbox::migration_result& result, bool written) {
   if (common.json) {
     auto all = migration_json(options.name, result);
-    all.update({{"config", common.config}, {"config_written", written}});
+    all.update({{"config", common.config},
+                {"config_written", written},
+                {"outbox_table", outbox_beside(options.name)}});
     std::cout << document(all);
     return;
   }
   std::cout << migration_line(options.name, result)
+            << outbox_table_line(outbox_beside(options.name))
             << (written ? "wrote " : "kept ") << common.config << '\n';
   if (written && !is_storable_url(options.url))
     std::cout << "The URL was not written into it, as it may hold a password. "
@@ -120,6 +145,10 @@ expected<exit_code> init_standard_table(const init_options& options,
     options.name);
   if (!result)
     return tl::unexpected{result.error()};
+  if (auto created = inbox::create_outbox(inbox::any::pool(options.url),
+                                          outbox_beside(options.name));
+      !created)
+    return tl::unexpected{created.error()};
   const auto written = keeps_file ? expected<bool>{false}
                                   : configure_standard_table(file, options);
   return written.map([&](bool is_new) {
@@ -132,9 +161,9 @@ expected<exit_code> init_standard_table(const init_options& options,
 
 void add_init(CLI::App& to, action& chosen) {
   auto options = std::make_shared<init_options>();
-  auto* command = to.add_subcommand("init",
-                                    "Create the standard job table or adopt an "
-                                    "existing one, and write inboxctl.toml");
+  auto* command = to.add_subcommand(
+    "init", "Create the standard job and outbox tables or adopt a job table, "
+            "and write inboxctl.toml");
   command->add_option("URL", options->url, "The database")->required();
   command
     ->add_option("--name", options->name,

@@ -9,6 +9,8 @@ namespace {
 /// Whether the policy ends a record that failed so.
 bool is_ended(const inbox::delivery& d, errc why) {
   using kind = inbox::failure_policy::kind;
+  if (why == errc::busy || why == errc::not_started) // it is sent again
+    return false;
   const auto& how = d.of().settings;
   const bool is_unreadable = why == errc::undecodable || why == errc::wrong_type
                              || why == errc::null_in_role;

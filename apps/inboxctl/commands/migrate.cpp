@@ -1,9 +1,12 @@
 #include "commands/migrate.hpp"
 
 #include <iostream>
+#include <set>
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
+
+#include "inbox/migrate.hpp"
 
 #include "workspace.hpp"
 
@@ -17,25 +20,51 @@ constexpr auto migrate_example
     "Example:\n"
     "  inboxctl migrate";
 
+std::set<std::string> standard_outboxes(const inbox::configuration& config) {
+  std::set<std::string> tables;
+  for (const auto& outbox : config.outboxes)
+    if (const auto& records = outbox.records.queue.description;
+        inbox::is_standard_outbox(records))
+      tables.insert(records.name().qualified());
+  return tables;
+}
+
+inbox::expected<exit_code> migrate_tables(const inbox::configuration& config,
+                                          const inbox::pool& database,
+                                          bool as_json) {
+  auto report = json::object();
+  std::string lines;
+  if (config.standard) {
+    const auto table = config.standard->queue.description.name().qualified();
+    const auto result = inbox::migrate(database, table);
+    if (!result)
+      return tl::unexpected{result.error()};
+    report = migration_json(table, *result);
+    lines = migration_line(table, *result);
+  }
+  for (const auto& table : standard_outboxes(config)) {
+    if (const auto created = inbox::create_outbox(database, table); !created)
+      return tl::unexpected{created.error()};
+    report["outbox_tables"].push_back(table);
+    lines += outbox_table_line(table);
+  }
+  std::cout << (as_json ? document(report) : lines);
+  return exit_code::success;
+}
+
 inbox::expected<exit_code> migrate_standard_table(const surroundings& with) {
   const auto config = read_config(with);
   if (!config)
     return tl::unexpected{config.error()};
-  if (!config->standard)
+  if (!config->standard && standard_outboxes(*config).empty())
     return inbox::refuse(
       inbox::errc::invalid_config,
       fmt::format("{}: has no section [standard_table]; add one to use the "
                   "standard table. For your own tables, see inboxctl ddl",
                   config->file));
-  const auto table = config->standard->queue.description.name().qualified();
   return find_database(*config, with)
-    .and_then([&table](inbox::pool database) {
-      return inbox::admin{std::move(database)}.migrate(table);
-    })
-    .map([&](const inbox::migration_result& result) {
-      std::cout << (with.options.json ? document(migration_json(table, result))
-                                      : migration_line(table, result));
-      return exit_code::success;
+    .and_then([&](const inbox::pool& database) {
+      return migrate_tables(*config, database, with.options.json);
     });
 }
 
@@ -50,6 +79,10 @@ std::string migration_line(const std::string& table,
                        result.to);
   return fmt::format("migrated table {} from version {} to {}\n", table,
                      result.from, result.to);
+}
+
+std::string outbox_table_line(const std::string& table) {
+  return fmt::format("outbox table {} is ready\n", table);
 }
 
 json migration_json(const std::string& table,

@@ -3,6 +3,7 @@
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
 
+#include "commands/monitored.hpp"
 #include "commands/relay_checks.hpp"
 #include "commands/relaying.hpp"
 
@@ -13,26 +14,57 @@ using inbox::expected;
 
 namespace {
 
-constexpr auto relay_example = "Each record goes to the program in its "
-                               "outbox's section, which reads the payload\n"
-                               "from standard input as with serve. Without a "
-                               "program, it goes to the queue that\n"
-                               "[routes] names.\n"
-                               "\n"
-                               "Exit code 0 means sent. Exit code 65 means "
-                               "rejected for good: the setting unsent\n"
-                               "then decides what happens to the record. After "
-                               "any other exit the record is\n"
-                               "sent again, with increasing delays.\n"
-                               "\n"
-                               "Example:\n"
-                               "  inboxctl relay orders --until-empty";
+constexpr auto relay_example
+  = "Each record goes to the broker that url names in its outbox's section, or "
+    "to\n"
+    "the program that exec names, or else to the queue that [routes] names.\n"
+    "\n"
+    "A program reads the payload from standard input. Exit code 0 means sent. "
+    "Exit\n"
+    "code 65 means rejected for good: the setting unsent then decides what "
+    "happens\n"
+    "to the record. After any other exit the record is sent again, with "
+    "increasing\n"
+    "delays.\n"
+    "\n"
+    "Example:\n"
+    "  inboxctl relay orders --to nats://localhost:4222\n"
+    "  inboxctl relay orders --until-empty";
 
 struct relay_options {
   std::vector<std::string> names;
   bool until_empty = false;
   bool wait = false;
+  std::optional<std::string> broker;
+  std::optional<std::string> monitor;
+  bool leaves_counting = false;
 };
+
+/// Applies --to.
+expected<void> redirect_outboxes(workspace& work, const std::string& url) {
+  if (url.empty())
+    return inbox::refuse(errc::invalid_setting,
+                         "--to is empty; give it the broker's URL");
+  for (auto& outbox : work.outboxes) {
+    outbox.relay.url = url;
+    if (!outbox.records.exec.empty()) // the time-out was the program's
+      outbox.relay.timeout.reset();
+    outbox.records.exec.clear();
+  }
+  return {};
+}
+
+/// In the row lock form each batch keeps a connection while it is sent, and a
+/// route needs another one for its insert.
+std::uint32_t relay_connections(const workspace& work) {
+  std::uint32_t count = 2;
+  for (const auto& outbox : work.outboxes)
+    count += outbox.records.queue.keeps_session()
+               ? outbox.relay.settings.workers.value_or(
+                 outbox.relay.url.empty() ? 1 : inbox::default_sink_workers)
+               : 1;
+  return count;
+}
 
 /// Deletes an outbox's old records for 5 seconds at most, since the connection
 /// is the service's. The next call deletes the rest.
@@ -71,13 +103,13 @@ expected<exit_code> relay(const relay_options& how, const surroundings& with) {
   auto work = open_workspace(with, how.names, sections::outboxes);
   if (!work)
     return tl::unexpected{std::move(work.error())};
+  if (how.broker)
+    if (auto redirected = redirect_outboxes(*work, *how.broker); !redirected)
+      return tl::unexpected{std::move(redirected.error())};
   for (const auto& o : work->outboxes)
     if (auto good = check_outbox(*work, o, with.tell); !good)
       return tl::unexpected{std::move(good.error())};
-  // In the row lock form each record keeps a connection while another one takes
-  // its message.
-  work->pool.size = std::max(
-    work->pool.size, static_cast<std::uint32_t>(work->outboxes.size()) + 2);
+  work->pool.size = std::max(work->pool.size, relay_connections(*work));
   auto chore = pruning(*work);
   if (!chore)
     return tl::unexpected{std::move(chore.error())};
@@ -88,6 +120,9 @@ expected<exit_code> relay(const relay_options& how, const surroundings& with) {
       return added.error().code() == errc::connect
                ? run.not_started(added.error())
                : tl::unexpected{std::move(added.error())};
+  const auto seen = monitored(run.service(), how.monitor, !how.leaves_counting);
+  if (!seen)
+    return tl::unexpected{seen.error()};
   auto ended = run.run();
   if (ended && how.until_empty)
     all.tell_of_failed();
@@ -105,6 +140,18 @@ void add_relay(CLI::App& to, action& chosen) {
                     "Exit when no record is due or being sent");
   command->add_flag("--wait", how->wait,
                     "Wait for the database if it is unreachable at startup");
+  command
+    ->add_option("--to", how->broker,
+                 "Send to this broker, instead of the configured destination")
+    ->type_name("URL");
+  command
+    ->add_option("--monitor", how->monitor,
+                 "Serve metrics and health over HTTP: /metrics, /health/live, "
+                 "/health/ready")
+    ->type_name("[ADDRESS:]PORT");
+  command->add_flag("--no-counting", how->leaves_counting,
+                    "Leave record counts out of the metrics; only one of "
+                    "several processes needs to count them");
   command->footer(relay_example);
   command->callback([how, &chosen] {
     chosen = [how](const surroundings& with) { return relay(*how, with); };

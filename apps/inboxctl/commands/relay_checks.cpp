@@ -7,6 +7,7 @@
 
 #include "inbox/actors/outbox/relay.hpp"
 
+#include "commands/outbox_broker.hpp"
 #include "commands/relaying.hpp"
 #include "program/find.hpp"
 
@@ -72,11 +73,16 @@ expected<void> check_group(const inbox::configuration& config,
 expected<void> check_route(const workspace& work, const record_settings& of) {
   const auto& name = of.records.queue.name;
   const auto* to = work.config.find_route(name);
+  if (to
+      && (inbox::is_debezium_outbox(of.records.queue.description)
+          || !of.relay.settings.topic.empty()))
+    return refused_outbox(of, "its messages go to topics, which [routes] "
+                              "cannot lead to a queue; set url or exec");
   if (!to)
     return refused_outbox(
       of, fmt::format(
-            "the records have no destination; set exec to the program that "
-            "sends them, or add a line \"{}\" = \"QUEUE\" to [routes]",
+            "the records have no destination; set url to a broker or exec to a "
+            "program, or add a line \"{}\" = \"QUEUE\" to [routes]",
             name));
   if (of.until_handled && !to->queue.description.has(column_role::headers))
     return refused_outbox(
@@ -99,11 +105,18 @@ expected<void> check_program(const workspace& work, const record_settings& of) {
 
 } // namespace
 
+bool has_destination(const workspace& work, const record_settings& of) {
+  return !of.relay.url.empty() || !of.records.exec.empty()
+         || work.config.find_route(of.records.queue.name) != nullptr;
+}
+
 expected<void> check_outbox(const workspace& work, const record_settings& of,
                             const reporter& tell) {
   return inbox::actors::check_relay(of.records.queue, relay_settings(of, tell))
     .and_then([&] { return check_form(work.database().speaks(), of); })
     .and_then([&] {
+      if (!of.relay.url.empty())
+        return make_outbox_sink(of).map([](const inbox::shared_sink&) {});
       return of.records.exec.empty() ? check_route(work, of)
                                      : check_program(work, of);
     });

@@ -4,6 +4,9 @@
 
 namespace inboxctl {
 
+/// Whether the configuration names a broker, a program or a route for it.
+bool has_destination(const workspace& work, const inbox::record_settings& of);
+
 /// Whether `relay` can send the records of an outbox, as far as that is known
 /// without its database.
 /// @returns the first refusal; `errc::handler_failed` for a missing program.

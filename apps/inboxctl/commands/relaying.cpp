@@ -2,9 +2,10 @@
 
 #include <fmt/format.h>
 
-#include "inbox/actors/outbox/relay.hpp"
+#include "inbox/transport/settings.hpp"
 
 #include "commands/new_row.hpp"
+#include "commands/outbox_broker.hpp"
 #include "commands/served_queues.hpp"
 #include "program/handler.hpp"
 
@@ -42,13 +43,39 @@ inbox::handler sent_again(inbox::handler by, inbox::duration after) {
   };
 }
 
-/// A table without headers takes a message that has none of its own.
-inbox::publisher without_id(inbox::publisher to) {
-  return inbox::publisher{[to = std::move(to)](const inbox::outgoing& m) {
-    auto bare = m;
-    bare.headers.erase(std::string{inbox::outbox_id_header});
-    return to(bare);
-  }};
+/// The stored headers, and those that a broker would get.
+expected<inbox::header_map> program_headers(const inbox::delivery& record,
+                                            const inbox::outbox_settings& how) {
+  return inbox::actors::relayed_message(record, how)
+    .map([&record](inbox::outgoing message) {
+      if (message.partition_key)
+        message.headers[std::string{inbox::message_key_header}]
+          = *message.partition_key;
+      message.headers.merge(record.headers().value_or(inbox::header_map{}));
+      return std::move(message.headers);
+    });
+}
+
+/// The queue over an outbox's records, as a relay serves it in batches.
+inbox::subscription batched_queue(const record_settings& of,
+                                  const inbox::outbox_settings& how) {
+  auto queue = of.records.queue;
+  const auto unsent = queue.settings.on_decode_failure;
+  queue.settings = inbox::actors::relayed(queue.description, how);
+  queue.settings.on_failure = queue.settings.on_decode_failure = unsent;
+  return queue;
+}
+
+/// A program takes one record at a time, and has the outbox's time-out.
+inbox::subscription program_queue(const record_settings& of,
+                                  const inbox::outbox_settings& how) {
+  auto queue = of.records.queue;
+  const auto relayed = inbox::actors::relayed(queue.description, how);
+  queue.settings.workers = relayed.workers;
+  queue.settings.ordered_by_key = relayed.ordered_by_key;
+  queue.settings.poll_interval = relayed.poll_interval;
+  queue.settings.lease = relayed.lease;
+  return queue;
 }
 
 } // namespace
@@ -60,15 +87,21 @@ inbox::outbox_settings relay_settings(const record_settings& of,
                               : inbox::processed::when_sent;
   how.resend_after = of.resend_after;
   how.log = tell.sink();
+  how.relaying = of.relay.settings;
+  if (of.relay.cloudevents)
+    how.relaying.cloudevents_prefix = inbox::cloudevents_prefix_for(
+      of.relay.url);
   return how;
 }
 
 /// Where a table has no due time, a record that nobody took waits in this
 /// process alone, and is no reason to go on.
 template <class Handler>
-void relaying::serve(const inbox::subscription& queue, Handler by) {
-  auto line = fmt::format("relaying {} ({})", queue.name,
-                          to_string(queue.description.kind()));
+void relaying::serve(const inbox::subscription& queue, Handler by,
+                     std::string_view destination) {
+  auto line = fmt::format(
+    "relaying {} ({}){}{}", queue.name, to_string(queue.description.kind()),
+    destination, queue.settings.ordered_by_key ? ", in order by key" : "");
   const auto left = std::make_shared<left_records>();
   serving::look has_work;
   if (!queue.description.has(column_role::retry_after))
@@ -94,30 +127,55 @@ expected<void> relaying::add_program(const record_settings& of) {
       return tl::unexpected{std::move(made.error())};
     spawns_ = std::move(*made);
   }
+  const auto how = relay_settings(of, tell_);
+  found->headers = [how](const inbox::delivery& record) {
+    return program_headers(record, how);
+  };
   auto by = taken_or_refused(
     program_handler(std::move(*found), spawns_, tell_.sink(), run_.stopping()));
   if (of.until_handled)
     by = sent_again(std::move(by), of.resend_after);
-  serve(of.records.queue, std::move(by));
+  serve(program_queue(of, how), std::move(by));
   return {};
 }
 
+void relaying::serve_batches(const record_settings& of,
+                             const inbox::outbox_settings& how,
+                             std::shared_ptr<inbox::actors::broker_link> link) {
+  const auto sender = std::make_shared<inbox::actors::relay>(
+    of.records.queue.name, std::move(link), how);
+  run_.service().report_relay([sender] { return sender->snapshot(); });
+  serve(batched_queue(of, how), inbox::actors::handler_of(sender),
+        how.sink ? " to " + how.sink->description() : "");
+}
+
 expected<void> relaying::add_route(const record_settings& of) {
-  auto queue = of.records.queue;
-  const auto& to = *work_.config.find_route(queue.name);
+  const auto& name = of.records.queue.name;
+  const auto& to = *work_.config.find_route(name);
   auto admin = admin_of(work_);
   const auto typed = with_payload_type(admin, to);
   if (!typed)
     return tl::unexpected{explain(typed.error(), to.queue)};
-  run_.service().route(queue.name, typed->description);
+  run_.service().route(name, typed->description);
   const auto how = relay_settings(of, tell_);
-  const auto unsent = queue.settings.on_decode_failure;
-  queue.settings = inbox::actors::relayed(how);
-  queue.settings.on_failure = queue.settings.on_decode_failure = unsent;
-  auto sends = run_.service().as_publisher();
-  if (!typed->description.has(column_role::headers))
-    sends = without_id(std::move(sends));
-  serve(queue, inbox::actors::relay_by(std::move(sends), how));
+  serve_batches(
+    of, how,
+    inbox::actors::link_to_publisher(run_.service().as_publisher(), how));
+  return {};
+}
+
+expected<void> relaying::add_broker(const record_settings& of) {
+  auto how = relay_settings(of, tell_);
+  auto& broker = brokers_[{of.relay.url, of.relay.secrets, of.relay.timeout}];
+  if (!broker.sink) {
+    auto made = make_outbox_sink(of);
+    if (!made)
+      return tl::unexpected{std::move(made.error())};
+    broker.sink = how.sink = std::move(*made);
+    broker.link = inbox::actors::link_to_sink(how);
+  }
+  how.sink = broker.sink;
+  serve_batches(of, how, broker.link);
   return {};
 }
 

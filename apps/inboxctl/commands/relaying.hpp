@@ -1,6 +1,9 @@
 #pragma once
 
-#include "inbox/actors/outbox.hpp"
+#include <map>
+#include <tuple>
+
+#include "inbox/actors/outbox/relay.hpp"
 
 #include "commands/left_records.hpp"
 #include "commands/serving.hpp"
@@ -12,8 +15,8 @@ namespace inboxctl {
 inbox::outbox_settings relay_settings(const inbox::record_settings& of,
                                       const reporter& tell);
 
-/// Adds outboxes to a run, which then sends their records: by the program of
-/// their section, or where [routes] leads their name.
+/// Adds outboxes to a run, which then sends their records: to the broker or
+/// the program of their section, or where [routes] leads their name.
 class relaying {
 public:
   /// All outlive this.
@@ -24,6 +27,8 @@ public:
   /// @returns `errc::handler_failed` for a missing program, and why the table
   ///          cannot be looked at that the records lead to.
   inbox::expected<void> add(const inbox::record_settings& of) {
+    if (!of.relay.url.empty())
+      return add_broker(of);
     return of.records.exec.empty() ? add_route(of) : add_program(of);
   }
 
@@ -37,10 +42,23 @@ private:
     std::shared_ptr<left_records> left;
   };
 
+  /// Outboxes with the same URL, secrets and time-out share one.
+  struct shared_broker {
+    inbox::shared_sink sink;
+    std::shared_ptr<inbox::actors::broker_link> link;
+  };
+  using broker_key = std::tuple<std::string, std::vector<std::string>,
+                                std::optional<inbox::duration>>;
+
+  inbox::expected<void> add_broker(const inbox::record_settings& of);
   inbox::expected<void> add_program(const inbox::record_settings& of);
   inbox::expected<void> add_route(const inbox::record_settings& of);
   template <class Handler>
-  void serve(const inbox::subscription& queue, Handler by);
+  void serve(const inbox::subscription& queue, Handler by,
+             std::string_view destination = {});
+  void serve_batches(const inbox::record_settings& of,
+                     const inbox::outbox_settings& how,
+                     std::shared_ptr<inbox::actors::broker_link> link);
   inbox::expected<std::uint64_t> count_failed(const sent& name,
                                               inbox::admin& admin) const;
 
@@ -49,6 +67,7 @@ private:
   const reporter& tell_;
   std::shared_ptr<spawner> spawns_; ///< once a program needs it
   std::vector<sent> sent_;
+  std::map<broker_key, shared_broker> brokers_;
 };
 
 } // namespace inboxctl

@@ -2,10 +2,11 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <string>
 #include <vector>
 
-#include "inbox/values/error.hpp"
+#include "inbox/delivery/context.hpp"
 
 namespace inboxctl {
 
@@ -17,6 +18,9 @@ struct program {
   std::vector<std::string> words; ///< As configured: its name, its arguments.
   /// Bytes of standard output with which it may answer a batch.
   std::uint64_t max_output_size = default_max_output_size;
+  /// The headers that it gets for a single job, if not the job's own.
+  std::function<inbox::expected<inbox::header_map>(const inbox::delivery&)>
+    headers{};
 };
 
 /// Why `file` cannot be started, a script's interpreter included; empty when

@@ -55,7 +55,8 @@ private:
   }
 
   handled run_now(const inbox::delivery& d, inbox::context& ctx) const {
-    const auto input = describe_delivery(d, ctx);
+    const auto headers = what_.headers ? what_.headers(d) : ctx.headers();
+    const auto input = describe_delivery(d, ctx, &headers);
     if (!input)
       return tl::unexpected{input.error()};
     const program_call call{d.of(),       d.id().to_display(), log_,

@@ -57,9 +57,9 @@ expected<void> put_headers_file(program_input& in, std::string_view text) {
                + std::to_string(in.headers.number()));
 }
 
-expected<void> put_headers(program_input& in, const inbox::context& ctx) {
-  return ctx.headers()
-    .and_then(inbox::to_json)
+expected<void> put_headers(program_input& in,
+                           const expected<inbox::header_map>& headers) {
+  return headers.and_then(inbox::to_json)
     .and_then([&in](const std::string& text) {
       return text.size() > longest_headers ? put_headers_file(in, text)
                                            : put(in, "INBOX_HEADERS", text);
@@ -84,8 +84,9 @@ bool is_ours(std::string_view variable) {
          != our_variables.end();
 }
 
-expected<program_input> describe_delivery(const inbox::delivery& d,
-                                          const inbox::context& ctx) {
+expected<program_input>
+describe_delivery(const inbox::delivery& d, const inbox::context& ctx,
+                  const expected<inbox::header_map>* headers) {
   program_input in;
   auto told = put_octets(in, d)
                 .and_then([&] { return put(in, "INBOX_QUEUE", d.of().name); })
@@ -103,7 +104,9 @@ expected<program_input> describe_delivery(const inbox::delivery& d,
                   const auto& key = d.lock_key();
                   return key ? put(in, "INBOX_LOCK", *key) : expected<void>{};
                 })
-                .and_then([&] { return put_headers(in, ctx); });
+                .and_then([&] {
+                  return put_headers(in, headers ? *headers : ctx.headers());
+                });
   if (!told)
     return tl::unexpected{std::move(told.error())};
   return in;

@@ -22,10 +22,12 @@ struct program_input {
 /// never inherits one of them from whoever started inboxctl.
 bool is_ours(std::string_view variable);
 
+/// @param headers replace those of the delivery.
 /// @returns `errc::undecodable` when the headers are no JSON object of strings
 ///          or a role's value cannot stand in the environment.
-inbox::expected<program_input> describe_delivery(const inbox::delivery& d,
-                                                 const inbox::context& ctx);
+inbox::expected<program_input>
+describe_delivery(const inbox::delivery& d, const inbox::context& ctx,
+                  const inbox::expected<inbox::header_map>* headers = nullptr);
 
 /// One row of a batch as a JSON object: its id, attempt, headers and payload;
 /// the payload is text, octets that are no UTF-8 as base64 under

@@ -3,6 +3,7 @@
 #include "inbox/sql/conditions.hpp"
 #include "inbox/sql/custom.hpp"
 #include "inbox/sql/exact_text.hpp"
+#include "inbox/table/outbox_tables.hpp"
 
 namespace inbox::sql {
 
@@ -43,7 +44,9 @@ statement read(const dialect& speaks, const table& t) {
   std::vector<fragment> columns{named(t.find(column_role::payload)),
                                 named(t.find(column_role::headers))};
   for (const auto& column : t.columns())
-    if (column.is_header)
+    if (column.is_header || column.role == column_role::partition_key
+        || column.role == column_role::created_at
+        || (column.role == column_role::data && is_debezium_outbox(t)))
       columns.push_back(named(&column));
   w.text("SELECT ").list(columns);
   w.text(" FROM ").name(t.name());
@@ -88,7 +91,9 @@ expected<statement> count_failed(const dialect& speaks, const table& t) {
   return w.where({of_group(t), not_processed(t)}).finish();
 }
 
-statement count_names(const dialect& speaks, const table& t) {
+expected<statement> count_names(const dialect& speaks, const table& t) {
+  if (!t.has(column_role::group))
+    return refuse(errc::missing_role, "the table has no name column");
   const auto name = named(t.find(column_role::group));
   writer w{speaks};
   w.text("SELECT ").put(name).text(", count(*) FROM ").name(t.name());
@@ -152,7 +157,7 @@ expected<void> check_roles(const table& t) {
                   "an outbox table cannot have the role status; mark sent "
                   "records with processed_at, or with a custom ack");
   for (const auto role : {column_role::group, column_role::payload})
-    if (!t.has(role))
+    if (!t.has(role) && !(role == column_role::group && is_debezium_outbox(t)))
       return refuse(
         errc::missing_role,
         "a table of records needs a column for the message's "

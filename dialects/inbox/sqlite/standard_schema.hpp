@@ -11,6 +11,8 @@ public:
   migration_lock lock_for_changes() const override;
   standard_schema schema_of(const inbox::dialect& speaks,
                             const table_name& table) const override;
+  standard_schema outbox_schema_of(const inbox::dialect& speaks,
+                                   const table_name& table) const override;
 };
 
 /// Creates an empty database file unless the path exists.

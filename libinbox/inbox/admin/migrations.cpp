@@ -2,6 +2,7 @@
 
 #include <charconv>
 
+#include "inbox/table/outbox_tables.hpp"
 #include "inbox/table/standard_table.hpp"
 
 namespace inbox {
@@ -84,6 +85,17 @@ expected<void> acquire_migration_lock(connection& link,
                             "try again when it has finished");
 }
 
+/// Nothing unless the table is the standard job table or the standard outbox.
+std::optional<standard_schema> versioned_schema(const database& source,
+                                                const table& description) {
+  const auto* schemas = schema_source::of(source);
+  if (schemas && is_standard_table(description))
+    return schemas->schema_of(source.speaks(), description.name());
+  if (schemas && is_standard_outbox(description))
+    return schemas->outbox_schema_of(source.speaks(), description.name());
+  return std::nullopt;
+}
+
 } // namespace
 
 expected<void>
@@ -124,16 +136,20 @@ expected<migration_result> apply_migrations(connection& link,
 
 expected<void> check_standard_version(connection& link, const database& source,
                                       const table& description) {
-  const auto* schemas = schema_source::of(source);
-  if (!schemas || !is_standard_table(description))
+  const auto versioned = versioned_schema(source, description);
+  if (!versioned)
     return {};
-  const auto schema = schemas->schema_of(source.speaks(), description.name());
+  const auto& schema = *versioned;
   return read_version(link, schema)
     .and_then([&](stored_version stored) -> expected<void> {
       if (!stored || *stored == schema.migrations.size())
         return {};
       if (*stored > 0)
         return version_mismatch(*stored, schema.migrations.size());
+      if (is_standard_outbox(description))
+        return refuse(errc::schema,
+                      "the table does not exist; create it with inboxctl "
+                      "migrate or inbox::create_outbox");
       return refuse(errc::schema, std::string{"the table does not exist; "}
                                     + create_standard_advice);
     })
@@ -144,16 +160,14 @@ expected<void> check_standard_version(connection& link, const database& source,
 
 expected<std::string> table_ddl(const database& source,
                                 const subscription& queue) {
-  const auto* schemas = schema_source::of(source);
-  if (!schemas || !is_standard_table(queue.description))
+  const auto schema = versioned_schema(source, queue.description);
+  if (!schema)
     return source.speaks().ddl(queue);
-  const auto schema = schemas->schema_of(source.speaks(),
-                                         queue.description.name());
   std::string script;
-  for (const auto& step : schema.migrations)
+  for (const auto& step : schema->migrations)
     for (const auto& text : step)
       script += text + ";\n";
-  return schemas->lock_for_changes().is_transactional
+  return schema_source::of(source)->lock_for_changes().is_transactional
            ? "BEGIN;\n" + script + "COMMIT;\n"
            : script;
 }

@@ -4,6 +4,7 @@
 
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/migrations.hpp"
+#include "inbox/table/outbox_tables.hpp"
 
 namespace inbox {
 
@@ -68,6 +69,18 @@ expected<void> run_script(connection& link, std::string_view script) {
   return {};
 }
 
+expected<void> migrate_outbox(const admin_call& call,
+                              const schema_source& source) {
+  const auto& name = call.queue.description.name();
+  // Refuses a name that the database would cut short.
+  return call.sql.build(call.queue)
+    .and_then([&](const auto&) {
+      return apply_migrations(call.link, source.lock_for_changes(),
+                              source.outbox_schema_of(call.sql, name));
+    })
+    .map([](const migration_result&) {});
+}
+
 std::vector<std::string> sorted_first_column(const execution& found) {
   std::vector<std::string> names;
   for (std::size_t at = 0; at < found.rows->size(); ++at)
@@ -117,6 +130,8 @@ expected<void> admin::create_tables(const subscription& queue) {
     .and_then([this] { return prepare_to_create(pool_); })
     .and_then([&](const schema_source* source) {
       return run(queue, [source](const admin_call& call) {
+        if (is_standard_outbox(call.queue.description))
+          return migrate_outbox(call, *source);
         return call.sql.ddl(call.queue).and_then([&](const std::string& ddl) {
           return with_migration_lock(
             call.link, source->lock_for_changes(),

@@ -4,6 +4,8 @@
 #include <array>
 #include <utility>
 
+#include "inbox/settings/relay.hpp"
+#include "inbox/table/outbox_tables.hpp"
 #include "inbox/table/standard_table.hpp"
 
 namespace inbox::settings {
@@ -134,7 +136,7 @@ expected<table> describe(section& in, const table_spec& spec) {
 void check_records(section& in, const table& t) {
   for (const auto& [role, key] : {std::pair{column_role::group, "name"},
                                   std::pair{column_role::payload, "payload"}})
-    if (!t.has(role))
+    if (!t.has(role) && !is_debezium_outbox(t))
       in.refuse("columns",
                 std::string{"no column has the role "} + key
                   + "; name the one that holds the message's " + key,
@@ -198,10 +200,14 @@ expected<record_settings> read_outbox(section& in) {
   in.read("keep", keep, 0s);
   in.read("timeout", timeout, 0s);
   auto exec = read_exec(in);
+  auto relay = read_relay(in);
+  if (in.has("timeout"))
+    relay.timeout = timeout;
   auto described = describe(in, spec);
   if (!described)
     return tl::make_unexpected(std::move(described).error());
   check_records(in, *described);
+  check_relay_keys(in, relay, *described);
   if (auto read = in.finish(); !read)
     return tl::make_unexpected(std::move(read).error());
   subscription queue{in.key(), std::move(*described), {}};
@@ -212,7 +218,8 @@ expected<record_settings> read_outbox(section& in) {
     {std::move(queue), std::move(exec), false, std::move(spec), in.where()},
     until_handled,
     resend_after,
-    keep};
+    keep,
+    std::move(relay)};
 }
 
 } // namespace inbox::settings

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "inbox/settings/queue.hpp"
+#include "inbox/settings/relay.hpp"
 
 namespace inbox::settings {
 
@@ -52,10 +53,12 @@ constexpr std::array queue_events{
 };
 
 constexpr std::array record_roles{
-  column_role::id,         column_role::group,        column_role::retry_after,
-  column_role::attempt,    column_role::locked_until, column_role::processed_at,
-  column_role::created_at, column_role::last_error,   column_role::history,
-  column_role::headers,    column_role::payload,
+  column_role::id,           column_role::group,
+  column_role::retry_after,  column_role::attempt,
+  column_role::locked_until, column_role::processed_at,
+  column_role::created_at,   column_role::last_error,
+  column_role::history,      column_role::headers,
+  column_role::payload,      column_role::partition_key,
 };
 
 constexpr std::array record_events{event::fetch,   event::ack,
@@ -262,8 +265,10 @@ table_spec read_table(section& in, bool& all_columns) {
 }
 
 table_spec read_records(section& in) {
-  table_spec spec;
-  read_name(in, spec);
+  const auto preset = read_outbox_preset(in);
+  auto spec = preset.value_or(table_spec{});
+  if (!preset)
+    read_name(in, spec);
   if (auto columns = in.inner("columns")) {
     read_roles(*columns, spec, of_records);
     read_generated(*columns, spec, false);

@@ -49,6 +49,9 @@ public:
   virtual migration_lock lock_for_changes() const = 0;
   virtual standard_schema schema_of(const dialect& sql,
                                     const table_name& table) const = 0;
+  /// The schema of the standard outbox table. It has no `list_queues`.
+  virtual standard_schema outbox_schema_of(const dialect& sql,
+                                           const table_name& table) const = 0;
 };
 
 } // namespace inbox

@@ -1,4 +1,5 @@
 #include "inbox/actors/outbox/outbox_core.hpp"
+#include "inbox/actors/outbox/record_message.hpp"
 #include "inbox/actors/outbox/send_by.hpp"
 #include "inbox/actors/outbox/tracker.hpp"
 
@@ -26,12 +27,17 @@ outbox& outbox::track(std::string name, expected<table> records) {
   return *this;
 }
 
+outbox& outbox::relay_to(expected<shared_sink> target) {
+  core_->relay_to(std::move(target));
+  return *this;
+}
+
 expected<const subscription*> outbox::records_of(std::string_view name) const {
   return core_->find(name);
 }
 
-new_row outbox::row_of(const outgoing& message) const {
-  return actors::record_for(message, core_->settings().clock());
+new_row outbox::row_of(const outgoing& message, const subscription& to) const {
+  return actors::record_for(message, to.description, core_->settings().clock());
 }
 
 publisher outbox::wrap(publisher to) const {

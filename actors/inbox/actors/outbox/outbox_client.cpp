@@ -2,6 +2,8 @@
 
 #include <ranges>
 
+#include "inbox/actors/outbox/message_id.hpp"
+#include "inbox/actors/outbox/record_message.hpp"
 #include "inbox/delivery/delivery.hpp"
 #include "inbox/values/fault_point.hpp"
 
@@ -93,11 +95,31 @@ outbox_client::record(const shared_records& table,
     });
 }
 
+/// The id that a resent message would get. A record that cannot be read back
+/// has been processed already, or is read only by custom statements.
+std::string outbox_client::derived_id(const records& table,
+                                      const outgoing& message,
+                                      const value& id) const {
+  if (!table.id_needs_stored_record(message))
+    return table.derive_id(message, id);
+  const auto read = [&](connection& database) {
+    return table.read_one(database, id, settings_.outbox.clock());
+  };
+  auto found = pool_.try_run(read);
+  const auto page = found ? std::move(*found) : pool_.run(read);
+  if (page && !page->records.empty() && page->records.front().message)
+    return page->records.front().message->message_id;
+  return table.derive_id(message, id);
+}
+
 expected<void> outbox_client::publish(const shared_records& table,
                                       const outgoing& message,
                                       const publisher& destination) const {
   const auto sent = std::make_shared<outgoing>(message);
   sent->headers.erase(std::string{outbox_id_header}); // of another record
+  const bool stores_id = stores_message_id(table->of().description);
+  if (stores_id && sent->message_id.empty())
+    sent->message_id = random_message_id();
   auto id = record(table, sent);
   if (!id)
     return refuse(errc::not_recorded, "the message was not recorded, and so it "
@@ -105,6 +127,10 @@ expected<void> outbox_client::publish(const shared_records& table,
                                         + id.error().to_string());
   sent->headers.emplace(outbox_id_header, records::write_id(*id));
   fault_point("recorded");
+  if (settings_.outbox.sink)
+    return {}; // the relay sends it, in its turn
+  set_message_id(*sent, stores_id ? sent->message_id
+                                  : derived_id(*table, message, *id));
   auto result = destination(*sent);
   fault_point("sent");
   switch (resend_policy::judge(result)) {

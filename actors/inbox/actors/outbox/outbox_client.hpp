@@ -62,6 +62,8 @@ public:
 private:
   expected<value> record(const shared_records& table,
                          const std::shared_ptr<const outgoing>& message) const;
+  std::string derived_id(const records& table, const outgoing& message,
+                         const value& id) const;
   expected<std::uint64_t> run_task(resend_task task, bool keeps_trying) const;
   void continue_in_background(resend_task task,
                               const resend_report& report) const;

@@ -32,6 +32,28 @@ outbox_core::outbox_core(outbox_settings settings)
   : settings_{std::move(settings)} {
   if (!settings_.clock)
     settings_.clock = host_now;
+  if (settings_.sink)
+    use_sink(settings_.sink);
+}
+
+void outbox_core::use_sink(shared_sink target) {
+  settings_.sink = std::move(target);
+  settings_.relay = true;
+  settings_.when = processed::when_sent;
+}
+
+void outbox_core::relay_to(expected<shared_sink> target) {
+  const std::lock_guard lock{mutex_};
+  if (target && !*target)
+    target = refuse(errc::invalid_setting, "relay_to was given a null sink");
+  if (!invalid_ && !target)
+    invalid_ = target.error();
+  if (invalid_)
+    return;
+  use_sink(std::move(*target));
+  if (source_) // it has succeeded for these tables before
+    for (auto& name : names_->all())
+      (void)prepare(name, *source_);
 }
 
 outbox_core::~outbox_core() = default;
@@ -80,7 +102,9 @@ void outbox_core::track(std::string name, expected<table> records) {
 
 expected<void> outbox_core::prepare(tracked_name& name,
                                     const pool& source) const {
-  return records::make(name.queue, *source.to, settings_.resend_after)
+  // With a sink only the relay sends, so a new record is due at once.
+  const auto delay = settings_.sink ? duration::zero() : settings_.resend_after;
+  return records::make(name.queue, *source.to, delay, settings_.relaying.source)
     .map([&name](records made) {
       name.table.store(std::make_shared<const records>(std::move(made)));
     });
@@ -94,7 +118,8 @@ expected<void> outbox_core::check() const {
       return tl::make_unexpected(known.error());
   for (const auto& name : names_->all())
     if (const auto& table = name.queue.description;
-        settings_.relay && !table.has(column_role::retry_after))
+        settings_.relay && !settings_.sink
+        && !table.has(column_role::retry_after))
       return tl::make_unexpected(
         failure{errc::declaration,
                 "a relay must know which messages are being sent or were sent "

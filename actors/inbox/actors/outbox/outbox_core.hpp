@@ -18,6 +18,8 @@ public:
   expected<void> open(pool source);
   /// An invalid table is reported by `check`.
   void track(std::string name, expected<table> records);
+  /// An error is reported by `check`.
+  void relay_to(expected<shared_sink> target);
   expected<void> check() const;
 
   const outbox_settings& settings() const noexcept { return settings_; }
@@ -51,6 +53,7 @@ public:
 private:
   struct standalone;
 
+  void use_sink(shared_sink target);
   expected<void> prepare(tracked_name& name, const pool& source) const;
 
   outbox_settings settings_;

@@ -8,6 +8,19 @@ namespace {
 
 constexpr std::uint32_t relay_pool_size = 2;
 
+/// Wakes the relay for a message that the next layer has recorded.
+publish_layer waking_layer(std::shared_ptr<const tracked_names> names,
+                           const service_context& context) {
+  return [names = std::move(names), added = context.added](
+           const outgoing& message, const publisher& next) {
+    auto recorded = next(message);
+    if (const auto* name = names->find(message.name); name && recorded)
+      added->notify(
+        {.to = name->queue.description.name(), .groups = {message.name}});
+    return recorded;
+  };
+}
+
 } // namespace
 
 outbox_part::outbox_part(std::shared_ptr<outbox_core> core,
@@ -67,7 +80,7 @@ std::vector<connection_use> outbox_part::connections() const {
   auto& relay = uses.emplace_back(
     connection_use{.count = 0, .purpose = "for its relay"});
   if (const auto source = core_->source())
-    for (const auto& use : relay_queues(*source).connections())
+    for (const auto& use : relay_queues(*source, make_relays()).connections())
       relay.count += use.count;
   else
     relay.count = relay_pool_size;
@@ -79,6 +92,8 @@ std::vector<connection_use> outbox_part::connections() const {
 expected<void> outbox_part::start() {
   if (!settings_.enabled)
     return {};
+  if (settings_.sink)
+    router_.add_layer(waking_layer(core_->names(), context_));
   router_.add_layer(
     [tracking = tracker_](const outgoing& message, const publisher& next) {
       return tracking->publish(message, next);
@@ -119,18 +134,44 @@ void outbox_part::stop() {
     client_->close();
 }
 
+/// Each name may have a route of its own, and so has its own outages.
+outbox_part::relay_list outbox_part::make_relays() const {
+  const auto shared = settings_.sink ? link_to_sink(settings_) : nullptr;
+  const auto routes = without_recording(router_.as_publisher());
+  relay_list relays;
+  for (const auto& tracked : core_->names()->all())
+    relays.push_back(std::make_shared<relay>(
+      tracked.queue.name,
+      shared ? shared : link_to_publisher(routes, settings_), settings_));
+  return relays;
+}
+
 /// A record is a job, and the relay is a handler that sends it.
-declared_queues outbox_part::relay_queues(pool source) const {
+declared_queues outbox_part::relay_queues(pool source,
+                                          const relay_list& relays) const {
+  std::vector<subscription> all;
   source.size = relay_pool_size;
-  declared_queues queues{std::move(source)};
-  const auto destination = without_recording(router_.as_publisher());
   for (const auto& tracked : core_->names()->all()) {
-    auto queue = tracked.queue;
-    queue.settings = relayed(settings_);
+    auto& queue = all.emplace_back(tracked.queue);
+    queue.settings = relayed(queue.description, settings_);
     queue.ended_by_others = marks_when_handled();
-    queues.add(std::move(queue), relay_by(destination, settings_));
+    if (queue.keeps_session() && queue.settings.workers > 1)
+      source.size += queue.settings.workers;
   }
+  declared_queues queues{std::move(source)};
+  for (std::size_t at = 0; at < all.size(); ++at)
+    queues.add(std::move(all[at]), handler_of(relays[at]));
   return queues;
+}
+
+std::optional<service_snapshot> outbox_part::resending_part::snapshot() const {
+  const std::lock_guard lock{mutex_};
+  if (relays_.empty())
+    return std::nullopt;
+  auto now = relay_->snapshot();
+  for (const auto& running : relays_)
+    now.relays.push_back(running->snapshot());
+  return now;
 }
 
 expected<void> outbox_part::resending_part::start() {
@@ -157,12 +198,17 @@ expected<void> outbox_part::resending_part::start_relay() {
     return refuse(errc::invalid_setting,
                   "the outbox's relay runs in another service; use a separate "
                   "outbox here, without a relay");
-  auto queues = outbox_.relay_queues(*outbox_.core_->source());
+  auto relays = outbox_.make_relays();
+  auto queues = outbox_.relay_queues(*outbox_.core_->source(), relays);
   relay_ = std::make_unique<queue_set>(outbox_.context_, queues.source());
   relay_->declared() = std::move(queues);
   return relay_->check()
     .and_then([this] { return relay_->connect(); })
-    .and_then([this] { return relay_->start(); });
+    .and_then([this] { return relay_->start(); })
+    .map([&] {
+      const std::lock_guard lock{mutex_};
+      relays_ = std::move(relays);
+    });
 }
 
 void outbox_part::resending_part::stop() {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "inbox/actors/outbox/outbox_core.hpp"
+#include "inbox/actors/outbox/relay.hpp"
 #include "inbox/actors/outbox/tracker.hpp"
 #include "inbox/actors/service/queue_set.hpp"
 #include "inbox/actors/service/router.hpp"
@@ -24,6 +25,11 @@ public:
   /// starts after the queues, which may be where those messages go.
   service_part& resending() noexcept { return resending_; }
 
+  /// The state of its relay; nothing unless one has started. Thread-safe.
+  std::optional<service_snapshot> snapshot() const {
+    return resending_.snapshot();
+  }
+
   expected<void> check() override;
   std::vector<connection_use> connections() const override;
   expected<void> start() override;
@@ -31,6 +37,8 @@ public:
   void stop() override;
 
 private:
+  using relay_list = std::vector<std::shared_ptr<relay>>;
+
   class resending_part final : public service_part {
   public:
     explicit resending_part(outbox_part& outbox) : outbox_{outbox} {}
@@ -38,6 +46,7 @@ private:
     expected<void> start() override;
     void drain() override { outbox_.core_->cancel(this); }
     void stop() override;
+    std::optional<service_snapshot> snapshot() const;
 
   private:
     expected<void> republish() const;
@@ -45,11 +54,15 @@ private:
 
     outbox_part& outbox_;
     std::unique_ptr<queue_set> relay_;
+    mutable std::mutex mutex_; ///< guards `relays_`
+    relay_list relays_;        ///< empty until `relay_` has started
   };
 
   bool marks_when_handled() const noexcept;
+  relay_list make_relays() const;
   /// @param source the outbox's database.
-  declared_queues relay_queues(pool source) const;
+  /// @param relays one for each tracked name, in their order.
+  declared_queues relay_queues(pool source, const relay_list& relays) const;
   expected<void> start_client();
 
   std::shared_ptr<outbox_core> core_;

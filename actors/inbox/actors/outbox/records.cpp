@@ -6,6 +6,8 @@
 #include <nlohmann/json.hpp>
 
 #include "inbox/actors/outbox.hpp"
+#include "inbox/actors/outbox/message_id.hpp"
+#include "inbox/actors/outbox/record_message.hpp"
 #include "inbox/admin/mend.hpp"
 #include "inbox/delivery/detail/event_calls.hpp"
 #include "inbox/statements/insertion.hpp"
@@ -20,24 +22,6 @@ namespace {
 constexpr std::string_view octets_mark = "\\x";
 
 constexpr std::size_t page_bytes = 4 << 20;
-
-constexpr auto partition_key_header = "x-outbox-partition-key";
-constexpr auto priority_header = "x-outbox-priority";
-constexpr auto unique_key_header = "x-outbox-unique-key";
-constexpr auto due_header = "x-outbox-due"; // microseconds since 1970
-
-std::optional<std::string> take_text(header_map& headers, const char* name) {
-  auto found = headers.extract(name);
-  return found ? std::optional{std::move(found.mapped())} : std::nullopt;
-}
-
-std::optional<std::int64_t> take_number(header_map& headers, const char* name) {
-  const auto text = take_text(headers, name).value_or("");
-  std::int64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(),
-                                            text.data() + text.size(), number);
-  return error == std::errc{} ? std::optional{number} : std::nullopt;
-}
 
 /// Whether the record holds that message, and not one of a sender whose records
 /// have the same numbers. A column of JSON keeps its meaning and not its
@@ -60,40 +44,11 @@ value_view named_in(const row& r, const table_column* c) {
 
 } // namespace
 
-new_row record_for(const outgoing& message, time_point now) {
-  new_row record{.payload = message.payload, .headers = message.headers};
-  auto& headers = record.headers;
-  if (message.partition_key)
-    headers[partition_key_header] = *message.partition_key;
-  if (message.priority)
-    headers[priority_header] = std::to_string(*message.priority);
-  if (message.unique_key)
-    headers[unique_key_header] = *message.unique_key;
-  if (message.delay > duration::zero())
-    headers[due_header] = std::to_string(
-      after_delay(now, message.delay).time_since_epoch().count());
-  return record;
-}
-
-outgoing message_from(std::string name, std::string_view payload,
-                      header_map headers, const value_view& id,
-                      time_point now) {
-  outgoing message{std::move(name), std::string{payload}};
-  message.partition_key = take_text(headers, partition_key_header);
-  message.priority = take_number(headers, priority_header);
-  message.unique_key = take_text(headers, unique_key_header);
-  if (const auto due = take_number(headers, due_header))
-    message.delay = std::max(time_point{duration{*due}}, now) - now;
-  headers.insert_or_assign(std::string{outbox_id_header},
-                           records::write_id(id));
-  message.headers = std::move(headers);
-  return message;
-}
-
 expected<records> records::make(subscription of, shared_database in,
-                                duration resend_after) {
+                                duration resend_after, std::string source) {
   return in->speaks().records(of.description).map([&](record_statements by) {
-    return records{std::move(of), in, std::move(by), resend_after};
+    return records{std::move(of), in, std::move(by), resend_after,
+                   std::move(source)};
   });
 }
 
@@ -145,7 +100,7 @@ expected<execution> records::run(connection& on, const statement& s,
 
 expected<value> records::add(connection& on, const outgoing& message,
                              time_point now) const {
-  auto row = record_for(message, now);
+  auto row = record_for(message, of_.description, now);
   if (of_.description.has(column_role::retry_after))
     row.delay = resend_after_;
   return insertions_of(in_->speaks(), of_.description,
@@ -250,9 +205,29 @@ expected<outgoing> records::message_in(const row& record, const value_view& id,
     if (column.is_header)
       if (auto text = header_text(column, named_in(record, &column)))
         headers->insert_or_assign(column.name, std::move(*text));
-  const auto payload = named_in(record, t.find(column_role::payload));
-  return message_from(name(), payload.as_octets().value_or(""),
-                      std::move(*headers), id, now);
+  return message_from({.outbox = of_,
+                       .columns = record,
+                       .id = id,
+                       .headers = std::move(*headers)},
+                      source_, now);
+}
+
+/// The database sets the creation time, and may reformat a JSON payload.
+bool records::id_needs_stored_record(const outgoing& message) const {
+  const auto start = message.payload.find_first_not_of(" \t\r\n");
+  return of_.description.has(column_role::created_at)
+         || (start != std::string::npos
+             && (message.payload[start] == '{'
+                 || message.payload[start] == '['));
+}
+
+std::string records::derive_id(const outgoing& message, const value& id) const {
+  return derive_message_id({.source = source_,
+                            .table = of_.description.name(),
+                            .name = name(),
+                            .id = id.view(),
+                            .created_at = {},
+                            .payload = message.payload});
 }
 
 expected<record_page> records::read_one(connection& on, const value& id,

@@ -22,14 +22,6 @@ struct record_page {
   std::optional<value> last_id; ///< where the next page begins; none at the end
 };
 
-/// The record of a message. What the message has beside its payload is kept in
-/// headers, so that a table of records needs no further columns.
-new_row record_for(const outgoing& message, time_point now);
-
-/// The message of a record, with the record's id in its headers.
-outgoing message_from(std::string name, std::string_view payload,
-                      header_map headers, const value_view& id, time_point now);
-
 /// The records of one message's name, and what an outbox does with them. It
 /// blocks; any thread.
 class records {
@@ -43,7 +35,7 @@ public:
 
   /// @returns what `dialect::records` refuses.
   static expected<records> make(subscription of, shared_database in,
-                                duration resend_after);
+                                duration resend_after, std::string source = {});
 
   const subscription& of() const noexcept { return of_; }
   const std::string& name() const noexcept { return of_.name; }
@@ -71,17 +63,24 @@ public:
 
   expected<std::uint64_t> prune(connection& on, time_point before) const;
 
+  /// For a table that stores no message ids: whether the id of a new record's
+  /// message can only be derived by reading the record. If not, `derive_id`
+  /// returns it.
+  bool id_needs_stored_record(const outgoing& message) const;
+  std::string derive_id(const outgoing& message, const value& id) const;
+
   /// An id as its header has it, and back; nothing when it is none.
   static std::string write_id(const value_view& id);
   std::optional<value> read_id(std::string_view header) const;
 
 private:
   records(subscription of, shared_database in, record_statements by,
-          duration resend_after)
+          duration resend_after, std::string source)
     : of_{std::move(of)},
       in_{std::move(in)},
       by_{std::move(by)},
-      resend_after_{resend_after} {}
+      resend_after_{resend_after},
+      source_{std::move(source)} {}
 
   struct bound_values {
     time_point now{};
@@ -107,6 +106,7 @@ private:
   shared_database in_;
   record_statements by_;
   duration resend_after_;
+  std::string source_; ///< see `relay_settings::source`
 };
 
 using shared_records = std::shared_ptr<const records>;

@@ -1,86 +1,17 @@
 #include "inbox/actors/outbox/relay.hpp"
 
-#include "inbox/actors/outbox/records.hpp"
+#include "inbox/actors/outbox/broker_link.hpp"
+#include "inbox/actors/outbox/publisher_sink.hpp"
+#include "inbox/actors/outbox/record_message.hpp"
 #include "inbox/actors/outbox/resend_policy.hpp"
-#include "inbox/actors/pass_time.hpp"
 #include "inbox/delivery/delivery.hpp"
 
 namespace inbox::actors {
 
 namespace {
 
-constexpr std::uint32_t most_in_batch = 100;
-
-/// Waits by the clock that was set, since a test's runs faster.
-void wait(duration length, const clock_source& clock,
-          const std::stop_token& stop) {
-  const auto until = clock() + length;
-  while (clock() < until && pass_time(20ms, stop)) {
-  }
-}
-
-/// Sends for one name.
-class relay {
-public:
-  relay(publisher to, const outbox_settings& how)
-    : to_{std::move(to)}, how_{how} {}
-
-  std::vector<handled>
-  operator()(std::span<const std::shared_ptr<const delivery>> rows,
-             const std::shared_ptr<const stop_signal>& asked) {
-    std::vector<handled> answers;
-    std::optional<failure> outage;
-    for (const auto& d : rows)
-      if (outage || asked->token().stop_requested())
-        answers.emplace_back(
-          refuse(errc::not_started, "cannot publish messages"));
-      else
-        answers.push_back(send(*d, outage));
-    note(outage, *asked);
-    return answers;
-  }
-
-private:
-  handled send(const delivery& d, std::optional<failure>& outage) const {
-    auto headers = d.headers();
-    if (!headers)
-      return refuse(errc::undecodable, headers.error().message());
-    const auto sent = to_(message_from(
-      d.of().group(), d.payload(), std::move(*headers), d.id(), how_.clock()));
-    const resend_policy policy{how_};
-    const auto later = policy.consumer_time(d.attempt().value_or(1));
-    switch (resend_policy::judge(sent)) {
-      case send_verdict::sent:
-        return policy.marks_when_sent() ? ack() : retry_after(later);
-      case send_verdict::failed:
-        return retry_after(later, sent.error().to_string());
-      case send_verdict::rejected:
-        return refuse(errc::handler_failed,
-                      "the message was rejected: " + sent.error().to_string());
-      case send_verdict::outage: break;
-    }
-    outage = sent.error();
-    return refuse(errc::not_started, "cannot publish messages");
-  }
-
-  /// Tells of an outage once, and waits longer each time.
-  void note(const std::optional<failure>& outage, const stop_signal& asked) {
-    if (!outage) {
-      outages_ = 0;
-      return;
-    }
-    if (++outages_ == 1 && how_.log)
-      how_.log(
-        {log_level::warning,
-         "cannot publish the outbox's messages; they remain in their table",
-         {{"error", outage->to_string()}}});
-    wait(resend_policy::retry_delay(outages_), how_.clock, asked.token());
-  }
-
-  publisher to_;
-  outbox_settings how_;
-  std::uint64_t outages_ = 0; ///< one after the other
-};
+/// The waits of a message for which a sink returns `retry_later`.
+constexpr backoff message_backoff{.first = 1s, .cap = 5min, .jitter = 0};
 
 failure_policy policy_of(unsent how) {
   switch (how) {
@@ -91,20 +22,131 @@ failure_policy policy_of(unsent how) {
   return {failure_policy::kind::skip, {}, {}};
 }
 
-} // namespace
-
-batch_handler relay_by(publisher to, const outbox_settings& how) {
-  // One call at a time, since the queue has one worker.
-  const auto by = std::make_shared<relay>(std::move(to), how);
-  return {[by](auto rows, const auto& asked) { return (*by)(rows, asked); }};
+handled not_sent() {
+  return refuse(errc::not_started, "cannot publish messages");
 }
 
-subscription_settings relayed(const outbox_settings& how) {
+/// A table without due times cannot store the wait. The policy for
+/// `errc::busy` then delays the record in this process.
+handled retry_record(const delivery& record, const send_result& result,
+                     const outbox_settings& how) {
+  if (!record.of().description.has(column_role::retry_after))
+    return refuse(errc::busy, result.reason);
+  const auto wait = how.sink
+                      ? message_backoff.delay(record.attempt().value_or(1), 0)
+                      : wait_for_handler(how.resend_after, record.attempt());
+  return retry_after(std::max(wait, result.retry_after), result.reason);
+}
+
+} // namespace
+
+std::vector<handled>
+relay::send(std::span<const std::shared_ptr<const delivery>> records,
+            const std::stop_token& stop) {
+  std::vector<handled> answers(records.size(), handled{ack()});
+  std::vector<outgoing> batch;
+  std::vector<std::size_t> places;
+  batch.reserve(records.size());
+  for (std::size_t at = 0; at < records.size(); ++at) {
+    auto message = relayed_message(*records[at], settings_);
+    if (!message) {
+      answers[at] = tl::make_unexpected(message.error());
+    } else if (settings_.sink && message->delay > duration::zero()
+               && records[at]->of().description.has(column_role::retry_after)) {
+      answers[at] = snooze(message->delay); // brokers have no delays
+    } else {
+      batch.push_back(std::move(*message));
+      places.push_back(at);
+    }
+  }
+  if (batch.empty())
+    return answers;
+  const auto results = link_->send(batch, stop);
+  for (std::size_t at = 0; at < places.size(); ++at)
+    answers[places[at]] = results.empty()
+                            ? not_sent()
+                            : settle(*records[places[at]], results[at]);
+  return answers;
+}
+
+handled relay::settle(const delivery& record, const send_result& result) {
+  switch (result.status) {
+    case send_status::confirmed:
+      ++confirmed_;
+      if (settings_.when == processed::when_sent)
+        return ack();
+      return retry_after(
+        wait_for_handler(settings_.resend_after, record.attempt()));
+    case send_status::retry_later:
+      ++retried_;
+      return retry_record(record, result, settings_);
+    case send_status::rejected:
+      ++rejected_;
+      return refuse(errc::handler_failed,
+                    "the message was rejected: " + result.reason);
+    case send_status::unavailable:
+    case send_status::unknown: break;
+  }
+  return not_sent();
+}
+
+relay_snapshot relay::snapshot() const {
+  return {.name = name_,
+          .is_available = link_->is_available(),
+          .confirmed = confirmed_,
+          .retried = retried_,
+          .rejected = rejected_};
+}
+
+std::shared_ptr<broker_link> link_to_sink(const outbox_settings& how) {
+  return std::make_shared<broker_link>(how.sink, how);
+}
+
+std::shared_ptr<broker_link> link_to_publisher(publisher to,
+                                               const outbox_settings& how) {
+  return std::make_shared<broker_link>(
+    std::make_shared<publisher_sink>(std::move(to)), how);
+}
+
+batch_handler handler_of(std::shared_ptr<relay> sender) {
+  return {
+    .call = [sender = std::move(sender)](auto records, const auto& signal) {
+      return sender->send(records, signal->token());
+    }};
+}
+
+subscription_settings relayed(const table& records,
+                              const outbox_settings& how) {
+  const auto& options = how.relaying;
   subscription_settings s;
-  s.batch = most_in_batch;
-  s.timeout = duration::zero(); // it waits for as long as an outage takes
+  s.workers = options.workers.value_or(how.sink ? default_sink_workers : 1);
+  s.batch = options.batch;
+  // One worker claims nothing ahead, and so keeps the order through an outage.
+  s.prefetch = s.workers == 1 ? s.batch : 2 * s.workers * s.batch;
+  s.ordered_by_key = options.ordered.value_or(
+    can_keep_order(records) && how.when == processed::when_sent
+    && (how.sink || is_standard_outbox(records)));
+  s.poll_interval = options.poll_interval;
+  s.lease = options.lease.value_or(s.lease);
+  s.timeout = duration::zero(); // a sink has its own
   s.on_decode_failure = s.on_failure = policy_of(how.unsent);
+  s.on_error = {on(errc::busy, retry_by(message_backoff))};
   return s;
+}
+
+expected<outgoing> relayed_message(const delivery& record,
+                                   const outbox_settings& how) {
+  auto headers = record.headers();
+  if (!headers)
+    return refuse(errc::undecodable, headers.error().message());
+  auto message = message_from({.outbox = record.of(),
+                               .columns = record.columns(),
+                               .id = record.id(),
+                               .headers = std::move(*headers)},
+                              how.relaying.source, how.clock());
+  address_message(message, record.of().description, record.columns(),
+                  how.relaying);
+  return message;
 }
 
 duration wait_for_handler(duration resend_after,

@@ -1,15 +1,60 @@
 #pragma once
 
+#include <atomic>
+
 #include "inbox/actors/outbox.hpp"
+#include "inbox/actors/service_snapshot.hpp"
 
 namespace inbox::actors {
 
-/// Sends the rows of a table of records, in their order. While nobody takes
-/// messages it waits, and no row spends an attempt.
-batch_handler relay_by(publisher to, const outbox_settings& how);
+class broker_link;
 
-/// How a name's records are served to it.
-subscription_settings relayed(const outbox_settings& how);
+/// The batch handler of a queue over the records of one name. It sends them to
+/// a sink. During an outage it waits, and no record spends an attempt.
+/// Thread-safe.
+class relay {
+public:
+  relay(std::string name, std::shared_ptr<broker_link> link,
+        outbox_settings settings)
+    : name_{std::move(name)},
+      link_{std::move(link)},
+      settings_{std::move(settings)} {}
+
+  std::vector<handled>
+  send(std::span<const std::shared_ptr<const delivery>> records,
+       const std::stop_token& stop);
+
+  relay_snapshot snapshot() const;
+
+private:
+  handled settle(const delivery& record, const send_result& result);
+
+  std::string name_;
+  std::shared_ptr<broker_link> link_;
+  outbox_settings settings_;
+  std::atomic<std::uint64_t> confirmed_{0};
+  std::atomic<std::uint64_t> retried_{0};
+  std::atomic<std::uint64_t> rejected_{0};
+};
+
+/// Relays that share the result log each outage of the sink once.
+/// @pre `how.sink` is not null.
+std::shared_ptr<broker_link> link_to_sink(const outbox_settings& how);
+
+/// Adapts a publisher to a sink.
+std::shared_ptr<broker_link> link_to_publisher(publisher to,
+                                               const outbox_settings& how);
+
+/// The handler that calls a relay.
+batch_handler handler_of(std::shared_ptr<relay> sender);
+
+/// How the records of that table are served to a relay.
+subscription_settings relayed(const table& records, const outbox_settings& how);
+
+/// The message that a relay sends for a record.
+/// @returns `errc::undecodable` if its headers cannot be read.
+expected<outgoing> relayed_message(const delivery& record,
+                                   const outbox_settings& how);
 
 /// Whether the table can keep what the relay needs.
 expected<void> check_relay(const subscription& of, const outbox_settings& how);

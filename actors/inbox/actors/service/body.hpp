@@ -33,6 +33,7 @@ public:
   actors::scheduler scheduler;
   actors::pruner pruner;
   std::vector<std::unique_ptr<actors::outbox_part>> outboxes;
+  std::vector<std::function<relay_snapshot()>> relay_reports;
 
 private:
   std::vector<actors::service_part*> parts();

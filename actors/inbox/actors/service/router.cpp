@@ -4,6 +4,7 @@
 #include "inbox/actors/outbox/send_by.hpp"
 #include "inbox/delivery/argument.hpp"
 #include "inbox/delivery/tracer.hpp"
+#include "inbox/transport/settings.hpp"
 
 namespace inbox::actors {
 
@@ -48,7 +49,8 @@ private:
     if (target.has(column_role::group))
       job.group = message.name;
     if (!target.has(column_role::headers))
-      job.headers.erase(std::string{outbox_id_header});
+      for (const auto header : {outbox_id_header, message_id_header})
+        job.headers.erase(std::string{header});
     if (const auto* reply = inbox::detail::reply_scope::within(source.get()))
       return reply->insert(queue, job, writer->now());
     return writer

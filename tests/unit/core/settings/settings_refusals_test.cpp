@@ -210,9 +210,16 @@ CAF_TEST(C-012 custom events of a file are refused with their line) {
 
 CAF_TEST(an outbox and a route are refused with their line) {
   const refused cases[] = {
-    {outbox("workers = 4"), errc::invalid_config,
-     "jobs.toml:3: [outbox.o] unknown key \"workers\"; legal keys: table, "
-     "columns, custom, processed, resend_after, unsent, keep, timeout, exec"},
+    {outbox("prefetch = 4"), errc::invalid_config,
+     "jobs.toml:3: [outbox.o] unknown key \"prefetch\"; legal keys: table, "
+     "columns, custom, processed, resend_after, unsent, keep, timeout, exec, "
+     "url, secrets, workers, batch, ordered, topic, source, cloudevents, "
+     "type_header, poll_interval, lease"},
+    {outbox("ordered = true"), errc::invalid_setting,
+     "jobs.toml:3: [outbox.o] ordered needs columns with the roles "
+     "partition_key and locked_until; "},
+    {outbox("url = \"nats://broker\"\nexec = [\"x\"]"), errc::invalid_setting,
+     "jobs.toml:3: [outbox.o] url and exec are both set; "},
     {outbox("processed = \"when_read\""), errc::invalid_setting,
      "jobs.toml:3: [outbox.o] processed is \"when_read\"; legal values: "
      "when_sent, when_handled"},
@@ -230,7 +237,7 @@ CAF_TEST(an outbox and a route are refused with their line) {
     {outbox("", "group = \"g\""), errc::invalid_config,
      "jobs.toml:8: [outbox.o.columns] unknown key \"group\"; legal keys: id, "
      "name, retry_after, attempt, locked_until, processed_at, created_at, "
-     "last_error, history, headers, payload, generated"},
+     "last_error, history, headers, payload, partition_key, generated"},
     {outbox("", "headers = \"called\""), errc::invalid_description,
      "jobs.toml:8: [outbox.o.columns] the column \"called\" already has the "
      "role name; "},

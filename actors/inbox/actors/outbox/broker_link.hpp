@@ -1,0 +1,39 @@
+#pragma once
+
+#include <mutex>
+
+#include "inbox/actors/outbox.hpp"
+#include "inbox/actors/outbox/outage_gate.hpp"
+
+namespace inbox::actors {
+
+/// A sink and the state of its outages, shared by all relays that send to it.
+/// Thread-safe.
+class broker_link {
+public:
+  broker_link(shared_sink target, const outbox_settings& settings)
+    : sink_{std::move(target)}, log_{settings.log}, clock_{settings.clock} {}
+
+  /// During an outage, first waits a few seconds at most for its turn.
+  /// @returns a result for each message, or none if the batch was not sent.
+  std::vector<send_result> send(std::span<const outgoing> batch,
+                                const std::stop_token& stop);
+
+  bool is_available() const;
+
+private:
+  std::optional<outage_gate::ticket> wait_for_turn(const std::stop_token& stop);
+  std::vector<send_result> call_sink(std::span<const outgoing> batch,
+                                     const std::stop_token& stop) const;
+  void report(outage_gate::change change, std::span<const send_result> results);
+  void log(log_level level, const char* text, const send_result* cause) const;
+
+  shared_sink sink_;
+  log_sink log_;
+  clock_source clock_;
+  mutable std::mutex mutex_; ///< guards the members below
+  outage_gate gate_;
+  time_point next_retry_warning_;
+};
+
+} // namespace inbox::actors

@@ -1,0 +1,182 @@
+#include "inbox/actors/outbox/record_message.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+#include "inbox/actors/outbox.hpp"
+#include "inbox/actors/outbox/message_id.hpp"
+#include "inbox/actors/outbox/records.hpp"
+#include "inbox/transport/settings.hpp"
+
+namespace inbox::actors {
+
+namespace {
+
+constexpr auto partition_key_header = "x-outbox-partition-key";
+constexpr auto priority_header = "x-outbox-priority";
+constexpr auto unique_key_header = "x-outbox-unique-key";
+constexpr auto due_header = "x-outbox-due"; // microseconds since 1970
+
+std::optional<std::string> take_text(header_map& headers,
+                                     std::string_view name) {
+  const auto found = headers.find(name);
+  if (found == headers.end())
+    return std::nullopt;
+  return std::move(headers.extract(found).mapped());
+}
+
+std::optional<std::int64_t> take_number(header_map& headers, const char* name) {
+  const auto text = take_text(headers, name).value_or("");
+  std::int64_t number = 0;
+  const auto [end, error] = std::from_chars(text.data(),
+                                            text.data() + text.size(), number);
+  return error == std::errc{} ? std::optional{number} : std::nullopt;
+}
+
+/// NULL if the row lacks the column.
+value_view cell_named(const row& columns, std::string_view name) {
+  const auto position = columns.find(name);
+  return position ? columns.at(*position) : value_view{};
+}
+
+value_view cell_of(const row& columns, const table& records, column_role role) {
+  const auto* column = records.find(role);
+  return column ? cell_named(columns, column->name) : value_view{};
+}
+
+std::string cell_text(const value_view& cell) {
+  if (cell.is_null())
+    return {};
+  const auto bytes = cell.as_octets();
+  return bytes ? std::string{*bytes} : cell.to_display();
+}
+
+/// SQLite stores times as text.
+std::optional<time_point> creation_time(const row& columns,
+                                        const table& records) {
+  const auto cell = cell_of(columns, records, column_role::created_at);
+  const auto text = cell.as_text();
+  return text ? parse_time(*text) : cell.as_time();
+}
+
+void restore_job_options(outgoing& message, time_point now) {
+  auto& headers = message.headers;
+  message.partition_key = take_text(headers, partition_key_header);
+  message.priority = take_number(headers, priority_header);
+  message.unique_key = take_text(headers, unique_key_header);
+  if (const auto due = take_number(headers, due_header))
+    message.delay = std::max(time_point{duration{*due}}, now) - now;
+}
+
+/// @returns the event's id.
+value_view read_debezium_event(outgoing& message, const row& columns) {
+  const auto id = cell_named(columns, "id");
+  const auto uuid = uuid_text(id);
+  message.name = cell_text(cell_named(columns, "aggregatetype"));
+  message.headers.insert_or_assign("id", uuid.empty() ? cell_text(id) : uuid);
+  return id;
+}
+
+/// The binary mode of CloudEvents 1.0. Headers of the record take precedence.
+void add_cloudevents(outgoing& message, const table& records,
+                     const row& columns, const relay_settings& settings) {
+  const auto add = [&](const char* attribute, std::string text) {
+    message.headers.try_emplace(settings.cloudevents_prefix + attribute,
+                                std::move(text));
+  };
+  add("specversion", "1.0");
+  add("id", message.message_id);
+  add("source", settings.source.empty() ? "/" + records.name().qualified()
+                                        : settings.source);
+  add("type", is_debezium_outbox(records)
+                ? cell_text(cell_named(columns, "type"))
+                : message.name);
+  if (const auto created = creation_time(columns, records))
+    add("time", to_rfc3339(*created));
+  if (message.partition_key)
+    add("partitionkey", *message.partition_key);
+}
+
+} // namespace
+
+/// A custom insert may not use the headers column.
+bool stores_message_id(const table& records) {
+  return records.has(column_role::headers)
+         && !records.has_custom(event::insert);
+}
+
+void set_message_id(outgoing& message, std::string id) {
+  message.headers.insert_or_assign(std::string{message_id_header}, id);
+  message.message_id = std::move(id);
+}
+
+new_row record_for(const outgoing& message, const table& records,
+                   time_point now) {
+  new_row record{.payload = message.payload, .headers = message.headers};
+  auto& headers = record.headers;
+  // Headers that a handler has copied carry the id of another message.
+  headers.erase(std::string{message_id_header});
+  if (stores_message_id(records))
+    headers.emplace(message_id_header, message.message_id.empty()
+                                         ? random_message_id()
+                                         : message.message_id);
+  if (records.has(column_role::partition_key)
+      && !records.has_custom(event::insert))
+    record.partition_key = message.partition_key;
+  else if (message.partition_key)
+    headers[partition_key_header] = *message.partition_key;
+  if (message.priority)
+    headers[priority_header] = std::to_string(*message.priority);
+  if (message.unique_key)
+    headers[unique_key_header] = *message.unique_key;
+  if (message.delay > duration::zero())
+    headers[due_header] = std::to_string(
+      after_delay(now, message.delay).time_since_epoch().count());
+  return record;
+}
+
+outgoing message_from(record_view record, std::string_view source,
+                      time_point now) {
+  const auto& description = record.outbox.description;
+  const auto cell = [&](column_role role) {
+    return cell_of(record.columns, description, role);
+  };
+  outgoing message{
+    .name = record.outbox.group(),
+    .payload = std::string{cell(column_role::payload).as_octets().value_or("")},
+    .headers = std::move(record.headers)};
+  restore_job_options(message, now);
+  if (const auto key = cell(column_role::partition_key); !key.is_null())
+    message.partition_key = cell_text(key);
+  const auto event_id = is_debezium_outbox(description)
+                          ? read_debezium_event(message, record.columns)
+                          : record.id;
+  auto id = take_text(message.headers, message_id_header).value_or("");
+  if (id.empty())
+    id = derive_message_id(
+      {.source = source,
+       .table = description.name(),
+       .name = message.name,
+       .id = event_id,
+       .created_at = creation_time(record.columns, description),
+       .payload = message.payload});
+  set_message_id(message, std::move(id));
+  message.headers.insert_or_assign(std::string{outbox_id_header},
+                                   records::write_id(record.id));
+  return message;
+}
+
+void address_message(outgoing& message, const table& records,
+                     const row& columns, const relay_settings& settings) {
+  if (!settings.cloudevents_prefix.empty())
+    add_cloudevents(message, records, columns, settings);
+  if (!settings.type_header.empty())
+    message.headers.try_emplace(settings.type_header,
+                                cell_text(cell_named(columns, "type")));
+  if (!settings.topic.empty())
+    message.name = topic_for(settings.topic, message.name);
+  else if (is_debezium_outbox(records))
+    message.name.insert(0, "outbox.event.");
+}
+
+} // namespace inbox::actors

@@ -1,0 +1,26 @@
+#include "inbox/transport/relay_settings.hpp"
+
+#include "inbox/transport/broker_url.hpp"
+
+namespace inbox {
+
+std::string topic_for(std::string pattern, std::string_view name) {
+  constexpr std::string_view placeholder = "{name}";
+  if (pattern.empty())
+    return std::string{name};
+  for (auto at = pattern.find(placeholder); at != std::string::npos;
+       at = pattern.find(placeholder, at + name.size()))
+    pattern.replace(at, placeholder.size(), name);
+  return pattern;
+}
+
+std::string cloudevents_prefix_for(std::string_view url) {
+  const auto parsed = broker_url::parse(url);
+  const std::string scheme = parsed ? parsed->scheme : "";
+  if (scheme.starts_with("amqp"))
+    return "cloudEvents_";
+  return scheme.starts_with("kafka") || scheme.starts_with("redis") ? "ce_"
+                                                                    : "ce-";
+}
+
+} // namespace inbox
