@@ -72,6 +72,10 @@ inbox_library(actors
     inbox/actors/ingest/ingest_store.cpp
     inbox/actors/result_reader.cpp
     inbox/actors/workers/async_line.cpp
+    inbox/actors/outbox/broker_link.cpp
+    inbox/actors/outbox/message_id.cpp
+    inbox/actors/outbox/outage_gate.cpp
+    inbox/actors/outbox/record_message.cpp
   HEADERS
     inbox/actors/actor_handler.hpp
     inbox/actors/async_handler.hpp

@@ -134,6 +134,9 @@ inbox_library(core
     inbox/admin/job_result.cpp
     inbox/admin/leaving_jobs.cpp
     inbox/admin/run_after.cpp
+    inbox/settings/relay.cpp
+    inbox/table/outbox_tables.cpp
+    inbox/transport/relay_settings.cpp
   HEADERS
     inbox/admin.hpp
     inbox/admin/admin.hpp
@@ -210,6 +213,7 @@ inbox_library(core
     inbox/table/placeholder.hpp
     inbox/table/policy.hpp
     inbox/table/role.hpp
+    inbox/table/outbox_tables.hpp
     inbox/table/standard_table.hpp
     inbox/table/status.hpp
     inbox/table/subscription.hpp
@@ -217,6 +221,7 @@ inbox_library(core
     inbox/table/table_name.hpp
     inbox/transport/broker_url.hpp
     inbox/transport/ingest_settings.hpp
+    inbox/transport/relay_settings.hpp
     inbox/transport/settings.hpp
     inbox/transport/sink.hpp
     inbox/transport/source.hpp

@@ -93,7 +93,8 @@ add_library(inboxctl_parts STATIC
   program/long_running.cpp
   program/worker_process.cpp
   program/worker_protocol.cpp
-  program/worker_supervisor.cpp)
+  program/worker_supervisor.cpp
+  commands/outbox_broker.cpp)
 target_include_directories(inboxctl_parts PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}")
 target_include_directories(inboxctl_parts SYSTEM PUBLIC "${CLI11_INCLUDE_DIR}")
 target_link_libraries(inboxctl_parts

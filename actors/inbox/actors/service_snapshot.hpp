@@ -23,6 +23,15 @@ struct ingest_snapshot {
   bool is_failing = false;      ///< nothing is copied at the moment
 };
 
+/// The relay of one message name at this moment.
+struct relay_snapshot {
+  std::string name;            ///< of the outbox's messages
+  bool is_available = true;    ///< false during an outage of the destination
+  std::uint64_t confirmed = 0; ///< messages that the destination has stored
+  std::uint64_t retried = 0;   ///< attempts that failed for one message
+  std::uint64_t rejected = 0;  ///< attempts that were refused permanently
+};
+
 /// What a service has done, and holds at this moment.
 struct service_snapshot {
   std::vector<queue_snapshot> queues; ///< in the order they were declared
@@ -40,6 +49,8 @@ struct service_snapshot {
   bool is_ready = false;
   bool has_failed = false; ///< It ended by itself; `stop` says why.
   std::vector<ingest_snapshot> ingests{}; ///< in the order they were declared
+  /// A service that only relays is not ready while a destination is down.
+  std::vector<relay_snapshot> relays{};
 };
 
 } // namespace inbox

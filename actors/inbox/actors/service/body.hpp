@@ -35,6 +35,7 @@ public:
   actors::pruner pruner;
   actors::ingest_part ingests;
   std::vector<std::unique_ptr<actors::outbox_part>> outboxes;
+  std::vector<std::function<relay_snapshot()>> relay_reports;
 
 private:
   std::vector<actors::service_part*> parts();
