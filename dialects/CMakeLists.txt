@@ -297,8 +297,7 @@ inbox_library(transports
   HEADERS inbox/transports/by_url.hpp
   PUBLIC inbox::core)
 foreach(transport IN ITEMS redis nats rabbitmq kafka http)
-  if(TARGET inbox_${transport}
-     AND EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/inbox/${transport}/transport.hpp")
+  if(TARGET inbox_${transport})
     string(TOUPPER ${transport} option)
     target_link_libraries(inbox_transports PRIVATE inbox::${transport})
     target_compile_definitions(inbox_transports PRIVATE INBOX_WITH_${option})

@@ -27,6 +27,8 @@ if(INBOX_POSTGRES)
     LINK inbox::actors inbox::postgres)
   inbox_program(18_postgres_tutorial SOURCES 18_postgres_tutorial.cpp
     LINK inbox::actors inbox::postgres)
+  inbox_program(order_consumer SOURCES order_pipeline/consumer.cpp
+    LINK inbox::actors inbox::postgres inbox::transports)
 endif()
 
 if(INBOX_NODES AND INBOX_POSTGRES)

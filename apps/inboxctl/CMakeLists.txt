@@ -86,6 +86,7 @@ add_library(inboxctl_parts STATIC
   input/read_payloads.cpp
   input/spool.cpp
   commands/ingest.cpp
+  program/http_handler.cpp
   commands/result.cpp
   commands/waiting_enqueue.cpp
   commands/node_access.cpp
@@ -100,6 +101,10 @@ target_include_directories(inboxctl_parts SYSTEM PUBLIC "${CLI11_INCLUDE_DIR}")
 target_link_libraries(inboxctl_parts
   PUBLIC inbox::actors inbox::any inbox::transports fmt::fmt
   PRIVATE inbox::warnings)
+if(TARGET inbox::http)
+  target_link_libraries(inboxctl_parts PRIVATE inbox::http)
+  target_compile_definitions(inboxctl_parts PRIVATE INBOXCTL_WITH_HTTP)
+endif()
 if(TARGET inbox::monitor)
   target_sources(inboxctl_parts PRIVATE
     commands/service_figures.cpp commands/ui.cpp)

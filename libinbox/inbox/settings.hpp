@@ -11,8 +11,8 @@
 #include "inbox/schedule/schedule.hpp"
 #include "inbox/table/subscription.hpp"
 #include "inbox/transport/ingest_settings.hpp"
-#include "inbox/transport/settings.hpp"
 #include "inbox/transport/relay_settings.hpp"
+#include "inbox/transport/settings.hpp"
 #include "inbox/values/outgoing.hpp"
 
 namespace inbox {
@@ -34,6 +34,12 @@ struct database_settings {
   std::string where;
 };
 
+/// The keys `url` and `secrets` of a queue whose jobs are posted over HTTP.
+struct http_endpoint {
+  std::string url{}; ///< empty if there is none; may hold a password
+  std::vector<std::string> secrets{}; ///< sign the requests; never print them
+};
+
 /// One section [queue.NAME]: a checked subscription and what a program needs.
 struct queue_settings {
   /// Checked, as far as that needs no database.
@@ -50,6 +56,7 @@ struct queue_settings {
   /// The program stays alive and exchanges JSON lines, instead of running once
   /// for each job.
   bool long_running = false;
+  http_endpoint endpoint{}; ///< handles the jobs in place of a program
 };
 
 /// The keys of [outbox.NAME] that say where and how `inboxctl relay` sends.

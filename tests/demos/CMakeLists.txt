@@ -18,6 +18,16 @@ if(TARGET cluster)
   set_tests_properties(cluster PROPERTIES LABELS "apps;kill" TIMEOUT 300)
 endif()
 
+# Orders cross each transport while the relay, the broker and the consumer die.
+foreach(broker IN ITEMS redis nats rabbitmq kafka http)
+  if(TARGET order_consumer AND TARGET inbox::${broker})
+    add_test(NAME order_pipeline_${broker} COMMAND
+      ${PROJECT_SOURCE_DIR}/apps/demos/order_pipeline/run ${broker} ${PROJECT_BINARY_DIR})
+    set_tests_properties(order_pipeline_${broker} PROPERTIES
+      LABELS "apps;kill" TIMEOUT 600)
+  endif()
+endforeach()
+
 if(TARGET orders AND INBOX_FAULTS)
   add_test(NAME orders COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/orders.sh
     $<TARGET_FILE:orders>)

@@ -248,7 +248,6 @@ std::vector<subscription> service::queues() const {
 service_snapshot service::snapshot() const {
   auto now = body_->queues.snapshot();
   now.schedules = body_->scheduler.snapshot();
-  body_->ingests.add_to(now);
   for (const auto& read : body_->relay_reports)
     now.relays.push_back(read());
   const bool only_relays = now.queues.size() == now.relays.size();
@@ -262,6 +261,7 @@ service_snapshot service::snapshot() const {
     now.is_ready = are_relays_ready.value_or(now.is_ready)
                    && std::ranges::all_of(now.relays,
                                           &relay_snapshot::is_available);
+  body_->ingests.add_to(now);
   return now;
 }
 

@@ -9,6 +9,7 @@
 #include "commands/served_queues.hpp"
 #include "json_text.hpp"
 #include "program/find.hpp"
+#include "program/http_handler.hpp"
 #include "workspace.hpp"
 
 namespace inboxctl {
@@ -38,6 +39,8 @@ bool is_locked(const findings& found) {
 /// A queue without a program gets one from the command line of `serve`.
 findings check_exec(const workspace& work, const inbox::queue_settings& of) {
   findings all;
+  if (!of.endpoint.url.empty())
+    all.push_back(check_endpoint(of.endpoint));
   if (of.exec.empty())
     return all;
   if (const auto found = find_program(of.exec, work.config.folder()); !found)

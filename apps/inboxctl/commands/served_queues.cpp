@@ -5,6 +5,7 @@
 
 #include "commands/new_row.hpp"
 #include "program/handler.hpp"
+#include "program/http_handler.hpp"
 #include "program/long_running.hpp"
 #include "size_option.hpp"
 
@@ -45,6 +46,9 @@ expected<served_queue> prepare(const inbox::queue_settings& from,
     queue.settings.prefetch, queue.settings.workers * queue.settings.batch);
   if (instead.runs_on_nodes)
     return served_queue{std::move(queue), {}};
+  if (!instead.exec && !from.endpoint.url.empty())
+    return served_queue{
+      .queue = std::move(queue), .handles = {}, .endpoint = from.endpoint};
   // The configuration's setting describes the configuration's program.
   const bool long_running = instead.long_running
                             || (from.long_running
@@ -122,6 +126,9 @@ expected<queue_handler> make_handler(const served_queue& served,
                                      const handler_environment& environment) {
   const auto& [spawns, log, stopping] = environment;
   const auto& settings = served.queue.settings;
+  if (!served.endpoint.url.empty())
+    return http_handler(served.endpoint, served.queue, log)
+      .map([](inbox::handler made) { return queue_handler{std::move(made)}; });
   if (served.long_running)
     return long_running_handler({.executable = served.handles,
                                  .queue = served.queue.name,

@@ -24,6 +24,7 @@ struct served_queue {
   inbox::subscription queue;
   program handles;
   bool long_running = false;
+  inbox::http_endpoint endpoint{}; ///< in place of the program, if it has a URL
 };
 
 /// What the command line says instead of the configuration.

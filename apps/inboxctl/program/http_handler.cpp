@@ -67,9 +67,9 @@ std::string webhook_id(const inbox::delivery& job) {
 bool is_job_header(const std::string& name) {
   std::string start = name.substr(0, 6);
   for (auto& c : start)
-    c = c == '_' ? '-'
-                 : static_cast<char>(
-                   std::tolower(static_cast<unsigned char>(c)));
+    c = c == '_'
+          ? '-'
+          : static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
   return start == "inbox-";
 }
 
@@ -118,9 +118,9 @@ public:
   job_poster(inbox::http::client client, inbox::log_sink log)
     : client_{std::move(client)},
       outage_{std::make_shared<outage>(
-        std::move(log), outage::wording{.until = "it is reachable",
-                                        .over = "the URL is reachable again"})} {
-  }
+        std::move(log),
+        outage::wording{.until = "it is reachable",
+                        .over = "the URL is reachable again"})} {}
 
   handled operator()(const inbox::delivery& job, inbox::context& about) const {
     const auto& headers = about.headers();
@@ -170,6 +170,12 @@ private:
 expected<inbox::handler> http_handler(const inbox::http_endpoint& to,
                                       const inbox::subscription& queue,
                                       inbox::log_sink log) {
+  if (queue.settings.batch > 1)
+    return tl::unexpected{
+      inbox::failure{errc::invalid_setting,
+                     "url takes one job in each request; remove batch, and set "
+                     "workers to the number of requests in flight"}
+        .in_subscription(queue.name)};
   // The queue's time-out ends a request through the job's stop token.
   return inbox::http::client::make(to.url, {.timeout = std::chrono::days{7},
                                             .secrets = to.secrets,

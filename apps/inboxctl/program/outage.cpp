@@ -34,7 +34,7 @@ void outage::begin(const std::string& queue, const std::string& why) {
       return;
   }
   log_({log_level::error,
-        why + "; jobs keep their attempts and wait until it starts",
+        why + "; jobs keep their attempts and wait until " + words_.until,
         {{"queue", queue}}});
 }
 
@@ -45,7 +45,7 @@ void outage::end(const std::string& queue) {
       return;
   }
   changed_.notify_all();
-  log_({log_level::info, "the program starts again", {{"queue", queue}}});
+  log_({log_level::info, words_.over, {{"queue", queue}}});
 }
 
 bool outage::lasts() const {

@@ -16,7 +16,16 @@ namespace inboxctl {
 /// thread.
 class outage {
 public:
-  explicit outage(inbox::log_sink log) : log_{std::move(log)} {}
+  /// How the log speaks of the end of an outage.
+  struct wording {
+    const char* until;
+    const char* over;
+  };
+
+  explicit outage(inbox::log_sink log,
+                  wording words = {.until = "it starts",
+                                   .over = "the program starts again"})
+    : log_{std::move(log)}, words_{words} {}
 
   /// During an outage, waits until the next try is due or `stop` is requested.
   /// @returns whether to try; otherwise the caller gives its rows back.
@@ -34,6 +43,7 @@ private:
   using steady = std::chrono::steady_clock;
 
   inbox::log_sink log_;
+  wording words_;
   mutable std::mutex guard_;
   std::condition_variable_any changed_;
   std::optional<steady::time_point> next_; ///< Set while it lasts.

@@ -98,6 +98,20 @@ std::vector<std::string> read_exec(section& in) {
   return exec;
 }
 
+/// A queue without a handler of its own inherits the standard table's.
+http_endpoint read_endpoint(section& in, const queue_settings* standard) {
+  http_endpoint endpoint;
+  if (standard && !in.has("exec"))
+    endpoint = standard->endpoint;
+  in.read("url", endpoint.url);
+  in.read_one_or_more("secrets", endpoint.secrets);
+  if (in.has("url") && endpoint.url.empty())
+    in.refuse("url", "url is empty; write an http:// or https:// URL");
+  if (in.has("url") && (in.has("exec") || in.has("long_running")))
+    in.refuse("url", "url and a program are both set; a queue has one handler");
+  return endpoint;
+}
+
 /// The key a refusal of `check` is about: its message begins with it.
 std::string key_of(const failure& refused) {
   return refused.message().substr(0, refused.message().find_first_of(" ."));
@@ -163,7 +177,8 @@ expected<queue_settings> read_queue(section& in,
   bool long_running = standard && standard->long_running
                       && (exec.empty() || standard->exec.empty());
   in.read("long_running", long_running);
-  if (standard && exec.empty())
+  auto endpoint = read_endpoint(in, standard);
+  if (standard && exec.empty() && endpoint.url.empty())
     exec = standard->exec;
   if (const auto named = standard_queue(in.key()); standard && !named)
     in.refuse({}, named.error().message());
@@ -176,7 +191,7 @@ expected<queue_settings> read_queue(section& in,
   subscription queue{in.key(), std::move(*described), how};
   // A program has no transaction. Whoever serves the queue by a function of his
   // own may let it take one, and is told then if it does not.
-  queue.transactional = exec.empty()
+  queue.transactional = exec.empty() && endpoint.url.empty()
                         && queue.description.kind() != form::row_lock;
   if (auto checked = check(queue); !checked)
     in.refuse(key_of(checked.error()), checked.error().message(),
@@ -184,8 +199,9 @@ expected<queue_settings> read_queue(section& in,
   queue.transactional = false;
   if (auto read = in.finish(); !read)
     return tl::make_unexpected(std::move(read).error());
-  return queue_settings{std::move(queue), std::move(exec), all_columns,
-                        std::move(spec),  in.where(),      long_running};
+  return queue_settings{std::move(queue),   std::move(exec), all_columns,
+                        std::move(spec),    in.where(),      long_running,
+                        std::move(endpoint)};
 }
 
 expected<record_settings> read_outbox(section& in) {

@@ -98,6 +98,18 @@ class Project(contextlib.ExitStack):
                              **environment)
         return service, service.expect(r"can join at (\S+)\n")[1]
 
+    def start_endpoint(self, port=0):
+        """Returns a process that runs endpoint.py, and its port."""
+        server = subprocess.Popen(
+            [sys.executable, "-S", HERE / "endpoint.py", str(port)],
+            cwd=self.folder)
+        self.callback(server.wait)
+        self.callback(server.kill)
+        ports = self.wait_until(lambda: [
+            event.split()[1] for event in self.events("listening")
+            if event.startswith(f"{server.pid} ")])
+        return server, ports[0]
+
     def enqueue(self, *payloads):
         with self.database:
             self.database.executemany(

@@ -23,6 +23,9 @@ endforeach()
 
 # The same with other kinds of handler, on SQLite.
 set(cases long_running)
+if(TARGET inbox::http)
+  list(APPEND cases http)
+endif()
 if(TARGET inbox::nodes)
   list(APPEND cases node node_long_running)
 endif()

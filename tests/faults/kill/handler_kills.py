@@ -60,7 +60,18 @@ def cluster(project, handler):
                 "node", "q", "--join", address, *WORKERS, *handler))}
 
 
+def http(project):
+    server, port = project.start_endpoint()
+    with open(project.folder / "inboxctl.toml", "a") as configuration:
+        configuration.write(f'url = "http://127.0.0.1:{port}"\n')
+    return {"service": restartable(
+                lambda: project.start("serve", "q", *WORKERS)),
+            "server": restartable(
+                lambda: project.start_endpoint(port)[0], server)}
+
+
 CASES = {
+    "http": http,
     "long_running": long_running,
     "node": lambda project: cluster(project, ONE_SHOT),
     "node_long_running": lambda project: {

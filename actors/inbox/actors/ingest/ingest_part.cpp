@@ -124,7 +124,8 @@ void ingest_part::add_to(service_snapshot& snapshot) const {
     snapshot.ingests.push_back(ingest.reader->snapshot());
   // A service that also serves queues stays ready while a broker is away.
   if (!running_.empty() && snapshot.queues.empty())
-    snapshot.is_ready = !stop_.stop_requested() && snapshot.sessions_open > 0
+    snapshot.is_ready = (snapshot.relays.empty() || snapshot.is_ready)
+                        && !stop_.stop_requested() && snapshot.sessions_open > 0
                         && std::ranges::none_of(snapshot.ingests,
                                                 &ingest_snapshot::is_failing);
 }

@@ -5,6 +5,7 @@
 #include "inbox/actors/outbox/record_message.hpp"
 #include "inbox/actors/outbox/resend_policy.hpp"
 #include "inbox/delivery/delivery.hpp"
+#include "inbox/values/fault_point.hpp"
 
 namespace inbox::actors {
 
@@ -62,6 +63,7 @@ relay::send(std::span<const std::shared_ptr<const delivery>> records,
   if (batch.empty())
     return answers;
   const auto results = link_->send(batch, stop);
+  fault_point("relayed");
   for (std::size_t at = 0; at < places.size(); ++at)
     answers[places[at]] = results.empty()
                             ? not_sent()
