@@ -1,6 +1,7 @@
 #include "inbox/mysql/address.hpp"
 #include "inbox/postgres/address.hpp"
 #include "inbox/redis/address.hpp"
+#include "inbox/redis/stream_url.hpp"
 #include "inbox/sqlite/location.hpp"
 
 #include "targets.hpp"
@@ -48,6 +49,13 @@ bool run_redis_url(std::string_view input) {
   });
 }
 
+bool run_stream_url(std::string_view input) {
+  return run_url("redis", input, [](const std::string& url) {
+    return redis::read_stream_url(url).map(
+      [](const redis::stream_url& parsed) { return parsed.server; });
+  });
+}
+
 bool run_sqlite_url(std::string_view input) {
   const auto parsed = sqlite::parse_location(input);
   require(!parsed || (!parsed->name.empty() && input.ends_with(parsed->name)),
@@ -69,6 +77,10 @@ targets url_targets() {
           {.name = "redis_url",
            .run = run_redis_url,
            .seeds = {"redis://u:p%40@[::1]:6379/0", "redis:?socket=/tmp/s"}},
+          {.name = "stream_url",
+           .run = run_stream_url,
+           .seeds = {"redis://u:p%40@[::1]:6379/2?max_length=9",
+                     "redis:?socket=/tmp/s&create_streams=false"}},
           {.name = "sqlite_url",
            .run = run_sqlite_url,
            .seeds = {"sqlite:///a/b.db", "file:a?mode=memory", ":memory:"}}};
