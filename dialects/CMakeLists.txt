@@ -208,6 +208,7 @@ if(INBOX_REDIS)
       inbox/redis/stream_sink.cpp
       inbox/redis/stream_source.cpp
       inbox/redis/stream_url.cpp
+      inbox/redis/message_limit.cpp
     HEADERS
       inbox/redis/broker.hpp
       inbox/redis/transport.hpp

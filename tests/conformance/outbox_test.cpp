@@ -210,6 +210,24 @@ CONFORMANCE("C-306", "what was recorded is sent once somebody takes it") {
   CAF_CHECK_EQUAL(s.logged("cannot publish messages at the moment"), 1u);
 }
 
+CONFORMANCE("C-306", "a record stays unsent until a subscriber receives it") {
+  for (const bool has_relay : {false, true}) {
+    recorded s{where, true, has_relay};
+    payloads received;
+    s.leave("first");
+    auto& shop = s.make_service(s.bus);
+    shop.use(s.make_outbox({.when = processed::when_sent, .relay = has_relay}));
+    unbox(shop.start());
+    unbox(shop.publish(outgoing{"untracked", "needs no subscriber"}));
+    INBOX_UNTIL(s, s.logged("cannot publish") > 0);
+    CAF_CHECK_EQUAL(s.waiting(), 1);
+    auto& stock = s.make_service(s.bus);
+    stock.serve("orders", [&](std::string_view order) { received.add(order); });
+    unbox(stock.start());
+    INBOX_UNTIL(s, received.size() == 1 && s.waiting() == 0);
+  }
+}
+
 CONFORMANCE("C-306", "a publisher that throws loses no message and stops no other") {
   recorded s{where};
   payloads sent;

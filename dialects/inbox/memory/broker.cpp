@@ -23,7 +23,7 @@ public:
   }
   expected<void> send(const outgoing& message) const override {
     return check_no_job_options(message).and_then(
-      [&] { return store_->deliver(message); });
+      [&] { return store_->publish(message); });
   }
   expected<std::shared_ptr<void>>
   subscribe(std::span<const shared_statements> queues,

@@ -22,7 +22,8 @@ public:
   /// What a service is built over. Any number of them may be.
   operator pool() const { return {to_}; }
 
-  /// Sends from outside a service.
+  /// Sends from outside a service. An outbox's message that no queue received
+  /// is `errc::no_receiver`, unless the broker retains messages.
   publisher as_publisher() const;
 
 private:

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <ranges>
 
+#include "inbox/memory/receivers.hpp"
+
 namespace inbox::memory {
 
 expected<void> check_no_job_options(const outgoing& message) {
@@ -42,6 +44,15 @@ void store::leave(const shared_statements& queue) {
 expected<void> store::deliver(outgoing message) {
   const std::lock_guard lock{mutex_};
   return put(std::move(message));
+}
+
+expected<void> store::publish(const outgoing& message) {
+  const std::lock_guard lock{mutex_};
+  return put(message).and_then([&] {
+    return settings_.retained > 0
+             ? expected<void>{}
+             : check_received(message, by_name_.count(message.name));
+  });
 }
 
 expected<void>

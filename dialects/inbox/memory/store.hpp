@@ -47,6 +47,10 @@ public:
   /// @returns `errc::full`; `errc::undecodable` for a header that is no UTF-8.
   expected<void> deliver(outgoing message);
 
+  /// As `deliver`, for a message that is published. An outbox's message that is
+  /// neither received nor retained is `errc::no_receiver`.
+  expected<void> publish(const outgoing& message);
+
   /// Gives a message to one queue alone, and to nobody once that has left.
   /// @returns as `deliver`.
   expected<void> deliver_to(const shared_statements& queue,

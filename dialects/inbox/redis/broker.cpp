@@ -1,5 +1,6 @@
 #include "inbox/redis/broker.hpp"
 
+#include "inbox/memory/receivers.hpp"
 #include "inbox/memory/session.hpp"
 #include "inbox/redis/kept_links.hpp"
 #include "inbox/redis/subscriber.hpp"
@@ -21,7 +22,14 @@ public:
                                 .clock = settings_.clock},
         [to = links_, log = settings_.log](const outgoing& message) {
           return return_letter(message, *to, log);
-        })} {}
+        })} {
+    if (where_.database != 0 && settings_.log)
+      settings_.log(
+        {log_level::warning,
+         "the database number in the Redis URL has no effect on Pub/Sub; use "
+         "different message names to keep applications apart",
+         {{"database", where_.description}}});
+  }
 
   const inbox::dialect& speaks() const noexcept override { return dialect_; }
   std::unique_ptr<connection> connect() const override {
@@ -35,8 +43,11 @@ public:
     return &memory::messages();
   }
   expected<void> send(const outgoing& message) const override {
-    return memory::check_no_job_options(message).and_then(
-      [&] { return links_->publish(message); });
+    return memory::check_no_job_options(message)
+      .and_then([&] { return links_->publish(message); })
+      .and_then([&](std::size_t receivers) {
+        return memory::check_received(message, receivers);
+      });
   }
   expected<std::shared_ptr<void>>
   subscribe(std::span<const shared_statements> queues,
@@ -52,7 +63,7 @@ private:
   /// Its delivery has ended already, so that nobody else can be told.
   static expected<void> return_letter(const outgoing& message, kept_links& to,
                                       const log_sink& log) {
-    auto sent = to.publish(message);
+    auto sent = to.publish(message).map([](std::size_t) {});
     if (!sent)
       log(
         {log_level::error,

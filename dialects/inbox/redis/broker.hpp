@@ -24,6 +24,10 @@ struct broker_settings {
   log_sink log = log_to_stderr;
   /// Where "now" comes from.
   clock_source clock = host_now;
+  /// A larger message is refused with `errc::too_large`, because Redis would
+  /// disconnect its subscribers. With 0, the limit is about 28 MiB, or more if
+  /// the server's `client-output-buffer-limit` allows it.
+  std::size_t max_message_bytes = 0;
 };
 
 /// Messages between processes, by Redis' Pub/Sub: each is published under its
@@ -45,7 +49,8 @@ public:
   operator pool() const { return {to_}; }
 
   /// Sends from outside a service. A message that may have been published and
-  /// may not is `errc::outcome_unknown`.
+  /// may not is `errc::outcome_unknown`. An outbox's message that no subscriber
+  /// received is `errc::no_receiver`.
   publisher as_publisher() const;
 
 private:

@@ -3,19 +3,24 @@
 #include <algorithm>
 
 #include "inbox/redis/envelope.hpp"
+#include "inbox/redis/message_limit.hpp"
 
 namespace inbox::redis {
 
 namespace {
 
-expected<void> publish_by(link& by, const outgoing& message,
-                          std::string_view octets, instant until) {
+expected<std::size_t> publish_by(link& by, const outgoing& message,
+                                 std::string_view octets, instant until) {
   if (auto sent = by.send({"PUBLISH", message.name, octets}, until); !sent)
-    return sent;
+    return tl::make_unexpected(sent.error());
   const auto answer = by.receive(until);
   if (answer)
-    return {};
+    return static_cast<std::size_t>((*answer)->integer);
   const auto& why = answer.error();
+  // A refusal, such as BUSY, is an outage unless it is about this channel.
+  if (why.code() == errc::statement && why.native() != "NOPERM")
+    return tl::make_unexpected(
+      failure{errc::connect, why.message()}.with_native(why.native()));
   if (why.code() != errc::connection_lost && why.code() != errc::timed_out)
     return tl::make_unexpected(why);
   return refuse(
@@ -28,9 +33,10 @@ expected<void> publish_by(link& by, const outgoing& message,
 kept_links::kept_links(address to, const broker_settings& settings)
   : to_{std::move(to)},
     most_{std::max<std::size_t>(settings.connections, 1)},
-    timeout_{settings.timeout} {}
+    timeout_{settings.timeout},
+    max_message_bytes_{settings.max_message_bytes} {}
 
-expected<void> kept_links::publish(const outgoing& message) {
+expected<std::size_t> kept_links::publish(const outgoing& message) {
   const auto octets = wrap(message);
   if (!octets)
     return tl::make_unexpected(octets.error());
@@ -39,7 +45,10 @@ expected<void> kept_links::publish(const outgoing& message) {
     return refuse(errc::timed_out, "no Redis connection became free in time; "
                                    "allow the broker more connections");
   auto by = find(until);
-  auto done = by ? publish_by(*by, message, *octets, until)
+  auto done = by ? check_message_size(*by, octets->size(), max_message_bytes_,
+                                      until)
+                     .and_then(
+                       [&] { return publish_by(*by, message, *octets, until); })
                  : tl::make_unexpected(by.error());
   end(std::move(by));
   return done;

@@ -18,7 +18,8 @@ public:
   /// @returns `errc::connect`, `errc::login_refused`; `errc::connection_lost`
   ///          or `errc::timed_out` when nothing was published,
   ///          `errc::outcome_unknown` when it may have been.
-  expected<void> publish(const outgoing& message);
+  /// @returns how many subscribers received it.
+  expected<std::size_t> publish(const outgoing& message);
 
   /// Whether the server can be reached and lets us in.
   /// @returns `errc::connect`, `errc::login_refused`.
@@ -32,6 +33,7 @@ private:
   const address to_;
   const std::size_t most_;
   const duration timeout_;
+  const std::size_t max_message_bytes_;
   std::mutex mutex_;
   std::condition_variable ended_;
   std::vector<link> idle_;

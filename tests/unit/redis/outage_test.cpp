@@ -58,6 +58,66 @@ CAF_TEST(nobody knows what became of a message without an answer) {
                   errc::timed_out);
 }
 
+CAF_TEST(only a recorded message needs a subscriber) {
+  begin();
+  const auto out = redis::broker{url()}.as_publisher();
+  const outgoing recorded{"orders", "1", {{"x-outbox-id", "7"}}};
+  unbox(out(outgoing{"orders", "1"}));
+  CAF_CHECK_EQUAL(refusal(out(recorded)).code(), errc::no_receiver);
+  other_client subscriber{url()};
+  subscriber.ask({"SUBSCRIBE", "orders"});
+  unbox(out(recorded));
+}
+
+CAF_TEST(a server that is busy with a script is an outage) {
+  begin();
+  other_client{url()}.ask({"CONFIG", "SET", "lua-time-limit", "1"});
+  auto script = std::async(std::launch::async, [this] {
+    return other_client{url()}.ask({"EVAL", "while true do end", "0"});
+  });
+  const auto out = redis::broker{url()}.as_publisher();
+  expected<void> sent;
+  CAF_CHECK(eventually([&] { return !(sent = out(outgoing{"orders", "1"})); }));
+  other_client{url()}.ask({"SCRIPT", "KILL"});
+  CAF_CHECK_EQUAL(refusal(sent).native(), "BUSY");
+  CAF_CHECK(refusal(sent).is_retryable());
+}
+
+CAF_TEST(a message that would disconnect the subscribers is refused) {
+  begin();
+  const auto out = redis::broker{url(), {.timeout = 1h}}.as_publisher();
+  other_client subscriber{url()};
+  subscriber.ask({"SUBSCRIBE", "orders"});
+  const outgoing fits{"orders", std::string(29'300'000, 'x')};
+  const outgoing large{"orders", std::string(30'000'000, 'x')};
+  unbox(out(fits));
+  CAF_CHECK_EQUAL(subscriber.hear().size(), fits.payload.size());
+  CAF_CHECK_EQUAL(refusal(out(large)).code(), errc::too_large);
+  other_client{url()}.ask(
+    {"CONFIG", "SET", "client-output-buffer-limit", "pubsub 64mb 0 0"});
+  unbox(out(large));
+  CAF_CHECK_EQUAL(subscriber.hear().size(), large.payload.size());
+  const redis::broker strict{url(), {.max_message_bytes = 2}};
+  CAF_CHECK_EQUAL(
+    refusal(strict.as_publisher()(outgoing{"orders", "123"})).code(),
+    errc::too_large);
+}
+
+CAF_TEST(a URL may have a password without a colon and a database number) {
+  begin();
+  other_client{url()}.ask(
+    {"ACL", "SETUSER", "guest", "on", "nopass", "&*", "+@all"});
+  other_client{url()}.ask({"CONFIG", "SET", "requirepass", "s3cret"});
+  const auto socket = url().substr(url().find('?'));
+  for (const std::string login : {"s3cret", "guest"}) {
+    texts log;
+    const redis::broker bus{"redis://" + login + "@host/2" + socket,
+                            {.log = log_into(log)}};
+    unbox(bus.as_publisher()(outgoing{"orders", "1"}));
+    CAF_CHECK_EQUAL(log.joined(), "warning ");
+  }
+}
+
 CAF_TEST(a service may start before its server) {
   const redis::broker bus{url()};
   texts got;

@@ -107,7 +107,7 @@ expected<void> outbox_client::publish(const shared_records& table,
   fault_point("recorded");
   auto result = destination(*sent);
   fault_point("sent");
-  switch (resend_policy::judge(result)) {
+  switch (resend_policy{settings_.outbox}.verdict(result)) {
     case send_verdict::sent:
       if (resend_policy{settings_.outbox}.marks_when_sent())
         actor_->send(mark_records{

@@ -25,12 +25,19 @@ send_verdict resend_policy::judge(const expected<void>& result) noexcept {
     case errc::would_block_itself: return send_verdict::rejected;
     case errc::closed:
     case errc::login_refused:
+    case errc::no_receiver:
     case errc::outcome_unknown:
     case errc::schema: return send_verdict::outage;
     default:
       return result.error().is_retryable() ? send_verdict::outage
                                            : send_verdict::failed;
   }
+}
+
+send_verdict
+resend_policy::verdict(const expected<void>& result) const noexcept {
+  const bool unheard = !result && result.error().code() == errc::no_receiver;
+  return unheard && !marks_when_sent() ? send_verdict::sent : judge(result);
 }
 
 duration resend_policy::retry_delay(std::uint64_t failures) noexcept {

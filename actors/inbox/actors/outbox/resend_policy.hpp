@@ -24,6 +24,10 @@ public:
   /// An error is transient unless it is known to be about the message.
   static send_verdict judge(const expected<void>& result) noexcept;
 
+  /// As `judge`, but a message that no subscriber received needs no extra
+  /// attempt if its record is sent again until a consumer has handled it.
+  send_verdict verdict(const expected<void>& result) const noexcept;
+
   /// The wait after so many failed attempts in a row.
   static duration retry_delay(std::uint64_t failures) noexcept;
 

@@ -88,7 +88,7 @@ bool resend_task::send_one(const stored_message& record,
                            resend_report& report) const {
   const auto result = record.message.and_then(
     [this](const outgoing& message) { return send_by(destination_, message); });
-  switch (resend_policy::judge(result)) {
+  switch (policy.verdict(result)) {
     case send_verdict::sent:
       ++report.sent;
       if (policy.marks_when_sent())
