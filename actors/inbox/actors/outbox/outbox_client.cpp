@@ -133,7 +133,7 @@ expected<void> outbox_client::publish(const shared_records& table,
                                   : derived_id(*table, message, *id));
   auto result = destination(*sent);
   fault_point("sent");
-  switch (resend_policy::judge(result)) {
+  switch (resend_policy{settings_.outbox}.verdict(result)) {
     case send_verdict::sent:
       if (resend_policy{settings_.outbox}.marks_when_sent())
         actor_->send(mark_records{
