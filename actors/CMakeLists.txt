@@ -118,7 +118,9 @@ if(INBOX_MONITOR)
   # The page's files become texts of the library.
   set(page_files "")
   foreach(name IN ITEMS index.html page.css
-      ask.js drawing.js page.js plots.js rows.js words.js)
+      actions.js ask.js drawing.js job.js job_parts.js job_table.js outboxes.js
+      page.js plots.js route.js rows.js schedules.js search.js timeline.js
+      words.js)
     set(file "${CMAKE_CURRENT_SOURCE_DIR}/inbox/monitor/ui/page/${name}")
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${file}")
     file(READ "${file}" text)
@@ -133,7 +135,9 @@ if(INBOX_MONITOR)
       inbox/monitor/looks/table_figures.cpp
       inbox/monitor/monitor.cpp
       inbox/monitor/ui.cpp
+      inbox/monitor/ui/job_search.cpp
       inbox/monitor/ui/page_access.cpp
+      inbox/monitor/ui/page_api.cpp
       inbox/monitor/ui/queue_plots.cpp
       inbox/monitor/ui/queue_questions.cpp
       inbox/monitor/ui/row_history.cpp

@@ -29,6 +29,8 @@ inbox_library(sql
     inbox/sql/standard_schema.cpp
     inbox/sql/exact_text.cpp
     inbox/sql/similar_groups.cpp
+    inbox/sql/search.cpp
+    inbox/sql/search_passes.cpp
   PUBLIC inbox::core)
 
 # Postgres

@@ -117,6 +117,10 @@ inbox_library(core
     inbox/values/detail/small_file.cpp
     inbox/values/detail/text_decoder.cpp
     inbox/transport/broker_url.cpp
+    inbox/admin/search.cpp
+    inbox/admin/search_cursor.cpp
+    inbox/admin/search_reader.cpp
+    inbox/admin/retry_now.cpp
   HEADERS
     inbox/admin.hpp
     inbox/admin/admin.hpp
@@ -128,6 +132,7 @@ inbox_library(core
     inbox/admin/options.hpp
     inbox/admin/record_counts.hpp
     inbox/admin/results.hpp
+    inbox/admin/search.hpp
     inbox/asyncapi.hpp
     inbox/checks/redrive.hpp
     inbox/delivery/argument.hpp

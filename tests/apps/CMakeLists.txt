@@ -50,9 +50,10 @@ if(TARGET inboxctl AND INBOX_SQLITE)
     target_compile_definitions(inboxctl_ui_tests PRIVATE
       INBOXCTL="$<TARGET_FILE:inboxctl>")
     add_dependencies(inboxctl_ui_tests inboxctl)
-    add_test(NAME browser COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/browser.sh"
+    add_test(NAME browser
+      COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/browser/page_test.py"
       "$<TARGET_FILE:inboxctl>")
-    set_tests_properties(browser PROPERTIES LABELS apps TIMEOUT 120)
+    set_tests_properties(browser PROPERTIES LABELS apps TIMEOUT 300)
   endif()
 endif()
 

@@ -235,7 +235,7 @@ CAF_TEST(list shows rows with exact ids and times) {
                     "\"group\":\"emails\",\"state\":\"ready\",\"attempt\":1,"
                     "\"retry_after\":\"2026-01-02T03:04:05.000000Z\","
                     "\"locked_until\":null,\"processed_at\":null,"
-                    "\"attempts_made\":0}]}\n");
+                    "\"attempts_made\":0,\"payload_preview\":\"x\"}]}\n");
     CAF_CHECK_EQUAL(
       at.run({"list", "emails", "--state", "in-work", "--json"}).out,
       "{\"queue\":\"emails\",\"rows\":[]}\n");

@@ -20,11 +20,9 @@ constexpr auto keeps_dead = "max_attempts = 5\ndead_letter = \"emails.dead\"\n";
 /// The page over a place's queues, until this ends.
 class page {
 public:
-  explicit page(const place& at, const std::string& monitor = "")
-    : run_{at.start(monitor.empty()
-                      ? std::vector<std::string>{"ui", "--listen", "0"}
-                      : std::vector<std::string>{"ui", "--listen", "0",
-                                                 "--monitor", monitor})} {
+  explicit page(const place& at, std::vector<std::string> options = {}) {
+    options.insert(options.begin(), {"ui", "--listen", "0"});
+    run_ = at.start(options);
     const std::string before = "open http://127.0.0.1:";
     const auto is_open = [&] { return run_->out().ends_with("\n"); };
     if (!eventually(is_open) || !run_->out().starts_with(before))
@@ -80,6 +78,27 @@ public:
     return ids;
   }
 
+  /// The ids that a search finds, page by page.
+  std::vector<std::string> search(const std::string& query,
+                                  int page_size = 2) const {
+    std::vector<std::string> ids;
+    std::string cursor;
+    do {
+      const auto found = read("jobs?queue=" + query
+                              + "&limit=" + std::to_string(page_size)
+                              + "&cursor=" + cursor);
+      for (const auto& job : found["jobs"])
+        ids.push_back(job["id"]);
+      cursor = found["next"];
+    } while (!cursor.empty());
+    return ids;
+  }
+
+  /// The response to a change that is made with the token.
+  json change(const std::string& path, const json& ids) const {
+    return json::parse(post(path, {{"ids", ids}}, with_token())->body);
+  }
+
   std::string log() const { return run_->err(); }
 
   finished end() {
@@ -129,6 +148,14 @@ CAF_TEST(the page tells how a queue is and lists its rows by state) {
     CAF_CHECK(seen.rows("emails&state=delayed") == (ids{"3"}));
     CAF_CHECK(seen.rows("emails&state=processed") == (ids{"6", "5"}));
     CAF_CHECK(seen.rows("emails&state=dead") == (ids{"7"}));
+    CAF_CHECK_EQUAL(seen.search("emails&state=ready", 1), (ids{"1", "2"}));
+    CAF_CHECK_EQUAL(seen.search("emails&state=in-work"), ids{"4"});
+    CAF_CHECK_EQUAL(seen.search("emails&state=delayed"), ids{"3"});
+    CAF_CHECK_EQUAL(seen.search("emails&state=processed"), (ids{"6", "5"}));
+    CAF_CHECK_EQUAL(seen.search("emails&state=dead"), ids{"7"});
+    CAF_CHECK_EQUAL(seen.search("emails"),
+                    (ids{"1", "2", "4", "3", "7", "6", "5"}));
+    CAF_CHECK_EQUAL(seen.get("/api/jobs?queue=emails&error=x")->status, 400);
     CAF_CHECK_EQUAL(seen.get("/api/rows?queue=emails&state=x")->status, 400);
     CAF_CHECK_EQUAL(seen.get("/api/rows?queue=others")->status, 404);
     CAF_CHECK_EQUAL(seen.end().code, 0);
@@ -150,6 +177,8 @@ CAF_TEST(rows in work are told from ready ones in each form) {
       CAF_CHECK(queue["now"]["dead"].is_null());
       CAF_CHECK(seen.rows("mail&state=in-work") == (ids{"1"}));
       CAF_CHECK(seen.rows("mail&state=ready") == (ids{"2", "3"}));
+      CAF_CHECK_EQUAL(seen.search("mail&state=in-work"), ids{"1"});
+      CAF_CHECK_EQUAL(seen.search("mail&state=ready"), (ids{"2", "3"}));
       at.script("go", "");
     });
 }
@@ -157,7 +186,7 @@ CAF_TEST(rows in work are told from ready ones in each form) {
 CAF_TEST(services say how quickly rows are finished that a table deletes) {
   for_each_server(row_lock_queue(), [](const place& at) {
     const auto port = std::to_string(20'000 + ::getpid() % 10'000);
-    const page seen{at, port};
+    const page seen{at, {"--monitor", port}};
     CAF_CHECK(eventually([&] {
       return seen.log().find("monitor=127.0.0.1:" + port) != std::string::npos;
     }));
@@ -207,12 +236,143 @@ CAF_TEST(dead letters go back for whoever has the token) {
   });
 }
 
+CAF_TEST(a search of the standard table finds each job once) {
+  for (const auto& at : places()) {
+    at->configure("[standard_table]\nname = \"@inbox_jobs\"\n");
+    at->run({"migrate"});
+    at->run({"enqueue", "q", "--payload", "x", "--count", "8"});
+    at->run({"enqueue", "other", "--payload", "x"});
+    for (const std::string change :
+         {"run_at = '2026-01-01 00:00:00'", "priority = -1 WHERE id = 2",
+          "run_at = '2099-01-01 00:00:00' WHERE id = 3",
+          "status = 'done' WHERE id IN (4, 5)",
+          "status = 'failed' WHERE id IN (6, 7, 8)",
+          "finished_at = '2026-02-01 00:00:00' WHERE id IN (4, 5, 6)",
+          "finished_at = '2026-03-01 00:00:00' WHERE id = 7",
+          "last_error = 'Disk 100% full!' WHERE id IN (3, 4, 6, 9)",
+          "last_error = 'disk 1000 full!' WHERE id = 5",
+          "unique_key = 'k''1' WHERE id IN (1, 5)",
+          "partition_key = 'k''1' WHERE id IN (3, 7, 9)"})
+      at->sql("UPDATE @inbox_jobs SET " + change);
+    const page seen{*at};
+    const std::pair<std::string, ids> cases[] = {
+      {"", {"2", "1", "3", "7", "6", "5", "4", "8"}},
+      {"state=ready", {"2", "1"}},
+      {"state=delayed", {"3"}},
+      {"state=processed", {"5", "4"}},
+      {"state=dead", {"6", "7", "8"}},
+      {"id=6", {"6"}},
+      {"id=9", {}},
+      {"key=k%271", {"1", "3", "7", "5"}},
+      {"key=k%271&state=dead", {"7"}},
+      {"error=dISK%20100%25%20full!", {"3", "6", "4"}},
+      {"error=_", {}},
+      {"from=2026-01-15T00:00:00Z&until=2026-02-15", {"6", "5", "4"}},
+      {"from=2026-02-15", {"3", "7"}}};
+    for (const auto& [query, found] : cases) {
+      CAF_MESSAGE(at->product() << ": " << query);
+      CAF_CHECK_EQUAL(seen.search("q&" + query), found);
+    }
+    for (const std::string bad :
+         {"state=x", "id=1,2", "from=noon", "limit=0", "limit=1001", "limit=x",
+          "key=%FF", "error=%00", "cursor=x", "cursor=0.i1", "cursor=0..sz"})
+      CAF_CHECK_EQUAL(seen.get("/api/jobs?queue=q&" + bad)->status, 400);
+  }
+}
+
+CAF_TEST(a search finds jobs without a due time and dead letters in a table) {
+  for_each_place(dead_letters_queue(), [](const place& at) {
+    at.run({"enqueue", "bare", "--payload", "x"});
+    at.sql("INSERT INTO @dead (id, attempt, body) VALUES (1, 6, 'y')");
+    const page seen{at};
+    CAF_CHECK_EQUAL(seen.search("bare", 1), (ids{"1", "1"}));
+    CAF_CHECK_EQUAL(seen.read("job?queue=bare&id=1")["job"]["payload"], "x");
+    CAF_CHECK_EQUAL(
+      seen.read("job?queue=bare&id=1&state=dead")["job"]["payload"], "y");
+  });
+  for (const auto& at : places()) {
+    at->configure(row_lock_queue());
+    if (at->product() == "SQLite") // which has no row lock form
+      continue;
+    at->sql("CREATE TABLE @mail_jobs (id bigint PRIMARY KEY, attempt int, "
+            "body text, due "
+            + std::string{at->product() == "Postgres" ? "timestamptz)"
+                                                      : "datetime)"});
+    at->sql("INSERT INTO @mail_jobs (id, due) VALUES (1, '2026-01-01'), "
+            "(2, NULL), (3, NULL), (4, '2025-01-01')");
+    CAF_CHECK_EQUAL(page{*at}.search("mail&state=ready", 1),
+                    (ids{"2", "3", "4", "1"}));
+  }
+}
+
+CAF_TEST(an action changes only jobs in the state that it expects) {
+  for_each_place(lease_queue(), [](const place& at) {
+    at.run({"enqueue", "emails", "--payload", "x", "--count", "5"});
+    at.sql("UPDATE @jobs SET due = '2099-01-01 00:00:00', attempt = 3");
+    at.sql("UPDATE @jobs SET due = '2026-01-01 00:00:00' WHERE id = 2");
+    at.sql("UPDATE @jobs SET done_at = due WHERE id = 3");
+    at.sql("UPDATE @jobs SET locked_until = due WHERE id = 4");
+    at.sql("UPDATE @jobs SET queue = 'other' WHERE id = 5");
+    const page seen{at};
+    const auto retried = seen.change("retry?queue=emails", {1, 2, 3, 4, 5, 6});
+    CAF_CHECK_EQUAL(retried.dump(),
+                    R"({"missing":["2","3","4","5","6"],"retried":1})");
+    CAF_CHECK_EQUAL(seen.search("emails&state=ready"), (ids{"2", "1"}));
+    CAF_CHECK_EQUAL(at.sql("SELECT id FROM @jobs WHERE attempt = 3")->size(),
+                    5u);
+    CAF_CHECK_EQUAL(seen.change("cancel?queue=emails", {1, 3, 5}).dump(),
+                    R"({"cancelled":["1"],"missing":["3","5"],"running":[]})");
+    for (const std::string action : {"pause", "resume"})
+      for (const bool is_first : {true, false})
+        CAF_CHECK_EQUAL(seen.change(action + "?queue=emails", {})["changed"],
+                        is_first);
+  });
+}
+
+CAF_TEST(a cancel leaves the advisory locks of a file to its service) {
+  const auto at = sqlite_place(row_lock_queue("lock_key = \"mail-{id}\"\n"));
+  at->run({"enqueue", "mail", "--payload", "x", "--count", "2"});
+  const page seen{*at};
+  CAF_CHECK_EQUAL(seen.change("cancel?queue=mail", {1})["cancelled"].size(),
+                  1u);
+  CAF_CHECK_EQUAL(seen.search("mail"), ids{"2"});
+  CAF_CHECK_EQUAL(
+    at->run({"serve", "mail", "--until-empty", "--exec", "true"}).code, 0);
+}
+
+CAF_TEST(every action needs the token and this origin and a writable page) {
+  const auto at = sqlite_place(lease_queue(keeps_dead));
+  at->run({"enqueue", "emails", "--payload", "x"});
+  const page writable{*at};
+  const page read_only{*at, {"--read-only"}};
+  auto foreign = writable.with_token();
+  foreign.emplace("Origin", "http://other.example");
+  const json one{{"ids", {"1"}}};
+  for (const std::string action :
+       {"pause", "resume", "cancel", "retry", "redrive"}) {
+    const auto path = action + "?queue=emails";
+    CAF_CHECK_EQUAL(writable.post(path, one, {})->status, 401);
+    CAF_CHECK_EQUAL(writable.post(path, one, foreign)->status, 403);
+    CAF_CHECK_EQUAL(writable.get("/api/" + path, writable.with_token())->status,
+                    404);
+    CAF_CHECK_EQUAL(read_only.post(path, one, read_only.with_token())->status,
+                    403);
+  }
+  for (const auto* path : {"cancel?queue=emails", "retry?queue=emails"})
+    for (const auto& selection : {ids{}, ids(1001, "1")})
+      CAF_CHECK(writable.change(path, selection).contains("error"));
+  CAF_CHECK_EQUAL(read_only.search("emails&state=ready"), ids{"1"});
+}
+
 CAF_TEST(a page whose name leads here reads nothing) {
   const auto at = sqlite_place(lease_queue());
   const page seen{*at};
   const httplib::Headers evil{{"Host", "evil.example"}};
-  for (const char* path : {"/api/queues", "/api/rows?queue=emails&state=ready",
-                           "/api/row?queue=emails&id=1"})
+  for (const char* path :
+       {"/api/queues", "/api/rows?queue=emails&state=ready",
+        "/api/row?queue=emails&id=1", "/api/jobs?queue=emails",
+        "/api/job?queue=emails&id=1", "/api/schedules",
+        "/api/outbox?name=emails"})
     CAF_CHECK_EQUAL(seen.get(path, evil)->status, 401);
 }
 
@@ -236,6 +396,16 @@ CAF_TEST(what a row holds comes as data whatever it is) {
     CAF_CHECK_EQUAL(body("3")["text"].get<std::string>().size(), 16'384u);
     CAF_CHECK_EQUAL(body("3")["size"], 100'000);
     CAF_CHECK_EQUAL(seen.get("/api/row?queue=emails&id=9")->status, 400);
+    CAF_CHECK_EQUAL(seen.get("/api/job?queue=emails&id=9")->status, 404);
+    const auto jobs = seen.read("jobs?queue=emails")["jobs"];
+    CAF_CHECK_EQUAL(jobs[0]["payload"], hostile);
+    CAF_CHECK_EQUAL(jobs[1]["payload"], "fffe");
+    CAF_CHECK_EQUAL(jobs[1]["payload_is_binary"], true);
+    CAF_CHECK_EQUAL(jobs[2]["payload"], std::string(200, 'x'));
+    const auto listed = at.run({"list", "emails"}).out;
+    CAF_CHECK_EQUAL(count_of(listed, "\n"), 4u);
+    CAF_CHECK_EQUAL(count_of(listed, " 0xfffe\n"), 1u);
+    CAF_CHECK_EQUAL(count_of(listed, " " + std::string(40, 'x') + "...\n"), 1u);
   });
 }
 
@@ -302,6 +472,10 @@ CAF_TEST(a million rows do not slow the page) {
              "LIMIT 131072");
     const page seen{at};
     seen.until([](const json& q) { return q["now"]["ready"] == 1 << 20; });
+    // No index has the running jobs, so this search stops at its time limit.
+    const auto running = seen.read("jobs?queue=emails&state=in-work");
+    CAF_CHECK_EQUAL(running["timed_out"], true);
+    CAF_CHECK_NOT_EQUAL(running["next"], "");
     for (const char* path : {"queues", "rows?queue=emails&state=ready",
                              "rows?queue=emails&state=in-work"}) {
       // Whatever else runs on this machine, one of them is undisturbed.

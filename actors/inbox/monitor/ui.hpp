@@ -17,6 +17,13 @@ namespace actors {
 struct connection_source;
 } // namespace actors
 
+/// A schedule that the page shows.
+struct ui_schedule {
+  std::string name;  ///< As in `schedule_settings`.
+  std::string queue; ///< The queue that gets its jobs; one that the page shows.
+  std::string cron;  ///< Its cron expression.
+};
+
 /// Where the page is, and who may use it. Plain data.
 struct ui_settings {
   /// One that other hosts reach needs a token, since rows are shown.
@@ -31,12 +38,21 @@ struct ui_settings {
   ///
   ///   [&service] { return service.snapshot().queues; }
   std::function<std::vector<queue_snapshot>()> figures = {};
+  /// Refuses every change, also with the token, and hides the buttons.
+  bool read_only = false;
+  /// Outboxes in the same database, described as `admin` takes them.
+  std::vector<subscription> outboxes = {};
+  std::vector<ui_schedule> schedules = {}; ///< Shown with their next times.
+  /// Queues of the database that the page does not show. With them, it can mark
+  /// dead letters that a shown queue shares with one of these.
+  std::vector<subscription> other_queues = {};
 };
 
 /// A page to look at queues, for any browser: how many rows are in which state,
 /// how long the oldest has waited, both over the last hour, single rows with
-/// what they hold and why they failed, and dead letters, which go back from
-/// there. Which service serves the queues does not matter.
+/// what they hold and why they failed, schedules and outboxes. It can search
+/// for jobs, cancel, retry and redrive them, and pause queues. Which service
+/// serves the queues does not matter.
 ///
 /// It has threads of its own, and a pool of two connections, or of one if that
 /// is the `connection_limit`. It looks
@@ -72,7 +88,7 @@ private:
   class body;
   static expected<ui> open_with(const actors::connection_source& source,
                                 pool over, std::vector<subscription> queues,
-                                ui_settings how);
+                                ui_settings how, const service* host);
   explicit ui(std::unique_ptr<body> made) noexcept;
   std::unique_ptr<body> body_;
 };

@@ -3,6 +3,8 @@
 
 #include <CLI/CLI.hpp>
 
+#include "inbox/values/utf8.hpp"
+
 #include "json_text.hpp"
 #include "text_table.hpp"
 #include "whole_number.hpp"
@@ -19,8 +21,14 @@ constexpr auto list_example
   = "Dead letters are listed only with --state dead.\n"
     "The column attempts shows how often a job was started. With --json that\n"
     "is attempts_made, and attempt is the value that the table stores.\n"
+    "The column payload shows the start of the payload; inboxctl show prints\n"
+    "all of it.\n"
     "Example:\n"
     "  inboxctl list emails --state delayed --limit 10";
+
+/// Characters of a payload that are shown.
+constexpr std::size_t text_preview_length = 40;
+constexpr std::size_t json_preview_length = 120;
 
 struct list_options {
   std::string queue;
@@ -51,6 +59,46 @@ void mention_dead_letters(inbox::admin& admin, const inbox::subscription& queue,
                 {}});
 }
 
+/// One value per job, or none. A user who may list jobs need not be allowed to
+/// read their payloads, so a failure is only logged.
+std::vector<inbox::value> read_payloads(inbox::admin& admin,
+                                        const inbox::subscription& queue,
+                                        const std::vector<job_summary>& jobs,
+                                        const reporter& output) {
+  if (jobs.empty() || queue.description.is_row_mode())
+    return {};
+  auto payloads = admin.payload_previews(queue, jobs);
+  if (!payloads)
+    output.log({inbox::log_level::warning,
+                "the payloads cannot be read",
+                {{"error", payloads.error().message()}}});
+  return std::move(payloads).value_or(std::vector<inbox::value>{});
+}
+
+/// The start of a payload: text as it is, and other bytes in hexadecimal.
+/// @param length in characters.
+std::string payload_start(const inbox::value_view& payload,
+                          std::size_t length) {
+  const auto bytes = payload.as_octets();
+  if (!bytes)
+    return inbox::id_text(payload);
+  std::size_t end = 0;
+  for (std::size_t count = 0; count < length && end < bytes->size(); ++count) {
+    const auto next = inbox::utf8_length(bytes->substr(end));
+    // The database cuts a binary column at any byte, also within a character.
+    if (next == 0 && end + 3 >= inbox::job_preview::payload_length)
+      break;
+    if (next == 0)
+      return "0x"
+             + inbox::id_text(
+               inbox::value_view::bytes(bytes->substr(0, length / 2)))
+             + (bytes->size() > length / 2 ? "..." : "");
+    end += next;
+  }
+  return std::string{bytes->substr(0, end)}
+         + (end < bytes->size() ? "..." : "");
+}
+
 json to_json(const job_summary& r, bool has_errors) {
   json row{{"id", cell_json(r.id)},
            {"group", cell_json(r.group)},
@@ -66,15 +114,20 @@ json to_json(const job_summary& r, bool has_errors) {
 }
 
 void print_json(const list_options& how, const std::vector<job_summary>& rows,
-                bool has_errors) {
+                bool has_errors, const std::vector<inbox::value>& payloads) {
   auto all = json::array();
   for (const auto& r : rows)
     all.push_back(to_json(r, has_errors));
+  for (std::size_t at = 0; at < payloads.size(); ++at)
+    all[at]["payload_preview"] = payloads[at].is_null()
+                                   ? json{}
+                                   : json(payload_start(payloads[at],
+                                                        json_preview_length));
   std::cout << document({{"queue", how.queue}, {"rows", all}});
 }
 
 void print_text(const list_options& how, const std::vector<job_summary>& rows,
-                bool has_errors) {
+                bool has_errors, const std::vector<inbox::value>& payloads) {
   std::vector<std::vector<std::string>> lines{{"id", "group", "state",
                                                "attempts", "retry_after",
                                                "locked_until", "processed_at"}};
@@ -87,6 +140,13 @@ void print_text(const list_options& how, const std::vector<job_summary>& rows,
     if (has_errors)
       lines.back().push_back(cell(r.last_error));
   }
+  if (!payloads.empty())
+    lines.front().push_back("payload");
+  for (std::size_t at = 0; at < payloads.size(); ++at)
+    lines[at + 1].push_back(
+      payloads[at].is_null()
+        ? "-"
+        : payload_start(payloads[at], text_preview_length));
   std::cout << aligned(lines);
   if (rows.size() == how.limit)
     std::cout << "There may be more: raise --limit, or filter with --state.\n";
@@ -108,8 +168,9 @@ expected<exit_code> list(const list_options& how, const surroundings& with) {
       why.code() == inbox::errc::declaration ? why : explain(why, queue)};
   }
   const bool has_errors = queue.description.has(inbox::column_role::last_error);
-  with.options.json ? print_json(how, page->jobs, has_errors)
-                    : print_text(how, page->jobs, has_errors);
+  const auto payloads = read_payloads(*admin, queue, page->jobs, with.tell);
+  with.options.json ? print_json(how, page->jobs, has_errors, payloads)
+                    : print_text(how, page->jobs, has_errors, payloads);
   if (how.state.empty() && !with.options.json)
     mention_dead_letters(*admin, queue, with.tell);
   return exit_code::success;

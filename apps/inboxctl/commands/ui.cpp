@@ -21,9 +21,10 @@ using inbox::expected;
 namespace {
 
 constexpr auto ui_example
-  = "The page shows how queues are, over the last hour and now, their rows, "
-    "and what\n"
-    "rows hold. Changes need a token: the address that is printed ends with "
+  = "The page shows queues, jobs, schedules and outboxes. It can search for "
+    "jobs, cancel,\n"
+    "retry and redrive them, and pause queues.\n"
+    "Changes need a token: the address that is printed ends with "
     "one, unless\n"
     "it is given by --token-file or INBOXCTL_TOKEN. With one of those the page "
     "may be\n"
@@ -42,6 +43,7 @@ struct ui_options {
   std::string listen = "127.0.0.1:9189";
   std::optional<std::string> token_file;
   std::vector<std::string> monitors;
+  bool read_only = false;
 };
 
 expected<std::string> check_token(const std::string& where, std::string token) {
@@ -100,10 +102,30 @@ expected<inbox::ui_settings> read_settings(const ui_options& how,
   });
 }
 
+/// Adds the schedules, outboxes and other queues of the configuration.
+void add_configured(inbox::ui_settings& settings, const ui_options& options,
+                    const workspace& work) {
+  const auto is_named = [&names = options.queues](const std::string& name) {
+    return names.empty() || std::ranges::count(names, name) > 0;
+  };
+  for (const auto& schedule : work.schedules)
+    settings.schedules.push_back({.name = schedule.how.name,
+                                  .queue = schedule.message.name,
+                                  .cron = schedule.at});
+  for (const auto& outbox : work.config.outboxes)
+    if (is_named(outbox.records.queue.name))
+      settings.outboxes.push_back(outbox.records.queue);
+  for (const auto& other : work.config.queues)
+    if (!is_named(other.queue.name))
+      settings.other_queues.push_back(other.queue);
+}
+
 expected<inbox::ui> open_page(const ui_options& how, const workspace& work,
                               const reporter& tell) {
   return read_settings(how, work, tell)
-    .and_then([&work](inbox::ui_settings settings) {
+    .and_then([&](inbox::ui_settings settings) {
+      settings.read_only = how.read_only;
+      add_configured(settings, how, work);
       std::vector<inbox::subscription> queues;
       for (const auto& q : work.queues)
         queues.push_back(q.queue);
@@ -117,7 +139,9 @@ expected<exit_code> show(const ui_options& how, const surroundings& with) {
     is_told_to_stop = true;
     is_told_to_stop.notify_one();
   }};
-  const auto page = open_workspace(with, how.queues, sections::queues,
+  // Without names, a configuration that has only outboxes gets a page too.
+  const auto shown = how.queues.empty() ? sections::both : sections::queues;
+  const auto page = open_workspace(with, how.queues, shown,
                                    unnamed_queues::stored_or_default)
                       .and_then([&](const workspace& work) {
                         return open_page(how, work, with.tell);
@@ -152,6 +176,8 @@ void add_ui(CLI::App& to, action& chosen) {
       "Monitor address of a service that serves the queues; gives the rate of "
       "finished jobs if the table deletes them; may be repeated")
     ->type_name("[ADDRESS:]PORT");
+  command->add_flag("--read-only", how->read_only,
+                    "Refuse all changes, and hide their buttons");
   command->footer(ui_example);
   command->callback([how, &chosen] {
     chosen = [how](const surroundings& with) { return show(*how, with); };

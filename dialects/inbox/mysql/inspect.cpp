@@ -28,7 +28,8 @@ inspection inspect(const inbox::dialect& speaks, const subscription& s) {
     .begin_free = "WITH free AS (",
     .end_free = lock_free_rows,
     .key_is_held = t.kind() == form::advisory ? key_is_held(t) : fragment{},
-    .later = expression(t.find(column_role::retry_after), "$ > ?", now(t))};
+    .later = expression(t.find(column_role::retry_after), "$ > ?", now(t)),
+    .now = now(t)};
 }
 
 expected<look_statements> dialect::look(const subscription& s) const {

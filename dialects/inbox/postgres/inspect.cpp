@@ -19,7 +19,9 @@ inspection inspect(const inbox::dialect& speaks, const subscription& s) {
     .order = sql::due_order(t),
     .free = sql::not_leased(t),
     .key_is_held = t.kind() == form::advisory ? key_is_held(t) : fragment{},
-    .later = expression(t.find(column_role::retry_after), "$ > ?", now(t))};
+    .later = expression(t.find(column_role::retry_after), "$ > ?", now(t)),
+    .now = now(t),
+    .as_text = "CAST($ AS text)"};
 }
 
 expected<look_statements> dialect::look(const subscription& s) const {

@@ -44,6 +44,17 @@ std::vector<std::string> create_version_1(const inbox::dialect& speaks,
   return {"CREATE TABLE " + name + version_1_columns,
           "CREATE " + index("_claim")
             + " (queue, priority, run_at, id) WHERE finished_at IS NULL",
+          // For searches among finished jobs. A job that had no error and has
+          // no key is in none of these three.
+          "CREATE " + index("_failed")
+            + " (queue, finished_at) WHERE finished_at IS NOT NULL AND "
+              "last_error IS NOT NULL",
+          "CREATE " + index("_past_unique")
+            + " (unique_key) WHERE finished_at IS NOT NULL AND unique_key IS "
+              "NOT NULL",
+          "CREATE " + index("_past_partition")
+            + " (partition_key) WHERE finished_at IS NOT NULL AND "
+              "partition_key IS NOT NULL",
           "CREATE " + index("_finished")
             + " (queue, finished_at) WHERE finished_at IS NOT NULL",
           "CREATE UNIQUE " + index("_unique")

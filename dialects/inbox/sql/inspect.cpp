@@ -1,6 +1,7 @@
 #include "inbox/sql/inspect.hpp"
 
 #include "inbox/sql/claims.hpp"
+#include "inbox/sql/search.hpp"
 #include "inbox/table/detail/status_values.hpp"
 
 namespace inbox::sql {
@@ -239,9 +240,7 @@ statement list_rows(const inspection& how, std::optional<job_state> only,
   if (only == job_state::delayed)
     which.push_back(how.later);
   if (only)
-    which.push_back([&](writer& w) {
-      w.put(state(how)).text(" = '" + std::string{to_string(*only)} + "'");
-    });
+    which.push_back(is_in_state(how, *only));
   // As many rows as are listed are enough, unless the free ones are left out.
   const bool lists_free = !only || only == job_state::ready;
   return list_where(how, which, how.order, limit,
@@ -300,6 +299,35 @@ expected<statement> list_jobs(inspection how, const admin_query& what) {
 
 } // namespace
 
+fragment is_in_state(const inspection& queue, job_state wanted) {
+  return [&queue, wanted](writer& w) {
+    w.put(state(queue)).text(" = '" + std::string{to_string(wanted)} + "'");
+  };
+}
+
+fragment is_kept_processed(const table& jobs) {
+  return was_processed(jobs);
+}
+
+fragment is_dead_in_table(const table& jobs) {
+  return is_dead_here(jobs);
+}
+
+statement list_with_columns(const inspection& queue, bool dead_letters,
+                            const std::vector<fragment>& more) {
+  const auto& t = table_of(queue);
+  auto columns = dead_letters
+                   ? listed(queue, literal("'dead'"), literal("NULL"))
+                   : listed(queue, state(queue), lease(queue));
+  columns.insert(columns.end(), more.begin(), more.end());
+  writer w{queue.speaks};
+  if (dead_letters)
+    return from_dead(w.text("SELECT ").list(columns), queue).finish();
+  free_rows(w, queue);
+  w.text("SELECT ").list(columns).text(" FROM ").name(t.name());
+  return w.where({queue.after, of_group(t), has_listed_status(t)}).finish();
+}
+
 bool looks_at_locks(const inspection& how) {
   return table_of(how).kind() == form::row_lock && how.tells_locked
          && !how.of.settings.workers_by_key;
@@ -308,7 +336,7 @@ bool looks_at_locks(const inspection& how) {
 expected<statement> administer(inspection how, const admin_query& what,
                                const record_style& style) {
   using enum admin_query::kind;
-  if (what.after_id)
+  if (what.after_id && !what.search)
     how.after = expression(&table_of(how).id(), "$ > ?",
                            bound(placeholder::meaning::id));
   switch (what.what) {
@@ -316,6 +344,9 @@ expected<statement> administer(inspection how, const admin_query& what,
     case list_jobs: return sql::list_jobs(how, what);
     case find_work: return sql::find_work(how);
     case next_group: return sql::next_group(how);
+    case scan_jobs: return scan_statement(how, what);
+    case preview_jobs: return preview_statement(how, what);
+    case make_due: return make_due_statement(how);
     default: return administer_records(how.speaks, table_of(how), what, style);
   }
 }

@@ -3,6 +3,7 @@
 #include <optional>
 #include <span>
 
+#include "inbox/sql/conditions.hpp"
 #include "inbox/sql/records.hpp"
 #include "inbox/sql/writer.hpp"
 
@@ -31,6 +32,11 @@ struct inspection {
   /// False counts rows in work as ready in the row lock form, and locks none.
   bool tells_locked = true;
   fragment after{}; ///< The row comes after the previous page of a list.
+  fragment now = bound(placeholder::meaning::now); ///< By the queue's clock.
+  /// Converts the column `$`, which may be of a JSON type, to text.
+  std::string_view as_text = "$";
+  /// The function that makes times comparable; empty if they need none.
+  std::string_view instant_function{};
 };
 
 /// Whether rows in work are those that a read by SKIP LOCKED leaves out. Never

@@ -28,7 +28,8 @@ inspection inspect(const inbox::dialect& speaks, const subscription& s) {
                             "(julianday(?) - julianday($)) * 86400.0",
                             bound(placeholder::meaning::now)),
           .order = order(t),
-          .free = is_free(t)};
+          .free = is_free(t),
+          .instant_function = "julianday"};
 }
 
 expected<look_statements> dialect::look(const subscription& s) const {

@@ -3,6 +3,7 @@
 #include "inbox/admin/migration_result.hpp"
 #include "inbox/admin/options.hpp"
 #include "inbox/admin/results.hpp"
+#include "inbox/admin/search.hpp"
 #include "inbox/statements/driver.hpp"
 #include "inbox/table/new_rows.hpp"
 #include "inbox/table/standard_table.hpp"
@@ -53,6 +54,16 @@ public:
   /// @returns `errc::declaration` for dead letters of a queue that keeps none.
   expected<job_page> list(const subscription& queue,
                           const list_options& options = {});
+  /// Finds one page of jobs by state, id, key, error text and time.
+  /// @returns `errc::missing_role` if the table has no column for a condition,
+  ///          and `errc::invalid_setting` for a malformed condition or cursor.
+  expected<search_page> search(const subscription& queue,
+                               const search_options& options = {});
+  /// Reads the start of the payloads of listed jobs, as `job_preview` has it.
+  /// @returns one value per job, in order; NULL if the job no longer exists.
+  expected<std::vector<value>>
+  payload_previews(const subscription& queue,
+                   std::span<const job_summary> jobs);
   /// Reads every column of a job; nothing if there is no such job.
   expected<std::optional<row>>
   show(const subscription& queue, const value& id,
@@ -102,6 +113,11 @@ public:
   expected<change_result> redrive(const subscription& queue,
                                   const redrive_options& which = {},
                                   const change_options& options = {});
+  /// Makes delayed jobs due now, in one transaction, and keeps their attempts.
+  /// An id that is not that of a delayed job is reported as `missing`.
+  /// @returns `errc::missing_role` if the table has no due times.
+  expected<change_result> retry_now(const subscription& queue,
+                                    const std::vector<value>& ids);
   /// Ends the leases of these jobs; with no ids, of all jobs. A job that is
   /// still running may then run twice. Lease form only.
   expected<change_result> release(const subscription& queue,

@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <limits>
 
-#include "inbox/admin/call.hpp"
+#include "inbox/admin/search_reader.hpp"
 #include "inbox/checks/examine.hpp"
 
 namespace inbox {
@@ -126,6 +126,10 @@ expected<std::optional<row>> find_job(const admin_call& call,
 }
 
 } // namespace
+
+job_summary detail::read_job_summary(const row& listed, const table& jobs) {
+  return job_in(listed, jobs);
+}
 
 value attempts_made(const table& of, const value_view& stored,
                     job_state state) {

@@ -48,7 +48,23 @@ std::vector<look_loop::look> queue_plots::looks() {
       return expected<void>{};
     });
   }
+  // A page of outboxes alone still shows whether the database responds.
+  if (all.empty())
+    all.push_back([this](connection& database) {
+      return database.clock().map([this](time_point) {
+        const std::lock_guard lock{mutex_};
+        trouble_.clear();
+      });
+    });
   return all;
+}
+
+void queue_plots::set_paused(const std::string& queue,
+                             const std::string& since) {
+  const std::lock_guard lock{mutex_};
+  for (std::size_t at = 0; at < queues_.size(); ++at)
+    if (queues_[at].queue().name == queue)
+      seen_[at].paused = since;
 }
 
 expected<void> queue_plots::look(connection& on, std::size_t queue,

@@ -29,6 +29,10 @@ public:
   /// Reads how many jobs the services have finished. @pre `services` was set.
   void ask_services();
 
+  /// Records a pause or its end at once, ahead of the next query.
+  /// @param since empty if the queue is not paused.
+  void set_paused(const std::string& queue, const std::string& since);
+
   /// Lends the connections that the counts use.
   const look_loop& connections() const noexcept { return loop_; }
 

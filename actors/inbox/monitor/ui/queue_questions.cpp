@@ -1,5 +1,6 @@
 #include "inbox/monitor/ui/queue_questions.hpp"
 
+#include "inbox/monitor/ui/page_api.hpp"
 #include "inbox/monitor/ui/row_history.hpp"
 #include "inbox/values/in_words.hpp"
 #include "inbox/values/utf8.hpp"
@@ -170,6 +171,48 @@ expected<page_json> queue_questions::row(const subscription& queue,
   return answer(
     [&](admin& api) { return api.show(queue, id, where).and_then(to_json); },
     to_look);
+}
+
+expected<page_json> queue_questions::job(const subscription& queue,
+                                         const std::string& id,
+                                         bool prefers_dead) {
+  const auto gone = refuse(errc::no_such_job, "the queue has no job with this "
+                                              "id; it may have been deleted");
+  return read([&](admin& api) -> expected<page_json> {
+    const auto page = api.search(queue, {.id = id});
+    if (!page || page->jobs.empty())
+      return page ? gone : tl::make_unexpected(page.error());
+    const auto& found = prefers_dead ? page->jobs.back() : page->jobs.front();
+    const auto where = found.summary.state == job_state::dead
+                         ? job_location::dead_letters
+                         : job_location::anywhere;
+    const auto whole = api.show(queue, id, where);
+    if (!whole || !*whole)
+      return whole ? gone : tl::make_unexpected(whole.error());
+    return page_json{{"job", preview_json(found)},
+                     {"columns", columns_of(queue.description, **whole)},
+                     {"history", history_of(queue.description, **whole)}};
+  });
+}
+
+expected<page_json> queue_questions::read(const question& calls) {
+  return answer(calls, to_look);
+}
+
+expected<page_json> queue_questions::change(const question& calls) {
+  return answer(calls, to_change);
+}
+
+expected<page_json> queue_questions::cancel(const subscription& queue,
+                                            const std::vector<value>& ids) {
+  return change([&](admin& api) {
+    auto result = cancel_jobs(api, queue, ids);
+    // On SQLite the connection now holds the file's advisory locks, which would
+    // keep a service from starting. The pool replaces an interrupted one.
+    if (queue.description.kind() == form::advisory)
+      link_->interrupt();
+    return result;
+  });
 }
 
 expected<page_json>

@@ -28,6 +28,22 @@ public:
   expected<page_json> row(const subscription& queue, const std::string& id,
                           bool is_dead);
 
+  /// Like `row`, for a job in any state, and with its `job` as lists show it.
+  /// @param prefers_dead picks the dead letter if a job has the same id.
+  /// @returns `errc::no_such_job` when it is gone.
+  expected<page_json> job(const subscription& queue, const std::string& id,
+                          bool prefers_dead);
+
+  using question = std::function<expected<page_json>(admin&)>;
+  /// Runs calls that only read, with a short deadline.
+  expected<page_json> read(const question& calls);
+  /// Runs calls that change something, with a longer deadline.
+  expected<page_json> change(const question& calls);
+
+  /// Cancels jobs, and waits some seconds for those that are running.
+  expected<page_json> cancel(const subscription& queue,
+                             const std::vector<value>& ids);
+
   /// Puts dead letters back into their queue.
   expected<page_json> redrive(const subscription& queue,
                               const std::vector<std::string>& ids);
@@ -40,7 +56,6 @@ public:
   void check_deadline();
 
 private:
-  using question = std::function<expected<page_json>(admin&)>;
   expected<page_json> answer(const question& by, duration at_most);
   expected<void> connect();
 

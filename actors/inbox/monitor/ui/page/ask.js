@@ -1,12 +1,18 @@
 // Asks the page's own server. The token stays in memory: it leaves the address
 // at once, and a reload asks for it again.
 
-const given = new URLSearchParams(location.hash.slice(1));
-let token = given.get("token");
-if (token) {
+let token = null;
+
+function takeToken() {
+  const given = new URLSearchParams(location.hash.slice(1));
+  if (!given.has("token"))
+    return;
+  token = given.get("token");
   given.delete("token");
   history.replaceState(null, "", `#${given}`);
 }
+takeToken();
+window.addEventListener("hashchange", takeToken);
 
 const dialog = document.getElementById("ask");
 let asking = null;
@@ -32,6 +38,7 @@ function askForToken(why) {
 
 /// @returns what the server tells.
 /// Throws its reason, in words for people, where it tells nothing.
+/** @param {object | null} change */
 export async function ask(path, parameters = {}, change = null) {
   const asked = await fetch(`api/${path}?${new URLSearchParams(parameters)}`, {
     method: change ? "POST" : "GET",

@@ -1,9 +1,14 @@
 // All queues, those first that need somebody, and one of them below.
 
+import {togglePause} from "./actions.js";
 import {ask} from "./ask.js";
 import {sketch} from "./drawing.js";
+import {showJob} from "./job.js";
+import {showOutboxes} from "./outboxes.js";
 import {showPlots} from "./plots.js";
-import {showRows} from "./rows.js";
+import {amendRoute, byId, route} from "./route.js";
+import {firstState, showRows} from "./rows.js";
+import {showSchedules} from "./schedules.js";
 import {count, element, say, shape, span} from "./words.js";
 
 /// How a queue is, the worst first.
@@ -60,13 +65,27 @@ function showLine(queue, is_chosen) {
   return row;
 }
 
-/// The one that the address names, or the first.
+/// The one that the address names, or the first. The first is written into the
+/// address once all are counted, so that it stays when their order changes.
 function choose(queues) {
-  const name = new URLSearchParams(location.hash.slice(1)).get("queue");
-  return queues.find((queue) => queue.name === name) ?? queues[0];
+  const name = route().queue;
+  const chosen = name ? queues.find((queue) => queue.name === name) : queues[0];
+  if (chosen && queues.every((queue) => queue.now || queue.trouble))
+    amendRoute({queue: chosen.name, state: route().state ?? firstState(chosen)});
+  const unknown = byId("unknown");
+  unknown.hidden = Boolean(chosen);
+  say(unknown, name ? `This page has no queue called "${name}".` : "There are no queues.");
+  return chosen;
 }
 
-function showQueue(queue) {
+let shownQueue = null;
+
+function showQueue(queue, readOnly) {
+  if (shownQueue?.name !== queue.name)
+    say(byId("pause-said"), "");
+  shownQueue = queue;
+  byId("pause").hidden = readOnly;
+  say(byId("pause"), queue.paused ? "Resume" : "Pause");
   document.getElementById("queue").hidden = false; // a plot is as wide as its place
   say(document.getElementById("name"), queue.name);
   const at = queue.now ? `, as of ${span((Date.now() - Date.parse(queue.now.at)) / 1000)} ago` : "";
@@ -76,10 +95,10 @@ function showQueue(queue) {
   why.hidden = why.textContent === "";
   why.classList.toggle("lags", ["lags", "paused"].includes(queue.is));
   showPlots(points.get(queue.name), queue.now);
-  showRows(queue);
+  showRows(queue, readOnly);
 }
 
-function showAll({database, queues}) {
+function showQueues({queues, read_only}) {
   for (const queue of queues)
     if (queue.trouble)
       queue.is = "blind";
@@ -90,17 +109,49 @@ function showAll({database, queues}) {
   // Rows that are in their places stay there, and so does the focus.
   if (rows.some((row, i) => row !== body.children[i]))
     body.replaceChildren(...rows);
-  say(document.getElementById("source"), database);
-  const still = queues.filter((queue) => queue.is === "stands").length;
-  document.title = still ? `(${still}) stalled – Queues` : "Queues";
-  showQueue(chosen);
+  byId("queue").hidden = !chosen;
+  if (chosen)
+    showQueue(chosen, read_only);
+  return chosen;
 }
 
+const views = {
+  queues: () => {}, // They are redrawn with each poll.
+  schedules: showSchedules,
+  outboxes: () => showOutboxes(seen.outboxes),
+};
 let seen = null;
+let shownView = null;
+
+function showAll({database, queues, read_only}) {
+  const first = queues.length > 0 ? "queues" : "outboxes";
+  const view = Object.hasOwn(views, route().view) ? route().view : first;
+  for (const name of Object.keys(views)) {
+    byId(`${name}-view`).hidden = name !== view;
+    byId(`${name}-link`).setAttribute("aria-current", name === view ? "page" : "false");
+  }
+  if (view !== shownView)
+    views[view]();
+  shownView = view;
+  say(byId("source"), database);
+  byId("read-only").hidden = !read_only;
+  showJob(view === "queues" ? showQueues(seen) : undefined, read_only,
+          queues.map(({name}) => name));
+  const still = queues.filter((queue) => queue.is === "stands").length;
+  document.title = still ? `(${still}) stalled – Queues` : "Queues";
+}
+
+let polls = 0; ///< only the response to the last one counts
+let timer = 0;
 
 async function look() {
+  const poll = ++polls;
+  clearTimeout(timer);
   try {
-    seen = await ask("queues", {after: newest});
+    const fresh = await ask("queues", {after: newest});
+    if (poll !== polls)
+      return;
+    seen = fresh;
     keep(seen.queues);
     say(trouble, seen.trouble ? `The database does not respond: ${seen.trouble}` : "");
     showAll(seen);
@@ -108,8 +159,15 @@ async function look() {
     say(trouble, why.message);
   }
   trouble.hidden = trouble.textContent === "";
-  setTimeout(look, 2000);
+  if (poll === polls)
+    timer = setTimeout(look, 2000);
 }
 
+byId("pause").addEventListener("click", async () => {
+  await togglePause(shownQueue, byId("pause-said"));
+  look();
+});
+byId("refresh-schedules").addEventListener("click", views.schedules);
+byId("refresh-outboxes").addEventListener("click", views.outboxes);
 window.addEventListener("hashchange", () => seen && showAll(seen));
 look();

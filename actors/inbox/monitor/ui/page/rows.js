@@ -1,155 +1,142 @@
-// The rows of a queue by state, one of them with all it holds, and the way back
-// for dead letters.
+// The jobs of a queue by state and search, one page at a time. A page stays as
+// it is until the user asks for another, so that a selection does not move.
 
-import {ask} from "./ask.js";
-import {count, element, moment, say} from "./words.js";
+import {appendJobs, showJobs} from "./job_table.js";
+import {byId, navigate, route} from "./route.js";
+import {conditionsOf, readPage, showSearch} from "./search.js";
+import {count, element, say} from "./words.js";
 
 const states = [
-  {name: "ready", title: "Ready", at: "ready", time: "retry_after", says: "Due"},
-  {name: "in-work", title: "Running", at: "in_work", time: "locked_until",
-   says: "Leased until"},
-  {name: "delayed", title: "Delayed", at: "delayed", time: "retry_after", says: "Due"},
-  {name: "processed", title: "Processed", at: "processed", time: "processed_at",
-   says: "Processed"},
-  {name: "dead", title: "Dead letters", at: "dead", time: "retry_after",
-   says: "Was due"},
+  {name: "all", title: "All"},
+  {name: "ready", title: "Ready", at: "ready"},
+  {name: "in-work", title: "Running", at: "in_work"},
+  {name: "delayed", title: "Delayed", at: "delayed"},
+  {name: "processed", title: "Processed", at: "processed"},
+  {name: "dead", title: "Dead letters", at: "dead"},
 ];
 
-const said = document.getElementById("said");
-const place = document.getElementById("rows");
-const dialog = document.getElementById("row");
+const summary = byId("summary");
+const earlier = new Map(); ///< the cursor of the page before a page's
 let queue = null;
-let state = states[0];
+let readOnly = false;
+let query = {};
+let next = "";
+let requests = 0; ///< only the response to the last one is shown
 
 for (const s of states) {
   s.figure = element("b");
   s.choice = element("input", {type: "radio", name: "state", value: s.name});
-  s.choice.addEventListener("change", () => list(s));
+  s.choice.addEventListener("change", () => navigate({state: s.name, cursor: null}));
   s.label = element("label", {}, s.choice, ` ${s.title} `, s.figure);
-  document.getElementById("states").append(s.label);
+  byId("states").append(s.label);
 }
 
-/// Shows how many rows are in which state, and a queue's rows when it is
-/// another one than before. Rows stay as they are until somebody asks anew.
-export function showRows(of) {
-  for (const s of states) {
-    const rows = of.now?.[s.at] ?? null;
-    s.label.hidden = rows === null;
-    say(s.figure, count(rows));
-  }
-  if (queue?.name === of.name) {
-    queue = of;
-    return;
-  }
+const isSearch = () => Object.keys(conditionsOf(query)).length > 0;
+
+/// The state to show when the link names none.
+export function firstState(of) {
+  return of.now?.dead && of.is === "runs" ? "dead" : "ready";
+}
+
+/// Shows how many jobs are in each state, and lists them if the route changed.
+export function showRows(of, isReadOnly) {
+  const wanted = route();
+  const state = wanted.state ?? firstState(of);
+  const before = query;
   queue = of;
-  say(said, "");
-  list(of.now?.dead && of.is === "runs" ? states[4] : states[0]);
-}
-
-async function list(which) {
-  state = which;
-  state.choice.checked = true;
-  const name = queue.name;
-  try {
-    const {rows} = await ask("rows", {queue: name, state: state.name});
-    if (name === queue.name && which === state)
-      place.replaceChildren(table(rows));
-  } catch (why) {
-    place.replaceChildren(element("p", {class: "alarm"}, why.message), again());
+  readOnly = isReadOnly;
+  query = {queue: of.name, state: state === "all" ? "" : state,
+           ...conditionsOf(wanted), cursor: wanted.cursor ?? ""};
+  for (const s of states) {
+    const jobs = of.now?.[s.at] ?? null;
+    s.choice.checked = s.name === state;
+    s.label.hidden = Boolean(s.at) && jobs === null && !s.choice.checked;
+    // The counts are those of the queue, and not of the search.
+    say(s.figure, jobs === null || isSearch() ? "" : count(jobs));
   }
+  if (JSON.stringify(before) === JSON.stringify(query))
+    return;
+  say(byId("said"), "");
+  showSearch(wanted, of);
+  showJobs([], of, readOnly);
+  list();
 }
 
-function again() {
-  const button = element("button", {}, "Refresh");
-  button.addEventListener("click", () => list(state));
-  return button;
+/// The first page has as many jobs as were counted in its state, so the rest of
+/// a large table need not be scanned.
+function hasAll(page) {
+  const counted = queue.now?.[states.find((s) => s.name === query.state)?.at] ?? null;
+  return !isSearch() && !query.cursor && counted !== null && page.jobs.length >= counted;
 }
 
-function table(rows) {
-  const is_dead = state.name === "dead";
-  const body = element("tbody", {}, ...rows.map((row) => line(row, is_dead)));
-  return element("table", {},
-    element("caption", {}, again(), ...(is_dead && rows.length ? wayBack(body) : []),
-            caption(rows.length)),
-    element("thead", {}, element("tr", {},
-      ...(is_dead ? [element("th", {scope: "col"}, "Choose")] : []),
-      ...["Id", "Attempts", state.says, "Last error"].map((title) =>
-        element("th", {scope: "col"}, title)))),
-    body);
+function describe(page) {
+  const found = `${count(page.jobs.length)} ${page.jobs.length === 1 ? "job" : "jobs"}`;
+  if (page.timed_out && !hasAll(page))
+    return `Found ${found} among ${count(page.scanned)}. The search stopped at its `
+      + "time limit, and more jobs may match.";
+  if (page.jobs.length > 0)
+    return found;
+  return query.cursor ? "No more jobs." : isSearch() ? "No job matches." : "No jobs.";
 }
 
-function caption(listed) {
-  const all = queue.now?.[state.at] ?? 0;
-  if (listed === 0)
-    return all === 0 ? "None." : "None among the first rows; refresh the list.";
-  return all > listed ? `The first ${count(listed)} of ${count(all)}.` : "All shown.";
+function showPager(page) {
+  next = page.timed_out && hasAll(page) ? "" : page.next;
+  const hasEarlier = earlier.has(query.cursor);
+  byId("previous").hidden = !query.cursor;
+  say(byId("previous"), hasEarlier ? "Previous page" : "First page");
+  byId("next").hidden = !next;
+  say(byId("next"), page.timed_out ? "Continue search" : "Next page");
 }
 
-function line(row, is_dead) {
-  const open = element("button", {class: "link"}, row.id);
-  open.addEventListener("click", () => show(row));
-  return element("tr", {},
-    ...(is_dead ? [element("td", {}, element("input",
-      {type: "checkbox", value: row.id, "aria-label": `Select ${row.id}`}))] : []),
-    element("td", {}, open),
-    element("td", {}, row.attempts_made ?? "–"),
-    element("td", {}, moment(row[state.time])),
-    element("td", {}, row.last_error ?? "–"));
+function showSharing(jobs) {
+  const others = queue.features.shared_dead_letters;
+  const shared = byId("shared");
+  shared.hidden = !others || (query.state !== "dead" && !jobs.some((j) => j.state === "dead"));
+  say(shared, `Shared dead letters: these are mixed with ${others}. `
+    + "The table does not record which queue each one came from.");
 }
 
-/// Buttons that choose dead letters and put them back.
-function wayBack(body) {
-  const boxes = () => [...body.querySelectorAll("input")];
-  const all = element("button", {}, "Select all");
-  all.addEventListener("click", () => boxes().forEach((box) => { box.checked = true; }));
-  const back = element("button", {}, "Redrive selected");
-  back.addEventListener("click", () => redrive(
-    boxes().filter((box) => box.checked).map((box) => box.value)));
-  return [all, back];
-}
-
-async function redrive(ids) {
-  if (ids.length === 0)
-    return say(said, "Select the dead letters to redrive.");
-  say(said, "Redriving…");
+async function list() {
+  const request = ++requests;
+  let shown = null; ///< jobs of the quick first response
+  summary.className = "";
+  say(summary, "Loading…");
+  byId("jobs").setAttribute("aria-busy", "true");
   try {
-    const done = await ask("redrive", {queue: queue.name}, {ids});
-    say(said, `${count(done.redriven)} went back into ${queue.name} and are due now.`
-      + (done.kept ? ` ${count(done.kept)} stay: ${done.why}` : ""));
+    const page = await readPage(query, (first) => {
+      if (request !== requests || hasAll(first))
+        return false;
+      showJobs(first.jobs, queue, readOnly);
+      shown = first.jobs.length;
+      say(summary, "Searching…");
+      return true;
+    });
+    if (request !== requests)
+      return;
+    shown === null ? showJobs(page.jobs, queue, readOnly)
+                   : appendJobs(page.jobs.slice(shown), readOnly);
+    say(summary, describe(page));
+    showPager(page);
+    showSharing(page.jobs);
   } catch (why) {
-    say(said, why.message);
+    if (request !== requests)
+      return;
+    summary.className = "alarm";
+    say(summary, why.message);
+    showJobs([], queue, readOnly);
+    showPager({jobs: [], next: ""});
   }
-  list(state);
+  byId("jobs").removeAttribute("aria-busy");
 }
 
-/// Opens one row, its last error first.
-async function show(row) {
-  say(document.getElementById("row-name"), `Job ${row.id} of ${queue.name}`);
-  const into = dialog.querySelector("dl");
-  into.replaceChildren();
-  dialog.showModal();
-  try {
-    const {columns, history} = await ask("row", {queue: queue.name, id: row.id, state: state.name});
-    const rest = columns.filter(({role}) => role !== "history");
-    rest.sort((a, b) => (b.role === "last_error") - (a.role === "last_error"));
-    into.replaceChildren(...rest.flatMap(column));
-    if (history.length)
-      into.prepend(element("dt", {}, "History"),
-                   element("dd", {}, element("ul", {}, ...history.map(event))));
-  } catch (why) {
-    into.replaceChildren(element("dd", {class: "alarm"}, why.message));
-  }
+function turnTo(cursor) {
+  navigate({cursor});
+  summary.focus();
 }
 
-function event({at, what, why}) {
-  return element("li", {}, moment(at), ` ${what}${why ? `: ${why}` : ""}`);
-}
-
-function column({name, role, text, octets, size}) {
-  const notes = [role === "data" || role === name ? "" : role.replaceAll("_", " "),
-                 octets === undefined ? "" : "binary, shown in hexadecimal",
-                 size ? `${count(size)} bytes; only the start is shown` : ""];
-  const note = notes.filter(Boolean).join("; ");
-  return [element("dt", {}, note ? `${name} (${note})` : name),
-          element("dd", {}, element("pre", {}, text ?? octets ?? "NULL"))];
-}
+byId("refresh").addEventListener("click", list);
+byId("previous").addEventListener("click", () => turnTo(earlier.get(query.cursor)));
+byId("next").addEventListener("click", () => {
+  earlier.set(next, query.cursor);
+  turnTo(next);
+});

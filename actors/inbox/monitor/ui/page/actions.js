@@ -1,0 +1,133 @@
+// The changes that the page can make. Each is confirmed first, and reports what
+// the server did.
+
+import {ask} from "./ask.js";
+import {byId} from "./route.js";
+import {count, say} from "./words.js";
+
+/** @typedef {import("./job_parts.js").Queue} Queue */
+
+/**
+ * @typedef {object} Action
+ * @property {string} path
+ * @property {string} label
+ * @property {string[]} states those in which a job accepts the action.
+ * @property {(amount: string) => string} question
+ * @property {(queue: Queue) => string} effect
+ * @property {(result: any, asked: number, queue: Queue) => string} report
+ */
+
+/** @param {number} amount */
+const jobs = (amount) => `${count(amount)} ${amount === 1 ? "job" : "jobs"}`;
+
+/**
+ * @param {number} amount
+ * @param {string} reason
+ */
+const skipped = (amount, reason) =>
+  amount > 0 ? ` Skipped ${jobs(amount)}: ${reason}.` : "";
+
+/** @type {Action[]} */
+export const jobActions = [{
+  path: "redrive",
+  label: "Redrive",
+  states: ["dead"],
+  question: (amount) => `Redrive ${amount}?`,
+  effect: ({name, features}) =>
+    `Each returns to ${name}, due now and at its first attempt.`
+    + (features.shared_dead_letters
+      ? ` These dead letters are shared with ${features.shared_dead_letters}.`
+        + ` Check that the selected ones came from ${name}.` : ""),
+  report: ({redriven, kept, why}, asked, {name}) =>
+    `Returned ${jobs(redriven)} to ${name}.` + skipped(kept, why)
+    + skipped(asked - redriven - kept, "no longer among the dead letters"),
+}, {
+  path: "retry",
+  label: "Retry now",
+  states: ["delayed"],
+  question: (amount) => `Retry ${amount} now?`,
+  effect: () => "Each becomes due now, and keeps its count of attempts.",
+  report: ({retried, missing}) =>
+    `Made ${jobs(retried)} due now.` + skipped(missing.length, "no longer delayed"),
+}, {
+  path: "cancel",
+  label: "Cancel",
+  states: ["ready", "delayed", "in-work"],
+  question: (amount) => `Cancel ${amount}?`,
+  effect: ({features}) =>
+    `Each ${features.keeps_finished ? "ends" : "is deleted"} without another attempt. `
+    + "If one is running, its handler is asked to stop. This cannot be undone.",
+  report: ({cancelled, running, missing}) =>
+    `Cancelled ${jobs(cancelled.length)}.` + skipped(missing.length, "already finished")
+    + (running.length > 0 ? ` Still running after 10 s: ${running.join(", ")}.` : ""),
+}];
+
+const dialog = /** @type {HTMLDialogElement} */ (byId("confirm"));
+
+/**
+ * @param {{question: string, effect: string, label: string, ids?: string[]}} texts
+ * @returns {Promise<boolean>}
+ */
+function confirmed({question, effect, label, ids = []}) {
+  const more = ids.length > 10 ? ` and ${count(ids.length - 10)} more` : "";
+  say(byId("confirm-question"), question);
+  say(byId("confirm-effect"), effect);
+  say(byId("confirm-ids"), ids.length > 0 ? `Ids: ${ids.slice(0, 10).join(", ")}${more}` : "");
+  say(byId("confirm-yes"), label);
+  dialog.returnValue = "";
+  dialog.showModal();
+  return new Promise((resolve) => dialog.addEventListener(
+    "close", () => resolve(dialog.returnValue === "yes"), {once: true}));
+}
+
+/**
+ * Shows the result of `change`, or its error, and moves the focus there.
+ * @param {HTMLElement} status
+ * @param {() => Promise<string>} change
+ */
+async function report(status, change) {
+  status.className = "status";
+  say(status, "Working…");
+  status.focus();
+  try {
+    say(status, await change());
+  } catch (error) {
+    status.className = "alarm";
+    say(status, /** @type {Error} */ (error).message);
+  }
+}
+
+/**
+ * @param {Action} action
+ * @param {Queue} queue
+ * @param {string[]} ids
+ * @param {HTMLElement} status
+ * @returns {Promise<boolean>} false if the user declined.
+ */
+export async function changeJobs(action, queue, ids, status) {
+  const amount = jobs(ids.length);
+  const question = action.question(amount);
+  if (!await confirmed({question, effect: action.effect(queue),
+                        label: question.slice(0, -1), ids}))
+    return false;
+  await report(status, async () =>
+    action.report(await ask(action.path, {queue: queue.name}, {ids}), ids.length, queue));
+  return true;
+}
+
+/**
+ * Pauses a queue that is shown as running, or resumes one shown as paused.
+ * @param {Queue} queue
+ * @param {HTMLElement} status
+ */
+export async function togglePause({name, paused}, status) {
+  const [path, label, state] = paused ? ["resume", "Resume", "running"]
+                                      : ["pause", "Pause", "paused"];
+  const effect = paused ? "Workers in all processes claim its jobs again."
+    : "No process claims its jobs until you resume it. Running jobs finish.";
+  if (await confirmed({question: `${label} ${name}?`, effect, label: `${label} queue`}))
+    await report(status, async () => {
+      const {changed} = await ask(path, {queue: name}, {});
+      return changed ? `${label}d ${name}.` : `${name} was already ${state}.`;
+    });
+}

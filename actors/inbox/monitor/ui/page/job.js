@@ -1,0 +1,174 @@
+// One job in a dialog: the payload first, then what happened to it.
+
+import {changeJobs, jobActions} from "./actions.js";
+import {ask} from "./ask.js";
+import {indentJson, progressBar, stateBadge} from "./job_parts.js";
+import {amendRoute, byId, linkTo, route} from "./route.js";
+import {timeline} from "./timeline.js";
+import {count, element, moment, say} from "./words.js";
+
+/** @typedef {import("./job_parts.js").Queue} Queue */
+/** @typedef {{name: string, role: string, text?: string | null, octets?: string, size?: number}} Column */
+/** @typedef {{at: string | null, what: string, why?: string}} HistoryEvent */
+/** @typedef {{job: import("./job_parts.js").Job, columns: Column[],
+ *   history: HistoryEvent[], steps?: import("./timeline.js").Step[]}} Details */
+
+const dialog = /** @type {HTMLDialogElement} */ (byId("job"));
+const body = byId("job-body");
+
+/** @type {{queue: Queue, id: string, dead: boolean, readOnly: boolean, queues: string[]} | null} */
+let shown = null;
+let drawn = ""; // the response that the dialog shows
+let isUnfinished = false;
+let hasChanged = false;
+
+const buttons = jobActions.map((action) => {
+  const button = element("button", {id: `${action.path}-job`, hidden: true}, action.label);
+  button.addEventListener("click", async () => {
+    if (shown && await changeJobs(action, shown.queue, [shown.id], byId("job-said"))) {
+      hasChanged = true;
+      await load();
+    }
+  });
+  byId("job-actions").append(button);
+  return {action, button};
+});
+
+/** @param {Column} column */
+function notes({octets, size}) {
+  const all = [octets === undefined ? "" : "Binary, shown in hexadecimal.",
+               size ? `Only the start of ${count(size)} bytes is shown.` : ""];
+  return all.some(Boolean) ? element("div", {class: "note"}, all.join(" ")) : "";
+}
+
+/**
+ * @param {string} title
+ * @param {Column | undefined} column
+ */
+function block(title, column) {
+  const text = column?.octets ?? column?.text ?? null;
+  if (!column || text === null)
+    return [];
+  return [element("h3", {}, title),
+          element("pre", {class: `role-${column.role}`}, indentJson(text)), notes(column)];
+}
+
+/** @param {Column[]} columns */
+function fields(columns) {
+  return element("dl", {}, ...columns.flatMap((column) => [
+    element("dt", {}, column.name),
+    element("dd", {}, element("code", {}, column.octets ?? column.text ?? "NULL"), notes(column))]));
+}
+
+/** @param {HistoryEvent} event */
+function historyItem({at, what, why}) {
+  return element("li", {}, moment(at), ` ${what}${why ? `: ${why}` : ""}`);
+}
+
+/**
+ * @param {Details} details
+ * @param {string[]} queues
+ */
+function sections({job, columns, history, steps = []}, queues) {
+  /** @param {string} role */
+  const withRole = (role) => columns.find((column) => column.role === role);
+  // Without a payload column, the job's own columns are its payload.
+  const data = withRole("payload") ? [] : columns.filter(({role}) => role === "data");
+  const shownAbove = ["payload", "last_error", "result", "progress", "history"];
+  const now = job.processed_at ? Date.parse(job.processed_at) : Date.now();
+  return [
+    ...block("Payload", withRole("payload")),
+    ...(data.length > 0 ? [element("h3", {}, "Payload"), fields(data)] : []),
+    ...block("Last error", withRole("last_error")),
+    ...(job.progress ? [element("h3", {}, "Progress"), progressBar(job.progress)] : []),
+    ...block("Result", withRole("result")),
+    ...(steps.length > 0 ? [element("h3", {}, "Steps"), timeline(steps, now, queues)] : []),
+    ...(history.length > 0 ? [element("h3", {}, "History"),
+      element("ul", {class: "history"}, ...history.map(historyItem))] : []),
+    element("h3", {}, "Columns"),
+    fields(columns.filter((c) => !shownAbove.includes(c.role) && !data.includes(c))),
+  ];
+}
+
+/**
+ * Replaces the dialog's body, and keeps the steps open that the user opened.
+ * @param {Node[]} parts
+ */
+function redraw(parts) {
+  const open = [...body.querySelectorAll("details")].filter((d) => d.open).map((d) => d.dataset.name);
+  body.replaceChildren(...parts);
+  for (const details of body.querySelectorAll("details"))
+    details.open = open.includes(details.dataset.name);
+}
+
+/** @param {string | null} state null hides all buttons. */
+function offerActions(state) {
+  isUnfinished = state !== null && state !== "processed" && state !== "dead";
+  for (const {action, button} of buttons)
+    button.hidden = shown?.readOnly || !action.states.includes(state ?? "");
+}
+
+async function load() {
+  const wanted = shown;
+  if (!wanted)
+    return;
+  /** @type {Details | Error} */
+  const details = await ask("job", {queue: wanted.queue.name, id: wanted.id,
+                                    state: wanted.dead ? "dead" : ""}).catch((error) => error);
+  const text = details instanceof Error ? "" : JSON.stringify(details);
+  if (wanted !== shown || (text !== "" && text === drawn))
+    return;
+  drawn = text;
+  const failed = details instanceof Error;
+  offerActions(failed ? null : details.job.state);
+  byId("job-state").replaceChildren(failed ? "" : stateBadge(details.job, wanted.queue));
+  redraw(failed ? [element("p", {class: "alarm"}, details.message)]
+                : sections(details, wanted.queues));
+}
+
+/**
+ * Opens or closes the dialog, as the route says.
+ * @param {Queue | undefined} queue
+ * @param {boolean} readOnly
+ * @param {string[]} queues the names of all queues of the page.
+ */
+export function showJob(queue, readOnly, queues) {
+  const {job: id, dead} = route();
+  if (!queue || !id) {
+    dialog.close();
+    return;
+  }
+  if (shown?.id === id && shown.queue.name === queue.name)
+    return;
+  shown = {queue, id, dead: Boolean(dead), readOnly, queues};
+  drawn = "";
+  say(byId("job-name"), `Job ${id} of ${queue.name}`);
+  say(byId("job-said"), "");
+  byId("job-link").setAttribute("href", linkTo({queue: queue.name, job: id, dead}));
+  byId("job-state").replaceChildren();
+  body.replaceChildren("Loading…");
+  offerActions(null);
+  if (!dialog.open)
+    dialog.showModal();
+  load();
+}
+
+dialog.addEventListener("close", () => {
+  if (dialog.open) // A link opened another job before this event arrived.
+    return;
+  shown = null;
+  amendRoute({job: null, dead: null});
+  if (hasChanged) {
+    byId("refresh").click();
+    byId("summary").focus();
+  }
+  hasChanged = false;
+});
+
+/** Follows an unfinished job, so that its progress and its end show. */
+async function follow() {
+  if (isUnfinished && !document.hidden)
+    await load();
+  setTimeout(follow, 2000);
+}
+follow();

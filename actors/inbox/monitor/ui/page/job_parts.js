@@ -1,0 +1,109 @@
+// The parts of a job that lists and the job's own view both show.
+
+import {linkTo, route} from "./route.js";
+import {count, element} from "./words.js";
+
+/**
+ * @typedef {object} Job
+ * @property {string} id
+ * @property {string} state
+ * @property {string | null} status
+ * @property {string | null} attempts_made
+ * @property {string | null} created_at
+ * @property {string | null} retry_after
+ * @property {string | null} processed_at
+ * @property {string | null} last_error
+ * @property {string | null} unique_key
+ * @property {string | null} partition_key
+ * @property {string | null} progress
+ * @property {string | null} payload
+ * @property {boolean} payload_is_binary
+ */
+
+/**
+ * @typedef {object} Queue
+ * @property {string} name
+ * @property {string} paused
+ * @property {{keys: boolean, errors: boolean, times: boolean,
+ *   keeps_finished: boolean, discarded_status: string | null,
+ *   shared_dead_letters: string | null}} features
+ */
+
+/** @type {Record<string, string>} */
+const stateNames = {
+  "ready": "Ready",
+  "in-work": "Running",
+  "delayed": "Delayed",
+  "processed": "Processed",
+  "dead": "Dead",
+};
+
+/**
+ * @param {Job} job
+ * @param {Queue} queue
+ */
+export function stateBadge(job, {features}) {
+  if (job.status !== null && job.status === features.discarded_status)
+    return element("span", {class: "badge"}, "Discarded");
+  const isShared = job.state === "dead" && features.shared_dead_letters;
+  return element("span", {class: `badge state-${job.state}`},
+                 isShared ? "Dead, shared" : stateNames[job.state]);
+}
+
+/**
+ * Opens the job over the current list.
+ * @param {Job} job
+ * @param {Queue} queue
+ */
+export function jobLink(job, queue) {
+  return linkTo({...route(), queue: queue.name, job: job.id,
+                 dead: job.state === "dead" ? "1" : null});
+}
+
+/**
+ * @param {string} text
+ * @returns {any} undefined if the text is not JSON.
+ */
+function parseJson(text) {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * A bar with "3 of 10" and the message. Other text is shown as it is.
+ * @param {string} text the progress column.
+ */
+export function progressBar(text) {
+  const {done, total, message} = parseJson(text) ?? {};
+  if (typeof done !== "number")
+    return element("div", {class: "progress"}, text.slice(0, 200));
+  const hasTotal = typeof total === "number" && total > 0;
+  const amount = hasTotal ? `${count(done)} of ${count(total)}` : count(done);
+  const bar = element("progress", {value: done, max: total, "aria-label": "Progress"});
+  return element("div", {class: "progress"}, hasTotal ? bar : "",
+                 message ? `${amount}: ${message}` : amount);
+}
+
+/**
+ * Indents JSON, and returns other text as it is. It works on the tokens,
+ * because parsed numbers above 2^53 would change.
+ * @param {string} text
+ */
+export function indentJson(text) {
+  if (typeof parseJson(text) !== "object")
+    return text;
+  let depth = 0;
+  const newLine = () => `\n${"  ".repeat(Math.min(depth, 20))}`;
+  return text.replace(/"(?:\\.|[^"\\])*"|\{\s*\}|\[\s*\]|[{}[\],:]|\s+/g, (token) => {
+    switch (token) {
+      case "{": case "[": ++depth; return token + newLine();
+      case "}": case "]": --depth; return newLine() + token;
+      case ",": return token + newLine();
+      case ":": return ": ";
+      default: return token.trim();
+    }
+  });
+}

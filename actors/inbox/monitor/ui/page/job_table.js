@@ -1,0 +1,125 @@
+// The table of one page of jobs, with its selection and the buttons for it.
+
+import {changeJobs, jobActions} from "./actions.js";
+import {jobLink, progressBar, stateBadge} from "./job_parts.js";
+import {byId} from "./route.js";
+import {element, moment, say} from "./words.js";
+
+/** @typedef {import("./job_parts.js").Job} Job */
+/** @typedef {import("./job_parts.js").Queue} Queue */
+
+const selectAll = /** @type {HTMLInputElement} */ (byId("select-all"));
+
+/** @type {{job: Job, box: HTMLInputElement}[]} the jobs that accept an action. */
+let selectable = [];
+/** @type {Queue} */
+let shownQueue;
+
+/** @param {import("./actions.js").Action} action */
+function selectedIds({states}) {
+  return selectable.filter(({job, box}) => box.checked && states.includes(job.state))
+    .map(({job}) => job.id);
+}
+
+const buttons = jobActions.map((action) => {
+  /** @type {HTMLButtonElement} */
+  const button = element("button", {id: `${action.path}-selected`, hidden: true});
+  button.addEventListener("click", async () => {
+    if (await changeJobs(action, shownQueue, selectedIds(action), byId("said")))
+      byId("refresh").click();
+  });
+  byId("actions").append(button);
+  return {action, button};
+});
+
+function showSelection() {
+  const selected = selectable.filter(({box}) => box.checked).length;
+  byId("select-all-label").hidden = selectable.length === 0;
+  selectAll.checked = selected > 0 && selected === selectable.length;
+  selectAll.indeterminate = selected > 0 && !selectAll.checked;
+  for (const {action, button} of buttons) {
+    const amount = selectedIds(action).length;
+    button.hidden = !selectable.some(({job}) => action.states.includes(job.state));
+    button.disabled = amount === 0;
+    say(button, amount > 0 ? `${action.label} (${amount})` : action.label);
+  }
+}
+
+selectAll.addEventListener("change", () => {
+  for (const {box} of selectable)
+    box.checked = selectAll.checked;
+  showSelection();
+});
+
+/** @param {Job} job */
+function checkbox(job) {
+  if (!jobActions.some(({states}) => states.includes(job.state)))
+    return "";
+  const box = element("input", {type: "checkbox", value: job.id,
+                                "aria-label": `Select job ${job.id}`});
+  box.addEventListener("change", showSelection);
+  selectable.push({job, box});
+  return box;
+}
+
+/** @param {Job} job */
+function contents(job) {
+  const keys = [job.unique_key, job.partition_key].filter(Boolean).join(", ");
+  const payload = job.payload_is_binary ? `0x${job.payload}` : job.payload;
+  return [
+    element("code", {class: "preview"}, payload || "–"),
+    keys ? element("div", {class: "note preview"}, `key ${keys}`) : "",
+    job.last_error ? element("div", {class: "error preview"}, job.last_error) : "",
+    job.progress && job.state !== "processed" ? progressBar(job.progress) : "",
+  ];
+}
+
+/**
+ * The time that a search compares.
+ * @param {Job} job
+ */
+function timeOf(job) {
+  const [label, time] = job.processed_at ? ["finished", job.processed_at]
+    : job.retry_after ? ["due", job.retry_after] : ["added", job.created_at];
+  return time ? [element("span", {class: "note"}, `${label} `), moment(time)] : ["–"];
+}
+
+/**
+ * @param {Job} job
+ * @param {boolean} readOnly
+ */
+function tableRow(job, readOnly) {
+  return element("tr", {},
+    element("td", {class: "select"}, readOnly ? "" : checkbox(job)),
+    element("th", {scope: "row", class: "id"},
+            element("a", {href: jobLink(job, shownQueue)}, job.id)),
+    element("td", {class: "state"}, stateBadge(job, shownQueue)),
+    element("td", {class: "contents"}, ...contents(job)),
+    element("td", {class: "attempts number"}, job.attempts_made ?? "–"),
+    element("td", {class: "time"}, ...timeOf(job)));
+}
+
+/**
+ * Replaces the table, and clears the selection.
+ * @param {Job[]} jobs
+ * @param {Queue} queue
+ * @param {boolean} readOnly
+ */
+export function showJobs(jobs, queue, readOnly) {
+  shownQueue = queue;
+  selectable = [];
+  byId("job-rows").replaceChildren(...jobs.map((job) => tableRow(job, readOnly)));
+  byId("rows").hidden = jobs.length === 0;
+  showSelection();
+}
+
+/**
+ * Appends jobs to the table, and keeps the selection.
+ * @param {Job[]} jobs
+ * @param {boolean} readOnly
+ */
+export function appendJobs(jobs, readOnly) {
+  byId("job-rows").append(...jobs.map((job) => tableRow(job, readOnly)));
+  byId("rows").hidden &&= jobs.length === 0;
+  showSelection();
+}

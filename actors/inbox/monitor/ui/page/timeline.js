@@ -1,0 +1,82 @@
+// The steps of a workflow on one time axis, with their results and children.
+
+import {indentJson} from "./job_parts.js";
+import {linkTo} from "./route.js";
+import {count, element, moment, span} from "./words.js";
+
+/**
+ * @typedef {{queue: string, id: string, state: string, result: string}} Child
+ */
+
+/**
+ * @typedef {object} Step
+ * @property {string} name
+ * @property {string} kind step, sleep, signal or children.
+ * @property {string} state waiting, done or timed_out.
+ * @property {string} started_at
+ * @property {string | null} due_at
+ * @property {string | null} ended_at
+ * @property {string | null} result
+ * @property {number} child_count
+ * @property {Child[]} children the first of them.
+ */
+
+/** @param {number} milliseconds */
+function elapsed(milliseconds) {
+  return milliseconds < 1000 ? `${Math.round(milliseconds)} ms` : span(milliseconds / 1000);
+}
+
+/**
+ * @param {Child} child
+ * @param {string[]} queues those that the page shows.
+ */
+function childItem({queue, id, state, result}, queues) {
+  const name = `${queue} ${id}`;
+  return element("li", {},
+    queues.includes(queue) ? element("a", {href: linkTo({queue, job: id})}, name) : name,
+    " ", element("span", {class: `badge child-${state}`}, state),
+    result ? element("code", {class: "preview"}, result) : "");
+}
+
+/**
+ * @param {Step} step
+ * @param {string[]} queues
+ */
+function details({name, result, child_count: total, children}, queues) {
+  if (total === 0 && (result === null || result === "null"))
+    return "";
+  if (total === 0)
+    return element("details", {"data-name": name}, element("summary", {}, "Result"),
+                   element("pre", {}, indentJson(result ?? "")));
+  const ended = children.filter(({state}) => state !== "pending").length;
+  const among = total > children.length ? `the first ${count(children.length)} of ` : "";
+  return element("details", {"data-name": name},
+    element("summary", {}, `${count(ended)} of ${among}${count(total)} children finished`),
+    element("ul", {}, ...children.map((child) => childItem(child, queues))));
+}
+
+/**
+ * @param {Step[]} steps in the order of their start; at least one.
+ * @param {number} now the end of steps that still wait, in milliseconds.
+ * @param {string[]} queues those that the page can link to.
+ */
+export function timeline(steps, now, queues) {
+  const starts = steps.map((step) => Date.parse(step.started_at));
+  const ends = steps.map((step, i) =>
+    Math.max(starts[i], step.ended_at ? Date.parse(step.ended_at) : now));
+  const first = Math.min(...starts);
+  const length = Math.max(Math.max(...ends) - first, 1);
+  return element("ol", {class: "timeline"}, ...steps.map((step, i) => {
+    const bar = element("span", {class: `bar step-${step.state} kind-${step.kind}`});
+    // The policy of the page forbids style attributes, but not these properties.
+    bar.style.marginLeft = `${99 * (starts[i] - first) / length}%`;
+    bar.style.width = `${Math.max(99 * (ends[i] - starts[i]) / length, 1)}%`;
+    const due = step.state === "waiting" && step.due_at
+      ? [step.kind === "sleep" ? ", ends " : ", times out ", moment(step.due_at)] : [];
+    return element("li", {},
+      element("div", {}, element("b", {}, step.name), element("div", {class: "note"},
+        `${step.kind}, ${step.state.replace("_", " ")}, ${elapsed(ends[i] - starts[i])}`, ...due)),
+      element("div", {}, element("div", {class: "track", "aria-hidden": "true"}, bar),
+              details(step, queues)));
+  }));
+}

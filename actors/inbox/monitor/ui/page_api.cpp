@@ -1,0 +1,93 @@
+// The page's actions, and its views of schedules and outboxes.
+
+#include "inbox/monitor/ui/page_api.hpp"
+
+namespace inbox::actors {
+
+namespace {
+
+/// Stored with a pause and with a request to cancel.
+constexpr auto operator_name = "the web UI";
+constexpr auto cancel_wait = 10s;
+constexpr std::uint32_t records_shown = 10;
+
+const char* key_of(cancel_state state) {
+  switch (state) {
+    case cancel_state::cancelled: return "cancelled";
+    case cancel_state::in_work: return "running";
+    default: return "missing";
+  }
+}
+
+page_json records_json(const record_page& page) {
+  auto records = page_json::array();
+  for (const auto& record : page.records)
+    records.push_back({{"id", id_text(record.id)},
+                       {"created_at", text_or_null(record.created_at)},
+                       {"last_error", text_or_null(record.last_error)}});
+  return records;
+}
+
+} // namespace
+
+expected<page_json> set_paused(admin& api, const subscription& queue,
+                               bool paused) {
+  return (paused ? api.pause(queue, operator_name) : api.resume(queue))
+    .and_then([&](bool changed) {
+      return api.paused_since(queue).map([changed](const auto& since) {
+        return page_json{{"changed", changed}, {"paused", since.value_or("")}};
+      });
+    });
+}
+
+expected<page_json> cancel_jobs(admin& api, const subscription& queue,
+                                const std::vector<value>& ids) {
+  return api.cancel(queue, ids, {.wait = cancel_wait, .by = operator_name})
+    .map([&ids](const std::vector<cancel_state>& states) {
+      page_json result{{"cancelled", page_json::array()},
+                       {"running", page_json::array()},
+                       {"missing", page_json::array()}};
+      for (std::size_t at = 0; at < ids.size(); ++at)
+        result[key_of(states[at])].push_back(id_text(ids[at]));
+      return result;
+    });
+}
+
+expected<page_json> retry_jobs(admin& api, const subscription& queue,
+                               const std::vector<value>& ids) {
+  return api.retry_now(queue, ids).map([](const change_result& done) {
+    auto missing = page_json::array();
+    for (const auto& id : done.missing)
+      missing.push_back(id_text(id));
+    return page_json{{"retried", done.rows}, {"missing", std::move(missing)}};
+  });
+}
+
+page_json schedule_json(admin& api, const subscription& queue,
+                        const std::string& name, const std::string& cron) {
+  page_json schedule{{"name", name}, {"queue", queue.name}, {"cron", cron}};
+  if (const auto times = api.schedule(queue, name, cron)) {
+    schedule["last"] = time_or_null(times->last);
+    schedule["next"] = to_rfc3339(times->next);
+  } else {
+    schedule["error"] = times.error().to_string();
+  }
+  return schedule;
+}
+
+expected<page_json> outbox_json(admin& api, const subscription& outbox) {
+  return api.record_stats(outbox).and_then([&](const record_counts& counts) {
+    return api.list_records(outbox, {.limit = records_shown})
+      .map([&](const record_page& page) {
+        const auto& lag = counts.oldest_seconds;
+        return page_json{{"name", outbox.name},
+                         {"table", outbox.description.name().qualified()},
+                         {"waiting", counts.waiting},
+                         {"processed", counts.processed},
+                         {"lag_seconds", lag ? page_json(*lag) : page_json{}},
+                         {"records", records_json(page)}};
+      });
+  });
+}
+
+} // namespace inbox::actors

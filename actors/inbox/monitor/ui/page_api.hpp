@@ -1,0 +1,59 @@
+#pragma once
+
+#include <functional>
+
+#include "inbox/admin/admin.hpp"
+#include "inbox/monitor/looks/queue_look.hpp"
+
+namespace inbox::actors {
+
+// The page's requests that translate into one or two calls of the admin API.
+// Each returns the JSON body of the response.
+
+/// Returns a query parameter of the request; empty if it is missing.
+using query_parameter = std::function<std::string(const char* name)>;
+
+/// Reads the parameters state, id, key, error, from, until, cursor, limit and
+/// deep. @returns `errc::invalid_setting` for a malformed one.
+expected<search_options> read_search_options(const query_parameter& parameter);
+
+/// A job as lists show it.
+page_json preview_json(const job_preview& job);
+
+expected<page_json> search_jobs(admin& api, const subscription& queue,
+                                const search_options& options);
+
+/// What the page can offer for a queue, given its columns and settings.
+/// @param all every known queue of the database.
+page_json queue_features(const subscription& queue,
+                         std::span<const subscription> all);
+
+/// Pauses or resumes a queue. `paused` in the result is its new state.
+expected<page_json> set_paused(admin& api, const subscription& queue,
+                               bool paused);
+
+/// Waits some seconds for running handlers to stop.
+expected<page_json> cancel_jobs(admin& api, const subscription& queue,
+                                const std::vector<value>& ids);
+
+expected<page_json> retry_jobs(admin& api, const subscription& queue,
+                               const std::vector<value>& ids);
+
+/// The last and next time of a schedule, or the `error` of reading them.
+page_json schedule_json(admin& api, const subscription& queue,
+                        const std::string& name, const std::string& cron);
+
+/// An outbox's counts, lag and first waiting records.
+expected<page_json> outbox_json(admin& api, const subscription& outbox);
+
+/// A value as text, or null.
+inline page_json text_or_null(const value& cell) {
+  return cell.is_null() ? page_json{} : page_json(id_text(cell));
+}
+
+/// A time in RFC 3339, or null.
+inline page_json time_or_null(const std::optional<time_point>& time) {
+  return time ? page_json(to_rfc3339(*time)) : page_json{};
+}
+
+} // namespace inbox::actors

@@ -1,0 +1,149 @@
+// The calls of `admin` that search for jobs and preview their payloads.
+
+#include "inbox/admin/search_reader.hpp"
+
+namespace inbox {
+
+namespace {
+
+constexpr std::uint32_t largest_search_page = 1000;
+/// Jobs per scan. The time limit is checked between scans, so it keeps each
+/// scan at a few milliseconds.
+constexpr std::uint32_t largest_scan = 4096;
+
+/// A job that a scan found.
+struct job_reference {
+  value id;
+  bool is_dead = false;
+};
+
+/// @returns one entry per job, in order; unset if the job no longer exists.
+expected<std::vector<std::optional<job_preview>>>
+preview_each(const detail::search_reader& reader,
+             const std::vector<job_reference>& jobs) {
+  std::vector<std::optional<job_preview>> previews(jobs.size());
+  for (const bool dead_letters : {false, true}) {
+    std::vector<value> ids;
+    for (const auto& job : jobs)
+      if (job.is_dead == dead_letters)
+        ids.push_back(job.id);
+    const auto found = reader.previews(ids, dead_letters);
+    if (!found)
+      return tl::make_unexpected(found.error());
+    for (std::size_t at = 0; at < jobs.size(); ++at)
+      if (const auto one = found->find(id_text(jobs[at].id));
+          one != found->end() && jobs[at].is_dead == dead_letters)
+        previews[at] = one->second;
+  }
+  return previews;
+}
+
+/// Fills one page, scan by scan.
+class page_search {
+public:
+  page_search(detail::search_reader reader, detail::search_cursor cursor,
+              const search_options& options)
+    : reader_{std::move(reader)},
+      cursor_{std::move(cursor)},
+      options_{options} {}
+
+  expected<search_page> run() && {
+    const auto start = std::chrono::steady_clock::now();
+    while (page_.jobs.size() < options_.limit && !page_.timed_out) {
+      const auto rows = reader_.scan(cursor_, scan_size_);
+      if (!rows)
+        return tl::make_unexpected(rows.error());
+      if (!*rows)
+        return std::move(page_);
+      if (const auto added = add(take_matches(**rows)); !added)
+        return tl::make_unexpected(added.error());
+      // The time limit applies within a pass, so a small queue is always
+      // searched to its end.
+      page_.timed_out = !cursor_.keys.empty()
+                        && page_.jobs.size() < options_.limit
+                        && std::chrono::floor<duration>(
+                             std::chrono::steady_clock::now() - start)
+                             >= options_.time_limit;
+    }
+    page_.next = cursor_.to_text();
+    return std::move(page_);
+  }
+
+private:
+  /// Takes as many matches as the page has room for, and moves the cursor.
+  std::vector<job_reference> take_matches(const row_set& rows) {
+    const auto columns = rows.columns().size();
+    const auto room = options_.limit - page_.jobs.size();
+    std::vector<job_reference> matches;
+    std::size_t used = 0;
+    for (; used < rows.size() && matches.size() < room; ++used)
+      if (to_count(rows.at(used, 0)) == 1)
+        matches.push_back({.id = value::copy_of(rows.at(used, columns - 1)),
+                           .is_dead = to_count(rows.at(used, 1)) == 1});
+    page_.scanned += used;
+    cursor_.keys.clear();
+    if (used == rows.size() && used < scan_size_)
+      ++cursor_.pass;
+    else
+      for (std::size_t key = 2; key < columns; ++key)
+        cursor_.keys.push_back(value::copy_of(rows.at(used - 1, key)));
+    if (used == scan_size_)
+      scan_size_ = std::min(scan_size_ * 4, largest_scan);
+    return matches;
+  }
+
+  expected<void> add(const std::vector<job_reference>& matches) {
+    return preview_each(reader_, matches).map([this](auto previews) {
+      for (auto& job : previews)
+        if (job && (!options_.state || job->summary.state == options_.state))
+          page_.jobs.push_back(std::move(*job));
+    });
+  }
+
+  detail::search_reader reader_;
+  detail::search_cursor cursor_;
+  const search_options& options_;
+  std::uint32_t scan_size_ = 256;
+  search_page page_;
+};
+
+} // namespace
+
+expected<search_page> admin::search(const subscription& queue,
+                                    const search_options& options) {
+  if (options.limit == 0 || options.limit > largest_search_page)
+    return refuse(errc::invalid_setting, "limit must be from 1 to 1000");
+  auto cursor = detail::search_cursor::parse(options.cursor);
+  if (!cursor)
+    return tl::make_unexpected(cursor.error());
+  return run(queue, [&](const detail::admin_call& call) {
+    return detail::search_reader::open(call, options)
+      .and_then([&](detail::search_reader reader) {
+        return page_search{std::move(reader), std::move(*cursor), options}
+          .run();
+      });
+  });
+}
+
+expected<std::vector<value>>
+admin::payload_previews(const subscription& queue,
+                        std::span<const job_summary> jobs) {
+  std::vector<job_reference> references;
+  for (const auto& job : jobs)
+    references.push_back(
+      {.id = job.id, .is_dead = job.state == job_state::dead});
+  return run(queue, [&](const detail::admin_call& call) {
+    return detail::search_reader::open(call, {})
+      .and_then([&](const detail::search_reader& reader) {
+        return preview_each(reader, references);
+      })
+      .map([](const auto& previews) {
+        std::vector<value> payloads;
+        for (const auto& job : previews)
+          payloads.push_back(job ? job->payload : value{});
+        return payloads;
+      });
+  });
+}
+
+} // namespace inbox

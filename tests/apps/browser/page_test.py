@@ -1,0 +1,304 @@
+#!/usr/bin/env python3
+"""Uses the web UI in Chromium as an operator would.
+
+    page_test.py INBOXCTL [UNITTEST_ARGUMENT...]
+"""
+
+import os
+import shutil
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+LATER = {"run_at": "2099-01-01 00:00:00"}
+DEAD = {"status": "failed", "finished_at": "2026-01-02 03:04:05"}
+SHARING = """
+[queue.{0}]
+table = "shared_jobs"
+max_attempts = 5
+dead_letter = "dead"
+[queue.{0}.columns]
+id = "id"
+group = "queue"
+attempt = "attempt"
+locked_until = "locked_until"
+payload = "body"
+generated = ["id"]
+"""
+SCHEDULE_AND_OUTBOX = """
+[queue.mail]
+[schedule.digest]
+at = "0 7 * * *"
+queue = "mail"
+[outbox.orders]
+table = "records"
+[outbox.orders.columns]
+id = "id"
+name = "name"
+payload = "payload"
+created_at = "created_at"
+last_error = "last_error"
+generated = ["id"]
+"""
+
+
+class PageTest(unittest.TestCase):
+    def setUp(self):
+        self.site = Deployment(INBOXCTL, Path(tempfile.mkdtemp(dir=WORK)))
+        self.addCleanup(self.site.stop)
+        browser.emulate(1280)
+
+    def tearDown(self):
+        errors, browser.errors = browser.errors, []
+        self.assertEqual(errors, [])
+
+    def open(self, fragment, *words):
+        self.url = self.site.start_ui(*words)
+        browser.open(f"{self.url}&{fragment}")
+
+    def see_jobs(self, *ids):
+        browser.wait(
+            lambda: browser.texts("#job-rows .id") == [str(n) for n in ids]
+            and not browser.texts("[aria-busy]"), f"the jobs {ids}")
+
+    def confirm(self, button, question):
+        browser.click(button)
+        browser.see("#confirm", question)
+        browser.click("#confirm-yes")
+
+    def search(self, **fields):
+        for name, text in fields.items():
+            browser.click(f"#search [name={name}]")
+            browser.type(text)
+        browser.click("#search .primary")
+
+    def statuses(self):
+        return self.site.sql("SELECT status FROM inbox_jobs ORDER BY id")
+
+    def assert_fits(self):
+        overflow = browser.each("html, dialog", "e.scrollWidth - e.clientWidth")
+        self.assertEqual(set(overflow), {0})
+
+    def test_an_operator_finds_a_failed_job_and_runs_it_again(self):
+        self.site.configure("[queue.mail]\nmax_attempts = 1\n")
+        self.site.add(3, payload='{"to":"bob"}')
+        self.site.add(payload='{"to":"ada","order":9007199254740993}')
+        self.site.serve("mail", "grep -q ada && ! [ -e mailbox ] || exit 0\n"
+                        "echo 'Mailbox does not exist' >&2; exit 1")
+        eventually(lambda: self.statuses() == ["done"] * 3 + ["failed"],
+                   self.statuses)
+        self.open("")
+        self.see_jobs(4)
+        self.search(error="mailbox DOES not")
+        browser.see("#states :has(:checked)", "All")
+        self.see_jobs(4)
+        browser.click("#job-rows a")
+        browser.see("#job-body > :nth-child(2)", '"order": 9007199254740993')
+        browser.see(".role-last_error", "Mailbox does not exist")
+        (self.site.folder / "mailbox").touch()
+        self.confirm("#redrive-job", "Redrive 1 job?")
+        browser.see("#job-said", "Returned 1 job to mail.")
+        browser.see("#job-state", "Processed")
+        self.assertEqual(self.statuses(), ["done"] * 4)
+
+    def test_a_queue_is_paused_and_resumed(self):
+        self.site.add()
+        self.open("queue=mail")
+        self.confirm("#pause", "Pause mail?")
+        browser.see("#queues", "Paused")
+        self.assertIn("(paused)", self.site.run("stats"))
+        self.confirm("#pause", "Resume mail?")
+        browser.see("#pause-said", "Resumed mail.")
+        self.assertNotIn("(paused)", self.site.run("stats"))
+
+    def test_each_action_changes_only_the_selected_jobs_that_accept_it(self):
+        self.site.add(3, **LATER)
+        self.site.add(2, **DEAD)
+        self.open("state=all")
+        self.see_jobs(1, 2, 3, 5, 4)
+        for job in (1, 2, 4):
+            browser.click(f"#job-rows [value='{job}']")
+        browser.click("#cancel-selected")
+        browser.see("#confirm", "Ids: 1, 2")
+        browser.click("#confirm-no")
+        self.site.run("cancel", "mail", "2")  # The list is now out of date.
+        self.confirm("#retry-selected", "Retry 2 jobs now?")
+        browser.see("#said", "Made 1 job due now. Skipped 1 job: no longer")
+        self.see_jobs(1, 3, 2, 5, 4)
+        self.assertEqual(browser.texts("#job-rows .state"),
+                         ["Ready", "Delayed", "Discarded", "Dead", "Dead"])
+        browser.click("#select-all")
+        self.confirm("#cancel-selected", "Cancel 2 jobs?")
+        browser.see("#said", "Cancelled 2 jobs.")
+        self.see_jobs(3, 1, 2, 5, 4)
+        browser.click("#job-rows [value='5']")
+        self.confirm("#redrive-selected", "Redrive 1 job?")
+        browser.see("#said", "Returned 1 job to mail.")
+        self.assertEqual(self.statuses(),
+                         ["discarded"] * 3 + ["failed", "pending"])
+
+    def test_a_job_is_retried_and_then_cancelled_while_it_runs(self):
+        self.site.add(**LATER)
+        self.site.serve("mail", "exec sleep 3600")
+        self.open("queue=mail&job=1")
+        self.confirm("#retry-job", "Retry 1 job now?")
+        browser.see("#job-state", "Running")
+        self.confirm("#cancel-job", "Cancel 1 job?")
+        browser.see("#job-said", "Cancelled 1 job.")
+        self.assertEqual(self.statuses(), ["discarded"])
+
+    def test_searches_and_pages_have_links(self):
+        self.site.add(60)
+        self.site.add(unique_key="order-7", **DEAD)
+        self.site.add(partition_key="order-7", **LATER)
+        self.open("state=ready")
+        self.see_jobs(*range(1, 51))
+        browser.click("#next")
+        self.see_jobs(*range(51, 61))
+        second_page = browser.evaluate("location.href")
+        self.assertNotIn("token", second_page)
+        browser.click("#previous")
+        self.see_jobs(*range(1, 51))
+        self.search(key="order-7")
+        self.see_jobs(62, 61)
+        # The browser's time zone is 9 hours ahead of UTC.
+        browser.each("[name=from]", "e.value = '2026-01-02T12:04'")
+        browser.each("[name=until]", "e.value = '2026-01-02T12:05'")
+        self.search()
+        self.see_jobs(61)
+        browser.open(browser.evaluate("location.href"))
+        self.see_jobs(61)
+        browser.click("#clear")
+        self.see_jobs(*range(1, 51))
+        self.search(id="7")
+        self.see_jobs(7)
+        self.search(id="x")
+        browser.see("#summary", '"7x" is not an id')
+        browser.open(second_page)
+        self.see_jobs(*range(51, 61))
+        browser.click("#job-rows a")
+        browser.click("#job-link")
+        browser.open(browser.evaluate("location.href"))
+        browser.see("#job-name", "Job 51 of mail")
+
+    def test_a_phone_and_a_keyboard_are_enough(self):
+        long = "x" * 300
+        self.site.add(2, payload=long, last_error=long, partition_key=long,
+                      **DEAD)
+        browser.emulate(390)
+        self.open("state=dead")
+        self.see_jobs(2, 1)
+        browser.tab_to("#job-rows a")
+        browser.press("Enter")
+        browser.see("#job-body", long)
+        self.assert_fits()
+        browser.press("Escape")
+        browser.wait(lambda: browser.has_focus("#job-rows a"), "the focus")
+        for control, key in (("#select-all", " "), ("#redrive-selected", " ")):
+            browser.tab_to(control)
+            self.assert_fits()
+            browser.press(key)
+        self.assertTrue(browser.has_focus("#confirm-no"))
+        browser.tab_to("#confirm-yes")
+        browser.press("Enter")
+        browser.see("#said", "Returned 2 jobs to mail.")
+        browser.tab_to("#states :checked")
+        browser.press("ArrowLeft")
+        browser.see("#states :has(:checked)", "Processed")
+
+    def test_a_change_asks_for_a_missing_token(self):
+        self.site.add()
+        address, token = self.site.start_ui().split("#token=")
+        browser.open(address)
+        self.confirm("#pause", "Pause mail?")
+        browser.click("#ask input")
+        self.assertNotIn("(paused)", self.site.run("stats"))
+        browser.type(token)
+        browser.press("Enter")
+        browser.see("#pause-said", "Paused mail.")
+
+    def test_a_read_only_page_offers_no_action(self):
+        self.site.add(**LATER)
+        self.open("state=all&job=1", "--read-only")
+        browser.see("#job-state", "Delayed")
+        self.see_jobs(1)
+        self.assertEqual(browser.texts("button"),
+                         ["Search", "Refresh", "Close"])
+
+    def test_shared_dead_letters_are_marked(self):
+        self.site.configure(SHARING.format("a") + SHARING.format("b"))
+        self.site.create_tables("a")
+        self.site.sql(
+            "INSERT INTO shared_jobs (queue, body) VALUES ('dead', 'x')")
+        self.open("state=dead", "a")
+        browser.see("#job-rows", "Dead, shared")
+        browser.see("#shared", "mixed with the dead letters of b")
+        browser.click("#select-all")
+        self.confirm("#redrive-selected", "shared with the dead letters of b")
+        browser.see("#said", "Returned 1 job to a.")
+
+    def test_schedules_and_outboxes_are_shown(self):
+        self.site.configure(SCHEDULE_AND_OUTBOX)
+        self.site.create_tables("orders")
+        self.site.sql("INSERT INTO records (name, payload, created_at, "
+                      "last_error) VALUES ('orders', 'x', datetime('now', "
+                      "'-50 hours'), 'broker is down')")
+        browser.emulate(390)
+        self.open("")
+        browser.click("#schedules-link")
+        browser.see("#schedule-list", "0 7 * * *")
+        browser.see("#schedule-list [data-title=Next]", "in ")
+        self.assert_fits()
+        browser.click("#outboxes-link")
+        browser.see(".totals", "Lag\n2 d 2 h\nWaiting\n1")
+        browser.see("#outbox-list", "broker is down")
+        self.assert_fits()
+        self.site.sql("DELETE FROM records")
+        browser.click("#refresh-outboxes")
+        browser.see(".totals", "Lag\n0 s\nWaiting\n0")
+
+    def test_what_a_job_holds_stays_text(self):
+        markup = '<img src=x onerror="document.body.remove()">'
+        self.site.add(
+            payload=markup, result=markup, unique_key=markup,
+            last_error=markup + "\u202e\x9b\x1b",
+            progress='{"done": 3, "total": 10, "message": "<b>page 3"}')
+        self.open("state=ready&job=1")
+        for place in ("#job-rows", "#job-body"):
+            browser.see(place, markup + "\\u202e\\u009b\\u001b")
+            browser.see(place, "3 of 10: <b>page 3")
+        browser.see(".role-result", markup)
+        self.assertEqual(browser.evaluate("document.images.length"), 0)
+
+    def test_a_stalled_queue_comes_first_in_light_and_dark(self):
+        self.site.add(queue="busy", **LATER)
+        self.site.add(queue="still", run_at="2026-01-01 00:00:00")
+        self.open("")
+        browser.see("#queues tbody :first-child", "still\t■ Stalled")
+        browser.see("#queues", "busy\t● Healthy")
+        browser.see("#why", "Is a service running for this queue?")
+        self.assertRegex(
+            browser.each("figure > svg .ready", "e.getAttribute('d')")[0],
+            r"^M\d+\.\d")
+        background = "getComputedStyle(document.body).backgroundColor"
+        light = browser.evaluate(background)
+        browser.emulate(1280, "dark")
+        self.assertNotEqual(browser.evaluate(background), light)
+
+
+if __name__ == "__main__":
+    sys.dont_write_bytecode = True
+    from chromium import Chromium, eventually
+    from deployment import Deployment
+
+    if not shutil.which("chromium"):
+        print("SKIPPED: chromium is not installed")
+        sys.exit(1 if os.environ.get("CI") else 0)
+    INBOXCTL = Path(sys.argv.pop(1)).resolve()
+    with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as WORK:
+        browser = Chromium(Path(WORK) / "profile")
+        try:
+            unittest.main()
+        finally:
+            browser.close()
