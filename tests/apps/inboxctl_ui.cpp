@@ -252,7 +252,7 @@ CAF_TEST(a search of the standard table finds each job once) {
           "last_error = 'Disk 100% full!' WHERE id IN (3, 4, 6, 9)",
           "last_error = 'disk 1000 full!' WHERE id = 5",
           "unique_key = 'k''1' WHERE id IN (1, 5)",
-          "partition_key = 'k''1' WHERE id IN (3, 7, 9)"})
+          "partition_key = 'k''1' WHERE id IN (1, 3, 7, 9)"})
       at->sql("UPDATE @inbox_jobs SET " + change);
     const page seen{*at};
     const std::pair<std::string, ids> cases[] = {
@@ -263,7 +263,7 @@ CAF_TEST(a search of the standard table finds each job once) {
       {"state=dead", {"6", "7", "8"}},
       {"id=6", {"6"}},
       {"id=9", {}},
-      {"key=k%271", {"1", "3", "7", "5"}},
+      {"key=k%271", {"1", "3", "5", "7"}},
       {"key=k%271&state=dead", {"7"}},
       {"error=dISK%20100%25%20full!", {"3", "6", "4"}},
       {"error=_", {}},

@@ -29,16 +29,22 @@ fragment flag_of(std::vector<fragment> conditions) {
   };
 }
 
-fragment has_searched_key(const table& jobs, const search_query& query) {
-  if (query.key_roles.empty())
-    return {};
-  return [&](writer& out) {
-    for (const auto role : query.key_roles)
-      out.text(role == query.key_roles.front() ? "(" : " OR ")
-        .put(expression(jobs.find(role), "$ = ?",
-                        search_argument(search_query::key)));
-    out.text(")");
-  };
+/// Makes a pass for each key column, because an OR of the two would need a
+/// bitmap scan, and connections to Postgres have those turned off.
+std::vector<search_pass> split_by_key(const std::vector<search_pass>& passes,
+                                      const table& jobs,
+                                      const std::vector<column_role>& roles) {
+  const auto key = search_argument(search_query::key);
+  std::vector<search_pass> split;
+  for (auto pass : passes)
+    for (const auto role : roles) {
+      split.push_back(pass);
+      split.back().scope.push_back(expression(jobs.find(role), "$ = ?", key));
+      // The next column's pass must not find the same job again.
+      pass.filters.push_back(
+        expression(jobs.find(role), "($ = ?) IS NOT TRUE", key));
+    }
+  return split;
 }
 
 fragment time_bound(const inspection& queue, const table_column& column,
@@ -83,7 +89,6 @@ expected<void> add_search_conditions(search_pass& pass, const inspection& queue,
   if (query.has_id)
     pass.scope.push_back(
       expression(&jobs.id(), "$ = ?", search_argument(search_query::id)));
-  pass.scope.push_back(has_searched_key(jobs, query));
   if (query.has_error)
     pass.filters.push_back(
       expression(error, "lower($) LIKE lower(?) ESCAPE '!'",
@@ -122,6 +127,8 @@ expected<statement> scan_statement(const inspection& queue,
   auto lock_free = queue;
   lock_free.tells_locked = false;
   auto passes = search_passes(lock_free, query.state, *query.search);
+  if (const auto& roles = query.search->key_roles; !roles.empty())
+    passes = split_by_key(passes, queue.of.description, roles);
   if (query.search->pass >= passes.size())
     return statement{};
   auto& pass = passes[query.search->pass];

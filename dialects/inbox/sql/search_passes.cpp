@@ -143,7 +143,9 @@ private:
     add(true, errors_first ? expression(error, "$ IS NOT NULL") : fragment{});
     if (errors_first && !query_.has_error)
       add(true, expression(error, "$ IS NULL"));
-    add(false, {}); // SQL of the application may set the status alone.
+    // SQL of the application may set the status, and no finish time.
+    if (!query_.has_from && !query_.has_until)
+      add(false, {});
   }
 
   const inspection& queue_;

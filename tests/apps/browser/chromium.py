@@ -85,8 +85,9 @@ class Chromium:
 
     def open(self, url):
         """Loads the page anew, also if only the fragment differs."""
-        for address in ("about:blank", url):
-            self.call("Page.navigate", url=address)
+        if url.split("#")[0] == self.evaluate("location.href").split("#")[0]:
+            self.call("Page.navigate", url="about:blank")
+        self.call("Page.navigate", url=url)
 
     def emulate(self, width, scheme="light", height=900):
         self.call("Emulation.setDeviceMetricsOverride", width=width,

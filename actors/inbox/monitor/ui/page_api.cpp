@@ -76,6 +76,8 @@ page_json schedule_json(admin& api, const subscription& queue,
 }
 
 expected<page_json> outbox_json(admin& api, const subscription& outbox) {
+  const bool keeps_processed = outbox.description.has(
+    column_role::processed_at);
   return api.record_stats(outbox).and_then([&](const record_counts& counts) {
     return api.list_records(outbox, {.limit = records_shown})
       .map([&](const record_page& page) {
@@ -83,7 +85,9 @@ expected<page_json> outbox_json(admin& api, const subscription& outbox) {
         return page_json{{"name", outbox.name},
                          {"table", outbox.description.name().qualified()},
                          {"waiting", counts.waiting},
-                         {"processed", counts.processed},
+                         {"processed", keeps_processed
+                                         ? page_json(counts.processed)
+                                         : page_json{}},
                          {"lag_seconds", lag ? page_json(*lag) : page_json{}},
                          {"records", records_json(page)}};
       });

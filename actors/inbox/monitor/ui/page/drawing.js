@@ -45,7 +45,7 @@ function axes(plot, on, width) {
       shape("text", {x: edge.left - 6, y: on.y(value) + 4, "text-anchor": "end"},
             (plot.axis ?? plot.words)(value)));
   }
-  const every = on.long / (width > 420 ? 5 : 3);
+  const every = Math.ceil(on.long / (width > 420 ? 5 : 3) / minute) * minute;
   for (let time = Math.ceil((on.to - on.long) / every) * every; time <= on.to;
        time += every)
     drawn.push(shape("text", {x: Math.min(on.x(time), width - 18), y: height - 5,

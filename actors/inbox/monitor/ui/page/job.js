@@ -11,7 +11,8 @@ import {count, element, moment, say} from "./words.js";
 /** @typedef {{name: string, role: string, text?: string | null, octets?: string, size?: number}} Column */
 /** @typedef {{at: string | null, what: string, why?: string}} HistoryEvent */
 /** @typedef {{job: import("./job_parts.js").Job, columns: Column[],
- *   history: HistoryEvent[], steps?: import("./timeline.js").Step[]}} Details */
+ *   history: HistoryEvent[], steps?: import("./timeline.js").Step[],
+ *   steps_error?: string}} Details */
 
 const dialog = /** @type {HTMLDialogElement} */ (byId("job"));
 const body = byId("job-body");
@@ -62,14 +63,15 @@ function fields(columns) {
 
 /** @param {HistoryEvent} event */
 function historyItem({at, what, why}) {
-  return element("li", {}, moment(at), ` ${what}${why ? `: ${why}` : ""}`);
+  return element("li", {}, element("span", {}, moment(at)),
+                 element("span", {}, why ? `${what}: ${why}` : what));
 }
 
 /**
  * @param {Details} details
  * @param {string[]} queues
  */
-function sections({job, columns, history, steps = []}, queues) {
+function sections({job, columns, history, steps = [], steps_error: stepsError}, queues) {
   /** @param {string} role */
   const withRole = (role) => columns.find((column) => column.role === role);
   // Without a payload column, the job's own columns are its payload.
@@ -83,6 +85,7 @@ function sections({job, columns, history, steps = []}, queues) {
     ...(job.progress ? [element("h3", {}, "Progress"), progressBar(job.progress)] : []),
     ...block("Result", withRole("result")),
     ...(steps.length > 0 ? [element("h3", {}, "Steps"), timeline(steps, now, queues)] : []),
+    ...(stepsError ? [element("p", {class: "alarm"}, `The steps cannot be read: ${stepsError}`)] : []),
     ...(history.length > 0 ? [element("h3", {}, "History"),
       element("ul", {class: "history"}, ...history.map(historyItem))] : []),
     element("h3", {}, "Columns"),

@@ -5,7 +5,7 @@ import {byId} from "./route.js";
 import {count, element, moment, span} from "./words.js";
 
 /** @typedef {{id: string, created_at: string | null, last_error: string | null}} WaitingRecord */
-/** @typedef {{table: string, waiting: number, processed: number,
+/** @typedef {{table: string, waiting: number, processed: number | null,
  *   lag_seconds: number | null, records: WaitingRecord[]}} Outbox */
 
 /** @param {WaitingRecord[]} records */
@@ -23,8 +23,9 @@ function table(records) {
 
 /** @param {Outbox} outbox */
 function contents({table: name, waiting, processed, lag_seconds: lag, records}) {
-  const totals = [["Lag", span(waiting > 0 ? lag : 0)], ["Waiting", count(waiting)],
-                  ["Processed", count(processed)]];
+  const totals = [["Lag", span(waiting > 0 ? lag : 0)], ["Waiting", count(waiting)]];
+  if (processed !== null)
+    totals.push(["Processed", count(processed)]);
   return [
     element("p", {class: "note"}, `table ${name}`),
     element("dl", {class: "totals"}, ...totals.map(([title, value]) =>

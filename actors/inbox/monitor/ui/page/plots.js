@@ -5,7 +5,7 @@ import {draw} from "./drawing.js";
 import {clock, count, element, rate, say, shape, shortCount, span} from "./words.js";
 
 const plots = [
-  {title: "Rows", words: count, axis: shortCount, lines: [
+  {title: "Jobs", words: count, axis: shortCount, lines: [
     {at: 1, name: "ready", kind: "ready"},
     {at: 2, name: "running", kind: "work"},
     {at: 3, name: "delayed", kind: "delayed"}]},
@@ -81,3 +81,8 @@ export function showPlots(of, now) {
 slider.addEventListener("input", () =>
   show(slider.value === slider.max ? null : Number(slider.value)));
 window.addEventListener("resize", () => show(index));
+
+// On a phone, three open charts would push the jobs far down the page.
+const charts = document.getElementById("charts");
+charts.open = !matchMedia("(max-width: 48rem)").matches;
+charts.addEventListener("toggle", () => show(index));

@@ -12,12 +12,13 @@ import {count, element, moment, span} from "./words.js";
  * @typedef {object} Step
  * @property {string} name
  * @property {string} kind step, sleep, signal or children.
- * @property {string} state waiting, done or timed_out.
+ * @property {string} state waiting, done, timed_out or rejected.
  * @property {string} started_at
  * @property {string | null} due_at
  * @property {string | null} ended_at
  * @property {string | null} result
  * @property {number} child_count
+ * @property {number} unfinished_children
  * @property {Child[]} children the first of them.
  */
 
@@ -42,17 +43,17 @@ function childItem({queue, id, state, result}, queues) {
  * @param {Step} step
  * @param {string[]} queues
  */
-function details({name, result, child_count: total, children}, queues) {
+function details({name, result, child_count: total, unfinished_children: unfinished, children}, queues) {
   if (total === 0 && (result === null || result === "null"))
     return "";
   if (total === 0)
     return element("details", {"data-name": name}, element("summary", {}, "Result"),
                    element("pre", {}, indentJson(result ?? "")));
-  const ended = children.filter(({state}) => state !== "pending").length;
-  const among = total > children.length ? `the first ${count(children.length)} of ` : "";
+  const more = total - children.length;
   return element("details", {"data-name": name},
-    element("summary", {}, `${count(ended)} of ${among}${count(total)} children finished`),
-    element("ul", {}, ...children.map((child) => childItem(child, queues))));
+    element("summary", {}, `${count(total - unfinished)} of ${count(total)} children finished`),
+    element("ul", {}, ...children.map((child) => childItem(child, queues))),
+    more > 0 ? element("div", {class: "note"}, `${count(more)} more are not listed.`) : "");
 }
 
 /**
