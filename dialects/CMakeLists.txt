@@ -30,6 +30,8 @@ inbox_library(sql
     inbox/sql/exact_text.cpp
     inbox/sql/similar_groups.cpp
     inbox/sql/writing_trip.cpp
+    inbox/sql/search.cpp
+    inbox/sql/search_passes.cpp
   PUBLIC inbox::core)
 
 # Postgres

@@ -137,6 +137,10 @@ inbox_library(core
     inbox/settings/relay.cpp
     inbox/table/outbox_tables.cpp
     inbox/transport/relay_settings.cpp
+    inbox/admin/search.cpp
+    inbox/admin/search_cursor.cpp
+    inbox/admin/search_reader.cpp
+    inbox/admin/retry_now.cpp
   HEADERS
     inbox/admin.hpp
     inbox/admin/admin.hpp
@@ -149,6 +153,7 @@ inbox_library(core
     inbox/admin/options.hpp
     inbox/admin/record_counts.hpp
     inbox/admin/results.hpp
+    inbox/admin/search.hpp
     inbox/asyncapi.hpp
     inbox/checks/redrive.hpp
     inbox/delivery/argument.hpp
