@@ -29,6 +29,7 @@ inbox_library(sql
     inbox/sql/standard_schema.cpp
     inbox/sql/exact_text.cpp
     inbox/sql/similar_groups.cpp
+    inbox/sql/key_order.cpp
   PUBLIC inbox::core)
 
 # Postgres
@@ -75,6 +76,7 @@ if(INBOX_POSTGRES)
       inbox/postgres/hazards.cpp
       inbox/postgres/login.cpp
       inbox/postgres/unusable_indexes.cpp
+      inbox/postgres/key_claim.cpp
     HEADERS
       inbox/postgres/enqueue.hpp
       inbox/postgres/jobs.hpp
@@ -123,6 +125,7 @@ if(INBOX_MYSQL)
       inbox/mysql/key_checks.cpp
       inbox/mysql/tls.cpp
       inbox/mysql/surveyor.cpp
+      inbox/mysql/key_claim.cpp
     HEADERS
       inbox/mysql/enqueue.hpp
       inbox/mysql/jobs.hpp
@@ -170,6 +173,7 @@ if(INBOX_SQLITE)
       inbox/sqlite/index_checks.cpp
       inbox/sqlite/wal_check.cpp
       inbox/sqlite/surveyor.cpp
+      inbox/sqlite/key_claim.cpp
     HEADERS
       inbox/sqlite/enqueue.hpp
       inbox/sqlite/jobs.hpp

@@ -117,6 +117,7 @@ inbox_library(core
     inbox/values/detail/small_file.cpp
     inbox/values/detail/text_decoder.cpp
     inbox/transport/broker_url.cpp
+    inbox/checks/key_order.cpp
   HEADERS
     inbox/admin.hpp
     inbox/admin/admin.hpp

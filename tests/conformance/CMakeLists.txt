@@ -55,6 +55,7 @@ if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
       traces_test.cpp
       transactions_test.cpp
       unique_test.cpp
+      ordered_by_key_test.cpp
     LINK inbox::stand inbox::any inbox::memory inbox::mysql MySQLConnector::MySQLConnector
          SQLiteCpp
     LABELS conformance

@@ -1,5 +1,6 @@
 #include "inbox/mysql/claim.hpp"
 
+#include "inbox/mysql/key_claim.hpp"
 #include "inbox/sql/lock_key.hpp"
 
 namespace inbox::mysql {
@@ -74,19 +75,11 @@ std::vector<fragment> before_take(const table& t) {
 }
 
 /// Due rows in claim order, each with its id and its key.
-/// @param skips_locked leaves out rows whose keys others hold.
 statement candidates(const inbox::dialect& speaks, const table& t,
-                     std::uint32_t limit, std::string_view index,
-                     bool skips_locked) {
+                     std::uint32_t limit, std::string_view index) {
   writer w{speaks};
-  w.text("SELECT ").name(t.id()).text(", ").put(key_of(t));
-  w.text(" AS inbox_lock_key").put(from_index(t, index));
-  const fragment is_free = [&t](writer& to) {
-    to.text("IS_FREE_LOCK(").put(lock_name(full_name(t, key_of(t))));
-    to.text(") = 1");
-  };
-  w.where({of_group(t), is_due(t), not_processed(t),
-           skips_locked ? is_free : fragment{}});
+  w.text("SELECT ").list(id_and_lock_key(t)).put(from_index(t, index));
+  w.where({of_group(t), is_due(t), not_processed(t), key_is_free(t)});
   w.order_by(due_order(t));
   return w.text(" LIMIT " + std::to_string(limit + spare_rows)).finish();
 }
@@ -110,11 +103,12 @@ std::vector<statement> take(const inbox::dialect& speaks, const table& t) {
 void put_advisory(statement_set& to, const inbox::dialect& speaks,
                   std::string_view index) {
   const auto& t = to.description();
-  // Only the service knows which keys its own lock statement has locked.
-  const bool skips_locked = !t.has_custom(event::lock);
-  sql::put_claims(to, [&](std::uint32_t limit, from) {
-    return candidates(speaks, t, limit, index, skips_locked);
-  });
+  if (is_ordered(to.of()))
+    mysql::put_key_claims(to, speaks, index);
+  else
+    sql::put_claims(to, [&](std::uint32_t limit, from) {
+      return candidates(speaks, t, limit, index);
+    });
   to.put_acquire(take(speaks, t));
   // Each answers 1 when the session got the key, or gave it back.
   const auto key = bound(placeholder::meaning::key);
@@ -129,6 +123,32 @@ std::vector<statement> guard(const inbox::dialect& speaks, const table& t) {
   };
   return {on_key(speaks, t, turn, "GET_LOCK", ", 0"),
           on_key(speaks, t, turn, "RELEASE_LOCK", "")};
+}
+
+std::vector<statement> key_guard(const inbox::dialect& speaks, const table& t) {
+  const fragment turn = [&t](writer& w) {
+    w.text("CONCAT(").text(quoted_literal(t.name().name() + ":ordered:"));
+    if (t.has(column_role::group))
+      w.text(", ").bind(placeholder::meaning::group);
+    w.text(")");
+  };
+  return {on_key(speaks, t, turn, "GET_LOCK", ", 1"),
+          on_key(speaks, t, turn, "RELEASE_LOCK", "")};
+}
+
+std::vector<fragment> id_and_lock_key(const table& t) {
+  return {named(&t.id()),
+          [&t](writer& w) { w.put(key_of(t)).text(" AS inbox_lock_key"); }};
+}
+
+fragment key_is_free(const table& t) {
+  // Only the service knows which keys its own lock statement has locked.
+  if (t.has_custom(event::lock))
+    return {};
+  return [&t](writer& w) {
+    w.text("IS_FREE_LOCK(").put(lock_name(full_name(t, key_of(t))));
+    w.text(") = 1");
+  };
 }
 
 fragment key_is_held(const table& t) {

@@ -49,6 +49,10 @@ private:
     const auto id = call.id ? call.id->view() : value_view{};
     if (call.id)
       with.ids = {&id, 1};
+    if (const auto* by_key = with_.claim_by_key(set_.of().rows_a_session());
+        by_key && call.what == event::claim)
+      return run_key_claim(on_, *by_key, with, std::nullopt)
+        .map([](answer found) { return std::move(found.rows); });
     shared_rows rows = std::make_shared<row_set>();
     for (const auto& text : call.texts) {
       auto done = on_.run(text, with,

@@ -1,5 +1,7 @@
 #include "inbox/mysql/claim.hpp"
 
+#include "inbox/mysql/key_claim.hpp"
+
 namespace inbox::mysql {
 
 using namespace sql;
@@ -80,6 +82,11 @@ void put_claims(statement_set& to, const inbox::dialect& speaks,
   const auto& t = to.description();
   if (t.kind() == form::advisory)
     return put_advisory(to, speaks, index);
+  if (is_ordered(to.of())) {
+    to.put(event::guard, key_guard(speaks, t));
+    mysql::put_key_claims(to, speaks, index);
+    return to.put_acquire(acquire(speaks, t));
+  }
   if (t.is_fifo())
     to.put(event::guard, guard(speaks, t));
   sql::put_claims(to, [&](std::uint32_t limit, from begin) {

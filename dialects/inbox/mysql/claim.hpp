@@ -42,6 +42,16 @@ void put_claims(statement_set& to, const inbox::dialect& speaks,
 void put_advisory(statement_set& to, const inbox::dialect& speaks,
                   std::string_view index);
 
+/// Waits for up to a second until no other claim of a queue with
+/// `ordered_by_key` runs, and lets the next one run. Returns as `guard` does.
+std::vector<statement> key_guard(const inbox::dialect& speaks, const table& t);
+
+/// What a claim in the advisory form selects of each candidate.
+std::vector<sql::fragment> id_and_lock_key(const table& t);
+
+/// No session holds the row's key. Empty with a custom lock statement.
+sql::fragment key_is_free(const table& t);
+
 /// A session of this server holds the row's key.
 sql::fragment key_is_held(const table& t);
 

@@ -19,6 +19,9 @@ std::optional<lock_use> find_lock_use(const subscription& queue) {
       .alternative = "use the lease form (a locked_until column)"};
   if (jobs.is_fifo())
     return lock_use{.feature = "a FIFO group", .alternative = "turn fifo off"};
+  if (queue.settings.ordered_by_key)
+    return lock_use{.feature = "ordered_by_key",
+                    .alternative = "turn ordered_by_key off"};
   if (queue.settings.most_at_once || queue.settings.most_a_minute)
     return lock_use{.feature = queue.settings.most_at_once ? "most_at_once"
                                                            : "most_a_minute",

@@ -2,6 +2,7 @@
 
 #include "inbox/mysql/claim.hpp"
 #include "inbox/mysql/examine.hpp"
+#include "inbox/mysql/key_claim.hpp"
 #include "inbox/sql/build.hpp"
 #include "inbox/sql/mend.hpp"
 #include "inbox/sql/records.hpp"
@@ -117,6 +118,7 @@ expected<shared_statements> dialect::build(const subscription& s,
     {.allowed = check_names(s, names)
                   .and_then([&] { return check_custom_claim(s.description); })
                   .and_then([&] { return check_fifo_level(s.description); })
+                  .and_then([&] { return check_key_order(s); })
                   .and_then([&] {
                     return level(s.description).map([](const auto&) {});
                   }),

@@ -4,6 +4,7 @@
 #include "inbox/mysql/product.hpp"
 #include "inbox/sql/exact_text.hpp"
 #include "inbox/statements/dialect.hpp"
+#include "inbox/statements/key_indexes.hpp"
 
 namespace inbox::mysql {
 
@@ -18,7 +19,9 @@ std::string claim_index_name(const table& t);
 /// The statements of MySQL and MariaDB. In the lease form a settlement takes a
 /// list of ids that share a lease. In the row lock form it takes one id, in the
 /// transaction of the claim.
-class dialect : public inbox::dialect, public sql::collated_text {
+class dialect : public inbox::dialect,
+                public sql::collated_text,
+                public key_index_source {
 public:
   explicit dialect(product of) noexcept : of_{of} {}
 
@@ -76,10 +79,14 @@ public:
            + exact_collation;
   }
   std::optional<index_advice> claim_index(const table& t) const override;
+  std::vector<index_advice> key_indexes(const subscription& s) const override;
 
   /// A query of the indexes that a claim could walk, the best one first. Empty
   /// when the claim order is that of the ids.
   std::string find_claim_index(const table& t) const;
+
+  /// A query of the name of the key index, for a queue with `ordered_by_key`.
+  std::string find_key_index(const table& t) const;
 
   /// A query of the table's time columns: the name, 1 where the server writes
   /// the time at every change of the row, and the digits behind the second of

@@ -6,6 +6,7 @@
 #include "inbox/mysql/dialect.hpp"
 #include "inbox/mysql/keepalive_check.hpp"
 #include "inbox/mysql/key_checks.hpp"
+#include "inbox/sql/key_order.hpp"
 #include "inbox/sql/similar_groups.hpp"
 
 namespace inbox::mysql {
@@ -78,7 +79,8 @@ std::string cell(const row_set& rows, std::size_t at, std::string_view name) {
 
 finding check_claim(const check_context& p) {
   const auto index = index_of(p);
-  const auto set = dialect{product::mysql}.build(p.of, index);
+  const auto set = dialect{product::mysql}.build(without_key_order(p.of),
+                                                 index);
   if (!set)
     return not_told("plan", set.error());
   const auto& claim = (*set)->claim(1).text;

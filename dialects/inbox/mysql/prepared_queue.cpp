@@ -48,6 +48,17 @@ expected<void> check_type(const table_column& c, const column_facts& seen) {
                                 + "; change its type or its role");
 }
 
+/// The name that the query returns; empty without a query or a row.
+expected<std::string> index_found_by(link& on, const std::string& query) {
+  if (query.empty())
+    return std::string{};
+  return on.run(query).map([](const answer& found) {
+    return std::string{found.rows->size() == 0
+                         ? std::string_view{}
+                         : found.rows->at(0, 0).as_octets().value_or("")};
+  });
+}
+
 } // namespace
 
 expected<prepared_queue>
@@ -111,18 +122,20 @@ expected<void> prepared_queue::read_times(link& on) {
 }
 
 expected<void> prepared_queue::find_index(link& on) {
-  const auto query = speaks().find_claim_index(set_->description());
-  if (query.empty())
+  const auto& t = set_->description();
+  const auto name = index_found_by(on, speaks().find_claim_index(t));
+  if (!name)
+    return tl::make_unexpected(name.error());
+  if (sql::is_ordered(set_->of()))
+    return index_found_by(on, speaks().find_key_index(t))
+      .map([&](std::string key) {
+        by_key_ = key_claims(speaks(), set_->of(), {*name, std::move(key)});
+      });
+  if (claim_index_name(t).empty())
     return {};
-  const auto found = on.run(query);
-  if (!found)
-    return tl::make_unexpected(found.error());
-  const auto name = found->rows->size() == 0
-                      ? std::string_view{}
-                      : found->rows->at(0, 0).as_octets().value_or("");
-  return speaks()
-    .build(set_->of(), std::string{name})
-    .map([this](auto walking) { walking_ = std::move(walking); });
+  return speaks().build(set_->of(), *name).map([this](auto walking) {
+    walking_ = std::move(walking);
+  });
 }
 
 expected<std::string> read_schema_version(inbox::connection& on,

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "inbox/mysql/bind.hpp"
+#include "inbox/mysql/key_claim.hpp"
 #include "inbox/mysql/link.hpp"
 #include "inbox/statements/driver.hpp"
 
@@ -24,6 +25,11 @@ public:
     return walking_->claim(wanted);
   }
 
+  /// What runs in place of that claim. Null unless the queue is ordered by key.
+  const key_claim* claim_by_key(std::uint32_t wanted) const {
+    return by_key_.empty() ? nullptr : &by_key_.at(claim(wanted).limit);
+  }
+
   /// The column of a claim's result that counts attempts.
   const std::optional<count_column>& counts() const noexcept { return counts_; }
   const sql::column_bounds& bounds() const noexcept { return bounds_; }
@@ -41,6 +47,7 @@ private:
 
   shared_statements set_;
   shared_statements walking_; ///< its claims walk the table's index
+  std::map<std::uint32_t, key_claim> by_key_;
   std::optional<count_column> counts_;
   sql::column_bounds bounds_;
   std::optional<statement> ack_of_many_;

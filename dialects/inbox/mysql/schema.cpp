@@ -3,7 +3,9 @@
 #include <algorithm>
 
 #include "inbox/mysql/dialect.hpp"
+#include "inbox/mysql/key_claim.hpp"
 #include "inbox/mysql/portable_sql.hpp"
+#include "inbox/table/standard_table.hpp"
 
 namespace inbox::mysql {
 
@@ -101,8 +103,22 @@ std::vector<table_column> index_columns(const table& t) {
   return columns;
 }
 
+/// The columns of the key index, with processed_at behind the group as in the
+/// index of the claims.
+std::vector<table_column> key_index_columns(const table& t) {
+  auto columns = sql::key_columns(t);
+  const auto at = columns.begin() + (t.has(column_role::group) ? 1 : 0);
+  if (is_standard_table(t))
+    *at = indexed_key(t);
+  else if (const auto* mark = t.find(column_role::processed_at))
+    columns.insert(at, *mark);
+  return columns;
+}
+
 /// The indexes as parts of CREATE TABLE.
-std::string keys(const inbox::dialect& speaks, const table& t) {
+std::string keys(const inbox::dialect& speaks, const subscription& s) {
+  const auto& t = s.description;
+  const bool is_ordered = sql::is_ordered(s);
   const auto key = [&t](std::string_view kind, std::string_view ending,
                         std::vector<table_column> columns) -> sql::fragment {
     if (columns.empty())
@@ -115,7 +131,10 @@ std::string keys(const inbox::dialect& speaks, const table& t) {
   std::string all;
   for (const auto& one :
        {key("KEY ", "_claim", index_columns(t)),
-        key("KEY ", "_leased", sql::lease_columns(t)),
+        key("KEY ", "_key",
+            is_ordered ? key_index_columns(t) : std::vector<table_column>{}),
+        key("KEY ", "_leased",
+            is_ordered ? sql::running_columns(t) : sql::lease_columns(t)),
         key("UNIQUE KEY ", "_unique", sql::unique_columns(t))})
     if (one)
       all += (all.empty() ? "" : ",\n  ")
@@ -159,6 +178,13 @@ std::string from_indexes(const table& t, const std::string& lead) {
          + sql::quoted_text(lead) + ", ',%')";
 }
 
+/// `from_indexes` for these columns. InnoDB adds the id to every index.
+std::string from_indexes(const table& t, std::vector<table_column> columns) {
+  if (columns.back().role == column_role::id)
+    columns.pop_back();
+  return from_indexes(t, listed(columns));
+}
+
 } // namespace
 
 std::string claim_index_name(const table& t) {
@@ -170,7 +196,7 @@ expected<std::string> dialect::ddl(const subscription& s) const {
                       .definition = definition,
                       .options = table_options,
                       .dead_options = table_options,
-                      .index_within = keys(*this, s.description)});
+                      .index_within = keys(*this, s)});
 }
 
 std::optional<index_advice> dialect::claim_index(const table& t) const {
@@ -185,6 +211,30 @@ std::optional<index_advice> dialect::claim_index(const table& t) const {
   return index_advice{
     sql::writer{*this}.names(sql::lead_columns(t)).finish().text, find,
     create.finish().text};
+}
+
+/// The standard table has indexes of its own.
+std::vector<index_advice> dialect::key_indexes(const subscription& s) const {
+  const auto& t = s.description;
+  std::vector<index_advice> all;
+  if (is_standard_table(t))
+    return all;
+  for (auto& index : sql::key_indexes(s, {.speaks = *this})) {
+    if (index.ending == "_key")
+      index.columns = key_index_columns(t);
+    sql::writer create{*this};
+    create.text("CREATE INDEX ").name(sql::index_name(t.name(), index.ending));
+    create.text(" ON ").name(t.name()).text(" (").names(index.columns);
+    all.push_back({sql::writer{*this}.names(index.columns).finish().text,
+                   "SELECT count(*)" + from_indexes(t, index.columns),
+                   create.text(");").finish().text});
+  }
+  return all;
+}
+
+std::string dialect::find_key_index(const table& t) const {
+  return "SELECT k.ix" + from_indexes(t, key_index_columns(t))
+         + " ORDER BY LENGTH(k.cols), k.ix LIMIT 1";
 }
 
 std::string dialect::find_times(const table& t) const {

@@ -64,6 +64,22 @@ expected<bool> take_turn(session& on, const statement_set& set) {
 
 } // namespace
 
+expected<answer> run_key_claim(session& on, const key_claim& claim,
+                               const sql::bindings& values,
+                               const std::optional<count_column>& counts) {
+  auto found = on.run(claim.window, values, counts);
+  if (!found || found->rows->size() == claim.rows)
+    return found;
+  auto behind = on.run(claim.is_full, values);
+  if (!behind)
+    return behind;
+  if (behind->rows->size() == 0)
+    return found;
+  auto all = on.run(values.since ? claim.keyed : claim.all, values, counts);
+  // Only the window has jobs without a key, if they were skipped.
+  return all && all->rows->size() <= found->rows->size() ? found : all;
+}
+
 void end_turn(session& on, const statement_set& set) {
   if (!std::exchange(on.has_turn, false) || on.on.is_lost())
     return;
@@ -172,10 +188,12 @@ expected<claimed_rows> claim_rows(session& on, prepared_queue& with,
   const auto has_turn = take_turn(on, set);
   if (!has_turn)
     return tl::make_unexpected(has_turn.error());
-  auto found = *has_turn
-                 ? on.run(text.beginning(order.since.has_value()), values,
-                          set.claims_counted() ? std::nullopt : with.counts())
-                 : answer{.rows = std::make_shared<row_set>()};
+  const auto counts = set.claims_counted() ? std::nullopt : with.counts();
+  const auto* by_key = with.claim_by_key(order.limit);
+  auto found = !*has_turn ? answer{.rows = std::make_shared<row_set>()}
+               : by_key   ? run_key_claim(on, *by_key, values, counts)
+                          : on.run(text.beginning(order.since.has_value()),
+                                   values, counts);
   if (!found)
     return tl::make_unexpected(sql::of_event(found.error(), set, event::claim));
   claimed_rows claimed{.number = order.number,

@@ -37,6 +37,12 @@ struct session {
 
 using conflict_retries = sql::conflict_retries<session>;
 
+/// Runs the statements of a claim by key that are needed.
+/// @returns the rows of the statement that found most.
+expected<answer> run_key_claim(session& on, const key_claim& claim,
+                               const sql::bindings& values,
+                               const std::optional<count_column>& counts);
+
 /// Gives the turn of a FIFO group back, once the transaction that claimed is
 /// over, and nothing is in work by it.
 void end_turn(session& on, const statement_set& set);

@@ -1,5 +1,6 @@
 #include "inbox/postgres/claim.hpp"
 
+#include "inbox/postgres/key_claim.hpp"
 #include "inbox/sql/lock_key.hpp"
 
 namespace inbox::postgres {
@@ -32,8 +33,9 @@ std::string lock_call(std::string_view function, std::string_view key) {
 /// belongs to the statement's transaction, so that it ends with the look
 /// (C-070).
 /// @param skips_locked leaves out rows whose keys others hold.
-statement candidates(const inbox::dialect& speaks, const table& t,
+statement candidates(const inbox::dialect& speaks, const subscription& s,
                      std::uint32_t limit, bool skips_locked) {
+  const auto& t = s.description;
   const std::vector names{named(&t.id()),
                           fragment{[](writer& w) { w.name(key_name); }}};
   const std::vector what{named(&t.id()), fragment{[key = key_of(t)](writer& w) {
@@ -41,7 +43,10 @@ statement candidates(const inbox::dialect& speaks, const table& t,
                          }}};
   writer w{speaks};
   w.text("SELECT ").list(names).text(" FROM (");
-  due_rows(w, t, what, names, {.each = " OFFSET 0", .all = ""}, from::start);
+  if (is_ordered(s))
+    select_by_key(w, s, what, limit, keyless::included, " OFFSET 0");
+  else
+    due_rows(w, t, what, names, {.each = " OFFSET 0", .all = ""}, from::start);
   w.text(") AS found");
   if (skips_locked)
     w.text(
@@ -78,7 +83,7 @@ void put_advisory(statement_set& to, const inbox::dialect& speaks) {
   // Only the service knows which keys its own lock statement has locked.
   const bool skips_locked = !t.has_custom(event::lock);
   sql::put_claims(to, [&](std::uint32_t limit, from) {
-    return candidates(speaks, t, limit, skips_locked);
+    return candidates(speaks, to.of(), limit, skips_locked);
   });
   to.put_acquire({take(speaks, t)});
   to.put(event::lock, {on_bound_key("pg_try_advisory_lock")});

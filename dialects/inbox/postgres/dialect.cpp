@@ -2,6 +2,7 @@
 
 #include "inbox/postgres/claim.hpp"
 #include "inbox/postgres/examine.hpp"
+#include "inbox/postgres/key_claim.hpp"
 #include "inbox/sql/build.hpp"
 #include "inbox/sql/mend.hpp"
 #include "inbox/sql/records.hpp"
@@ -99,6 +100,8 @@ void put_claims(statement_set& to, const inbox::dialect& speaks) {
   to.put_probe(probe(speaks, t));
   if (t.kind() == form::advisory)
     return put_advisory(to, speaks);
+  if (is_ordered(to.of()))
+    return postgres::put_key_claims(to, speaks);
   if (t.is_fifo())
     to.put(event::guard, {guard(speaks, t)});
   const auto claim = t.kind() == form::lease ? lease_claim : row_lock_claim;

@@ -1,13 +1,14 @@
 #pragma once
 
 #include "inbox/statements/dialect.hpp"
+#include "inbox/statements/key_indexes.hpp"
 
 namespace inbox::postgres {
 
 /// The statements of Postgres. In the lease form a settlement takes an array of
 /// ids that share a lease, and answers the ids of the rows that it changed. In
 /// the row lock form it takes one id, in the transaction of the claim.
-class dialect : public inbox::dialect {
+class dialect : public inbox::dialect, public key_index_source {
 public:
   std::string_view name() const noexcept override { return "postgres"; }
   std::string quote(std::string_view identifier) const override;
@@ -46,6 +47,7 @@ public:
   expected<std::string> ddl(const subscription& s) const override;
   std::string table_lookup(const table_name& t) const override;
   std::optional<index_advice> claim_index(const table& t) const override;
+  std::vector<index_advice> key_indexes(const subscription& s) const override;
 
   /// The table's name as it is described, without quotes.
   expected<std::string> channel(const table& t) const override;

@@ -1,4 +1,5 @@
 #include "inbox/postgres/examine.hpp"
+#include "inbox/sql/key_order.hpp"
 
 #include <algorithm>
 #include <array>
@@ -112,8 +113,10 @@ expected<plan> explain(const check_context& p, const statement& claim) {
 }
 
 findings check_claim(const check_context& p) {
-  const auto seen = p.speaks.build(p.of).and_then(
-    [&](const auto& set) { return explain(p, set->claim(1).text); });
+  const auto seen
+    = p.speaks.build(without_key_order(p.of)).and_then([&](const auto& set) {
+        return explain(p, set->claim(1).text);
+      });
   auto found = find_unusable_indexes(p, seen ? seen->index : "");
   // The plan is a consequence of an index that claims cannot use.
   if (std::ranges::count(found, "index", &finding::check) == 0)

@@ -1,5 +1,6 @@
 #include "inbox/postgres/standard_schema.hpp"
 
+#include "inbox/postgres/key_claim.hpp"
 #include "inbox/sql/schema.hpp"
 #include "inbox/sql/standard_schema.hpp"
 
@@ -23,7 +24,8 @@ constexpr auto version_1_columns = R"( (
   created_at timestamptz NOT NULL DEFAULT now(),
   finished_at timestamptz,
   unique_key text COLLATE "C",
-  partition_key text,
+  partition_key text COLLATE "C",
+  key_claimed boolean,
   headers jsonb NOT NULL DEFAULT '{}',
   last_error text,
   errors text,
@@ -49,6 +51,11 @@ std::vector<std::string> create_version_1(const inbox::dialect& speaks,
           "CREATE UNIQUE " + index("_unique")
             + " (unique_key) WHERE unique_key IS NOT NULL AND finished_at IS "
               "NULL",
+          "CREATE " + index("_key")
+            + " (queue, partition_key, id) WHERE partition_key IS NOT NULL AND "
+              "finished_at IS NULL",
+          "CREATE " + index("_leased") + " (queue) WHERE "
+            + std::string{claimed_by_key},
           "COMMENT ON TABLE " + name + " IS " + sql::version_literal(1)};
 }
 

@@ -1,6 +1,7 @@
 #include "inbox/sql/inspect.hpp"
 
 #include "inbox/sql/claims.hpp"
+#include "inbox/sql/key_order.hpp"
 #include "inbox/table/detail/status_values.hpp"
 
 namespace inbox::sql {
@@ -248,9 +249,14 @@ statement list_rows(const inspection& how, std::optional<job_state> only,
                     lists_free ? std::optional{limit} : std::nullopt);
 }
 
-/// The job is due and, in a FIFO group, the first: the others wait for that.
+/// The job is due and, in a FIFO group or with `ordered_by_key`, the first: the
+/// others wait for that.
 fragment may_be_claimed(const inspection& how) {
   const auto& t = table_of(how);
+  if (how.due && is_ordered(how.of))
+    return [&how, &t](writer& w) {
+      w.put(how.due).text(" AND ").put(is_first_of_key(t));
+    };
   if (!how.due || !t.is_fifo())
     return how.due;
   return [&how, &t](writer& w) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "inbox/sql/conditions.hpp"
+#include "inbox/sql/key_order.hpp"
 #include "inbox/table/detail/status_values.hpp"
 
 namespace inbox::sql {
@@ -97,6 +98,9 @@ std::string ddl(const subscription& s, const schema_style& style) {
          {claim_index(t, style), lease_index(t, style), unique_index(t, style)})
       if (!index.empty())
         w.text(index).text("\n");
+  if (style.index_within.empty())
+    for (const auto& index : key_indexes(s, style))
+      w.text(index.create).text("\n");
   if (const auto target = s.dead_letter_table())
     create_table(w, s, *target, style, place::dead_letter);
   return w.finish().text;
@@ -105,6 +109,23 @@ std::string ddl(const subscription& s, const schema_style& style) {
 std::string claim_index(const table& t, const schema_style& style) {
   return create_index(t, style,
                       {"_claim", index_columns(t), for_claims(t, style)});
+}
+
+std::vector<key_index> key_indexes(const subscription& s,
+                                   const schema_style& style) {
+  std::vector<key_index> all;
+  if (!is_ordered(s))
+    return all;
+  const auto& t = s.description;
+  const auto is_leased = expression(t.find(column_role::locked_until),
+                                    "$ IS NOT NULL");
+  for (const auto& index :
+       {some_index{"_key", key_columns(t), for_claims(t, style)},
+        some_index{"_leased", running_columns(t), is_leased}})
+    if (!index.columns.empty())
+      all.push_back(
+        {index.ending, index.columns, create_index(t, style, index)});
+  return all;
 }
 
 std::vector<table_column> lease_columns(const table& t) {
@@ -120,8 +141,13 @@ std::vector<table_column> unique_columns(const table& t) {
 
 std::string leads_claims(const table& t, std::string_view at, int first,
                          std::string_view name) {
+  return leads_index(lead_columns(t), at, first, name);
+}
+
+std::string leads_index(const std::vector<table_column>& columns,
+                        std::string_view at, int first, std::string_view name) {
   std::string condition;
-  for (const auto& c : lead_columns(t)) {
+  for (const auto& c : columns) {
     condition += condition.empty() ? "(" : " OR (";
     condition.append(at).append(" = ").append(std::to_string(first++));
     condition.append(" AND ").append(name).append(" = ");

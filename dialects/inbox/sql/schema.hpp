@@ -41,6 +41,22 @@ std::vector<table_column> lease_columns(const table& t);
 /// The column of the index that keeps unique keys apart. Empty without one.
 std::vector<table_column> unique_columns(const table& t);
 
+/// An index that a queue with `ordered_by_key` needs.
+struct key_index {
+  std::string_view ending; ///< of its name
+  std::vector<table_column> columns;
+  std::string create;
+};
+
+/// The key index and, in the lease form, the index of running jobs. Empty
+/// unless the queue is ordered by key.
+std::vector<key_index> key_indexes(const subscription& s,
+                                   const schema_style& style);
+
+/// Like `leads_claims`, for an index that begins with these columns.
+std::string leads_index(const std::vector<table_column>& columns,
+                        std::string_view at, int first, std::string_view name);
+
 /// A condition on one column of an index. An index serves the claims when as
 /// many of its columns meet it as `lead_columns(t)` has: `(at = 1 AND name =
 /// 'first') OR ...`.

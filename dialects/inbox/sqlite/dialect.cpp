@@ -10,6 +10,7 @@
 #include "inbox/sql/unique_rows.hpp"
 #include "inbox/sqlite/due_times.hpp"
 #include "inbox/sqlite/examine.hpp"
+#include "inbox/sqlite/key_claim.hpp"
 
 namespace inbox::sqlite {
 
@@ -177,10 +178,13 @@ spelling spell(const inbox::dialect& speaks, const table& t) {
 
 void put_claims(statement_set& to, const inbox::dialect& speaks) {
   const auto& t = to.description();
-  to.put_claim({t.is_fifo() ? 1U : 0U, claim(speaks, t, from::start),
-                can_begin_at_mark(t)
-                  ? std::optional{claim(speaks, t, from::mark)}
-                  : std::nullopt});
+  if (is_ordered(to.of()))
+    sqlite::put_key_claims(to, speaks, selected(t, {}));
+  else
+    to.put_claim({t.is_fifo() ? 1U : 0U, claim(speaks, t, from::start),
+                  can_begin_at_mark(t)
+                    ? std::optional{claim(speaks, t, from::mark)}
+                    : std::nullopt});
   // In the advisory form there is nothing to write where attempts are not
   // counted.
   if (t.kind() == form::lease || t.has(column_role::attempt)

@@ -4,13 +4,16 @@
 
 #include "inbox/sql/exact_text.hpp"
 #include "inbox/statements/dialect.hpp"
+#include "inbox/statements/key_indexes.hpp"
 
 namespace inbox::sqlite {
 
 /// The statements of SQLite, which serve the lease form and the advisory form.
 /// A claim is a SELECT and the `acquire` of its rows, in one BEGIN IMMEDIATE.
 /// The placeholder in a list of ids stands for one id or for many.
-class dialect : public inbox::dialect, public sql::collated_text {
+class dialect : public inbox::dialect,
+                public sql::collated_text,
+                public key_index_source {
 public:
   std::string_view name() const noexcept override { return "sqlite"; }
   std::string quote(std::string_view identifier) const override;
@@ -47,6 +50,7 @@ public:
   expected<std::string> ddl(const subscription& s) const override;
   std::string table_lookup(const table_name& t) const override;
   std::optional<index_advice> claim_index(const table& t) const override;
+  std::vector<index_advice> key_indexes(const subscription& s) const override;
 
   /// The statement that opens a transaction of this table for a handler
   /// (C-091). The library's own writes open by BEGIN IMMEDIATE.

@@ -1,5 +1,6 @@
 #include "inbox/sqlite/examine.hpp"
 
+#include "inbox/sql/key_order.hpp"
 #include "inbox/sql/similar_groups.hpp"
 #include "inbox/sqlite/dialect.hpp"
 #include "inbox/sqlite/index_checks.hpp"
@@ -28,7 +29,7 @@ void read_step(std::string_view step, plan& into) {
 }
 
 finding check_claim(const check_context& p) {
-  const auto set = p.speaks.build(p.of);
+  const auto set = p.speaks.build(without_key_order(p.of));
   if (!set)
     return not_told("plan", set.error());
   const auto& claim = (*set)->claim(1).text;

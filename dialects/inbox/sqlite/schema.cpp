@@ -1,6 +1,7 @@
 #include "inbox/sql/schema.hpp"
 
 #include "inbox/sqlite/dialect.hpp"
+#include "inbox/table/standard_table.hpp"
 
 namespace inbox::sqlite {
 
@@ -65,6 +66,22 @@ std::string definition(const table_column& c, place where) {
   return "TEXT";
 }
 
+/// Counts the table's indexes that begin with these columns.
+std::string count_indexes(const table& t,
+                          const std::vector<table_column>& columns,
+                          bool may_be_partial) {
+  const auto schema = t.name().schema().empty()
+                        ? ""
+                        : ", " + sql::quoted_text(t.name().schema());
+  return "SELECT count(*) FROM pragma_index_list("
+         + sql::quoted_text(t.name().name()) + schema + ") AS l WHERE "
+         + (may_be_partial ? "" : "l.partial = 0 AND ")
+         + "(SELECT count(*) FROM pragma_index_info(l.name" + schema
+         + ") AS k WHERE "
+         + sql::leads_index(columns, "k.seqno", 0, "k.name COLLATE NOCASE")
+         + ") = " + std::to_string(columns.size());
+}
+
 } // namespace
 
 expected<std::string> dialect::ddl(const subscription& s) const {
@@ -81,21 +98,25 @@ std::optional<index_advice> dialect::claim_index(const table& t) const {
   if (columns.empty())
     return std::nullopt;
   sql::writer names{*this};
-  const auto schema = t.name().schema().empty()
-                        ? ""
-                        : ", " + sql::quoted_text(t.name().schema());
   const bool may_be_partial = t.has(column_role::processed_at)
                               || t.has(column_role::status);
   return index_advice{
     names.names(columns).finish().text,
-    "SELECT count(*) FROM pragma_index_list("
-      + sql::quoted_text(t.name().name()) + schema + ") AS l WHERE "
-      + (may_be_partial ? "" : "l.partial = 0 AND ")
-      + "(SELECT count(*) FROM pragma_index_info(l.name" + schema
-      + ") AS k WHERE "
-      + sql::leads_claims(t, "k.seqno", 0, "k.name COLLATE NOCASE")
-      + ") = " + std::to_string(columns.size()),
+    count_indexes(t, columns, may_be_partial),
     sql::claim_index(t, {.speaks = *this, .index_in_schema = true})};
+}
+
+/// The standard table has indexes of its own.
+std::vector<index_advice> dialect::key_indexes(const subscription& s) const {
+  std::vector<index_advice> all;
+  if (is_standard_table(s.description))
+    return all;
+  for (const auto& index :
+       sql::key_indexes(s, {.speaks = *this, .index_in_schema = true}))
+    all.push_back({sql::writer{*this}.names(index.columns).finish().text,
+                   count_indexes(s.description, index.columns, true),
+                   index.create});
+  return all;
 }
 
 } // namespace inbox::sqlite

@@ -56,6 +56,12 @@ std::vector<std::string> create_version_1(const inbox::dialect& speaks,
           "CREATE UNIQUE " + index("_unique")
             + " (unique_key) WHERE unique_key IS NOT NULL AND finished_at IS "
               "NULL",
+          "CREATE " + index("_key")
+            + " (queue, partition_key, id) WHERE partition_key IS NOT NULL AND "
+              "finished_at IS NULL",
+          "CREATE " + index("_leased")
+            + " (queue, locked_until) WHERE partition_key IS NOT NULL AND "
+              "locked_until IS NOT NULL",
           "CREATE " + index("_libinbox_v1") + " (partition_key) WHERE 0"};
 }
 

@@ -3,6 +3,7 @@
 #include "inbox/checks/claim_index.hpp"
 #include "inbox/checks/clock_skew.hpp"
 #include "inbox/checks/examine.hpp"
+#include "inbox/checks/key_order.hpp"
 #include "inbox/checks/status_column.hpp"
 #include "inbox/values/in_words.hpp"
 
@@ -100,6 +101,8 @@ expected<findings> run_diagnosis(const database& where,
   const auto index = check_index(*on, speaks, queue.description);
   all.push_back(index ? *index : not_told("index", index.error()));
   const bool has_index = is_healthy({all.back()});
+  std::ranges::move(check_key_indexes(*on, speaks, seen->of),
+                    std::back_inserter(all));
   for (auto& found : speaks.diagnose(*on, seen->of)) {
     // What a service only warns about at start may be an error here, and
     // the dialect knows better why an index is of no use.

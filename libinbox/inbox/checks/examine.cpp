@@ -5,6 +5,7 @@
 #include <charconv>
 #include <optional>
 
+#include "inbox/checks/key_order.hpp"
 #include "inbox/checks/status_column.hpp"
 #include "inbox/decisions/settle.hpp"
 #include "inbox/delivery/delivery.hpp"
@@ -319,6 +320,7 @@ expected<examination> examine(connection& on, const subscription& of) {
   if (!queue->columns.empty())
     append(seen.found, check_columns(t, queue->columns));
   seen.columns = queue->columns;
+  examine_key_order(seen);
   const auto to = of.dead_letter_table();
   if (to && t.has_custom(event::dead_letter))
     append(seen.found, check_custom_dead_letters(on, of, *to));

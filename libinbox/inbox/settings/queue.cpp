@@ -70,6 +70,7 @@ subscription_settings read_settings(section& in, subscription_settings how) {
   in.read("workers", how.workers, 1);
   in.read("batch", how.batch, 1);
   in.read("workers_by_key", how.workers_by_key);
+  in.read("ordered_by_key", how.ordered_by_key);
   in.read("most_at_once", how.most_at_once, std::uint32_t{1});
   in.read("most_a_minute", how.most_a_minute, std::uint32_t{1});
   in.read("commit_every", how.commit_every, 1);

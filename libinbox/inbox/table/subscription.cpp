@@ -123,6 +123,43 @@ result check_order(const subscription& s) {
   return {};
 }
 
+/// The lock of the advisory form keeps the jobs of a key apart only if all of
+/// them have the same lock key.
+result check_ordered_lock_key(const table& t) {
+  const auto* key = t.find(column_role::partition_key);
+  const auto* group = t.find(column_role::group);
+  for (const auto& part : t.lock_key())
+    if (part.kind == key_part::kind_type::column && part.text != key->name
+        && !(group && part.text == group->name))
+      return refuse_setting(
+        "ordered_by_key is set, but lock_key uses {" + part.text
+        + "}, so two jobs of one key could run at once; use a lock_key such as "
+          "\""
+        + t.name().name() + "-{" + key->name + "}\", or the lease form");
+  return {};
+}
+
+result check_ordered_by_key(const subscription& s) {
+  const auto& t = s.description;
+  if (!s.settings.ordered_by_key || t.only_row())
+    return {};
+  const std::pair<bool, std::string_view> conflicts[] = {
+    {!t.has(column_role::partition_key),
+     "no column of the table has the role partition_key; name the column"},
+    {t.is_fifo(), "fifo runs all keys in one sequence; remove fifo"},
+    {t.has_custom(event::claim),
+     "a custom claim decides which jobs run; remove the custom claim"},
+    {s.settings.workers_by_key,
+     "workers_by_key is a weaker form of it; remove workers_by_key"},
+    {s.settings.most_at_once.has_value(),
+     "it already runs one job of a key at a time; remove most_at_once"}};
+  for (const auto& [applies, reason] : conflicts)
+    if (applies)
+      return refuse_setting("ordered_by_key is set, but " + std::string{reason}
+                            + ", or remove ordered_by_key");
+  return check_ordered_lock_key(t);
+}
+
 /// Each row asks for its place on one session, which does no more than this.
 result check_limit(const subscription& s, std::string_view name,
                    std::optional<std::uint32_t> value, std::uint32_t most) {
@@ -319,9 +356,10 @@ result check_declaration(const subscription& s) {
 using rule = result (*)(const subscription&);
 
 constexpr rule rules[] = {
-  check_group, check_counts, check_durations,   check_policies,
-  check_order, check_limits, check_commits,     check_opening,
-  check_calls, check_lease,  check_declaration, check_keep_finished};
+  check_group,         check_counts, check_durations,   check_policies,
+  check_order,         check_limits, check_commits,     check_opening,
+  check_calls,         check_lease,  check_declaration, check_keep_finished,
+  check_ordered_by_key};
 
 } // namespace
 

@@ -242,7 +242,7 @@ void queue_runtime::serve_by_lease(caf::actor_system& sys,
   const auto& of = this->of().settings;
   // Of two claims at once the later one's rows may arrive first (C-233).
   auto claims = claiming(settings, counters_, watch_, is_failing_, of.prefetch,
-                         of.workers_by_key ? 1 : 2);
+                         of.workers_by_key || of.ordered_by_key ? 1 : 2);
   claims.marks = statements_->has_marked_claims();
   parts_.claimer = spawn_claimer(sys, std::move(claims),
                                  caf::actor_cast<claim_carrier>(settle));

@@ -5,6 +5,7 @@
 #include "inbox/checks/claim_index.hpp"
 #include "inbox/checks/clock_skew.hpp"
 #include "inbox/checks/examine.hpp"
+#include "inbox/checks/key_order.hpp"
 #include "inbox/checks/status_column.hpp"
 #include "inbox/values/in_words.hpp"
 
@@ -67,7 +68,8 @@ expected<void> examine_and_prepare(connection& on, const dialect& speaks,
   for (const auto& f :
        find_unmapped_status(on, speaks, seen->of, seen->columns))
     note(notes, f);
-  if (!seen->of.moved.columns.empty()) {
+  if (!seen->of.moved.columns.empty()
+      || seen->of.description.id().type != queue->description().id().type) {
     auto again = speaks.build(seen->of);
     if (!again)
       return tl::make_unexpected(again.error());
@@ -77,6 +79,8 @@ expected<void> examine_and_prepare(connection& on, const dialect& speaks,
     return prepared;
   if (const auto index = check_index(on, speaks, queue->description()))
     note(notes, *index);
+  for (const auto& f : check_key_indexes(on, speaks, seen->of))
+    note(notes, f);
   return {};
 }
 

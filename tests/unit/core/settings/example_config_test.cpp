@@ -90,7 +90,8 @@ CAF_TEST(what the example shows as a default is the default) {
   }
   CAF_CHECK_EQUAL(
     shown, "pool listen_notify prepared_statements wal group "
-           "lock_key clock isolation mode batch workers_by_key most_at_once "
+           "lock_key clock isolation mode batch workers_by_key "
+           "ordered_by_key most_at_once "
            "most_a_minute commit_every prefetch handler_pool data "
            "header_columns poll_interval lease "
            "on_decode_failure on_failure backoff drain_timeout "

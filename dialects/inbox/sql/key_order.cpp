@@ -1,0 +1,193 @@
+#include "inbox/sql/key_order.hpp"
+
+#include "inbox/table/standard_table.hpp"
+
+namespace inbox::sql {
+
+namespace {
+
+/// A claim stops jumping from key to key once it has seen so many free heads.
+constexpr std::uint32_t most_heads = 2000;
+
+const table_column* key_column(const table& jobs) {
+  return jobs.find(column_role::partition_key);
+}
+
+/// The order of the key index. Naming the key keeps a planner from walking the
+/// primary key instead.
+std::vector<fragment> key_index_order(const key_terms& terms) {
+  std::vector<fragment> order{named(terms.key)};
+  for (const auto* column : age_columns(*terms.jobs))
+    order.push_back(named(column));
+  return order;
+}
+
+std::vector<fragment> sort_columns(const table& jobs) {
+  auto columns = due_order(jobs);
+  columns.push_back(named(key_column(jobs)));
+  return columns;
+}
+
+void put_free_heads(writer& out, const key_terms& terms,
+                    const fragment& heads) {
+  const auto& jobs = *terms.jobs;
+  out.text("SELECT * FROM (SELECT ").list(sort_columns(jobs)).put(heads);
+  out.where({terms.is_due, terms.is_free,
+             terms.running_keys ? expression(key_column(jobs), "$ NOT IN (?)",
+                                             terms.running_keys)
+                                : fragment{}});
+  out.text(" LIMIT " + std::to_string(most_heads) + ") AS inbox_keyed");
+}
+
+void put_keyless_jobs(writer& out, const key_terms& terms, std::uint32_t limit,
+                      const fragment& only_if) {
+  const auto& jobs = *terms.jobs;
+  const bool is_indexed = !is_standard_table(jobs);
+  out.text("SELECT * FROM (SELECT ").list(sort_columns(jobs));
+  out.put(is_indexed ? terms.from_keys : terms.from_due);
+  out.where({only_if, of_group(jobs), expression(key_column(jobs), "$ IS NULL"),
+             terms.is_due, not_processed(jobs), terms.is_free});
+  out.order_by(is_indexed ? key_index_order(terms) : due_order(jobs));
+  out.text(" LIMIT " + std::to_string(limit) + ") AS inbox_keyless");
+}
+
+} // namespace
+
+bool is_ordered(const subscription& queue) {
+  return queue.settings.ordered_by_key && !queue.description.only_row()
+         && queue.description.has(column_role::partition_key);
+}
+
+subscription without_key_order(subscription queue) {
+  queue.settings.ordered_by_key = false;
+  return queue;
+}
+
+std::vector<const table_column*> age_columns(const table& jobs) {
+  const auto type = jobs.id().type;
+  const auto* created = jobs.find(column_role::created_at);
+  if (created == nullptr || type == column_type::integer
+      || type == column_type::unknown)
+    return {&jobs.id()};
+  return {created, &jobs.id()};
+}
+
+std::vector<table_column> key_columns(const table& jobs) {
+  std::vector<table_column> columns;
+  if (const auto* group = jobs.find(column_role::group))
+    columns.push_back(*group);
+  columns.push_back(*key_column(jobs));
+  for (const auto* column : age_columns(jobs))
+    columns.push_back(*column);
+  return columns;
+}
+
+std::vector<table_column> running_columns(const table& jobs) {
+  std::vector<table_column> columns;
+  if (jobs.kind() != form::lease)
+    return columns;
+  if (const auto* group = jobs.find(column_role::group))
+    columns.push_back(*group);
+  columns.push_back(*jobs.find(column_role::locked_until));
+  return columns;
+}
+
+/// Without leases, the jobs of this process's workers are in the window too.
+std::uint32_t window_size(const subscription& queue, std::uint32_t limit) {
+  const auto running = queue.description.kind() == form::lease
+                         ? 0
+                         : queue.settings.workers * queue.rows_a_session();
+  return (3 * limit) + 20 + running;
+}
+
+void put_key_claims(statement_set& set, const key_claim_writer& write) {
+  const bool scans = is_standard_table(set.description());
+  for (const auto limit : claim_limits(set.of()))
+    set.put_claim({.limit = limit,
+                   .text = write(limit, keyless::included),
+                   .marked = scans
+                               ? std::optional{write(limit, keyless::skipped)}
+                               : std::nullopt});
+}
+
+fragment is_first_of_key(const table& jobs) {
+  return [&jobs](writer& out) {
+    const auto* key = key_column(jobs);
+    const fragment outer_key = [&](writer& to) {
+      to.name(jobs.name().name()).text(".").name(*key);
+    };
+    std::vector<fragment> order{named(key)};
+    for (const auto* column : age_columns(jobs))
+      order.push_back(named(column));
+    out.text("(").name(*key).text(" IS NULL OR ").name(jobs.id());
+    out.text(" = (SELECT ").name(jobs.id()).put(from_table(jobs));
+    out.text(" AS inbox_other");
+    out.where({of_group(jobs), expression(key, "$ = ?", outer_key),
+               not_processed(jobs)});
+    out.order_by(order).text(" LIMIT 1))");
+  };
+}
+
+fragment from_table(const table& jobs) {
+  return [&jobs](writer& out) { out.text(" FROM ").name(jobs.name()); };
+}
+
+std::vector<fragment> id_and_key(const table& jobs) {
+  return {expression(&jobs.id(), "$ AS inbox_id"),
+          expression(key_column(jobs), "$ AS inbox_key")};
+}
+
+/// IS TRUE keeps a planner from reading an index of all unfinished jobs.
+fragment select_running_keys(const table& jobs, fragment is_leased) {
+  if (jobs.kind() != form::lease)
+    return {};
+  return [&jobs, is_leased = std::move(is_leased)](writer& out) {
+    const auto unfinished = not_processed(jobs);
+    out.text("SELECT ").name(*key_column(jobs)).put(from_table(jobs));
+    out.where({of_group(jobs), is_leased,
+               expression(key_column(jobs), "$ IS NOT NULL"),
+               unfinished ? expression(&jobs.id(), "(?) IS TRUE", unfinished)
+                          : fragment{}});
+  };
+}
+
+fragment select_head(const key_terms& terms, std::vector<fragment> columns,
+                     std::string_view condition) {
+  return [terms, columns = std::move(columns), condition](writer& out) {
+    const auto& jobs = *terms.jobs;
+    out.text("SELECT ").list(columns).put(terms.from_keys);
+    out.where(
+      {of_group(jobs), expression(terms.key, condition), not_processed(jobs)});
+    out.order_by(key_index_order(terms)).text(" LIMIT 1");
+  };
+}
+
+fragment is_claimable_in_window(const key_terms& terms,
+                                std::string_view same_key) {
+  return [terms, same_key](writer& out) {
+    out.text("CASE WHEN inbox_key IS NULL THEN TRUE ");
+    if (terms.running_keys)
+      out.text("WHEN inbox_key IN (")
+        .put(terms.running_keys)
+        .text(") THEN FALSE ");
+    out.text("ELSE inbox_id = (");
+    out.put(select_head(terms, {named(&terms.jobs->id())}, same_key));
+    out.text(") END");
+  };
+}
+
+fragment select_all_claimable(const key_terms& terms, fragment heads,
+                              std::uint32_t limit, keyless others,
+                              fragment only_if) {
+  return [terms, heads = std::move(heads), limit, others,
+          only_if = std::move(only_if)](writer& out) {
+    out.text("SELECT ").list(id_and_key(*terms.jobs)).text(" FROM (");
+    put_free_heads(out, terms, heads);
+    if (others == keyless::included)
+      put_keyless_jobs(out.text(" UNION ALL "), terms, limit, only_if);
+    out.text(") AS inbox_found").order_by(due_order(*terms.jobs));
+    out.text(" LIMIT " + std::to_string(most_heads + limit));
+  };
+}
+
+} // namespace inbox::sql

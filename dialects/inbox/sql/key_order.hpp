@@ -1,0 +1,93 @@
+#pragma once
+
+#include "inbox/sql/claims.hpp"
+
+namespace inbox::sql {
+
+// What the claims of queues with `ordered_by_key` share on all databases.
+//
+// The oldest unfinished job of a key is its head. A claim takes only heads and
+// jobs without a key, and finds them in two steps:
+//
+// 1. It checks the window: a fixed number of due jobs, in claim order.
+// 2. If the window is full and had too few of them, it jumps from key to key
+//    in the key index. The length of a key's backlog then costs nothing.
+//
+// A job that commits late can become the head while a later one runs. So in
+// the lease form a claim skips the keys that have a lease, and claims run one
+// at a time. The other forms lock the key.
+
+/// Whether claims keep the order of each key.
+bool is_ordered(const subscription& queue);
+
+/// The same queue with plain claims.
+subscription without_key_order(subscription queue);
+
+/// The columns that sort the jobs of a key: the id, after created_at if the id
+/// is not a number.
+std::vector<const table_column*> age_columns(const table& jobs);
+
+/// The columns of the key index: the group, the key and `age_columns`.
+std::vector<table_column> key_columns(const table& jobs);
+
+/// The columns of the index that finds running jobs. Empty without leases.
+std::vector<table_column> running_columns(const table& jobs);
+
+/// The size of the window for a claim of `limit` jobs.
+std::uint32_t window_size(const subscription& queue, std::uint32_t limit);
+
+/// Whether a claim looks for jobs without a key behind the window.
+enum class keyless : std::uint8_t { skipped, included };
+
+/// Writes the claim of at most so many jobs.
+using key_claim_writer = std::function<statement(std::uint32_t limit, keyless)>;
+
+/// Puts a claim for each of `claim_limits`. The standard table's key index
+/// leaves out jobs without a key, so finding them takes a scan. There, the
+/// marked claims skip that scan, and the claimer paces the others.
+void put_key_claims(statement_set& set, const key_claim_writer& write);
+
+/// The job has no key, or is the head of its key. For a select from the table
+/// under its own name.
+fragment is_first_of_key(const table& jobs);
+
+/// The parts of a claim that differ between databases.
+struct key_terms {
+  const table* jobs;
+  const table_column* key; ///< the key as the key index has it
+  fragment from_keys;      ///< ` FROM` the table, by the key index
+  fragment from_due;       ///< ` FROM` the table, by the claim index
+  fragment is_due;
+  fragment is_free;      ///< The job has no lease.
+  fragment running_keys; ///< Selects the keys that have a lease.
+};
+
+/// ` FROM` the table.
+fragment from_table(const table& jobs);
+
+/// The id as `inbox_id` and the key as `inbox_key`.
+std::vector<fragment> id_and_key(const table& jobs);
+
+/// Selects the keys of unfinished jobs for which `is_leased` holds.
+fragment select_running_keys(const table& jobs, fragment is_leased);
+
+/// Selects `columns` of the first unfinished job, by key and age, whose key
+/// meets `condition`, in which `$` is the key.
+/// @param condition a string literal; it is not copied.
+fragment select_head(const key_terms& terms, std::vector<fragment> columns,
+                     std::string_view condition);
+
+/// A row of the window, with the columns of `id_and_key`, may be claimed.
+/// @param same_key compares `$` with `inbox_key`, as for `select_head`.
+fragment is_claimable_in_window(const key_terms& terms,
+                                std::string_view same_key);
+
+/// Selects `id_and_key` of the jobs that may be claimed, in claim order,
+/// wherever they are in the queue.
+/// @param heads ` FROM` the heads of all keys, with the table's column names.
+/// @param only_if must hold for the jobs without a key to be read.
+fragment select_all_claimable(const key_terms& terms, fragment heads,
+                              std::uint32_t limit, keyless others,
+                              fragment only_if = {});
+
+} // namespace inbox::sql

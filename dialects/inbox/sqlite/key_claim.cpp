@@ -1,0 +1,91 @@
+#include "inbox/sqlite/key_claim.hpp"
+
+#include "inbox/sqlite/due_times.hpp"
+
+namespace inbox::sqlite {
+
+using namespace sql;
+
+namespace {
+
+/// The comparison with the lowest number stands for IS NOT NULL. Unlike that,
+/// it makes the planner prefer the index of leases.
+key_terms terms_of(const table& jobs) {
+  return {
+    .jobs = &jobs,
+    .key = jobs.find(column_role::partition_key),
+    .from_keys = from_table(jobs),
+    .from_due = from_table(jobs),
+    .is_due = jobs.has(column_role::retry_after) ? sqlite::is_due(jobs)
+                                                 : fragment{},
+    .is_free = is_free(jobs),
+    .running_keys = select_running_keys(
+      jobs, expression(jobs.find(column_role::locked_until),
+                       "$ BETWEEN -1e999 AND x'ff' AND NOT ?", is_free(jobs)))};
+}
+
+/// Joins the jobs whose ids are in `inbox_id`.
+fragment join_jobs(const table& jobs) {
+  return [&jobs](writer& out) {
+    out.text(" CROSS JOIN ").name(jobs.name());
+    out.text(" ON ").name(jobs.id()).text(" = inbox_id");
+  };
+}
+
+void put_window(writer& out, const key_terms& terms, std::uint32_t size) {
+  const auto& jobs = *terms.jobs;
+  out.text("inbox_window AS MATERIALIZED (SELECT ").list(id_and_key(jobs));
+  out.put(terms.from_due);
+  out.where({of_group(jobs), terms.is_due, not_processed(jobs), terms.is_free});
+  out.order_by(sql::due_order(jobs));
+  out.text(" LIMIT " + std::to_string(size) + ")");
+}
+
+/// Each step reads the head of the next key.
+void put_heads(writer& out, const key_terms& terms, const fragment& only_if) {
+  const auto& jobs = *terms.jobs;
+  const std::vector id{named(&jobs.id())};
+  out.text("inbox_heads AS (SELECT ").list(id_and_key(jobs));
+  out.put(from_table(jobs));
+  out.where({only_if, expression(&jobs.id(), "$ = (?)",
+                                 select_head(terms, id, "$ IS NOT NULL"))});
+  out.text(" UNION ALL SELECT ").list(id_and_key(jobs));
+  out.text(" FROM inbox_heads CROSS JOIN ").name(jobs.name()).text(" ON ");
+  out.put(expression(&jobs.id(), "$ = (?))",
+                     select_head(terms, id, "$ > inbox_heads.inbox_key")));
+}
+
+statement claim_by_key(const inbox::dialect& speaks, const subscription& queue,
+                       const std::vector<fragment>& columns,
+                       std::uint32_t limit, keyless others) {
+  const auto& jobs = queue.description;
+  const auto terms = terms_of(jobs);
+  const auto window = window_size(queue, limit);
+  const auto is_full = literal("(SELECT count(*) FROM inbox_window) = "
+                               + std::to_string(window));
+  const fragment heads = [&jobs](writer& to) {
+    to.text(" FROM inbox_heads").put(join_jobs(jobs));
+  };
+  writer out{speaks};
+  put_window(out.text("WITH RECURSIVE "), terms, window);
+  put_heads(out.text(", "), terms, is_full);
+  out.text(" SELECT ").list(columns).text(" FROM inbox_window");
+  out.put(join_jobs(jobs));
+  out.where({is_claimable_in_window(terms, "$ = inbox_key")});
+  out.text(" UNION ALL SELECT ").list(columns).text(" FROM (");
+  out.put(select_all_claimable(terms, heads, window, others, is_full));
+  out.text(")").put(join_jobs(jobs));
+  out.text(" WHERE inbox_id NOT IN (SELECT inbox_id FROM inbox_window)");
+  return out.finish();
+}
+
+} // namespace
+
+void put_key_claims(statement_set& set, const inbox::dialect& speaks,
+                    const std::vector<fragment>& columns) {
+  sql::put_key_claims(set, [&](std::uint32_t limit, keyless others) {
+    return claim_by_key(speaks, set.of(), columns, limit, others);
+  });
+}
+
+} // namespace inbox::sqlite

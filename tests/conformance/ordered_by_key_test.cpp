@@ -1,0 +1,466 @@
+// Most queues here poll once an hour, so a claim that does not follow a
+// settlement by itself fails the test.
+#define CAF_SUITE conformance_ordered_by_key
+#include "inbox/test/conformance.hpp"
+
+#include <future>
+#include <set>
+
+#include "inbox/admin.hpp"
+#include "inbox/table/standard_table.hpp"
+#include "inbox/test/handler_sql.hpp"
+
+using namespace inbox;
+using namespace inbox::test;
+
+namespace {
+
+using id_list = std::vector<std::int64_t>;
+
+/// Records which jobs ran when. A job's payload is its key. Any thread.
+class key_history {
+public:
+  void begin(const std::string& key, std::int64_t id) {
+    const std::scoped_lock lock{mutex_};
+    overlaps_ += running_.insert(key).second ? 0 : 1;
+    reorderings_ += id < last_[key] ? 1 : 0;
+    last_[key] = id;
+  }
+
+  void end(const std::string& key) {
+    const std::scoped_lock lock{mutex_};
+    running_.erase(key);
+  }
+
+  /// Every fifth job fails once, and every seventh is postponed once.
+  outcome run(const std::string& key, std::int64_t id) {
+    begin(key, id);
+    std::this_thread::yield();
+    end(key);
+    const std::scoped_lock lock{mutex_};
+    if (!tried_.insert(id).second)
+      return ack();
+    if (id % 5 == 0)
+      return retry();
+    return id % 7 == 0 ? retry_after(5ms) : ack();
+  }
+
+  void check() const {
+    const std::scoped_lock lock{mutex_};
+    CAF_CHECK_EQUAL(overlaps_, 0);
+    CAF_CHECK_EQUAL(reorderings_, 0);
+  }
+
+private:
+  mutable std::mutex mutex_;
+  std::set<std::string> running_;
+  std::set<std::int64_t> tried_;
+  std::map<std::string, std::int64_t> last_;
+  int overlaps_ = 0;
+  int reorderings_ = 0;
+};
+
+std::vector<std::string> missing_key_indexes(const stand& place,
+                                             const subscription& queue) {
+  std::vector<std::string> fixes;
+  for (const auto& found : unbox(admin{place.make_pool()}.doctor(queue)))
+    if (found.check == "key index" && found.how != finding::level::fine)
+      fixes.push_back(found.fix);
+  return fixes;
+}
+
+/// A table with keys, and with the indexes that the doctor asks for.
+struct ordered_stand : stand {
+  explicit ordered_stand(cell where, bool keeps_finished = false)
+    : stand{where, {.processed_at = keeps_finished, .partition_key = true}} {
+    lock_key = "{customer}";
+    for (const auto& fix : missing_key_indexes(*this, ordered()))
+      db().run(fix);
+  }
+
+  [[nodiscard]] subscription ordered(subscription_settings settings = {
+                                       .workers = 3,
+                                       .poll_interval = 1h}) const {
+    settings.ordered_by_key = true;
+    return queue(std::move(settings));
+  }
+
+  std::int64_t add_to(const std::string& key,
+                      std::optional<std::int64_t> id = {}) {
+    return add({.payload = key, .id = id, .partition_key = key});
+  }
+
+  void add_in_turn(int jobs, int keys) {
+    db().run("BEGIN");
+    for (int i = 0; i < jobs; ++i)
+      add_to(std::to_string(i * i % 97 % keys));
+    db().run("COMMIT");
+  }
+};
+
+/// A connection beside the services, through which a test claims.
+class claimer_by_hand {
+public:
+  claimer_by_hand(const stand& place, const subscription& queue)
+    : database_{unbox(place.make_pool().to)},
+      link_{database_->connect()},
+      statements_{unbox(database_->speaks().build(queue))} {
+    unbox(link_->open());
+  }
+
+  id_list claim() {
+    trip request;
+    request.statements = statements_;
+    request.claim = claim_order{.number = ++claims_, .limit = 10};
+    const auto claimed = unbox(
+      link_->run(request, host_now())
+        .claim.value_or(refuse(errc::internal, "no claim")));
+    id_list ids;
+    for (std::size_t i = 0; i < claimed.rows->size(); ++i)
+      ids.push_back(claimed.rows->at(i, 0).as_integer().value_or(0));
+    std::ranges::sort(ids);
+    return ids;
+  }
+
+  connection& link() { return *link_; }
+  [[nodiscard]] const statement_set& statements() const { return *statements_; }
+
+private:
+  shared_database database_;
+  std::unique_ptr<connection> link_;
+  shared_statements statements_;
+  std::uint64_t claims_ = 0;
+};
+
+/// The queue with another description.
+template <class Change>
+subscription redescribed(subscription queue, Change change) {
+  const auto& jobs = queue.description;
+  table_spec spec;
+  spec.schema = jobs.name().schema();
+  spec.name = jobs.name().name();
+  spec.columns.assign(jobs.columns().begin(), jobs.columns().end());
+  change(spec);
+  queue.description = unbox(table::make(std::move(spec)));
+  return queue;
+}
+
+} // namespace
+
+CONFORMANCE("K-1", "three services keep each key's order through retries") {
+  for (const bool keeps_finished : {false, true}) {
+    key_history history;
+    ordered_stand s{where, keeps_finished};
+    s.add_in_turn(150, 9);
+    for (int i = 0; i < 3; ++i)
+      s.serve(s.ordered({.workers = 3, .poll_interval = 50ms}),
+              [&](const call& job, context&) {
+                return history.run(job.payload, job.id);
+              });
+    INBOX_UNTIL(s, s.settlements() == 150);
+    history.check();
+  }
+}
+
+CONFORMANCE("K-1", "transactional handlers keep each key's order") {
+  key_history history;
+  ordered_stand s{where};
+  s.add_in_turn(60, 5);
+  for (int i = 0; i < 2; ++i)
+    s.serve(s.ordered({.workers = 2, .poll_interval = 50ms}),
+            writes_with_row(where, [&](const lent_sql&, context& job) {
+              return history.run(job.partition_key().to_display(),
+                                 job.id().as_integer().value_or(0));
+            }));
+  INBOX_UNTIL(s, s.count() == 0);
+  history.check();
+}
+
+CONFORMANCE("K-1", "a batch has one job of each key") {
+  key_history history;
+  std::atomic<std::size_t> largest = 0;
+  ordered_stand s{where};
+  for (int i = 0; i < 80; ++i)
+    s.add({.payload = std::to_string(i),
+           .partition_key = std::to_string(i / 2 % 8)});
+  const auto key_of = [](int n) { return std::to_string(n / 2 % 8); };
+  s.serve(s.ordered({.workers = 1, .batch = 5, .poll_interval = 1h}),
+          adapt([&](batch<std::string>& jobs) {
+            for (const auto& job : jobs)
+              history.begin(key_of(std::stoi(job.value())),
+                            std::stoi(job.value()));
+            for (const auto& job : jobs)
+              history.end(key_of(std::stoi(job.value())));
+            largest = std::max(largest.load(), jobs.size());
+          }));
+  INBOX_UNTIL(s, s.count() == 0);
+  history.check();
+  CAF_CHECK_GREATER(largest.load(), 1U);
+}
+
+CONFORMANCE("K-1", "the next job of a key does not wait for a poll") {
+  ordered_stand s{where};
+  s.add_many(200, ", customer", ", 'a'");
+  s.serve(s.ordered(), ack());
+  INBOX_UNTIL(s, s.count() == 0);
+  CAF_CHECK(std::ranges::is_sorted(s.seen.ids()));
+  CAF_CHECK_EQUAL(s.seen.most_at_once(), 1U);
+}
+
+CONFORMANCE("K-2", "a job that waits holds back its own key and no other") {
+  ordered_stand s{where};
+  s.add({.due_in = 1h, .partition_key = "delayed"});
+  const auto failing = s.add_to("failing");
+  const auto snoozing = s.add_to("snoozing");
+  for (const std::string key : {"delayed", "failing", "snoozing"})
+    s.add_many(400, ", customer", ", '" + key + "'");
+  id_list expected{failing, snoozing};
+  for (const auto* key : {"a", "z", "a", "z"})
+    expected.push_back(s.add_to(key));
+  expected.push_back(s.add());
+  s.serve(s.ordered(), [&](const call& job, context&) {
+    if (job.id == failing)
+      return retry_after(1h);
+    return job.id == snoozing ? snooze(1h) : ack();
+  });
+  INBOX_UNTIL(s, s.settlements() == 5 && s.seen.size() == 7);
+  admin tool{s.make_pool()};
+  INBOX_UNTIL(s, !unbox(tool.has_work(s.ordered())));
+  auto ran = s.seen.ids();
+  std::ranges::sort(ran);
+  CAF_CHECK_EQUAL(ran, expected);
+}
+
+CONFORMANCE("K-2", "a running job holds back its own key and no other") {
+  door gate;
+  ordered_stand s{where};
+  const auto slow = s.add_to("a");
+  s.add_many(400, ", customer", ", 'a'");
+  s.add_to("b");
+  s.add_to("b");
+  s.serve(s.ordered({.workers = 3, .poll_interval = 20ms}),
+          [&](const call& job, context& about) {
+            if (job.id == slow)
+              gate.wait(about);
+            return job.id == slow ? retry_after(1h) : ack();
+          });
+  INBOX_UNTIL(s, s.settlements() == 2 && !s.seen.of(slow).empty());
+  CAF_CHECK_EQUAL(s.seen.size(), 3U);
+  gate.open();
+}
+
+CONFORMANCE("K-2", "jobs without a key run at the same time") {
+  door gate;
+  ordered_stand s{where};
+  for (int i = 0; i < 3; ++i)
+    s.add();
+  s.serve(s.ordered({.workers = 3, .poll_interval = 20ms}), after(gate, ack()));
+  INBOX_UNTIL(s, s.seen.size() == 3);
+  gate.open();
+}
+
+CONFORMANCE("K-2", "a dead letter frees its key, and a redrive runs first") {
+  ordered_stand s{where};
+  const auto queue = s.ordered(
+    {.poll_interval = 20ms, .max_attempts = 1, .dead_letter = "dead"});
+  const auto dying = s.add_to("a");
+  const auto second = s.add_to("a");
+  const auto waiting = s.add({.due_in = 1h, .partition_key = "a"});
+  const auto last = s.add_to("a");
+  std::atomic<bool> is_fixed = false;
+  s.serve(queue, [&](const call& job, context&) {
+    return job.id == dying && !is_fixed ? retry() : ack();
+  });
+  INBOX_UNTIL(s, !s.find(second));
+  is_fixed = true;
+  admin tool{s.make_pool()};
+  unbox(tool.redrive(queue));
+  INBOX_UNTIL(s, !s.find(dying));
+  unbox(tool.cancel(queue, {value{waiting}}));
+  INBOX_UNTIL(s, !s.find(last));
+  CAF_CHECK_EQUAL(s.seen.ids(), (id_list{dying, second, dying, last}));
+}
+
+CONFORMANCE("K-3", "older jobs that commit late wait for the running one") {
+  ordered_stand s{where};
+  s.add_to("a", 1000);
+  claimer_by_hand first{s, s.ordered()};
+  CAF_CHECK_EQUAL(first.claim(), id_list{1000});
+  s.add_many(400, ", id, customer", ", i, 'a'");
+  s.add_to("b", 2000);
+  CAF_CHECK_EQUAL((claimer_by_hand{s, s.ordered()}.claim()), id_list{2000});
+}
+
+CONFORMANCE("K-3", "late jobs run before those that still wait") {
+  door gate;
+  ordered_stand s{where};
+  s.add_to("a", 20);
+  s.add_to("a", 30);
+  s.serve(s.ordered({.workers = 3, .poll_interval = 20ms}), after(gate, ack()));
+  INBOX_UNTIL(s, s.seen.size() == 1);
+  s.add_to("a", 10);
+  s.add_to("b", 40);
+  INBOX_UNTIL(s, s.seen.size() >= 2);
+  gate.open();
+  INBOX_UNTIL(s, s.count() == 0);
+  CAF_CHECK_EQUAL(s.seen.ids(), (id_list{20, 40, 10, 30}));
+}
+
+CONFORMANCE("K-4", "a claim sees the lease of a claim that began before it") {
+  ordered_stand s{where};
+  s.add_to("a", 20);
+  claimer_by_hand first{s, s.ordered()};
+  claimer_by_hand second{s, s.ordered()};
+  // The first claim has written its lease and has not committed yet.
+  const auto guard = first.statements().at(event::guard);
+  const value group{"emails"};
+  unbox(first.link().begin());
+  unbox(first.link().execute(guard.front().text, {&group, 1}));
+  unbox(first.link().execute("UPDATE " + s.name() + " SET locked_until = "
+                               + s.db().instant(host_now() + 1h)
+                               + " WHERE id = 20",
+                             {}));
+  s.add_to("a", 10);
+  auto claimed = std::async(std::launch::async, [&] { return second.claim(); });
+  INBOX_UNTIL(
+    s, claimed.wait_for(0s) == std::future_status::ready
+         || s.db().count(
+              s.is_postgres()
+                ? "SELECT count(*) FROM pg_stat_activity WHERE wait_event"
+                  " = 'advisory' AND application_name = '"
+                    + s.place_name() + "'"
+                : "SELECT count(*) FROM information_schema.processlist "
+                  "WHERE state = 'User lock'")
+              > 0);
+  unbox(first.link().commit());
+  if (guard.size() > 1)
+    unbox(first.link().execute(guard.back().text, {&group, 1}));
+  CAF_CHECK_EQUAL(claimed.get(), id_list{});
+}
+
+CONFORMANCE("K-5", "the job of a crashed process runs first after its lease") {
+  ordered_stand s{where};
+  const id_list expected{s.add({.leased_for = 1h, .partition_key = "a"}),
+                         s.add_to("a")};
+  CAF_CHECK_EQUAL((claimer_by_hand{s, s.ordered()}.claim()), id_list{});
+  s.end_leases();
+  s.serve(s.ordered(), ack());
+  INBOX_UNTIL(s, s.count() == 0);
+  CAF_CHECK_EQUAL(s.seen.ids(), expected);
+}
+
+CONFORMANCE("K-5", "the standard table keeps each key's order") {
+  key_history history;
+  stand s{where};
+  const auto table = s.name("inbox_jobs");
+  unbox(admin{s.make_pool()}.migrate(table));
+  const auto add = [&](int jobs, const std::string& key) {
+    s.db().run("INSERT INTO inbox_jobs (queue, payload, partition_key) WITH "
+               "RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE"
+               " i < "
+               + std::to_string(jobs) + ") SELECT 'q', COALESCE(" + key
+               + ", 'none'), " + key + " FROM n");
+  };
+  add(500, "'blocked'");
+  s.db().run("UPDATE inbox_jobs SET run_at = " + s.db().instant(host_now() + 1h)
+             + " WHERE id = 1");
+  for (const auto* key : {"'a'", "'b'", "'a'"})
+    add(20, key);
+  add(1, "NULL");
+  const auto queue = unbox(standard_queue(
+    "q", {.workers = 3, .poll_interval = 50ms, .ordered_by_key = true}, table));
+  for (int i = 0; i < 2; ++i)
+    s.serve(queue, [&](const call& job, context&) {
+      return history.run(job.payload, job.id);
+    });
+  INBOX_UNTIL(
+    s, s.db().count("SELECT count(*) FROM inbox_jobs WHERE status = 'done'")
+         == 61);
+  history.check();
+  CAF_CHECK(std::ranges::none_of(
+    s.seen.all(), [](const call& job) { return job.payload == "blocked"; }));
+}
+
+CONFORMANCE("K-5", "a late job of the standard table waits for its key") {
+  stand s{where};
+  const auto table = s.name("inbox_jobs");
+  unbox(admin{s.make_pool()}.migrate(table));
+  const auto insert = "INSERT INTO inbox_jobs (queue, id, partition_key) ";
+  claimer_by_hand hand{
+    s, unbox(standard_queue("q", {.ordered_by_key = true}, table))};
+  s.db().run(insert + std::string{"VALUES ('q', 20, 'a')"});
+  CAF_CHECK_EQUAL(hand.claim(), id_list{20});
+  s.db().run(insert + std::string{"VALUES ('q', 10, 'a'), ('q', 30, 'b')"});
+  CAF_CHECK_EQUAL(hand.claim(), id_list{30});
+}
+
+CONFORMANCE("K-5", "jobs with random ids run in the order of created_at") {
+  stand s{where, {.partition_key = true, .created_at = true}};
+  const auto with_ids = [&](column_type type, bool has_created_at) {
+    return redescribed(
+      s.queue({.poll_interval = 1h, .ordered_by_key = true}),
+      [&](table_spec& spec) {
+        spec.name = "events";
+        spec.columns.front() = {
+          .name = "id", .role = column_role::id, .type = type};
+        std::erase_if(spec.columns, [&](const table_column& column) {
+          return !has_created_at && column.role == column_role::created_at;
+        });
+      });
+  };
+  s.create(with_ids(column_type::text, true));
+  auto created = host_now() - 1h;
+  for (const std::string id : {"m", "z", "a"})
+    s.db().run("INSERT INTO events (id, name, customer, created_at, payload) "
+               "VALUES ('"
+               + id + "', 'emails', 'k', " + s.db().instant(created += 1s)
+               + ", " + s.db().octets(id) + ")");
+  // A configuration file does not say of which type the id is.
+  const auto queue = with_ids(column_type::unknown, true);
+  CAF_CHECK(missing_key_indexes(s, queue).empty());
+  s.serve(queue, ack());
+  INBOX_UNTIL(s, s.count("events") == 0);
+  std::string order;
+  for (const auto& job : s.seen.all())
+    order += job.payload;
+  CAF_CHECK_EQUAL(order, "mza");
+  s.serve(with_ids(column_type::unknown, false), ack());
+  INBOX_UNTIL(s, s.logged("give it the role created_at") == 1);
+}
+
+CONFORMANCE("K-1", "the start and the doctor name each missing index") {
+  stand s{where, {.partition_key = true}};
+  s.lock_key = "{customer}";
+  const auto queue = s.queue({.ordered_by_key = true});
+  const auto fixes = missing_key_indexes(s, queue);
+  CAF_CHECK_EQUAL(fixes.size(), s.is_lease() ? 2U : 1U);
+  s.serve(queue, ack());
+  INBOX_UNTIL(s, s.logged("each claim reads all waiting") == fixes.size());
+  for (const auto& fix : fixes)
+    s.db().run(fix);
+  CAF_CHECK(missing_key_indexes(s, queue).empty());
+  CAF_CHECK(is_healthy(unbox(admin{s.make_pool()}.doctor(queue))));
+}
+
+CONFORMANCE("K-6", "what cannot keep the order is refused") {
+  stand s{where, {.partition_key = true}};
+  const auto refuses = [&](const subscription& queue, std::string_view part) {
+    check_refused(s.refusal_of(queue), errc::invalid_setting,
+                  {"ordered_by_key", part});
+  };
+  const auto queue = s.queue({.ordered_by_key = true});
+  s.create("plain", {});
+  refuses(s.queue({.ordered_by_key = true}, "emails", "plain"),
+          "role partition_key");
+  refuses(s.queue({.workers_by_key = true, .ordered_by_key = true}),
+          "remove workers_by_key");
+  refuses(s.queue({.most_at_once = 2, .ordered_by_key = true}),
+          "remove most_at_once");
+  if (s.is_advisory())
+    return refuses(queue, "lock_key uses {id}");
+  refuses(redescribed(queue, [](table_spec& spec) { spec.fifo = true; }),
+          "remove fifo");
+  if (s.is_mariadb() && !s.is_lease())
+    check_refused(s.refusal_of(queue), errc::unsupported_form,
+                  {"ordered_by_key", "locked_until"});
+}
