@@ -32,6 +32,7 @@ inbox_library(sql
     inbox/sql/writing_trip.cpp
     inbox/sql/search.cpp
     inbox/sql/search_passes.cpp
+    inbox/sql/key_order.cpp
   PUBLIC inbox::core)
 
 # Postgres
@@ -80,6 +81,7 @@ if(INBOX_POSTGRES)
       inbox/postgres/unusable_indexes.cpp
       inbox/postgres/write_rows.cpp
       inbox/postgres/outbox_schema.cpp
+      inbox/postgres/key_claim.cpp
     HEADERS
       inbox/postgres/enqueue.hpp
       inbox/postgres/jobs.hpp
@@ -129,6 +131,7 @@ if(INBOX_MYSQL)
       inbox/mysql/tls.cpp
       inbox/mysql/surveyor.cpp
       inbox/mysql/outbox_schema.cpp
+      inbox/mysql/key_claim.cpp
     HEADERS
       inbox/mysql/enqueue.hpp
       inbox/mysql/jobs.hpp
@@ -177,6 +180,7 @@ if(INBOX_SQLITE)
       inbox/sqlite/wal_check.cpp
       inbox/sqlite/surveyor.cpp
       inbox/sqlite/outbox_schema.cpp
+      inbox/sqlite/key_claim.cpp
     HEADERS
       inbox/sqlite/enqueue.hpp
       inbox/sqlite/jobs.hpp

@@ -141,6 +141,7 @@ inbox_library(core
     inbox/admin/search_cursor.cpp
     inbox/admin/search_reader.cpp
     inbox/admin/retry_now.cpp
+    inbox/checks/key_order.cpp
   HEADERS
     inbox/admin.hpp
     inbox/admin/admin.hpp
