@@ -41,6 +41,10 @@ postgres_queues_scenarios(const std::string& url);
 scenario postgres_standard_scenario(std::shared_ptr<stage> server,
                                     const std::string& url);
 
+/// Drains children of one parent, and as many plain jobs.
+scenario postgres_fan_in_scenario(std::shared_ptr<stage> server,
+                                  const std::string& url);
+
 /// Many FIFO groups of one table, each a queue, at once.
 inbox::expected<scenario> postgres_fifo_scenario(const std::string& url);
 

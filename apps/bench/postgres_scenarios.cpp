@@ -198,6 +198,7 @@ postgres_scenarios(const options& given) {
       all.push_back(std::move(*made));
     }
   all.push_back(postgres_standard_scenario(tables->front().on, given.url));
+  all.push_back(postgres_fan_in_scenario(tables->front().on, given.url));
   auto under_snapshot = held(tables->front(), given.url);
   if (!under_snapshot)
     return tl::make_unexpected(under_snapshot.error());

@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 
 #include "inbox/admin.hpp"
+#include "inbox/job_queue.hpp"
 #include "inbox/postgres/pool.hpp"
 
 #include "databases.hpp"
@@ -11,7 +12,8 @@ namespace bench {
 
 namespace {
 
-constexpr auto standard_bench_table = "inbox_bench_standard";
+/// A schema of its own also holds the workflow tables that `migrate` creates.
+constexpr auto standard_bench_table = "inbox_bench_standard.jobs";
 
 /// The standard table, exactly as `inboxctl init` creates it.
 class standard_stage final : public stage {
@@ -26,7 +28,8 @@ public:
       "generate_series(1, {})",
       standard_bench_table, group_name, payload_size, rows);
     return clear()
-      .and_then([this] {
+      .and_then([this] { return run("CREATE SCHEMA inbox_bench_standard"); })
+      .and_then([this](const auto&) {
         return inbox::admin{inbox::postgres::pool(url_)}.migrate(
           standard_bench_table);
       })
@@ -38,9 +41,8 @@ public:
   }
 
   inbox::expected<void> clear() override {
-    return run(fmt::format("SET client_min_messages = warning; DROP TABLE IF "
-                           "EXISTS {}",
-                           standard_bench_table))
+    return run("SET client_min_messages = warning; DROP SCHEMA IF EXISTS "
+               "inbox_bench_standard CASCADE")
       .map([](const auto&) {});
   }
 
@@ -87,7 +89,67 @@ subject standard_service(std::string name, const std::string& url,
           }};
 }
 
+constexpr auto parents_table = "inbox_bench_standard.parents";
+
+inbox::expected<void> run_sql(const std::string& url, const std::string& text) {
+  auto link = pg_link::open(url);
+  if (!link)
+    return tl::make_unexpected(link.error());
+  return link->run(text).map([](const auto&) {});
+}
+
+/// Replaces the stage's jobs with as many children. Their parent has a table of
+/// its own, so that they have the same ids.
+inbox::expected<void> add_children(const std::string& url, inbox::admin& admin,
+                                   std::size_t count) {
+  const inbox::job_queue<std::string> parents{"parents", parents_table};
+  const inbox::job_queue<std::string> children{std::string{group_name},
+                                               standard_bench_table};
+  const std::vector payloads(count, std::string(payload_size, 'x'));
+  return run_sql(url, fmt::format("TRUNCATE {} RESTART IDENTITY",
+                                  standard_bench_table))
+    .and_then([&] { return admin.migrate(parents_table); })
+    .and_then([&](const auto&) {
+      return parents.enqueue_after(admin, "", {children.as_children(payloads)});
+    })
+    .and_then([&](const auto&) {
+      return run_sql(url,
+                     fmt::format("VACUUM (ANALYZE) {}", standard_bench_table));
+    });
+}
+
+inbox::expected<void> check_parent_is_due(inbox::admin& admin) {
+  const auto is_due = inbox::standard_queue("parents", {}, parents_table)
+                        .and_then([&](const inbox::subscription& queue) {
+                          return admin.has_work(queue);
+                        });
+  if (!is_due || *is_due)
+    return is_due.map([](bool) {});
+  return inbox::refuse(inbox::errc::statement, "the parent was not woken");
+}
+
+subject fan_in_service(const std::string& url) {
+  auto children = standard_service("inbox, children of one parent", url, 4);
+  children.drain = [url, plain = children.drain](stopwatch& watch,
+                                                 tally& rows) {
+    inbox::admin admin{inbox::postgres::pool(url)};
+    return add_children(url, admin, rows.rows())
+      .and_then([&] { return plain(watch, rows); })
+      .and_then([&] { return check_parent_is_due(admin); });
+  };
+  return children;
+}
+
 } // namespace
+
+scenario postgres_fan_in_scenario(std::shared_ptr<stage> server,
+                                  const std::string& url) {
+  return {.name = "postgres.fan_in",
+          .on = std::make_shared<standard_stage>(std::move(server), url),
+          .subjects = {fan_in_service(url),
+                       standard_service("inbox, plain jobs", url, 4)},
+          .most_rows = inbox::max_children};
+}
 
 scenario postgres_standard_scenario(std::shared_ptr<stage> server,
                                     const std::string& url) {

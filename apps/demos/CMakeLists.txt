@@ -11,6 +11,7 @@ if(INBOX_SQLITE)
       LINK inbox::actors inbox::memory inbox::sqlite SQLiteCpp)
   endforeach()
   inbox_program(12_testing SOURCES 12_testing.cpp LINK inbox::testing inbox::sqlite)
+  inbox_program(results SOURCES results.cpp LINK inbox::actors inbox::sqlite SQLiteCpp)
   inbox_program(16_admin SOURCES 16_admin.cpp LINK inbox::sqlite)
   inbox_program(orders SOURCES orders.cpp orders/shop.cpp orders/store.cpp
     LINK inbox::actors inbox::memory inbox::sqlite SQLiteCpp)

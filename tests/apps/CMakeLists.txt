@@ -72,6 +72,12 @@ if(TARGET inboxctl)
   set_tests_properties(inboxctl_sources PROPERTIES LABELS apps TIMEOUT 60)
 endif()
 
+if(TARGET results AND TARGET inboxctl)
+  add_test(NAME inboxctl_results COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/results.sh"
+    "$<TARGET_FILE:inboxctl>" "$<TARGET_FILE:results>")
+  set_tests_properties(inboxctl_results PROPERTIES LABELS apps TIMEOUT 60)
+endif()
+
 if(TARGET 16_admin)
   add_test(NAME admin_demo COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/admin_demo.sh"
     "${PROJECT_SOURCE_DIR}" "$<TARGET_FILE:16_admin>")

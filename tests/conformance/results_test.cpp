@@ -343,6 +343,27 @@ CONFORMANCE("R-3", "cancelling a parent cancels its children") {
   CAF_CHECK(s.seen.of(parent.view().as_integer().value_or(0)).empty());
 }
 
+CONFORMANCE("R-3", "a cancellation may race with children that end") {
+  family_stand s{where};
+  const auto parent = s.fan_out(std::vector<std::string>(20, "x"));
+  s.serve(s.jobs("work", 2), handler{obey});
+  CAF_CHECK(unbox(s.tool.cancel(s.jobs("after"), {parent}))[0]
+            == cancel_state::cancelled);
+  INBOX_UNTIL(s, s.outcomes(parent).find("unfinished") == std::string::npos);
+  CAF_CHECK(!s.is_parent_due());
+}
+
+CONFORMANCE("R-3", "a service refuses a table that lacks what its roles need") {
+  family_stand s{where};
+  s.db().run("DROP TABLE " + s.name("inbox_workflow_versions"));
+  check_refused(s.refusal_of(s.jobs()), errc::schema, {"workflow tables"});
+  std::erase_if(s.spec.columns, [](const table_column& c) {
+    return c.role == column_role::status || c.role == column_role::processed_at;
+  });
+  s.spec.status_values = {};
+  check_refused(refusal(check(s.jobs())), errc::declaration, {"result column"});
+}
+
 CONFORMANCE("R-3", "a fan-out that is refused adds nothing") {
   family_stand s{where};
   child_jobs children{.queue = s.jobs(),

@@ -3,6 +3,7 @@
 #include <charconv>
 
 #include "inbox/table/standard_table.hpp"
+#include "inbox/workflow/schema.hpp"
 
 namespace inbox {
 
@@ -84,6 +85,20 @@ expected<void> acquire_migration_lock(connection& link,
                             "try again when it has finished");
 }
 
+/// Otherwise the first child that ends would find them missing.
+expected<void> check_workflow_tables(connection& link, const dialect& sql,
+                                     const table& jobs) {
+  const auto exist = has_workflow_tables(link, sql, jobs.name());
+  if (!exist || *exist)
+    return exist.map([](bool) {});
+  return tl::make_unexpected(
+    failure{errc::schema,
+            "the roles run_id and parent need the workflow tables, which do "
+            "not exist; create them with the output of inboxctl ddl, or with "
+            "admin::create_tables"}
+      .on_table(jobs.name().qualified()));
+}
+
 } // namespace
 
 expected<void>
@@ -125,8 +140,12 @@ expected<migration_result> apply_migrations(connection& link,
 expected<void> check_standard_version(connection& link, const database& source,
                                       const table& description) {
   const auto* schemas = schema_source::of(source);
-  if (!schemas || !is_standard_table(description))
+  if (!schemas)
     return {};
+  if (!is_standard_table(description))
+    return uses_workflow_tables(description)
+             ? check_workflow_tables(link, source.speaks(), description)
+             : expected<void>{};
   const auto schema = schemas->schema_of(source.speaks(), description.name());
   return read_version(link, schema)
     .and_then([&](stored_version stored) -> expected<void> {

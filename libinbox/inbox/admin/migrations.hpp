@@ -24,7 +24,7 @@ expected<migration_result> apply_migrations(connection& link,
 
 /// Refuses a standard table that is missing or has another version than this
 /// library. A table without a version is left to the check of its columns.
-/// Runs no statement for any other description.
+/// Of any other table, checks only that it has the workflow tables it needs.
 expected<void> check_standard_version(connection& link, const database& source,
                                       const table& description);
 

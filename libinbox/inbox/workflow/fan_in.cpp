@@ -63,6 +63,11 @@ expected<std::uint64_t> record_outcomes(write_batch& batch,
       update.text(", outcome = ").bind_case("ordinal", some, "outcome", texts);
     update.text(" WHERE fan_out_key = ").bind(key).text(" AND ordinal IN ");
     update.bind_list(some).text(" AND state = 'unfinished'");
+    // Postgres has no statistics on a new fan-out. Without the range it reads
+    // all of its children for each statement.
+    const auto [low, high] = std::ranges::minmax_element(
+      some, {}, [](const value& one) { return one.view().as_integer(); });
+    update.text(" AND ordinal BETWEEN ").bind(*low).text(" AND ").bind(*high);
     const auto done = update.run(batch.database);
     if (!done)
       return tl::make_unexpected(done.error());

@@ -75,7 +75,11 @@ private:
   };
 
   void on_trip(run_trip& r) {
-    if (slow_.contains(r.asks) || !r.request.read_backs.empty())
+    // Results and children need a transaction of their own.
+    const bool has_writes = std::ranges::any_of(
+      r.request.settlements,
+      [](const settlement& end) { return end.writes != nullptr; });
+    if (slow_.contains(r.asks) || !r.request.read_backs.empty() || has_writes)
       leave_alone(std::move(r));
     else
       together_.push_back(std::move(r));
