@@ -4,6 +4,7 @@
 
 #include "inbox/table/outbox_tables.hpp"
 #include "inbox/table/standard_table.hpp"
+#include "inbox/workflow/schema.hpp"
 
 namespace inbox {
 
@@ -96,6 +97,20 @@ std::optional<standard_schema> versioned_schema(const database& source,
   return std::nullopt;
 }
 
+/// Otherwise the first child that ends would find them missing.
+expected<void> check_workflow_tables(connection& link, const dialect& sql,
+                                     const table& jobs) {
+  const auto exist = has_workflow_tables(link, sql, jobs.name());
+  if (!exist || *exist)
+    return exist.map([](bool) {});
+  return tl::make_unexpected(
+    failure{errc::schema,
+            "the roles run_id and parent need the workflow tables, which do "
+            "not exist; create them with the output of inboxctl ddl, or with "
+            "admin::create_tables"}
+      .on_table(jobs.name().qualified()));
+}
+
 } // namespace
 
 expected<void>
@@ -137,6 +152,9 @@ expected<migration_result> apply_migrations(connection& link,
 expected<void> check_standard_version(connection& link, const database& source,
                                       const table& description) {
   const auto versioned = versioned_schema(source, description);
+  if (!versioned && schema_source::of(source)
+      && uses_workflow_tables(description))
+    return check_workflow_tables(link, source.speaks(), description);
   if (!versioned)
     return {};
   const auto& schema = *versioned;
