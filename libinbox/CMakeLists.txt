@@ -131,6 +131,7 @@ inbox_library(core
     inbox/admin/job_result.cpp
     inbox/admin/leaving_jobs.cpp
     inbox/admin/run_after.cpp
+    inbox/admin/waiting_children.cpp
   HEADERS
     inbox/admin.hpp
     inbox/admin/admin.hpp

@@ -3,12 +3,43 @@
 #include <algorithm>
 
 #include "inbox/admin/ids.hpp"
+#include "inbox/admin/waiting_children.hpp"
 #include "inbox/table/standard_table.hpp"
 #include "inbox/workflow/batch_sql.hpp"
 #include "inbox/workflow/children.hpp"
 #include "inbox/workflow/job_end.hpp"
 
 namespace inbox {
+
+namespace {
+
+expected<std::vector<child_status>>
+unfinished_children(const family_cancel::context& shared,
+                    const subscription& queue, const std::string& run_id) {
+  auto children = read_children(shared.database, shared.sql,
+                                queue.description.name(), run_id, std::nullopt);
+  if (children)
+    std::erase_if(*children, [](const child_status& child) {
+      return child.state != child_state::unfinished;
+    });
+  return children;
+}
+
+/// @returns the children that have to be cancelled one by one.
+expected<std::vector<child_status>>
+cancel_in_bulk(const family_cancel::context& shared, const subscription& queue,
+               const std::string& run_id, std::vector<child_status> children) {
+  if (children.empty() || !is_standard_table(queue.description))
+    return children;
+  write_batch batch{.database = shared.database,
+                    .sql = shared.sql,
+                    .queue = queue,
+                    .now = host_now()};
+  cancel_waiting_children(batch, children, shared.options.stop);
+  return unfinished_children(shared, queue, run_id);
+}
+
+} // namespace
 
 family_cancel::family_cancel(const context& shared, const subscription& queue,
                              value id)
@@ -37,14 +68,14 @@ expected<void> family_cancel::cancel_parent() {
   if (!was_cancelled || run_id_.empty()
       || (state_ != row_cancel::state::ended && !*was_cancelled))
     return was_cancelled.map([](bool) {});
-  return read_children(context_.database, context_.sql,
-                       queue_.description.name(), run_id_, std::nullopt)
-    .map([this](std::vector<child_status> children) {
-      for (auto& child : children)
-        if (child.state == child_state::unfinished)
-          untried_.push_back(std::move(child));
-      if (!untried_.empty())
+  return unfinished_children(context_, queue_, run_id_)
+    .and_then([this](std::vector<child_status> children) {
+      if (!children.empty())
         state_ = row_cancel::state::ended;
+      return cancel_in_bulk(context_, queue_, run_id_, std::move(children));
+    })
+    .map([this](const std::vector<child_status>& left) {
+      untried_.assign(left.begin(), left.end());
     });
 }
 
