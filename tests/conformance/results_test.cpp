@@ -8,6 +8,7 @@
 
 #include "inbox/actors/message.hpp"
 #include "inbox/actors/result_reader.hpp"
+#include "inbox/job_queue.hpp"
 #include "inbox/mysql/transaction.hpp"
 #include "inbox/postgres/transaction.hpp"
 #include "inbox/sqlite/transaction.hpp"
@@ -341,6 +342,25 @@ CONFORMANCE("R-3", "cancelling a parent cancels its children") {
   for (const auto& child : s.children(parent))
     CAF_CHECK(s.ended(child.id).state == result_state::cancelled);
   CAF_CHECK(s.seen.of(parent.view().as_integer().value_or(0)).empty());
+}
+
+CONFORMANCE("R-3", "many children in the standard table are cancelled") {
+  stand s{where};
+  admin tool{s.make_pool()};
+  unbox(tool.migrate(s.name("standard")));
+  const job_queue<std::string> queue{"work", s.name("standard")};
+  const auto other = unbox(queue.enqueue(tool, "no child"));
+  const auto parent = unbox(queue.enqueue_after(
+    tool, "", {queue.as_children(std::vector<std::string>(300))}));
+  const auto jobs = unbox(queue.to_subscription());
+  unbox(tool.cancel(jobs, {parent}));
+  const auto children = unbox(tool.children(jobs, parent));
+  CAF_CHECK_EQUAL(
+    std::ranges::count(children, child_state::cancelled, &child_status::state),
+    300);
+  check_refused(refusal(queue.wait(tool, children.back().id, 0s)),
+                errc::job_failed, {"cancelled"});
+  CAF_CHECK(!unbox(tool.result(jobs, other)).has_ended());
 }
 
 CONFORMANCE("R-3", "a cancellation may race with children that end") {
