@@ -142,6 +142,7 @@ inbox_library(core
     inbox/admin/search_reader.cpp
     inbox/admin/retry_now.cpp
     inbox/checks/key_order.cpp
+    inbox/admin/waiting_children.cpp
   HEADERS
     inbox/admin.hpp
     inbox/admin/admin.hpp
