@@ -23,6 +23,8 @@ endif()
 if(INBOX_POSTGRES)
   inbox_program(13_own_dialect SOURCES 13_own_dialect.cpp
     LINK inbox::actors inbox::postgres)
+  inbox_program(outbox_relay SOURCES outbox_relay.cpp
+    LINK inbox::actors inbox::postgres inbox::transports)
   inbox_program(18_postgres_tutorial SOURCES 18_postgres_tutorial.cpp
     LINK inbox::actors inbox::postgres)
 endif()

@@ -72,6 +72,13 @@ if(TARGET inboxctl)
   set_tests_properties(inboxctl_sources PROPERTIES LABELS apps TIMEOUT 60)
 endif()
 
+if(TARGET inboxctl AND TARGET outbox_relay AND TARGET inbox::redis
+   AND INBOX_SQLITE AND INBOX_MONITOR)
+  add_test(NAME relay_broker COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/relay_broker.sh"
+    "$<TARGET_FILE:inboxctl>" "$<TARGET_FILE:outbox_relay>")
+  set_tests_properties(relay_broker PROPERTIES LABELS apps TIMEOUT 180)
+endif()
+
 if(TARGET 16_admin)
   add_test(NAME admin_demo COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/admin_demo.sh"
     "${PROJECT_SOURCE_DIR}" "$<TARGET_FILE:16_admin>")

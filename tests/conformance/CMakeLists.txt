@@ -33,6 +33,7 @@ if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
       order_test.cpp
       outcomes_test.cpp
       outbox_relay_test.cpp
+      outbox_sink_test.cpp
       outbox_test.cpp
       own_dialect_test.cpp
       own_queries_test.cpp

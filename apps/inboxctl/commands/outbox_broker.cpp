@@ -17,6 +17,12 @@ std::vector<std::string> known_topics(const inbox::record_settings& outbox) {
   return {inbox::topic_for(outbox.relay.settings.topic, records.name)};
 }
 
+/// Most sinks name themselves in their errors.
+std::string naming_broker(const std::string& broker, const std::string& error) {
+  return error.find(broker) == std::string::npos ? broker + ": " + error
+                                                 : error;
+}
+
 std::string broker_advice(inbox::errc code) {
   if (code == inbox::errc::no_route)
     return "create the topic on the broker, or set topic in the configuration";
@@ -50,7 +56,7 @@ inbox::finding check_outbox_broker(const inbox::record_settings& outbox) {
   if (const auto reached = (*sink)->check(known_topics(outbox)); !reached)
     return {.check = "broker",
             .how = level::fault,
-            .text = fmt::format("{}: {}", broker, reached.error().message()),
+            .text = naming_broker(broker, reached.error().message()),
             .fix = broker_advice(reached.error().code())};
   return {
     .check = "broker", .how = level::fine, .text = broker + " is reachable"};

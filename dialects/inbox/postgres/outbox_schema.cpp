@@ -21,9 +21,11 @@ constexpr auto outbox_version_1_columns = R"( (
   locked_until timestamptz,
   created_at timestamptz NOT NULL DEFAULT now(),
   last_error text
-) WITH (autovacuum_vacuum_scale_factor = 0.01,
+) WITH (fillfactor = 50, autovacuum_vacuum_scale_factor = 0.01,
         vacuum_index_cleanup = on, vacuum_truncate = off))";
 
+/// The condition on `name` keeps statements that look for an id from scanning
+/// an index of the claims, while the statistics say that the table is empty.
 std::vector<std::string> create_outbox_version_1(const inbox::dialect& speaks,
                                                  const table_name& table) {
   const auto name = speaks.quote_table(table);
@@ -33,8 +35,8 @@ std::vector<std::string> create_outbox_version_1(const inbox::dialect& speaks,
   };
   return {
     "CREATE TABLE " + name + outbox_version_1_columns,
-    index("_claim") + " (name, run_at, id)",
-    index("_key") + " (name, partition_key, id)",
+    index("_claim") + " (name, run_at, id) WHERE name IS NOT NULL",
+    index("_key") + " (name, partition_key, id) WHERE name IS NOT NULL",
     index("_leased") + " (name, locked_until) WHERE locked_until IS NOT NULL",
     "COMMENT ON TABLE " + name + " IS " + sql::version_literal(1)};
 }

@@ -1,0 +1,290 @@
+// A relay that sends an outbox's records to a sink.
+#define CAF_SUITE conformance_outbox_sink
+#include "recorded.hpp"
+
+#include <set>
+
+#include <cppconn/connection.h>
+#include <cppconn/driver.h>
+
+#include "inbox/actors/outbox/message_id.hpp"
+#include "inbox/actors/outbox/outage_gate.hpp"
+#include "inbox/delivery/seen.hpp"
+#include "inbox/mysql/address.hpp"
+#include "inbox/mysql/jobs.hpp"
+#include "inbox/postgres/jobs.hpp"
+#include "inbox/sqlite/jobs.hpp"
+
+using namespace inbox;
+using namespace inbox::test;
+
+namespace {
+
+/// Answers each message by a function, and keeps all that it was offered.
+class scripted_sink final : public sink {
+public:
+  using script = std::function<send_status(const outgoing&)>;
+
+  explicit scripted_sink(script answer) : answer_{std::move(answer)} {}
+
+  std::vector<send_result> send(std::span<const outgoing> batch,
+                                const std::stop_token& /*stop*/) override {
+    const std::scoped_lock lock{mutex_};
+    offered_.insert(offered_.end(), batch.begin(), batch.end());
+    largest_batch_ = std::max(largest_batch_, batch.size());
+    std::vector<send_result> results;
+    for (const auto& message : batch)
+      results.push_back({.status = answer_(message), .reason = "scripted"});
+    return results;
+  }
+
+  std::string description() const override { return "a scripted sink"; }
+
+  std::vector<outgoing> offered() const {
+    const std::scoped_lock lock{mutex_};
+    return offered_;
+  }
+  std::size_t largest_batch() const {
+    const std::scoped_lock lock{mutex_};
+    return largest_batch_;
+  }
+  std::set<std::string> message_ids() const {
+    std::set<std::string> ids;
+    for (const auto& message : offered())
+      ids.insert(message.message_id);
+    return ids;
+  }
+
+private:
+  script answer_;
+  mutable std::mutex mutex_;
+  std::vector<outgoing> offered_;
+  std::size_t largest_batch_ = 0;
+};
+
+std::shared_ptr<scripted_sink> confirming_sink() {
+  return std::make_shared<scripted_sink>(
+    [](const outgoing&) { return send_status::confirmed; });
+}
+
+service& start_relay(stand& s, const outbox& box) {
+  auto& relay = s.make_service().use(box);
+  unbox(relay.start());
+  return relay;
+}
+
+/// Records in a transaction of the database's own client library.
+void record_in_transaction(stand& s, const outbox& box, const outgoing& message,
+                           bool commits) {
+  if (s.is_postgres()) {
+    pqxx::connection connection{s.address()};
+    pqxx::work work{connection};
+    unbox(box.record(work, message, {.notify = true}));
+    commits ? work.commit() : work.abort();
+  } else if (s.is_mariadb()) {
+    const auto at = unbox(mysql::read_address(s.address()));
+    const std::unique_ptr<::sql::Connection> connection{
+      get_driver_instance()->connect(
+        at.socket.empty() ? "tcp://" + at.host + ":" + std::to_string(at.port)
+                          : "unix://" + at.socket,
+        at.user, at.password)};
+    connection->setAutoCommit(false);
+    unbox(box.record(*connection, message));
+    commits ? connection->commit() : connection->rollback();
+  } else {
+    SQLite::Database connection{s.file(), SQLite::OPEN_READWRITE};
+    connection.exec("BEGIN");
+    unbox(box.record(connection, message));
+    connection.exec(commits ? "COMMIT" : "ROLLBACK");
+  }
+}
+
+/// Creates the standard outbox table, and tracks "orders" in it.
+outbox make_standard_outbox(stand& s) {
+  unbox(create_outbox(s.make_pool(), s.name("inbox_outbox")));
+  outbox box{s.make_pool(), {.log = s.log()}};
+  box.track("orders", standard_outbox(s.name("inbox_outbox")));
+  return box;
+}
+
+} // namespace
+
+CAF_TEST(a derived message id never changes and depends on each part) {
+  const auto table = unbox(table_name::parse("outbox"));
+  const auto other_table = unbox(table_name::parse("tenant.outbox"));
+  const value id{17};
+  const actors::record_identity record{.source = "",
+                                       .table = table,
+                                       .name = "orders",
+                                       .id = id.view(),
+                                       .created_at = {},
+                                       .payload = "x"};
+  CAF_CHECK_EQUAL(derive_message_id(record), "17-6729c9b390d62652");
+  std::vector variants(5, record);
+  variants[1].source = "shop";
+  variants[2].name = "payments";
+  variants[3].created_at = time_point{1us};
+  variants[4].payload = "y";
+  variants.push_back({.source = "",
+                      .table = other_table,
+                      .name = "orders",
+                      .id = id.view(),
+                      .created_at = {},
+                      .payload = "x"});
+  std::set<std::string> ids;
+  for (const auto& variant : variants)
+    ids.insert(derive_message_id(variant));
+  CAF_CHECK_EQUAL(ids.size(), variants.size());
+}
+
+CAF_TEST(one batch probes an outage and obeys the wait that the broker asks for) {
+  using change = actors::outage_gate::change;
+  const std::vector<send_result> fine{{.status = send_status::confirmed}};
+  const std::vector<send_result> away{
+    {.status = send_status::unavailable, .retry_after = 1min}};
+  const time_point start{1h};
+  actors::outage_gate gate;
+  const auto first = gate.enter(start).value_or(actors::outage_gate::ticket{});
+  CAF_CHECK(gate.leave(first, away, start) == change::outage_began);
+  // A batch that was in flight at the same time does not end the outage.
+  CAF_CHECK(gate.leave(first, fine, start) == change::none);
+  CAF_CHECK(!gate.enter(start + 59s));
+  const auto probe = gate.enter(start + 1min);
+  CAF_REQUIRE(probe.has_value());
+  CAF_CHECK(!gate.enter(start + 1min));
+  CAF_CHECK(gate.leave(probe.value_or(first), fine, start + 1min)
+            == change::outage_ended);
+  CAF_CHECK(gate.enter(start + 1min) && gate.enter(start + 1min));
+}
+
+CONFORMANCE("B60", "a sink's outage costs no attempt and is logged once") {
+  recorded s{where};
+  s.create("counted", {.processed_at = true});
+  for (int i = 0; i < 30; ++i)
+    s.add({.payload = "same", .group = "orders"}, "counted");
+  std::atomic<send_status> status{send_status::unavailable};
+  const auto broker = std::make_shared<scripted_sink>(
+    [&](const outgoing&) { return status.load(); });
+  outbox box{s.make_pool(), {.log = s.log(), .relaying = {.batch = 10}}};
+  box.track("orders", s.queue({}, "orders", "counted").description);
+  auto& relay = start_relay(s, box.relay_to(broker));
+  INBOX_UNTIL(s, !relay.snapshot().relays.at(0).is_available);
+  CAF_CHECK(!relay.snapshot().is_ready);
+  status = send_status::unknown;
+  const auto offered = broker->offered().size();
+  INBOX_UNTIL(s, broker->offered().size() > offered);
+  for (const auto& record : s.rows("counted"))
+    CAF_CHECK(!record.processed_at);
+  status = send_status::confirmed;
+  INBOX_UNTIL(s, s.db().count("SELECT count(processed_at) FROM counted") == 30);
+  for (const auto& record : s.rows("counted"))
+    CAF_CHECK(record.attempt == (s.counts_at_claim() ? 2 : 1));
+  CAF_CHECK_EQUAL(broker->message_ids().size(), 30U);
+  CAF_CHECK_EQUAL(broker->largest_batch(), 10U);
+  CAF_CHECK_EQUAL(relay.snapshot().relays.at(0).confirmed, 30U);
+  CAF_CHECK(relay.snapshot().is_ready);
+  unbox(relay.stop());
+  CAF_CHECK_EQUAL(s.logged("cannot publish the outbox's messages"), 1U);
+  CAF_CHECK_EQUAL(s.logged("is available again"), 1U);
+}
+
+CONFORMANCE("B58", "each result of a sink decides about its own record") {
+  recorded s{where, true, true};
+  s.leave("good");
+  s.leave("huge");
+  const auto later = s.leave("later");
+  const auto broker = std::make_shared<scripted_sink>([](const outgoing& m) {
+    if (m.payload == "good")
+      return send_status::confirmed;
+    return m.payload == "huge" ? send_status::rejected
+                               : send_status::retry_later;
+  });
+  auto& relay = start_relay(
+    s, s.make_outbox({.unsent = unsent::skip, .sink = broker}));
+  INBOX_UNTIL(s, s.waiting() == 1 && relay.snapshot().relays.at(0).retried > 0);
+  CAF_CHECK(relay.snapshot().relays.at(0).is_available);
+  CAF_CHECK_EQUAL(relay.snapshot().relays.at(0).rejected, 1U);
+  unbox(relay.stop());
+  CAF_CHECK_EQUAL(
+    s.db().count("SELECT id FROM outbox WHERE processed_at IS NULL"), later);
+}
+
+CONFORMANCE("G10", "a message keeps its id from the first attempt to a resend") {
+  recorded s{where};
+  s.create("bare", {.retry_after = false, .attempt = false, .created_at = true});
+  for (const auto* table : {"outbox", "bare"}) {
+    std::set<std::string> ids;
+    const auto make = [&] {
+      outbox box{s.make_pool(), {.resend_after = 0s, .log = s.log()}};
+      return box.track("orders", s.queue({}, "orders", table).description);
+    };
+    const publisher note{[&](const outgoing& m) -> expected<void> {
+      CAF_CHECK_EQUAL(m.headers.at("x-message-id"), m.message_id);
+      ids.insert(m.message_id);
+      return {};
+    }};
+    const auto publish = make().wrap(note);
+    unbox(publish({.name = "orders", .payload = "same"}));
+    unbox(publish({.name = "orders", .payload = "same"}));
+    CAF_CHECK_EQUAL(unbox(make().republish(note)), 2U);
+    CAF_CHECK_EQUAL(ids.size(), 2U);
+  }
+}
+
+CONFORMANCE("T-80", "a record commits with the caller's own transaction") {
+  stand s{where};
+  auto box = make_standard_outbox(s);
+  unbox(create_outbox(s.make_pool(), s.name("inbox_outbox"))); // changes nothing
+  record_in_transaction(s, box, {.name = "orders", .payload = "undone"}, false);
+  record_in_transaction(
+    s, box, {.name = "orders", .payload = "kept", .partition_key = "ada"}, true);
+  const auto broker = confirming_sink();
+  auto& relay = start_relay(s, box.relay_to(broker));
+  unbox(relay.publish({.name = "orders", .payload = "published"}));
+  INBOX_UNTIL(s, s.count("inbox_outbox") == 0);
+  auto sent = broker->offered();
+  std::ranges::sort(sent, {}, &outgoing::payload);
+  CAF_REQUIRE_EQUAL(sent.size(), 2U);
+  CAF_CHECK_EQUAL(sent[0].payload, "kept");
+  CAF_CHECK(sent[0].partition_key == "ada");
+  CAF_CHECK_EQUAL(sent[1].payload, "published");
+  CAF_CHECK_EQUAL(broker->message_ids().size(), 2U);
+}
+
+CONFORMANCE("T-80", "a failing message holds back its own key and no other") {
+  stand s{where};
+  auto box = make_standard_outbox(s);
+  s.db().run("INSERT INTO inbox_outbox (name, partition_key, payload) VALUES "
+             "('orders', 'a', 'a1'), ('orders', 'a', 'a2'), "
+             "('orders', 'b', 'b1'), ('orders', 'b', 'b2')");
+  payloads confirmed;
+  const auto broker = std::make_shared<scripted_sink>([&](const outgoing& m) {
+    if (m.payload == "a1" && confirmed.size() < 2)
+      return send_status::retry_later;
+    confirmed.add(m.payload);
+    return send_status::confirmed;
+  });
+  auto& relay = start_relay(s, box.relay_to(broker));
+  INBOX_UNTIL(s, s.count("inbox_outbox") == 0);
+  unbox(relay.stop());
+  CAF_CHECK(confirmed.all() == (texts{"b1", "b2", "a1", "a2"}));
+}
+
+CAF_TEST(a consumer that changes over to message ids runs each message once) {
+  stand s{cell::sqlite_lease};
+  s.db().run("CREATE TABLE seen_messages (message_id varchar(255) PRIMARY KEY, "
+             "seen_at timestamp NOT NULL DEFAULT CURRENT_TIMESTAMP)");
+  s.db().run("INSERT INTO seen_messages (message_id) VALUES ('1')");
+  s.add();
+  payloads ran;
+  const auto consume = [&](std::string_view, transaction<sqlite_db>& tx) {
+    for (const auto& [id, former] :
+         {std::pair{"1-old", "1"}, std::pair{"2-new", "2"},
+          std::pair{"2-new", "2"}, std::pair{"uuid", "uuid"}})
+      if (!unbox(seen_before(tx, id, former)))
+        ran.add(id);
+  };
+  s.serve(s.queue(), adapt(consume));
+  INBOX_UNTIL(s, s.count() == 0);
+  CAF_CHECK(ran.all() == (texts{"2-new", "uuid"}));
+}
