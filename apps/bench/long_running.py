@@ -21,15 +21,19 @@ TARGET_RATE = 15_000
 TARGET_RATIO = 0.7
 
 
+def absolute(path: str) -> str:
+    return os.path.abspath(path)
+
+
 def parse_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("inboxctl", type=os.path.abspath)
+    parser.add_argument("inboxctl", type=absolute)
     parser.add_argument("url", help="a Postgres database")
     parser.add_argument("--jobs", type=int, default=200_000)
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--workers", type=int, default=500)
     parser.add_argument("--prefetch", type=int, default=1000)
-    parser.add_argument("--worker", type=os.path.abspath, default=str(WORKER))
+    parser.add_argument("--worker", type=absolute, default=str(WORKER))
     parser.add_argument("--node", action="store_true",
                         help="run the worker in an inboxctl node")
     return parser.parse_args()
