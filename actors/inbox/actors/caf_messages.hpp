@@ -82,7 +82,9 @@ using node_messages = message_list<
   struct alive, struct retreat,
   // none of these leaves its process
   struct begin_work, struct leave_service, struct work_ended,
-  struct link_opened, struct link_ended>;
+  struct link_opened, struct link_ended,
+  // these cross nodes; they are last so that the numbers above stay
+  struct order_batch, struct answer_batch>;
 
 /// What the actors of a service take and answer. These numbers are the higher
 /// ones: CAF's table grows for them when the program is loaded, and has room
