@@ -12,13 +12,8 @@ namespace {
 /// A LIMIT makes the server compute a derived table once, before the join.
 constexpr std::string_view no_limit = " LIMIT 18446744073709551615";
 
-// The standard table indexes generated columns that stay NULL for jobs without
-// a key. Claims and settlements of those jobs then change no further index.
-const table_column& active_partition() {
-  static const table_column column{.name = "active_partition"};
-  return column;
-}
-
+/// The standard table indexes a generated column that stays NULL for jobs
+/// without a key, so that their claims change no further index.
 const table_column* indexed_lease(const table& jobs) {
   static const table_column column{.name = "key_locked_until"};
   return is_standard_table(jobs) ? &column
@@ -39,7 +34,7 @@ fragment running_keys(const table& jobs) {
 
 key_terms terms_of(const table& jobs, const key_claim_indexes& indexes) {
   return {.jobs = &jobs,
-          .key = &indexed_key(jobs),
+          .key = jobs.find(column_role::partition_key),
           .from_keys = from_index(jobs, indexes.key),
           .from_due = from_index(jobs, indexes.claim),
           .is_due = mysql::is_due(jobs),
@@ -62,9 +57,7 @@ fragment select_due(const key_terms& terms) {
 void put_keys(writer& out, const key_terms& terms) {
   const auto& jobs = *terms.jobs;
   const auto* group = jobs.find(column_role::group);
-  const auto* finished = is_standard_table(jobs)
-                           ? nullptr
-                           : jobs.find(column_role::processed_at);
+  const auto* finished = jobs.find(column_role::processed_at);
   out.text("SELECT ").name(*terms.key).text(" AS inbox_key");
   out.put(terms.from_keys);
   out.where({expression(group, "$ = ?", bound(placeholder::meaning::group)),
@@ -150,11 +143,6 @@ void put_key_claims(statement_set& set, const inbox::dialect& speaks,
   sql::put_key_claims(set, [&claims](std::uint32_t limit, keyless) {
     return claims.at(limit).window;
   });
-}
-
-const table_column& indexed_key(const table& jobs) {
-  return is_standard_table(jobs) ? active_partition()
-                                 : *jobs.find(column_role::partition_key);
 }
 
 expected<void> check_key_order(const subscription& queue) {

@@ -31,9 +31,6 @@ std::map<std::uint32_t, key_claim> key_claims(const inbox::dialect& speaks,
 void put_key_claims(statement_set& set, const inbox::dialect& speaks,
                     std::string_view claim_index);
 
-/// The column that the key index has for the key.
-const table_column& indexed_key(const table& jobs);
-
 /// @returns `errc::unsupported_form` for order by key in the row lock form.
 expected<void> check_key_order(const subscription& queue);
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "inbox/mysql/dialect.hpp"
-#include "inbox/mysql/key_claim.hpp"
 #include "inbox/mysql/portable_sql.hpp"
+#include "inbox/sql/key_order.hpp"
 #include "inbox/table/standard_table.hpp"
 
 namespace inbox::mysql {
@@ -108,9 +108,7 @@ std::vector<table_column> index_columns(const table& t) {
 std::vector<table_column> key_index_columns(const table& t) {
   auto columns = sql::key_columns(t);
   const auto at = columns.begin() + (t.has(column_role::group) ? 1 : 0);
-  if (is_standard_table(t))
-    *at = indexed_key(t);
-  else if (const auto* mark = t.find(column_role::processed_at))
+  if (const auto* mark = t.find(column_role::processed_at))
     columns.insert(at, *mark);
   return columns;
 }

@@ -15,8 +15,8 @@ constexpr auto exact_name_type = "varchar(255) /*M! COLLATE utf8mb4_nopad_bin "
 
 /// There are no partial indexes. The claim index keeps finished jobs apart by
 /// its second column, and so it also serves pruning. `active_key` is NULL once
-/// a job has finished, which frees its unique key. The other two generated
-/// columns serve `ordered_by_key`, and never change for a job without a key.
+/// a job has finished, which frees its unique key. `key_locked_until` serves
+/// `ordered_by_key`, and never changes for a job without a key.
 std::string create_version_1(const inbox::dialect& speaks,
                              const table_name& table) {
   const std::string name_type = exact_name_type;
@@ -47,13 +47,10 @@ std::string create_version_1(const inbox::dialect& speaks,
   active_key )"
          + name_type
          + "\n    AS (IF(finished_at IS NULL, unique_key, NULL)) STORED,\n  "
-         + "active_partition " + name_type
-         + "\n    AS (IF(finished_at IS NULL, partition_key, NULL)) STORED,\n  "
-           "key_locked_until datetime(6)"
-           "\n    AS (IF(partition_key IS NULL, NULL, locked_until)) STORED,\n "
-           " "
-         + key("_key") + " (queue, active_partition, id),\n  " + key("_leased")
-         + " (queue, key_locked_until),\n  " + key("_claim")
+         + "key_locked_until datetime(6)\n    "
+           "AS (IF(partition_key IS NULL, NULL, locked_until)) STORED,\n  "
+         + key("_key") + " (queue, finished_at, partition_key, id),\n  "
+         + key("_leased") + " (queue, key_locked_until),\n  " + key("_claim")
          + " (queue, finished_at, priority, run_at, id),\n  " + key("_keys")
          + " (unique_key, finished_at),\n  UNIQUE " + key("_unique")
          + " (active_key)\n) ENGINE = InnoDB DEFAULT CHARSET = utf8mb4 COLLATE "
