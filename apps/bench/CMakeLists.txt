@@ -80,5 +80,23 @@ if(INBOX_SQLITE)
   target_link_libraries(bench PRIVATE inbox::sqlite SQLiteCpp SQLite::SQLite3)
 endif()
 
+if(INBOX_POSTGRES)
+  target_sources(bench PRIVATE relay_loop.cpp relay_scenarios.cpp relay_stage.cpp)
+  target_link_libraries(bench PRIVATE inbox::transports)
+  # The raw loops use the brokers' own client libraries.
+  function(bench_broker name package library)
+    string(TOUPPER ${name} option)
+    if(INBOX_${option})
+      find_package(${package} REQUIRED)
+      target_sources(bench PRIVATE broker_${name}.cpp)
+      target_compile_definitions(bench PRIVATE BENCH_${option})
+      target_link_libraries(bench PRIVATE ${package}::${library})
+    endif()
+  endfunction()
+  bench_broker(redis Hiredis hiredis)
+  bench_broker(nats Nats nats)
+  bench_broker(rabbitmq Rabbitmq rabbitmq)
+endif()
+
 target_precompile_headers(bench PRIVATE <fmt/format.h> <inbox/actors/service.hpp>
   <inbox/delivery/delivery.hpp> <inbox/statements/driver.hpp>)

@@ -56,7 +56,7 @@ inbox::expected<void> note_database(report& into, const scenario& s) {
 }
 
 std::size_t rows_for(const scenario& s, const options& given) {
-  const auto rows = std::min(given.rows, s.most_rows);
+  const auto rows = std::min(given.rows * s.rows_factor, s.most_rows);
   const auto is_tenth = given.is_quick && s.is_row_by_row;
   return is_tenth ? std::max<std::size_t>(rows / 10, 1) : rows;
 }

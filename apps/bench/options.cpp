@@ -14,6 +14,15 @@ void add_options(CLI::App& app, options& o) {
     .add_option("--mysql-url", o.mysql_url,
                 "MariaDB, as mysql://...; left out without")
     ->envname("INBOX_BENCH_MYSQL_URL");
+  app.add_option("--redis-url", o.redis_url,
+                 "Redis for the relay, as redis://HOST:PORT; its stream "
+                 "\"bench\" is emptied");
+  app.add_option("--nats-url", o.nats_url,
+                 "NATS for the relay; its stream \"bench\" must exist, and is "
+                 "emptied");
+  app.add_option("--rabbitmq-url", o.rabbitmq_url,
+                 "RabbitMQ for the relay; its queue \"bench\" must exist, and "
+                 "is emptied");
   app.add_option("--dir", o.dir, "folder for SQLite's file")
     ->capture_default_str()
     ->check(CLI::ExistingDirectory);

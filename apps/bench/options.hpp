@@ -21,6 +21,10 @@ struct options {
   std::filesystem::path json_to; ///< Empty: no file.
   bool check_raw = false;
   bool list = false;
+  // Brokers for the relay. Those without a URL are left out.
+  std::string redis_url;
+  std::string nats_url;
+  std::string rabbitmq_url;
 };
 
 /// Reads the command line.

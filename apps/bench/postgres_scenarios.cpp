@@ -7,6 +7,7 @@
 #include "postgres_held.hpp"
 #include "postgres_loops.hpp"
 #include "postgres_stage.hpp"
+#include "relay_stage.hpp"
 
 namespace bench {
 
@@ -236,6 +237,8 @@ postgres_scenarios(const options& given) {
   if (!records)
     return tl::make_unexpected(records.error());
   std::ranges::move(*records, std::back_inserter(all));
+  std::ranges::move(relay_scenarios(tables->back().on, given),
+                    std::back_inserter(all));
   std::ranges::move(postgres_idle_scenarios(tables->back().on, given.url),
                     std::back_inserter(all));
   auto claims = postgres_backlog_scenarios(tables->back().on, given.url,

@@ -60,6 +60,8 @@ struct scenario {
   bool is_row_by_row = false;
   /// More rows tell nothing more.
   std::size_t most_rows = std::numeric_limits<std::size_t>::max();
+  /// The scenario drains so many times the rows that the options name.
+  std::size_t rows_factor = 1;
 };
 
 } // namespace bench
