@@ -228,7 +228,7 @@ CONFORMANCE("K-2", "a job that waits holds back its own key and no other") {
   INBOX_UNTIL(s, !unbox(tool.has_work(s.ordered())));
   auto ran = s.seen.ids();
   std::ranges::sort(ran);
-  CAF_CHECK_EQUAL(ran, expected);
+  CAF_CHECK(ran == expected);
 }
 
 CONFORMANCE("K-2", "a running job holds back its own key and no other") {
@@ -346,7 +346,7 @@ CONFORMANCE("K-5", "the job of a crashed process runs first after its lease") {
   s.end_leases();
   s.serve(s.ordered(), ack());
   INBOX_UNTIL(s, s.count() == 0);
-  CAF_CHECK_EQUAL(s.seen.ids(), expected);
+  CAF_CHECK(s.seen.ids() == expected);
 }
 
 CONFORMANCE("K-5", "the standard table keeps each key's order") {
@@ -423,7 +423,7 @@ CONFORMANCE("K-5", "jobs with random ids run in the order of created_at") {
   std::string order;
   for (const auto& job : s.seen.all())
     order += job.payload;
-  CAF_CHECK_EQUAL(order, "mza");
+  CAF_CHECK(order == "mza");
   s.serve(with_ids(column_type::unknown, false), ack());
   INBOX_UNTIL(s, s.logged("give it the role created_at") == 1);
 }
