@@ -52,19 +52,20 @@ fragment select_due(const key_terms& terms) {
   };
 }
 
-/// Only with nothing but the index's own columns does the server skip from key
-/// to key.
+/// The server skips from key to key only if the select names a whole prefix of
+/// the index, and no other column. From a GROUP BY, MariaDB would remove the
+/// constant columns of that prefix.
 void put_keys(writer& out, const key_terms& terms) {
   const auto& jobs = *terms.jobs;
   const auto* group = jobs.find(column_role::group);
   const auto* finished = jobs.find(column_role::processed_at);
-  out.text("SELECT ").name(*terms.key).text(" AS inbox_key");
+  out.text("SELECT DISTINCT ");
+  out.list(std::array{named(group), named(finished),
+                      expression(terms.key, "$ AS inbox_key")});
   out.put(terms.from_keys);
   out.where({expression(group, "$ = ?", bound(placeholder::meaning::group)),
              expression(finished, "$ IS NULL"),
              expression(terms.key, "$ IS NOT NULL")});
-  out.text(" GROUP BY ");
-  out.list(std::array{named(group), named(finished), named(terms.key)});
 }
 
 void put_join(writer& out, const table& jobs) {
