@@ -156,7 +156,7 @@ inbox::expected<void> latency_by_loop(const relay_route& route, tally& rows) {
         [&] { return loop->drain(note_arrival(times, rows)); });
     return done;
   });
-  const auto committed = commit_records(route, times, rows);
+  auto committed = commit_records(route, times, rows);
   return relayed.get().and_then([&] { return committed; });
 }
 
