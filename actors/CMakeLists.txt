@@ -67,6 +67,9 @@ inbox_library(actors
     inbox/actors/sessions/schema_watch.cpp
     inbox/actors/sessions/watched_connection.cpp
     inbox/actors/sessions/watched_database.cpp
+    inbox/actors/workflow/service_calls.cpp
+    inbox/actors/workflow/workflow_calls.cpp
+    inbox/actors/workflow/workflow_workers.cpp
   HEADERS
     inbox/actors/actor_handler.hpp
     inbox/actors/caf.hpp

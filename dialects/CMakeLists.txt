@@ -80,6 +80,7 @@ if(INBOX_POSTGRES)
     HEADERS
       inbox/postgres/enqueue.hpp
       inbox/postgres/jobs.hpp
+      inbox/postgres/signal.hpp
       inbox/postgres/pool.hpp
       inbox/postgres/transaction.hpp
     PUBLIC inbox::core Pqxx::pqxx
@@ -128,6 +129,7 @@ if(INBOX_MYSQL)
     HEADERS
       inbox/mysql/enqueue.hpp
       inbox/mysql/jobs.hpp
+      inbox/mysql/signal.hpp
       inbox/mysql/pool.hpp
       inbox/mysql/transaction.hpp
     PUBLIC inbox::core
@@ -175,6 +177,7 @@ if(INBOX_SQLITE)
     HEADERS
       inbox/sqlite/enqueue.hpp
       inbox/sqlite/jobs.hpp
+      inbox/sqlite/signal.hpp
       inbox/sqlite/pool.hpp
       inbox/sqlite/temporary.hpp
       inbox/sqlite/transaction.hpp

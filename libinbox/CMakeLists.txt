@@ -127,9 +127,20 @@ inbox_library(core
     inbox/workflow/job_writes.cpp
     inbox/workflow/parent_address.cpp
     inbox/workflow/schema.cpp
+    inbox/workflow/step_record.cpp
+    inbox/workflow/replay.cpp
+    inbox/workflow/step_store.cpp
+    inbox/workflow/step_write.cpp
+    inbox/workflow/signal_sender.cpp
+    inbox/steps/workflow_run.cpp
+    inbox/steps/run_steps.cpp
+    inbox/steps/run_waits.cpp
+    inbox/admin/job_steps.cpp
+    inbox/admin/stuck_waits.cpp
   HEADERS
     inbox/admin.hpp
     inbox/admin/admin.hpp
+    inbox/admin/job_steps.hpp
     inbox/admin/migration_result.hpp
     inbox/admin/job_counter.hpp
     inbox/admin/adopt/adoption.hpp
@@ -188,6 +199,10 @@ inbox_library(core
     inbox/statements/statement_set.hpp
     inbox/statements/table_facts.hpp
     inbox/statements/trip.hpp
+    inbox/steps/coroutine.hpp
+    inbox/steps/detail/operation.hpp
+    inbox/steps/send_signal.hpp
+    inbox/steps/steps.hpp
     inbox/table/column_type.hpp
     inbox/table/custom_event.hpp
     inbox/table/custom_rules.hpp
@@ -232,7 +247,11 @@ inbox_library(core
     inbox/values/utf8.hpp
     inbox/values/value.hpp
     inbox/version.hpp
+    inbox/workflow.hpp
     inbox/workflow/child.hpp
+    inbox/workflow/job_signal.hpp
+    inbox/workflow/step_record.hpp
+    inbox/workflow/workflow_handler.hpp
   PUBLIC nlohmann_json::nlohmann_json tl::expected
   PRIVATE $<LINK_ONLY:date::date-tz>)
 

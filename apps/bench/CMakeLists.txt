@@ -26,6 +26,7 @@ if(INBOX_POSTGRES)
     postgres_arguments.cpp
     postgres_backlog.cpp
     postgres_workers.cpp
+    postgres_workflows.cpp
     postgres_enqueue.cpp
     postgres_fifo.cpp
     postgres_held.cpp

@@ -41,6 +41,10 @@ postgres_queues_scenarios(const std::string& url);
 scenario postgres_standard_scenario(std::shared_ptr<stage> server,
                                     const std::string& url);
 
+/// Workflows of three trivial steps, and a plain queue beside sleeping ones.
+std::vector<scenario> postgres_workflow_scenarios(std::shared_ptr<stage> table,
+                                                  const std::string& url);
+
 /// Many FIFO groups of one table, each a queue, at once.
 inbox::expected<scenario> postgres_fifo_scenario(const std::string& url);
 

@@ -198,6 +198,8 @@ postgres_scenarios(const options& given) {
       all.push_back(std::move(*made));
     }
   all.push_back(postgres_standard_scenario(tables->front().on, given.url));
+  std::ranges::move(postgres_workflow_scenarios(all.back().on, given.url),
+                    std::back_inserter(all));
   auto under_snapshot = held(tables->front(), given.url);
   if (!under_snapshot)
     return tl::make_unexpected(under_snapshot.error());

@@ -27,6 +27,14 @@ if(INBOX_POSTGRES)
     LINK inbox::actors inbox::postgres)
 endif()
 
+if(INBOX_SQLITE)
+  inbox_program(approval_workflow SOURCES approval_workflow.cpp LINK inbox::testing inbox::sqlite SQLiteCpp)
+endif()
+
+if(INBOX_SQLITE AND INBOX_POSTGRES AND INBOX_MYSQL)
+  inbox_program(order_workflow SOURCES order_workflow.cpp LINK inbox::actors inbox::any)
+endif()
+
 if(INBOX_NODES AND INBOX_POSTGRES)
   inbox_program(cluster SOURCES cluster.cpp LINK inbox::nodes inbox::postgres)
 endif()

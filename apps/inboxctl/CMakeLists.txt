@@ -84,7 +84,9 @@ add_library(inboxctl_parts STATIC
   escaped_output.cpp
   input/payload_parser.cpp
   input/read_payloads.cpp
-  input/spool.cpp)
+  input/spool.cpp
+  commands/signal.cpp
+  commands/step_list.cpp)
 target_include_directories(inboxctl_parts PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}")
 target_include_directories(inboxctl_parts SYSTEM PUBLIC "${CLI11_INCLUDE_DIR}")
 target_link_libraries(inboxctl_parts

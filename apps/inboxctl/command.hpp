@@ -56,6 +56,7 @@ void add_schedule(CLI::App& to, action& chosen);
 void add_serve(CLI::App& to, action& chosen,
                const std::optional<std::vector<std::string>>& rest);
 void add_show(CLI::App& to, action& chosen);
+void add_signal(CLI::App& to, action& chosen);
 void add_statements(CLI::App& to, action& chosen);
 void add_stats(CLI::App& to, action& chosen);
 void add_top(CLI::App& to, action& chosen);

@@ -176,6 +176,7 @@ int run_command_line(std::vector<std::string> words) {
   add_pause(app, chosen);
   add_resume(app, chosen);
   add_cancel(app, chosen);
+  add_signal(app, chosen);
   add_redrive(app, chosen);
   add_release(app, chosen);
   add_move(app, chosen);

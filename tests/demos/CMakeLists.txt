@@ -24,6 +24,21 @@ if(TARGET orders AND INBOX_FAULTS)
   set_tests_properties(orders PROPERTIES LABELS "apps;kill" TIMEOUT 300)
 endif()
 
+if(TARGET approval_workflow)
+  add_test(NAME approval_workflow COMMAND approval_workflow)
+  set_tests_properties(approval_workflow PROPERTIES LABELS apps TIMEOUT 120)
+endif()
+
+if(TARGET order_workflow AND TARGET inboxctl AND INBOX_FAULTS)
+  foreach(database IN ITEMS postgres mysql sqlite)
+    add_test(NAME order_workflow_${database}
+      COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/order_workflow.sh ${database}
+              $<TARGET_FILE:order_workflow> $<TARGET_FILE:inboxctl>)
+    set_tests_properties(order_workflow_${database}
+      PROPERTIES LABELS "apps;kill" TIMEOUT 300)
+  endforeach()
+endif()
+
 foreach(demo IN ITEMS 00_first_job 18_postgres_tutorial)
   if(TARGET ${demo})
     string(SUBSTRING ${demo} 3 -1 name)

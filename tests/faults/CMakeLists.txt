@@ -62,6 +62,13 @@ if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
   add_subdirectory(server)
 endif()
 
+if(TARGET inbox::stand AND INBOX_MYSQL)
+  inbox_suites(faults_workflows
+    SOURCES workflows_test.cpp
+    LINK inbox::stand inbox::mysql
+    LABELS faults)
+endif()
+
 # These change what every new session of their server begins with.
 foreach(suite IN ITEMS postgres_session mysql_session)
   if(TEST ${suite})

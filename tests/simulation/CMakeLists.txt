@@ -25,6 +25,11 @@ if(INBOX_SQLITE)
     LINK inbox_simulation inbox::sqlite
     LABELS simulation
     TIMEOUT 3600)
+  inbox_suites(simulation_workflow_suites
+    SOURCES workflow_test.cpp
+    LINK inbox::sqlite
+    LABELS simulation
+    TIMEOUT 3600)
 endif()
 
 inbox_suites(simulation

@@ -18,6 +18,8 @@
 #include "inbox/describe/new_rows.hpp"
 #include "inbox/schedule/schedule.hpp"
 #include "inbox/statements/pool.hpp"
+#include "inbox/workflow/job_signal.hpp"
+#include "inbox/workflow/workflow_handler.hpp"
 
 namespace inbox {
 
@@ -34,6 +36,12 @@ namespace actors {
 struct service_table;
 class service_host_state;
 } // namespace actors
+
+namespace detail {
+/// `serve` passes a workflow on without `adapt`, as it does an actor.
+template <workflow_function F>
+inline constexpr bool runs_elsewhere<F> = true;
+} // namespace detail
 
 /// Where in its life a service is.
 enum class stage : std::uint8_t {
@@ -122,6 +130,19 @@ public:
   /// Serves one queue with a typed actor, or with an actor that takes stop
   /// requests. Needs "inbox/actors/actor_handler.hpp".
   service& serve(expected<subscription> queue, const actor_handler& with);
+
+  /// Serves one queue with a workflow function; see "inbox/workflow.hpp". Up to
+  /// `prefetch` workflows are in progress on the queue's `workers` threads.
+  service& serve(expected<subscription> queue, workflow_handler function);
+  /// Serves a queue of the standard table with a workflow that takes a `Job`.
+  template <class Job, detail::workflow_function F>
+  service& serve(const job_queue<Job>& queue, F function,
+                 subscription_settings settings = {}) {
+    static_assert(std::is_same_v<typename detail::input_type<F>::type, Job>,
+                  "inbox: the workflow of a job_queue<Job> takes a Job");
+    return serve(queue.to_subscription(std::move(settings)),
+                 workflow_handler{std::move(function)});
+  }
 
   /// Serves one queue by worker nodes that join this process. Its table has
   /// leases, since a node may be lost at any time. As many rows are in work as
@@ -294,6 +315,11 @@ public:
   /// Lets such a queue go on. @returns whether it was paused.
   expected<bool> resume(std::string_view queue);
 
+  /// Sends a signal to a workflow of a queue that this service serves, and
+  /// wakes the queue; see `send_signal`.
+  expected<signal_result> signal(std::string_view queue,
+                                 const job_signal& signal);
+
   /// Looks for rows of that queue now, ahead of the poll. For "" every queue
   /// does, and schedules look at the clock.
   void wake(std::string_view queue = {});
@@ -346,6 +372,16 @@ struct job_target<service> {
                                            std::span<const new_row> rows,
                                            const job_options&) {
     return server.enqueue_many(queue.name, rows);
+  }
+};
+
+/// Signals commit at once, and wake their queue, which the service must serve.
+template <>
+struct signal_target<service> {
+  /// Calls `service::signal`.
+  static expected<signal_result>
+  send(service& server, const subscription& queue, const job_signal& signal) {
+    return server.signal(queue.name, signal);
   }
 };
 

@@ -166,6 +166,15 @@ void test_service::advance(duration by) {
   run_until_idle();
 }
 
+signal_result test_service::signal(std::string_view queue, const value& id,
+                                   std::string name, std::string json) {
+  const auto sent = body_->runs.signal(
+    queue, {.job = id, .name = std::move(name), .json = std::move(json)});
+  body_->must(sent);
+  run_until_idle();
+  return *sent;
+}
+
 std::vector<call> test_service::calls(std::string_view queue) const {
   const std::lock_guard lock{body_->mutex};
   std::vector<call> all;

@@ -51,6 +51,11 @@ public:
   /// @pre no handler runs: its lease would seem to have ended.
   void advance(duration by);
 
+  /// Sends a signal to a workflow, and runs what is due then.
+  /// @param json the signal's value.
+  signal_result signal(std::string_view queue, const value& id,
+                       std::string name, std::string json = "null");
+
   /// What the handlers of a queue did, in the order in which they answered.
   std::vector<call> calls(std::string_view queue) const;
 

@@ -6,6 +6,7 @@
 
 #include "json_text.hpp"
 #include "octets.hpp"
+#include "step_list.hpp"
 #include "text_table.hpp"
 #include "workspace.hpp"
 
@@ -17,7 +18,8 @@ using inbox::expected;
 namespace {
 
 constexpr auto show_example
-  = "Also finds dead letters. The history and the payload are printed last.\n"
+  = "Also finds dead letters. The history and the payload are printed last,\n"
+    "and then the steps, waits and children of a workflow.\n"
     "Example:\n"
     "  inboxctl show emails 17";
 
@@ -29,6 +31,7 @@ struct row_shown {
 struct found_job {
   inbox::row columns;
   bool is_dead = false;
+  std::vector<inbox::step_summary> steps{};
 };
 
 expected<found_job> read_row(const row_shown& which, const workspace& work) {
@@ -42,7 +45,12 @@ expected<found_job> read_row(const row_shown& which, const workspace& work) {
     if (!found)
       return tl::unexpected{found.error()};
     if (*found)
-      return found_job{std::move(**found), where == dead_letters};
+      return admin->steps(of, which.id)
+        .map_error(explaining(of))
+        .map([&](std::vector<inbox::step_summary> steps) {
+          return found_job{std::move(**found), where == dead_letters,
+                           std::move(steps)};
+        });
   }
   return inbox::refuse(inbox::errc::statement, which.queue
                                                  + " has no job with the id "
@@ -95,12 +103,17 @@ void print_text(const found_job& job, const inbox::table& of) {
   }
   if (const auto made = attempts_made(job, of); !made.is_null())
     lines.push_back({"(attempts made)", cell(made)});
-  std::cout << aligned(lines) << rest.str();
+  std::cout << aligned(lines) << rest.str() << steps_text(job.steps);
 }
 
-void print_json(const inbox::row& r, const inbox::table& of) {
+void print_json(const found_job& job, const inbox::table& of) {
   const auto* message = of.find(column_role::payload);
-  auto line = row_json(r, message ? message->name : "");
+  auto line = row_json(job.columns, message ? message->name : "");
+  if (!job.steps.empty()) {
+    auto steps = document(steps_json(job.steps));
+    steps.pop_back();
+    line.insert(line.rfind('}'), ",\"workflow_steps\":" + steps);
+  }
   std::ranges::replace(line, '\n', ' '); // between the values of a JSON column
   std::cout << line << '\n';
 }
@@ -110,8 +123,7 @@ expected<exit_code> show_row(const row_shown& which, const surroundings& with) {
     .and_then([&](const workspace& work) {
       return read_row(which, work).map([&](const found_job& found) {
         const auto& of = work.queues.front().queue.description;
-        with.options.json ? print_json(found.columns, of)
-                          : print_text(found, of);
+        with.options.json ? print_json(found, of) : print_text(found, of);
         return exit_code::success;
       });
     });

@@ -3,8 +3,10 @@
 #include "inbox/mysql/dialect.hpp"
 #include "inbox/mysql/errors.hpp"
 #include "inbox/mysql/lent_session.hpp"
+#include "inbox/mysql/signal.hpp"
 #include "inbox/sql/answers.hpp"
 #include "inbox/statements/insertion.hpp"
+#include "inbox/workflow/signal_sender.hpp"
 
 namespace inbox::mysql {
 
@@ -123,6 +125,29 @@ expected<std::vector<row_id>> enqueue_many(::sql::Connection& in,
                                            time_point now) {
   return detail::enqueue_many(in, queue.description, rows_of(queue, rows, now))
     .map_error(naming(queue));
+}
+
+expected<signal_result> send_signal(::sql::Connection& transaction,
+                                    const subscription& queue,
+                                    const job_signal& signal, time_point now) {
+  lent_session on{transaction};
+  const auto run_one = [&on](const std::string& text,
+                             std::span<const value> values) {
+    return on.run_plain(text, values);
+  };
+  const auto write_it = [&] {
+    const dialect speaks{on.peer().which};
+    return write_signal(
+             {.sql = speaks, .run = run_one, .locking_clause = " FOR UPDATE"},
+             queue, signal, now)
+      .map_error([&on](failure why) { return take_back(on, std::move(why)); });
+  };
+  auto sent = on.enter()
+                .and_then([&on] { return open_savepoint(on); })
+                .and_then(write_it);
+  if (auto left = on.leave(); !left && sent)
+    return tl::make_unexpected(std::move(left.error()));
+  return sent;
 }
 
 } // namespace inbox::mysql

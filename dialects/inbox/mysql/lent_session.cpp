@@ -112,6 +112,21 @@ lent_session::run_one(const statement& what, const std::string& text,
   });
 }
 
+expected<std::vector<value>>
+lent_session::run_plain(const std::string& text,
+                        std::span<const value> values) {
+  return guarded([&] {
+    return prepare(with_long_texts(text, values).value_or(text))
+      .and_then([&] { return bind(values); })
+      .map([&] {
+        if (!text.starts_with("SELECT"))
+          return prepared_->executeUpdate(), std::vector<value>{};
+        const result_ptr rows{prepared_->executeQuery()};
+        return first_values(*read_rows(*rows));
+      });
+  });
+}
+
 expected<void> lent_session::prepare(const std::string& text) {
   if (text == requested_)
     return {};

@@ -34,6 +34,11 @@ public:
                                    std::span<const value> values,
                                    const table& of);
 
+  /// Runs a statement that makes no ids.
+  /// @returns the first value of each row, if it is a SELECT.
+  expected<std::vector<value>> run_plain(const std::string& text,
+                                         std::span<const value> values);
+
   const server& peer() const noexcept { return peer_; }
 
   /// Whether the server has ended the transaction with this failure.

@@ -2,6 +2,7 @@
 
 #include "inbox/delivery/transaction.hpp"
 #include "inbox/mysql/enqueue.hpp"
+#include "inbox/mysql/signal.hpp"
 
 namespace inbox {
 

@@ -8,11 +8,14 @@
 #include "inbox/postgres/dialect.hpp"
 #include "inbox/postgres/errors.hpp"
 #include "inbox/postgres/pqxx.hpp"
+#include "inbox/postgres/signal.hpp"
 #include "inbox/postgres/wire.hpp"
 #include "inbox/sql/answers.hpp"
 #include "inbox/sql/writer.hpp"
 #include "inbox/statements/announcement.hpp"
 #include "inbox/statements/insertion.hpp"
+#include "inbox/values/hex.hpp"
+#include "inbox/workflow/signal_sender.hpp"
 
 namespace inbox::postgres {
 
@@ -280,6 +283,16 @@ expected<void> check_announced(const pqxx::transaction_base& in,
   return dialect{}.channel(to).map([](const auto&) {});
 }
 
+/// A value as the server reads it for a placeholder of any fitting type.
+std::optional<std::string> to_untyped_text(const value_view& v) {
+  if (v.is_null())
+    return std::nullopt;
+  if (const auto time = v.as_time())
+    return to_rfc3339(*time);
+  return v.kind() == value_kind::bytes ? "\\x" + to_hex(*v.as_octets())
+                                       : id_text(v);
+}
+
 row_id first_of(std::vector<row_id> ids) {
   return std::move(ids.front());
 }
@@ -330,6 +343,29 @@ expected<std::vector<row_id>> enqueue_many(pqxx::transaction_base& in,
   return detail::enqueue_many(in, queue.description, rows_of(queue, rows, now),
                               how)
     .map_error(naming(queue));
+}
+
+expected<signal_result> send_signal(pqxx::transaction_base& transaction,
+                                    const subscription& queue,
+                                    const job_signal& signal, time_point now) {
+  if (commits_each(transaction))
+    return refuse(errc::invalid_setting,
+                  "a signal needs a transaction, and pqxx::nontransaction is "
+                  "not one; use pqxx::work");
+  const auto run_one = [&](const std::string& text,
+                           std::span<const value> values) {
+    return guarded([&]() -> expected<std::vector<value>> {
+      texts written;
+      for (const auto& one : values)
+        written.push_back(to_untyped_text(one));
+      std::vector<value> first;
+      for (const auto& row : run_with(transaction, text, written))
+        first.emplace_back(row[0].c_str());
+      return first;
+    });
+  };
+  const dialect speaks;
+  return write_signal({.sql = speaks, .run = run_one}, queue, signal, now);
 }
 
 } // namespace inbox::postgres

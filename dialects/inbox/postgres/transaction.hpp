@@ -7,6 +7,7 @@
 
 #include "inbox/delivery/transaction.hpp"
 #include "inbox/postgres/enqueue.hpp"
+#include "inbox/postgres/signal.hpp"
 
 namespace inbox {
 

@@ -7,8 +7,10 @@
 
 #include "inbox/sqlite/dialect.hpp"
 #include "inbox/sqlite/errors.hpp"
+#include "inbox/sqlite/signal.hpp"
 #include "inbox/sqlite/statement_values.hpp"
 #include "inbox/statements/insertion.hpp"
+#include "inbox/workflow/signal_sender.hpp"
 
 namespace inbox::sqlite {
 
@@ -171,6 +173,25 @@ expected<std::vector<row_id>> enqueue_many(SQLite::Database& in,
                                            time_point now) {
   return detail::enqueue_many(in, queue.description, rows_of(queue, rows, now))
     .map_error(naming(queue));
+}
+
+expected<signal_result> send_signal(SQLite::Database& transaction,
+                                    const subscription& queue,
+                                    const job_signal& signal, time_point now) {
+  savepoint all{transaction.getHandle()};
+  row_writer writes{transaction.getHandle()};
+  const auto run_one = [&](const std::string& text,
+                           std::span<const value> values) {
+    return writes.run(std::make_shared<statement>(statement{text, {}}), values);
+  };
+  const dialect speaks;
+  return all.open()
+    .and_then([&] {
+      return write_signal({.sql = speaks, .run = run_one}, queue, signal, now);
+    })
+    .and_then([&all](signal_result result) {
+      return all.keep().map([result] { return result; });
+    });
 }
 
 } // namespace inbox::sqlite

@@ -2,6 +2,7 @@
 
 #include "inbox/delivery/transaction.hpp"
 #include "inbox/sqlite/enqueue.hpp"
+#include "inbox/sqlite/signal.hpp"
 
 namespace inbox {
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "inbox/admin/job_steps.hpp"
 #include "inbox/admin/migration_result.hpp"
 #include "inbox/admin/options.hpp"
 #include "inbox/admin/results.hpp"
@@ -121,6 +122,14 @@ public:
   expected<void>
   check_dead_letters(const subscription& queue,
                      std::string_view remedy = "set with_others") const;
+
+  /// The steps, waits and children of a job, in the order in which they began.
+  /// Empty for a job that is no workflow and has no children.
+  /// @returns `errc::no_such_job`.
+  expected<std::vector<step_summary>> steps(const subscription& queue,
+                                            const value& id);
+  /// Sends a signal to a workflow; see `send_signal`.
+  expected<signal_result> signal(const subscription& queue, job_signal signal);
 
   /// Counts waiting and processed records.
   expected<record_counts> record_stats(const subscription& outbox);

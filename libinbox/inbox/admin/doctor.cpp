@@ -8,6 +8,7 @@
 #include "inbox/admin/dead_letters.hpp"
 #include "inbox/admin/diagnosis.hpp"
 #include "inbox/admin/migrations.hpp"
+#include "inbox/admin/stuck_waits.hpp"
 #include "inbox/checks/idle_workers.hpp"
 #include "inbox/values/detail/shell_quote.hpp"
 #include "inbox/values/escape.hpp"
@@ -233,6 +234,7 @@ expected<findings> admin::doctor(const subscription& queue,
     if (queue.description.has(column_role::group)
         && !is_standard_table(queue.description))
       find_unknown_groups(call, all);
+    find_stuck_waits(call, all);
     return add_diagnosis(call, all).map([&] {
       if (const auto others = others_among_dead(queue, settings_.queues))
         advise(all, "shared",

@@ -30,6 +30,11 @@ public:
 
   /// Runs the statement.
   expected<execution> run(connection& database) const;
+  /// Passes the text and the values to `runner`.
+  template <class Runner>
+  auto run_with(const Runner& runner) const {
+    return runner(text_, values_);
+  }
 
 private:
   const dialect* sql_;

@@ -7,6 +7,7 @@
 #include "inbox/actors/locks/lock_registry.hpp"
 #include "inbox/actors/workers/actor_workers.hpp"
 #include "inbox/actors/workers/thread_workers.hpp"
+#include "inbox/actors/workflow/workflow_workers.hpp"
 #include "inbox/workflow/job_channel.hpp"
 
 namespace inbox::actors {
@@ -131,6 +132,27 @@ std::vector<handler_layer> limiting(const queue_settings& settings) {
   }};
 }
 
+/// Null unless the queue's handler is a workflow.
+shared_workflows workflows_of(const queue_settings& settings) {
+  const auto* function = std::get_if<workflow_handler>(&settings.target);
+  if (!function)
+    return nullptr;
+  return std::make_shared<workflow_environment>(workflow_environment{
+    .function = *function,
+    .database = settings.database,
+    .clock = settings.clock,
+    .with_connection = borrowing_from(settings.connections),
+    .on_added = settings.on_added,
+    .announces = settings.announces});
+}
+
+/// The queue's function. A workflow then waits at each checkpoint.
+handler function_of(const queue_settings& settings) {
+  const auto workflows = workflows_of(settings);
+  return workflows ? blocking_handler(workflows)
+                   : std::get<handler>(settings.target);
+}
+
 } // namespace
 
 /// The handler within its layers, with what it takes of the service at hand.
@@ -150,7 +172,7 @@ handler_call queue_runtime::call_of(const queue_settings& settings) const {
   const auto* batch = std::get_if<batch_handler>(&settings.target);
   auto inner = batch     ? handler_call{*batch}
                : remote_ ? handler_call{remote_->as_handler()}
-                         : handler_call{std::get<handler>(settings.target)};
+                         : handler_call{function_of(settings)};
   for (const auto& wrapper : settings.wrappers)
     inner = wrapper(std::move(inner));
   if (const auto* one = std::get_if<handler>(&inner))
@@ -189,11 +211,35 @@ line_factory queue_runtime::remote_line(const queue_settings& settings) const {
   };
 }
 
+std::shared_ptr<worker_line>
+queue_runtime::make_workflow_line(const queue_settings& settings,
+                                  std::shared_ptr<call_ends> ends) const {
+  const auto& how = of().settings;
+  workflow_workers::settings options{
+    .workflows = workflows_of(settings),
+    .threads = how.workers,
+    .most_running = std::max(how.workers, how.prefetch)};
+  options.in_scope = [in = settings.database, out = settings.publishes,
+                      after = after_](const std::function<void()>& call) {
+    handler_scope here{in.get(), nullptr, nullptr, out ? &*out : nullptr};
+    call();
+    after->keep(here.take_left());
+  };
+  options.on_start = [to = counters_, now = settings.clock](const delivery& d) {
+    note_wait(*to, d, now());
+  };
+  options.on_end = [to = counters_](duration took) { to->runs.add(took); };
+  return hire<workflow_workers>(std::move(options), std::move(ends));
+}
+
 /// Workers that report the end of each call.
 std::shared_ptr<worker_line>
 queue_runtime::make_line(const queue_settings& settings,
                          std::shared_ptr<call_ends> ends) {
   const auto& how = of().settings;
+  if (std::holds_alternative<workflow_handler>(settings.target)
+      && !is_wrapped(settings) && !settings.trace)
+    return make_workflow_line(settings, std::move(ends));
   const auto remote = remote_line(settings);
   if (!remote)
     return hire<thread_workers>(call_of(settings), how.workers, how.batch,

@@ -16,6 +16,7 @@
 
 namespace inbox::actors {
 
+class connection_pool;
 class session_threads;
 
 /// Workers that somebody else makes: a simulation, whose time is its own.
@@ -26,8 +27,8 @@ struct own_workers {
 };
 
 /// What runs a queue's handler.
-using handler_target
-  = std::variant<handler, batch_handler, actor_handler, own_workers>;
+using handler_target = std::variant<handler, batch_handler, actor_handler,
+                                    own_workers, workflow_handler>;
 
 /// Puts something around a handler that, unlike a layer, sees a whole batch.
 using handler_wrapper = std::function<handler_call(handler_call)>;
@@ -55,6 +56,7 @@ struct queue_settings {
   shared_session shared;  ///< null where the database has no use for it
   bool announces = false; ///< what handlers add to queues, to other services
   std::function<void(const added_rows&)> on_added;
+  std::shared_ptr<const connection_pool> connections; ///< for workflows
 };
 
 /// The actors of one subscription and their way in and out. Owned by the
@@ -100,6 +102,9 @@ private:
   Actor adopt(Actor actor, const char* name);
   std::shared_ptr<worker_line> make_line(const queue_settings& settings,
                                          std::shared_ptr<call_ends> ends);
+  std::shared_ptr<worker_line>
+  make_workflow_line(const queue_settings& settings,
+                     std::shared_ptr<call_ends> ends) const;
   std::shared_ptr<session_threads> make_threads(const queue_settings& settings);
   void serve_by_lease(caf::actor_system& sys, const queue_settings& settings,
                       const session_pool& pool);

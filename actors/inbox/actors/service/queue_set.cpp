@@ -2,6 +2,7 @@
 
 #include "inbox/actors/service/startup.hpp"
 #include "inbox/actors/sessions/watched_database.hpp"
+#include "inbox/actors/workflow/workflow_calls.hpp"
 #include "inbox/admin/limit_scope.hpp"
 #include "inbox/admin/migrations.hpp"
 #include "inbox/checks/idle_workers.hpp"
@@ -67,6 +68,11 @@ expected<void> queue_set::examine(connection& database,
                                               declared.queue.description);
         !current)
       return current;
+  for (const auto& declared : declared_.all())
+    if (std::holds_alternative<workflow_handler>(declared.target))
+      if (auto found = check_steps_table(database, actual, declared.queue);
+          !found)
+        return found;
   return check_on(database, actual, statements_, context_.settings.clock)
     .map([this](start_report report) {
       notes_ = std::move(report.notes);
@@ -162,6 +168,7 @@ queue_settings queue_set::settings_for(std::size_t queue) const {
   settings.on_stop = [end] { end->drain(false); };
   settings.on_death = context_.on_death;
   settings.publishes = publisher_;
+  settings.connections = pool_;
   settings.layers = declared_.layers();
   settings.wrappers = declared.wrappers;
   settings.limits = limits_[queue];

@@ -1,0 +1,73 @@
+#include "inbox/actors/workflow/workflow_calls.hpp"
+
+#include <future>
+
+#include "inbox/workflow/job_channel.hpp"
+#include "inbox/workflow/job_end.hpp"
+
+namespace inbox::actors {
+
+namespace {
+
+expected<void> commit_and_wait(const delivery& job, shared_write write) {
+  const auto outcome = std::make_shared<std::promise<expected<void>>>();
+  auto committed = outcome->get_future();
+  job_channel::of(job.of())->submit(
+    job, {.all = {std::move(write)}},
+    [outcome](expected<void> done) { outcome->set_value(std::move(done)); });
+  return committed.get();
+}
+
+} // namespace
+
+std::function<expected<void>(const workflow_environment::work&)>
+borrowing_from(std::shared_ptr<const connection_pool> pool) {
+  return [pool = std::move(pool)](const workflow_environment::work& work) {
+    return pool->take(30s).and_then([&](connection_loan loan) {
+      auto done = work(*loan.database);
+      const bool is_usable = !loan.database->is_lost();
+      pool->give_back(std::move(loan), is_usable);
+      return done;
+    });
+  };
+}
+
+expected<void> check_steps_table(connection& database, const dialect& sql,
+                                 const subscription& queue) {
+  const auto read = step_store{database, sql, queue.description}.read("none");
+  if (read)
+    return {};
+  if (read.error().is_retryable())
+    return tl::make_unexpected(read.error());
+  return tl::make_unexpected(
+    failure{errc::schema,
+            "workflows need this table: " + read.error().message()
+              + "; create it with inbox::migrate, admin::create_tables or the "
+                "SQL of inboxctl ddl, and grant access to it"}
+      .in_subscription(queue.name)
+      .on_table(steps_table_of(queue.description.name()).qualified()));
+}
+
+handled end_attempt(const delivery& job, const workflow_run& run,
+                    workflow_run::pause last) {
+  const auto channel = job_channel::of(job.of());
+  if (last.write)
+    channel->attach(job, std::move(last.write));
+  if (const auto started = run.started_run();
+      !started.empty() && !keeps_finished_jobs(job.of().description))
+    channel->attach(job, end_of_run(std::string{started}));
+  return std::move(*last.answer);
+}
+
+handler blocking_handler(shared_workflows workflows) {
+  return
+    [workflows = std::move(workflows)](const delivery& job, context& about) {
+      workflow_run run{*workflows, about};
+      auto paused = run.advance();
+      for (; !paused.answer; paused = run.advance())
+        run.on_committed(commit_and_wait(job, paused.write));
+      return end_attempt(job, run, std::move(paused));
+    };
+}
+
+} // namespace inbox::actors

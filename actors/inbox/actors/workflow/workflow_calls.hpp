@@ -1,0 +1,28 @@
+#pragma once
+
+#include "inbox/actors/sessions/connection_pool.hpp"
+#include "inbox/steps/workflow_run.hpp"
+
+namespace inbox::actors {
+
+using shared_workflows = std::shared_ptr<const workflow_environment>;
+
+/// A `workflow_environment::with_connection` that borrows from this pool.
+std::function<expected<void>(const workflow_environment::work&)>
+borrowing_from(std::shared_ptr<const connection_pool> pool);
+
+/// Checks that the table of steps can be read.
+/// @returns `errc::schema` with what to do.
+expected<void> check_steps_table(connection& database, const dialect& sql,
+                                 const subscription& queue);
+
+/// Attaches the last write of an attempt to its job's settlement.
+/// @returns the attempt's answer.
+handled end_attempt(const delivery& job, const workflow_run& run,
+                    workflow_run::pause last);
+
+/// A handler that waits for each checkpoint on its thread. Layers, limits and
+/// tracers need that, because they wrap a function call.
+handler blocking_handler(shared_workflows workflows);
+
+} // namespace inbox::actors

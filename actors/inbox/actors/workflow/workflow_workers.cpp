@@ -1,0 +1,213 @@
+#include "inbox/actors/workflow/workflow_workers.hpp"
+
+#include "inbox/values/short_id.hpp"
+#include "inbox/workflow/job_channel.hpp"
+
+namespace inbox::actors {
+
+struct workflow_workers::attempt {
+  attempt(shared_workflows shared, shared_delivery claimed)
+    : workflows{std::move(shared)},
+      job{std::move(claimed)},
+      about{*job, signal},
+      run{*workflows, about} {}
+
+  shared_workflows workflows;
+  shared_delivery job;
+  std::shared_ptr<stop_signal> signal = std::make_shared<stop_signal>();
+  instant since = std::chrono::steady_clock::now();
+  context about;
+  workflow_run run;
+};
+
+void workflow_workers::loop(worker_place& place) {
+  guard lock{mutex_};
+  while (auto current = take(lock)) {
+    place.rows = {current->job};
+    ++busy_;
+    lock.unlock();
+    advance(current);
+    current.reset();
+    lock.lock();
+    --busy_;
+    place.rows.clear();
+  }
+  leave(place);
+}
+
+/// @returns null once the team closes.
+workflow_workers::shared_attempt workflow_workers::take(guard& lock) {
+  while (!ending_ && resumable_.empty() && (draining_ || line_.empty())) {
+    if (std::vector<call_end> none; committing_ > 0 && !draining_)
+      ends_->put(none, 0); // `places` has grown
+    changed_.wait(lock);
+  }
+  if (ending_)
+    return nullptr;
+  shared_attempt next;
+  if (resumable_.empty()) {
+    next = std::make_shared<attempt>(settings_.workflows, line_.front());
+    line_.pop_front();
+    running_.emplace(next->job->number(), next);
+    settings_.on_start(*next->job);
+  } else {
+    next = std::move(resumable_.front());
+    resumable_.pop_front();
+  }
+  if (!resumable_.empty() || !line_.empty())
+    changed_.notify_one();
+  return next;
+}
+
+void workflow_workers::advance(const shared_attempt& current) {
+  workflow_run::pause paused;
+  settings_.in_scope([&] { paused = current->run.advance(); });
+  if (!paused.answer)
+    return commit(*current, std::move(paused.write));
+  settings_.on_end(std::chrono::duration_cast<duration>(
+    std::chrono::steady_clock::now() - current->since));
+  auto answer = end_attempt(*current->job, current->run, std::move(paused));
+  const auto number = current->job->number();
+  const std::lock_guard lock{mutex_};
+  if (running_.erase(number) > 0)
+    ends_->put({.delivery = number,
+                .answer = std::move(answer),
+                .asked = current->signal->why()});
+}
+
+void workflow_workers::commit(const attempt& current, shared_write write) {
+  {
+    const std::lock_guard lock{mutex_};
+    ++committing_;
+  }
+  job_channel::of(current.job->of())
+    ->submit(*current.job, {.all = {std::move(write)}},
+             [weak = weak_from_this(),
+              job = current.job->number()](expected<void> outcome) {
+               if (const auto self = weak.lock())
+                 self->on_committed(job, std::move(outcome));
+             });
+}
+
+void workflow_workers::on_committed(delivery_number job,
+                                    expected<void> outcome) {
+  const std::lock_guard lock{mutex_};
+  --committing_;
+  const auto found = running_.find(job);
+  if (found == running_.end())
+    return;
+  found->second->run.on_committed(std::move(outcome));
+  resumable_.push_back(found->second);
+  if (resumable_.size() == 1)
+    changed_.notify_one();
+}
+
+std::uint32_t workflow_workers::room(std::uint32_t) const {
+  const std::lock_guard lock{mutex_};
+  const auto taken = static_cast<std::uint32_t>(running_.size() + line_.size());
+  return settings_.most_running - std::min(settings_.most_running, taken);
+}
+
+/// Slow steps thus leave the other jobs to other processes.
+std::optional<std::uint32_t> workflow_workers::places() const {
+  const std::lock_guard lock{mutex_};
+  return std::min(settings_.most_running, settings_.threads + committing_);
+}
+
+void workflow_workers::run(std::vector<shared_delivery> jobs) {
+  const std::lock_guard lock{mutex_};
+  std::ranges::move(jobs, std::back_inserter(line_));
+  changed_.notify_one();
+}
+
+std::vector<delivery_number> workflow_workers::take_back() {
+  const std::lock_guard lock{mutex_};
+  std::vector<delivery_number> all;
+  for (const auto& job : std::exchange(line_, {}))
+    all.push_back(job->number());
+  return all;
+}
+
+void workflow_workers::drain() {
+  const std::lock_guard lock{mutex_};
+  draining_ = true;
+}
+
+bool workflow_workers::is_busy() const {
+  const std::lock_guard lock{mutex_};
+  return busy_ == settings_.threads;
+}
+
+std::uint32_t workflow_workers::running() const {
+  const std::lock_guard lock{mutex_};
+  return static_cast<std::uint32_t>(running_.size());
+}
+
+bool workflow_workers::runs(delivery_number job) const {
+  const std::lock_guard lock{mutex_};
+  return running_.contains(job);
+}
+
+delivery_number workflow_workers::find(std::string_view id) const {
+  const std::lock_guard lock{mutex_};
+  for (const auto& [number, current] : running_)
+    if (short_id(current->job->id()) == id)
+      return number;
+  return 0;
+}
+
+/// Stop callbacks run without the lock.
+std::vector<shared_delivery>
+workflow_workers::stop_if(const std::function<bool(const attempt&)>& is_chosen,
+                          stop_reason why) {
+  std::vector<shared_delivery> jobs;
+  std::vector<std::shared_ptr<stop_signal>> signals;
+  guard lock{mutex_};
+  for (const auto& [number, current] : running_)
+    if (current->signal->why() == stop_reason::none && is_chosen(*current)) {
+      jobs.push_back(current->job);
+      signals.push_back(current->signal);
+    }
+  lock.unlock();
+  for (const auto& signal : signals)
+    signal->request(why);
+  return jobs;
+}
+
+void workflow_workers::stop(delivery_number job, stop_reason why) {
+  stop_if([job](const attempt& one) { return one.job->number() == job; }, why);
+}
+
+void workflow_workers::stop_all(stop_reason why) {
+  stop_if([](const attempt&) { return true; }, why);
+}
+
+std::vector<shared_delivery> workflow_workers::stop_older(instant begun,
+                                                          stop_reason why) {
+  return stop_if([begun](const attempt& one) { return one.since <= begun; },
+                 why);
+}
+
+/// The coroutines stay until `close`: their destructors are user code.
+std::vector<shared_delivery> workflow_workers::abandon() {
+  const std::lock_guard lock{mutex_};
+  std::vector<shared_delivery> left;
+  for (auto& [number, current] : std::exchange(running_, {})) {
+    left.push_back(current->job);
+    ends_->put(left_alone(*current->job));
+    abandoned_.push_back(std::move(current));
+  }
+  resumable_.clear();
+  return left;
+}
+
+void workflow_workers::close() {
+  thread_team::close();
+  abandon();
+  guard lock{mutex_};
+  const auto workflows = std::move(settings_.workflows);
+  const auto left = std::move(abandoned_);
+  lock.unlock();
+}
+
+} // namespace inbox::actors

@@ -1,0 +1,72 @@
+#pragma once
+
+#include <deque>
+#include <unordered_map>
+
+#include "inbox/actors/workers/thread_team.hpp"
+#include "inbox/actors/workflow/workflow_calls.hpp"
+
+namespace inbox::actors {
+
+/// Threads that run many more workflows than there are threads. A workflow has
+/// a thread from one checkpoint to the next, and none while that commits.
+class workflow_workers : public thread_team,
+                         public worker_line,
+                         public std::enable_shared_from_this<workflow_workers> {
+public:
+  struct settings {
+    shared_workflows workflows;
+    std::uint32_t threads = 1;
+    std::uint32_t most_running = 1; ///< at least `threads`
+    /// Calls its argument with what a handler's thread needs.
+    std::function<void(const std::function<void()>&)> in_scope{};
+    std::function<void(const delivery&)> on_start{};
+    std::function<void(duration)> on_end{}; ///< with the attempt's length
+  };
+
+  workflow_workers(settings options, std::shared_ptr<call_ends> ends)
+    : thread_team{handler{}, options.threads},
+      settings_{std::move(options)},
+      ends_{std::move(ends)} {}
+
+  std::uint32_t room(std::uint32_t line) const override;
+  std::optional<std::uint32_t> places() const override;
+  void run(std::vector<shared_delivery> jobs) override;
+  std::vector<delivery_number> take_back() override;
+  void drain() override;
+  bool is_busy() const override;
+  std::uint32_t running() const override;
+  bool runs(delivery_number job) const override;
+  delivery_number find(std::string_view id) const override;
+  void stop(delivery_number job, stop_reason why) override;
+  void stop_all(stop_reason why) override;
+  std::vector<shared_delivery> stop_older(instant begun,
+                                          stop_reason why) override;
+  std::vector<shared_delivery> abandon() override;
+  void close() override;
+
+private:
+  struct attempt;
+  using shared_attempt = std::shared_ptr<attempt>;
+
+  void loop(worker_place& place) override;
+  shared_attempt take(guard& lock);
+  void advance(const shared_attempt& current);
+  void commit(const attempt& current, shared_write write);
+  void on_committed(delivery_number job, expected<void> outcome);
+  std::vector<shared_delivery>
+  stop_if(const std::function<bool(const attempt&)>& is_chosen,
+          stop_reason why);
+
+  settings settings_;
+  std::shared_ptr<call_ends> ends_;
+  std::deque<shared_delivery> line_;
+  std::unordered_map<delivery_number, shared_attempt> running_;
+  std::deque<shared_attempt> resumable_; ///< go before `line_`
+  std::vector<shared_attempt> abandoned_;
+  std::uint32_t busy_ = 0;       ///< threads in user code
+  std::uint32_t committing_ = 0; ///< attempts that wait for a commit
+  bool draining_ = false;
+};
+
+} // namespace inbox::actors

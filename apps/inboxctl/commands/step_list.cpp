@@ -1,0 +1,98 @@
+#include "step_list.hpp"
+
+#include <fmt/format.h>
+
+#include "inbox/values/utf8.hpp"
+
+#include "octets.hpp"
+#include "text_table.hpp"
+
+namespace inboxctl {
+
+namespace {
+
+constexpr std::size_t longest_step_value = 60;
+
+/// A job that only waits for children has no times.
+inbox::value time_or_null(std::optional<inbox::time_point> time) {
+  return time && *time != inbox::time_point{} ? inbox::value{*time}
+                                              : inbox::value{};
+}
+
+std::string step_value_cell(const inbox::step_summary& step) {
+  if (step.kind == inbox::step_kind::children)
+    return fmt::format("{} of {} ended",
+                       step.child_count - step.unfinished_children,
+                       step.child_count);
+  return inbox::to_printable(step.result.value_or("-"), longest_step_value);
+}
+
+std::string children_text(const inbox::step_summary& step) {
+  std::vector<std::vector<std::string>> lines{
+    {"QUEUE", "ID", "STATE", "RESULT"}};
+  for (const auto& child : step.children)
+    lines.push_back({child.queue, child.id, std::string{to_string(child.state)},
+                     inbox::to_printable(child.result.value_or(child.error),
+                                         longest_step_value)});
+  const auto more = step.child_count - step.children.size();
+  return fmt::format("\nchildren of {}:\n{}{}", printable(step.name),
+                     aligned(lines),
+                     more > 0 ? fmt::format("and {} more\n", more) : "");
+}
+
+json text_or_null(const std::optional<std::string>& text) {
+  return text ? json(*text) : json();
+}
+
+json children_json(const inbox::step_summary& step) {
+  auto all = json::array();
+  for (const auto& child : step.children)
+    all.push_back({{"queue", child.queue},
+                   {"id", child.id},
+                   {"state", to_string(child.state)},
+                   {"result", text_or_null(child.result)},
+                   {"error", child.error}});
+  return all;
+}
+
+} // namespace
+
+std::string steps_text(std::span<const inbox::step_summary> steps) {
+  if (steps.empty())
+    return {};
+  std::vector<std::vector<std::string>> lines{
+    {"NAME", "KIND", "STATE", "STARTED", "DUE", "ENDED", "VALUE"}};
+  std::string children;
+  for (const auto& step : steps) {
+    lines.push_back({step.name, std::string{to_string(step.kind)},
+                     std::string{to_string(step.state)},
+                     cell(time_or_null(step.started_at)),
+                     cell(time_or_null(step.due_at)),
+                     cell(time_or_null(step.ended_at)), step_value_cell(step)});
+    if (!step.children.empty())
+      children += children_text(step);
+  }
+  return "\nsteps:\n" + aligned(lines) + children;
+}
+
+json steps_json(std::span<const inbox::step_summary> steps) {
+  auto all = json::array();
+  for (const auto& step : steps) {
+    json one{{"name", step.name},
+             {"kind", to_string(step.kind)},
+             {"state", to_string(step.state)},
+             {"started_at", cell_json(time_or_null(step.started_at))},
+             {"due_at", cell_json(time_or_null(step.due_at))},
+             {"ended_at", cell_json(time_or_null(step.ended_at))}};
+    if (step.kind == inbox::step_kind::children)
+      one.update({{"child_count", step.child_count},
+                  {"unfinished_children", step.unfinished_children},
+                  {"children", children_json(step)}});
+    else
+      one["result"] = text_or_null(step.result);
+    all.push_back(std::move(one));
+  }
+  return all;
+}
+
+} // namespace inboxctl

@@ -1,0 +1,85 @@
+#include "inbox/admin/call.hpp"
+#include "inbox/workflow/children.hpp"
+#include "inbox/workflow/signal_sender.hpp"
+#include "inbox/workflow/step_store.hpp"
+
+namespace inbox {
+
+namespace {
+
+/// A job that waits for children without being a workflow has no record.
+void add_child(std::vector<step_summary>& all, child_status child) {
+  auto step = std::ranges::find_if(all, [&child](const step_summary& one) {
+    return one.kind == step_kind::children && one.name == child.fan_out;
+  });
+  if (step == all.end()) {
+    step = all.emplace(all.end());
+    step->name = child.fan_out;
+    step->kind = step_kind::children;
+  }
+  ++step->child_count;
+  if (child.state == child_state::unfinished) {
+    ++step->unfinished_children;
+    step->state = step_state::waiting;
+  }
+  if (step->children.size() < step_summary::listed_children)
+    step->children.push_back(std::move(child));
+}
+
+expected<std::vector<step_summary>>
+summarize_run(const detail::admin_call& call, std::string_view run_id) {
+  const auto& jobs = call.queue.description;
+  auto records = step_store{call.link, call.sql, jobs}.read(run_id);
+  if (!records)
+    return tl::make_unexpected(std::move(records).error());
+  std::vector<step_summary> all(records->size());
+  for (std::size_t at = 0; at < all.size(); ++at)
+    static_cast<step_record&>(all[at]) = std::move((*records)[at]);
+  return read_children(call.link, call.sql, jobs.name(), run_id, std::nullopt)
+    .map([&all](std::vector<child_status> children) {
+      for (auto& child : children)
+        add_child(all, std::move(child));
+      return std::move(all);
+    });
+}
+
+} // namespace
+
+expected<std::vector<step_summary>> admin::steps(const subscription& queue,
+                                                 const value& id) {
+  const auto* column = queue.description.find(column_role::run_id);
+  if (!column)
+    return std::vector<step_summary>{};
+  const auto found = show(queue, id);
+  if (!found)
+    return tl::make_unexpected(found.error());
+  if (!*found)
+    return refuse(errc::no_such_job,
+                  "there is no job with the id " + id.view().to_display());
+  const auto at = (*found)->find(column->name);
+  const auto run_id = at ? (*found)->at(*at).as_octets() : std::nullopt;
+  if (!run_id)
+    return std::vector<step_summary>{};
+  return run(queue, [&run_id](const detail::admin_call& call) {
+    return summarize_run(call, *run_id);
+  });
+}
+
+expected<signal_result> admin::signal(const subscription& queue,
+                                      job_signal signal) {
+  return run(queue, [&signal](const detail::admin_call& call) {
+    return read_ids({&signal.job, 1}, call.link, call.queue)
+      .and_then([&](std::vector<value> ids) {
+        signal.job = std::move(ids.front());
+        return commit_signal(call.link, call.sql, call.queue, signal,
+                             host_now());
+      })
+      .map([&call](signal_result result) {
+        if (result == signal_result::delivered)
+          call.wake(call.queue);
+        return result;
+      });
+  });
+}
+
+} // namespace inbox

@@ -1,0 +1,177 @@
+#pragma once
+
+// Workflows on a real SQLite database, in one thread and under virtual time.
+// Attempts advance, commit, stall past their leases and crash in a seeded
+// order, while signals arrive and children end. Included after CAF_SUITE.
+
+#include <deque>
+
+#include "chance.hpp"
+#include "inbox/decisions/conclusion.hpp"
+#include "inbox/sqlite/temporary.hpp"
+#include "inbox/steps/workflow_run.hpp"
+#include "inbox/test/unit.hpp"
+#include "inbox/workflow.hpp"
+#include "inbox/workflow/signal_sender.hpp"
+
+namespace inbox::simulation {
+
+using test::unbox;
+
+inline const job_queue<std::string> parents{"parents"};
+inline const job_queue<std::string> children{"children"};
+
+class workflow_world {
+public:
+  workflow_world(std::uint64_t seed, workflow_handler function)
+    : dice{seed},
+      environment_{
+        .function = std::move(function),
+        .database = unbox(file.pool().to),
+        .clock = [this] { return now_; },
+        .with_connection = [this](auto& work) { return work(*link); },
+        .on_added = [](const added_rows&) {}} {
+    unbox(migrate(file.pool()));
+    link = environment_.database->connect();
+    unbox(link->open());
+    unbox(link->execute("PRAGMA synchronous = OFF", {}));
+    parents_ = prepare(parents);
+    children_ = prepare(children);
+    now_ = host_now() + 1h;
+  }
+
+  /// One random event.
+  /// @param has_faults lets processes crash and leases end.
+  void turn(bool has_faults) {
+    const auto choice = dice.below(100);
+    if (choice < 15)
+      claim_parent();
+    else if (choice < 30)
+      run_child();
+    else if (choice < 40)
+      now_ += has_faults ? dice.within(40s) : attempts_.empty() ? 10s : 0s;
+    else if (!attempts_.empty())
+      move_attempt(has_faults && choice >= 95);
+  }
+
+  signal_result send(const job_signal& signal) {
+    return unbox(commit_signal(*link, environment_.database->speaks(),
+                               parents_->of(), signal, now_));
+  }
+
+  chance dice;
+  testing::temporary_sqlite file;
+  std::unique_ptr<connection> link;
+  int refused_checkpoints = 0;
+
+private:
+  struct attempt {
+    attempt(const workflow_environment& environment, delivery claimed)
+      : job{std::move(claimed)},
+        about{job, std::make_shared<stop_signal>()},
+        run{environment, about} {}
+
+    delivery job;
+    context about;
+    workflow_run run;
+    std::optional<workflow_run::pause> paused;
+  };
+
+  shared_statements prepare(const job_queue<std::string>& queue) {
+    auto built = unbox(environment_.database->speaks().build(
+      unbox(queue.to_subscription({.max_attempts = 1000}))));
+    unbox(link->prepare(built));
+    return built;
+  }
+
+  trip trip_of(const shared_statements& queue) const {
+    trip request;
+    request.statements = queue;
+    return request;
+  }
+
+  std::optional<delivery> claim(const shared_statements& queue) {
+    auto request = trip_of(queue);
+    request.claim = claim_order{};
+    const auto claimed = unbox(*link->run(request, now_).claim);
+    if (claimed.rows->size() == 0)
+      return std::nullopt;
+    return unbox(delivery::from_row(queue, claimed, 0, ++deliveries_));
+  }
+
+  void settle_job(const shared_statements& queue, const delivery& job,
+                  const handled& answer, shared_write write) {
+    auto request = trip_of(queue);
+    request.settlements = {conclude(job, answer, {}).decision.end};
+    if (write)
+      add_write(request.settlements.front(), std::move(write));
+    if (const auto why = link->run(request, now_).settlements.front().why)
+      CAF_FAIL(why->to_string());
+  }
+
+  void claim_parent() {
+    if (auto job = claim(parents_))
+      attempts_.push_back(
+        std::make_unique<attempt>(environment_, std::move(*job)));
+  }
+
+  /// A child returns its payload, or is dropped if that is "fails".
+  void run_child() {
+    if (const auto job = claim(children_))
+      settle_job(children_, *job,
+                 job->payload() == "fails"
+                   ? drop("no luck")
+                   : ack_with(std::string{job->payload()}),
+                 nullptr);
+  }
+
+  void move_attempt(bool crashes) {
+    const auto chosen = attempts_.begin() + dice.below(attempts_.size());
+    auto& current = **chosen;
+    if (!crashes && !current.paused) {
+      current.paused = current.run.advance();
+    } else if (!crashes && !current.paused->answer) {
+      current.run.on_committed(commit(current));
+      current.paused.reset();
+    } else {
+      if (!crashes)
+        finish(current);
+      attempts_.erase(chosen);
+    }
+  }
+
+  void finish(const attempt& current) {
+    const auto& answer = *current.paused->answer;
+    if (!answer && answer.error().code() != errc::interrupted)
+      CAF_FAIL(answer.error().to_string());
+    settle_job(parents_, current.job, answer, current.paused->write);
+  }
+
+  expected<void> commit(const attempt& current) {
+    auto request = trip_of(parents_);
+    request.extensions.push_back({.delivery = current.job.number(),
+                                  .id = current.job.shared_id(),
+                                  .held = *current.job.held(),
+                                  .writes = std::make_shared<job_writes>(
+                                    job_writes{{current.paused->write}})});
+    const auto went = link->run(request, now_).extensions.front();
+    if (went.why)
+      CAF_FAIL(went.why->to_string());
+    if (went.went == settled::how::lost) {
+      ++refused_checkpoints;
+      return refuse(errc::interrupted, "the lease is lost");
+    }
+    if (dice.comes(5))
+      return refuse(errc::outcome_unknown, "the reply is lost");
+    return {};
+  }
+
+  time_point now_;
+  workflow_environment environment_;
+  shared_statements parents_;
+  shared_statements children_;
+  std::deque<std::unique_ptr<attempt>> attempts_;
+  delivery_number deliveries_ = 0;
+};
+
+} // namespace inbox::simulation
