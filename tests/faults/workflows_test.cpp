@@ -85,8 +85,8 @@ CAF_TEST(a timeout is recorded and a redrive resumes at the failed step) {
     at.ahead = 2h;
     CAF_CHECK_EQUAL(at.await_end(id), "false");
     CAF_REQUIRE_EQUAL(keys.size(), 3U);
-    CAF_CHECK_NOT_EQUAL(keys[0], keys[1]);
-    CAF_CHECK_EQUAL(keys[1], keys[2]);
+    CAF_CHECK(keys[0] != keys[1]);
+    CAF_CHECK(keys[1] == keys[2]);
   });
 }
 
@@ -124,7 +124,7 @@ CAF_TEST(signals and cancellations may race with running workflows) {
     unbox(at.operators.cancel(at.queue, {ids.begin() + 36, ids.end()}));
     for (std::size_t n = 0; n < ids.size(); ++n)
       if (const auto end = at.await_end(ids[n]); n < 36 || end != "cancelled")
-        CAF_CHECK_EQUAL(end, "3");
+        CAF_CHECK(end == "3");
   });
 }
 
