@@ -137,12 +137,18 @@ inbox_library(core
     inbox/steps/run_waits.cpp
     inbox/admin/job_steps.cpp
     inbox/admin/stuck_waits.cpp
+    inbox/admin/family_cancel.cpp
+    inbox/admin/job_result.cpp
+    inbox/admin/leaving_jobs.cpp
+    inbox/admin/run_after.cpp
+    inbox/admin/waiting_children.cpp
   HEADERS
     inbox/admin.hpp
     inbox/admin/admin.hpp
     inbox/admin/job_steps.hpp
     inbox/admin/migration_result.hpp
     inbox/admin/job_counter.hpp
+    inbox/admin/job_result.hpp
     inbox/admin/adopt/adoption.hpp
     inbox/admin/adopt/plan.hpp
     inbox/admin/adopt/survey.hpp

@@ -86,7 +86,9 @@ add_library(inboxctl_parts STATIC
   input/read_payloads.cpp
   input/spool.cpp
   commands/signal.cpp
-  commands/step_list.cpp)
+  commands/step_list.cpp
+  commands/result.cpp
+  commands/waiting_enqueue.cpp)
 target_include_directories(inboxctl_parts PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}")
 target_include_directories(inboxctl_parts SYSTEM PUBLIC "${CLI11_INCLUDE_DIR}")
 target_link_libraries(inboxctl_parts
