@@ -70,6 +70,9 @@ inbox_library(actors
     inbox/actors/ingest/ingest_part.cpp
     inbox/actors/ingest/ingest_reader.cpp
     inbox/actors/ingest/ingest_store.cpp
+    inbox/actors/workflow/service_calls.cpp
+    inbox/actors/workflow/workflow_calls.cpp
+    inbox/actors/workflow/workflow_workers.cpp
     inbox/actors/result_reader.cpp
     inbox/actors/workers/async_line.cpp
     inbox/actors/outbox/broker_link.cpp

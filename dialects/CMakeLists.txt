@@ -85,6 +85,7 @@ if(INBOX_POSTGRES)
     HEADERS
       inbox/postgres/enqueue.hpp
       inbox/postgres/jobs.hpp
+      inbox/postgres/signal.hpp
       inbox/postgres/pool.hpp
       inbox/postgres/transaction.hpp
     PUBLIC inbox::core Pqxx::pqxx
@@ -135,6 +136,7 @@ if(INBOX_MYSQL)
     HEADERS
       inbox/mysql/enqueue.hpp
       inbox/mysql/jobs.hpp
+      inbox/mysql/signal.hpp
       inbox/mysql/pool.hpp
       inbox/mysql/transaction.hpp
     PUBLIC inbox::core
@@ -184,6 +186,7 @@ if(INBOX_SQLITE)
     HEADERS
       inbox/sqlite/enqueue.hpp
       inbox/sqlite/jobs.hpp
+      inbox/sqlite/signal.hpp
       inbox/sqlite/pool.hpp
       inbox/sqlite/temporary.hpp
       inbox/sqlite/transaction.hpp

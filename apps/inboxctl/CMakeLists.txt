@@ -87,6 +87,8 @@ add_library(inboxctl_parts STATIC
   input/spool.cpp
   commands/ingest.cpp
   program/http_handler.cpp
+  commands/signal.cpp
+  commands/step_list.cpp
   commands/result.cpp
   commands/waiting_enqueue.cpp
   commands/node_access.cpp
