@@ -13,7 +13,7 @@ import {count, element, moment, span} from "./words.js";
  * @property {string} name
  * @property {string} kind step, sleep, signal or children.
  * @property {string} state waiting, done, timed_out or rejected.
- * @property {string} started_at
+ * @property {string | null} started_at null for the children of a plain job.
  * @property {string | null} due_at
  * @property {string | null} ended_at
  * @property {string | null} result
@@ -62,7 +62,7 @@ function details({name, result, child_count: total, unfinished_children: unfinis
  * @param {string[]} queues those that the page can link to.
  */
 export function timeline(steps, now, queues) {
-  const starts = steps.map((step) => Date.parse(step.started_at));
+  const starts = steps.map((step) => step.started_at ? Date.parse(step.started_at) : now);
   const ends = steps.map((step, i) =>
     Math.max(starts[i], step.ended_at ? Date.parse(step.ended_at) : now));
   const first = Math.min(...starts);
@@ -74,10 +74,11 @@ export function timeline(steps, now, queues) {
     bar.style.width = `${Math.max(99 * (ends[i] - starts[i]) / length, 1)}%`;
     const due = step.state === "waiting" && step.due_at
       ? [step.kind === "sleep" ? ", ends " : ", times out ", moment(step.due_at)] : [];
+    const took = step.started_at ? `, ${elapsed(ends[i] - starts[i])}` : "";
+    const track = element("div", {class: "track", "aria-hidden": "true"}, bar);
     return element("li", {},
       element("div", {}, element("b", {}, step.name), element("div", {class: "note"},
-        `${step.kind}, ${step.state.replace("_", " ")}, ${elapsed(ends[i] - starts[i])}`, ...due)),
-      element("div", {}, element("div", {class: "track", "aria-hidden": "true"}, bar),
-              details(step, queues)));
+        `${step.kind}, ${step.state.replace("_", " ")}${took}`, ...due)),
+      element("div", {}, step.started_at ? track : "", details(step, queues)));
   }));
 }
