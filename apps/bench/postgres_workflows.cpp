@@ -12,7 +12,7 @@ namespace bench {
 namespace {
 
 /// The table that the standard scenario's stage fills.
-constexpr auto workflow_bench_table = "inbox_bench_standard";
+constexpr auto workflow_bench_table = "inbox_bench_standard.jobs";
 constexpr std::size_t sleeping_workflows = 100'000;
 
 inbox::expected<inbox::subscription> bench_queue(std::uint32_t prefetch) {
@@ -32,14 +32,6 @@ inbox::expected<void> run_all(const std::string& url,
   return {};
 }
 
-/// Dropping the job table would leave its steps behind.
-inbox::expected<void> delete_steps(const std::string& url) {
-  return run_all(url, {fmt::format("DELETE FROM inbox_steps WHERE run_id IN "
-                                   "(SELECT run_id FROM {})",
-                                   workflow_bench_table),
-                       "VACUUM inbox_steps"});
-}
-
 inbox::workflow<> three_steps(inbox::steps& s, tally& rows) {
   const int one = co_await s.step("one", [] { return 1; });
   const int two = co_await s.step("two", [one] { return one + 1; });
@@ -56,9 +48,7 @@ subject workflow_subject(const std::string& url, std::uint32_t prefetch) {
                           [&rows](std::string_view, inbox::steps& s) {
                             return three_steps(s, rows);
                           });
-            return drain(service, watch, rows).and_then([&url] {
-              return delete_steps(url);
-            });
+            return drain(service, watch, rows);
           }};
 }
 
@@ -70,7 +60,8 @@ inbox::expected<void> add_sleepers(const std::string& url, std::size_t count) {
        "WITH jobs AS (INSERT INTO {} (queue, run_at, run_id) SELECT '{}', "
        "now() + interval '1 day', md5(random()::text) FROM generate_series(1, "
        "{}) RETURNING run_id, (extract(epoch FROM run_at) * 1e6)::bigint AS "
-       "due) INSERT INTO inbox_steps (run_id, kind, name, state, position, "
+       "due) INSERT INTO inbox_bench_standard.inbox_steps (run_id, kind, name, "
+       "state, position, "
        "started_at, due_at) SELECT run_id, 'sleep', 'a day', 'waiting', 1, due "
        "- 86400000000, due FROM jobs",
        workflow_bench_table, group_name, count),
@@ -86,7 +77,6 @@ subject busy_subject(std::string name, const std::string& url,
             serve_rows(service, bench_queue(100), rows);
             return add_sleepers(url, sleepers)
               .and_then([&] { return drain(service, watch, rows); })
-              .and_then([&url] { return delete_steps(url); })
               .and_then([&url] {
                 return run_all(
                   url, {fmt::format("DELETE FROM {} WHERE run_id IS NOT NULL",

@@ -107,6 +107,25 @@ CAF_TEST(a signal between the claim and the wait is not lost) {
   });
 }
 
+CAF_TEST(one thread starts another workflow while a checkpoint commits) {
+  on_each_database([](shop& at) {
+    int started = 0;
+    const stops_first guard{at};
+    const auto first = at.add();
+    at.add();
+    auto settings = shop::settings();
+    settings.workers = 1;
+    const auto body = [&started](text, steps& s) -> workflow<int> {
+      ++started;
+      for (int n = 0; started < 2; ++n)
+        co_await s.step(std::to_string(n), [] {});
+      co_return started;
+    };
+    unbox(at.server->serve(at.jobs, body, settings).start());
+    CAF_CHECK_EQUAL(at.await_end(first), "2");
+  });
+}
+
 CAF_TEST(signals and cancellations may race with running workflows) {
   on_each_database([](shop& at) {
     at.start([](text, steps& s) -> workflow<int> {
