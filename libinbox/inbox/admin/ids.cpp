@@ -2,8 +2,7 @@
 
 #include <charconv>
 
-#include "inbox/statements/driver.hpp"
-#include "inbox/statements/table_facts.hpp"
+#include "inbox/admin/stored_columns.hpp"
 #include "inbox/values/hex.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -39,15 +38,10 @@ value read_id(const std::string& text, column_type type) {
   return text;
 }
 
-} // namespace
-
-expected<std::vector<value>> read_ids(std::span<const value> given,
-                                      connection& from,
-                                      const subscription& of) {
+expected<std::vector<value>> typed_ids(std::span<const value> given,
+                                       const expected<table_facts>& there,
+                                       const subscription& of) {
   std::vector<value> ids;
-  if (given.empty())
-    return ids;
-  const auto there = from.examine(of, of.description.name());
   if (!there)
     return tl::make_unexpected(there.error());
   const auto* found = find_named(std::span{there->columns},
@@ -65,6 +59,20 @@ expected<std::vector<value>> read_ids(std::span<const value> given,
                          || id.type == column_type::text;
     ids.push_back(is_text ? read_id(text, id.type) : one);
   }
+  return ids;
+}
+
+} // namespace
+
+expected<std::vector<value>> read_ids(std::span<const value> given,
+                                      connection& from,
+                                      const subscription& of) {
+  if (given.empty())
+    return std::vector<value>{};
+  auto ids = typed_ids(given, detail::read_stored_columns(from, of), of);
+  // An integer column of SQLite may hold text, which only its rows show.
+  if (!ids && ids.error().code() == errc::invalid_setting)
+    return typed_ids(given, from.examine(of, of.description.name()), of);
   return ids;
 }
 

@@ -1,7 +1,7 @@
 #include "inbox/admin/search_reader.hpp"
 
+#include "inbox/admin/stored_columns.hpp"
 #include "inbox/statements/bindings.hpp"
-#include "inbox/statements/table_facts.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox::detail {
@@ -60,7 +60,7 @@ expected<search_reader> search_reader::open(const admin_call& call,
     .and_then([&] { return check_search_text("error text", options.error); })
     .and_then([&] { return call.sql.look(call.queue); })
     .and_then([&](const look_statements&) {
-      return call.link.examine(call.queue, call.queue.description.name());
+      return read_stored_columns(call.link, call.queue);
     })
     .and_then([&](const table_facts& facts) {
       return reader.set_conditions(options, facts.columns);

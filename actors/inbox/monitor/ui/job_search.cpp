@@ -36,7 +36,8 @@ expected<void> read_parameter(const query_parameter& parameter,
   const auto parsed = parse(text);
   if (!parsed)
     return bad_parameter(name, text, expectation);
-  target = *parsed;
+  const auto result = *parsed;
+  target = result;
   return {};
 }
 

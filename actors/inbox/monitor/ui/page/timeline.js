@@ -53,7 +53,7 @@ function details({name, result, child_count: total, unfinished_children: unfinis
   return element("details", {"data-name": name},
     element("summary", {}, `${count(total - unfinished)} of ${count(total)} children finished`),
     element("ul", {}, ...children.map((child) => childItem(child, queues))),
-    more > 0 ? element("div", {class: "note"}, `${count(more)} more are not listed.`) : "");
+    more > 0 ? element("div", {class: "note"}, `Not listed: ${count(more)} more.`) : "");
 }
 
 /**
