@@ -155,6 +155,7 @@ if(INBOX_MONITOR)
       inbox/monitor/ui/queue_plots.cpp
       inbox/monitor/ui/queue_questions.cpp
       inbox/monitor/ui/row_history.cpp
+      inbox/monitor/ui/workflow_steps.cpp
       inbox/monitor/web_server.cpp
       "${CMAKE_CURRENT_BINARY_DIR}/page.cpp"
     HEADERS

@@ -258,6 +258,23 @@ class PageTest(unittest.TestCase):
         browser.click("#refresh-outboxes")
         browser.see(".totals", "Lag\n0 s\nWaiting\n0")
 
+    def test_the_steps_of_a_workflow_are_a_timeline(self):
+        self.site.add(run_id="r", **DEAD)
+        self.site.sql(
+            "INSERT INTO inbox_steps (run_id, kind, name, state, position, "
+            "result, started_at, ended_at) VALUES "
+            "('r', 'step', '<b>charge', 'done', 1, '[7]', 1000000, 2000000), "
+            "('r', 'sleep', 'cool off', 'done', 2, NULL, 2000000, 4000000)")
+        browser.emulate(390)
+        self.open("queue=mail&job=1")
+        browser.see(".timeline", "<b>charge\nstep, done, 1 s")
+        self.assertEqual(
+            browser.each(".bar", "[e.style.marginLeft, e.style.width]"),
+            [["0%", "33%"], ["33%", "66%"]])
+        browser.click(".timeline summary")
+        browser.see(".timeline pre", "7")
+        self.assert_fits()
+
     def test_what_a_job_holds_stays_text(self):
         markup = '<img src=x onerror="document.body.remove()">'
         self.site.add(

@@ -46,6 +46,10 @@ page_json schedule_json(admin& api, const subscription& queue,
 /// An outbox's counts, lag and first waiting records.
 expected<page_json> outbox_json(admin& api, const subscription& outbox);
 
+/// Adds `steps` to a job's view, or `steps_error` if they cannot be read.
+page_json with_steps(page_json view, admin& api, const subscription& queue,
+                     const value& id);
+
 /// A value as text, or null.
 inline page_json text_or_null(const value& cell) {
   return cell.is_null() ? page_json{} : page_json(id_text(cell));

@@ -189,9 +189,10 @@ expected<page_json> queue_questions::job(const subscription& queue,
     const auto whole = api.show(queue, id, where);
     if (!whole || !*whole)
       return whole ? gone : tl::make_unexpected(whole.error());
-    return page_json{{"job", preview_json(found)},
-                     {"columns", columns_of(queue.description, **whole)},
-                     {"history", history_of(queue.description, **whole)}};
+    return with_steps({{"job", preview_json(found)},
+                       {"columns", columns_of(queue.description, **whole)},
+                       {"history", history_of(queue.description, **whole)}},
+                      api, queue, id);
   });
 }
 
