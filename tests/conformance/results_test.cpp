@@ -269,10 +269,10 @@ CONFORMANCE("R-3", "a parent runs once, after every kind of end") {
   s.stop(server);
   CAF_CHECK(!s.is_parent_due());
   unbox(s.tool.prune(s.jobs(), {.older_than = 24h}));
-  const std::string all
+  const char* const all
     = "done=a dead=boom dropped=no use cancelled=cancelled moved=the job was "
       "moved to other pruned=the job was pruned";
-  CAF_CHECK_EQUAL(s.outcomes(parent), all);
+  CAF_CHECK_EQUAL(s.outcomes(parent), std::string{all});
   s.serve(s.jobs("after"), ack());
   CAF_CHECK(s.ended(parent, "after").state == result_state::done);
   CAF_CHECK_EQUAL(s.seen.size(), 1U);

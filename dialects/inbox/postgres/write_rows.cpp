@@ -23,7 +23,9 @@ expected<std::vector<bool>> write_rows(session& on, const statement_set& set,
     const auto ids = ids_of(batch);
     const auto values = bindings_for(
       batch.lead(), ids,
-      {.of = set.of(), .now = now, .bounds = {due_step(on, set, what)}});
+      {.of = set.of(),
+       .now = now,
+       .bounds = {.due_step = due_step(on, set, what)}});
     if (auto added = add_steps(steps, on, set.at(what), values); !added)
       return tl::make_unexpected(added.error());
   }
