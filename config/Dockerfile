@@ -25,13 +25,21 @@ RUN apt-get update \
   && apt-get install -y --no-install-recommends \
     ca-certificates \
     libcaf-core0.17 \
+    libcaf-io0.17 \
+    libcaf-openssl0.17 \
     libcpp-httplib0.11 \
+    libcurl4 \
     libdate-tz3 \
     libfmt9 \
+    libhiredis0.14 \
     libmysqlcppconn7v5 \
+    libnats3.4 \
     libpq5 \
     libpqxx-6.4 \
+    librabbitmq4 \
+    librdkafka1 \
     libsqlite3-0 \
+    libssl3 \
   && rm -rf /var/lib/apt/lists/* \
   && useradd --system --home-dir /srv inboxctl \
   && chown inboxctl /srv
