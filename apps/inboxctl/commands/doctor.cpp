@@ -86,6 +86,15 @@ public:
         if (const auto relay = is_locked(found) ? std::nullopt
                                                 : check_destination(of))
           found.insert(found.begin(), *relay);
+        if (!of.relay.url.empty()
+            && !records.description.has(inbox::column_role::retry_after))
+          found.push_back(
+            {.check = "relay",
+             .how = finding::level::advice,
+             .text = "the table cannot store when to retry a record, so a few "
+                     "hundred failing records can block all others",
+             .fix = "add a retry_after column; for the Debezium preset, add "
+                    "the columns that the setting sequence needs"});
         keep({&records, std::move(found), true});
       });
   }

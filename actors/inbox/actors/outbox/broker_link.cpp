@@ -70,7 +70,7 @@ void broker_link::report(outage_gate::change change,
   if (change == outage_gate::change::outage_began)
     log(log_level::warning,
         "cannot publish the outbox's messages; they remain in their table",
-        outage_gate::find_outage(results));
+        gate_.find_outage(results));
   if (change == outage_gate::change::outage_ended)
     log(log_level::info, "the outbox's destination is available again",
         nullptr);

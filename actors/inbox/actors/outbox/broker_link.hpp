@@ -11,8 +11,12 @@ namespace inbox::actors {
 /// Thread-safe.
 class broker_link {
 public:
-  broker_link(shared_sink target, const outbox_settings& settings)
-    : sink_{std::move(target)}, log_{settings.log}, clock_{settings.clock} {}
+  broker_link(shared_sink target, const outbox_settings& settings,
+              outage_gate::partial_failure policy)
+    : sink_{std::move(target)},
+      log_{settings.log},
+      clock_{settings.clock},
+      gate_{policy} {}
 
   /// During an outage, first waits a few seconds at most for its turn.
   /// @returns a result for each message, or none if the batch was not sent.

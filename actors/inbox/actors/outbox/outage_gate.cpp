@@ -22,14 +22,15 @@ duration requested_pause(std::span<const send_result> results) {
 } // namespace
 
 const send_result*
-outage_gate::find_outage(std::span<const send_result> results) {
+outage_gate::find_outage(std::span<const send_result> results) const {
   const auto first = [results](send_status status) -> const send_result* {
     const auto found = std::ranges::find(results, status, &send_result::status);
     return found == results.end() ? nullptr : &*found;
   };
-  if (const auto* unavailable = first(send_status::unavailable))
-    return unavailable;
-  return first(send_status::confirmed) ? nullptr : first(send_status::unknown);
+  const auto* unavailable = first(send_status::unavailable);
+  if (first(send_status::confirmed))
+    return partial_failure_ == partial_failure::outage ? unavailable : nullptr;
+  return unavailable ? unavailable : first(send_status::unknown);
 }
 
 std::optional<outage_gate::ticket> outage_gate::enter(time_point now) {

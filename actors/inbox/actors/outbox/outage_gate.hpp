@@ -18,6 +18,13 @@ public:
 
   enum class change : std::uint8_t { none, outage_began, outage_ended };
 
+  /// What a batch means in which some messages were confirmed, and others found
+  /// the destination unavailable.
+  enum class partial_failure : std::uint8_t { no_outage, outage };
+
+  explicit outage_gate(partial_failure policy = partial_failure::no_outage)
+    : partial_failure_{policy} {}
+
   /// Nothing while the worker has to wait.
   std::optional<ticket> enter(time_point now);
 
@@ -29,9 +36,10 @@ public:
 
   /// The result that makes a batch an outage; null if it is none. A missing
   /// answer counts only if the broker has confirmed nothing.
-  static const send_result* find_outage(std::span<const send_result> results);
+  const send_result* find_outage(std::span<const send_result> results) const;
 
 private:
+  partial_failure partial_failure_;
   /// Batches that were in flight when it changed say nothing about the present.
   std::uint64_t generation_ = 0;
   std::uint64_t failures_ = 0; ///< in a row

@@ -1,5 +1,7 @@
 #include "inbox/actors/outbox/relay.hpp"
 
+#include <algorithm>
+
 #include "inbox/actors/outbox/broker_link.hpp"
 #include "inbox/actors/outbox/publisher_sink.hpp"
 #include "inbox/actors/outbox/record_message.hpp"
@@ -25,6 +27,13 @@ failure_policy policy_of(unsent how) {
 
 handled not_sent() {
   return refuse(errc::not_started, "cannot publish messages");
+}
+
+/// Whether a message got no verdict, and its table can store a wait.
+bool can_postpone(const delivery& record, const send_result& result) {
+  return (result.status == send_status::unavailable
+          || result.status == send_status::unknown)
+         && record.of().description.has(column_role::retry_after);
 }
 
 /// A table without due times cannot store the wait. The policy for
@@ -64,10 +73,24 @@ relay::send(std::span<const std::shared_ptr<const delivery>> records,
     return answers;
   const auto results = link_->send(batch, stop);
   fault_point("relayed");
-  for (std::size_t at = 0; at < places.size(); ++at)
-    answers[places[at]] = results.empty()
-                            ? not_sent()
-                            : settle(*records[places[at]], results[at]);
+  const bool is_sink_up = settings_.sink
+                          && std::ranges::count(results, send_status::confirmed,
+                                                &send_result::status)
+                               > 0;
+  for (std::size_t at = 0; at < places.size(); ++at) {
+    const auto& record = *records[places[at]];
+    auto& answer = answers[places[at]];
+    if (results.empty()) {
+      answer = not_sent();
+    } else if (is_sink_up && can_postpone(record, results[at])) {
+      // Without a wait, the record would be the first of every batch.
+      ++retried_;
+      answer = snooze(std::clamp<duration>(results[at].retry_after, 5s, 1h),
+                      results[at].reason);
+    } else {
+      answer = settle(record, results[at]);
+    }
+  }
   return answers;
 }
 
@@ -101,13 +124,16 @@ relay_snapshot relay::snapshot() const {
 }
 
 std::shared_ptr<broker_link> link_to_sink(const outbox_settings& how) {
-  return std::make_shared<broker_link>(how.sink, how);
+  return std::make_shared<broker_link>(how.sink, how,
+                                       outage_gate::partial_failure::no_outage);
 }
 
 std::shared_ptr<broker_link> link_to_publisher(publisher to,
                                                const outbox_settings& how) {
+  // Routes are called in order, so a failure is the latest news of a batch.
   return std::make_shared<broker_link>(
-    std::make_shared<publisher_sink>(std::move(to)), how);
+    std::make_shared<publisher_sink>(std::move(to)), how,
+    outage_gate::partial_failure::outage);
 }
 
 batch_handler handler_of(std::shared_ptr<relay> sender) {
