@@ -155,6 +155,12 @@ CAF_TEST(one batch probes an outage and obeys the wait that the broker asks for)
   CAF_CHECK(gate.leave(probe.value_or(first), fine, start + 1min)
             == change::outage_ended);
   CAF_CHECK(gate.enter(start + 1min) && gate.enter(start + 1min));
+  // One unavailable message is no outage while others are confirmed.
+  const std::vector<send_result> mixed{{.status = send_status::confirmed},
+                                       {.status = send_status::unavailable}};
+  const auto next = gate.enter(start + 1min).value_or(first);
+  CAF_CHECK(gate.leave(next, mixed, start + 1min) == change::none);
+  CAF_CHECK(!gate.is_outage());
 }
 
 CONFORMANCE("B60", "a sink's outage costs no attempt and is logged once") {
@@ -209,9 +215,27 @@ CONFORMANCE("B58", "each result of a sink decides about its own record") {
     s.db().count("SELECT id FROM outbox WHERE processed_at IS NULL"), later);
 }
 
+CONFORMANCE("B58", "a message that a sink rejects does not stop the service") {
+  stand s{where};
+  auto box = make_standard_outbox(s);
+  const auto broker = std::make_shared<scripted_sink>([](const outgoing& m) {
+    return m.payload == "huge" ? send_status::rejected : send_status::confirmed;
+  });
+  auto& relay = start_relay(s, box.relay_to(broker));
+  unbox(relay.publish({.name = "orders", .payload = "huge"}));
+  INBOX_UNTIL(s, relay.snapshot().relays.at(0).rejected > 0);
+  unbox(relay.publish({.name = "orders",
+                       .payload = "good",
+                       .headers = {{"x-message-id", "chosen"}}}));
+  INBOX_UNTIL(s, relay.snapshot().relays.at(0).confirmed == 1);
+  CAF_CHECK(broker->message_ids().contains("chosen"));
+  unbox(relay.stop());
+}
+
 CONFORMANCE("G10", "a message keeps its id from the first attempt to a resend") {
   recorded s{where};
-  s.create("bare", {.retry_after = false, .attempt = false, .created_at = true});
+  s.create("bare",
+           {.retry_after = false, .attempt = false, .created_at = true});
   for (const auto* table : {"outbox", "bare"}) {
     std::set<std::string> ids;
     const auto make = [&] {
@@ -234,10 +258,12 @@ CONFORMANCE("G10", "a message keeps its id from the first attempt to a resend") 
 CONFORMANCE("T-80", "a record commits with the caller's own transaction") {
   stand s{where};
   auto box = make_standard_outbox(s);
-  unbox(create_outbox(s.make_pool(), s.name("inbox_outbox"))); // changes nothing
+  unbox(
+    create_outbox(s.make_pool(), s.name("inbox_outbox"))); // changes nothing
   record_in_transaction(s, box, {.name = "orders", .payload = "undone"}, false);
   record_in_transaction(
-    s, box, {.name = "orders", .payload = "kept", .partition_key = "ada"}, true);
+    s, box, {.name = "orders", .payload = "kept", .partition_key = "ada"},
+    true);
   const auto broker = confirming_sink();
   auto& relay = start_relay(s, box.relay_to(broker));
   unbox(relay.publish({.name = "orders", .payload = "published"}));

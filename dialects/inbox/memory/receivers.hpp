@@ -6,9 +6,10 @@
 
 namespace inbox::memory {
 
-/// Whether an outbox has a record of the message, and can send it again.
+/// Whether an outbox has a record of the message, and can send it again. A
+/// message that only has the copied headers of a job has no `message_id`.
 inline bool is_recorded(const outgoing& message) {
-  return message.headers.contains("x-outbox-id");
+  return message.headers.contains("x-outbox-id") && !message.message_id.empty();
 }
 
 /// Reports a recorded message that no subscriber received. Any other message is

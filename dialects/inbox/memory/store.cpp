@@ -8,8 +8,9 @@
 namespace inbox::memory {
 
 expected<void> check_no_job_options(const outgoing& message) {
-  if (!message.partition_key && !message.priority && !message.unique_key
-      && message.delay <= duration::zero())
+  // A record's key orders the relay, and the broker need not keep it.
+  if ((!message.partition_key || is_recorded(message)) && !message.priority
+      && !message.unique_key && message.delay <= duration::zero())
     return {};
   return refuse(errc::missing_role,
                 "the message \"" + message.name

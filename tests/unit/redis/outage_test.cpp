@@ -61,7 +61,10 @@ CAF_TEST(nobody knows what became of a message without an answer) {
 CAF_TEST(only a recorded message needs a subscriber) {
   begin();
   const auto out = redis::broker{url()}.as_publisher();
-  const outgoing recorded{"orders", "1", {{"x-outbox-id", "7"}}};
+  outgoing recorded{"orders", "1", {{"x-outbox-id", "7"}}};
+  unbox(out(recorded)); // only has the copied headers of a job
+  recorded.message_id = "7";
+  recorded.partition_key = "ada";
   unbox(out(outgoing{"orders", "1"}));
   CAF_CHECK_EQUAL(refusal(out(recorded)).code(), errc::no_receiver);
   other_client subscriber{url()};

@@ -5,6 +5,7 @@
 #include "inbox/actors/outbox/message_id.hpp"
 #include "inbox/actors/outbox/record_message.hpp"
 #include "inbox/delivery/delivery.hpp"
+#include "inbox/transport/settings.hpp"
 #include "inbox/values/fault_point.hpp"
 
 namespace inbox::actors {
@@ -100,7 +101,8 @@ outbox_client::record(const shared_records& table,
 std::string outbox_client::derived_id(const records& table,
                                       const outgoing& message,
                                       const value& id) const {
-  if (!table.id_needs_stored_record(message))
+  // Only the stored record shows whether a custom insert has kept a chosen id.
+  if (message.message_id.empty() && !table.id_needs_stored_record(message))
     return table.derive_id(message, id);
   const auto read = [&](connection& database) {
     return table.read_one(database, id, settings_.outbox.clock());
@@ -109,15 +111,21 @@ std::string outbox_client::derived_id(const records& table,
   const auto page = found ? std::move(*found) : pool_.run(read);
   if (page && !page->records.empty() && page->records.front().message)
     return page->records.front().message->message_id;
-  return table.derive_id(message, id);
+  return message.message_id.empty() ? table.derive_id(message, id)
+                                    : message.message_id;
 }
 
 expected<void> outbox_client::publish(const shared_records& table,
                                       const outgoing& message,
                                       const publisher& destination) const {
   const auto sent = std::make_shared<outgoing>(message);
-  sent->headers.erase(std::string{outbox_id_header}); // of another record
+  sent->message_id = chosen_message_id(message);
+  sent->headers.erase(std::string{message_id_header});
+  const bool had_record = sent->headers.erase(std::string{outbox_id_header})
+                          > 0;
   const bool stores_id = stores_message_id(table->of().description);
+  if (had_record && !stores_id) // another outbox has set the id
+    sent->message_id.clear();
   if (stores_id && sent->message_id.empty())
     sent->message_id = random_message_id();
   auto id = record(table, sent);
@@ -129,8 +137,8 @@ expected<void> outbox_client::publish(const shared_records& table,
   fault_point("recorded");
   if (settings_.outbox.sink)
     return {}; // the relay sends it, in its turn
-  set_message_id(*sent, stores_id ? sent->message_id
-                                  : derived_id(*table, message, *id));
+  set_message_id(*sent,
+                 stores_id ? sent->message_id : derived_id(*table, *sent, *id));
   auto result = destination(*sent);
   fault_point("sent");
   switch (resend_policy{settings_.outbox}.verdict(result)) {

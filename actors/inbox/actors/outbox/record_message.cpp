@@ -6,6 +6,7 @@
 #include "inbox/actors/outbox.hpp"
 #include "inbox/actors/outbox/message_id.hpp"
 #include "inbox/actors/outbox/records.hpp"
+#include "inbox/transport/ingest_settings.hpp"
 #include "inbox/transport/settings.hpp"
 
 namespace inbox::actors {
@@ -105,6 +106,17 @@ bool stores_message_id(const table& records) {
          && !records.has_custom(event::insert);
 }
 
+std::string chosen_message_id(const outgoing& message) {
+  const auto& headers = message.headers;
+  const auto header = headers.find(message_id_header);
+  // An outbox and an ingest each add one of these headers beside the id.
+  const bool is_copied = headers.contains(outbox_id_header)
+                         || headers.contains(message_topic_header);
+  if (!message.message_id.empty() || header == headers.end() || is_copied)
+    return message.message_id;
+  return header->second;
+}
+
 void set_message_id(outgoing& message, std::string id) {
   message.headers.insert_or_assign(std::string{message_id_header}, id);
   message.message_id = std::move(id);
@@ -116,10 +128,11 @@ new_row record_for(const outgoing& message, const table& records,
   auto& headers = record.headers;
   // Headers that a handler has copied carry the id of another message.
   headers.erase(std::string{message_id_header});
-  if (stores_message_id(records))
-    headers.emplace(message_id_header, message.message_id.empty()
-                                         ? random_message_id()
-                                         : message.message_id);
+  // The insert reports a chosen id that the table has no column for.
+  if (auto id = chosen_message_id(message); !id.empty())
+    headers.emplace(message_id_header, std::move(id));
+  else if (stores_message_id(records))
+    headers.emplace(message_id_header, random_message_id());
   if (records.has(column_role::partition_key)
       && !records.has_custom(event::insert))
     record.partition_key = message.partition_key;

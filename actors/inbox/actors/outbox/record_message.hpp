@@ -11,6 +11,10 @@ namespace inbox::actors {
 /// Whether a new record of this table stores its message's id.
 bool stores_message_id(const table& records);
 
+/// The id that the publisher has chosen, in `message_id` or in the header;
+/// empty if there is none. A header that was copied from a job does not count.
+std::string chosen_message_id(const outgoing& message);
+
 /// Sets a message's id and the header that carries it.
 void set_message_id(outgoing& message, std::string id);
 

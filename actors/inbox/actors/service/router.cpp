@@ -48,6 +48,11 @@ private:
     auto job = job_for_message(message);
     if (target.has(column_role::group))
       job.group = message.name;
+    // A record's key orders the relay, and the target need not keep it.
+    if (message.headers.contains(outbox_id_header)
+        && !message.message_id.empty()
+        && !target.has(column_role::partition_key))
+      job.partition_key.reset();
     if (!target.has(column_role::headers))
       for (const auto header : {outbox_id_header, message_id_header})
         job.headers.erase(std::string{header});
