@@ -140,6 +140,12 @@ CAF_TEST(a header does not replace the id or the key) {
   check_whole(batch, read_back(1));
 }
 
+CAF_TEST(a message with a priority is rejected) {
+  auto batch = numbered(0, 1);
+  batch[0].priority = 1;
+  CAF_CHECK(output->send(batch, {}).at(0).status == send_status::rejected);
+}
+
 CAF_TEST(an empty batch has no results) {
   CAF_CHECK(output->send({}, {}).empty());
 }

@@ -115,6 +115,10 @@ send_result batch_publisher::publish(const outgoing& message,
                                      std::size_t position) {
   if (missed_reply_)
     return failed(send_status::unavailable, "the connection to NATS is lost");
+  if (message.delay > duration::zero() || message.priority
+      || message.unique_key)
+    return failed(send_status::rejected,
+                  "a NATS message cannot have a delay, priority or unique key");
   if (const auto valid = check_subject(message.name, false); !valid)
     return failed(send_status::rejected, valid.error().message());
   const auto limit = natsConnection_GetMaxPayload(server_.get());

@@ -17,9 +17,10 @@ public:
   expected<void> open(const address& broker, const std::string& queue,
                       std::size_t batch_size, const time_limit& limit) {
     queue_ = queue;
-    // Two batches, so that the next one arrives while this one is stored.
+    // One batch only: the client library frees no memory while it has a frame
+    // queued, and a second batch would keep frames queued until a backlog ends.
     prefetch_ = static_cast<std::uint16_t>(
-      2 * std::clamp<std::size_t>(batch_size, 1, 32'000));
+      std::clamp<std::size_t>(batch_size, 1, 32'000));
     const auto consume = [&queue](auto state) {
       amqp_basic_consume(state, the_channel, bytes_of(queue), amqp_empty_bytes,
                          0, /*no_ack=*/0, 0, amqp_empty_table);
@@ -54,6 +55,7 @@ public:
     const auto tag = std::exchange(batch_tag_, 0);
     if (tag == 0)
       return {};
+    amqp_maybe_release_buffers(connection_.handle());
     return connection_
       .outcome_of(
         amqp_basic_ack(connection_.handle(), the_channel, tag, /*multiple=*/1))

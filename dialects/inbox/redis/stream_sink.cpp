@@ -99,13 +99,19 @@ private:
     return results;
   }
 
-  /// Leaves out the messages that are too large, and rejects them: the server
-  /// would close the connection.
+  /// Leaves out and rejects the messages that have job options, and those that
+  /// are too large, for which the server would close the connection.
   std::string pipeline_of(std::span<const outgoing> batch,
                           std::vector<send_result>& results) const {
     std::string pipeline;
     for (std::size_t i = 0; i < batch.size(); ++i)
-      if (size_with_headers(batch[i]) <= target_.max_message_bytes)
+      if (batch[i].delay > duration::zero() || batch[i].priority
+          || batch[i].unique_key)
+        results[i] = {
+          .status = send_status::rejected,
+          .reason
+          = "a stream entry cannot have a delay, priority or unique key"};
+      else if (size_with_headers(batch[i]) <= target_.max_message_bytes)
         append_xadd(pipeline, batch[i], target_);
       else
         results[i] = {.status = send_status::rejected,
