@@ -120,7 +120,7 @@ inbox::expected<exit_code> work_until_signal(inbox::worker_node& node,
 
 inbox::expected<exit_code> run_node(const node_options& options,
                                     const surroundings& with) {
-  const auto queues = read_node_queues(options, with);
+  auto queues = read_node_queues(options, with);
   if (!queues)
     return tl::unexpected{queues.error()};
   auto access = read_node_access(options.access);
@@ -134,6 +134,10 @@ inbox::expected<exit_code> run_node(const node_options& options,
                                         .log = with.tell.sink(),
                                         .stopping = stopping.get_token()};
   auto settings = node_settings(options, *queues);
+  // A service may fill all slots with one queue. Jobs that its program could
+  // not start would wait here, and keep their slots from the other queues.
+  for (auto& served : *queues)
+    served.queue.settings.workers = settings.slots;
   settings.access = std::move(*access);
   settings.log = environment.log;
   inbox::worker_node node{std::move(settings)};

@@ -11,6 +11,7 @@
 
 #include "json_text.hpp"
 #include "program/outage.hpp"
+#include "secrets.hpp"
 #endif
 
 namespace inboxctl {
@@ -91,7 +92,9 @@ std::string describe_status(const inbox::http::response& answer) {
   if (answer.status < 400)
     return text + "; redirects are not followed, so configure the new URL";
   const auto line = answer.body.substr(0, answer.body.find_first_of("\r\n"));
-  return line.empty() ? text : text + ": " + inbox::to_printable(line, 300);
+  return line.empty()
+           ? text
+           : text + ": " + inbox::to_printable(without_passwords(line), 300);
 }
 
 handled outcome_of_status(inbox::http::response answer) {
@@ -157,6 +160,9 @@ private:
                            about.why() == inbox::stop_reason::timed_out
                              ? client_.origin() + ": no response in time"
                              : why);
+    if (about.why() == inbox::stop_reason::cancelled
+        || about.why() == inbox::stop_reason::lease_lost)
+      return inbox::refuse(errc::interrupted, std::move(why));
     outage_->begin(queue, why);
     return inbox::refuse(errc::not_started, std::move(why));
   }
