@@ -6,6 +6,7 @@
 namespace inbox {
 
 void lease_book::hold(delivery_number d, value id, token held, instant since) {
+  newest_ = std::max(newest_, d);
   held_.insert_or_assign(d, entry{.id = std::move(id),
                                   .held = held,
                                   .due = since + lease_ / 2,

@@ -32,6 +32,10 @@ public:
   /// Whether the delivery is in the book, with or without its lease.
   bool contains(delivery_number d) const { return held_.contains(d); }
 
+  /// Whether `hold` has yet to be called for the delivery. Deliveries are held
+  /// in the order of their numbers.
+  bool is_ahead(delivery_number d) const noexcept { return d > newest_; }
+
   /// Whether the delivery is in the book and its lease has not ended.
   bool is_held(delivery_number d, instant now) const;
 
@@ -81,6 +85,7 @@ private:
   void note(entry& e, const settled& result, instant since, instant now);
 
   duration lease_;
+  delivery_number newest_ = 0;
   std::pmr::unsynchronized_pool_resource nodes_; ///< a node a row, reused
   held_rows held_{&nodes_};
 };

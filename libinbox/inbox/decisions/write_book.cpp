@@ -36,6 +36,9 @@ std::vector<delivery_number> write_book::take(lease_book& leases, instant now,
   for (auto at = waiting_.begin();
        at != waiting_.end() && sent_.size() < most;) {
     const auto job = at++;
+    // Writes bypass the leaseholder's mailbox, and so can overtake a `hold`.
+    if (leases.is_ahead(job->first))
+      break;
     if (!leases.is_held(job->first, now)) {
       if (!leases.contains(job->first))
         gone.push_back(job->first);

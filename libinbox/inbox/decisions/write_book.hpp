@@ -19,8 +19,8 @@ public:
   bool has_waiting() const noexcept { return !waiting_.empty(); }
 
   /// Adds the waiting writes of up to `most` jobs to `trip`. Those of a job
-  /// whose lease is being extended go on waiting, and those of a job that has
-  /// lost it fail.
+  /// whose lease is being extended, or is not in the book yet, go on waiting.
+  /// Those of a job that has lost its lease fail.
   /// @returns the jobs that have been settled meanwhile.
   std::vector<delivery_number> take(lease_book& leases, instant now,
                                     std::size_t most,

@@ -54,6 +54,8 @@ private:
     for (auto& r : h.rows)
       if (r.held)
         book_->hold(r.delivery, std::move(r.id), *r.held, h.since);
+    if (writes_.has_waiting())
+      ask_if_due(steady_now(self_));
     arm();
   }
 

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "inbox/decisions/lease_book.hpp"
+#include "inbox/decisions/write_book.hpp"
 
 using namespace inbox;
 
@@ -186,4 +187,20 @@ CAF_TEST(B17 no lease that can be extended is lost and none settles twice) {
       w.step();
     w.end();
   }
+}
+
+CAF_TEST(a write that arrives before its lease is held waits for it) {
+  int answers = 0;
+  lease_book leases{10s};
+  write_book writes;
+  fenced_write early{.delivery = 1};
+  early.done = [&answers](const auto&) { ++answers; };
+  writes.add({early});
+  std::vector<extension> sent;
+  CAF_CHECK(writes.take(leases, start, 10, sent).empty());
+  CAF_CHECK(sent.empty());
+  leases.hold(1, 7, until(10), start);
+  CAF_CHECK(writes.take(leases, start, 10, sent).empty());
+  CAF_CHECK_EQUAL(sent.size(), 1U);
+  CAF_CHECK_EQUAL(answers, 0);
 }
