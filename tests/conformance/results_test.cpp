@@ -293,6 +293,8 @@ CONFORMANCE("R-3", "a redriven child does not count twice") {
   s.serve(s.jobs(), ack_with("again"));
   CAF_CHECK_EQUAL(s.ended(ids[0].id).result.value_or(""), "again");
   CAF_CHECK_EQUAL(s.outcomes(parent), "dead=boom unfinished=");
+  const auto retried = unbox(s.tool.retry_now(s.jobs("after"), {parent}));
+  CAF_CHECK_EQUAL(retried.missing.size(), 1U);
   CAF_CHECK(!s.is_parent_due());
 }
 

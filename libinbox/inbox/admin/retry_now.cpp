@@ -2,10 +2,36 @@
 
 #include "inbox/admin/call.hpp"
 #include "inbox/statements/bindings.hpp"
+#include "inbox/workflow/batch_sql.hpp"
+#include "inbox/workflow/schema.hpp"
 
 namespace inbox {
 
 namespace {
+
+/// Two queries, because the columns of a join could differ in collation.
+expected<bool> has_unfinished_children(const detail::admin_call& call,
+                                       const value& id) {
+  const auto& jobs = call.queue.description;
+  const auto* column = jobs.find(column_role::run_id);
+  if (!column)
+    return false;
+  detail::sql_text find_run{call.sql};
+  find_run.text("SELECT ").name(column->name).text(" FROM ").name(jobs.name());
+  find_run.text(" WHERE ").name(jobs.id().name).text(" = ").bind(id);
+  const auto job = find_run.run(call.link);
+  if (!job)
+    return tl::make_unexpected(job.error());
+  if (job->rows->size() == 0 || job->rows->at(0, 0).is_null())
+    return false;
+  const std::string run_id{job->rows->at(0, 0).as_octets().value_or("")};
+  detail::sql_text find_open{call.sql};
+  find_open.text("SELECT 1 FROM ");
+  find_open.name(workflow_table(jobs.name(), fan_outs_table));
+  find_open.text(" WHERE remaining > 0 AND run_id = ").bind(run_id);
+  return find_open.run(call.link).map(
+    [](const execution& found) { return found.rows->size() > 0; });
+}
 
 expected<change_result> make_jobs_due(const detail::admin_call& call,
                                       const statement& update,
@@ -15,6 +41,13 @@ expected<change_result> make_jobs_due(const detail::admin_call& call,
   change_result result;
   const auto update_all = [&]() -> expected<void> {
     for (const auto& id : ids) {
+      const auto waits = has_unfinished_children(call, id);
+      if (!waits)
+        return tl::make_unexpected(waits.error());
+      if (*waits) { // its last child makes it due
+        result.missing.push_back(id);
+        continue;
+      }
       const auto done = execute(call.link, update, call.queue, {&id, 1}, now);
       if (!done)
         return tl::make_unexpected(done.error());

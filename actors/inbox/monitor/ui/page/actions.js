@@ -48,7 +48,8 @@ export const jobActions = [{
   question: (amount) => `Retry ${amount} now?`,
   effect: () => "Each becomes due now, and keeps its count of attempts.",
   report: ({retried, missing}) =>
-    `Made ${jobs(retried)} due now.` + skipped(missing.length, "no longer delayed"),
+    `Made ${jobs(retried)} due now.`
+    + skipped(missing.length, "no longer delayed, or waiting for children"),
 }, {
   path: "cancel",
   label: "Cancel",
