@@ -40,7 +40,8 @@ public:
 
   expected<signal_result> write() const {
     return lock_job().and_then([this](const std::optional<std::string>& run) {
-      return run ? store(*run) : explain_absence();
+      return run ? reserve(*run).and_then([&] { return store(*run); })
+                 : explain_absence();
     });
   }
 
@@ -66,6 +67,20 @@ private:
         return refuse(errc::no_such_job, "there is no job with the id "
                                            + signal_.job.view().to_display());
       });
+  }
+
+  /// Only MySQL reads with locks here. Its locking read of a missing record
+  /// locks the gap, which blocks checkpoints and deadlocks with other senders.
+  /// So the record is added first, in a state that `store` overwrites.
+  expected<void> reserve(const std::string& run_id) const {
+    if (transaction_.locking_clause.empty())
+      return {};
+    auto add = start("INSERT INTO ");
+    add.name(steps_table_of(jobs_.name())).text(" (run_id, kind, state, ");
+    add.name("position").text(", name, started_at) VALUES (").bind(run_id);
+    add.text(", 'signal', 'rejected', 0, ").bind(signal_.name).text(", ");
+    add.bind(step_time(now_));
+    return run(add.text(") ON DUPLICATE KEY UPDATE name = name"));
   }
 
   expected<signal_result> store(const std::string& run_id) const {
