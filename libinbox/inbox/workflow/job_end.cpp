@@ -113,10 +113,29 @@ public:
     for (const auto& write : writes)
       if (!comes_back(write.end->what))
         ends.push_back(write.as<child_end_write>().end_by(*write.end));
-    return count_children(batch, ends);
+    const auto count = [&] { return count_children(batch, ends); };
+    if (!batch.is_last_try || ends.empty())
+      return count();
+    return try_in_savepoint(batch.database, count)
+      .and_then([&](const std::optional<failure>& refusal) -> expected<void> {
+        if (!refusal)
+          return {};
+        for (auto& end : ends)
+          replace_refused_text(end);
+        return count();
+      });
   }
 
 private:
+  static void replace_refused_text(child_end& end) {
+    if (!end.text)
+      return;
+    if (end.state == child_state::done)
+      end.text = std::string{result_not_stored} + "the database refused it";
+    else
+      end.text = to_ascii(to_printable(*end.text, max_refusal_text));
+  }
+
   child_end end_by(const settlement& end) const {
     if (end.what == event::ack)
       return {.link = link_, .state = child_state::done, .text = result_};
