@@ -320,7 +320,7 @@ CAF_TEST(a table that deletes finished jobs deletes their steps) {
       using enum column_role;
       return column.role != id && column.role != payload
              && column.role != retry_after && column.role != locked_until
-             && column.role != run_id;
+             && column.role != run_id && column.role != attempt;
     });
     const subscription flows{.name = "flows",
                              .description = unbox(table::make(spec)),

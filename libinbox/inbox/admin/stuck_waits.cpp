@@ -138,7 +138,8 @@ private:
 } // namespace
 
 void find_stuck_waits(const detail::admin_call& call, findings& into) {
-  if (find_workflow_obstacle(call.queue.description))
+  const auto& jobs = call.queue.description;
+  if (!jobs.has(column_role::run_id) || !jobs.has(column_role::retry_after))
     return;
   const wait_checker checker{call};
   const auto parked = checker.parked();

@@ -121,7 +121,7 @@ expected<void> workflow_run::write_in(connection& database,
     id, run_id_, *job_.job().held(), batch.now);
   if (!is_held)
     return tl::make_unexpected(is_held.error());
-  if (!*is_held)
+  if (!*is_held || job_.why() == stop_reason::lease_lost)
     return refuse(errc::interrupted, "the job has lost its lease");
   const auto write = next_write();
   write->added = std::move(record);

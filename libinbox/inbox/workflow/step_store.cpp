@@ -73,7 +73,7 @@ sql_text& where_step(sql_text& statement, std::string_view run_id,
 
 std::optional<std::string> find_workflow_obstacle(const table& jobs) {
   using enum column_role;
-  for (const auto role : {locked_until, retry_after, run_id})
+  for (const auto role : {locked_until, retry_after, run_id, attempt})
     if (!jobs.has(role))
       return "workflows need a column with the role "
              + std::string{to_string(role)}
