@@ -268,15 +268,18 @@ CONFORMANCE("R-3", "a parent runs once, after every kind of end") {
   INBOX_UNTIL(s, s.outcomes(parent).starts_with("done=a dead=boom dropped"));
   s.stop(server);
   CAF_CHECK(!s.is_parent_due());
-  unbox(s.tool.prune(s.jobs(), {.older_than = 24h}));
+  // A prune skips locked rows, and a closed connection's locks may linger.
+  INBOX_UNTIL(s, unbox(s.tool.prune(s.jobs(), {.older_than = 24h})).rows > 0);
   const char* const all
     = "done=a dead=boom dropped=no use cancelled=cancelled moved=the job was "
       "moved to other pruned=the job was pruned";
   CAF_CHECK_EQUAL(s.outcomes(parent), std::string{all});
-  s.serve(s.jobs("after"), ack());
+  auto& after_server = s.serve(s.jobs("after"), ack());
   CAF_CHECK(s.ended(parent, "after").state == result_state::done);
+  s.stop(after_server);
   CAF_CHECK_EQUAL(s.seen.size(), 1U);
-  unbox(s.tool.prune(s.jobs("after"), {.older_than = -1h}));
+  const prune_options everything{.older_than = -1h};
+  INBOX_UNTIL(s, unbox(s.tool.prune(s.jobs("after"), everything)).rows > 0);
   CAF_CHECK_EQUAL(s.rows_in("inbox_children") + s.rows_in("inbox_fan_outs"), 0);
 }
 
