@@ -34,6 +34,8 @@ diff - <(files_of inboxctl) <<'TEXT' || wrong=1
 ./usr/share/inboxctl/grafana.json
 ./usr/share/inboxctl/inbox.rules.yml
 ./usr/share/inboxctl/inboxctl.example.toml
+./usr/share/inboxctl/worker.mjs
+./usr/share/inboxctl/worker.py
 ./usr/share/man/man1/inboxctl.1.gz
 ./usr/share/zsh/vendor-completions/_inboxctl
 TEXT

@@ -102,6 +102,7 @@ struct outbox_settings {
   relay_settings relaying{}; ///< a relay's batches, order and topic
   /// Where the relay sends, instead of the service's routes. Setting it implies
   /// `relay` and `processed::when_sent`. See also `outbox::relay_to`.
+  /// With a sink, `unsent::fail` counts as `unsent::set_aside`.
   shared_sink sink{};
 };
 
