@@ -40,10 +40,9 @@ expected<std::string> decode_secret(std::string_view secret) {
   if (size < shortest_key || digits.size() > longest_secret
       || digits.size() % 4 == 1
       || digits.find_first_not_of(base64_digits) != std::string::npos)
-    return refuse(
-      errc::invalid_setting,
-      "a webhook secret must be whsec_ and at least 16 bytes in "
-      "Base64; make one with: echo whsec_$(openssl rand -base64 32)");
+    return refuse(errc::invalid_setting,
+                  "a webhook secret must be whsec_ and at least 16 bytes in "
+                  "Base64; make the bytes with: openssl rand -base64 32");
   digits.append((4 - digits.size() % 4) % 4, '=');
   std::string key(digits.size(), '\0');
   EVP_DecodeBlock(reinterpret_cast<unsigned char*>(key.data()),

@@ -33,7 +33,7 @@ class LongRunning(unittest.TestCase):
 
     def test_manual_shows_the_python_example(self):
         page = HERE.parents[2] / "config/site/worker-protocol.md"
-        code = (EXAMPLES / "worker.py").read_text().split("\n", 2)[2]
+        code = (EXAMPLES / "worker.py").read_text()
         self.assertIn(code, page.read_text())
 
     def test_node_js_example(self):

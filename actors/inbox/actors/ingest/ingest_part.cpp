@@ -81,8 +81,12 @@ expected<void> ingest_part::start_one(const declared& ingest) {
   auto& added = running_.emplace_back();
   added.reader = reader;
   added.pruning = prune_ids(reader);
-  return added.thread.post(
-    [reader, stop = stop_.get_token()] { copy_until_stopped(*reader, stop); });
+  const auto ended = std::make_shared<std::promise<void>>();
+  added.ended = ended->get_future();
+  return added.thread.post([reader, ended, stop = stop_.get_token()] {
+    copy_until_stopped(*reader, stop);
+    ended->set_value();
+  });
 }
 
 std::unique_ptr<periodic_job>
@@ -109,7 +113,11 @@ void ingest_part::stop() {
   stop_.request_stop();
   for (auto& ingest : running_) {
     ingest.pruning.reset();
-    if (!ingest.thread.close(context_.settings.drain_grace + 5s))
+    // `close` alone would not wait for a task that has run for that long.
+    const auto ended = ingest.ended.wait_for(context_.settings.drain_grace
+                                             + 5s);
+    ingest.thread.close(1s);
+    if (ended != std::future_status::ready)
       context_.settings.log(
         {.level = log_level::warning,
          .text = "a source did not stop in time; the broker delivers its "

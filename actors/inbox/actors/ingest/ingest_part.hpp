@@ -1,5 +1,6 @@
 #pragma once
 
+#include <future>
 #include <list>
 
 #include "inbox/actors/ingest/ingest_reader.hpp"
@@ -39,6 +40,7 @@ private:
   struct running {
     std::shared_ptr<ingest_reader> reader;
     task_thread thread{};
+    std::future<void> ended{};
     std::unique_ptr<periodic_job> pruning{};
   };
 
