@@ -336,8 +336,11 @@ CAF_TEST(a cancel leaves the advisory locks of a file to its service) {
   CAF_CHECK_EQUAL(seen.change("cancel?queue=mail", {1})["cancelled"].size(),
                   1u);
   CAF_CHECK_EQUAL(seen.search("mail"), ids{"2"});
-  CAF_CHECK_EQUAL(
-    at->run({"serve", "mail", "--until-empty", "--exec", "true"}).code, 0);
+  // The connection closes on its own thread, after the response.
+  CAF_CHECK(eventually([&] {
+    return at->run({"serve", "mail", "--until-empty", "--exec", "true"}).code
+           == 0;
+  }));
 }
 
 CAF_TEST(every action needs the token and this origin and a writable page) {

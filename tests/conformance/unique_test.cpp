@@ -4,6 +4,7 @@
 #include "inbox/test/conformance.hpp"
 
 #include <future>
+#include <iostream>
 
 using namespace inbox;
 using namespace inbox::test;
@@ -46,6 +47,8 @@ int add_by_many(stand& s, int keys, duration delay) {
     for (int i = 0; i < 40; ++i) {
       const auto key = std::to_string(i % keys);
       const auto id = by.enqueue("emails", task(key, "x", delay));
+      if (!id)
+        std::clog << id.error().to_string() + "\n";
       made += id ? id->is_new() : 1000;
     }
     return made;

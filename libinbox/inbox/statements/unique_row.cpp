@@ -10,6 +10,10 @@ namespace {
 /// it. Then a finished row is taken for the one that keeps the key.
 constexpr int most_tries = 3;
 
+/// How often all that is repeated while no row has the key at all. Under
+/// contention, several rows in a row can end that quickly.
+constexpr int most_rounds = 7;
+
 /// What a statement answered for one row.
 using found_id = expected<std::optional<value>>;
 
@@ -20,6 +24,19 @@ public:
 
   expected<row_id> run() const {
     std::optional<failure> refused;
+    for (int round = 0; round < most_rounds; ++round)
+      if (auto answer = add_or_find(refused))
+        return std::move(*answer);
+    if (refused) // by something else than the key
+      return tl::make_unexpected(*refused);
+    return refuse(errc::conflict, "other jobs with this unique key kept being "
+                                  "added and removed; add it again");
+  }
+
+private:
+  /// Nothing if the row was not added, and no row has its key.
+  std::optional<expected<row_id>>
+  add_or_find(std::optional<failure>& refused) const {
     for (int tries = 0; tries < most_tries; ++tries) {
       auto added = by_(row_.insert, row_.values);
       if (added && !added->empty())
@@ -40,18 +57,15 @@ public:
     return find_finished(refused);
   }
 
-private:
   /// A finished row keeps its key unless the index has the others alone.
-  expected<row_id> find_finished(const std::optional<failure>& refused) const {
+  std::optional<expected<row_id>>
+  find_finished(const std::optional<failure>& refused) const {
     const auto there = ask(row_.unique->find_any);
     if (there && *there)
       return row_id{**there, row_id::fate::kept};
-    if (refused) // by something else than the key
-      return tl::make_unexpected(*refused);
     if (!there)
-      return tl::make_unexpected(there.error());
-    return refuse(errc::conflict, "other jobs with this unique key kept being "
-                                  "added and removed; add it again");
+      return tl::make_unexpected(refused.value_or(there.error()));
+    return std::nullopt;
   }
 
   /// What becomes of the row that has the key.

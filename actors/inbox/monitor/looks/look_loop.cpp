@@ -94,7 +94,9 @@ look_loop::borrow(duration at_most) const {
     auto* database = loan.database.get();
     return std::shared_ptr<connection>{
       database, [pool, loan = std::move(loan)](connection*) mutable {
-        pool->give_back(std::move(loan));
+        // Closed at once, since it may hold the advisory locks of a file.
+        const bool is_usable = !loan.database->is_lost();
+        pool->give_back(std::move(loan), is_usable);
       }};
   });
 }
