@@ -254,6 +254,7 @@ inbox_library(core
     inbox/values/error.hpp
     inbox/values/escape.hpp
     inbox/values/headers.hpp
+    inbox/values/hex.hpp
     inbox/values/in_words.hpp
     inbox/values/job_state.hpp
     inbox/values/json_limit.hpp

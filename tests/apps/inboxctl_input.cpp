@@ -230,7 +230,8 @@ CAF_TEST(control and bidi characters are escaped in all output) {
                                                  {"pause", name},
                                                  {"resume", name}})
     check_escaped(at->run(command).out);
-  CAF_CHECK_EQUAL(count_of(at->run({"list", name}).out, "q\\x1b[2J"), 1U);
+  // In the queue's name, and in the preview of the payload.
+  CAF_CHECK_EQUAL(count_of(at->run({"list", name}).out, "q\\x1b[2J"), 2U);
   const auto as_json = at->run({"show", name, "1", "--json"});
   check_escaped(as_json.out);
   CAF_CHECK(as_json.json()["body"] == name);

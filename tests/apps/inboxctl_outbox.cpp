@@ -66,7 +66,7 @@ CAF_TEST(a healthy outbox has nothing for a doctor) {
 }
 
 CAF_TEST(a doctor finds what keeps records from being sent) {
-  const auto at = sqlite_place(plain_outbox("order"));
+  const auto at = sqlite_place(plain_outbox("order", "exec = [\"true\"]\n"));
   at->sql("INSERT INTO plain (name, body) VALUES ('order', 'a'), "
           "('orders', 'b'), ('Order', 'c')");
   const auto ended = at->run({"doctor"});

@@ -18,10 +18,9 @@ CAF_TEST(records go where their name leads and are served there) {
     const auto note = at.script("note", "cat >> runs; echo \" "
                                         "$INBOX_HEADERS\" >> runs\n");
     CAF_CHECK_EQUAL(at.run({"serve", "--until-empty", "--exec", note}).code, 0);
-    CAF_CHECK_EQUAL(
-      std::regex_replace(contents(at.folder() / "runs"),
-                         std::regex{"-[0-9a-f]{16}"}, "-HASH"),
-      R"(a {"lang":"en","x-message-id":"1-HASH","x-outbox-id":"1"}
+    CAF_CHECK_EQUAL(std::regex_replace(contents(at.folder() / "runs"),
+                                       std::regex{"-[0-9a-f]{16}"}, "-HASH"),
+                    R"(a {"lang":"en","x-message-id":"1-HASH","x-outbox-id":"1"}
 b {"lang":"en","x-message-id":"2-HASH","x-outbox-id":"2"}
 )");
     const auto seen = stats_of(at);

@@ -44,10 +44,9 @@ void with_standard_table(const std::string& settings,
 
 CAF_TEST(three commands run a job in an empty folder) {
   const auto at = sqlite_place();
-  CAF_CHECK_EQUAL(
-    output(*at, {"init", "sqlite:new.db"}),
-    "created table inbox_jobs (version 1)\n"
-    "outbox table inbox_outbox is ready\nwrote inboxctl.toml\n");
+  CAF_CHECK_EQUAL(output(*at, {"init", "sqlite:new.db"}),
+                  "created table inbox_jobs (version 1)\n"
+                  "outbox table inbox_outbox is ready\nwrote inboxctl.toml\n");
   CAF_CHECK(queues(*at).empty());
   CAF_CHECK_EQUAL(count_of(output(*at, {"doctor"}), "healthy"), 1u);
   output(*at, {"enqueue", "mails", "--payload", "hello"});

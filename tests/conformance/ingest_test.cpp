@@ -133,13 +133,13 @@ CONFORMANCE("I-3", "nothing is acknowledged that the table does not have") {
   const auto from = std::make_shared<list_source>();
   auto& copying = start_ingest(s, from);
   s.db().run("ALTER TABLE " + s.name() + " RENAME TO "
-                 + (s.is_mariadb() ? s.name("away") : "away"));
+             + (s.is_mariadb() ? s.name("away") : "away"));
   from->add("a");
   INBOX_UNTIL(s, metrics_of(copying).errors >= 2);
   CAF_CHECK_EQUAL(from->acknowledged.load(), 0U);
   CAF_CHECK(!copying.snapshot().is_ready);
   s.db().run("ALTER TABLE " + s.name("away") + " RENAME TO "
-                 + (s.is_mariadb() ? s.name() : "jobs"));
+             + (s.is_mariadb() ? s.name() : "jobs"));
   INBOX_UNTIL(s, from->acknowledged == 1 && copying.snapshot().is_ready);
   CAF_CHECK_EQUAL(s.count(), 1);
 }
@@ -158,7 +158,7 @@ CONFORMANCE("I-3", "a broker that is away is logged once") {
 CONFORMANCE("I-4", "a refused message waits in the broker, or is skipped") {
   stand s{where};
   s.db().run(std::string{"ALTER TABLE "} + s.name()
-                 + " ADD COLUMN checked integer CHECK (length(payload) < 3)");
+             + " ADD COLUMN checked integer CHECK (length(payload) < 3)");
   const auto from = std::make_shared<list_source>();
   from->add("a");
   from->add("b", "too long");
@@ -183,7 +183,7 @@ CONFORMANCE("I-5", "old message ids are forgotten") {
   INBOX_UNTIL(s, from->acknowledged == 2);
   s.stop(first);
   s.db().run("UPDATE " + s.name("inbox_ingested")
-                 + " SET seen_at = seen_at - 700000 WHERE message LIKE '%old'");
+             + " SET seen_at = seen_at - 700000 WHERE message LIKE '%old'");
   start_ingest(s, from);
   INBOX_UNTIL(s, s.count("inbox_ingested") == 1);
   from->add("old");

@@ -1,8 +1,8 @@
 #include "inbox/sql/inspect.hpp"
 
 #include "inbox/sql/claims.hpp"
-#include "inbox/sql/search.hpp"
 #include "inbox/sql/key_order.hpp"
+#include "inbox/sql/search.hpp"
 #include "inbox/table/detail/status_values.hpp"
 
 namespace inbox::sql {

@@ -4,8 +4,8 @@
 
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/migrations.hpp"
-#include "inbox/workflow/schema.hpp"
 #include "inbox/table/outbox_tables.hpp"
+#include "inbox/workflow/schema.hpp"
 
 namespace inbox {
 

@@ -55,7 +55,9 @@ class HttpHandler(unittest.TestCase):
         self.project.run("enqueue", "q", "--payload", "500 0", "--key", "a b",
                          "--header", "lang=en", "--header", "Inbox-Id=7")
         self.project.enqueue("200")
-        self.assertNotIn(SECRET, self.serve_all())
+        service = self.project.start("serve", "q")
+        self.project.wait_for_jobs()
+        self.assertNotIn(SECRET, service.stop())
         first, second = [r for r in self.requests() if r["body"] == "500 0"]
         self.assertEqual(
             [first[name] for name in ("inbox-queue", "inbox-id", "inbox-key",

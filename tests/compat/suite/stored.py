@@ -87,8 +87,11 @@ def check_schedule_and_pause(system):
 
 def check_outbox(system):
     system.inboxctl("relay", "--until-empty")
+    added_later = ("x-message-id", "x-outbox-id")
     expect("relayed records",
-           [(sent.payload, sent.headers) for sent in system.take_deliveries()],
+           [(sent.payload, {name: text for name, text in sent.headers.items()
+                            if name not in added_later})
+            for sent in system.take_deliveries()],
            [(b"waiting", {"shop": "north"})])
     expect("processed records", system.database.sql(
         "SELECT count(processed_at) FROM outbox"), ["2"])

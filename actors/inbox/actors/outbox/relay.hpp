@@ -14,16 +14,19 @@ class broker_link;
 /// Thread-safe.
 class relay {
 public:
+  /// @param link may be shared by the relays of several names.
   relay(std::string name, std::shared_ptr<broker_link> link,
         outbox_settings settings)
     : name_{std::move(name)},
       link_{std::move(link)},
       settings_{std::move(settings)} {}
 
+  /// Sends one batch, and returns an answer for each record.
   std::vector<handled>
   send(std::span<const std::shared_ptr<const delivery>> records,
        const std::stop_token& stop);
 
+  /// Its metrics at this moment.
   relay_snapshot snapshot() const;
 
 private:
