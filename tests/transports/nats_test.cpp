@@ -97,7 +97,7 @@ CAF_TEST(a source takes over what another source of its group left) {
   CAF_CHECK_EQUAL(ids_of(next_batch(*new_source(), 2)), ids_of(numbered(1, 2)));
   auto rest = ids_of(consume(*survivor, 3));
   std::ranges::sort(rest);
-  CAF_CHECK_EQUAL(rest, ids_of(numbered(1, 3)));
+  CAF_CHECK(rest == ids_of(numbered(1, 3)));
 }
 
 CAF_TEST_FIXTURE_SCOPE_END()

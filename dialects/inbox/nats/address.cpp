@@ -30,8 +30,9 @@ std::vector<std::string_view> split(std::string_view text, char separator) {
 
 bool is_port(std::string_view text) {
   std::uint16_t port = 0;
-  const auto* end = text.data() + text.size();
-  return std::from_chars(text.data(), end, port).ptr == end && port != 0;
+  const std::string digits{text};
+  const auto* end = digits.data() + digits.size();
+  return std::from_chars(digits.data(), end, port).ptr == end && port != 0;
 }
 
 bool is_host(std::string_view host) {

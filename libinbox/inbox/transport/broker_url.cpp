@@ -25,7 +25,7 @@ bool decode_percent(std::string_view text, std::string& into) {
   for (std::size_t at = 0; at < text.size(); ++at) {
     auto byte = static_cast<unsigned char>(text[at]);
     if (byte == '%') {
-      const auto digits = text.substr(at + 1, 2);
+      const std::string digits{text.substr(at + 1, 2)};
       const auto* end = digits.data() + digits.size();
       if (digits.size() < 2
           || std::from_chars(digits.data(), end, byte, 16).ptr != end)

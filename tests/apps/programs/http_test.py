@@ -108,7 +108,8 @@ class HttpHandler(unittest.TestCase):
     def test_invalid_settings_are_refused(self):
         for lines, message in [
                 (['url = "ftp://ada:hunter2@127.0.0.1"'], "http"),
-                (['url = "http://127.0.0.1"', 'exec = ["true"]'], "one handler"),
+                (['url = "http://127.0.0.1"', 'exec = ["true"]'],
+                 "one handler"),
                 (['url = "http://127.0.0.1"', "batch = 2"], "remove batch")]:
             self.project.configure(*lines)
             said = self.project.run("serve", "q", code=2)
