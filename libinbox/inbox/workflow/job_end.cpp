@@ -104,7 +104,9 @@ public:
   child_end_write(std::string link, std::optional<std::string> result)
     : link_{std::move(link)}, result_{std::move(result)} {}
 
-  write_stage stage() const noexcept override { return write_stage::parent; }
+  /// Before any decision to wait. A parent that parks in the same transaction
+  /// must see this count, since its snooze overwrites the wake-up.
+  write_stage stage() const noexcept override { return write_stage::job_row; }
 
   expected<void> apply(write_batch& batch,
                        std::span<const pending_write> writes) const override {
