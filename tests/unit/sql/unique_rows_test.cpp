@@ -69,6 +69,15 @@ private:
 using one = std::vector<value>;
 const one none;
 
+/// The same answers for each of `count` rounds.
+std::deque<expected<one>> rounds(int count,
+                                 const std::vector<expected<one>>& answers) {
+  std::deque<expected<one>> all;
+  for (int round = 0; round < count; ++round)
+    all.insert(all.end(), answers.begin(), answers.end());
+  return all;
+}
+
 insertion one_task(bool replaces = false) {
   const auto to = test::serving(
     tasks({role::id, role::unique_key, role::payload}, replaces));
@@ -200,8 +209,15 @@ CAF_TEST(what refuses the row beside its key is told) {
   script postgres{{refused, ended}};
   CAF_CHECK_EQUAL(refusal(postgres.add(one_task())).message(),
                   "the payload is there");
-  script others{{refused, none, refused, none, refused, none, none}};
+  script others{rounds(7, {refused, none, refused, none, refused, none, none})};
   CAF_CHECK(refusal(others.add(one_task())).code() == errc::constraint);
+}
+
+CAF_TEST(a row is added after several rows with its key ended) {
+  const expected<one> refused = refuse(errc::constraint, "the key is there");
+  auto answers = rounds(2, {refused, none, refused, none, refused, none, none});
+  answers.emplace_back(one{value{8}});
+  CAF_CHECK(unbox(script{answers}.add(one_task())).is_new());
 }
 
 CAF_TEST(a row is replaced only if nobody has it) {
