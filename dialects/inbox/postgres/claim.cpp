@@ -1,5 +1,7 @@
 #include "inbox/postgres/claim.hpp"
 
+#include "inbox/table/standard_table.hpp"
+
 namespace inbox::postgres {
 
 using namespace sql;
@@ -25,6 +27,35 @@ void one_pass(writer& w, const table& t, const std::vector<fragment>& what,
   w.text("SELECT ").list(what).text(" FROM ").name(t.name());
   w.where({of_group(t), due, not_processed(t), not_leased(t)});
   w.order_by(due_order(t)).text(end);
+}
+
+/// The lowest priority of the unfinished jobs that meet `condition`.
+void first_priority(writer& w, const table& t, const fragment& condition) {
+  const auto priority = named(t.find(column_role::priority));
+  w.text("(SELECT ").put(priority).text(" FROM ").name(t.name());
+  w.where({of_group(t), condition, not_processed(t)});
+  w.order_by({priority}).text(" LIMIT 1)");
+}
+
+/// One pass for each priority, from the lowest, until the limit is reached.
+/// Within a priority, the due time bounds the index, so delayed jobs and
+/// sleeping workflows are not read. Neither column may be NULL.
+void pass_by_priority(writer& w, const table& t,
+                      const std::vector<fragment>& what,
+                      const std::vector<fragment>& names,
+                      const pass_ends& ends) {
+  const auto* priority = t.find(column_role::priority);
+  w.text("WITH RECURSIVE inbox_priorities (inbox_priority) AS (");
+  first_priority(w, t, {});
+  w.text(" UNION ALL SELECT ");
+  first_priority(w, t, expression(priority, "$ > inbox_priority"));
+  w.text(" FROM inbox_priorities WHERE inbox_priority IS NOT NULL) SELECT ");
+  w.list(names).text(" FROM inbox_priorities, LATERAL (");
+  one_pass(w, t, what,
+           expression(priority, "$ = inbox_priority AND ?",
+                      has_come(t, now(t), from::start)),
+           ends.each);
+  w.text(") AS due").text(ends.all);
 }
 
 /// Takes at most so many rows, and locks them. A weaker lock would let other
@@ -86,6 +117,8 @@ void due_rows(writer& w, const table& t, const std::vector<fragment>& what,
               from begin) {
   if (t.is_fifo())
     return due_head(w, t, what, ends.each);
+  if (is_standard_table(t))
+    return pass_by_priority(w, t, what, names, ends);
   const auto* due = t.find(column_role::retry_after);
   if (!due || t.has(column_role::priority))
     return one_pass(w, t, what, is_due(t), ends.each);
