@@ -2,6 +2,11 @@
 #define CAF_SUITE postgres_statistics
 #include "jobs_fixture.hpp"
 
+#include "inbox/postgres/dialect.hpp"
+#include "inbox/postgres/standard_schema.hpp"
+#include "inbox/table/outbox_tables.hpp"
+#include "inbox/table/standard_table.hpp"
+
 using namespace inbox;
 using test::unbox;
 
@@ -69,6 +74,36 @@ struct fixture : test::jobs_fixture {
     return plan;
   }
 
+  void create_from(const standard_schema& steps) {
+    for (const auto& migration : steps.migrations)
+      for (const auto& text : migration)
+        run(text);
+  }
+
+  /// Runs a claim. Returns the number of rows, and by how much a
+  /// counter of `pg_stat_xact_user_tables` grew for the table `jobs`.
+  std::pair<std::size_t, std::int64_t> count_claim(const subscription& queue,
+                                                   const std::string& counter) {
+    const auto claim = unbox(postgres::dialect{}.build(queue))->claim(10).text;
+    std::vector<value> values;
+    for (const auto& p : claim.params)
+      values.push_back(bound(p));
+    const auto read = [&] {
+      return run("SELECT " + counter
+                 + " FROM pg_stat_xact_user_tables WHERE "
+                   "relid = 'jobs'::regclass")
+        ->at(0, 0)
+        .as_integer()
+        .value_or(0);
+    };
+    run("BEGIN");
+    const auto before = read();
+    const auto rows = run(claim.text, values)->size();
+    const auto grown = read() - before;
+    run("COMMIT");
+    return {rows, grown};
+  }
+
   void check_kept_plans() {
     const auto claim = kept_plan_of(statements->claim(100).text);
     const auto ack = kept_plan_of(statements->at(event::ack).front());
@@ -109,6 +144,36 @@ CAF_TEST(B02 plans last from an empty table to one of dead rows) {
     run("ANALYZE jobs");
     check_kept_plans();
   }
+}
+
+CAF_TEST(a claim on the standard table reads no delayed jobs) {
+  const auto queue = unbox(standard_queue("emails", {.prefetch = 10}, "jobs"));
+  create_from(postgres::standard_schemas{}.schema_of(postgres::dialect{},
+                                                     queue.description.name()));
+  run(
+    "INSERT INTO jobs (queue, priority, run_at) SELECT 'emails', n % 3, now() "
+    "+ interval '1 day' FROM generate_series(1, 5000) AS n");
+  run("INSERT INTO jobs (queue, priority, run_at) SELECT 'emails', n, now() - "
+      "interval '1 hour' FROM generate_series(-2, 5) AS n");
+  const auto [claimed, read] = count_claim(queue,
+                                           "idx_tup_fetch + seq_tup_read");
+  CAF_CHECK_EQUAL(claimed, 8u);
+  CAF_CHECK_LESS(read, 50);
+}
+
+CAF_TEST(a claim on the standard outbox writes no index entries) {
+  const subscription queue{
+    .name = "emails",
+    .description = unbox(standard_outbox("jobs")),
+    .settings = {.prefetch = 10, .ordered_by_key = true}};
+  create_from(postgres::standard_schemas{}.outbox_schema_of(
+    postgres::dialect{}, queue.description.name()));
+  run(
+    "INSERT INTO jobs (name, partition_key, run_at) SELECT 'emails', n, now() "
+    "- interval '1 hour' FROM generate_series(1, 100) AS n");
+  const auto [claimed, heap_only] = count_claim(queue, "n_tup_hot_upd");
+  CAF_CHECK_EQUAL(claimed, 10u);
+  CAF_CHECK_EQUAL(heap_only, 10);
 }
 
 CAF_TEST_FIXTURE_SCOPE_END()

@@ -1,6 +1,7 @@
 #include "inbox/postgres/key_claim.hpp"
 
 #include "inbox/postgres/claim.hpp"
+#include "inbox/table/outbox_tables.hpp"
 #include "inbox/table/standard_table.hpp"
 
 namespace inbox::postgres {
@@ -11,13 +12,20 @@ namespace {
 
 constexpr std::string_view lock_job = " FOR NO KEY UPDATE SKIP LOCKED";
 
+/// Whether a job that commits late waits for the lease of a later job of its
+/// key. The standard outbox saves the index that this needs: the two records
+/// have no defined order, and all others of the key wait for both.
+bool waits_for_leases(const table& jobs) {
+  return jobs.kind() == form::lease && !is_standard_outbox(jobs);
+}
+
 /// The ORDER BY makes the planner take the index of leases even while its
 /// statistics say that the table is empty.
 fragment running_keys(const table& jobs) {
   const auto* until = jobs.find(column_role::locked_until);
   const auto is_leased = expression(until, "$ > ?",
                                     bound(placeholder::meaning::now));
-  if (until == nullptr)
+  if (!waits_for_leases(jobs))
     return {};
   if (is_standard_table(jobs))
     return select_running_keys(jobs, [is_leased](writer& out) {
@@ -153,7 +161,7 @@ void select_by_key(writer& out, const subscription& queue,
 
 void put_key_claims(statement_set& set, const inbox::dialect& speaks) {
   const bool has_leases = set.description().kind() == form::lease;
-  if (has_leases)
+  if (waits_for_leases(set.description()))
     set.put(event::guard, {wait_for_other_claims(speaks, set.description())});
   const auto claim = has_leases ? lease_claim_by_key : row_lock_claim_by_key;
   sql::put_key_claims(set, [&](std::uint32_t limit, keyless others) {

@@ -8,6 +8,8 @@ namespace inbox::postgres {
 
 namespace {
 
+// A claim writes attempts and locked_until. No index mentions them, and the
+// fillfactor leaves room in the page, so a claim is a heap-only update.
 // Vacuum always cleans the indexes, because claims walk past dead entries, and
 // never truncates the table, which needs an exclusive lock.
 constexpr auto outbox_version_1_columns = R"( (
@@ -21,7 +23,7 @@ constexpr auto outbox_version_1_columns = R"( (
   locked_until timestamptz,
   created_at timestamptz NOT NULL DEFAULT now(),
   last_error text
-) WITH (fillfactor = 50, autovacuum_vacuum_scale_factor = 0.01,
+) WITH (fillfactor = 45, autovacuum_vacuum_scale_factor = 0.01,
         vacuum_index_cleanup = on, vacuum_truncate = off))";
 
 /// The condition on `name` keeps statements that look for an id from scanning
@@ -33,12 +35,10 @@ std::vector<std::string> create_outbox_version_1(const inbox::dialect& speaks,
     return "CREATE INDEX " + speaks.quote(sql::index_name(table, ending))
            + " ON " + name;
   };
-  return {
-    "CREATE TABLE " + name + outbox_version_1_columns,
-    index("_claim") + " (name, run_at, id) WHERE name IS NOT NULL",
-    index("_key") + " (name, partition_key, id) WHERE name IS NOT NULL",
-    index("_leased") + " (name, locked_until) WHERE locked_until IS NOT NULL",
-    "COMMENT ON TABLE " + name + " IS " + sql::version_literal(1)};
+  return {"CREATE TABLE " + name + outbox_version_1_columns,
+          index("_claim") + " (name, run_at, id) WHERE name IS NOT NULL",
+          index("_key") + " (name, partition_key, id) WHERE name IS NOT NULL",
+          "COMMENT ON TABLE " + name + " IS " + sql::version_literal(1)};
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 
 #include "inbox/postgres/dialect.hpp"
 #include "inbox/table/detail/status_values.hpp"
+#include "inbox/table/outbox_tables.hpp"
 #include "inbox/table/standard_table.hpp"
 
 namespace inbox::postgres {
@@ -179,10 +180,10 @@ std::optional<index_advice> dialect::claim_index(const table& t) const {
     sql::claim_index(t, {.speaks = *this, .index_for_claims = true})};
 }
 
-/// The standard table has indexes of its own.
+/// The standard tables have indexes of their own.
 std::vector<index_advice> dialect::key_indexes(const subscription& s) const {
   std::vector<index_advice> all;
-  if (is_standard_table(s.description))
+  if (is_standard_table(s.description) || is_standard_outbox(s.description))
     return all;
   for (const auto& index :
        sql::key_indexes(s, {.speaks = *this, .index_for_claims = true}))
