@@ -3,6 +3,7 @@
 #include "inbox/test/unit.hpp"
 
 #include <httplib.h>
+#include <nlohmann/json.hpp>
 
 #include "inbox/actors/ui.hpp"
 #include "inbox/test/server.hpp"
@@ -35,13 +36,18 @@ CAF_TEST(a service tells its page how quickly rows are finished) {
     {.port = 0, .figures = [&served] { return served.snapshot().queues; }}));
   const auto url = page.url();
   httplib::Client browser{url.substr(0, url.find("/#token="))};
-  const auto tells = [&](const char* what) {
-    return browser.Get("/api/queues")->body.find(what) != std::string::npos;
+  const auto rate = [&] {
+    return nlohmann::json::parse(
+      browser.Get("/api/queues")
+        ->body)["queues"][0]["now"]["finished_a_second"];
   };
-  INBOX_UNTIL(s, tells("\"finished_a_second\":0.0"));
-  s.add_many(100);
-  INBOX_UNTIL(s, s.count() == 0 && tells("\"now\""));
-  INBOX_UNTIL(s, !tells("\"finished_a_second\":0.0"));
+  INBOX_UNTIL(s, rate() == 0);
+  // The rate falls to zero again unless jobs keep coming.
+  const auto rises_with_another_job = [&] {
+    s.add();
+    return rate() > 0;
+  };
+  INBOX_UNTIL(s, rises_with_another_job());
 }
 
 CAF_TEST(a page that others could read wants a token) {
@@ -104,22 +110,30 @@ CAF_TEST(requests share one connection and replace it when it was closed) {
   for (const auto where : {cell::postgres_lease, cell::mariadb_lease}) {
     if (!is_there(where))
       continue;
-    stand s{where};
-    s.add();
-    const auto counted = std::make_shared<counting_database>(
-      unbox(s.make_pool().to));
-    const auto page = unbox(
-      ui::open({shared_database{counted}}, {s.queue()}, {.port = 0}));
-    const auto url = page.url();
-    httplib::Client browser{url.substr(0, url.find("/#token="))};
-    const auto list = [&] {
-      return browser.Get("/api/rows?queue=emails&state=ready")->status;
-    };
-    for (int i = 0; i < 5; ++i)
+    for (const auto limit :
+         {std::optional<std::uint32_t>{}, std::optional{1U}}) {
+      stand s{where};
+      s.add();
+      const auto counted = std::make_shared<counting_database>(
+        unbox(s.make_pool().to));
+      const auto page = unbox(
+        ui::open({.to = shared_database{counted}, .connection_limit = limit},
+                 {s.queue()}, {.port = 0}));
+      const auto url = page.url();
+      httplib::Client browser{url.substr(0, url.find("/#token="))};
+      const auto list = [&] {
+        return browser.Get("/api/rows?queue=emails&state=ready")->status;
+      };
+      for (int i = 0; i < 5; ++i)
+        CAF_CHECK_EQUAL(list(), 200);
+      CAF_CHECK(counted->connections
+                <= (limit ? 1 : 2)); // one is for the plots
+      // Cutting a second connection while it opens would count as an outage.
+      if (!limit)
+        continue;
+      s.cut_sessions();
       CAF_CHECK_EQUAL(list(), 200);
-    CAF_CHECK(counted->connections <= 2); // the other one is for the plots
-    s.cut_sessions();
-    CAF_CHECK_EQUAL(list(), 200);
+    }
   }
 }
 

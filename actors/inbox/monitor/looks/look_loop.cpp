@@ -94,9 +94,9 @@ look_loop::borrow(duration at_most) const {
     auto* database = loan.database.get();
     return std::shared_ptr<connection>{
       database, [pool, loan = std::move(loan)](connection*) mutable {
-        // Closed at once, since it may hold the advisory locks of a file.
-        const bool is_usable = !loan.database->is_lost();
-        pool->give_back(std::move(loan), is_usable);
+        // Also a lost connection goes back as usable. The pool then replaces it
+        // without a backoff, during which it would refuse the next request.
+        pool->give_back(std::move(loan));
       }};
   });
 }

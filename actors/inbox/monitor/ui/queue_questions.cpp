@@ -82,26 +82,36 @@ page_json columns_of(const table& t, const row& seen) {
 
 } // namespace
 
+/// Makes a connection the one that `stop` and `check_deadline` interrupt.
+expected<void> queue_questions::use(std::shared_ptr<connection> database) {
+  const std::lock_guard lock{mutex_};
+  if (is_stopped_ || !deadline_)
+    return refuse(errc::closed, "the request was interrupted");
+  link_ = std::move(database);
+  return {};
+}
+
 expected<void> queue_questions::connect() {
   while (true) {
-    auto borrowed = connections_.borrow(to_look);
-    if (!borrowed)
-      return tl::make_unexpected(borrowed.error());
-    std::unique_lock lock{mutex_};
-    if (is_stopped_ || !deadline_)
-      return refuse(errc::closed, "the request was interrupted");
-    link_ = std::move(*borrowed);
-    lock.unlock();
+    auto borrowed = connections_.borrow(to_look).and_then(
+      [this](auto database) { return use(std::move(database)); });
     // Reading the clock detects a connection that the server closed while idle.
-    if (link_->clock() || !link_->is_lost())
-      return {};
-    lock.lock();
+    if (!borrowed || link_->clock() || !link_->is_lost())
+      return borrowed;
+    const std::lock_guard lock{mutex_};
     link_.reset();
   }
 }
 
+expected<void> queue_questions::connect_temporarily() {
+  return use((*over_.to)->connect()).and_then([this] {
+    return link_->open().map([](const server_facts&) {});
+  });
+}
+
 expected<page_json> queue_questions::answer(const question& by,
-                                            duration at_most) {
+                                            duration at_most,
+                                            connection_kind kind) {
   const std::unique_lock turn{turn_, to_look};
   if (!turn)
     return refuse(errc::busy,
@@ -109,7 +119,10 @@ expected<page_json> queue_questions::answer(const question& by,
   std::unique_lock lock{mutex_};
   deadline_ = std::chrono::steady_clock::now() + at_most;
   lock.unlock();
-  auto told = connect().and_then([&] {
+  const auto connected = kind == connection_kind::pooled
+                           ? connect()
+                           : connect_temporarily();
+  auto told = connected.and_then([&] {
     admin api{over_, *link_, {.log = {}}};
     return by(api);
   });
@@ -206,14 +219,13 @@ expected<page_json> queue_questions::change(const question& calls) {
 
 expected<page_json> queue_questions::cancel(const subscription& queue,
                                             const std::vector<value>& ids) {
-  return change([&](admin& api) {
-    auto result = cancel_jobs(api, queue, ids);
-    // On SQLite the connection now holds the file's advisory locks, which would
-    // keep a service from starting. The pool replaces an interrupted one.
-    if (queue.description.kind() == form::advisory)
-      link_->interrupt();
-    return result;
-  });
+  // On SQLite, the connection keeps the file's advisory locks until it closes,
+  // and no service can start in that time.
+  const bool locks_file = queue.description.kind() == form::advisory
+                          && (*over_.to)->has_one_writer();
+  return answer(
+    [&](admin& api) { return cancel_jobs(api, queue, ids); }, to_change,
+    locks_file ? connection_kind::temporary : connection_kind::pooled);
 }
 
 expected<page_json>

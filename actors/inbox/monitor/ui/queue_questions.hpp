@@ -56,14 +56,22 @@ public:
   void check_deadline();
 
 private:
-  expected<page_json> answer(const question& by, duration at_most);
+  enum class connection_kind : std::uint8_t {
+    pooled,
+    temporary ///< closed before the response
+  };
+
+  expected<page_json> answer(const question& by, duration at_most,
+                             connection_kind kind = connection_kind::pooled);
   expected<void> connect();
+  expected<void> connect_temporarily();
+  expected<void> use(std::shared_ptr<connection> database);
 
   pool over_;
   const look_loop& connections_;
   std::timed_mutex turn_;            ///< held by the running request
   std::mutex mutex_;                 ///< guards changes of the members below
-  std::shared_ptr<connection> link_; ///< borrowed by the running request
+  std::shared_ptr<connection> link_; ///< of the running request
   std::optional<instant> deadline_; ///< of the running request, until it passes
   bool is_stopped_ = false;
 };
