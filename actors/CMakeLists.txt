@@ -158,6 +158,8 @@ if(INBOX_MONITOR)
       inbox/monitor/ui/workflow_steps.cpp
       inbox/monitor/web_server.cpp
       "${CMAKE_CURRENT_BINARY_DIR}/page.cpp"
+      inbox/monitor/ui/page_routes.cpp
+      inbox/monitor/ui/page_server.cpp
     HEADERS
       inbox/monitor/monitor.hpp
       inbox/monitor/ui.hpp

@@ -1,0 +1,191 @@
+#include "inbox/monitor/ui/page_routes.hpp"
+
+#include "inbox/actors/service.hpp"
+#include "inbox/values/detail/json_depth.hpp"
+
+namespace inbox::actors {
+
+namespace {
+
+constexpr std::size_t largest_selection = 1000;
+
+expected<std::vector<std::string>> read_ids_of(std::string_view body) {
+  if (inbox::detail::is_json_too_deep(body))
+    return refuse(errc::invalid_setting,
+                  inbox::detail::too_deep_message("the request's body"));
+  const auto asked = page_json::parse(body, nullptr, false);
+  std::vector<std::string> ids;
+  if (asked.is_object() && asked.contains("ids") && asked["ids"].is_array())
+    for (const auto& id : asked["ids"])
+      ids.push_back(id.is_string() ? id.get<std::string>() : id.dump());
+  if (ids.empty())
+    return refuse(errc::invalid_setting,
+                  "name the jobs: {\"ids\": [\"17\", \"23\"]}");
+  return ids;
+}
+
+/// The ids of a request to cancel or retry jobs.
+expected<std::vector<value>> read_selection(std::string_view body) {
+  return read_ids_of(body).and_then(
+    [](const auto& ids) -> expected<std::vector<value>> {
+      if (ids.size() > largest_selection)
+        return refuse(errc::invalid_setting,
+                      "select at most 1000 jobs in one request");
+      return std::vector<value>(ids.begin(), ids.end());
+    });
+}
+
+/// The `features` of each queue.
+page_json features_of(const std::vector<job_counter>& shown,
+                      std::vector<subscription> known) {
+  for (const auto& counter : shown)
+    known.push_back(counter.queue());
+  auto all = page_json::array();
+  for (const auto& counter : shown)
+    all.push_back(queue_features(counter.queue(), known));
+  return all;
+}
+
+} // namespace
+
+page_routes::page_routes(const connection_source& source, pool database,
+                         std::vector<job_counter> queues,
+                         const ui_settings& settings, const service* host)
+  : settings_{settings},
+    host_{host},
+    queues_{std::move(queues)},
+    features_(features_of(queues_, settings.other_queues)),
+    history_{source, queues_, settings.figures},
+    questions_{std::move(database), history_.connections()} {}
+
+void page_routes::add_to(page_server& server) {
+  server.repeat(200ms, [this] { questions_.check_deadline(); });
+  if (settings_.figures)
+    server.repeat(2s, [this] { history_.ask_services(); });
+  add_overviews(server);
+  add_job_views(server);
+  add_actions(server);
+}
+
+void page_routes::add_overviews(page_server& server) {
+  server.get("/api/queues", [this](const page_request& request) {
+    return overview(
+      std::strtoll(request.parameter("after").c_str(), nullptr, 10));
+  });
+  server.get("/api/schedules", [this](const page_request&) {
+    return questions_.read([this](admin& api) { return schedules(api); });
+  });
+  server.get("/api/outbox", [this](const page_request& request) {
+    return outbox(request.parameter("name"));
+  });
+}
+
+void page_routes::add_job_views(page_server& server) {
+  const auto get = [&](const char* path, queue_route respond) {
+    server.get(path, for_queue(std::move(respond)));
+  };
+  get("/api/rows", [this](const auto& queue, const auto& request) {
+    return questions_.rows(queue, request.parameter("state"));
+  });
+  get("/api/row", [this](const auto& queue, const auto& request) {
+    return questions_.row(queue, request.parameter("id"),
+                          request.parameter("state") == "dead");
+  });
+  get("/api/job", [this](const auto& queue, const auto& request) {
+    return questions_.job(queue, request.parameter("id"),
+                          request.parameter("state") == "dead");
+  });
+  get("/api/jobs", [this](const auto& queue, const page_request& request) {
+    return read_search_options(request.parameter)
+      .and_then([&](const search_options& options) {
+        return questions_.read(
+          [&](admin& api) { return search_jobs(api, queue, options); });
+      });
+  });
+}
+
+void page_routes::add_actions(page_server& server) {
+  const auto post = [&](const char* path, queue_route respond) {
+    server.post(path, for_queue(std::move(respond)));
+  };
+  post("/api/pause", [this](const auto& queue, const auto&) {
+    return change_pause(queue, true);
+  });
+  post("/api/resume", [this](const auto& queue, const auto&) {
+    return change_pause(queue, false);
+  });
+  post("/api/cancel", [this](const auto& queue, const page_request& request) {
+    return read_selection(request.body).and_then([&](const auto& ids) {
+      return questions_.cancel(queue, ids);
+    });
+  });
+  post("/api/retry", [this](const auto& queue, const page_request& request) {
+    return read_selection(request.body).and_then([&](const auto& ids) {
+      return questions_.change(
+        [&](admin& api) { return retry_jobs(api, queue, ids); });
+    });
+  });
+  post("/api/redrive", [this](const auto& queue, const page_request& request) {
+    return read_ids_of(request.body).and_then([&](const auto& ids) {
+      return questions_.redrive(queue, ids);
+    });
+  });
+}
+
+page_server::route page_routes::for_queue(queue_route respond) const {
+  return [this, respond = std::move(respond)](const page_request& request) {
+    return find(request.parameter("queue"))
+      .and_then(
+        [&](const subscription* queue) { return respond(*queue, request); });
+  };
+}
+
+expected<const subscription*> page_routes::find(const std::string& name) const {
+  for (const auto& counter : queues_)
+    if (counter.queue().name == name)
+      return &counter.queue();
+  return refuse(errc::unknown_queue,
+                "this page has no queue called \"" + name + "\"");
+}
+
+page_json page_routes::overview(std::int64_t after) const {
+  auto all = history_.tell(after);
+  for (std::size_t at = 0; at < queues_.size(); ++at)
+    all["queues"][at]["features"] = features_[at];
+  all["read_only"] = settings_.read_only;
+  all["outboxes"] = page_json::array();
+  for (const auto& one : settings_.outboxes)
+    all["outboxes"].push_back(one.name);
+  return all;
+}
+
+expected<page_json> page_routes::change_pause(const subscription& queue,
+                                              bool paused) {
+  auto result = questions_.change(
+    [&](admin& api) { return set_paused(api, queue, paused); });
+  if (result)
+    history_.set_paused(queue.name, result->value("paused", ""));
+  return result;
+}
+
+page_json page_routes::schedules(admin& api) const {
+  auto all = page_json::array();
+  for (const auto& [name, queue, cron] : settings_.schedules)
+    all.push_back(schedule_json(api, **find(queue), name, cron));
+  if (host_ && all.empty())
+    for (const auto& schedule : host_->snapshot().schedules)
+      all.push_back(
+        {{"name", schedule.name}, {"next", to_rfc3339(schedule.next)}});
+  return {{"schedules", std::move(all)}};
+}
+
+expected<page_json> page_routes::outbox(const std::string& name) {
+  const auto found = std::ranges::find(settings_.outboxes, name,
+                                       &subscription::name);
+  if (found == settings_.outboxes.end())
+    return refuse(errc::unknown_queue,
+                  "this page has no outbox called \"" + name + "\"");
+  return questions_.read([&](admin& api) { return outbox_json(api, *found); });
+}
+
+} // namespace inbox::actors
