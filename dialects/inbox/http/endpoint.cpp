@@ -25,6 +25,10 @@ expected<std::string> origin_of(const std::string& url) {
   const std::unique_ptr<CURLU, decltype(&curl_url_cleanup)> parts{
     curl_url(), curl_url_cleanup};
   const auto code = curl_url_set(parts.get(), CURLUPART_URL, url.c_str(), 0);
+  if (url.find("://") == std::string::npos)
+    return refuse(errc::invalid_setting,
+                  "the HTTP URL must begin with http:// or https://, as in "
+                  "http://localhost:8080/jobs");
   if (code != CURLUE_OK)
     return refuse(
       errc::invalid_setting,

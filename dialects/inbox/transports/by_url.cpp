@@ -78,7 +78,7 @@ constexpr std::array transports{
 
 expected<const transport*> find_transport(std::string_view url) {
   std::string scheme;
-  for (const unsigned char c : url.substr(0, url.find(':')))
+  for (const unsigned char c : url.substr(0, url.find("://")))
     scheme += static_cast<char>(std::tolower(c));
   const auto* found = std::ranges::find_if(transports, [&](const auto& known) {
     return scheme == known.scheme || scheme == std::string{known.scheme} + "s";
@@ -87,7 +87,7 @@ expected<const transport*> find_transport(std::string_view url) {
     return refuse(errc::invalid_setting,
                   "the broker's URL must begin with redis://, nats://, "
                   "amqp://, kafka:// or http://, or one of these with an s "
-                  "for TLS");
+                  "for TLS, as in nats://localhost:4222");
   if (!found->sink)
     return refuse(errc::invalid_setting,
                   "this build has no transport for " + scheme

@@ -73,8 +73,12 @@ void read_name(section& in, table_spec& spec) {
   in.read("table", qualified);
   if (!in.has("table"))
     return in.refuse("table",
-                     "the key table is missing; name the table, as "
-                     "in table = \"email_jobs\"",
+                     in.has("columns")
+                       ? "names no table; add one to this section, as in table "
+                         "= \"email_jobs\""
+                       : "names no table; to use the standard job table, add a "
+                         "line [standard_table] above this section, or name "
+                         "your own table in it, as in table = \"email_jobs\"",
                      errc::invalid_config);
   const auto name = table_name::parse(qualified);
   if (!name)

@@ -16,6 +16,17 @@ std::string listed(std::span<const std::string_view> words) {
   return text;
 }
 
+std::string needs_unit(std::string_view key, const node& given) {
+  const std::string name{key};
+  const auto* number = std::get_if<std::int64_t>(&given.held);
+  if (number && *number >= 0)
+    return name + " needs a unit; for seconds, write " + name + " = \""
+           + std::to_string(*number)
+           + "s\" (the units are us, ms, s, m, h and d)";
+  return name + " must be a whole number and a unit in quotes, as in " + name
+         + " = \"30s\"";
+}
+
 } // namespace
 
 section::section(const std::string& file, std::string name, const node& from)
@@ -112,6 +123,9 @@ void section::read(std::string_view key, std::uint32_t& into,
 }
 
 void section::read(std::string_view key, duration& into, duration least) {
+  if (const auto* found = find(key);
+      found && !std::holds_alternative<std::string>(found->held))
+    return refuse(key, needs_unit(key, *ask(key)));
   std::string text;
   read(key, text);
   if (!has(key) || fault_)

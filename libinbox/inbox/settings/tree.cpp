@@ -156,9 +156,11 @@ expected<node> parse_tree(std::string_view text, const std::string& file,
   const auto parsed = toml::parse(decoded, file);
   if (!parsed) {
     const auto& error = parsed.error();
+    auto why = "not readable as TOML: " + std::string{error.description()};
+    if (why.find("decimal integer: expected digit") != std::string::npos)
+      why += "; a value with a unit needs quotes, as in \"30s\"";
     return tl::make_unexpected(
-      fault_at(file, error.source().begin.line,
-               "not readable as TOML: " + std::string{error.description()}));
+      fault_at(file, error.source().begin.line, std::move(why)));
   }
   tree_copier copier{file, variables};
   auto root = copier.copy(parsed.table());

@@ -147,7 +147,7 @@ CAF_TEST(each refusal names file and line and what to do) {
     {queue("group = \"g\"", payload), errc::invalid_setting,
      "jobs.toml:3: [queue.q] group is set and no column of the table has the "},
     {"[queue.q]\n[queue.q.columns]\nid = \"id\"\n", errc::invalid_config,
-     "jobs.toml:1: [queue.q] the key table is missing; "},
+     "jobs.toml:1: [queue.q] names no table; add one to this section"},
     {"[queue.q]\ntable = \"a.b.c\"\n", errc::invalid_description,
      "jobs.toml:2: [queue.q] table: \"a.b.c\" contains more than one dot; "},
     {"[queue.q]\ntable = \"jobs\"\n", errc::invalid_description,
@@ -228,7 +228,7 @@ CAF_TEST(an outbox and a route are refused with their line) {
      "jobs.toml:3: [outbox.o] unsent is \"retry\"; legal values: fail, "
      "set_aside, skip"},
     {outbox("timeout = 5"), errc::invalid_setting,
-     "jobs.toml:3: [outbox.o] timeout must be a string; put it in quotes"},
+     "jobs.toml:3: [outbox.o] timeout needs a unit; for seconds, write "},
     {"[outbox.\"mails.*\"]\ntable = \"t\"\n", errc::invalid_setting,
      "jobs.toml:1: [outbox.mails.*] an outbox is named after one message, and "
      "* is not a wildcard here"},
