@@ -261,7 +261,7 @@ CAF_TEST(with TLS only who has a certificate gets rows) {
   y.serve();
   y.join(y.s.seen.answering(ack()), {.access = {.tls = strange.files()}});
   y.join(y.s.seen.answering(ack()));
-  INBOX_UNTIL(y.s, y.s.logged("not working for") >= 2);
+  INBOX_UNTIL(y.s, y.s.logged("not connected to") >= 2);
   CAF_CHECK_EQUAL(y.s.seen.size(), 0u);
   y.join(y.s.seen.answering(ack()), {.access = {.tls = own.files()}});
   INBOX_UNTIL(y.s, y.s.count() == 0);

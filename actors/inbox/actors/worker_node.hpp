@@ -68,8 +68,8 @@ public:
     return serve(std::move(queue), handler{adapt(std::move(with))});
   }
 
-  /// Takes jobs of that queue for a handler that needs no thread for each. It
-  /// gets up to `slots` jobs from each service.
+  /// Takes jobs of that queue for a handler that needs no thread for each. Its
+  /// jobs count towards `slots`, like those of any other queue.
   worker_node& serve_async(std::string queue,
                            std::shared_ptr<async_handler> with);
 

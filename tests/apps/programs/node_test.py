@@ -41,6 +41,41 @@ class Node(unittest.TestCase):
         node.stop()
         self.assertEqual(len(self.project.events("exit")), 1)
 
+    def test_two_services_share_the_slots(self):
+        self.share_slots(f"long_running = true\nexec = {json.dumps(WORKER)}")
+
+    def test_two_services_share_the_slots_with_a_one_shot_program(self):
+        self.share_slots('exec = ["sh", "-c", "echo job $INBOX_ID >> events"]')
+
+    def share_slots(self, other_handler):
+        """Fills both slots from one service; another one sends two jobs."""
+        project = self.project
+        (project.folder / "node.toml").write_text(
+            "[standard_table]\n[queue.q]\nlong_running = true\n"
+            f"exec = {json.dumps(WORKER)}\n[queue.r]\n{other_handler}\n")
+        _, first = project.start_service()
+        other = project.start("serve", "r", "--nodes", "0")
+        second = other.expect(r"can join at (\S+)\n")[1]
+        project.start("node", "--config", "node.toml", "--workers", "2",
+                      "--join", first, "--join", second)
+        project.enqueue("hold", "hold")
+        project.wait_until(lambda: len(project.events("job")) == 2)
+        project.run("enqueue", "r", "--payload", "ok", "--count", "2")
+        project.wait_until(lambda: not project.jobs("id", "attempts = 0"))
+        project.run("cancel", "r", "3")
+        self.assertEqual(project.events("job"), ["1", "2"])
+        project.run("cancel", "q", "1")
+        project.wait_until(lambda: project.jobs("id", "status = 'done'"))
+        self.assertEqual(project.events("job"), ["1", "2", "4"])
+
+    def test_misspelled_queue(self):
+        service, address = self.project.start_service()
+        node = self.project.start("node", "q", "qq", "--join", address,
+                                  "--exec", "true")
+        node.expect('warning the service at .* has no queue "qq".*queues=q\n')
+        service.expect("warning worker node .* offers .* queues=qq\n")
+        self.assertEqual(node.log().count("warning"), 1)
+
     def test_only_the_jobs_at_fault_fail(self):
         self.project.configure("max_attempts = 1", 'timeout = "1s"')
         self.project.enqueue("ok", "hang", "ok", "crash", "ok")
@@ -110,6 +145,21 @@ class Node(unittest.TestCase):
         ]:
             with self.subTest(line):
                 self.assertIn(message, self.project.run(*line.split(), code=2))
+
+    def test_configuration_errors_say_what_to_write(self):
+        node = "node --join nowhere"
+        queue = '[standard_table]\n[queue.q]\n'
+        for text, message in [
+            ('[queue.q]\nexec = ["true"]', "add a line [standard_table]"),
+            (queue + "timeout = 30", 'write timeout = "30s"'),
+            (queue + "timeout = 0.5", 'as in timeout = "30s"'),
+            (queue + "timeout = 30s", 'needs quotes, as in "30s"'),
+            (queue + 'url = "localhost:1/jobs"', "as in http://localhost"),
+            (queue + 'url = "localhost/jobs"', "as in http://localhost"),
+        ]:
+            with self.subTest(text):
+                (self.project.folder / "inboxctl.toml").write_text(text)
+                self.assertIn(message, self.project.run(*node.split(), code=2))
 
 
 if __name__ == "__main__":

@@ -1,5 +1,6 @@
 #include "inbox/actors/nodes/link.hpp"
 
+#include "inbox/actors/nodes/comma_list.hpp"
 #include "inbox/actors/nodes/pending_progress.hpp"
 #include "inbox/actors/nodes/proof.hpp"
 #include "inbox/actors/nodes/received_rows.hpp"
@@ -34,7 +35,7 @@ public:
         if (is_ours(a.ticket))
           heard_ = steady_now(self_);
       },
-      [this](const order_batch& b) { on_orders(b.orders); },
+      [this](const order_batch& b) { on_batch(b); },
       [this](begin_work& b) { on_begin(b); },
       [this](work_ended) { on_ended(); },
       [this](leave_service) { on_leave(); },
@@ -84,14 +85,24 @@ private:
     }
     heard_ = steady_now(self_);
     settings_.log({log_level::info,
-                   "working for " + settings_.service,
-                   {{"slots", std::to_string(settings_.slots)}}});
+                   "joined the service at " + settings_.service,
+                   {{"slots", std::to_string(settings_.slots)},
+                    {"queues", comma_list(settings_.queues)}}});
     if (leaving_)
       return on_leave();
     on_timer();
   }
 
   // -- rows -------------------------------------------------------------------
+
+  void on_batch(const order_batch& batch) {
+    for (const auto& queue : batch.unserved)
+      settings_.log({log_level::warning,
+                     "the service at " + settings_.service + " has no queue \""
+                       + queue + "\" for worker nodes; check the queue's name",
+                     {{"service_queues", comma_list(batch.served)}}});
+    on_orders(batch.orders);
+  }
 
   void on_orders(std::span<const call_order> orders) {
     std::vector<shared_delivery> jobs;
@@ -119,6 +130,7 @@ private:
         call_answer::of(ticket_, e.delivery, e.answer, e.asked));
     }
     send(std::move(batch));
+    line_->help(); // a slot of the node may have become free
     if (leaving_ && open_ == 0)
       end(std::nullopt);
   }

@@ -1,5 +1,6 @@
 #include "inbox/actors/nodes/node_hub.hpp"
 
+#include "inbox/actors/nodes/comma_list.hpp"
 #include "inbox/actors/nodes/node_line.hpp"
 #include "inbox/actors/nodes/wire_roles.hpp"
 
@@ -35,13 +36,6 @@ call_order for_earlier_release(call_order order) {
     return column.role > wire_index(column_role::fetched);
   });
   return order;
-}
-
-std::string list(const std::set<std::string, std::less<>>& names) {
-  std::string all;
-  for (const auto& n : names)
-    all += (all.empty() ? "" : ", ") + n;
-  return all;
 }
 
 } // namespace
@@ -87,8 +81,37 @@ void node_hub::on_alive(node_ticket ticket, instant now) {
   log_({log_level::info,
         "worker node " + joined.name + " has joined",
         {{"slots", std::to_string(joined.slots)},
-         {"queues", list(joined.queues)}}});
+         {"queues", comma_list(joined.queues)}}});
   tell_lines(joined);
+  unchecked_.insert(ticket);
+}
+
+/// A service opens its port before its queues, so the check waits until no
+/// queue has been added since the last call.
+void node_hub::check_offers() {
+  if (std::exchange(last_at_check_, last_) != last_ || lines_.empty())
+    return;
+  std::set<std::string, std::less<>> served;
+  for (const auto& [number, l] : lines_)
+    served.insert(l.queue);
+  for (const auto ticket : std::exchange(unchecked_, {}))
+    if (const auto* node = book_.find(ticket)) {
+      order_batch notice{.orders = {},
+                         .served = {served.begin(), served.end()}};
+      std::ranges::set_difference(node->queues, served,
+                                  std::back_inserter(notice.unserved));
+      if (!notice.unserved.empty())
+        warn_of_unserved(ticket, std::move(notice));
+    }
+}
+
+void node_hub::warn_of_unserved(node_ticket ticket, order_batch notice) {
+  log_({log_level::warning,
+        "worker node " + book_.find(ticket)->name
+          + " offers queues that this service does not run on nodes",
+        {{"queues", comma_list(notice.unserved)}}});
+  if (batching_.contains(ticket))
+    tell_anonymously(links_.at(ticket), std::move(notice));
 }
 
 void node_hub::on_answer(const call_answer& a) {
@@ -153,7 +176,7 @@ void node_hub::lose(node_ticket ticket, const std::string& why) {
   if (!had.empty() || gone.slots > 0)
     log_({log_level::warning,
           "worker node " + gone.name + " is lost: " + why,
-          {{"rows that go back", std::to_string(had.size())}}});
+          {{"returned_jobs", std::to_string(had.size())}}});
   for (const auto& call : had)
     if (const auto by = lines_.find(call.line); by != lines_.end())
       by->second.ends->put(
@@ -170,6 +193,7 @@ void node_hub::look(instant silent_since) {
     silent = book_.silent_since(silent_since);
     for (const auto& [ticket, to] : links_)
       tell_anonymously(to, alive{ticket});
+    check_offers();
   }
   for (const auto ticket : silent)
     lose(ticket, "it has been silent for too long");

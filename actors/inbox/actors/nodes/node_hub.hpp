@@ -50,6 +50,8 @@ private:
   void close(line_number by);
 
   void send_orders(node_ticket ticket, std::vector<call_order> orders);
+  void check_offers();
+  void warn_of_unserved(node_ticket ticket, order_batch notice);
   void report_progress(const answer_batch& batch);
   void tell_other_lines(node_ticket ticket, line_number freed_by);
   void tell_lines(const node_book::node& changed);
@@ -61,6 +63,8 @@ private:
   std::set<node_ticket> batching_; ///< nodes that take batches
   std::map<line_number, line> lines_;
   line_number last_ = 0;
+  line_number last_at_check_ = 0;
+  std::set<node_ticket> unchecked_; ///< nodes that `check_offers` has not seen
 };
 
 } // namespace inbox::actors

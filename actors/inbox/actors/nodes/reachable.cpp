@@ -40,8 +40,10 @@ int try_one(const addrinfo& to, duration at_most) {
 expected<void> reach(const std::string& host, std::uint16_t port,
                      duration at_most) {
   const auto refused = [&](const char* why) {
-    return refuse(errc::connect, "no service can be reached at " + host + ":"
-                                   + std::to_string(port) + ": " + why);
+    return refuse(
+      errc::connect,
+      std::string{"cannot connect ("} + why
+        + "); check that the service runs and lets nodes join at this address");
   };
   addrinfo wanted{};
   wanted.ai_socktype = SOCK_STREAM;

@@ -210,10 +210,10 @@ private:
   std::string address() const { return host_ + ":" + std::to_string(port_); }
 
   void log_once(const failure& why) {
-    auto text = "not working for " + address() + ": " + why.message();
+    auto text = "not connected to the service at " + address() + ": "
+                + why.message() + (is_leaving_ ? "" : "; trying again");
     if (text != logged_)
-      work_->settings.log(
-        {log_level::warning, text, {{"next", "it is tried again"}}});
+      work_->settings.log({log_level::warning, text, {}});
     logged_ = std::move(text);
   }
 
@@ -233,15 +233,12 @@ private:
 } // namespace
 
 handled node_work::run(const delivery& d, context& about) {
-  // Every service may send as many rows as there are slots.
-  while (!slots_.try_acquire_for(50ms))
-    if (about.stopping().stop_requested())
-      return refuse(errc::interrupted,
-                    "the job was returned before it started");
+  if (!slots->take(about.stopping()))
+    return stopped_before_start();
   const auto& out = settings.publishes;
   handler_scope here{nullptr, nullptr, nullptr, out ? &*out : nullptr};
   auto answer = handlers.at(d.of().name)(d, about);
-  slots_.release();
+  slots->release(1);
   if (!here.take_left().empty())
     settings.log({log_level::warning,
                   "a worker node is not told how jobs are settled, so "

@@ -1,9 +1,9 @@
 #pragma once
 
 #include <future>
-#include <semaphore>
 
 #include "inbox/actors/nodes/link.hpp"
+#include "inbox/actors/nodes/node_slots.hpp"
 #include "inbox/actors/worker_node.hpp"
 
 namespace inbox::actors {
@@ -12,7 +12,8 @@ namespace inbox::actors {
 class node_work {
 public:
   explicit node_work(worker_node_settings how)
-    : settings{std::move(how)}, slots_{settings.slots} {}
+    : settings{std::move(how)},
+      slots{std::make_shared<node_slots>(settings.slots)} {}
 
   /// Runs the handler of the row's queue, once a slot is free.
   handled run(const delivery& d, context& about);
@@ -21,9 +22,7 @@ public:
   std::map<std::string, handler, std::less<>> handlers; ///< by queue
   std::map<std::string, std::shared_ptr<async_handler>, std::less<>>
     async_handlers; ///< by queue
-
-private:
-  std::counting_semaphore<> slots_;
+  std::shared_ptr<node_slots> slots;
 };
 
 /// A node's place at one service: an actor that joins the service, and joins it

@@ -115,10 +115,14 @@ inline constexpr std::string_view batches_offered = "batches";
 /// Several jobs in one message.
 struct order_batch {
   std::vector<call_order> orders;
+  /// Sent once after a node joins, if it offers queues that the service lacks.
+  std::vector<std::string> unserved{};
+  std::vector<std::string> served{}; ///< the service's queues, with `unserved`
 
   template <class Inspector>
   friend auto inspect(Inspector& f, order_batch& m) {
-    return inspect_fields(f, "inbox::order_batch", m.orders);
+    return inspect_fields(f, "inbox::order_batch", m.orders, m.unserved,
+                          m.served);
   }
 };
 

@@ -28,9 +28,10 @@ expected<service_address> read_address(const std::string& text) {
   if (colon == std::string::npos || colon == 0
       || std::from_chars(text.data() + colon + 1, end, at.port).ptr != end
       || at.port == 0)
-    return refuse(
-      errc::invalid_setting,
-      "the service \"" + text + "\" is not an address; write it as host:port");
+    return refuse(errc::invalid_setting,
+                  "\"" + text
+                    + "\" is not a service's address; write host:port, as in "
+                      "127.0.0.1:4711");
   at.host = text.substr(0, colon);
   if (at.host.starts_with('[') && at.host.ends_with(']'))
     at.host = at.host.substr(1, at.host.size() - 2);
