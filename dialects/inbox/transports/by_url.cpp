@@ -78,7 +78,7 @@ constexpr std::array transports{
 
 expected<const transport*> find_transport(std::string_view url) {
   std::string scheme;
-  for (const unsigned char c : url.substr(0, url.find("://")))
+  for (const unsigned char c : url.substr(0, url.find(':')))
     scheme += static_cast<char>(std::tolower(c));
   const auto* found = std::ranges::find_if(transports, [&](const auto& known) {
     return scheme == known.scheme || scheme == std::string{known.scheme} + "s";
