@@ -20,7 +20,7 @@ expected<std::vector<std::string>> read_ids_of(std::string_view body) {
       ids.push_back(id.is_string() ? id.get<std::string>() : id.dump());
   if (ids.empty())
     return refuse(errc::invalid_setting,
-                  "name the jobs: {\"ids\": [\"17\", \"23\"]}");
+                  R"(name the jobs: {"ids": ["17", "23"]})");
   return ids;
 }
 
