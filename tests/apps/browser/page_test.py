@@ -246,6 +246,7 @@ class PageTest(unittest.TestCase):
                       "'-50 hours'), 'broker is down')")
         browser.emulate(390)
         self.open("")
+        browser.see("#name", "mail")  # The links move while the page loads.
         browser.click("#schedules-link")
         browser.see("#schedule-list", "0 7 * * *")
         browser.see("#schedule-list [data-title=Next]", "in ")
@@ -274,6 +275,24 @@ class PageTest(unittest.TestCase):
         browser.click(".timeline summary")
         browser.see(".timeline pre", "7")
         self.assert_fits()
+
+    def test_the_children_of_a_job_show_their_progress(self):
+        self.site.add(run_id="r", **LATER)
+        self.site.add(2, payload="child")
+        self.site.sql("INSERT INTO inbox_fan_outs "
+                      "VALUES ('f', 'r', 'pages', 1, 0, '1')")
+        self.site.sql(
+            "INSERT INTO inbox_children VALUES "
+            "('f', 0, 'mail', 'inbox_jobs', '2', 'done', '[7]'), "
+            "('f', 1, 'mail', 'inbox_jobs', '3', 'unfinished', NULL)")
+        self.open("queue=mail&job=1")
+        browser.see(".timeline summary", "1 of 2 children finished")
+        browser.click(".timeline summary")
+        browser.see(".timeline ul", "[7]")
+        self.assertEqual(browser.texts(".timeline ul a"), ["mail 2", "mail 3"])
+        browser.click(".timeline ul a")
+        browser.see("#job-body", "child")
+        browser.see("#job-state", "Ready")
 
     def test_what_a_job_holds_stays_text(self):
         markup = '<img src=x onerror="document.body.remove()">'
