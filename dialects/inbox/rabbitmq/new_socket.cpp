@@ -2,8 +2,6 @@
 
 #include <cstdlib>
 
-#include <amqp_ssl_socket.h>
-#include <amqp_tcp_socket.h>
 #include <unistd.h>
 
 namespace inbox::rabbitmq {

@@ -1,8 +1,7 @@
 #pragma once
 
-#include <amqp.h>
-
 #include "inbox/rabbitmq/address.hpp"
+#include "inbox/rabbitmq/client_library.hpp"
 
 namespace inbox::rabbitmq {
 

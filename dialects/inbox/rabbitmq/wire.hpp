@@ -4,9 +4,9 @@
 #include <stop_token>
 #include <string_view>
 
-#include <amqp.h>
 #include <sys/time.h>
 
+#include "inbox/rabbitmq/client_library.hpp"
 #include "inbox/values/time.hpp"
 
 namespace inbox::rabbitmq {
