@@ -24,6 +24,12 @@ OPTIONAL = {
     "sqlite": "sqlitecpp/[>=3.2 <4]",
 }
 
+# ConanCenter builds these libraries without TLS or compression by default.
+LIBRARY_OPTIONS = {
+    "kafka": {"ssl": True, "zlib": True, "zstd": True},
+    "rabbitmq": {"ssl": True},
+}
+
 # What the components stand on, beside the libraries above.
 NEEDS = {
     "core": ["date::date-tz", "nlohmann_json::nlohmann_json",
@@ -77,7 +83,8 @@ class Inbox(ConanFile):
         self.requires("tl-expected/[>=1 <2]", transitive_headers=True)
         self.requires("tomlplusplus/[>=3.3 <4]")
         for name in self.chosen:
-            self.requires(OPTIONAL[name], transitive_headers=True)
+            self.requires(OPTIONAL[name], transitive_headers=True,
+                          options=LIBRARY_OPTIONS.get(name))
         if "http" in self.chosen and "nodes" not in self.chosen:
             self.requires(OPTIONAL["nodes"])  # OpenSSL signs webhooks
 
