@@ -87,7 +87,7 @@ expected<const transport*> find_transport(std::string_view url) {
     return refuse(errc::invalid_setting,
                   "the broker's URL must begin with redis://, nats://, "
                   "amqp://, kafka:// or http://, or one of these with an s "
-                  "for TLS");
+                  "for TLS, as in nats://localhost:4222");
   if (!found->sink)
     return refuse(errc::invalid_setting,
                   "this build has no transport for " + scheme
