@@ -48,11 +48,9 @@ struct pending_write {
 
 /// When a kind of write runs within the transaction.
 enum class write_stage : std::uint8_t {
-  job_row,  ///< columns of the job itself
-  steps,    ///< checkpoints and new children
-  waits,    ///< signals, and the decision to wait
+  job_row,  ///< columns of the job itself, and the count of its parent
+  steps,    ///< checkpoints, new children, and the decision to wait
   clean_up, ///< what goes with the job
-  parent,   ///< the count of the job's parent
 };
 
 /// A kind of write. Immutable, since a batch that fails is applied again.
