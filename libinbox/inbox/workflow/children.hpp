@@ -54,6 +54,7 @@ expected<void> count_children(write_batch& batch,
 
 /// Deletes the fan-outs of these runs, with their records of children.
 /// @param keep_unfinished keeps those whose children may have to be cancelled.
+///        The last child to end deletes them.
 expected<void> delete_fan_outs(write_batch& batch,
                                std::span<const value> run_ids,
                                bool keep_unfinished = false);

@@ -78,6 +78,34 @@ expected<std::uint64_t> record_outcomes(write_batch& batch,
   return ended;
 }
 
+expected<void> delete_by_keys(write_batch& batch, std::span<const value> keys) {
+  while (!keys.empty()) {
+    const auto some = keys.first(detail::chunk_size(keys));
+    for (const auto name : {children_table, fan_outs_table}) {
+      detail::sql_text remove{batch.sql};
+      remove.text("DELETE FROM ").name(table_beside(batch, name));
+      remove.text(" WHERE fan_out_key IN ").bind_list(some);
+      if (const auto done = remove.run(batch.database); !done)
+        return tl::make_unexpected(done.error());
+    }
+    keys = keys.subspan(some.size());
+  }
+  return {};
+}
+
+/// Deletes a finished fan-out whose parent's row is gone. A workflow that still
+/// has its steps lies in a table of dead letters, and may be redriven.
+expected<void> delete_if_abandoned(write_batch& batch, const value& key,
+                                   std::string_view run_id) {
+  detail::sql_text find{batch.sql};
+  find.text("SELECT 1 FROM ").name(table_beside(batch, steps_table));
+  find.text(" WHERE run_id = ").bind(run_id).text(" LIMIT 1");
+  return find.run(batch.database).and_then([&](const execution& steps) {
+    return steps.rows->size() > 0 ? expected<void>{}
+                                  : delete_by_keys(batch, {&key, 1});
+  });
+}
+
 /// The row's lock makes exactly one transaction see the count reach zero.
 expected<void> count_down(write_batch& batch, const std::string& key,
                           std::uint64_t ended) {
@@ -98,28 +126,14 @@ expected<void> count_down(write_batch& batch, const std::string& key,
     .and_then([&](const execution& found) -> expected<void> {
       if (found.rows->size() == 0)
         return {};
-      return detail::wake_parent(batch,
-                                 found.rows->at(0, 0).as_octets().value_or(""),
-                                 found.rows->at(0, 1).as_octets().value_or(""));
+      const auto address = found.rows->at(0, 0).as_octets().value_or("");
+      const auto run_id = found.rows->at(0, 1).as_octets().value_or("");
+      return detail::wake_parent(batch, address, run_id)
+        .and_then([&](bool exists) {
+          return exists ? expected<void>{}
+                        : delete_if_abandoned(batch, key, run_id);
+        });
     });
-}
-
-expected<void> delete_by_keys(write_batch& batch, const row_set& found) {
-  std::vector<value> all;
-  for (std::size_t at = 0; at < found.size(); ++at)
-    all.push_back(value::copy_of(found.at(at, 0)));
-  for (std::span<const value> keys = all; !keys.empty();) {
-    const auto some = keys.first(detail::chunk_size(keys));
-    for (const auto name : {children_table, fan_outs_table}) {
-      detail::sql_text remove{batch.sql};
-      remove.text("DELETE FROM ").name(table_beside(batch, name));
-      remove.text(" WHERE fan_out_key IN ").bind_list(some);
-      if (const auto done = remove.run(batch.database); !done)
-        return tl::make_unexpected(done.error());
-    }
-    keys = keys.subspan(some.size());
-  }
-  return {};
 }
 
 } // namespace
@@ -152,7 +166,10 @@ expected<void> delete_fan_outs(write_batch& batch,
     find.name(table_beside(batch, fan_outs_table)).text(" WHERE run_id IN ");
     find.bind_list(some).text(keep_unfinished ? " AND remaining = 0" : "");
     done = find.run(batch.database).and_then([&](const execution& found) {
-      return delete_by_keys(batch, *found.rows);
+      std::vector<value> keys;
+      for (std::size_t at = 0; at < found.rows->size(); ++at)
+        keys.push_back(value::copy_of(found.rows->at(at, 0)));
+      return delete_by_keys(batch, keys);
     });
     run_ids = run_ids.subspan(some.size());
   }

@@ -40,7 +40,7 @@ std::string parent_address(const subscription& queue, const value& id) {
   return address.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
-expected<void> wake_parent(write_batch& batch, std::string_view address,
+expected<bool> wake_parent(write_batch& batch, std::string_view address,
                            std::string_view run_id) {
   sql_text update{batch.sql};
   try {
@@ -61,7 +61,9 @@ expected<void> wake_parent(write_batch& batch, std::string_view address,
                   "inbox_fan_outs.parent cannot be read for run "
                     + std::string{run_id} + ": " + error.what());
   }
-  return update.run(batch.database).map([](const execution&) {});
+  return update.run(batch.database).map([](const execution& done) {
+    return done.affected > 0;
+  });
 }
 
 } // namespace inbox::detail

@@ -9,7 +9,8 @@ namespace inbox::detail {
 std::string parent_address(const subscription& queue, const value& id);
 
 /// Makes the parent due now, if its row still belongs to that run.
-expected<void> wake_parent(write_batch& batch, std::string_view address,
+/// @returns whether there is such a row.
+expected<bool> wake_parent(write_batch& batch, std::string_view address,
                            std::string_view run_id);
 
 } // namespace inbox::detail
