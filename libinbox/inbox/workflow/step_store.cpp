@@ -78,6 +78,10 @@ std::optional<std::string> find_workflow_obstacle(const table& jobs) {
       return "workflows need a column with the role "
              + std::string{to_string(role)}
              + "; add one, or use the standard table";
+  if (const auto* key = jobs.find(unique_key); key && key->replaces)
+    return "workflows cannot run in a table whose unique key replaces jobs, "
+           "because a new job would abandon the steps and children of a "
+           "waiting workflow; remove replaces, or use another table";
   return std::nullopt;
 }
 
