@@ -30,8 +30,11 @@ const context& steps::job() const noexcept {
 }
 
 workflow_run::workflow_run(const workflow_environment& environment,
-                           const context& job)
-  : environment_(environment), job_(job), steps_{new steps{*this}} {
+                           const context& job, bool is_repeated)
+  : environment_(environment),
+    job_(job),
+    steps_{new steps{*this}},
+    is_repeated_{is_repeated} {
   const auto column = job.job().of().description.position(column_role::run_id);
   run_id_ = job.columns().at(*column).as_octets().value_or("");
   had_run_id_ = !run_id_.empty();
@@ -60,6 +63,9 @@ workflow_run::pause workflow_run::advance() {
 }
 
 workflow_run::turn workflow_run::begin() {
+  if (is_repeated_)
+    if (const auto stored = start_run(); !stored)
+      return fail(of_database(stored.error()));
   std::vector<step_record> recorded;
   if (const auto loaded = load(recorded); !loaded)
     return fail(loaded.error());

@@ -41,7 +41,10 @@ public:
   };
 
   /// The arguments outlive this.
-  workflow_run(const workflow_environment& environment, const context& job);
+  /// @param is_repeated an earlier run of this delivery may have stored a run
+  ///        id, which the claimed row does not show.
+  workflow_run(const workflow_environment& environment, const context& job,
+               bool is_repeated = false);
   ~workflow_run();
   workflow_run(const workflow_run&) = delete;
   workflow_run& operator=(const workflow_run&) = delete;
@@ -94,6 +97,7 @@ private:
   replay replay_;
   std::string run_id_; ///< empty until the job is known to have one
   bool had_run_id_ = false;
+  bool is_repeated_;
   std::vector<step_record> changed_; ///< go with the next write
   std::shared_ptr<const step_write> committing_;
   expected<void> committed_;

@@ -1,6 +1,7 @@
 #include "inbox/workflow/job_channel.hpp"
 
 #include <algorithm>
+#include <typeinfo>
 #include <utility>
 
 #include "inbox/workflow/job_end.hpp"
@@ -55,8 +56,19 @@ void job_channel::submit(const delivery& job, job_writes writes,
 
 void job_channel::attach(const delivery& job, shared_write write) {
   const std::lock_guard lock{mutex_};
-  if (notify_)
-    jobs_[job.number()].attached.push_back(std::move(write));
+  if (!notify_)
+    return;
+  auto& attached = jobs_[job.number()].attached;
+  std::erase_if(attached, [&added = *write](const shared_write& one) {
+    const auto& earlier = *one;
+    return typeid(earlier) == typeid(added);
+  });
+  attached.push_back(std::move(write));
+}
+
+bool job_channel::note_call(const delivery& job) {
+  const std::lock_guard lock{mutex_};
+  return notify_ && std::exchange(jobs_[job.number()].was_called, true);
 }
 
 void job_channel::report(const delivery& job, job_progress progress) {

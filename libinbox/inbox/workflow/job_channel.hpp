@@ -40,8 +40,13 @@ public:
   void submit(const delivery& job, job_writes writes, write_callback done);
 
   /// Commits the write with the job's settlement, whichever that will be. Call
-  /// it before the handler returns.
+  /// it before the handler returns. It replaces a write of the same type, which
+  /// an earlier call of the handler has attached.
   void attach(const delivery& job, shared_write write);
+
+  /// Notes a call of the job's handler.
+  /// @returns whether a layer has called it before for this delivery.
+  bool note_call(const delivery& job);
 
   /// Keeps the job's latest progress until the leaseholder takes it.
   void report(const delivery& job, job_progress progress);
@@ -80,6 +85,7 @@ private:
     std::vector<shared_write> attached{};
     std::optional<job_progress> progress{};
     bool is_written = true;
+    bool was_called = false;
   };
 
   mutable std::mutex mutex_;

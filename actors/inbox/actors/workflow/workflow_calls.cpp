@@ -62,7 +62,8 @@ handled end_attempt(const delivery& job, const workflow_run& run,
 handler blocking_handler(shared_workflows workflows) {
   return
     [workflows = std::move(workflows)](const delivery& job, context& about) {
-      workflow_run run{*workflows, about};
+      workflow_run run{*workflows, about,
+                       job_channel::of(job.of())->note_call(job)};
       auto paused = run.advance();
       for (; !paused.answer; paused = run.advance())
         run.on_committed(commit_and_wait(job, paused.write));
