@@ -1,5 +1,6 @@
 #include "commands/result.hpp"
 
+#include <charconv>
 #include <iostream>
 
 #include <CLI/CLI.hpp>
@@ -46,7 +47,7 @@ json children_json(const std::vector<inbox::child_status>& children) {
   auto all = json::array();
   for (const auto& child : children)
     all.push_back({{"queue", child.queue},
-                   {"id", child.id},
+                   {"id", child_id_json(child)},
                    {"state", to_string(child.state)},
                    {"result", text_or_null(child.result.value_or(""))},
                    {"error", text_or_null(child.error)}});
@@ -111,6 +112,12 @@ expected<exit_code> run_result(const result_options& options,
 }
 
 } // namespace
+
+json child_id_json(const inbox::child_status& child) {
+  std::int64_t number = 0;
+  std::from_chars(child.id.data(), child.id.data() + child.id.size(), number);
+  return std::to_string(number) == child.id ? json(number) : json(child.id);
+}
 
 void add_wait_options(CLI::App& to, result_request& request) {
   auto* wait = to.add_flag(

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "json_text.hpp"
 #include "workspace.hpp"
 
 namespace inboxctl {
@@ -10,6 +11,9 @@ struct result_request {
   std::optional<inbox::duration> timeout{}; ///< none by default
   bool with_children = false;
 };
+
+/// A child's id as `id_json` writes ids: an integer is a JSON number.
+json child_id_json(const inbox::child_status& child);
 
 /// Declares --wait and --timeout.
 void add_wait_options(CLI::App& to, result_request& request);

@@ -4,6 +4,7 @@
 
 #include "inbox/values/utf8.hpp"
 
+#include "commands/result.hpp"
 #include "octets.hpp"
 #include "text_table.hpp"
 
@@ -48,7 +49,7 @@ json children_json(const inbox::step_summary& step) {
   auto all = json::array();
   for (const auto& child : step.children)
     all.push_back({{"queue", child.queue},
-                   {"id", child.id},
+                   {"id", child_id_json(child)},
                    {"state", to_string(child.state)},
                    {"result", text_or_null(child.result)},
                    {"error", child.error}});
