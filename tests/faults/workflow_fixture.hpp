@@ -107,6 +107,8 @@ public:
     return place_->table(other);
   }
 
+  shared_database database() const { return unbox(place_->make_pool({}).to); }
+
   std::string table;
   job_queue<std::string> jobs;
   job_queue<std::string> helpers;

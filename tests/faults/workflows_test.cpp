@@ -1,7 +1,10 @@
 #define CAF_SUITE workflows
+#include "inbox/decisions/settle.hpp"
 #include "inbox/mysql/transaction.hpp"
 #include "inbox/postgres/transaction.hpp"
 #include "inbox/sqlite/transaction.hpp"
+#include "inbox/workflow/replay.hpp"
+#include "inbox/workflow/step_write.hpp"
 #include "workflow_fixture.hpp"
 
 using namespace inbox;
@@ -26,6 +29,37 @@ void redrive(shop& at, const value& id) {
 
 signal_result send(shop& at, const value& id, text name, int data = 0) {
   return unbox(send_signal(at.operators, at.jobs, id, std::move(name), data));
+}
+
+/// Creates the table `flows`, which deletes finished jobs.
+subscription create_deleting_queue(shop& at) {
+  auto spec = standard_spec(unbox(table_name::parse(at.name_of("flows"))));
+  spec.status_values = {};
+  spec.attempts_from = 1;
+  std::erase_if(spec.columns, [](const table_column& column) {
+    using enum column_role;
+    return column.role != id && column.role != payload
+           && column.role != retry_after && column.role != locked_until
+           && column.role != run_id && column.role != attempt
+           && column.role != parent;
+  });
+  subscription flows{.name = "flows",
+                     .description = unbox(table::make(spec)),
+                     .settings = {.poll_interval = 10ms}};
+  unbox(at.operators.create_tables(flows));
+  return flows;
+}
+
+std::int64_t count_rows(shop& at, const text& table) {
+  return at.db->count("SELECT count(*) FROM " + table);
+}
+
+/// What `doctor` reports about waits.
+text stuck_waits(admin& operators, const subscription& queue) {
+  text all;
+  for (const auto& found : unbox(operators.doctor(queue)))
+    all += found.check == "waits" ? found.text : "";
+  return all;
 }
 
 /// Ends when its owner does, so that handlers may use the test's variables.
@@ -313,19 +347,7 @@ CAF_TEST(steps move with their job and are deleted with it) {
 
 CAF_TEST(a table that deletes finished jobs deletes their steps) {
   on_each_database([](shop& at) {
-    auto spec = standard_spec(unbox(table_name::parse(at.name_of("flows"))));
-    spec.status_values = {};
-    spec.attempts_from = 1;
-    std::erase_if(spec.columns, [](const table_column& column) {
-      using enum column_role;
-      return column.role != id && column.role != payload
-             && column.role != retry_after && column.role != locked_until
-             && column.role != run_id && column.role != attempt;
-    });
-    const subscription flows{.name = "flows",
-                             .description = unbox(table::make(spec)),
-                             .settings = {.poll_interval = 10ms}};
-    unbox(at.operators.create_tables(flows));
+    const auto flows = create_deleting_queue(at);
     at.server->serve(flows, [](text payload, steps& s) -> workflow<> {
       co_await s.step("a", [] {});
       if (payload == "sleeps")
@@ -340,24 +362,215 @@ CAF_TEST(a table that deletes finished jobs deletes their steps) {
   });
 }
 
-CAF_TEST(doctor names a parent whose child was deleted by hand) {
+CAF_TEST(the last child of a deleted parent deletes the records of children) {
   on_each_database([](shop& at) {
-    const auto waits = [&at] {
-      text all;
-      for (const auto& found : unbox(at.operators.doctor(at.queue)))
-        all += found.check == "waits" ? found.text : "";
-      return all;
+    const auto flows = create_deleting_queue(at);
+    const auto children = unbox(at.helpers.as_children({"a", "b"}));
+    const auto add_parent = [&] {
+      return unbox(at.operators.enqueue_after(flows, {}, {&children, 1}));
     };
-    const auto id = at.add();
-    at.start([&at](text, steps& s) -> workflow<> {
+    unbox(at.operators.cancel(flows, {add_parent()}));
+    CAF_CHECK_EQUAL(count_rows(at, "inbox_jobs WHERE status = 'discarded'"), 2);
+    CAF_CHECK_EQUAL(count_rows(at, "inbox_fan_outs"), 0);
+    add_parent();
+    at.db->run("UPDATE flows SET run_at = " + at.db->instant(host_now() - 1h));
+    at.server->serve(flows, adapt([](const text&) { return drop("no use"); }));
+    unbox(at.server->start());
+    CAF_REQUIRE(eventually([&] { return count_rows(at, "flows") == 0; }));
+    at.restart();
+    at.server->serve(
+      at.helpers, [](const text&) {}, shop::settings());
+    unbox(at.server->start());
+    CAF_REQUIRE(eventually(
+      [&] { return count_rows(at, "inbox_jobs WHERE status = 'done'") == 2; }));
+    CAF_CHECK_EQUAL(count_rows(at, "inbox_fan_outs"), 0);
+    CAF_CHECK_EQUAL(count_rows(at, "inbox_children"), 0);
+  });
+}
+
+CAF_TEST(a parent in a table of dead letters keeps the records of children) {
+  on_each_database([](shop& at) {
+    auto flows = create_deleting_queue(at);
+    flows.settings.max_attempts = 1;
+    flows.settings.dead_letter = at.name_of("dead_flows");
+    unbox(at.operators.create_tables(flows));
+    const auto body = [&at](text, steps& s) -> workflow<> {
       const std::vector<text> one{"x"};
       co_await s.all("help", at.helpers, one);
+    };
+    unbox(at.server->serve(flows, body).start());
+    unbox(at.server->enqueue("flows", {.payload = "x"}));
+    CAF_REQUIRE(eventually([&] { return count_rows(at, "inbox_jobs") == 1; }));
+    at.restart();
+    at.db->run("UPDATE flows SET run_at = " + at.db->instant(host_now() - 1h));
+    at.server->serve(flows, adapt([](const text&) { return retry("boom"); }));
+    unbox(at.server->start());
+    CAF_REQUIRE(eventually([&] { return count_rows(at, "dead_flows") == 1; }));
+    at.restart();
+    unbox(at.operators.cancel(unbox(at.helpers.to_subscription()), {1}));
+    CAF_REQUIRE_EQUAL(count_rows(at, "inbox_children"), 1);
+    unbox(at.operators.redrive(flows));
+    unbox(at.server->serve(flows, body).start());
+    CAF_REQUIRE(eventually([&] { return count_rows(at, "flows") == 0; }));
+    CAF_CHECK_EQUAL(count_rows(at, "dead_flows"), 0);
+    CAF_CHECK_EQUAL(count_rows(at, "inbox_children"), 0);
+  });
+}
+
+CAF_TEST(cancelling a waiting workflow cancels its children) {
+  on_each_database([](shop& at) {
+    const auto id = at.add();
+    at.start([&at](text, steps& s) -> workflow<> {
+      const std::vector<text> two{"x", "y"};
+      co_await s.all("help", at.helpers, two);
     });
     at.await_steps(id, "help:waiting");
-    CAF_CHECK_EQUAL(waits(), "");
-    at.db->run("DELETE FROM inbox_jobs WHERE queue = 'helpers'");
-    check_has(waits(), "job 1 waits forever for job 2 of helpers");
+    unbox(at.operators.cancel(at.queue, {id}));
+    CAF_CHECK_EQUAL(count_rows(at, "inbox_jobs WHERE status = 'discarded'"), 3);
   });
+}
+
+CAF_TEST(a parent that parks in the transaction of its last child is due) {
+  on_each_database([](shop& at) {
+    const auto database = at.database();
+    const auto link = database->connect();
+    unbox(link->open());
+    trip empty;
+    empty.statements = unbox(database->speaks().build(at.queue));
+    unbox(link->prepare(empty.statements));
+    const auto claim = [&](delivery_number number) {
+      auto request = empty;
+      request.claim = claim_order{};
+      const auto claimed = unbox(*link->run(request, host_now() + 1s).claim);
+      CAF_REQUIRE_EQUAL(claimed.rows->size(), 1U);
+      return unbox(delivery::from_row(empty.statements, claimed, 0, number));
+    };
+    for (const bool is_parent_first : {true, false}) {
+      const auto id = unbox(
+        at.jobs.enqueue_after(at.operators, "", {at.jobs.as_children({"x"})}));
+      const auto child = claim(1);
+      at.db->run("UPDATE inbox_jobs SET run_at = created_at");
+      const auto parent = claim(2);
+      const auto park = std::make_shared<step_write>();
+      park->run_id = at.column(id, "run_id");
+      park->awaited = {.name = "after", .kind = step_kind::children};
+      auto request = empty;
+      request.settlements = {settle(parent, snooze(max_delay)).end,
+                             settle(child, ack()).end};
+      add_write(request.settlements.front(), park);
+      if (!is_parent_first)
+        std::ranges::reverse(request.settlements);
+      for (const auto& end : link->run(request, host_now() - 1s).settlements)
+        CAF_CHECK(end.went == settled::how::done);
+      CAF_CHECK(unbox(at.operators.has_work(at.queue)));
+      at.db->run("DELETE FROM inbox_jobs");
+    }
+  });
+}
+
+CAF_TEST(a layer that calls a workflow again repeats no recorded step) {
+  on_each_database([](shop& at) {
+    int runs = 0;
+    const stops_first guard{at};
+    at.server->layer(handler_layer{
+      [](const delivery& job, context& about, const handler& next) {
+        (void)next(job, about);
+        return next(job, about);
+      }});
+    const auto with_step = at.add("step");
+    const auto without = at.add("none");
+    at.start([&runs](text payload, steps& s) -> workflow<int> {
+      if (payload == "step")
+        co_await s.step("count", [&] { ++runs; });
+      co_await s.sleep("nap", 1h);
+      co_return co_await s.signal<int>("go");
+    });
+    at.await_steps(with_step, "count:done nap:waiting");
+    at.await_steps(without, "nap:waiting");
+    at.ahead = 1h;
+    for (const auto& id : {with_step, without}) {
+      send(at, id, "go", 7);
+      CAF_CHECK_EQUAL(at.await_end(id), "7");
+    }
+    CAF_CHECK_EQUAL(runs, 1);
+  });
+}
+
+CAF_TEST(doctor names a parent whose child was deleted by hand) {
+  on_each_database([](shop& at) {
+    const auto id = at.add();
+    at.start([](text, steps& s) -> workflow<> { co_await s.signal("old"); });
+    at.await_steps(id, "old:waiting");
+    at.restart();
+    at.db->run("UPDATE inbox_jobs SET run_at = created_at");
+    at.start([&at](text, steps& s) -> workflow<> {
+      const std::vector<text> many(200, "x");
+      co_await s.all("help", at.helpers, many);
+    });
+    at.await_steps(id, "old:waiting help:waiting");
+    CAF_CHECK_EQUAL(stuck_waits(at.operators, at.queue), "");
+    const auto last = unbox(at.operators.children(at.queue, id)).back().id;
+    at.db->run("DELETE FROM inbox_jobs WHERE id = " + last);
+    check_has(stuck_waits(at.operators, at.queue),
+              "job 1 waits forever for job " + last + " of helpers");
+  });
+}
+
+CAF_TEST(doctor checks children in other tables) {
+  on_each_database([](shop& at) {
+    const auto flows = create_deleting_queue(at);
+    admin operators{pool{.to = at.database()}, {.queues = {flows}}};
+    const child_jobs in_flows{.queue = flows, .jobs = {{.payload = "x"}}};
+    unbox(operators.enqueue_after(at.queue, {}, {&in_flows, 1}));
+    const auto standard = unbox(at.helpers.as_children({"x"}));
+    unbox(operators.enqueue_after(flows, {}, {&standard, 1}));
+    CAF_CHECK_EQUAL(stuck_waits(operators, at.queue), "");
+    CAF_CHECK_EQUAL(stuck_waits(operators, flows), "");
+    at.db->run("DELETE FROM flows WHERE id = 1");
+    at.db->run("UPDATE inbox_jobs SET status = 'done' WHERE id = 2");
+    check_has(stuck_waits(operators, at.queue), "forever for job 1 of flows");
+    check_has(stuck_waits(operators, flows), "forever for job 2 of helpers");
+    // Without its description, the table cannot be checked.
+    CAF_CHECK_EQUAL(stuck_waits(at.operators, at.queue), "");
+  });
+}
+
+CAF_TEST(doctor names a wait for a signal that has lasted a week) {
+  run_in(cell::sqlite_lease, [](shop& at) {
+    const auto id = at.add();
+    at.start([](text, steps& s) -> workflow<> { co_await s.signal("go"); });
+    at.await_steps(id, "go:waiting");
+    CAF_CHECK_EQUAL(stuck_waits(at.operators, at.queue), "");
+    at.db->run("UPDATE inbox_steps SET started_at = 0");
+    check_has(stuck_waits(at.operators, at.queue), "for the signal \"go\"");
+    at.db->run("DELETE FROM inbox_steps");
+    check_has(stuck_waits(at.operators, at.queue), "it has no open wait");
+  });
+}
+
+CAF_TEST(a service refuses workflows if the unique key replaces jobs) {
+  run_in(cell::sqlite_lease, [](shop& at) {
+    auto spec = standard_spec(unbox(table_name::parse("flows")));
+    for (auto& column : spec.columns)
+      column.replaces = column.role == column_role::unique_key;
+    const subscription flows{
+      .name = "flows", .description = unbox(table::make(spec)), .settings = {}};
+    unbox(at.operators.create_tables(flows));
+    at.server->serve(flows, [](text, steps&) -> workflow<> { co_return; });
+    check_has(refusal(at.server->start()).to_string(), "remove replaces");
+  });
+}
+
+CAF_TEST(the number of steps and the length of their names are limited) {
+  replay run;
+  const auto reach = [&run](const text& name) {
+    return run.reach(step_kind::step, name, std::nullopt, {});
+  };
+  check_has(refusal(reach(text(201, 'x'))).message(), "200");
+  unbox(reach(text(200, 'x')));
+  for (int n = 1; n < 10'000; ++n)
+    unbox(reach(std::to_string(n)));
+  check_has(refusal(reach("last")).message(), "more than 10000 steps");
 }
 
 CAF_TEST(a service refuses workflows without the table of steps) {

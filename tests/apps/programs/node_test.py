@@ -58,6 +58,20 @@ class Node(unittest.TestCase):
             lambda: self.project.jobs("id", "progress LIKE '%half%'") == [(1,)]
             and self.project.jobs("result", "id = 2") == [("[1]",)])
 
+    def test_children_wake_their_parent_with_their_results(self):
+        self.project.run("enqueue", "q", "--count", "2", "--then", "q",
+                         "--payload", '{"outcome": "ack", "result": [1]}',
+                         "--then-payload", "ok")
+        _, address = self.project.start_service()
+        self.join(address, *LONG_RUNNING)
+        self.project.wait_for_jobs()
+        parent = json.loads(
+            self.project.run("result", "q", "1", "--children", "--json"))
+        self.assertEqual(parent["state"], "done")
+        self.assertEqual(
+            [(child["id"], child["result"]) for child in parent["children"]],
+            [(2, "[1]"), (3, "[1]")])
+
     def test_cancel_and_drain(self):
         self.project.enqueue("hold", "hold")
         _, address = self.project.start_service()
