@@ -8,6 +8,19 @@ namespace inbox::test {
 
 namespace {
 
+std::string percent_decoded(const std::string& text) {
+  std::string bytes;
+  for (std::size_t at = 0; at < text.size(); ++at)
+    if (text[at] == '%') {
+      bytes += static_cast<char>(
+        std::stoi(text.substr(at + 1, 2), nullptr, 16));
+      at += 2;
+    } else {
+      bytes += text[at];
+    }
+  return bytes;
+}
+
 outgoing to_message(const nlohmann::json& entry) {
   outgoing message;
   for (const auto& [name, value] : entry.at("headers").items())
@@ -18,6 +31,8 @@ outgoing to_message(const nlohmann::json& entry) {
   message.message_id = message.headers["x-message-id"];
   if (message.headers.contains("x-message-key"))
     message.partition_key = message.headers["x-message-key"];
+  if (message.headers.erase("x-message-key-encoding") > 0)
+    message.partition_key = percent_decoded(message.headers["x-message-key"]);
   const auto hex = entry.at("body_hex").get<std::string>();
   for (std::size_t at = 0; at < hex.size(); at += 2)
     message.payload += static_cast<char>(

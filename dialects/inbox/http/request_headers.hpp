@@ -12,6 +12,10 @@ namespace inbox::http {
 /// a server would trim.
 bool is_header_value(std::string_view text);
 
+/// The text with spaces, control characters, "%" and bytes outside ASCII
+/// written as "%XX".
+std::string percent_encoded(std::string_view text);
+
 /// The text with its ASCII letters in lower case.
 std::string to_lower(std::string_view text);
 

@@ -11,6 +11,9 @@ namespace {
 
 constexpr duration pause_when_gone = 1h;
 
+/// Present when HTTP cannot carry the message's key as it is.
+constexpr std::string_view key_encoding_header = "x-message-key-encoding";
+
 request to_request(const outgoing& message) {
   request post{.id = message.message_id,
                .body = message.payload,
@@ -26,9 +29,16 @@ request to_request(const outgoing& message) {
   };
   set(topic_header, message.name);
   set(message_id_header, message.message_id);
-  set(message_key_header, message.partition_key.value_or(""));
   if (message.partition_key)
     post.order_key = *message.partition_key;
+  const bool is_plain = is_header_value(post.order_key);
+  set(message_key_header,
+      is_plain ? std::string{post.order_key} : percent_encoded(post.order_key));
+  set(key_encoding_header, is_plain ? "" : "percent");
+  // CloudEvents' HTTP binding tells receivers to percent-decode its headers.
+  if (const auto key = post.headers.find("ce-partitionkey");
+      key != post.headers.end() && !is_header_value(key->second))
+    key->second = percent_encoded(key->second);
   return post;
 }
 
