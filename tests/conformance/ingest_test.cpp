@@ -191,3 +191,24 @@ CONFORMANCE("I-5", "old message ids are forgotten") {
   INBOX_UNTIL(s, from->acknowledged == 4);
   CAF_CHECK_EQUAL(s.count(), 3);
 }
+
+CONFORMANCE("I-5", "two ingests into one queue keep ids for the longer time") {
+  stand s{where};
+  const auto from = std::make_shared<list_source>();
+  from->add("ancient");
+  from->add("old");
+  auto& first = start_ingest(s, from);
+  INBOX_UNTIL(s, from->acknowledged == 2);
+  s.stop(first);
+  const auto age = "UPDATE " + s.name("inbox_ingested") + " SET seen_at = ";
+  s.db().run(age + "seen_at - 7200");
+  s.db().run(age + "0 WHERE message LIKE '%ancient'");
+  auto& both = s.make_service();
+  both.ingest(shared_source{std::make_shared<list_source>()}, s.queue(),
+              {.name = "brief", .keep_ids = 1h});
+  both.ingest(shared_source{from}, s.queue(), {.keep_ids = 24h});
+  CAF_REQUIRE(both.start());
+  INBOX_UNTIL(s, s.count("inbox_ingested") < 2);
+  s.stop(both);
+  CAF_CHECK_EQUAL(s.count("inbox_ingested"), 1);
+}

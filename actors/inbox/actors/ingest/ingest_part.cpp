@@ -19,6 +19,12 @@ expected<void> check_ingest_settings(const ingest_settings& settings) {
   return {};
 }
 
+/// Whether two queues remember their message ids together.
+bool share_ids(const subscription& a, const subscription& b) {
+  return a.description.name() == b.description.name()
+         && (!a.description.has(column_role::group) || a.group() == b.group());
+}
+
 /// A batch that is stored is still acknowledged, which saves its redelivery.
 void copy_until_stopped(ingest_reader& reader, const std::stop_token& stop) {
   while (!stop.stop_requested())
@@ -80,7 +86,7 @@ expected<void> ingest_part::start_one(const declared& ingest) {
   const std::lock_guard lock{mutex_};
   auto& added = running_.emplace_back();
   added.reader = reader;
-  added.pruning = prune_ids(reader);
+  added.pruning = prune_ids(reader, longest_keep(*ingest.queue));
   const auto ended = std::make_shared<std::promise<void>>();
   added.ended = ended->get_future();
   return added.thread.post([reader, ended, stop = stop_.get_token()] {
@@ -89,11 +95,20 @@ expected<void> ingest_part::start_one(const declared& ingest) {
   });
 }
 
+duration ingest_part::longest_keep(const subscription& queue) const {
+  duration longest{};
+  for (const auto& ingest : declared_)
+    if (share_ids(*ingest.queue, queue))
+      longest = std::max(longest, ingest.settings.keep_ids);
+  return longest;
+}
+
 std::unique_ptr<periodic_job>
-ingest_part::prune_ids(std::shared_ptr<const ingest_reader> reader) const {
-  auto job = [reader = std::move(reader), clock = context_.settings.clock](
-               connection* link, const failure*) -> duration {
-    const auto keep = reader->settings().keep_ids;
+ingest_part::prune_ids(std::shared_ptr<const ingest_reader> reader,
+                       duration keep) const {
+  auto job = [reader = std::move(reader), keep,
+              clock = context_.settings.clock](connection* link,
+                                               const failure*) -> duration {
     // An error leaves the ids to the next run, and the reader reports it.
     const bool has_more
       = link

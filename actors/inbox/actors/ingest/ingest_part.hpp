@@ -45,8 +45,10 @@ private:
   };
 
   expected<void> start_one(const declared& ingest);
+  /// The longest `keep_ids` of the ingests into a queue.
+  duration longest_keep(const subscription& queue) const;
   std::unique_ptr<periodic_job>
-  prune_ids(std::shared_ptr<const ingest_reader> reader) const;
+  prune_ids(std::shared_ptr<const ingest_reader> reader, duration keep) const;
 
   const service_context& context_;
   const queue_set& queues_;
