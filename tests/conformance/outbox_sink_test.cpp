@@ -232,6 +232,18 @@ CONFORMANCE("B58", "a message that a sink rejects does not stop the service") {
   unbox(relay.stop());
 }
 
+CAF_TEST(a rejected message stops the service if the settings ask for it) {
+  recorded s{cell::sqlite_lease, true, true};
+  s.leave("huge");
+  const auto broker = std::make_shared<scripted_sink>(
+    [](const outgoing&) { return send_status::rejected; });
+  auto box = s.make_outbox({.sink_unsent = unsent::fail});
+  auto& relay = start_relay(s, box.relay_to(broker));
+  INBOX_UNTIL(s, s.logged("the handler failed") > 0);
+  CAF_CHECK(!relay.stop());
+  CAF_CHECK_EQUAL(s.waiting(), 1);
+}
+
 CONFORMANCE("G10", "a message keeps its id from the first attempt to a resend") {
   recorded s{where};
   s.create("bare",

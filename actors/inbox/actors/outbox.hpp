@@ -102,8 +102,11 @@ struct outbox_settings {
   relay_settings relaying{}; ///< a relay's batches, order and topic
   /// Where the relay sends, instead of the service's routes. Setting it implies
   /// `relay` and `processed::when_sent`. See also `outbox::relay_to`.
-  /// With a sink, `unsent::fail` counts as `unsent::set_aside`.
   shared_sink sink{};
+  /// What becomes of a record that the sink rejects. If it is not set, `unsent`
+  /// applies, except that its default `fail` counts as `set_aside`. Set this to
+  /// `unsent::fail` to stop the service instead.
+  std::optional<enum unsent> sink_unsent{};
 };
 
 /// Keeps what a service publishes in a table of its own until it has been

@@ -42,7 +42,9 @@ void outbox_core::use_sink(shared_sink target) {
   settings_.when = processed::when_sent;
   // A message is recorded without asking the sink, so one that it rejects would
   // stop the service again at every start.
-  if (settings_.unsent == unsent::fail)
+  if (settings_.sink_unsent)
+    settings_.unsent = *settings_.sink_unsent;
+  else if (settings_.unsent == unsent::fail)
     settings_.unsent = unsent::set_aside;
 }
 
