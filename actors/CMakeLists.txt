@@ -79,6 +79,7 @@ inbox_library(actors
     inbox/actors/outbox/message_id.cpp
     inbox/actors/outbox/outage_gate.cpp
     inbox/actors/outbox/record_message.cpp
+    inbox/actors/locks/session_cursor.cpp
   HEADERS
     inbox/actors/actor_handler.hpp
     inbox/actors/async_handler.hpp

@@ -86,6 +86,13 @@ if(TARGET inboxctl AND TARGET outbox_relay AND TARGET inbox::redis
   set_tests_properties(relay_broker PROPERTIES LABELS apps TIMEOUT 180)
 endif()
 
+if(TARGET inboxctl AND TARGET inbox::http
+   AND INBOX_POSTGRES AND INBOX_MYSQL AND INBOX_SQLITE)
+  add_test(NAME relay_failures
+    COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/relay_failures.py" "$<TARGET_FILE:inboxctl>")
+  set_tests_properties(relay_failures PROPERTIES LABELS apps TIMEOUT 300)
+endif()
+
 if(TARGET 16_admin)
   add_test(NAME admin_demo COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/admin_demo.sh"
     "${PROJECT_SOURCE_DIR}" "$<TARGET_FILE:16_admin>")

@@ -91,8 +91,9 @@ public:
           found.push_back(
             {.check = "relay",
              .how = finding::level::advice,
-             .text = "the table cannot store when to retry a record, so a few "
-                     "hundred failing records can block all others",
+             .text = "the table cannot store when to retry a record, so "
+                     "failing records wait in the relay's memory, and many of "
+                     "them delay the others",
              .fix = "add a retry_after column; for the Debezium preset, add "
                     "the columns that the setting sequence needs"});
         keep({&records, std::move(found), true});

@@ -13,11 +13,11 @@ namespace {
 /// order. Without FORCE INDEX the server may sort a table that is small beside
 /// the limit, and would lock every row of it.
 statement claim(const inbox::dialect& speaks, const table& t,
-                std::uint32_t limit, std::string_view index, from begin) {
+                std::uint32_t limit, std::string_view index,
+                const fragment& is_ready) {
   writer w{speaks};
   w.text("SELECT ").list(before_claim(t)).put(from_index(t, index));
-  w.where({of_group(t), sql::is_due(t, now(t), begin), not_processed(t),
-           not_leased(t)});
+  w.where({of_group(t), is_ready, not_processed(t), not_leased(t)});
   w.order_by(due_order(t));
   return w.text(" LIMIT " + std::to_string(limit) + " FOR UPDATE SKIP LOCKED")
     .finish();
@@ -77,6 +77,12 @@ fragment is_due(const table& t) {
   return sql::is_due(t, now(t));
 }
 
+statement resumed_claim(const inbox::dialect& speaks, const table& t,
+                        std::uint32_t limit, std::string_view index) {
+  return claim(speaks, t, limit, index,
+               expression(&t.id(), "$ > ?", bound(placeholder::meaning::id)));
+}
+
 void put_claims(statement_set& to, const inbox::dialect& speaks,
                 std::string_view index) {
   const auto& t = to.description();
@@ -90,8 +96,9 @@ void put_claims(statement_set& to, const inbox::dialect& speaks,
   if (t.is_fifo())
     to.put(event::guard, guard(speaks, t));
   sql::put_claims(to, [&](std::uint32_t limit, from begin) {
-    return t.is_fifo() ? head_claim(speaks, t, index)
-                       : claim(speaks, t, limit, index, begin);
+    return t.is_fifo()
+             ? head_claim(speaks, t, index)
+             : claim(speaks, t, limit, index, sql::is_due(t, now(t), begin));
   });
   if (t.kind() == form::lease)
     to.put_acquire(acquire(speaks, t));

@@ -27,6 +27,10 @@ sql::fragment from_index(const table& t, std::string_view index);
 statement head_claim(const inbox::dialect& speaks, const table& t,
                      std::string_view index);
 
+/// A claim that begins after the bound id; see `resumable_claims`.
+statement resumed_claim(const inbox::dialect& speaks, const table& t,
+                        std::uint32_t limit, std::string_view index);
+
 /// Takes the turn of a FIFO group for the session, and gives it back. Each
 /// answers 1 when it did, and waits for nobody.
 std::vector<statement> guard(const inbox::dialect& speaks, const table& t);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "inbox/mysql/claim.hpp"
 #include "inbox/mysql/dialect.hpp"
 #include "inbox/mysql/locked_rows.hpp"
 #include "inbox/sql/writer.hpp"
@@ -133,9 +134,15 @@ expected<void> prepared_queue::find_index(link& on) {
       });
   if (claim_index_name(t).empty())
     return {};
+  index_ = *name;
   return speaks().build(set_->of(), *name).map([this](auto walking) {
     walking_ = std::move(walking);
   });
+}
+
+statement prepared_queue::resumed_claim(std::uint32_t wanted) const {
+  return mysql::resumed_claim(speaks(), set_->description(),
+                              claim(wanted).limit, index_);
 }
 
 expected<std::string> read_schema_version(inbox::connection& on,

@@ -30,6 +30,9 @@ public:
     return by_key_.empty() ? nullptr : &by_key_.at(claim(wanted).limit);
   }
 
+  /// The claim for so many rows that begins after the bound id.
+  statement resumed_claim(std::uint32_t wanted) const;
+
   /// The column of a claim's result that counts attempts.
   const std::optional<count_column>& counts() const noexcept { return counts_; }
   const sql::column_bounds& bounds() const noexcept { return bounds_; }
@@ -47,6 +50,7 @@ private:
 
   shared_statements set_;
   shared_statements walking_; ///< its claims walk the table's index
+  std::string index_;         ///< which they walk; may be empty
   std::map<std::uint32_t, key_claim> by_key_;
   std::optional<count_column> counts_;
   sql::column_bounds bounds_;

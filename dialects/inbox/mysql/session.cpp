@@ -174,6 +174,17 @@ expected<claimed_rows> fetch_rows(session& on, prepared_queue& with,
     });
 }
 
+namespace {
+
+expected<answer> run_resumed_claim(session& on, const prepared_queue& with,
+                                   const value& after, sql::bindings values) {
+  const auto id = after.view();
+  values.ids = {&id, 1};
+  return on.run(with.resumed_claim(values.limit), values, with.counts());
+}
+
+} // namespace
+
 expected<claimed_rows> claim_rows(session& on, prepared_queue& with,
                                   const claim_order& order, time_point now) {
   const auto& set = with.set();
@@ -192,8 +203,10 @@ expected<claimed_rows> claim_rows(session& on, prepared_queue& with,
   const auto* by_key = with.claim_by_key(order.limit);
   auto found = !*has_turn ? answer{.rows = std::make_shared<row_set>()}
                : by_key   ? run_key_claim(on, *by_key, values, counts)
-                          : on.run(text.beginning(order.since.has_value()),
-                                   values, counts);
+               : on.claim_after
+                 ? run_resumed_claim(on, with, *on.claim_after, values)
+                 : on.run(text.beginning(order.since.has_value()), values,
+                          counts);
   if (!found)
     return tl::make_unexpected(sql::of_event(found.error(), set, event::claim));
   claimed_rows claimed{.number = order.number,

@@ -18,6 +18,7 @@ struct session {
   std::vector<sql::keyed_row> keyed{}; ///< rows whose keys it has locked
   bool has_turn = false;              ///< of the FIFO group that it claims from
   inbox::connection* owner = nullptr; ///< lent to the table's functions
+  std::optional<value> claim_after{}; ///< see `resumable_claims`
 
   /// What is known of a queue. The server is asked now if it is not known yet.
   expected<prepared_queue*> queue_of(const shared_statements& statements);

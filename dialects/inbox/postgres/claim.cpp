@@ -167,4 +167,13 @@ statement row_lock_claim(const inbox::dialect& speaks, const table& t,
   return w.finish();
 }
 
+statement resumed_claim(const inbox::dialect& speaks, const table& t,
+                        std::uint32_t limit) {
+  writer w{speaks};
+  one_pass(w, t, before_claim(t),
+           expression(&t.id(), "$ > ?", bound(placeholder::meaning::id)),
+           locking(limit).each);
+  return w.finish();
+}
+
 } // namespace inbox::postgres

@@ -52,6 +52,10 @@ statement partitioned_lease_claim(const inbox::dialect& speaks, const table& t,
 statement row_lock_claim(const inbox::dialect& speaks, const table& t,
                          std::uint32_t limit, sql::from begin);
 
+/// A `row_lock_claim` that begins after the bound id; see `resumable_claims`.
+statement resumed_claim(const inbox::dialect& speaks, const table& t,
+                        std::uint32_t limit);
+
 /// Selects the first unfinished row of a FIFO group, if it is due and no row of
 /// the group is in work.
 void due_head(sql::writer& w, const table& t,

@@ -166,6 +166,21 @@ expected<claimed_rows> fetch_rows(session& on, const statement_set& set,
     });
 }
 
+namespace {
+
+const statement& claim_text(session& on, const statement_set& set,
+                            const claim_order& order) {
+  if (!on.claim_after)
+    return on.partitions.choose(set, order);
+  const auto& usual = set.claim(order.limit);
+  const auto [found, is_new] = on.resumed_claims.try_emplace(usual.text.text);
+  if (is_new)
+    found->second = resumed_claim(dialect{}, set.description(), usual.limit);
+  return found->second;
+}
+
+} // namespace
+
 expected<segment> claim_steps(session& on, const trip& request, time_point now,
                               std::string_view opened_by,
                               std::pmr::memory_resource* room) {
@@ -177,14 +192,16 @@ expected<segment> claim_steps(session& on, const trip& request, time_point now,
     steps.push_back(on.command(opened_by));
   if (!opened_by.empty() && !on.statements.is_named())
     steps.push_back({.text = lift_transaction_limits});
+  const auto after = on.claim_after ? on.claim_after->view() : value_view{};
   const sql::bindings with{.of = set.of(),
                            .now = now,
                            .lease_end = lease_end(now, set.of().settings.lease),
                            .limit = limit,
-                           .since = since};
+                           .since = since,
+                           .ids = {&after, on.claim_after ? 1U : 0U}};
   if (auto added = add_steps(steps, on, set.at(event::guard), with); !added)
     return tl::make_unexpected(added.error());
-  return add_step(steps, on, on.partitions.choose(set, *request.claim), with)
+  return add_step(steps, on, claim_text(on, set, *request.claim), with)
     .map([&] { return std::move(steps); });
 }
 

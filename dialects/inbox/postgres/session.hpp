@@ -28,6 +28,9 @@ struct session {
   std::vector<sql::keyed_row> keyed;  ///< rows whose keys it has locked
   inbox::connection* owner = nullptr; ///< lent to the table's functions
   bool is_utf8 = true;                ///< The database stores any character.
+  std::optional<value> claim_after;   ///< see `resumable_claims`
+  /// The claims that begin after an id, by the text that they replace.
+  std::map<std::string, statement> resumed_claims;
 
   bool in_transaction() const noexcept {
     return on.raw() && PQtransactionStatus(on.raw()) != PQTRANS_IDLE;

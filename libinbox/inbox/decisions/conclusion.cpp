@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <functional>
 
+#include "inbox/decisions/postponed.hpp"
+
 namespace inbox {
 
 namespace {
@@ -94,6 +96,9 @@ conclusion conclude(const delivery& d, const handled& answer,
     c.decision.end = release(d);
   else
     return by_policy(d, answer.error(), with);
+  if (!answer && is_postponed(answer.error())
+      && c.decision.end.what == event::release)
+    c.decision.end.delay = postponement;
   return c;
 }
 

@@ -9,6 +9,9 @@ namespace {
 
 using shared_work = std::shared_ptr<session_work>;
 
+/// Workers that become idle together share one wake.
+constexpr duration shortest_claim_wait = 5ms;
+
 class lock_registry_state {
 public:
   using interface_type = lock_registry;
@@ -185,7 +188,23 @@ private:
     free_worker(work);
     tell(self_, pool_, work.end_session());
     --out_;
+    arm_claim();
     end_if_done();
+  }
+
+  /// No session holds the rows that claims have skipped, so only a new claim
+  /// finds them when they are due.
+  void arm_claim() {
+    std::unique_lock guard{of_->book->mutex};
+    const auto due = of_->book->cursor.next_claim(of_->book->locks.next_due());
+    guard.unlock();
+    const auto now = steady_now(self_);
+    if (!due || draining_
+        || (now < claims_at_
+            && claims_at_ <= std::max(*due, now + shortest_claim_wait)))
+      return;
+    claims_at_ = std::max(*due, now + shortest_claim_wait);
+    tell_after(self_, claimer_, claims_at_ - now, wake{});
   }
 
   /// The claimer may use its worker for another session.
@@ -285,6 +304,7 @@ private:
   std::deque<shared_work> turns_; ///< to claim, where claims come in turn
   std::uint32_t out_ = 0;         ///< sessions in hand
   bool is_claiming_ = false;      ///< somebody has the turn
+  instant claims_at_{};           ///< when `arm_claim` wakes the claimer
   bool ticking_ = false;
   bool draining_ = false;
 };

@@ -6,7 +6,8 @@
 namespace inbox::actors {
 
 bool session_work::on_claim(const claim_order& order,
-                            expected<claimed_rows> came, bool freed_keys) {
+                            expected<claimed_rows> came, bool freed_keys,
+                            instant now) {
   if (!came) {
     fail_claim(came.error());
     return false;
@@ -25,11 +26,14 @@ bool session_work::on_claim(const claim_order& order,
   const bool looks_again = rows == 0 && (order.since || freed_keys);
   is_dry_ = !got_all && !order.since && !looks_again;
   read(*came);
+  const bool skips = uses_cursor_ && !rolls_back_ && move_cursor(got_all, now);
   if (order.number == 1 && !rolls_back_) {
-    news_.first = claimed{order_, 1, rows == 0 ? 0U : 1U, {}, !got_all};
+    // Rows that are skipped are no reason to start more workers.
+    news_.first = claimed{
+      order_, 1, rows == 0 ? 0U : 1U, {}, !got_all || skips};
     is_told_ = rows == 0; // then its worker counts as free again
   }
-  return looks_again;
+  return looks_again || skips;
 }
 
 void session_work::read(const claimed_rows& rows) {

@@ -75,6 +75,7 @@ bool session_work::begin() {
     // One that is in work elsewhere goes back and keeps no other.
     if (!is_free(d)) {
       conclusions_[i].decision.end = inbox::release(d);
+      skipped_.push_back(d.number());
       continue;
     }
     book.locks.lock(rows_[i]);
@@ -172,7 +173,8 @@ bool session_work::may_claim(instant now) const noexcept {
 trip session_work::next_trip(bool claims, instant now) {
   trip next;
   next.statements = of_->statements;
-  next.roll_back = std::exchange(rolls_back_, false);
+  const bool skips = std::exchange(skips_rows_, false);
+  next.roll_back = std::exchange(rolls_back_, false) || skips;
   next.settlements.reserve(conclusions_.size());
   for (auto& c : conclusions_)
     next.settlements.push_back(std::move(c.decision.end));
@@ -181,10 +183,12 @@ trip session_work::next_trip(bool claims, instant now) {
     of_->book->mark.lower(first_due_);
   }
   claims_next_ = claims && keeps_order() && !next.settlements.empty();
-  if (!claims || claims_next_)
+  if (!claims || claims_next_ || (skips && is_dry_))
     return next;
   next.claim = claim_order{++claims_, apart_ > 0 ? 1 : share_};
   apart_ -= apart_ > 0 ? 1 : 0;
+  if (uses_cursor_)
+    place_claim(next.settlements, now);
   if (of_->statements->has_marked_claims()) {
     auto& book = *of_->book;
     const std::lock_guard guard{book.mutex};
@@ -197,6 +201,7 @@ trip session_work::next_trip(bool claims, instant now) {
 bool session_work::on_trip(const trip& request, trip_result result,
                            instant now) {
   is_lost_ = is_lost_ || result.session_lost.has_value();
+  reset_claim_start();
   if (is_lent() && !result.settlements.empty()
       && settles_again(result.settlements.front()))
     return true;
@@ -205,6 +210,7 @@ bool session_work::on_trip(const trip& request, trip_result result,
   rows_.clear();
   conclusions_.clear();
   calls_.clear();
+  skipped_.clear();
   called_ = 0;
   if (!request.claim)
     return claims_next_ && !is_lost_;
@@ -213,7 +219,8 @@ bool session_work::on_trip(const trip& request, trip_result result,
     result.claim ? std::move(*result.claim)
                  : refuse(errc::connection_lost, "the claim got no response"),
     !request.settlements.empty()
-      && of_->statements->description().kind() == form::advisory);
+      && of_->statements->description().kind() == form::advisory,
+    now);
 }
 
 /// How a row ends that was acknowledged when the database refuses what its

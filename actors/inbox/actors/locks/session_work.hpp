@@ -2,9 +2,11 @@
 
 #include <atomic>
 #include <mutex>
+#include <span>
 
 #include "inbox/actors/delivery_log.hpp"
 #include "inbox/actors/lease/protocol.hpp"
+#include "inbox/actors/locks/claim_cursor.hpp"
 #include "inbox/actors/workers/cancelled_calls.hpp"
 #include "inbox/decisions/lock_book.hpp"
 #include "inbox/decisions/low_water_mark.hpp"
@@ -25,6 +27,7 @@ struct work_book {
   lock_book locks;
   trouble_book trouble;
   low_water_mark mark;
+  claim_cursor cursor;
   std::uint64_t claims = 0;  ///< numbers them for the mark
   std::uint32_t waiting = 0; ///< sessions whose rows are in work elsewhere
   std::uint32_t idle = 0;    ///< workers without a session
@@ -149,8 +152,8 @@ public:
 
   /// What came of it.
   /// @returns true when another trip is to follow: a claim from the low-water
-  ///          mark on found nothing and there may be more below it, or the
-  ///          claim has still to come.
+  ///          mark on found nothing and there may be more below it, the claim
+  ///          has still to come, or it took only rows that have to wait.
   bool on_trip(const trip& request, trip_result result, instant now);
 
   /// Takes out what is to be told.
@@ -179,10 +182,19 @@ private:
   void on_settled(const std::vector<settlement>& ends,
                   const std::vector<settled>& went, instant now);
   bool on_claim(const claim_order& order, expected<claimed_rows> came,
-                bool freed_keys);
+                bool freed_keys, instant now);
   void read(const claimed_rows& rows);
   void fail_claim(const failure& why);
   void note(std::size_t row);
+
+  bool can_use_cursor() const;
+  bool has_returned_job(std::span<const settlement> ends) const;
+  /// Sets where the next claim begins. `ends` are written before it.
+  void place_claim(std::span<const settlement> ends, instant now);
+  void reset_claim_start() const;
+  /// Reports the claimed rows to the cursor, and drops them if all must wait.
+  /// @returns true when another trip has to follow.
+  bool move_cursor(bool is_full, instant now);
 
   std::shared_ptr<const settings> of_;
   claim_order order_;
@@ -208,6 +220,11 @@ private:
   bool claims_next_ = false; ///< the trip after this one claims
   bool is_told_ = false;     ///< the claimer knows that the worker is free
   std::optional<failure> trouble_; ///< the last claim failed
+  bool uses_cursor_ = can_use_cursor();
+  claim_cursor::position position_;      ///< of the last claim
+  std::vector<delivery_number> skipped_; ///< rows in hand that were not free
+  bool repeats_claim_ = false; ///< it began where the one before it did
+  bool skips_rows_ = false;    ///< the next trip rolls the last claim back
 };
 
 } // namespace inbox::actors

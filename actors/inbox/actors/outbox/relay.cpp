@@ -6,6 +6,7 @@
 #include "inbox/actors/outbox/publisher_sink.hpp"
 #include "inbox/actors/outbox/record_message.hpp"
 #include "inbox/actors/outbox/resend_policy.hpp"
+#include "inbox/decisions/postponed.hpp"
 #include "inbox/delivery/delivery.hpp"
 #include "inbox/values/fault_point.hpp"
 
@@ -15,6 +16,8 @@ namespace {
 
 /// The waits of a message for which a sink returns `retry_later`.
 constexpr backoff message_backoff{.first = 1s, .cap = 5min, .jitter = 0};
+
+constexpr duration wait_after_probe = 200ms;
 
 failure_policy policy_of(unsent how) {
   switch (how) {
@@ -29,11 +32,23 @@ handled not_sent() {
   return refuse(errc::not_started, "cannot publish messages");
 }
 
-/// Whether a message got no verdict, and its table can store a wait.
-bool can_postpone(const delivery& record, const send_result& result) {
-  return (result.status == send_status::unavailable
-          || result.status == send_status::unknown)
-         && record.of().description.has(column_role::retry_after);
+bool lacks_verdict(const send_result& result) {
+  return result.status == send_status::unavailable
+         || result.status == send_status::unknown;
+}
+
+/// Moves a record behind the others, at no attempt. It would otherwise be in
+/// every batch, and a batch of such records would look like a lasting outage.
+handled postpone(const delivery& record, const send_result& result,
+                 bool is_sink_up) {
+  if (!record.of().description.has(column_role::retry_after))
+    return tl::make_unexpected(postponed(result.reason));
+  // During an outage the gate sets the pace, and the record must be ready when
+  // the sink is back.
+  return snooze(is_sink_up
+                  ? std::clamp<duration>(result.retry_after, postponement, 1h)
+                  : wait_after_probe,
+                result.reason);
 }
 
 /// A table without due times cannot store the wait. The policy for
@@ -73,20 +88,19 @@ relay::send(std::span<const std::shared_ptr<const delivery>> records,
     return answers;
   const auto results = link_->send(batch, stop);
   fault_point("relayed");
-  const bool is_sink_up = settings_.sink
-                          && std::ranges::count(results, send_status::confirmed,
-                                                &send_result::status)
-                               > 0;
+  const bool is_sink_up = std::ranges::count(results, send_status::confirmed,
+                                             &send_result::status)
+                          > 0;
+  // A publisher's records stay in place, which keeps their order.
+  const bool may_postpone = settings_.sink && !stop.stop_requested();
   for (std::size_t at = 0; at < places.size(); ++at) {
     const auto& record = *records[places[at]];
     auto& answer = answers[places[at]];
     if (results.empty()) {
       answer = not_sent();
-    } else if (is_sink_up && can_postpone(record, results[at])) {
-      // Without a wait, the record would be the first of every batch.
-      ++retried_;
-      answer = snooze(std::clamp<duration>(results[at].retry_after, 5s, 1h),
-                      results[at].reason);
+    } else if (may_postpone && lacks_verdict(results[at])) {
+      retried_ += is_sink_up ? 1 : 0;
+      answer = postpone(record, results[at], is_sink_up);
     } else {
       answer = settle(record, results[at]);
     }

@@ -5,6 +5,7 @@
 #include <mutex>
 
 #include "inbox/actors/sessions/schema_watch.hpp"
+#include "inbox/statements/resumable_claims.hpp"
 
 namespace inbox::actors {
 
@@ -32,7 +33,7 @@ private:
 /// A connection that follows schema changes for each queue that any connection
 /// of its pool has prepared. It checks the tables before a job moves to the
 /// dead-letter table, and before a claim when the queue's watch is due.
-class watched_connection final : public connection {
+class watched_connection final : public connection, public resumable_claims {
 public:
   watched_connection(std::unique_ptr<connection> inner,
                      std::shared_ptr<schema_watches> watches)
@@ -67,6 +68,10 @@ public:
   bool is_lost() const noexcept override { return inner_->is_lost(); }
   bool has_ended() const noexcept override { return inner_->has_ended(); }
   void interrupt() noexcept override { inner_->interrupt(); }
+  void claim_after(std::optional<value> id) override {
+    if (auto* claims = dynamic_cast<resumable_claims*>(inner_.get()))
+      claims->claim_after(std::move(id));
+  }
 
 private:
   trip_result run_with(const shared_statements& statements, const trip& request,
