@@ -22,7 +22,7 @@ PATIENCE = 60
 
 
 class Endpoint(ThreadingHTTPServer):
-    """Confirms each message, unless its payload is the status to answer with."""
+    """Answers each message with the status that its payload names."""
 
     request_queue_size = 256
 
@@ -81,28 +81,35 @@ class RelayFailures(unittest.TestCase):
     def start_relay(self, database: str, settings: str) -> None:
         (self.folder / "inboxctl.toml").write_text(
             f'database.url = "{database}"\n[outbox.events]\n'
-            f'url = "http://127.0.0.1:{self.endpoint.server_port}/"\n{settings}\n')
+            f'url = "http://127.0.0.1:{self.endpoint.server_port}/"\n'
+            f'{settings}\n')
         with open(self.folder / "log", "wb") as log:
-            relay = subprocess.Popen([INBOXCTL, "relay"], cwd=self.folder, stderr=log)
+            relay = subprocess.Popen([INBOXCTL, "relay"], cwd=self.folder,
+                                     stderr=log)
         self.addCleanup(relay.wait)
         self.addCleanup(relay.kill)
 
     def expect_confirmed(self, count: int) -> None:
         confirmed = self.endpoint.confirmed
         with self.endpoint.changed:
-            self.endpoint.changed.wait_for(lambda: len(confirmed) >= count, PATIENCE)
-        self.assertEqual(len(confirmed), count, (self.folder / "log").read_text()[-1000:])
+            self.endpoint.changed.wait_for(lambda: len(confirmed) >= count,
+                                           PATIENCE)
+        self.assertEqual(len(confirmed), count,
+                         (self.folder / "log").read_text()[-1000:])
 
-    def relay_debezium(self, run: Callable[[str], None], variable: str, id_type: str,
-                       statuses: list[int], settings: str = "") -> None:
-        """The healthy records follow the failing ones, and one more comes later."""
+    def relay_debezium(self, run: Callable[[str], None], variable: str,
+                       id_type: str, statuses: list[int],
+                       settings: str = "") -> None:
+        """Expects the healthy records, and then one that is added later."""
         def insert(first: int, payloads: list[int]) -> None:
             run(f"INSERT INTO {TABLE} VALUES " + ", ".join(
-                f"('{n:08x}-0000-4000-8000-000000000000', 'order', '{n}', 'Made', '{status}')"
+                f"('{n:08x}-0000-4000-8000-000000000000',"
+                f" 'order', '{n}', 'Made', '{status}')"
                 for n, status in enumerate(payloads, first)))
 
-        run(f"CREATE TABLE {TABLE} (id {id_type} PRIMARY KEY, aggregatetype varchar(255),"
-            " aggregateid varchar(255), type varchar(255), payload text)")
+        run(f"CREATE TABLE {TABLE} (id {id_type} PRIMARY KEY,"
+            " aggregatetype varchar(255), aggregateid varchar(255),"
+            " type varchar(255), payload text)")
         self.addCleanup(run, f"DROP TABLE {TABLE}")
         insert(0, statuses)
         self.start_relay(os.environ[variable],
@@ -123,11 +130,13 @@ class RelayFailures(unittest.TestCase):
         self.relay_debezium(postgres, "INBOX_TEST_POSTGRES_URL", "uuid",
                             [502] * 30 + [200] * 5, "batch = 10\nworkers = 1")
 
-    def relay_standard_outbox(self, records: list[tuple[str, int]], settings: str) -> None:
-        subprocess.run([INBOXCTL, "init", "sqlite:shop.db"], cwd=self.folder, check=True,
-                       capture_output=True)
-        self.sqlite("INSERT INTO inbox_outbox (name, partition_key, payload) VALUES " + ", ".join(
-            f"('events', {key}, '{status}')" for key, status in records))
+    def relay_standard_outbox(self, records: list[tuple[str, int]],
+                              settings: str) -> None:
+        subprocess.run([INBOXCTL, "init", "sqlite:shop.db"], cwd=self.folder,
+                       check=True, capture_output=True)
+        rows = (f"('events', {key}, '{status}')" for key, status in records)
+        self.sqlite("INSERT INTO inbox_outbox (name, partition_key, payload)"
+                    " VALUES " + ", ".join(rows))
         self.start_relay("sqlite:shop.db", settings)
 
     def test_unavailable_records_hold_back_their_keys_alone(self) -> None:
@@ -136,12 +145,14 @@ class RelayFailures(unittest.TestCase):
         self.relay_standard_outbox(failing + behind + [("'good'", 200)] * 3,
                                    "batch = 10\nworkers = 1")
         self.expect_confirmed(3)
-        self.assertEqual([(m["x-message-key"], m["x-outbox-id"]) for m in self.endpoint.confirmed],
+        self.assertEqual([(m["x-message-key"], m["x-outbox-id"])
+                          for m in self.endpoint.confirmed],
                          [("good", "61"), ("good", "62"), ("good", "63")])
 
     def test_keys_that_http_cannot_carry_are_encoded(self) -> None:
         keys = ["'50% off'", "'50% '", "' a'", "CAST(x'61ff' AS text)"]
-        self.relay_standard_outbox([(key, 200) for key in keys], "cloudevents = true")
+        self.relay_standard_outbox([(key, 200) for key in keys],
+                                   "cloudevents = true")
         self.expect_confirmed(len(keys))
         self.assertCountEqual(
             [(m["x-message-key"], m.get("x-message-key-encoding"))

@@ -2,6 +2,7 @@
 #define CAF_SUITE conformance_retries
 #include "inbox/test/conformance.hpp"
 
+#include <atomic>
 #include <stdexcept>
 
 using namespace inbox;
@@ -60,6 +61,27 @@ CONFORMANCE("B07", "without a due time a snoozed row returns at once") {
   CAF_CHECK_EQUAL(s.seen.size(), 2u);
   CAF_CHECK_EQUAL(s.seen.all()[1].attempt, 1u);
   CAF_CHECK(s.logged("no retry_after column", log_level::warning) == 1);
+}
+
+CAF_TEST(without due times failing jobs block no other and need no poll) {
+  for (const auto where : {cell::postgres_row_lock, cell::mariadb_row_lock}) {
+    stand s{where, {.retry_after = false}};
+    for (int i = 0; i < 30; ++i)
+      s.add();
+    const auto healthy = s.add();
+    std::atomic<bool> is_fixed{false};
+    auto queue = s.queue({.workers = 2, .poll_interval = 1h});
+    queue.settings.on_failure = retry_by(fixed{500ms});
+    auto& served = s.serve(queue, [&](const call& job, context&) -> handled {
+      if (job.id != healthy && !is_fixed)
+        return refuse(errc::handler_failed, "broken");
+      return ack();
+    });
+    INBOX_UNTIL(s, s.count() == 30);
+    is_fixed = true;
+    INBOX_UNTIL(s, s.count() == 0);
+    s.stop(served);
+  }
 }
 
 CONFORMANCE("E-3", "a failing row that has grown too old is given up") {
