@@ -23,10 +23,15 @@ if(INBOX_SANITIZE)
   add_link_options(-fsanitize=${INBOX_SANITIZE})
 endif()
 
-# Some forty programs are linked; gold takes half of bfd's time for each.
+# About ninety programs are linked. gold takes half of bfd's time, and lld much
+# less. lld cannot do GCC's link-time optimization, so only debug builds use it.
 include(CheckLinkerFlag)
+check_linker_flag(CXX -fuse-ld=lld INBOX_HAS_LLD)
 check_linker_flag(CXX -fuse-ld=gold INBOX_HAS_GOLD)
-if(PROJECT_IS_TOP_LEVEL AND INBOX_HAS_GOLD)
+if(PROJECT_IS_TOP_LEVEL AND INBOX_HAS_LLD AND CMAKE_BUILD_TYPE STREQUAL "Debug"
+   AND NOT INBOX_SANITIZE)
+  add_link_options(-fuse-ld=lld)
+elseif(PROJECT_IS_TOP_LEVEL AND INBOX_HAS_GOLD)
   add_link_options(-fuse-ld=gold)
 endif()
 
