@@ -1,13 +1,12 @@
 #pragma once
 
-#include <array>
-#include <cstdio>
 #include <cstdlib>
 #include <initializer_list>
 #include <string>
 
 #include "inbox/test/unit.hpp"
 #include "profile.hpp"
+#include "shell.hpp"
 
 namespace inbox::test {
 
@@ -52,15 +51,7 @@ public:
                    + verb + " '" + directory_ + "'";
     for (const auto& argument : arguments)
       command.append(" '").append(argument).append("'");
-    auto* pipe = ::popen(command.c_str(), "r");
-    if (pipe == nullptr)
-      CAF_FAIL("cannot start: " << command);
-    std::string output;
-    for (std::array<char, 512> line{};
-         std::fgets(line.data(), line.size(), pipe) != nullptr;)
-      output += line.data();
-    if (::pclose(pipe) != 0)
-      CAF_FAIL("failed: " << command);
+    const auto output = output_of(command);
     return output.substr(0, output.find_last_not_of('\n') + 1);
   }
 
