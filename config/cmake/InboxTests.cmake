@@ -27,3 +27,13 @@ function(inbox_suites name)
   endforeach()
   set(${name}_SUITES ${suites} PARENT_SCOPE)
 endfunction()
+
+# inbox_long_tests(SECONDS TEST...): starts these tests of the current directory
+# early, if they exist. A new build folder has no timings for ctest to sort by.
+function(inbox_long_tests seconds)
+  foreach(test IN LISTS ARGN)
+    if(TEST ${test})
+      set_tests_properties(${test} PROPERTIES COST ${seconds})
+    endif()
+  endforeach()
+endfunction()

@@ -32,9 +32,9 @@ foreach(release IN LISTS releases)
   inbox_compat_test(compat_${release}_programs programs ${release}
     "--cmake=-DCMAKE_CXX_COMPILER_LAUNCHER=${CMAKE_CXX_COMPILER_LAUNCHER}"
     "--cmake=-DCAF_DIR=${CAF_DIR}")
-  # The longest of them: started early, and counted as two jobs.
-  set_tests_properties(compat_${release}_programs PROPERTIES
-    COST 200 PROCESSORS 2 TIMEOUT 1800)
+  set_tests_properties(compat_${release}_programs PROPERTIES TIMEOUT 1800)
+  inbox_long_tests(200 compat_${release}_programs)
+  inbox_long_tests(50 compat_${release}_api compat_${release}_command_line)
   foreach(database IN ITEMS mysql postgres sqlite)
     inbox_compat_test(compat_${release}_stored_${database} stored ${release}
       --database ${database} --receipts $<TARGET_FILE:compat_receipts>)

@@ -32,6 +32,7 @@ add_test(NAME package COMMAND "${CMAKE_COMMAND}"
   -P "${CMAKE_CURRENT_SOURCE_DIR}/run.cmake")
 set_tests_properties(package PROPERTIES
   FIXTURES_REQUIRED installed LABELS package TIMEOUT 300)
+inbox_long_tests(60 package)
 
 # A project that fetches the sources. It builds the libraries once more, so it
 # is started early.

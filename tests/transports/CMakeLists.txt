@@ -33,6 +33,8 @@ foreach(transport IN ITEMS redis nats rabbitmq kafka http)
       TIMEOUT 300 LABELS transports FAIL_REGULAR_EXPRESSION "suites:  0")
   endif()
 endforeach()
+inbox_long_tests(110 transport_kafka)
+inbox_long_tests(30 transport_nats transport_rabbitmq)
 
 if(TARGET custom_sink)
   add_test(NAME custom_sink COMMAND custom_sink custom_sink.txt)
