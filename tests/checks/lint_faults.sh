@@ -107,6 +107,16 @@ check_clang-tidy() {
   done
   lint 1 tests/new.cpp
   omits '^src/'
+  for name in one two; do
+    mkdir "tests/$name"
+    echo "using ${name}_pointer = int*;" >"tests/$name/local.hpp"
+    printf '#include "local.hpp"\n\nint main() { %s_pointer p = 0; }\n' "$name" \
+      >"tests/$name/main.cpp"
+  done
+  lint 1 tests/one tests/two
+  reports 'clang-tidy runs: 1'
+  reports '^tests/one/main.cpp:3:.*modernize-use-nullptr'
+  reports '^tests/two/main.cpp:3:.*modernize-use-nullptr'
   echo '#include "missing.hpp"' >src/b.cpp
   lint 1 src/b.cpp
   reports 'file not found'

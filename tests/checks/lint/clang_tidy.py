@@ -1,29 +1,21 @@
-"""Runs clang-tidy on batches of files and caches the clean results.
-
-Most of a run goes into the headers of CAF and the standard library, so sources
-with equal flags are concatenated and checked at once. Concatenating, unlike
-including, keeps the checks working that only look at the main file.
-"""
+"""Runs clang-tidy on batches of files and caches the clean results."""
 
 import functools
 import hashlib
 import re
 import tempfile
-from collections import defaultdict
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from . import translation_units
+from .batches import batches_of, flags_of, texts_of
 from .tools import cache_folder, output_of, require, run
 from .translation_units import HEADER_SUFFIXES, SOURCE_SUFFIXES
 
 CLANG_TIDY = "clang-tidy-19"
-BATCH_SIZE = 16
 FINDING = re.compile(r"^(?=(?:.+:\d+:\d+: )?(?:error|warning): )", re.MULTILINE)
 PLACE = re.compile(r"^(.+?):(\d+)(?=:\d+: )", re.MULTILINE)
 GUTTER = re.compile(r"^ +\d* \|", re.MULTILINE)
-# Two programs, or two test suites, define the same names.
-STANDS_ALONE = re.compile(r"^int main\(|^#define CAF_SUITE ", re.MULTILINE)
 
 
 def applies(_project, file):
@@ -51,33 +43,18 @@ def cache_entry(project, unit):
     return cache_folder("clean") / hashlib.sha256(key.encode()).hexdigest()
 
 
-def text_of(unit):
-    if unit.file.suffix in HEADER_SUFFIXES:
-        return f'#include "{unit.file}"\n'
-    return unit.file.read_text(errors="replace") + "\n"
-
-
-def batches_of(units):
-    groups = defaultdict(list)
-    for unit in units:
-        alone = not unit.inputs or STANDS_ALONE.search(text_of(unit))
-        groups[unit.file if alone else unit.flags].append(unit)
-    return [group[start:start + BATCH_SIZE] for group in groups.values()
-            for start in range(0, len(group), BATCH_SIZE)]
-
-
 def run_clang_tidy(project, batch, folder):
     """Returns the diagnostics, with places that name the original files."""
     main = Path(tempfile.mkdtemp(dir=folder), "batch.cpp")
-    main.write_text("".join(map(text_of, batch)))
-    origins = [f"{unit.file}:{line + 1}" for unit in batch
-               for line in range(text_of(unit).count("\n"))]
+    texts = texts_of(batch)
+    main.write_text("".join(texts))
+    origins = [f"{unit.file}:{line + 1}" for unit, text in zip(batch, texts)
+               for line in range(text.count("\n"))]
     headers = "|".join(re.escape(file.name) for file in project.new_files
                        if applies(project, file))
-    folders = dict.fromkeys(f"-iquote{unit.file.parent}" for unit in batch)
     result = run([CLANG_TIDY, "--quiet", f"--header-filter=/({headers})$",
                   f"--config-file={project.root / '.clang-tidy'}", main, "--",
-                  "-w", *folders, *batch[0].flags], capture_output=True)
+                  "-w", *flags_of(batch)], capture_output=True)
     output = PLACE.sub(lambda place: origins[int(place[2]) - 1]
                        if place[1] == str(main) else place[0], result.stdout)
     output = GUTTER.sub("  |", output)  # its line numbers are the batch's
@@ -102,7 +79,7 @@ def check_batch(project, batch, folder):
     diagnostics = run_clang_tidy(project, batch, folder)
     failures = list(filter(is_failure, diagnostics))
     if failures and len(batch) > 1:
-        # Private names of two sources may collide.
+        # Names may collide in ways that batches_of does not predict.
         blamed = set(map(file_of, failures))
         parts = ([unit for unit in batch if unit.file in blamed],
                  [unit for unit in batch if unit.file not in blamed])
@@ -126,7 +103,7 @@ def check(project, files):
         units = [unit for unit in
                  translation_units.covering(project, files, folder)
                  if not cache_entry(project, unit).exists()]
-        batches = batches_of(units)
+        batches = batches_of(project, units)
         print(f"lint: clang-tidy runs: {len(batches)}", flush=True)
         with ThreadPoolExecutor(project.jobs) as pool:
             results = list(pool.map(

@@ -35,6 +35,8 @@ def parse_arguments(description):
         help="how many clang-tidy processes run at once (default: cores)")
     add("--base", default=BASE, metavar="COMMIT",
         help="files of this commit are exempt (default: %(default)s)")
+    add("--only", choices=CHECKS, metavar="CHECK",
+        help="run only this check: %(choices)s")
     add("--list", action="store_true",
         help="print each check and file instead of running the checks")
     arguments = parser.parse_args()
@@ -65,6 +67,8 @@ def lint(arguments):
         files = select(files, arguments.files)
     failed = False
     for name, (applies, check) in CHECKS.items():
+        if arguments.only not in (None, name):
+            continue
         matching = sorted(file for file in files if applies(project, file))
         if arguments.list:
             for file in matching:
