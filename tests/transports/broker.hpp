@@ -51,7 +51,7 @@ public:
                    + verb + " '" + directory_ + "'";
     for (const auto& argument : arguments)
       command.append(" '").append(argument).append("'");
-    const auto output = output_of(command);
+    const auto output = run_shell(command);
     return output.substr(0, output.find_last_not_of('\n') + 1);
   }
 

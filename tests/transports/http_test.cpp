@@ -74,7 +74,7 @@ CAF_TEST(a Retry After header is read as seconds or a date) {
     return send_with({{"x-test-status", "500"}, {"x-test-retry-after", value}})
       .retry_after;
   };
-  auto date = output_of(
+  auto date = run_shell(
     "LC_ALL=C date -u -d '+2 hours' '+%a, %d %b %Y %T GMT'");
   date.pop_back();
   const auto until_date = wait_for(date);

@@ -55,7 +55,7 @@ CAF_TEST(kcat finds each key in the partition that Java would choose) {
     batch[0].partition_key = key;
     require_confirmed(*output, batch);
   }
-  const auto records = output_of(kcat("-C -e -f '%k %p %s %h\\n'"));
+  const auto records = run_shell(kcat("-C -e -f '%k %p %s %h\\n'"));
   for (const auto& [key, hash] : hashes)
     CAF_CHECK(mentions(records, key + " "
                                   + std::to_string((hash & 0x7fffffff) % 11)
@@ -68,7 +68,7 @@ CAF_TEST(a record that the broker refuses does not condemn its record batch) {
   const auto results = patient->send(numbered(0, 3), {});
   CAF_CHECK(is_confirmed(results.at(0)) && is_confirmed(results.at(2)));
   CAF_CHECK(results.at(1).status == send_status::rejected);
-  CAF_CHECK_EQUAL(output_of(kcat("-C -e")), "0\n2\n");
+  CAF_CHECK_EQUAL(run_shell(kcat("-C -e")), "0\n2\n");
 }
 
 CAF_TEST(a record that may have been stored is unknown) {
@@ -86,11 +86,11 @@ CAF_TEST(a login or TLS that the broker lacks sends nothing in the clear) {
     const auto result = secured->send(numbered(0, 1), {}).at(0);
     CAF_CHECK(is_outage(result) && !mentions(result.reason, "hidden"));
   }
-  CAF_CHECK_EQUAL(output_of(kcat("-C -e")), "");
+  CAF_CHECK_EQUAL(run_shell(kcat("-C -e")), "");
 }
 
 CAF_TEST(foreign records keep their ids through a rebalance) {
-  output_of("printf 'k:a\\nk:\\n' | " + kcat("-P -K: -Z -H tenant=t"));
+  run_shell("printf 'k:a\\nk:\\n' | " + kcat("-P -K: -Z -H tenant=t"));
   const auto reader = new_source(topic);
   const auto first = next_batch(*reader, 1).at(0);
   CAF_CHECK(first.payload == "a" && first.partition_key == "k");

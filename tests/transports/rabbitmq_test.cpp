@@ -13,11 +13,11 @@ namespace {
 struct rabbitmq_fixture : transport_fixture {
   /// Runs a program of amqp-tools, an independent client.
   std::string tool(const std::string& name, const std::string& words) const {
-    return output_of("amqp-" + name + " --url " + broker.url() + " " + words);
+    return run_shell("amqp-" + name + " --url " + broker.url() + " " + words);
   }
 
   void set_alarm(bool on) const {
-    output_of("cd " + broker.directory()
+    run_shell("cd " + broker.directory()
               + (on ? " && touch alarm && until [ -e alarmed ]"
                     : " && rm alarm && while [ -e alarmed ]")
               + "; do sleep 0.1; done");

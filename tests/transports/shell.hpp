@@ -9,7 +9,7 @@
 namespace inbox::test {
 
 /// Runs a shell command that must succeed, and returns its output.
-inline std::string output_of(const std::string& command) {
+inline std::string run_shell(const std::string& command) {
   auto* pipe = ::popen(command.c_str(), "r");
   if (pipe == nullptr)
     CAF_FAIL("cannot start: " << command);
