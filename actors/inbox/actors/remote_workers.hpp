@@ -10,6 +10,7 @@
 namespace inbox {
 
 struct actor_handler; // "inbox/actors/actor_handler.hpp"
+class async_handler;  // "inbox/actors/async_handler.hpp"
 
 namespace actors {
 class call_ends;
@@ -23,6 +24,8 @@ struct remote_workers {
   std::function<std::shared_ptr<actors::worker_line>(
     std::string queue, std::shared_ptr<actors::call_ends> ends)>
     open;
+  /// Set by `async_workers` instead of `open`.
+  std::shared_ptr<async_handler> handler{};
 };
 
 namespace detail {

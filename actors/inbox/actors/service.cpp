@@ -55,14 +55,13 @@ service& service::serve(subscription queue, const remote_workers& by) {
 
 service& service::serve(expected<subscription> queue,
                         const remote_workers& by) {
-  if (const auto* async = by.open.target<actors::async_line_factory>();
-      async && queue) {
-    auto open = *async;
-    open.concurrency = queue->settings.workers;
-    body_->queues.declared().add(
-      std::move(queue),
-      actors::own_workers{[open](auto ends) { return open({}, ends); },
-                          nullptr});
+  if (by.handler && queue) {
+    auto open = [handler = by.handler,
+                 concurrency = queue->settings.workers](auto ends) {
+      return actors::make_async_line(handler, concurrency, ends);
+    };
+    body_->queues.declared().add(std::move(queue),
+                                 actors::own_workers{std::move(open), nullptr});
     return *this;
   }
   if (queue && queue->description.kind() != form::lease)

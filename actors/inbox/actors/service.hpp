@@ -211,14 +211,14 @@ public:
   /// @pre the service has not started.
   service& ingest(expected<shared_source> from, expected<subscription> queue,
                   ingest_settings settings = {});
-  /// The same for a queue of the standard table.
+  /// Copies messages into a queue of the standard table.
   template <class Job>
   service& ingest(expected<shared_source> from, const job_queue<Job>& queue,
                   ingest_settings settings = {}) {
     return ingest(std::move(from), queue.to_subscription(),
                   std::move(settings));
   }
-  /// The same for a queue of a described struct's table.
+  /// Copies messages into a queue of a described struct's table.
   template <described Row>
   service& ingest(expected<shared_source> from, std::string queue,
                   ingest_settings settings = {}) {

@@ -66,7 +66,7 @@ expected<void> ingest_part::start() {
   for (const auto& ingest : declared_)
     if (auto started = start_one(ingest); !started)
       return started;
-  // Without this, reading would go on until somebody calls `stop`.
+  // Without this, reading would go on until `stop` is called.
   context_.end->when_draining([stop = stop_] { stop.request_stop(); });
   return {};
 }

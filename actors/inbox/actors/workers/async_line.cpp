@@ -186,7 +186,7 @@ make_async_line(std::shared_ptr<async_handler> handler,
 namespace inbox {
 
 remote_workers async_workers(std::shared_ptr<async_handler> handler) {
-  return {.open = actors::async_line_factory{.handler = std::move(handler)}};
+  return {.open = {}, .handler = std::move(handler)};
 }
 
 } // namespace inbox

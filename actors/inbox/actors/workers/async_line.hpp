@@ -11,16 +11,4 @@ std::shared_ptr<worker_line>
 make_async_line(std::shared_ptr<async_handler> handler,
                 std::uint32_t concurrency, std::shared_ptr<call_ends> ends);
 
-/// What `async_workers` stores in `remote_workers::open`. The service
-/// recognizes it by its type, and sets the queue's concurrency.
-struct async_line_factory {
-  std::shared_ptr<async_handler> handler;
-  std::uint32_t concurrency = 1;
-
-  std::shared_ptr<worker_line>
-  operator()(const std::string&, std::shared_ptr<call_ends> ends) const {
-    return make_async_line(handler, concurrency, std::move(ends));
-  }
-};
-
 } // namespace inbox::actors
