@@ -84,6 +84,30 @@ CAF_TEST(without due times failing jobs block no other and need no poll) {
   }
 }
 
+CAF_TEST(without due times a failed job is retried before the backlog ends) {
+  for (const std::uint32_t workers : {1, 2}) {
+    stand s{cell::postgres_row_lock, {.retry_after = false}};
+    const auto failing = s.add();
+    s.db().run("BEGIN");
+    for (int i = 0; i < 600; ++i)
+      s.add();
+    s.db().run("COMMIT");
+    std::atomic<bool> has_failed{false};
+    auto queue = s.queue({.workers = workers, .poll_interval = 1h});
+    queue.settings.on_failure = retry_by(fixed{20ms});
+    s.serve(queue, [&](const call& job, context&) -> handled {
+      if (job.id == failing && !has_failed.exchange(true))
+        return refuse(errc::handler_failed, "broken");
+      return drop();
+    });
+    INBOX_UNTIL(s, s.count() == 0);
+    const auto ids = s.seen.ids();
+    const auto after_retry = std::find(ids.rbegin(), ids.rend(), failing)
+                             - ids.rbegin();
+    CAF_CHECK_GREATER_OR_EQUAL(after_retry, workers == 1 ? 600 : 10);
+  }
+}
+
 CONFORMANCE("E-3", "a failing row that has grown too old is given up") {
   stand s{where, {.created_at = true}};
   const auto old = s.add({.age = 2h});

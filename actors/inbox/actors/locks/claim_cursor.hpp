@@ -59,12 +59,12 @@ public:
 
   /// Under constant load a pass would never reach the end of the table, and
   /// failed jobs would never be retried. So it ends after as many jobs have
-  /// succeeded as the next pass has to skip.
-  void on_succeeded(std::size_t jobs, std::size_t waiting) {
+  /// finished as the next pass has to skip.
+  void on_finished(std::size_t jobs, std::size_t waiting) {
     if (!is_in_pass())
       return;
-    succeeded_ += jobs;
-    if (succeeded_ >= std::max(waiting, fewest_successes))
+    finished_ += jobs;
+    if (finished_ >= std::max(waiting, fewest_finished))
       end_pass({});
   }
 
@@ -82,7 +82,7 @@ private:
   /// Skipping takes a fifth of the time at most, unless a pass is very long.
   static constexpr int rest_factor = 4;
   static constexpr duration longest_rest = std::chrono::seconds{5};
-  static constexpr std::size_t fewest_successes = 100;
+  static constexpr std::size_t fewest_finished = 100;
 
   bool starts_pass(const result& found, instant now) {
     if (is_in_pass())
@@ -96,14 +96,14 @@ private:
     ++pass_;
     after_.reset();
     skipping_ = {};
-    succeeded_ = 0;
+    finished_ = 0;
     rests_until_ = rests_until;
   }
 
   std::optional<value> after_;
   std::uint64_t pass_ = 0;       ///< claims of an earlier pass move nothing
   instant::duration skipping_{}; ///< spent on claims of waiting jobs only
-  std::size_t succeeded_ = 0;    ///< jobs, in this pass
+  std::size_t finished_ = 0;     ///< jobs, in this pass
   instant rests_until_{};        ///< no pass starts before it
   bool needs_pass_ = false;      ///< a job may be ready behind the cursor
 };

@@ -17,8 +17,11 @@ void set_claim_start(const lent& session, const std::optional<value>& after) {
 
 } // namespace
 
+/// A queue that runs one job at a time keeps its order through failures.
 bool session_work::can_use_cursor() const {
-  return has_resumable_claims(*of_->statements)
+  const auto& queue = of_->statements->of();
+  return (queue.settings.workers > 1 || queue.settings.batch > 1)
+         && has_resumable_claims(*of_->statements)
          && dynamic_cast<const resumable_claims*>(session_.direct.lock().get());
 }
 
@@ -30,13 +33,18 @@ bool session_work::has_returned_job(std::span<const settlement> ends) const {
   });
 }
 
+void session_work::count_finished(std::span<const settlement> ends) {
+  const auto finished = std::ranges::count_if(
+    ends, [](const settlement& end) { return !comes_back(end.what); });
+  const std::lock_guard guard{of_->book->mutex};
+  of_->book->cursor.on_finished(static_cast<std::size_t>(finished),
+                                of_->book->locks.waiting());
+}
+
 void session_work::place_claim(std::span<const settlement> ends, instant now) {
   {
     const std::lock_guard guard{of_->book->mutex};
     auto& cursor = of_->book->cursor;
-    const auto acks = std::ranges::count(ends, event::ack, &settlement::what);
-    cursor.on_succeeded(static_cast<std::size_t>(acks),
-                        of_->book->locks.waiting());
     // A returned job must not lose its turn in the pass.
     repeats_claim_ = cursor.is_in_pass() && has_returned_job(ends);
     if (!repeats_claim_)

@@ -182,6 +182,8 @@ trip session_work::next_trip(bool claims, instant now) {
     const std::lock_guard guard{of_->book->mutex};
     of_->book->mark.lower(first_due_);
   }
+  if (uses_cursor_)
+    count_finished(next.settlements);
   claims_next_ = claims && keeps_order() && !next.settlements.empty();
   if (!claims || claims_next_ || (skips && is_dry_))
     return next;

@@ -189,6 +189,7 @@ private:
 
   bool can_use_cursor() const;
   bool has_returned_job(std::span<const settlement> ends) const;
+  void count_finished(std::span<const settlement> ends);
   /// Sets where the next claim begins. `ends` are written before it.
   void place_claim(std::span<const settlement> ends, instant now);
   void reset_claim_start() const;

@@ -163,7 +163,7 @@ subscription_settings relayed(const table& records,
   subscription_settings s;
   s.workers = options.workers.value_or(how.sink ? default_sink_workers : 1);
   s.batch = options.batch;
-  // One worker claims nothing ahead, and so keeps the order through an outage.
+  // One worker claims nothing ahead, and so keeps a publisher's order.
   s.prefetch = s.workers == 1 ? s.batch : 2 * s.workers * s.batch;
   s.ordered_by_key = options.ordered.value_or(
     can_keep_order(records) && how.when == processed::when_sent
