@@ -153,6 +153,8 @@ inbox_library(core
     inbox/admin/retry_now.cpp
     inbox/checks/key_order.cpp
     inbox/admin/waiting_children.cpp
+    inbox/admin/workflow_status.cpp
+    inbox/admin/record_names.cpp
   HEADERS
     inbox/admin.hpp
     inbox/admin/admin.hpp
@@ -167,6 +169,8 @@ inbox_library(core
     inbox/admin/record_counts.hpp
     inbox/admin/results.hpp
     inbox/admin/search.hpp
+    inbox/admin/record_names.hpp
+    inbox/admin/workflow_status.hpp
     inbox/asyncapi.hpp
     inbox/checks/redrive.hpp
     inbox/delivery/argument.hpp

@@ -97,7 +97,9 @@ add_library(inboxctl_parts STATIC
   program/worker_process.cpp
   program/worker_protocol.cpp
   program/worker_supervisor.cpp
-  commands/outbox_broker.cpp)
+  commands/outbox_broker.cpp
+  commands/job_status.cpp
+  undeclared_outboxes.cpp)
 target_include_directories(inboxctl_parts PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}")
 target_include_directories(inboxctl_parts SYSTEM PUBLIC "${CLI11_INCLUDE_DIR}")
 target_link_libraries(inboxctl_parts

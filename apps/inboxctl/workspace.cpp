@@ -8,6 +8,8 @@
 
 #include "inbox/any/by_url.hpp"
 
+#include "undeclared_outboxes.hpp"
+
 namespace inboxctl {
 
 using inbox::errc;
@@ -217,7 +219,11 @@ expected<workspace> open_workspace(const surroundings& with,
   warn_of_empty_groups(work);
   if (!names.empty() || !work.config.standard || of == sections::outboxes)
     return work;
-  return add_unnamed_queues(work, unnamed).map([&] { return std::move(work); });
+  return add_unnamed_queues(work, unnamed).map([&] {
+    if (of == sections::both && unnamed != unnamed_queues::none)
+      add_undeclared_outboxes(work);
+    return std::move(work);
+  });
 }
 
 inbox::admin admin_of(const workspace& work) {

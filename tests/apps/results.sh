@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Checks `enqueue --wait`, `enqueue --then` and `result` on jobs of the demo,
-# and on a table that a configuration file describes.
+# and on a table that a configuration file describes. Also checks how commands
+# show waits, children and outboxes without a section.
 #   results.sh INBOXCTL DEMO
 set -euo pipefail
 inboxctl=$1
@@ -21,6 +22,12 @@ expect() {
   fi
 }
 
+# printed PATTERN: a line of the last command's output matches.
+printed() {
+  grep -qE -- "$1" output || { echo "FAILED: no line matches $1" >&2; cat output >&2; exit 1; }
+}
+standard() { sqlite3 -cmd '.timeout 30000' results.db "$1"; }
+
 expect 0 '6 in all' "$2"
 "$inboxctl" init sqlite:results.db >output 2>&1
 expect 0 4 "$inboxctl" result pages 1
@@ -38,8 +45,58 @@ expect 2 'takes up to 100000' \
   "$inboxctl" enqueue idle --payload x --count 100001 --then later
 expect 0 'enqueued 3 jobs in idle, followed by id 7 in later' \
   "$inboxctl" enqueue idle --payload x --count 3 --then later
+expect 1 'job 7 is waiting for 3 children' "$inboxctl" result later 7
+expect 0 waiting "$inboxctl" list later
+printed '^ *7 +later +waiting +0 +- '
+expect 0 '"waiting_for":"3 children"' "$inboxctl" list later --json
+printed '"state":"delayed"'
 expect 0 'cancelled 7' "$inboxctl" cancel later 7
 expect 1 'job 10 is cancelled' "$inboxctl" result idle 10
+expect 0 later "$inboxctl" list later
+printed '^ *7 +later +cancelled '
+expect 0 '"state":"processed"' "$inboxctl" list later --json
+
+# The only failure is beyond the 100 children that `show --json` lists.
+expect 0 'id 11 in large' "$inboxctl" enqueue parts --payload x --count 150 --then large
+standard "UPDATE inbox_children SET state = CASE job_id WHEN '140' THEN 'dead' ELSE 'done' END
+  WHERE queue = 'parts'"
+expect 0 '149 done, 1 dead' "$inboxctl" show large 11
+printed '^parts +140 +dead'
+printed '^and 140 more'
+expect 0 '"children_by_state":{"done":149,"dead":1},"children":[{"queue":"parts","id":140,' \
+  "$inboxctl" show large 11 --json
+expect 0 'cancelled 11' "$inboxctl" cancel large 11
+
+# This workflow has read the early signal "paid", and waits for "approved".
+standard "INSERT INTO inbox_jobs (id, queue, payload, run_id, run_at)
+    VALUES (200, 'orders', '', 'r', datetime('now', '+3650 days'));
+  INSERT INTO inbox_steps (run_id, kind, name, state, position, started_at)
+    VALUES ('r', 'signal', 'paid', 'done', 0, 1), ('r', 'signal', 'approved', 'waiting', 2, 2)"
+expect 1 'job 200 is waiting for signal "approved"' "$inboxctl" result orders 200
+expect 0 'the job is waiting for signal "approved"' "$inboxctl" signal orders 200 aproved
+expect 0 'waiting for signal "approved"' "$inboxctl" show orders 200
+printed '^aproved +signal +stored'
+printed '^paid +signal +done'
+# A failed replay delays the job, although its wait is still open.
+standard "UPDATE inbox_jobs SET run_at = datetime('now', '+1 hour') WHERE id = 200"
+expect 0 delayed "$inboxctl" list orders
+standard "UPDATE inbox_steps SET due_at = 1000000 * unixepoch('now', '+59 minutes')
+  WHERE name = 'approved'"
+expect 1 'waiting for signal "approved" until 2' "$inboxctl" result orders 200
+expect 0 'cancelled 200' "$inboxctl" cancel orders 200
+expect 0 cancelled "$inboxctl" show orders 200
+printed '^\(state\) +cancelled'
+printed '^approved +signal +cancelled'
+
+standard "INSERT INTO inbox_outbox (name, payload) VALUES ('order.placed', 'x')"
+expect 0 '"outbox":[{"name":"order.placed","waiting":1,' "$inboxctl" stats --json
+expect 0 'add [outbox."order.placed"]' "$inboxctl" doctor
+printed '^outbox order.placed .*: no problems, but warnings'
+# Only some versions of SQLite get this note, and only once.
+mv output findings
+! grep -q WAL-reset findings || { expect 0 1 grep -c 'WAL checkpoint' findings; printed '^1$'; }
+echo '[outbox."order.placed"]' >>inboxctl.toml
+expect 0 'outbox order.placed (inbox_outbox): healthy' "$inboxctl" doctor
 
 "$inboxctl" serve work --exec true >log 2>&1 &
 worker=$!

@@ -110,7 +110,7 @@ sql "SELECT payload FROM inbox_jobs WHERE queue = 'ledger'" | sort | diff wanted
 
 ! "$inboxctl" signal orders $last other >output || fail "a finished job took a signal"
 "$inboxctl" show orders 2 >output
-for line in 'charge +step +done' 'labels +children +done .* 2 of 2 ended' \
+for line in 'charge +step +done' 'labels +children +done .* 2 done' \
   'approved +signal +timed_out' 'printing +[0-9]+ +done +label for desk'; do
   grep -Eq "^$line" output || fail "show lacks $line"
 done
@@ -118,4 +118,13 @@ done
 [[ $(python3 -c 'import json, sys
 print(*(step["name"] for step in json.load(sys.stdin)["workflow_steps"]))' <output) \
   == 'charge labels approved refund mail' ]] || fail "show --json lists other steps"
+"$inboxctl" enqueue parts --payload x --count 2 --then whole >output
+"$inboxctl" list whole >output 2>&1
+grep -q ' waiting ' output || fail "list does not show a wait"
+"$inboxctl" cancel whole "$(sql "SELECT id FROM inbox_jobs WHERE queue = 'whole'")" >output
+"$inboxctl" list whole >output 2>&1
+grep -Eq 'whole +cancelled ' output || fail "list does not show a cancelled job"
+sql "INSERT INTO inbox_outbox (name, payload) VALUES ('placed', 'x')"
+"$inboxctl" stats >output 2>&1
+grep -Eq '^placed +1 ' output || fail "stats lacks an outbox without a section"
 echo "$database: $placed orders survived 28 kills"

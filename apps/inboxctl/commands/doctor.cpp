@@ -10,6 +10,7 @@
 #include "json_text.hpp"
 #include "program/find.hpp"
 #include "program/http_handler.hpp"
+#include "undeclared_outboxes.hpp"
 #include "workspace.hpp"
 
 namespace inboxctl {
@@ -105,6 +106,8 @@ private:
   /// An outbox without a destination may be delivered by a C++ service.
   std::optional<finding>
   check_destination(const inbox::record_settings& of) const {
+    if (is_undeclared(of))
+      return undeclared_outbox_warning(of);
     if (!has_destination(work_, of))
       return finding{"relay", finding::level::fine,
                      "no url, exec or route is set, so a C++ service or "
@@ -136,6 +139,9 @@ private:
       std::erase_if(next.found, [](const finding& f) {
         return f.check == "groups" || f.check == "names";
       });
+    if (!all.empty()) // this one is about the whole database
+      std::erase_if(next.found,
+                    [](const finding& f) { return f.check == "wal"; });
     all.push_back(std::move(next));
   }
 

@@ -10,6 +10,7 @@
 #include "adopt/adopt.hpp"
 #include "commands/migrate.hpp"
 #include "config_file.hpp"
+#include "undeclared_outboxes.hpp"
 #include "workspace.hpp"
 
 namespace inboxctl {
@@ -51,13 +52,6 @@ name = {}
 # [outbox.orders]
 {}# url = "nats://localhost:4222"
 )";
-
-/// The standard outbox lies in the schema of the job table.
-std::string outbox_beside(const std::string& job_table) {
-  const auto jobs = inbox::table_name::parse(job_table);
-  const std::string name{inbox::standard_outbox_name};
-  return jobs && !jobs->schema().empty() ? jobs->schema() + "." + name : name;
-}
 
 /// The lines that name the outbox's table, unless it is the default.
 std::string outbox_table_lines(const std::string& table) {

@@ -5,6 +5,7 @@
 
 #include "inbox/values/utf8.hpp"
 
+#include "commands/job_status.hpp"
 #include "json_text.hpp"
 #include "text_table.hpp"
 #include "whole_number.hpp"
@@ -23,6 +24,8 @@ constexpr auto list_example
     "is attempts_made, and attempt is the value that the table stores.\n"
     "The column payload shows the start of the payload; inboxctl show prints\n"
     "all of it.\n"
+    "A delayed job that waits for a signal, a sleep or children is shown as\n"
+    "waiting, and a processed job that was cancelled as cancelled.\n"
     "Example:\n"
     "  inboxctl list emails --state delayed --limit 10";
 
@@ -99,7 +102,33 @@ std::string payload_start(const inbox::value_view& payload,
          + (end < bytes->size() ? "..." : "");
 }
 
-json to_json(const job_summary& r, bool has_errors) {
+/// Only delayed jobs wait, and only processed ones are shown as cancelled.
+inbox::workflow_statuses statuses_of(const workspace& work,
+                                     const std::vector<job_summary>& jobs) {
+  std::vector<inbox::value> ids;
+  for (const auto& job : jobs)
+    if (job.state == inbox::job_state::delayed
+        || (job.state == inbox::job_state::processed
+            && !job.last_error.is_null()))
+      ids.push_back(job.id);
+  return read_statuses(work, work.queues.front().queue, ids);
+}
+
+inbox::workflow_status status_in(const inbox::workflow_statuses& all,
+                                 const job_summary& job) {
+  const auto found = all.find(id_text(job.id));
+  return found == all.end() ? inbox::workflow_status{} : found->second;
+}
+
+std::string state_cell(const job_summary& job,
+                       const inbox::workflow_status& status) {
+  if (status.wait)
+    return "waiting";
+  return status.is_cancelled ? "cancelled" : std::string{to_string(job.state)};
+}
+
+json to_json(const job_summary& r, bool has_errors,
+             const inbox::workflow_status& status) {
   json row{{"id", cell_json(r.id)},
            {"group", cell_json(r.group)},
            {"state", to_string(r.state)},
@@ -110,14 +139,17 @@ json to_json(const job_summary& r, bool has_errors) {
            {"attempts_made", cell_json(r.attempts_made)}};
   if (has_errors)
     row["last_error"] = cell_json(r.last_error);
+  if (status.wait)
+    row["waiting_for"] = to_string(*status.wait);
   return row;
 }
 
 void print_json(const list_options& how, const std::vector<job_summary>& rows,
-                bool has_errors, const std::vector<inbox::value>& payloads) {
+                bool has_errors, const std::vector<inbox::value>& payloads,
+                const inbox::workflow_statuses& statuses) {
   auto all = json::array();
   for (const auto& r : rows)
-    all.push_back(to_json(r, has_errors));
+    all.push_back(to_json(r, has_errors, status_in(statuses, r)));
   for (std::size_t at = 0; at < payloads.size(); ++at)
     all[at]["payload_preview"] = payloads[at].is_null()
                                    ? json{}
@@ -127,15 +159,21 @@ void print_json(const list_options& how, const std::vector<job_summary>& rows,
 }
 
 void print_text(const list_options& how, const std::vector<job_summary>& rows,
-                bool has_errors, const std::vector<inbox::value>& payloads) {
+                bool has_errors, const std::vector<inbox::value>& payloads,
+                const inbox::workflow_statuses& statuses) {
   std::vector<std::vector<std::string>> lines{{"id", "group", "state",
                                                "attempts", "retry_after",
                                                "locked_until", "processed_at"}};
   if (!rows.empty() && has_errors)
     lines.front().push_back("last_error");
   for (const auto& r : rows) {
-    lines.push_back({cell(r.id), cell(r.group), std::string{to_string(r.state)},
-                     cell(r.attempts_made), cell(r.retry_after),
+    const auto status = status_in(statuses, r);
+    // A wait without a deadline is stored as a delay of ten years.
+    const bool is_never_due = (status.wait && !status.wait->until)
+                              || status.is_cancelled;
+    lines.push_back({cell(r.id), cell(r.group), state_cell(r, status),
+                     cell(r.attempts_made),
+                     is_never_due ? "-" : cell(r.retry_after),
                      cell(r.locked_until), cell(r.processed_at)});
     if (has_errors)
       lines.back().push_back(cell(r.last_error));
@@ -169,8 +207,10 @@ expected<exit_code> list(const list_options& how, const surroundings& with) {
   }
   const bool has_errors = queue.description.has(inbox::column_role::last_error);
   const auto payloads = read_payloads(*admin, queue, page->jobs, with.tell);
-  with.options.json ? print_json(how, page->jobs, has_errors, payloads)
-                    : print_text(how, page->jobs, has_errors, payloads);
+  const auto statuses = statuses_of(*work, page->jobs);
+  with.options.json
+    ? print_json(how, page->jobs, has_errors, payloads, statuses)
+    : print_text(how, page->jobs, has_errors, payloads, statuses);
   if (how.state.empty() && !with.options.json)
     mention_dead_letters(*admin, queue, with.tell);
   return exit_code::success;

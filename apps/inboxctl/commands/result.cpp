@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <unistd.h>
 
+#include "commands/job_status.hpp"
 #include "duration_option.hpp"
 #include "json_text.hpp"
 #include "octets.hpp"
@@ -72,8 +73,11 @@ void print_result_text(const std::string& result) {
 }
 
 std::string describe_result(const inbox::job_result& job,
-                            const inbox::value& id) {
-  auto text = fmt::format("job {} is {}", id_text(id), to_string(job.state));
+                            const inbox::value& id,
+                            const std::optional<inbox::job_wait>& wait) {
+  auto text = fmt::format("job {} is {}", id_text(id),
+                          wait ? wait_text(*wait)
+                               : std::string{to_string(job.state)});
   if (const auto& at = job.progress; at && !job.has_ended())
     text += fmt::format(" ({}{}{})", at->done,
                         at->total > 0 ? fmt::format(" of {}", at->total) : "",
@@ -107,7 +111,8 @@ expected<exit_code> run_result(const result_options& options,
   return admin->parse_ids(queue, ids_given({options.id}))
     .map_error(explaining(queue))
     .and_then([&](const std::vector<inbox::value>& ids) {
-      return print_result(*admin, queue, ids.front(), options.request, with);
+      return print_result(*work, *admin, queue, ids.front(), options.request,
+                          with);
     });
 }
 
@@ -128,7 +133,7 @@ void add_wait_options(CLI::App& to, result_request& request) {
     ->needs(wait);
 }
 
-expected<exit_code> print_result(inbox::admin& admin,
+expected<exit_code> print_result(const workspace& work, inbox::admin& admin,
                                  const inbox::subscription& queue,
                                  const inbox::value& id,
                                  const result_request& request,
@@ -140,6 +145,8 @@ expected<exit_code> print_result(inbox::admin& admin,
   });
   if (!children)
     return tl::unexpected{explain(children.error(), queue)};
+  const auto wait = job->has_ended() ? std::nullopt
+                                     : read_status(work, admin, queue, id).wait;
   if (with.options.json) {
     json fields{{"queue", queue.name},
                 {"id", id_json(id)},
@@ -147,6 +154,8 @@ expected<exit_code> print_result(inbox::admin& admin,
                 {"result", text_or_null(job->result.value_or(""))},
                 {"error", text_or_null(job->error)},
                 {"progress", progress_json(job->progress)}};
+    if (wait)
+      fields["waiting_for"] = to_string(*wait);
     if (request.with_children)
       fields["children"] = children_json(*children);
     std::cout << document(fields);
@@ -159,7 +168,7 @@ expected<exit_code> print_result(inbox::admin& admin,
   if ((request.with_children && !request.waits)
       || (job->state == inbox::result_state::done && job->error.empty()))
     return exit_code::success;
-  with.tell.complain(describe_result(*job, id));
+  with.tell.complain(describe_result(*job, id, wait));
   return exit_code::failed;
 }
 

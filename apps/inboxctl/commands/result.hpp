@@ -20,10 +20,9 @@ void add_wait_options(CLI::App& to, result_request& request);
 
 /// Prints a job's result to standard output, and why it has none to standard
 /// error. @returns success only for a job that is done.
-inbox::expected<exit_code> print_result(inbox::admin& admin,
-                                        const inbox::subscription& queue,
-                                        const inbox::value& id,
-                                        const result_request& request,
-                                        const surroundings& with);
+inbox::expected<exit_code>
+print_result(const workspace& work, inbox::admin& admin,
+             const inbox::subscription& queue, const inbox::value& id,
+             const result_request& request, const surroundings& with);
 
 } // namespace inboxctl

@@ -4,6 +4,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include "job_status.hpp"
 #include "json_text.hpp"
 #include "octets.hpp"
 #include "step_list.hpp"
@@ -32,6 +33,7 @@ struct found_job {
   inbox::row columns;
   bool is_dead = false;
   std::vector<inbox::step_summary> steps{};
+  inbox::workflow_status status{};
 };
 
 expected<found_job> read_row(const row_shown& which, const workspace& work) {
@@ -48,8 +50,10 @@ expected<found_job> read_row(const row_shown& which, const workspace& work) {
       return admin->steps(of, which.id)
         .map_error(explaining(of))
         .map([&](std::vector<inbox::step_summary> steps) {
-          return found_job{std::move(**found), where == dead_letters,
-                           std::move(steps)};
+          return found_job{
+            std::move(**found), where == dead_letters, std::move(steps),
+            where == queue ? read_status(work, *admin, of, which.id)
+                           : inbox::workflow_status{}};
         });
   }
   return inbox::refuse(inbox::errc::statement, which.queue
@@ -103,7 +107,12 @@ void print_text(const found_job& job, const inbox::table& of) {
   }
   if (const auto made = attempts_made(job, of); !made.is_null())
     lines.push_back({"(attempts made)", cell(made)});
-  std::cout << aligned(lines) << rest.str() << steps_text(job.steps);
+  if (const auto& wait = job.status.wait)
+    lines.push_back({"(state)", wait_text(*wait)});
+  if (job.status.is_cancelled)
+    lines.push_back({"(state)", "cancelled"});
+  std::cout << aligned(lines) << rest.str()
+            << steps_text(job.steps, job.status.is_cancelled);
 }
 
 void print_json(const found_job& job, const inbox::table& of) {

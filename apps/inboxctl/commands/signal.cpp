@@ -2,7 +2,9 @@
 
 #include <CLI/CLI.hpp>
 
+#include "commands/job_status.hpp"
 #include "json_text.hpp"
+#include "octets.hpp"
 #include "workspace.hpp"
 
 namespace inboxctl {
@@ -33,24 +35,36 @@ std::string_view signal_sentence(inbox::signal_result result) {
   return "too late: the wait has timed out, or the job has finished";
 }
 
+void print_signal_result(inbox::signal_result result,
+                         const std::optional<inbox::job_wait>& wait,
+                         bool as_json) {
+  json fields{{"result", to_string(result)}};
+  std::string text{signal_sentence(result)};
+  if (wait) {
+    fields["waiting_for"] = to_string(*wait);
+    text += "; the job is " + wait_text(*wait);
+  }
+  std::cout << (as_json ? document(fields) : printable(text) + '\n');
+}
+
 inbox::expected<exit_code> run_signal(const signal_arguments& given,
                                       const surroundings& with) {
-  const auto send = [&given](const workspace& work) {
-    const auto& queue = work.queues.front().queue;
-    return admin_of(work)
-      .signal(queue, {.job = given.id, .name = given.name, .json = given.value})
-      .map_error(explaining(queue));
-  };
-  return open_workspace(with, {given.queue})
-    .and_then(send)
-    .map([&with](inbox::signal_result result) {
-      if (with.options.json)
-        std::cout << document({{"result", to_string(result)}});
-      else
-        std::cout << signal_sentence(result) << '\n';
-      return result == inbox::signal_result::too_late ? exit_code::failed
-                                                      : exit_code::success;
-    });
+  using enum inbox::signal_result;
+  const auto work = open_workspace(with, {given.queue});
+  if (!work)
+    return tl::unexpected{work.error()};
+  const auto& queue = work->queues.front().queue;
+  auto admin = admin_of(*work);
+  const auto result = admin.signal(
+    queue, {.job = given.id, .name = given.name, .json = given.value});
+  if (!result)
+    return tl::unexpected{explain(result.error(), queue)};
+  // Naming the open wait exposes a misspelled signal.
+  const auto status = *result == stored || *result == duplicate
+                        ? read_status(*work, admin, queue, given.id)
+                        : inbox::workflow_status{};
+  print_signal_result(*result, status.wait, with.options.json);
+  return *result == too_late ? exit_code::failed : exit_code::success;
 }
 
 } // namespace

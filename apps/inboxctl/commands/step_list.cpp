@@ -13,6 +13,7 @@ namespace inboxctl {
 namespace {
 
 constexpr std::size_t longest_step_value = 60;
+constexpr std::size_t printed_children = 10;
 
 /// A job that only waits for children has no times.
 inbox::value time_or_null(std::optional<inbox::time_point> time) {
@@ -20,29 +21,55 @@ inbox::value time_or_null(std::optional<inbox::time_point> time) {
                                               : inbox::value{};
 }
 
+/// "99 done, 1 dead".
+std::string child_counts_text(const inbox::step_summary& step) {
+  std::string text;
+  for (const auto& [state, count] : step.children_by_state)
+    text += fmt::format("{}{} {}", text.empty() ? "" : ", ", count,
+                        to_string(state));
+  return text.empty() ? "no children" : text;
+}
+
+std::string step_state_cell(const inbox::step_summary& step,
+                            bool is_cancelled) {
+  if (step.is_unread)
+    return "stored";
+  if (is_cancelled && step.state == inbox::step_state::waiting)
+    return "cancelled";
+  return std::string{to_string(step.state)};
+}
+
 std::string step_value_cell(const inbox::step_summary& step) {
   if (step.kind == inbox::step_kind::children)
-    return fmt::format("{} of {} ended",
-                       step.child_count - step.unfinished_children,
-                       step.child_count);
+    return child_counts_text(step);
   return inbox::to_printable(step.result.value_or("-"), longest_step_value);
 }
 
 std::string children_text(const inbox::step_summary& step) {
   std::vector<std::vector<std::string>> lines{
     {"QUEUE", "ID", "STATE", "RESULT"}};
-  for (const auto& child : step.children)
+  const auto printed = std::min(step.children.size(), printed_children);
+  for (const auto& child : std::span{step.children}.first(printed))
     lines.push_back({child.queue, child.id, std::string{to_string(child.state)},
                      inbox::to_printable(child.result.value_or(child.error),
                                          longest_step_value)});
-  const auto more = step.child_count - step.children.size();
-  return fmt::format("\nchildren of {}:\n{}{}", printable(step.name),
-                     aligned(lines),
-                     more > 0 ? fmt::format("and {} more\n", more) : "");
+  const auto more = step.child_count - printed;
+  return fmt::format(
+    "\nchildren of {}:\n{}{}", printable(step.name), aligned(lines),
+    more > 0
+      ? fmt::format("and {} more; inboxctl result --children lists all\n", more)
+      : "");
 }
 
 json text_or_null(const std::optional<std::string>& text) {
   return text ? json(*text) : json();
+}
+
+json child_counts_json(const inbox::step_summary& step) {
+  auto counts = json::object();
+  for (const auto& [state, count] : step.children_by_state)
+    counts[std::string{to_string(state)}] = count;
+  return counts;
 }
 
 json children_json(const inbox::step_summary& step) {
@@ -58,7 +85,8 @@ json children_json(const inbox::step_summary& step) {
 
 } // namespace
 
-std::string steps_text(std::span<const inbox::step_summary> steps) {
+std::string steps_text(std::span<const inbox::step_summary> steps,
+                       bool is_cancelled) {
   if (steps.empty())
     return {};
   std::vector<std::vector<std::string>> lines{
@@ -66,7 +94,7 @@ std::string steps_text(std::span<const inbox::step_summary> steps) {
   std::string children;
   for (const auto& step : steps) {
     lines.push_back({step.name, std::string{to_string(step.kind)},
-                     std::string{to_string(step.state)},
+                     step_state_cell(step, is_cancelled),
                      cell(time_or_null(step.started_at)),
                      cell(time_or_null(step.due_at)),
                      cell(time_or_null(step.ended_at)), step_value_cell(step)});
@@ -88,9 +116,12 @@ json steps_json(std::span<const inbox::step_summary> steps) {
     if (step.kind == inbox::step_kind::children)
       one.update({{"child_count", step.child_count},
                   {"unfinished_children", step.unfinished_children},
+                  {"children_by_state", child_counts_json(step)},
                   {"children", children_json(step)}});
     else
       one["result"] = text_or_null(step.result);
+    if (step.is_unread)
+      one["unread"] = true;
     all.push_back(std::move(one));
   }
   return all;

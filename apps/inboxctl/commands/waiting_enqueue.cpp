@@ -133,7 +133,7 @@ expected<exit_code> enqueue_waiting(const workspace& work,
   }
   if (!options.then_queue && jobs.row.group)
     awaited->settings.group = jobs.row.group;
-  return print_result(*admin, *awaited, *id, options.result, with)
+  return print_result(work, *admin, *awaited, *id, options.result, with)
     .map_error([&id](const inbox::failure& error) {
       return inbox::failure{error.code(), error.to_string()
                                             + ". The job was enqueued with id "

@@ -178,12 +178,14 @@ void worker_supervisor::end_process(std::optional<process_loss> killed_for) {
                                        process->start_error()));
   if (!std::exchange(is_ready_, false))
     return on_failed_start("the program did not get ready: " + loss.reason);
-  settings_.log({.level = log_level::warning,
-                 .text = loss.reason,
-                 .fields = {{"queue", settings_.queue},
-                            {"in_flight", std::to_string(jobs_.in_flight())}}});
+  const auto delay = schedule_restart();
+  settings_.log(
+    {.level = log_level::warning,
+     .text = loss.reason,
+     .fields = {{"queue", settings_.queue},
+                {"in_flight", std::to_string(jobs_.in_flight())},
+                {"restart_in", fmt::format("{}ms", delay.count())}}});
   jobs_.on_loss(loss);
-  schedule_restart();
 }
 
 void worker_supervisor::on_failed_start(const std::string& reason) {
@@ -194,9 +196,10 @@ void worker_supervisor::on_failed_start(const std::string& reason) {
   schedule_restart();
 }
 
-void worker_supervisor::schedule_restart() {
-  deadline_ = std::chrono::steady_clock::now()
-              + restart_backoff.delay(++restarts_, 0);
+std::chrono::milliseconds worker_supervisor::schedule_restart() {
+  const auto delay = restart_backoff.delay(++restarts_, 0);
+  deadline_ = std::chrono::steady_clock::now() + delay;
+  return std::chrono::duration_cast<std::chrono::milliseconds>(delay);
 }
 
 void worker_supervisor::log(log_level level, std::string text) const {

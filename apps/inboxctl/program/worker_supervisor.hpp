@@ -49,7 +49,8 @@ private:
   std::optional<process_loss> check_deadlines(inbox::instant now);
   void end_process(std::optional<process_loss> killed_for);
   void on_failed_start(const std::string& reason);
-  void schedule_restart();
+  /// @returns the delay until the restart.
+  std::chrono::milliseconds schedule_restart();
   void log(inbox::log_level level, std::string text) const;
 
   long_running_settings settings_;

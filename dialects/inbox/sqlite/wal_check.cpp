@@ -18,7 +18,8 @@ std::optional<finding> check_wal(inbox::connection& database) {
     .how = finding::level::fine,
     .text = std::string{"SQLite "} + sqlite3_libversion()
             + " has the WAL-reset bug unless its vendor patched it: in rare "
-              "cases a checkpoint loses a commit of another connection. "
+              "cases, SQLite's own WAL checkpoint loses a commit of another "
+              "connection. "
               "No action is needed to run; to rule it out, upgrade to 3.51.3, "
               "3.50.7 or 3.44.6, or leave WAL mode"};
 }

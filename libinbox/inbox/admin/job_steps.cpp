@@ -18,12 +18,40 @@ void add_child(std::vector<step_summary>& all, child_status child) {
     step->kind = step_kind::children;
   }
   ++step->child_count;
+  ++step->children_by_state[child.state];
   if (child.state == child_state::unfinished) {
     ++step->unfinished_children;
     step->state = step_state::waiting;
   }
   if (step->children.size() < step_summary::listed_children)
     step->children.push_back(std::move(child));
+}
+
+/// Children that an operator has to look at are listed first.
+int listing_rank(const child_status& child) {
+  switch (child.state) {
+    case child_state::dead: return 0;
+    case child_state::dropped: return 1;
+    case child_state::unfinished: return 3;
+    case child_state::done: return 4;
+    default: return 2;
+  }
+}
+
+/// Reading an early signal writes nothing, but it leaves a gap in the positions
+/// of later records. So a waiting workflow has not read a signal if there is no
+/// gap, or if the signal came after the wait began.
+void mark_unread_signals(std::vector<step_summary>& all) {
+  const auto is_reached = [](const step_summary& step) {
+    return step.position > 0;
+  };
+  const auto last = std::find_if(all.rbegin(), all.rend(), is_reached);
+  if (last == all.rend() || last->state != step_state::waiting)
+    return;
+  const bool has_gap = last->position != std::ranges::count_if(all, is_reached);
+  for (auto& step : all)
+    step.is_unread = !is_reached(step) && step.state == step_state::done
+                     && (!has_gap || step.started_at > last->started_at);
 }
 
 expected<std::vector<step_summary>>
@@ -35,8 +63,10 @@ summarize_run(const detail::admin_call& call, std::string_view run_id) {
   std::vector<step_summary> all(records->size());
   for (std::size_t at = 0; at < all.size(); ++at)
     static_cast<step_record&>(all[at]) = std::move((*records)[at]);
+  mark_unread_signals(all);
   return read_children(call.link, call.sql, jobs.name(), run_id, std::nullopt)
     .map([&all](std::vector<child_status> children) {
+      std::ranges::stable_sort(children, {}, listing_rank);
       for (auto& child : children)
         add_child(all, std::move(child));
       return std::move(all);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <map>
 #include <vector>
 
 #include "inbox/workflow/child.hpp"
@@ -13,9 +14,15 @@ struct step_summary : step_record {
   /// How many of a step's children are listed.
   static constexpr std::size_t listed_children = 100;
 
-  std::vector<child_status> children{};  ///< the first ones that it waits for
+  /// Some of its children: failed ones first, then unfinished ones.
+  std::vector<child_status> children{};
   std::uint64_t child_count = 0;         ///< all of them
   std::uint64_t unfinished_children = 0; ///< those that have not ended
+  /// How many children are in each state that occurs.
+  std::map<child_state, std::uint64_t> children_by_state{};
+  /// True for a signal that came early, if the records prove that the workflow
+  /// has not read it. They can do so only while the workflow waits.
+  bool is_unread = false;
 };
 
 } // namespace inbox

@@ -16,13 +16,6 @@ namespace {
 constexpr std::array<std::string_view, 7> child_state_names{
   "unfinished", "done", "dropped", "dead", "cancelled", "moved", "pruned"};
 
-child_state parse_child_state(std::string_view name) {
-  const auto at = std::ranges::find(child_state_names, name)
-                  - child_state_names.begin();
-  return at < std::ssize(child_state_names) ? static_cast<child_state>(at)
-                                            : child_state::dropped;
-}
-
 child_status read_child(const row_set& rows, std::size_t at) {
   const auto text = [&](std::size_t column) {
     return std::string{rows.at(at, column).as_octets().value_or("")};
@@ -31,7 +24,7 @@ child_status read_child(const row_set& rows, std::size_t at) {
                      .queue = text(1),
                      .table = text(2),
                      .id = text(3),
-                     .state = parse_child_state(text(4))};
+                     .state = to_child_state(text(4))};
   auto outcome = text(5);
   if (child.state != child_state::done
       || outcome.starts_with(result_not_stored))
@@ -42,6 +35,13 @@ child_status read_child(const row_set& rows, std::size_t at) {
 }
 
 } // namespace
+
+child_state to_child_state(std::string_view name) {
+  const auto at = std::ranges::find(child_state_names, name)
+                  - child_state_names.begin();
+  return at < std::ssize(child_state_names) ? static_cast<child_state>(at)
+                                            : child_state::dropped;
+}
 
 std::string_view to_string(child_state state) noexcept {
   return child_state_names[static_cast<std::size_t>(state)];

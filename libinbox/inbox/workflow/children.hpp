@@ -15,6 +15,9 @@ struct fan_out {
   std::string name{};   ///< unique within the run; at most 255 bytes
 };
 
+/// The state with that stored name; `dropped` for an unknown name.
+child_state to_child_state(std::string_view name);
+
 /// A new value for a run_id column.
 std::string new_run_id();
 

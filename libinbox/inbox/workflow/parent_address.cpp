@@ -40,6 +40,17 @@ std::string parent_address(const subscription& queue, const value& id) {
   return address.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
+std::pair<std::string, std::string>
+read_parent_address(std::string_view address) {
+  try {
+    const auto fields = nlohmann::json::parse(address);
+    return {fields.at("group").get<std::string>(),
+            id_text(id_from_json(fields.at("id")))};
+  } catch (const nlohmann::json::exception&) {
+    return {};
+  }
+}
+
 expected<bool> wake_parent(write_batch& batch, std::string_view address,
                            std::string_view run_id) {
   sql_text update{batch.sql};

@@ -8,6 +8,11 @@ namespace inbox::detail {
 /// not know the parent's queue.
 std::string parent_address(const subscription& queue, const value& id);
 
+/// The group and the id in an address, as text. Both are empty if the address
+/// cannot be read.
+std::pair<std::string, std::string>
+read_parent_address(std::string_view address);
+
 /// Makes the parent due now, if its row still belongs to that run.
 /// @returns whether there is such a row.
 expected<bool> wake_parent(write_batch& batch, std::string_view address,

@@ -127,7 +127,7 @@ class PageTest(unittest.TestCase):
         browser.see("#said", "Made 1 job due now. Skipped 1 job: no longer")
         self.see_jobs(1, 3, 2, 5, 4)
         self.assertEqual(browser.texts("#job-rows .state"),
-                         ["Ready", "Delayed", "Discarded", "Dead", "Dead"])
+                         ["Ready", "Delayed", "Cancelled", "Dead", "Dead"])
         browser.click("#select-all")
         self.confirm("#cancel-selected", "Cancel 2 jobs?")
         browser.see("#said", "Cancelled 2 jobs.")
@@ -286,13 +286,63 @@ class PageTest(unittest.TestCase):
             "('f', 0, 'mail', 'inbox_jobs', '2', 'done', '[7]'), "
             "('f', 1, 'mail', 'inbox_jobs', '3', 'unfinished', NULL)")
         self.open("queue=mail&job=1")
-        browser.see(".timeline summary", "1 of 2 children finished")
+        browser.see(".timeline summary", "1 unfinished, 1 done")
         browser.click(".timeline summary")
         browser.see(".timeline ul", "[7]")
-        self.assertEqual(browser.texts(".timeline ul a"), ["mail 2", "mail 3"])
+        self.assertEqual(browser.texts(".timeline ul a"), ["mail 3", "mail 2"])
         browser.click(".timeline ul a")
         browser.see("#job-body", "child")
         browser.see("#job-state", "Ready")
+
+    def test_a_dead_child_comes_first_and_leads_to_its_parent(self):
+        self.site.configure("max_attempts = 1\nworkers = 4\n")
+        self.site.run("enqueue", "parts", "--payload", "x", "--count", "120",
+                      "--then", "mail")
+        self.site.serve("parts", '[ "$INBOX_ID" != 111 ]')
+        self.open("queue=mail&job=1")
+        browser.see(".timeline summary.error", "119 done, 1 dead")
+        browser.click(".timeline summary")
+        self.assertEqual(browser.texts(".timeline ul a")[0], "parts 111")
+        browser.click(".timeline ul a")
+        browser.see("#job-parent", "mail 1 sees this child as dead")
+        browser.click("#redrive-job")
+        browser.see("#confirm", "its parent still sees it as dead")
+        browser.click("#confirm-no")
+        browser.click("#job-parent a")
+        browser.see("#job-name", "Job 1 of mail")
+        browser.open(f"{self.url}&queue=parts&state=dead")
+        browser.click("#select-all")
+        browser.click("#redrive-selected")
+        browser.see("#confirm", "its parent still sees it as dead")
+
+    def test_a_waiting_job_says_what_it_waits_for(self):
+        self.site.add(run_id="r", **LATER)
+        self.site.sql(
+            "INSERT INTO inbox_steps (run_id, kind, name, state, position, "
+            "started_at) VALUES ('r', 'signal', 'approved', 'waiting', 1, 1)")
+        self.site.run("signal", "mail", "1", "aproved")
+        self.site.run("enqueue", "parts", "--payload", "x", "--count", "2",
+                      "--then", "mail")
+        self.open("queue=mail&state=delayed")
+        self.see_jobs(2, 1)
+        self.assertEqual(browser.texts("#job-rows .state"), ["Waiting"] * 2)
+        self.assertEqual(browser.texts("#job-rows .time"),
+                         ["for 2 children", 'for signal "approved"'])
+        self.assertEqual(browser.texts("#actions button"), ["Cancel"])
+        browser.open(f"{self.url}&queue=mail&job=1")
+        browser.see("#job-state", 'Waiting for signal "approved"')
+        browser.see(".timeline", "aproved\nsignal, stored")
+        self.assertEqual(browser.texts("#job-actions button"), ["Cancel"])
+        self.confirm("#cancel-job", "Cancel 1 job?")
+        browser.see("#job-state", "Cancelled")
+        browser.see(".timeline", "approved\nsignal, cancelled")
+
+    def test_the_charts_fold_when_the_window_becomes_narrow(self):
+        self.site.add()
+        self.open("queue=mail")
+        browser.see("#charts[open]", "Jobs finished")
+        browser.emulate(390)
+        browser.see("#charts:not([open])", "Charts")
 
     def test_what_a_job_holds_stays_text(self):
         markup = '<img src=x onerror="document.body.remove()">'

@@ -1,6 +1,7 @@
 """Tests inboxctl serve --long-running."""
 
 import json
+import re
 import unittest
 
 from project import HERE, LONG_RUNNING, WORKER, Project, is_running
@@ -118,6 +119,13 @@ class LongRunning(unittest.TestCase):
         self.assertEqual([payload for payload, _ in failed], list(faults))
         for payload, error in failed:
             self.assertIn(faults[payload], error)
+
+    def test_restarts_wait_longer_until_a_job_is_answered(self):
+        self.project.configure("max_attempts = 1")
+        self.project.enqueue("crash", "crash", "crash", "ok", "crash")
+        delays = re.findall(r"restart_in=(\d+)ms", self.serve_all())
+        self.assertEqual(delays[:3], ["50", "100", "200"])
+        self.assertIn("50", delays[3:])
 
     def test_job_after_a_harmful_one_is_not_blamed(self):
         self.project.configure("max_attempts = 1")

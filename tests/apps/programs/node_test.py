@@ -1,10 +1,28 @@
 """Tests inboxctl node and inboxctl serve --nodes."""
 
 import json
+import select
+import socket
 import subprocess
 import unittest
 
-from project import LONG_RUNNING, WORKER, Project
+from project import LONG_RUNNING, PATIENCE, WORKER, Project
+
+
+def forward(node, service):
+    """Copies between the sockets, and yields each message to the node.
+
+    A CAF message has a header of 32 bytes, with the length of its body.
+    """
+    unread = b""
+    while ready := select.select([node, service], [], [], PATIENCE)[0]:
+        data = ready[0].recv(65536)
+        assert data, "the connection was closed"
+        (service if ready[0] is node else node).sendall(data)
+        unread += data if ready[0] is service else b""
+        while len(unread) >= (end := 32 + int.from_bytes(unread[4:8], "big")):
+            yield unread[:end]
+            unread = unread[end:]
 
 
 class Node(unittest.TestCase):
@@ -67,6 +85,23 @@ class Node(unittest.TestCase):
         project.run("cancel", "q", "1")
         project.wait_until(lambda: project.jobs("id", "status = 'done'"))
         self.assertEqual(project.events("job"), ["1", "2", "4"])
+
+    def test_several_jobs_arrive_in_one_message(self):
+        self.project.enqueue(*["marker"] * 200)
+        host, port = self.project.start_service()[1].rsplit(":", 1)
+        listener = self.enterContext(socket.create_server(("127.0.0.1", 0)))
+        listener.settimeout(PATIENCE)
+        self.join(f"127.0.0.1:{listener.getsockname()[1]}", "--workers", "8",
+                  *LONG_RUNNING)
+        listener.accept()[0].close()  # The node first probes the port.
+        node = self.enterContext(listener.accept()[0])
+        service = self.enterContext(socket.create_connection((host, port)))
+        counts = []
+        for message in forward(node, service):
+            counts.append(message.count(b"marker"))
+            if sum(counts) >= 200:
+                break
+        self.assertGreater(max(counts), 1)
 
     def test_misspelled_queue(self):
         service, address = self.project.start_service()

@@ -119,19 +119,6 @@ page_json preview_json(const job_preview& job) {
   return shown;
 }
 
-expected<page_json> search_jobs(admin& api, const subscription& queue,
-                                const search_options& options) {
-  return api.search(queue, options).map([](const search_page& page) {
-    auto jobs = page_json::array();
-    for (const auto& job : page.jobs)
-      jobs.push_back(preview_json(job));
-    return page_json{{"jobs", std::move(jobs)},
-                     {"next", page.next},
-                     {"timed_out", page.timed_out},
-                     {"scanned", page.scanned}};
-  });
-}
-
 page_json queue_features(const subscription& queue,
                          std::span<const subscription> all) {
   using enum column_role;

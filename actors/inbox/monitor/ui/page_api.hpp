@@ -20,8 +20,15 @@ expected<search_options> read_search_options(const query_parameter& parameter);
 /// A job as lists show it.
 page_json preview_json(const job_preview& job);
 
-expected<page_json> search_jobs(admin& api, const subscription& queue,
-                                const search_options& options);
+/// Jobs as lists show them, with what they wait for and whether they are
+/// children. Those two are left out if they cannot be read.
+page_json previews_json(connection& database, const dialect& sql,
+                        const subscription& queue,
+                        std::span<const job_preview> jobs);
+
+/// A child's parent, or null if there is none or it cannot be read.
+page_json parent_json(connection& database, const dialect& sql,
+                      const subscription& queue, const row& child);
 
 /// What the page can offer for a queue, given its columns and settings.
 /// @param all every known queue of the database.

@@ -98,8 +98,7 @@ void page_routes::add_job_views(page_server& server) {
   get("/api/jobs", [this](const auto& queue, const page_request& request) {
     return read_search_options(request.parameter)
       .and_then([&](const search_options& options) {
-        return questions_.read(
-          [&](admin& api) { return search_jobs(api, queue, options); });
+        return questions_.search(queue, options);
       });
   });
 }

@@ -202,11 +202,27 @@ expected<page_json> queue_questions::job(const subscription& queue,
     const auto whole = api.show(queue, id, where);
     if (!whole || !*whole)
       return whole ? gone : tl::make_unexpected(whole.error());
-    return with_steps({{"job", preview_json(found)},
-                       {"columns", columns_of(queue.description, **whole)},
-                       {"history", history_of(queue.description, **whole)}},
-                      api, queue, id);
+    const auto& sql = (*over_.to)->speaks();
+    return with_steps(
+      {{"job", previews_json(*link_, sql, queue, {&found, 1}).front()},
+       {"parent", parent_json(*link_, sql, queue, **whole)},
+       {"columns", columns_of(queue.description, **whole)},
+       {"history", history_of(queue.description, **whole)}},
+      api, queue, id);
   });
+}
+
+expected<page_json> queue_questions::search(const subscription& queue,
+                                            const search_options& options) {
+  const auto to_json = [&](const search_page& page) {
+    return page_json{
+      {"jobs", previews_json(*link_, (*over_.to)->speaks(), queue, page.jobs)},
+      {"next", page.next},
+      {"timed_out", page.timed_out},
+      {"scanned", page.scanned}};
+  };
+  return read(
+    [&](admin& api) { return api.search(queue, options).map(to_json); });
 }
 
 expected<page_json> queue_questions::read(const question& calls) {

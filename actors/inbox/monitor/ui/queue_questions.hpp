@@ -34,6 +34,10 @@ public:
   expected<page_json> job(const subscription& queue, const std::string& id,
                           bool prefers_dead);
 
+  /// One page of the jobs that match.
+  expected<page_json> search(const subscription& queue,
+                             const search_options& options);
+
   using question = std::function<expected<page_json>(admin&)>;
   /// Runs calls that only read, with a short deadline.
   expected<page_json> read(const question& calls);

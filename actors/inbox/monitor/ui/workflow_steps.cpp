@@ -1,5 +1,6 @@
-// The steps of a workflow, for the timeline in a job's view.
+// What the page shows of workflows: steps, waits and parents.
 
+#include "inbox/admin/workflow_status.hpp"
 #include "inbox/monitor/ui/page_api.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -23,6 +24,9 @@ page_json step_json(const step_summary& step) {
   auto children = page_json::array();
   for (const auto& child : step.children)
     children.push_back(child_json(child));
+  auto counts = page_json::array();
+  for (const auto& [state, count] : step.children_by_state)
+    counts.push_back({{"state", to_string(state)}, {"count", count}});
   page_json result;
   if (step.result)
     result = to_printable(*step.result, step_result_length);
@@ -32,17 +36,59 @@ page_json step_json(const step_summary& step) {
     start = step.started_at;
   return {{"name", step.name},
           {"kind", to_string(step.kind)},
-          {"state", to_string(step.state)},
+          {"state", step.is_unread ? "stored" : to_string(step.state)},
           {"started_at", time_or_null(start)},
           {"due_at", time_or_null(step.due_at)},
           {"ended_at", time_or_null(step.ended_at)},
           {"result", std::move(result)},
           {"child_count", step.child_count},
           {"unfinished_children", step.unfinished_children},
+          {"children_by_state", std::move(counts)},
           {"children", std::move(children)}};
 }
 
+void add_status(page_json& job, const workflow_status& status) {
+  job["is_child"] = status.is_child;
+  job["is_cancelled"] = status.is_cancelled;
+  if (const auto& wait = status.wait)
+    job["wait"] = {{"for", to_string(*wait)},
+                   {"until", time_or_null(wait->until)}};
+}
+
 } // namespace
+
+page_json previews_json(connection& database, const dialect& sql,
+                        const subscription& queue,
+                        std::span<const job_preview> jobs) {
+  // An id in a separate table of dead letters may be that of another job.
+  const auto is_in_table = [&queue](const job_preview& job) {
+    return job.summary.state != job_state::dead || !queue.dead_letter_table();
+  };
+  std::vector<value> ids;
+  for (const auto& job : jobs)
+    if (is_in_table(job))
+      ids.push_back(job.summary.id);
+  auto statuses = read_workflow_statuses(database, sql, queue, ids)
+                    .value_or(workflow_statuses{});
+  auto all = page_json::array();
+  for (const auto& job : jobs) {
+    all.push_back(preview_json(job));
+    if (is_in_table(job))
+      add_status(all.back(), statuses[id_text(job.summary.id)]);
+  }
+  return all;
+}
+
+page_json parent_json(connection& database, const dialect& sql,
+                      const subscription& queue, const row& child) {
+  const auto parent = read_parent(database, sql, queue.description, child)
+                        .value_or(std::nullopt);
+  if (!parent)
+    return nullptr;
+  return {{"queue", parent->queue},
+          {"id", parent->id},
+          {"seen_as", to_string(parent->seen_as)}};
+}
 
 page_json with_steps(page_json view, admin& api, const subscription& queue,
                      const value& id) {

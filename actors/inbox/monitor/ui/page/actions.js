@@ -5,6 +5,7 @@ import {ask} from "./ask.js";
 import {byId} from "./route.js";
 import {count, say} from "./words.js";
 
+/** @typedef {import("./job_parts.js").Job} Job */
 /** @typedef {import("./job_parts.js").Queue} Queue */
 
 /**
@@ -13,7 +14,7 @@ import {count, say} from "./words.js";
  * @property {string} label
  * @property {string[]} states those in which a job accepts the action.
  * @property {(amount: string) => string} question
- * @property {(queue: Queue) => string} effect
+ * @property {(queue: Queue, selected: Job[]) => string} effect
  * @property {(result: any, asked: number, queue: Queue) => string} report
  */
 
@@ -33,11 +34,13 @@ export const jobActions = [{
   label: "Redrive",
   states: ["dead"],
   question: (amount) => `Redrive ${amount}?`,
-  effect: ({name, features}) =>
+  effect: ({name, features}, selected) =>
     `Each returns to ${name}, due now and at its first attempt.`
     + (features.shared_dead_letters
       ? ` These dead letters are shared with ${features.shared_dead_letters}.`
-        + ` Check that the selected ones came from ${name}.` : ""),
+        + ` Check that the selected ones came from ${name}.` : "")
+    + (selected.some((job) => job.is_child)
+      ? " A child runs again, but its parent still sees it as dead and does not get its result." : ""),
   report: ({redriven, kept, why}, asked, {name}) =>
     `Returned ${jobs(redriven)} to ${name}.` + skipped(kept, why)
     + skipped(asked - redriven - kept, "no longer among the dead letters"),
@@ -53,7 +56,7 @@ export const jobActions = [{
 }, {
   path: "cancel",
   label: "Cancel",
-  states: ["ready", "delayed", "in-work"],
+  states: ["ready", "delayed", "waiting", "in-work"],
   question: (amount) => `Cancel ${amount}?`,
   effect: ({features}) =>
     `Each ${features.keeps_finished ? "ends" : "is deleted"} without another attempt. `
@@ -101,14 +104,15 @@ async function report(status, change) {
 /**
  * @param {Action} action
  * @param {Queue} queue
- * @param {string[]} ids
+ * @param {Job[]} selected
  * @param {HTMLElement} status
  * @returns {Promise<boolean>} false if the user declined.
  */
-export async function changeJobs(action, queue, ids, status) {
+export async function changeJobs(action, queue, selected, status) {
+  const ids = selected.map((job) => job.id);
   const amount = jobs(ids.length);
   const question = action.question(amount);
-  if (!await confirmed({question, effect: action.effect(queue),
+  if (!await confirmed({question, effect: action.effect(queue, selected),
                         label: question.slice(0, -1), ids}))
     return false;
   await report(status, async () =>

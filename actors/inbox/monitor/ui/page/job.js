@@ -2,7 +2,7 @@
 
 import {changeJobs, jobActions} from "./actions.js";
 import {ask} from "./ask.js";
-import {indentJson, progressBar, stateBadge} from "./job_parts.js";
+import {indentJson, progressBar, stateBadge, stateOf, waitWords} from "./job_parts.js";
 import {amendRoute, byId, linkTo, route} from "./route.js";
 import {timeline} from "./timeline.js";
 import {count, element, moment, say} from "./words.js";
@@ -10,7 +10,8 @@ import {count, element, moment, say} from "./words.js";
 /** @typedef {import("./job_parts.js").Queue} Queue */
 /** @typedef {{name: string, role: string, text?: string | null, octets?: string, size?: number}} Column */
 /** @typedef {{at: string | null, what: string, why?: string}} HistoryEvent */
-/** @typedef {{job: import("./job_parts.js").Job, columns: Column[],
+/** @typedef {{queue: string, id: string, seen_as: string}} Parent */
+/** @typedef {{job: import("./job_parts.js").Job, parent: Parent | null, columns: Column[],
  *   history: HistoryEvent[], steps?: import("./timeline.js").Step[],
  *   steps_error?: string}} Details */
 
@@ -20,13 +21,15 @@ const body = byId("job-body");
 /** @type {{queue: Queue, id: string, dead: boolean, readOnly: boolean, queues: string[]} | null} */
 let shown = null;
 let drawn = ""; // the response that the dialog shows
+/** @type {import("./job_parts.js").Job | null} */
+let shownJob = null;
 let isUnfinished = false;
 let hasChanged = false;
 
 const buttons = jobActions.map((action) => {
   const button = element("button", {id: `${action.path}-job`, hidden: true}, action.label);
   button.addEventListener("click", async () => {
-    if (shown && await changeJobs(action, shown.queue, [shown.id], byId("job-said"))) {
+    if (shown && shownJob && await changeJobs(action, shown.queue, [shownJob], byId("job-said"))) {
       hasChanged = true;
       await load();
     }
@@ -68,16 +71,29 @@ function historyItem({at, what, why}) {
 }
 
 /**
+ * @param {Parent} parent
+ * @param {string[]} queues those that the page can link to.
+ */
+function parentLine({queue, id, seen_as: seenAs}, queues) {
+  const name = queue ? `${queue} ${id}` : `Job ${id}`;
+  return element("p", {id: "job-parent"},
+    queues.includes(queue) ? element("a", {href: linkTo({queue, job: id})}, name) : name,
+    seenAs === "unfinished" ? "" : ` sees this child as ${seenAs}. Only a child's first end counts.`);
+}
+
+/**
  * @param {Details} details
  * @param {string[]} queues
  */
-function sections({job, columns, history, steps = [], steps_error: stepsError}, queues) {
+function sections({job, parent, columns, history, steps = [], steps_error: stepsError}, queues) {
   /** @param {string} role */
   const withRole = (role) => columns.find((column) => column.role === role);
   // Without a payload column, the job's own columns are its payload.
   const data = withRole("payload") ? [] : columns.filter(({role}) => role === "data");
   const shownAbove = ["payload", "last_error", "result", "progress", "history"];
   const now = job.processed_at ? Date.parse(job.processed_at) : Date.now();
+  if (job.is_cancelled)
+    steps = steps.map((step) => step.state === "waiting" ? {...step, state: "cancelled"} : step);
   return [
     ...block("Payload", withRole("payload")),
     ...(data.length > 0 ? [element("h3", {}, "Payload"), fields(data)] : []),
@@ -85,6 +101,7 @@ function sections({job, columns, history, steps = [], steps_error: stepsError}, 
     ...(job.progress ? [element("h3", {}, "Progress"), progressBar(job.progress)] : []),
     ...block("Result", withRole("result")),
     ...(steps.length > 0 ? [element("h3", {}, "Steps"), timeline(steps, now, queues)] : []),
+    ...(parent ? [element("h3", {}, "Parent"), parentLine(parent, queues)] : []),
     ...(stepsError ? [element("p", {class: "alarm"}, `The steps cannot be read: ${stepsError}`)] : []),
     ...(history.length > 0 ? [element("h3", {}, "History"),
       element("ul", {class: "history"}, ...history.map(historyItem))] : []),
@@ -123,8 +140,10 @@ async function load() {
     return;
   drawn = text;
   const failed = details instanceof Error;
-  offerActions(failed ? null : details.job.state);
-  byId("job-state").replaceChildren(failed ? "" : stateBadge(details.job, wanted.queue));
+  shownJob = failed ? null : {...details.job, is_child: Boolean(details.parent)};
+  offerActions(shownJob && stateOf(shownJob));
+  byId("job-state").replaceChildren(shownJob
+    ? element("span", {}, stateBadge(shownJob, wanted.queue), " ", ...waitWords(shownJob)) : "");
   redraw(failed ? [element("p", {class: "alarm"}, details.message)]
                 : sections(details, wanted.queues));
 }

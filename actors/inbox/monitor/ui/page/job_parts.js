@@ -1,7 +1,7 @@
 // The parts of a job that lists and the job's own view both show.
 
 import {linkTo, route} from "./route.js";
-import {count, element} from "./words.js";
+import {count, element, moment} from "./words.js";
 
 /**
  * @typedef {object} Job
@@ -18,6 +18,9 @@ import {count, element} from "./words.js";
  * @property {string | null} progress
  * @property {string | null} payload
  * @property {boolean} payload_is_binary
+ * @property {boolean} [is_child]
+ * @property {boolean} [is_cancelled]
+ * @property {{for: string, until: string | null}} [wait] what a delayed job waits for.
  */
 
 /**
@@ -34,20 +37,41 @@ const stateNames = {
   "ready": "Ready",
   "in-work": "Running",
   "delayed": "Delayed",
+  "waiting": "Waiting",
   "processed": "Processed",
   "dead": "Dead",
 };
+
+/**
+ * The job's state, or "waiting" for a delayed job that a retry cannot advance.
+ * @param {Job} job
+ */
+export function stateOf(job) {
+  return job.state === "delayed" && job.wait ? "waiting" : job.state;
+}
+
+/**
+ * 'for signal "approved", ends in 2 d'; nothing if the job does not wait.
+ * @param {Job} job
+ */
+export function waitWords({wait}) {
+  if (!wait)
+    return [];
+  return [`for ${wait.for}`, ...(wait.until ? [", ends ", moment(wait.until)] : [])];
+}
 
 /**
  * @param {Job} job
  * @param {Queue} queue
  */
 export function stateBadge(job, {features}) {
+  if (job.is_cancelled && job.state === "processed")
+    return element("span", {class: "badge"}, "Cancelled");
   if (job.status !== null && job.status === features.discarded_status)
     return element("span", {class: "badge"}, "Discarded");
   const isShared = job.state === "dead" && features.shared_dead_letters;
   return element("span", {class: `badge state-${job.state}`},
-                 isShared ? "Dead, shared" : stateNames[job.state]);
+                 isShared ? "Dead, shared" : stateNames[stateOf(job)]);
 }
 
 /**

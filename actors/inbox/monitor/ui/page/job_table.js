@@ -1,7 +1,7 @@
 // The table of one page of jobs, with its selection and the buttons for it.
 
 import {changeJobs, jobActions} from "./actions.js";
-import {jobLink, progressBar, stateBadge} from "./job_parts.js";
+import {jobLink, progressBar, stateBadge, stateOf, waitWords} from "./job_parts.js";
 import {byId} from "./route.js";
 import {element, moment, say} from "./words.js";
 
@@ -16,16 +16,16 @@ let selectable = [];
 let shownQueue;
 
 /** @param {import("./actions.js").Action} action */
-function selectedIds({states}) {
-  return selectable.filter(({job, box}) => box.checked && states.includes(job.state))
-    .map(({job}) => job.id);
+function selectedJobs({states}) {
+  return selectable.filter(({job, box}) => box.checked && states.includes(stateOf(job)))
+    .map(({job}) => job);
 }
 
 const buttons = jobActions.map((action) => {
   /** @type {HTMLButtonElement} */
   const button = element("button", {id: `${action.path}-selected`, hidden: true});
   button.addEventListener("click", async () => {
-    if (await changeJobs(action, shownQueue, selectedIds(action), byId("said")))
+    if (await changeJobs(action, shownQueue, selectedJobs(action), byId("said")))
       byId("refresh").click();
   });
   byId("actions").append(button);
@@ -38,8 +38,8 @@ function showSelection() {
   selectAll.checked = selected > 0 && selected === selectable.length;
   selectAll.indeterminate = selected > 0 && !selectAll.checked;
   for (const {action, button} of buttons) {
-    const amount = selectedIds(action).length;
-    button.hidden = !selectable.some(({job}) => action.states.includes(job.state));
+    const amount = selectedJobs(action).length;
+    button.hidden = !selectable.some(({job}) => action.states.includes(stateOf(job)));
     button.disabled = amount === 0;
     say(button, amount > 0 ? `${action.label} (${amount})` : action.label);
   }
@@ -53,7 +53,7 @@ selectAll.addEventListener("change", () => {
 
 /** @param {Job} job */
 function checkbox(job) {
-  if (!jobActions.some(({states}) => states.includes(job.state)))
+  if (!jobActions.some(({states}) => states.includes(stateOf(job))))
     return "";
   const box = element("input", {type: "checkbox", value: job.id,
                                 "aria-label": `Select job ${job.id}`});
@@ -75,10 +75,12 @@ function contents(job) {
 }
 
 /**
- * The time that a search compares.
+ * The time that a search compares, or what the job waits for.
  * @param {Job} job
  */
 function timeOf(job) {
+  if (job.wait)
+    return [element("span", {class: "note wait"}, ...waitWords(job))];
   const [label, time] = job.processed_at ? ["finished", job.processed_at]
     : job.retry_after ? ["due", job.retry_after] : ["added", job.created_at];
   return time ? [element("span", {class: "note"}, `${label} `), moment(time)] : ["–"];

@@ -84,5 +84,7 @@ window.addEventListener("resize", () => show(index));
 
 // On a phone, three open charts would push the jobs far down the page.
 const charts = document.getElementById("charts");
-charts.open = !matchMedia("(max-width: 48rem)").matches;
+const narrow = matchMedia("(max-width: 48rem)");
+charts.open = !narrow.matches;
+narrow.addEventListener("change", () => { charts.open = !narrow.matches; });
 charts.addEventListener("toggle", () => show(index));

@@ -12,14 +12,14 @@ import {count, element, moment, span} from "./words.js";
  * @typedef {object} Step
  * @property {string} name
  * @property {string} kind step, sleep, signal or children.
- * @property {string} state waiting, done, timed_out or rejected.
+ * @property {string} state waiting, done, stored, timed_out, rejected or cancelled.
  * @property {string | null} started_at null for the children of a plain job.
  * @property {string | null} due_at
  * @property {string | null} ended_at
  * @property {string | null} result
  * @property {number} child_count
- * @property {number} unfinished_children
- * @property {Child[]} children the first of them.
+ * @property {{state: string, count: number}[]} children_by_state
+ * @property {Child[]} children some of them, failed ones first.
  */
 
 /** @param {number} milliseconds */
@@ -39,11 +39,17 @@ function childItem({queue, id, state, result}, queues) {
     result ? element("code", {class: "preview"}, result) : "");
 }
 
+/** @param {Step} step */
+function hasFailedChildren({children_by_state: counts}) {
+  return counts.some(({state}) => state !== "done" && state !== "unfinished");
+}
+
 /**
  * @param {Step} step
  * @param {string[]} queues
  */
-function details({name, result, child_count: total, unfinished_children: unfinished, children}, queues) {
+function details(step, queues) {
+  const {name, result, child_count: total, children_by_state: counts, children} = step;
   if (total === 0 && (result === null || result === "null"))
     return "";
   if (total === 0)
@@ -51,7 +57,8 @@ function details({name, result, child_count: total, unfinished_children: unfinis
                    element("pre", {}, indentJson(result ?? "")));
   const more = total - children.length;
   return element("details", {"data-name": name},
-    element("summary", {}, `${count(total - unfinished)} of ${count(total)} children finished`),
+    element("summary", {class: hasFailedChildren(step) && "error"},
+            `Children: ${counts.map((some) => `${count(some.count)} ${some.state}`).join(", ")}`),
     element("ul", {}, ...children.map((child) => childItem(child, queues))),
     more > 0 ? element("div", {class: "note"}, `Not listed: ${count(more)} more.`) : "");
 }
@@ -68,13 +75,14 @@ export function timeline(steps, now, queues) {
   const first = Math.min(...starts);
   const length = Math.max(Math.max(...ends) - first, 1);
   return element("ol", {class: "timeline"}, ...steps.map((step, i) => {
-    const bar = element("span", {class: `bar step-${step.state} kind-${step.kind}`});
+    const failed = hasFailedChildren(step) ? " failed" : "";
+    const bar = element("span", {class: `bar step-${step.state} kind-${step.kind}${failed}`});
     // The policy of the page forbids style attributes, but not these properties.
     bar.style.marginLeft = `${99 * (starts[i] - first) / length}%`;
     bar.style.width = `${Math.max(99 * (ends[i] - starts[i]) / length, 1)}%`;
     const due = step.state === "waiting" && step.due_at
       ? [step.kind === "sleep" ? ", ends " : ", times out ", moment(step.due_at)] : [];
-    const took = step.started_at ? `, ${elapsed(ends[i] - starts[i])}` : "";
+    const took = step.started_at && step.state !== "stored" ? `, ${elapsed(ends[i] - starts[i])}` : "";
     const track = element("div", {class: "track", "aria-hidden": "true"}, bar);
     return element("li", {},
       element("div", {}, element("b", {}, step.name), element("div", {class: "note"},

@@ -1,0 +1,90 @@
+#include "undeclared_outboxes.hpp"
+
+#include <algorithm>
+#include <cctype>
+
+#include <fmt/format.h>
+
+#include "inbox/admin/record_names.hpp"
+#include "inbox/table/outbox_tables.hpp"
+
+#include "json_text.hpp"
+#include "octets.hpp"
+
+namespace inboxctl {
+
+namespace {
+
+void add_outbox_unless_declared(workspace& work, const inbox::table& records,
+                                const std::string& name) {
+  const auto sends_it = [&](const inbox::record_settings& declared) {
+    const auto& queue = declared.records.queue;
+    return queue.name == name
+           && queue.description.name().name() == records.name().name();
+  };
+  const inbox::subscription queue{
+    .name = name, .description = records, .settings = {}};
+  if (std::ranges::any_of(work.config.outboxes, sends_it) || !check(queue))
+    return;
+  const inbox::record_settings outbox{
+    .records = {.queue = queue, .exec = {}, .declared = {}, .where = {}}};
+  work.config.outboxes.push_back(outbox);
+  work.outboxes.push_back(outbox);
+}
+
+std::string toml_key(const std::string& name) {
+  const auto is_bare = [](unsigned char c) {
+    return std::isalnum(c) != 0 || c == '_' || c == '-';
+  };
+  return std::ranges::all_of(name, is_bare) ? name : json_string(name);
+}
+
+} // namespace
+
+std::string outbox_beside(const std::string& job_table) {
+  const auto jobs = inbox::table_name::parse(job_table);
+  const std::string name{inbox::standard_outbox_name};
+  return jobs && !jobs->schema().empty() ? jobs->schema() + "." + name : name;
+}
+
+void add_undeclared_outboxes(workspace& work) {
+  const auto& jobs = work.config.standard;
+  const auto records = inbox::standard_outbox(
+    outbox_beside(jobs ? jobs->queue.description.name().qualified() : ""));
+  if (!records)
+    return;
+  const auto database = work.database().connect();
+  const auto names = database->open().and_then([&](const inbox::server_facts&) {
+    return inbox::waiting_record_names(*database, work.database().speaks(),
+                                       *records);
+  });
+  // A user who operates queues need not be allowed to read the outbox.
+  if (!names)
+    return work.log({.level = inbox::log_level::debug,
+                     .text = "the standard outbox cannot be read",
+                     .fields = {{"error", names.error().message()}}});
+  for (const auto& name : *names)
+    add_outbox_unless_declared(work, *records, name);
+}
+
+bool is_undeclared(const inbox::record_settings& outbox) {
+  return outbox.records.where.empty();
+}
+
+inbox::finding undeclared_outbox_warning(const inbox::record_settings& outbox) {
+  const auto& queue = outbox.records.queue;
+  const auto table = queue.description.name().qualified();
+  const auto keys = table == inbox::standard_outbox_name
+                      ? std::string{}
+                      : fmt::format(" with preset = \"standard\", table = {}",
+                                    json_string(table));
+  return {.check = "section",
+          .how = inbox::finding::level::advice,
+          .text = "records wait under this name, which has no section in the "
+                  "configuration",
+          .fix = printable(fmt::format(
+            "add [outbox.{}]{}; set its url unless a C++ service sends them",
+            toml_key(queue.name), keys))};
+}
+
+} // namespace inboxctl
