@@ -42,15 +42,18 @@ int listing_rank(const child_status& child) {
 /// of later records. So a waiting workflow has not read a signal if there is no
 /// gap, or if the signal came after the wait began.
 void mark_unread_signals(std::vector<step_summary>& all) {
-  const auto is_reached = [](const step_summary& step) {
-    return step.position > 0;
-  };
-  const auto last = std::find_if(all.rbegin(), all.rend(), is_reached);
-  if (last == all.rend() || last->state != step_state::waiting)
+  const step_summary* last = nullptr;
+  std::int64_t reached = 0;
+  for (const auto& step : all)
+    if (step.position > 0) {
+      last = &step;
+      ++reached;
+    }
+  if (last == nullptr || last->state != step_state::waiting)
     return;
-  const bool has_gap = last->position != std::ranges::count_if(all, is_reached);
+  const bool has_gap = last->position != reached;
   for (auto& step : all)
-    step.is_unread = !is_reached(step) && step.state == step_state::done
+    step.is_unread = step.position == 0 && step.state == step_state::done
                      && (!has_gap || step.started_at > last->started_at);
 }
 

@@ -337,12 +337,19 @@ class PageTest(unittest.TestCase):
         browser.see("#job-state", "Cancelled")
         browser.see(".timeline", "approved\nsignal, cancelled")
 
-    def test_the_charts_fold_when_the_window_becomes_narrow(self):
+    def test_a_narrow_window_shows_jobs_without_scrolling(self):
         self.site.add()
         self.open("queue=mail")
         browser.see("#charts[open]", "Jobs finished")
         browser.emulate(390)
         browser.see("#charts:not([open])", "Charts")
+        browser.see("#search-fields:not([open])", "Search")
+        self.see_jobs(1)
+        self.assertLess(
+            browser.each("#rows", "e.getBoundingClientRect().top")[0], 700)
+        browser.click("#search-fields summary")
+        self.search(id="2")
+        browser.see("#summary", "No job matches.")
 
     def test_what_a_job_holds_stays_text(self):
         markup = '<img src=x onerror="document.body.remove()">'

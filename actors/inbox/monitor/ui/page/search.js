@@ -5,6 +5,13 @@ import {byId, navigate} from "./route.js";
 
 /** @typedef {Record<string, string | undefined>} Route */
 
+// On a phone, the open form would push the jobs off the screen.
+const searchFields = /** @type {HTMLDetailsElement} */ (byId("search-fields"));
+const narrow = matchMedia("(max-width: 48rem)");
+const foldSearch = () => { searchFields.open = !narrow.matches || !byId("clear").hidden; };
+narrow.addEventListener("change", foldSearch);
+foldSearch();
+
 /**
  * @typedef {object} Page
  * @property {import("./job_parts.js").Job[]} jobs
@@ -63,6 +70,7 @@ export function showSearch(route, {features}) {
     /** @type {HTMLElement} */ (input.parentElement).hidden = !offered[name];
   }
   byId("clear").hidden = Object.keys(conditionsOf(route)).length === 0;
+  searchFields.open ||= !byId("clear").hidden;
 }
 
 /**
