@@ -37,6 +37,21 @@ void first_priority(writer& w, const table& t, const fragment& condition) {
   w.order_by({priority}).text(" LIMIT 1)");
 }
 
+/// Selects the priorities in use, lazily and from the lowest. The default, 0,
+/// is always among them: a lookup would walk past the index's dead entries,
+/// and the claim would then do that again.
+void put_priorities(writer& w, const table& t) {
+  const auto* priority = t.find(column_role::priority);
+  w.text(
+    "WITH RECURSIVE inbox_priorities (inbox_priority) AS (SELECT COALESCE(");
+  first_priority(w, t, expression(priority, "$ < 0"));
+  w.text(", 0) UNION ALL SELECT CASE WHEN inbox_priority < 0 THEN COALESCE(");
+  first_priority(w, t, expression(priority, "$ > inbox_priority AND $ < 0"));
+  w.text(", 0) ELSE ");
+  first_priority(w, t, expression(priority, "$ > inbox_priority"));
+  w.text(" END FROM inbox_priorities WHERE inbox_priority IS NOT NULL)");
+}
+
 /// One pass for each priority, from the lowest, until the limit is reached.
 /// Within a priority, the due time bounds the index, so delayed jobs and
 /// sleeping workflows are not read. Neither column may be NULL.
@@ -45,12 +60,8 @@ void pass_by_priority(writer& w, const table& t,
                       const std::vector<fragment>& names,
                       const pass_ends& ends) {
   const auto* priority = t.find(column_role::priority);
-  w.text("WITH RECURSIVE inbox_priorities (inbox_priority) AS (");
-  first_priority(w, t, {});
-  w.text(" UNION ALL SELECT ");
-  first_priority(w, t, expression(priority, "$ > inbox_priority"));
-  w.text(" FROM inbox_priorities WHERE inbox_priority IS NOT NULL) SELECT ");
-  w.list(names).text(" FROM inbox_priorities, LATERAL (");
+  put_priorities(w, t);
+  w.text(" SELECT ").list(names).text(" FROM inbox_priorities, LATERAL (");
   one_pass(w, t, what,
            expression(priority, "$ = inbox_priority AND ?",
                       has_come(t, now(t), from::start)),
