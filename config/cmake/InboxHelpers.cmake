@@ -12,6 +12,11 @@ target_compile_options(inbox_warnings INTERFACE -Wall -Wextra -Wpedantic
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
   target_compile_options(inbox_warnings INTERFACE
     -Wno-restrict -Wno-stringop-overflow $<$<NOT:$<CONFIG:Debug>>:-Wno-array-bounds>)
+elseif(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  # Optimized builds of later versions warn falsely inside std::function and
+  # std::string.
+  target_compile_options(inbox_warnings INTERFACE
+    "$<$<NOT:$<CONFIG:Debug>>:-Wno-maybe-uninitialized;-Wno-array-bounds>")
 endif()
 
 # CAF binds a reference to nothing where it starts an actor from a function
