@@ -104,7 +104,7 @@ CAF_TEST(without due times a failed job is retried before the backlog ends) {
     const auto ids = s.seen.ids();
     const auto after_retry = std::find(ids.rbegin(), ids.rend(), failing)
                              - ids.rbegin();
-    CAF_CHECK_GREATER_OR_EQUAL(after_retry, workers == 1 ? 600 : 10);
+    CAF_CHECK_GREATER_OR_EQUAL(after_retry, 10);
   }
 }
 

@@ -17,11 +17,8 @@ void set_claim_start(const lent& session, const std::optional<value>& after) {
 
 } // namespace
 
-/// A queue that runs one job at a time keeps its order through failures.
 bool session_work::can_use_cursor() const {
-  const auto& queue = of_->statements->of();
-  return (queue.settings.workers > 1 || queue.settings.batch > 1)
-         && has_resumable_claims(*of_->statements)
+  return has_resumable_claims(*of_->statements)
          && dynamic_cast<const resumable_claims*>(session_.direct.lock().get());
 }
 
