@@ -229,6 +229,29 @@ CONFORMANCE("R-2", "progress is visible while the job runs") {
   CAF_CHECK_EQUAL(s.ended(id).progress.value_or(seen).done, 10'001U);
 }
 
+CAF_TEST(progress is written four times a second at most) {
+  std::atomic<bool> is_over{false};
+  family_stand s{cell::sqlite_lease};
+  s.db().run("CREATE TABLE writes (progress text)");
+  s.db().run("CREATE TRIGGER counts AFTER UPDATE OF c_progress ON family BEGIN "
+             "INSERT INTO writes VALUES (new.c_progress); END");
+  const auto id = s.enqueue("x");
+  const auto began = std::chrono::steady_clock::now();
+  s.serve(s.jobs(), [&is_over](const call&, context& about) {
+    for (std::uint64_t done = 1; !is_over; ++done) {
+      about.report({.done = done});
+      std::this_thread::yield();
+    }
+    return ack();
+  });
+  INBOX_UNTIL(s, s.rows_in("writes") >= 4);
+  const auto writes = s.rows_in("writes");
+  const auto intervals = (std::chrono::steady_clock::now() - began) / 250ms;
+  is_over = true;
+  CAF_CHECK_LESS_OR_EQUAL(writes, intervals + 1);
+  CAF_CHECK(s.ended(id).has_ended());
+}
+
 CONFORMANCE("R-2", "a holder that has lost its lease writes nothing") {
   door gate;
   std::atomic<int> written{0};

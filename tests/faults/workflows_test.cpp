@@ -124,6 +124,22 @@ CAF_TEST(a timeout is recorded and a redrive resumes at the failed step) {
   });
 }
 
+CAF_TEST(more workflows wait than there are workers and connections) {
+  on_each_database([](shop& at) {
+    std::vector<value> ids(40);
+    std::ranges::generate(ids, [&at] { return at.add(); });
+    at.start([](text, steps& s) -> workflow<bool> {
+      co_return co_await s.signal("go", 1h);
+    });
+    for (const auto& id : ids) {
+      at.await_steps(id, "go:waiting");
+      CAF_CHECK_EQUAL(at.column(id, "locked_until"), "NULL");
+    }
+    CAF_CHECK(send(at, ids.back(), "go") == signal_result::delivered);
+    CAF_CHECK_EQUAL(at.await_end(ids.back()), "true");
+  });
+}
+
 CAF_TEST(a signal between the claim and the wait is not lost) {
   on_each_database([](shop& at) {
     const auto with_step = at.add("step");
