@@ -9,6 +9,7 @@ import subprocess
 import sys
 import tempfile
 import threading
+import time
 import unittest
 from collections.abc import Callable
 from contextlib import closing
@@ -148,6 +149,23 @@ class RelayFailures(unittest.TestCase):
         self.assertEqual([(m["x-message-key"], m["x-outbox-id"])
                           for m in self.endpoint.confirmed],
                          [("good", "61"), ("good", "62"), ("good", "63")])
+
+    def expect_logged(self, text: str) -> str:
+        for _ in range(PATIENCE * 20):
+            log = (self.folder / "log").read_text()
+            if text in log:
+                return log
+            time.sleep(0.05)
+        self.fail(f"no {text} in {log}")
+
+    def test_a_key_that_fails_alone_is_one_outage_at_most(self) -> None:
+        self.relay_standard_outbox([("'bad'", 502)], 'poll_interval = "50ms"')
+        self.expect_logged("cannot publish")
+        self.sqlite("INSERT INTO inbox_outbox (name, partition_key, payload)"
+                    " VALUES ('events', 'good', '200')")
+        self.expect_confirmed(1)
+        log = self.expect_logged("key=bad")
+        self.assertEqual(log.count("cannot publish"), 1, log)
 
     def test_keys_that_http_cannot_carry_are_encoded(self) -> None:
         keys = ["'50% off'", "'50% '", "' a'", "CAST(x'61ff' AS text)"]

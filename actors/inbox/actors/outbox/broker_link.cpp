@@ -19,14 +19,19 @@ constexpr duration retry_warning_interval = 1min;
 
 std::vector<send_result> broker_link::send(std::span<const outgoing> batch,
                                            const std::stop_token& stop) {
-  const auto ticket = wait_for_turn(stop);
+  const auto ticket = wait_for_turn(batch, stop);
   if (!ticket)
     return {};
   auto results = call_sink(batch, stop);
   const std::scoped_lock lock{mutex_};
-  const auto change = gate_.leave(*ticket, results, clock_());
-  if (!stop.stop_requested())
+  const bool is_at_fault = failing_.are_at_fault(batch);
+  const auto change = gate_.leave(*ticket, results, clock_(), is_at_fault);
+  if (tracks_failures_)
+    failing_.record(batch, results);
+  if (!stop.stop_requested()) {
     report(change, results);
+    warn_of_retry(batch, results, is_at_fault && !gate_.is_outage());
+  }
   return results;
 }
 
@@ -35,16 +40,26 @@ bool broker_link::is_available() const {
   return !gate_.is_outage();
 }
 
+/// A message that has not failed yet is the better probe, so it goes first.
 std::optional<outage_gate::ticket>
-broker_link::wait_for_turn(const std::stop_token& stop) {
+broker_link::wait_for_turn(std::span<const outgoing> batch,
+                           const std::stop_token& stop) {
+  std::optional<outage_gate::ticket> ticket;
+  std::unique_lock lock{mutex_};
+  const std::size_t untried = failing_.have_failed(batch) ? 0 : 1;
+  untried_waiting_ += untried;
   for (duration waited{}; waited < longest_turn_wait && !stop.stop_requested();
        waited += turn_poll_interval) {
-    if (const std::scoped_lock lock{mutex_};
-        const auto ticket = gate_.enter(clock_()))
-      return ticket;
+    if (untried > 0 || untried_waiting_ == 0)
+      ticket = gate_.enter(clock_());
+    if (ticket)
+      break;
+    lock.unlock();
     pass_time(turn_poll_interval, stop);
+    lock.lock();
   }
-  return std::nullopt;
+  untried_waiting_ -= untried;
+  return ticket;
 }
 
 /// A custom sink may throw, or return too few results.
@@ -74,13 +89,26 @@ void broker_link::report(outage_gate::change change,
   if (change == outage_gate::change::outage_ended)
     log(log_level::info, "the outbox's destination is available again",
         nullptr);
-  const auto failed = std::ranges::find(results, send_status::retry_later,
-                                        &send_result::status);
-  if (failed == results.end() || clock_() < next_retry_warning_)
+}
+
+void broker_link::warn_of_retry(std::span<const outgoing> batch,
+                                std::span<const send_result> results,
+                                bool is_at_fault) {
+  const auto failed = std::ranges::find_if(results, [=](const auto& result) {
+    return result.status == send_status::retry_later
+           || (is_at_fault
+               && (result.status == send_status::unavailable
+                   || result.status == send_status::unknown));
+  });
+  if (!log_ || failed == results.end() || clock_() < next_retry_warning_)
     return;
   next_retry_warning_ = clock_() + retry_warning_interval;
-  log(log_level::warning, "a message was not accepted, and will be retried",
-      &*failed);
+  const auto& message = batch[failed - results.begin()];
+  log_({.level = log_level::warning,
+        .text = "a message was not accepted, and will be retried",
+        .fields = {{"to", sink_->description()},
+                   {"error", failed->reason},
+                   {"key", message.partition_key.value_or("")}}});
 }
 
 void broker_link::log(log_level level, const char* text,

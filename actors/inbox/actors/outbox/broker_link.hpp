@@ -3,6 +3,7 @@
 #include <mutex>
 
 #include "inbox/actors/outbox.hpp"
+#include "inbox/actors/outbox/failing_messages.hpp"
 #include "inbox/actors/outbox/outage_gate.hpp"
 
 namespace inbox::actors {
@@ -16,6 +17,7 @@ public:
     : sink_{std::move(target)},
       log_{settings.log},
       clock_{settings.clock},
+      tracks_failures_{policy == outage_gate::partial_failure::no_outage},
       gate_{policy} {}
 
   /// During an outage, first waits a few seconds at most for its turn.
@@ -26,17 +28,23 @@ public:
   bool is_available() const;
 
 private:
-  std::optional<outage_gate::ticket> wait_for_turn(const std::stop_token& stop);
+  std::optional<outage_gate::ticket>
+  wait_for_turn(std::span<const outgoing> batch, const std::stop_token& stop);
   std::vector<send_result> call_sink(std::span<const outgoing> batch,
                                      const std::stop_token& stop) const;
   void report(outage_gate::change change, std::span<const send_result> results);
+  void warn_of_retry(std::span<const outgoing> batch,
+                     std::span<const send_result> results, bool is_at_fault);
   void log(log_level level, const char* text, const send_result* cause) const;
 
   shared_sink sink_;
   log_sink log_;
   clock_source clock_;
+  bool tracks_failures_;
   mutable std::mutex mutex_; ///< guards the members below
   outage_gate gate_;
+  failing_messages failing_;
+  std::size_t untried_waiting_ = 0; ///< batches with a message that is new
   time_point next_retry_warning_;
 };
 

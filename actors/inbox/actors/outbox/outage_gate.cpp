@@ -42,11 +42,12 @@ std::optional<outage_gate::ticket> outage_gate::enter(time_point now) {
 
 outage_gate::change outage_gate::leave(ticket entered,
                                        std::span<const send_result> results,
-                                       time_point now) {
+                                       time_point now, bool is_at_fault) {
   if (const auto pause = requested_pause(results); pause > duration::zero())
     closed_until_ = std::max(closed_until_, now + pause);
   const bool has_failed = find_outage(results) != nullptr;
-  if (entered.generation != generation_ || (!has_failed && !is_outage()))
+  if (entered.generation != generation_
+      || ((!has_failed || is_at_fault) && !is_outage()))
     return change::none;
   ++generation_;
   is_probing_ = false;

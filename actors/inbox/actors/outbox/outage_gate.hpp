@@ -29,8 +29,10 @@ public:
   std::optional<ticket> enter(time_point now);
 
   /// Takes the results of the batch that had this ticket.
+  /// @param is_at_fault the batch's messages fail while others do not, so its
+  ///        failure begins no outage.
   change leave(ticket entered, std::span<const send_result> results,
-               time_point now);
+               time_point now, bool is_at_fault = false);
 
   bool is_outage() const noexcept { return failures_ > 0; }
 

@@ -90,7 +90,8 @@ relay::send(std::span<const std::shared_ptr<const delivery>> records,
   fault_point("relayed");
   const bool is_sink_up = std::ranges::count(results, send_status::confirmed,
                                              &send_result::status)
-                          > 0;
+                            > 0
+                          || link_->is_available();
   // A publisher's records stay in place, which keeps their order.
   const bool may_postpone = settings_.sink && !stop.stop_requested();
   for (std::size_t at = 0; at < places.size(); ++at) {
