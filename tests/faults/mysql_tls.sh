@@ -32,7 +32,7 @@ certificate client worker "${signed[@]}"
 echo true >handler
 
 say "a server without TLS"
-start_server
+start_server --skip-ssl # MariaDB 11.4 and later would make a certificate
 configure "$(url)"
 create_tables
 sql -e "CREATE USER certified@'127.0.0.1' REQUIRE X509;

@@ -133,7 +133,8 @@ CAF_TEST(more workflows wait than there are workers and connections) {
     });
     for (const auto& id : ids) {
       at.await_steps(id, "go:waiting");
-      CAF_CHECK_EQUAL(at.column(id, "locked_until"), "NULL");
+      const auto lease = at.column(id, "locked_until");
+      CAF_CHECK(lease == "NULL" || lease.starts_with("1970-")); // on MySQL
     }
     CAF_CHECK(send(at, ids.back(), "go") == signal_result::delivered);
     CAF_CHECK_EQUAL(at.await_end(ids.back()), "true");
