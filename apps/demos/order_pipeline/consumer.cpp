@@ -12,13 +12,13 @@
 
 using namespace std::chrono_literals;
 
-namespace {
-
 struct order {
   std::string customer;
   std::int64_t number = 0;
   NLOHMANN_DEFINE_TYPE_INTRUSIVE(order, customer, number)
 };
+
+namespace {
 
 // [ingest]
 void book(const order& job, inbox::transaction<inbox::postgres_db>& tx) {
