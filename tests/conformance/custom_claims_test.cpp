@@ -299,7 +299,7 @@ expected<bool> never_extend(const sqlite_transaction&, const event_request&) {
   return false;
 }
 
-consteval auto inbox_table(std::type_identity<called_job>) {
+[[maybe_unused]] consteval auto inbox_table(std::type_identity<called_job>) {
   using namespace inbox::role;
   return describe<called_job, "jobs">(
     id<&called_job::id>(generated), payload<&called_job::body, "payload">(),

@@ -386,5 +386,5 @@ CAF_TEST(layers limits and an outbox apply to the jobs of nodes) {
               y.s.db().count("SELECT count(processed_at) FROM outbox") == 10);
   CAF_CHECK_EQUAL(passed->load(), 10);
   CAF_CHECK_EQUAL(y.s.seen.size(), 10u);
-  CAF_CHECK_EQUAL(y.s.seen.most_at_once(), 1);
+  CAF_CHECK_EQUAL(y.s.seen.most_at_once(), 1U);
 }

@@ -27,7 +27,7 @@ struct report {
   std::string body;
 };
 
-consteval auto inbox_table(std::type_identity<report>) {
+[[maybe_unused]] consteval auto inbox_table(std::type_identity<report>) {
   using namespace inbox::role;
   return describe<report, "reports">(id<&report::id>(generated),
                                      payload<&report::body>(),

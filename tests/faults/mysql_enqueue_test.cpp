@@ -17,7 +17,7 @@ struct grouped_job {
   std::string group;
 };
 
-consteval auto inbox_table(std::type_identity<grouped_job>) {
+[[maybe_unused]] consteval auto inbox_table(std::type_identity<grouped_job>) {
   return describe<grouped_job, "jobs">(role::id<"id">(role::generated),
                                        role::group<&grouped_job::group>());
 }

@@ -168,8 +168,9 @@ CAF_TEST(one thread starts another workflow while a checkpoint commits) {
     settings.workers = 1;
     const auto body = [&started](text, steps& s) -> workflow<int> {
       ++started;
-      for (int n = 0; started < 2; ++n)
-        co_await s.step(std::to_string(n), [] {});
+      int step = 0;
+      while (started < 2) // The other workflow changes it.
+        co_await s.step(std::to_string(step++), [] {});
       co_return started;
     };
     unbox(at.server->serve(at.jobs, body, settings).start());

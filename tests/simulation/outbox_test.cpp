@@ -210,7 +210,7 @@ CAF_TEST(an outage of an hour is logged once and keeps the order) {
   world.refusal = [](const outgoing&) { return errc::connection_lost; };
   world.resend_all();
   world.time.run_for(1h);
-  CAF_CHECK_LESS(world.attempts, 1h / 5s + 10u);
+  CAF_CHECK_LESS(world.attempts, std::size_t{(1h / 5s) + 10});
   world.refusal = nullptr;
   world.time.run_for(6s);
   CAF_CHECK(payloads(world) == (texts{"a", "b", "c"}));

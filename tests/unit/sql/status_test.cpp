@@ -26,7 +26,8 @@ struct phased_job {
   phase state{};
 };
 
-consteval auto inbox_table(std::type_identity<phased_job> /*job*/) {
+[[maybe_unused]] consteval auto
+inbox_table(std::type_identity<phased_job> /*job*/) {
   using namespace inbox::role;
   return describe<phased_job, "jobs">(
     id<&phased_job::id>(), status<&phased_job::state>(),
@@ -38,7 +39,8 @@ struct worded_job {
   std::int64_t id = 0;
 };
 
-consteval auto inbox_table(std::type_identity<worded_job> /*job*/) {
+[[maybe_unused]] consteval auto
+inbox_table(std::type_identity<worded_job> /*job*/) {
   using namespace inbox::role;
   return describe<worded_job, "jobs">(
     id<&worded_job::id>(), status<"state">(generated),
