@@ -66,7 +66,8 @@ run_mariadb() {
 }
 
 mariadb_client() {
-  mariadb --no-defaults --socket="$mariadb_directory/socket" --user=root "$@"
+  mariadb --no-defaults --skip-ssl --socket="$mariadb_directory/socket" \
+    --user=root "$@"
 }
 
 as_nobody() {
