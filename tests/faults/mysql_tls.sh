@@ -11,29 +11,33 @@ certificate() {
   chmod 644 "$1.key"
 }
 
-# doctor CODE [SETTINGS [USER [HOST]]]
+# MariaDB's client library 3.4 verifies less if the host is 127.0.0.1.
+host=127.0.0.2
+
+# doctor CODE [SETTINGS [USER]]
 doctor() {
-  configure "$(url "${@:2}")"
+  configure "$(url "${2:-}" "${3:-}" "$host")"
   expect "$1" doctor
 }
 
 serve_tls_as() {
   restart_mariadb --innodb-log-file-size=32M "--ssl-ca=$PWD/ca.pem" \
     "--ssl-cert=$PWD/$1.pem" "--ssl-key=$PWD/$1.key" \
-    --require-secure-transport=ON
+    --require-secure-transport=ON "--bind-address=$host"
 }
 
 signed=(-CA ca.pem -CAkey ca.key -addext 'basicConstraints=CA:FALSE')
 certificate ca authority
 certificate other-ca stranger
-certificate server server "${signed[@]}" -addext subjectAltName=IP:127.0.0.1
+certificate server server "${signed[@]}" -addext "subjectAltName=IP:$host"
 certificate misnamed db.example "${signed[@]}"
 certificate client worker "${signed[@]}"
 echo true >handler
 
 say "a server without TLS"
-start_server --skip-ssl # MariaDB 11.4 and later would make a certificate
-configure "$(url)"
+# MariaDB 11.4 and later would make a certificate.
+start_server --skip-ssl "--bind-address=$host"
+configure "$(url '' '' "$host")"
 create_tables
 sql -e "CREATE USER certified@'127.0.0.1' REQUIRE X509;
   GRANT ALL ON inbox.* TO certified@'127.0.0.1'"
