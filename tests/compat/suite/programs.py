@@ -19,9 +19,12 @@ def build(project, folder, options, *settings):
 
 
 def run_package_user(source, options):
+    # clang warns about an inbox_table in an unnamed namespace, because only
+    # its return type is used.
+    flags = "-Wall -Wextra -Werror -Wno-unneeded-internal-declaration"
     folder = build(source / "tests/package/user", options.work / "user",
                    options, "-DCOMPONENTS=actors;sqlite",
-                   "-DCMAKE_CXX_FLAGS=-Wall -Wextra -Werror")
+                   f"-DCMAKE_CXX_FLAGS={flags}")
     run([folder / "user", folder / "rows.sqlite"])
 
 
