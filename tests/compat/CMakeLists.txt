@@ -27,7 +27,10 @@ function(inbox_compat_test name part release)
 endfunction()
 
 foreach(release IN LISTS releases)
-  inbox_compat_test(compat_${release}_api api ${release})
+  # This test reads the release's own headers, and the first needs CAF 0.17.
+  if(CAF_VERSION VERSION_LESS 1 OR NOT release STREQUAL "1eba503")
+    inbox_compat_test(compat_${release}_api api ${release})
+  endif()
   inbox_compat_test(compat_${release}_command_line command_line ${release})
   inbox_compat_test(compat_${release}_programs programs ${release}
     "--cmake=-DCMAKE_CXX_COMPILER_LAUNCHER=${CMAKE_CXX_COMPILER_LAUNCHER}"

@@ -100,7 +100,8 @@ def probe(declaration, number):
         # Deriving makes the names of nested types in signatures visible.
         base = f": ::{declaration.scope}"
         lookup = ("" if node["kind"] in FUNCTIONS else
-                  f"struct lookup_{number} {base} {{ using {name}; }};")
+                  f"namespace {declaration.namespace} {{ struct "
+                  f"lookup_{number} {base} {{ using {name}; }}; }}")
     return (f"{lookup} namespace {declaration.namespace} {{ struct "
             f"probe_{number} {base} {{ {use_probe(declaration)} }}; }}")
 
