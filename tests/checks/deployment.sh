@@ -57,7 +57,10 @@ installed_packages() {
 check_packages() {
   grep -q "^FROM debian:$(. /etc/os-release; echo "$VERSION_CODENAME")-slim" \
     config/Dockerfile || return 0
-  diff <(installed_packages) <(needed_packages) \
+  # A build with its own CAF does not need Debian's.
+  local unused='^$'
+  [[ $(needed_packages) == *libcaf-* ]] || unused='^libcaf-'
+  diff <(installed_packages | grep -v "$unused") <(needed_packages) \
     || complain "the packages above: < config/Dockerfile has, > inboxctl needs"
 }
 
