@@ -15,7 +15,7 @@ start_mariadb() {
   [[ $EUID -ne 0 ]] || chown nobody "$mariadb_directory"
   say "starting MariaDB in $mariadb_directory"
   as_nobody mariadb-install-db --no-defaults --skip-test-db \
-    --auth-root-authentication-method=normal \
+    --auth-root-authentication-method=normal --tmpdir="$mariadb_directory" \
     --datadir="$mariadb_directory/data" >"$mariadb_directory/install.log" 2>&1 \
     || die "mariadb-install-db: $(tail -3 "$mariadb_directory/install.log")"
   : >"$mariadb_directory/options"
@@ -45,10 +45,13 @@ SQL
 
 # run_mariadb: returns once it takes sessions. What it keeps outlives nothing,
 # hence no flush; a server of defaults keeps half a gigabyte of memory.
+# A starting server deletes every temporary table in its tmpdir, including those
+# that another server is using, so no two servers may share one.
 run_mariadb() {
   local options
   mapfile -t options <"$mariadb_directory/options"
   as_nobody mariadbd --no-defaults --datadir="$mariadb_directory/data" \
+    --tmpdir="$mariadb_directory" \
     --socket="$mariadb_directory/socket" --port="$mariadb_port" \
     --bind-address=127.0.0.1 --pid-file="$mariadb_directory/pid" \
     --skip-name-resolve --max-connections=200 --character-set-server=utf8mb4 \
