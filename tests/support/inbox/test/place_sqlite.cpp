@@ -71,6 +71,7 @@ class sqlite final : public place {
 public:
   explicit sqlite(const std::string& unique)
     : name_{std::filesystem::temp_directory_path() / ("inbox_" + unique)} {
+    std::filesystem::remove_all(name_); // left by a test that was aborted
     std::filesystem::create_directories(name_);
   }
 
