@@ -22,7 +22,7 @@ start_mariadb() {
   [[ $# -eq 0 ]] || printf '%s\n' "$@" >"$mariadb_directory/options"
   local attempt
   for attempt in 1 2 3 4 5; do
-    mariadb_port=$((20000 + RANDOM))
+    mariadb_port=$(server_port)
     launch_mariadb && return 0
   done
   die "MariaDB does not start: $(tail -5 "$mariadb_directory/log")"

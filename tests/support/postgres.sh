@@ -27,7 +27,7 @@ start_postgres() {
   configure_postgres
   [[ $# -eq 0 ]] || printf '%s\n' "$@" >>"$postgres_directory/data/postgresql.conf"
   for attempt in 1 2 3 4 5; do
-    port=$((20000 + RANDOM))
+    port=$(server_port)
     if as_postgres "$bin/pg_ctl" -D "$postgres_directory/data" -s -w -t 60 \
       -l "$postgres_directory/log" -o "-p $port" start; then
       # For those who stop it and start it again.

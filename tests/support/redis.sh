@@ -16,7 +16,7 @@ start_redis() {
   say "starting Redis in $redis_directory"
   local attempt port
   for attempt in 1 2 3 4 5; do
-    port=$((20000 + RANDOM))
+    port=$(server_port)
     configure_redis "$port"
     if run_redis; then
       export INBOX_TEST_REDIS_URL="redis://127.0.0.1:$port?socket=$redis_directory/socket"
