@@ -1,7 +1,6 @@
 #include "inbox/nats/consumer.hpp"
 
 #include <algorithm>
-#include <span>
 #include <thread>
 #include <utility>
 
@@ -18,6 +17,8 @@ using std::chrono::nanoseconds;
 constexpr nanoseconds ack_wait = 2s;
 /// Also the server's default limit of unacknowledged messages.
 constexpr std::size_t largest_fetch = 1000;
+/// How much longer than a request lasts its end is awaited.
+constexpr duration reply_margin = 100ms;
 
 /// One group may read several subjects of a stream, each with its own consumer.
 std::string consumer_name(const source_settings& settings) {
@@ -45,6 +46,11 @@ stream_position position_of(natsMsg& message) {
   return position;
 }
 
+std::string first_header(natsMsg& message, const char* name) {
+  const char* value = nullptr;
+  return natsMsgHeader_Get(&message, name, &value) == NATS_OK ? value : "";
+}
+
 } // namespace
 
 pull_consumer::pull_consumer(connection server, const source_settings& settings)
@@ -66,8 +72,6 @@ pull_consumer::open(const address& target, const source_settings& settings) {
     .map([&] { return std::move(self); });
 }
 
-/// `js_PullSubscribe` could create the consumer too, but would then delete it
-/// with the subscription.
 expected<handle<jsConsumerInfo>> pull_consumer::find_or_create() {
   jsConsumerInfo* info = nullptr;
   auto status = js_GetConsumerInfo(&info, context_.get(), stream_.c_str(),
@@ -90,6 +94,11 @@ expected<handle<jsConsumerInfo>> pull_consumer::find_or_create() {
     return refuse(errc::invalid_setting,
                   "the NATS consumer " + name_
                     + " could lose messages; give it the ack policy explicit");
+  if (const auto* filter = info->Config->FilterSubject;
+      filter != nullptr && *filter != '\0' && settings_.topic != filter)
+    return refuse(errc::invalid_setting, "the NATS consumer " + name_
+                                           + " reads the subject " + filter
+                                           + "; choose another group");
   return result;
 }
 
@@ -113,41 +122,58 @@ expected<void> pull_consumer::bind() {
                 .due = due,
                 .deadline = due + delay + settings_.timeout};
   }
-  jsSubOptions binding;
-  jsSubOptions_Init(&binding);
-  binding.Stream = stream_.c_str();
-  binding.Consumer = name_.c_str();
-  natsSubscription* subscription = nullptr;
-  status = js_PullSubscribe(&subscription, context, settings_.topic.c_str(),
-                            name_.c_str(), nullptr, &binding, nullptr);
-  subscription_.reset(subscription);
+  return inbox_.subscribe();
+}
+
+/// With both `no_wait` and `expires`, the server waits for the first message
+/// only, and not for a full batch.
+expected<void> pull_consumer::request(std::size_t limit, duration wait) {
+  const auto subject = "$JS.API.CONSUMER.MSG.NEXT." + stream_ + "." + name_;
+  const auto body = R"({"no_wait":true,"batch":)" + std::to_string(limit)
+                    + R"(,"expires":)"
+                    + std::to_string(nanoseconds{wait}.count()) + "}";
+  const auto status = natsConnection_PublishRequestString(
+    server_.get(), subject.c_str(), inbox_.subject_for(++request_).c_str(),
+    body.c_str());
   if (status != NATS_OK)
     return server_.error(status);
-  // Beyond its default of 64 MB, libnats would drop part of a batch.
-  natsSubscription_SetPendingLimits(subscription, -1, -1);
   return {};
 }
 
-/// With both `NoWait` and `Expires`, the server waits for the first message
-/// only, and not for a full batch.
-expected<void> pull_consumer::fetch(std::size_t limit, duration wait) {
-  jsFetchRequest request;
-  jsFetchRequest_Init(&request);
-  request.Batch = static_cast<int>(std::min(limit, largest_fetch));
-  request.Expires = nanoseconds{std::max<duration>(wait, 5ms)}.count();
-  request.NoWait = true;
-  natsMsgList list{};
-  const auto status = natsSubscription_FetchRequest(&list, subscription_.get(),
-                                                    &request);
-  for (auto*& message :
-       std::span(list.Msgs, static_cast<std::size_t>(list.Count))) {
-    const auto sequence = position_of(*message).sequence;
-    fetched_[sequence].reset(std::exchange(message, nullptr));
-  }
-  natsMsgList_Destroy(&list);
-  if (status != NATS_OK && status != NATS_TIMEOUT && status != NATS_NOT_FOUND)
+expected<bool> pull_consumer::take(duration wait) {
+  auto [status, message] = inbox_.next(wait);
+  if (status == NATS_TIMEOUT)
+    return false;
+  if (!message)
     return server_.error(status);
-  return {};
+  if (const auto sequence = position_of(*message).sequence; sequence > 0) {
+    fetched_[sequence] = std::move(message);
+    return true;
+  }
+  if (inbox_.request_of(*message) != request_)
+    return true;
+  const auto code = first_header(*message, "Status");
+  if (code == "404" || code == "408") // no more messages
+    return false;
+  return refuse(errc::connect, "the NATS consumer " + name_ + " reports " + code
+                                 + " " + first_header(*message, "Description"));
+}
+
+/// Messages that arrived too late for the previous call go first.
+expected<void> pull_consumer::fetch(std::size_t limit, duration wait) {
+  limit = std::min(limit, largest_fetch);
+  wait = std::max<duration>(wait, 5ms);
+  const auto before = fetched_.size();
+  expected<bool> has_more = true;
+  while (has_more && inbox_.has_messages())
+    has_more = take({});
+  if (has_more && fetched_.size() == before)
+    has_more = request(limit, wait).map([] { return true; });
+  else
+    limit = 0;
+  for (; limit > 0 && has_more == true; --limit)
+    has_more = take(wait + reply_margin);
+  return has_more.map([](bool) {});
 }
 
 expected<void> pull_consumer::recover(duration wait) {
@@ -191,10 +217,15 @@ expected<std::vector<outgoing>> pull_consumer::next(std::size_t limit,
 /// The server handles acknowledgements in order, so one reply covers them all.
 expected<void> pull_consumer::acknowledge() {
   for (; returned_ > 0; --returned_) {
-    auto* message = fetched_.begin()->second.get();
+    const auto* subject = natsMsg_GetReply(fetched_.begin()->second.get());
+    natsMsg* received = nullptr;
     const auto status = returned_ > 1
-                          ? natsMsg_Ack(message, nullptr)
-                          : natsMsg_AckSync(message, nullptr, nullptr);
+                          ? natsConnection_PublishString(server_.get(), subject,
+                                                         "+ACK")
+                          : natsConnection_RequestString(
+                            &received, server_.get(), subject, "+ACK",
+                            to_milliseconds(settings_.timeout));
+    const handle<natsMsg> confirmation{received};
     if (status != NATS_OK)
       return server_.error(status);
     fetched_.erase(fetched_.begin());

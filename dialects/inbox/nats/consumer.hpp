@@ -3,7 +3,7 @@
 #include <map>
 #include <optional>
 
-#include "inbox/nats/connection.hpp"
+#include "inbox/nats/reply_inbox.hpp"
 #include "inbox/transport/settings.hpp"
 #include "inbox/values/outgoing.hpp"
 
@@ -15,6 +15,9 @@ namespace inbox::nats {
 /// `ack_wait`, and newer ones in the meantime. So if messages are outstanding
 /// when it connects, it returns nothing until they have been delivered again or
 /// another process has acknowledged them, and then sorts what it has.
+///
+/// It sends the pull requests itself: the fetch functions of libnats 3.4 write
+/// past their buffer when the messages of an earlier request arrive late.
 class pull_consumer {
 public:
   /// Connects, and creates the consumer if it does not exist.
@@ -41,6 +44,10 @@ private:
   expected<void> bind();
   expected<handle<jsConsumerInfo>> find_or_create();
   expected<void> fetch(std::size_t limit, duration wait);
+  expected<void> request(std::size_t limit, duration wait);
+  /// Takes one message or notice from the server.
+  /// @returns whether the last request may bring more.
+  expected<bool> take(duration wait);
   expected<void> recover(duration wait);
 
   connection server_;
@@ -48,7 +55,8 @@ private:
   std::string name_;
   std::string stream_;
   handle<jsCtx> context_;
-  handle<natsSubscription> subscription_;
+  reply_inbox inbox_{server_};
+  std::uint64_t request_ = 0; ///< the number of the last pull request
   std::optional<backlog> backlog_;
   /// Fetched and not acknowledged, by stream sequence.
   std::map<std::uint64_t, handle<natsMsg>> fetched_;

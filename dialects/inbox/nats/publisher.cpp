@@ -1,7 +1,5 @@
 #include "inbox/nats/publisher.hpp"
 
-#include <charconv>
-
 #include <nlohmann/json.hpp>
 
 #include "inbox/nats/message.hpp"
@@ -74,19 +72,7 @@ batch_publisher::open(const address& target, duration timeout) {
   if (!server)
     return tl::make_unexpected(server.error());
   auto self = std::make_unique<batch_publisher>(std::move(*server), timeout);
-  natsInbox* name = nullptr;
-  if (const auto status = natsInbox_Create(&name); status != NATS_OK)
-    return self->server_.error(status);
-  self->reply_prefix_ = std::string{name} + ".";
-  natsInbox_Destroy(name);
-  natsSubscription* replies = nullptr;
-  const auto status = natsConnection_SubscribeSync(
-    &replies, self->server_.get(), (self->reply_prefix_ + "*").c_str());
-  self->replies_.reset(replies);
-  if (status != NATS_OK)
-    return self->server_.error(status);
-  natsSubscription_SetPendingLimits(replies, -1, -1);
-  return self;
+  return self->replies_.subscribe().map([&] { return std::move(self); });
 }
 
 std::vector<send_result> batch_publisher::send(std::span<const outgoing> batch,
@@ -124,8 +110,7 @@ send_result batch_publisher::publish(const outgoing& message,
   const auto limit = natsConnection_GetMaxPayload(server_.get());
   auto status = NATS_MAX_PAYLOAD;
   if (static_cast<std::int64_t>(message.payload.size()) <= limit) {
-    const auto copy = to_nats(message,
-                              reply_prefix_ + std::to_string(position));
+    const auto copy = to_nats(message, replies_.subject_for(position));
     status = copy ? natsConnection_PublishMsg(server_.get(), copy.get())
                   : NATS_NO_MEMORY;
   }
@@ -142,16 +127,12 @@ send_result batch_publisher::publish(const outgoing& message,
 std::string batch_publisher::collect(progress& batch,
                                      const std::stop_token& stop) {
   while (batch.outstanding > 0) {
-    natsMsg* received = nullptr;
-    const auto status = natsSubscription_NextMsg(&received, replies_.get(),
-                                                 wait_slice.count());
-    if (const handle<natsMsg> reply{received}; reply) {
-      const auto number = std::string_view{natsMsg_GetSubject(received)}.substr(
-        reply_prefix_.size());
-      auto position = batch.results.size();
-      std::from_chars(number.data(), number.data() + number.size(), position);
-      if (auto result = read_acknowledgement(payload_of(*reply)))
-        batch.record(position, std::move(*result));
+    const auto [status, reply] = replies_.next(wait_slice);
+    if (reply) {
+      const auto position = replies_.request_of(*reply);
+      if (auto result = read_acknowledgement(payload_of(*reply));
+          result && position)
+        batch.record(*position, std::move(*result));
     } else if (status == NATS_NO_RESPONDERS) {
       --batch.outstanding;
     } else if (status != NATS_TIMEOUT) {

@@ -3,7 +3,7 @@
 #include <span>
 #include <stop_token>
 
-#include "inbox/nats/connection.hpp"
+#include "inbox/nats/reply_inbox.hpp"
 #include "inbox/transport/sink.hpp"
 
 namespace inbox::nats {
@@ -36,8 +36,7 @@ private:
 
   connection server_;
   duration timeout_;
-  std::string reply_prefix_;
-  handle<natsSubscription> replies_;
+  reply_inbox replies_{server_};
   bool missed_reply_ = false;
 };
 
