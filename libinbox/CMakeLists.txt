@@ -136,8 +136,8 @@ inbox_library(core
     inbox/workflow/step_write.cpp
     inbox/workflow/signal_sender.cpp
     inbox/steps/workflow_run.cpp
-    inbox/steps/run_steps.cpp
-    inbox/steps/run_waits.cpp
+    inbox/steps/run_journal.cpp
+    inbox/steps/step_runner.cpp
     inbox/admin/job_steps.cpp
     inbox/admin/stuck_waits.cpp
     inbox/admin/family_cancel.cpp

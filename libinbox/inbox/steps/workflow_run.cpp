@@ -1,11 +1,9 @@
-// How an attempt begins, takes its turns and ends. run_steps.cpp has the steps,
-// and run_waits.cpp the waits.
-
 #include "inbox/steps/workflow_run.hpp"
+
+#include <algorithm>
 
 #include "inbox/steps/steps.hpp"
 #include "inbox/values/fault_point.hpp"
-#include "inbox/workflow/children.hpp"
 
 namespace inbox {
 
@@ -15,14 +13,8 @@ void detail::operation::await_suspend(
   owner_->run_.suspended_ = suspended;
 }
 
-nlohmann::json detail::parse_stored(std::string_view text) {
-  if (is_json_too_deep(text))
-    throw std::length_error{too_deep_message("it")};
-  return nlohmann::json::parse(text);
-}
-
 std::string steps::idempotency_key() {
-  return run_.idempotency_key();
+  return run_.runner_.idempotency_key();
 }
 
 const context& steps::job() const noexcept {
@@ -33,18 +25,12 @@ workflow_run::workflow_run(const workflow_environment& environment,
                            const context& job, bool is_repeated)
   : environment_(environment),
     job_(job),
+    journal_{environment, job},
+    runner_{environment, journal_},
     steps_{new steps{*this}},
-    is_repeated_{is_repeated} {
-  const auto column = job.job().of().description.position(column_role::run_id);
-  run_id_ = job.columns().at(*column).as_octets().value_or("");
-  had_run_id_ = !run_id_.empty();
-}
+    is_repeated_{is_repeated} {}
 
 workflow_run::~workflow_run() = default;
-
-std::string_view workflow_run::started_run() const noexcept {
-  return had_run_id_ ? std::string_view{} : run_id_;
-}
 
 workflow_run::pause workflow_run::advance() {
   try {
@@ -63,30 +49,17 @@ workflow_run::pause workflow_run::advance() {
 }
 
 workflow_run::turn workflow_run::begin() {
-  if (is_repeated_)
-    if (const auto stored = start_run(); !stored)
-      return fail(of_database(stored.error()));
-  std::vector<step_record> recorded;
-  if (const auto loaded = load(recorded); !loaded)
-    return fail(loaded.error());
-  replay_ = replay{std::move(recorded)};
+  auto recorded = (is_repeated_ ? journal_.start_run() : expected<void>{})
+                    .and_then([this] { return journal_.load(); });
+  if (!recorded)
+    return fail_by_database(recorded.error());
+  replay_ = replay{std::move(*recorded)};
   auto started = environment_.function.start(job_.job(), *steps_);
   if (!started)
     return fail(std::move(started).error());
   call_ = std::move(*started);
   suspended_ = call_->coroutine();
   return std::nullopt;
-}
-
-expected<void> workflow_run::load(std::vector<step_record>& into) const {
-  if (run_id_.empty())
-    return {};
-  return environment_
-    .with_connection([&](connection& database) {
-      return store(database).read(run_id_).map(
-        [&into](std::vector<step_record> all) { into = std::move(all); });
-    })
-    .map_error([this](const failure& why) { return of_database(why); });
 }
 
 workflow_run::turn workflow_run::carry_out() {
@@ -110,8 +83,8 @@ workflow_run::turn workflow_run::carry_out() {
 workflow_run::turn workflow_run::after_commit() {
   const auto written = std::exchange(committing_, nullptr);
   if (!committed_)
-    return fail(of_database(committed_.error()));
-  run_id_ = written->stored_run_id();
+    return fail_by_database(committed_.error());
+  journal_.on_committed(*written);
   if (awaited_->kind == step_kind::children) {
     fault_point("children_added");
     return park(*written->added, false);
@@ -122,21 +95,101 @@ workflow_run::turn workflow_run::after_commit() {
   }
   // The time-out was stored, unless the signal came just before it.
   fault_point("timed_out");
-  std::vector<step_record> recorded;
-  if (const auto loaded = load(recorded); !loaded)
-    return fail(loaded.error());
-  for (auto& record : recorded)
+  auto recorded = journal_.load();
+  if (!recorded)
+    return fail_by_database(recorded.error());
+  for (auto& record : *recorded)
     if (record.kind == step_kind::signal && record.name == awaited_->name)
       return use(std::move(record));
   return fail({errc::interrupted, "the workflow's records were deleted"});
 }
 
-std::shared_ptr<step_write> workflow_run::next_write() {
-  auto write = std::make_shared<step_write>();
-  write->starts_run = run_id_.empty();
-  write->run_id = write->starts_run ? new_run_id() : run_id_;
-  write->changed = std::exchange(changed_, {});
-  return write;
+workflow_run::turn workflow_run::run_step(step_record record) {
+  if (job_.why() == stop_reason::timed_out)
+    return fail({errc::handler_failed,
+                 "the workflow timed out before step \"" + record.name + "\""});
+  if (job_.why() != stop_reason::none)
+    return fail({errc::interrupted, "the workflow was asked to stop"});
+  if (!awaited_->writes_in.empty()) {
+    const auto done = runner_.run_in_transaction(*awaited_, std::move(record));
+    return done ? turn{} : fail(done.error());
+  }
+  if (const auto ran = runner_.run(*awaited_, record); !ran)
+    return fail(ran.error());
+  fault_point("step_ran");
+  auto write = journal_.next_write();
+  write->added = std::move(record);
+  return commit(std::move(write));
+}
+
+workflow_run::turn workflow_run::use(step_record record) {
+  if (record.state == step_state::timed_out) {
+    if (awaited_->timeout)
+      return std::nullopt;
+    return fail({errc::undecodable,
+                 "the wait for signal \"" + record.name
+                   + "\" has timed out, but the workflow now waits without a "
+                     "time-out; restore the time-out, or use a new name"});
+  }
+  const auto decoded = decode_record(*awaited_, record);
+  const auto state = decoded ? step_state::done : step_state::rejected;
+  if (record.kind == step_kind::signal && record.state != state) {
+    record.state = state;
+    journal_.change(std::move(record));
+  }
+  return decoded ? turn{} : fail(decoded.error());
+}
+
+/// A sleep ends the same way in every attempt, so its end can be stored later.
+/// A time-out races with the signal, and the database decides.
+workflow_run::turn workflow_run::end_wait(step_record record) {
+  const bool is_sleep = record.kind == step_kind::sleep;
+  if (!is_sleep && !awaited_->timeout) { // the code has dropped its time-out
+    record.due_at.reset();
+    return park(std::move(record), false);
+  }
+  record.state = is_sleep ? step_state::done : step_state::timed_out;
+  record.ended_at = environment_.clock();
+  journal_.change(std::move(record));
+  return is_sleep ? turn{} : commit(journal_.next_write());
+}
+
+/// The record's value is the number of children.
+workflow_run::turn workflow_run::start_children(step_record record) {
+  auto& children = *awaited_->children;
+  if (!children)
+    return fail({errc::handler_failed,
+                 "the children of \"" + record.name
+                   + "\" cannot be added: " + children.error().message()});
+  auto write = journal_.next_write();
+  record.result = std::to_string(children->jobs.size());
+  write->added = std::move(record);
+  if (!children->jobs.empty())
+    write->children.push_back(std::move(*children));
+  return commit(std::move(write));
+}
+
+workflow_run::turn workflow_run::collect_children(step_record record) {
+  auto children = journal_.load_children(record.name);
+  if (!children)
+    return fail_by_database(children.error());
+  if (record.result != std::to_string(children->size()))
+    return fail(
+      {errc::undecodable, "records of the children of \"" + record.name
+                            + "\" were deleted; enqueue the job again"});
+  if (std::ranges::count(*children, child_state::unfinished,
+                         &child_status::state)
+      > 0)
+    return park(std::move(record), false);
+  const auto decoded = decode_children(*awaited_, record, *children);
+  if (!decoded)
+    return fail(decoded.error());
+  if (record.state == step_state::waiting) {
+    record.state = step_state::done;
+    record.ended_at = environment_.clock();
+    journal_.change(std::move(record));
+  }
+  return std::nullopt;
 }
 
 workflow_run::pause workflow_run::commit(std::shared_ptr<step_write> write) {
@@ -144,31 +197,27 @@ workflow_run::pause workflow_run::commit(std::shared_ptr<step_write> write) {
   return {.write = std::move(write)};
 }
 
+workflow_run::pause workflow_run::park(step_record record, bool is_new) {
+  const auto delay = record.due_at ? *record.due_at - environment_.clock()
+                                   : max_delay;
+  auto write = journal_.next_write();
+  write->awaited = std::move(record);
+  write->is_new_wait = is_new;
+  auto ended = end(snooze(delay));
+  ended.write = std::move(write);
+  fault_point("parking");
+  return ended;
+}
+
 workflow_run::pause workflow_run::end(handled answer) {
   awaited_ = nullptr;
   call_.reset();
-  return {.write = changed_.empty() ? nullptr : next_write(),
+  return {.write = journal_.has_changes() ? journal_.next_write() : nullptr,
           .answer = std::move(answer)};
 }
 
-/// An error that will pass costs the job no attempt. The next attempt reads
-/// whether a write with an unknown outcome has committed.
-failure workflow_run::of_database(const failure& why) const {
-  if (why.code() == errc::undecodable)
-    return why;
-  const bool passes = (why.is_retryable() && why.code() != errc::full)
-                      || why.is_session_lost() || why.is_outcome_unknown()
-                      || why.code() == errc::interrupted
-                      || why.code() == errc::closed;
-  const auto subject = awaited_ ? "\"" + awaited_->name + "\" cannot go on: "
-                                : "the workflow's steps cannot be read: ";
-  return {passes ? errc::interrupted : errc::handler_failed,
-          subject + why.message()};
-}
-
-step_store workflow_run::store(connection& database) const {
-  return {database, environment_.database->speaks(),
-          job_.job().of().description};
+workflow_run::pause workflow_run::fail_by_database(const failure& why) {
+  return fail(attempt_failure(why, awaited_ ? awaited_->name : ""));
 }
 
 } // namespace inbox

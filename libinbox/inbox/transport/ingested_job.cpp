@@ -7,6 +7,7 @@
 #include "inbox/transport/ingest_settings.hpp"
 #include "inbox/transport/settings.hpp"
 #include "inbox/values/hex.hpp"
+#include "inbox/values/stable_hash.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -26,14 +27,12 @@ std::string percent_escaped(std::string_view bytes) {
   return text;
 }
 
-/// Replaces the end of a long text with a 64-bit FNV-1a hash of all of it.
+/// Replaces the end of a long text with a hash of all of it.
 std::string shortened_by_hash(std::string text, std::size_t limit) {
   if (text.size() <= limit)
     return text;
-  std::uint64_t hash = 0xcbf29ce484222325;
-  for (const unsigned char c : text)
-    hash = (hash ^ c) * 0x100000001b3;
-  const auto digits = "#" + std::to_string(hash);
+  const auto digits = "#"
+                      + std::to_string(stable_hash{}.add_bytes(text).number());
   text.resize(limit - digits.size());
   return text + digits;
 }

@@ -5,6 +5,7 @@
 #include <random>
 
 #include "inbox/values/hex.hpp"
+#include "inbox/values/stable_hash.hpp"
 
 namespace inbox::actors {
 
@@ -29,32 +30,6 @@ bool is_uuid(std::string_view text) {
   return text.find_first_not_of("0123456789abcdefABCDEF-") == std::string::npos;
 }
 
-/// 64-bit FNV-1a, which gives the same result on every machine.
-class field_hash {
-public:
-  /// The length comes first, so that fields cannot run into each other.
-  field_hash& add(std::string_view field) {
-    mix(std::to_string(field.size()) + ":");
-    mix(field);
-    return *this;
-  }
-
-  std::string hex() const {
-    std::string bytes;
-    for (int shift = 56; shift >= 0; shift -= 8)
-      bytes += static_cast<char>(state_ >> shift);
-    return to_hex(bytes);
-  }
-
-private:
-  void mix(std::string_view bytes) {
-    for (const unsigned char byte : bytes)
-      state_ = (state_ ^ byte) * 0x100000001b3;
-  }
-
-  std::uint64_t state_ = 0xcbf29ce484222325;
-};
-
 } // namespace
 
 std::string uuid_text(const value_view& id) {
@@ -69,14 +44,17 @@ std::string derive_message_id(const record_identity& record) {
     return uuid;
   const auto number = record.id.as_integer();
   const auto id
-    = number ? std::to_string(*number)
-             : field_hash{}.add(record.id.as_octets().value_or("")).hex();
+    = number
+        ? std::to_string(*number)
+        : stable_hash{}.add_field(record.id.as_octets().value_or("")).hex();
   const auto created = record.created_at ? std::to_string(
                          record.created_at->time_since_epoch().count())
                                          : "";
-  field_hash hash;
-  hash.add(record.source).add(record.table.qualified()).add(record.name);
-  return id + "-" + hash.add(created).add(record.payload).hex();
+  stable_hash hash;
+  hash.add_field(record.source)
+    .add_field(record.table.qualified())
+    .add_field(record.name);
+  return id + "-" + hash.add_field(created).add_field(record.payload).hex();
 }
 
 /// It keeps no generator, whose state a forked process would share.

@@ -31,14 +31,16 @@ public:
   }
   /// Takes the value of a step or a signal. Throws if it does not decode.
   virtual void accept(const nlohmann::json&) {}
-  /// Takes the result or the failure of each child. Throws as `accept` does.
-  virtual void accept_children(std::vector<expected<std::string>>) {}
+  /// Takes the result or the failure of the next child. Throws as `accept`
+  /// does.
+  virtual void accept_child(expected<std::string>) {}
 
   step_kind kind;
   std::string name;
   std::optional<duration> timeout;
   std::string_view writes_in; ///< the database of a transactional step
   std::unique_ptr<expected<child_jobs>> children;
+  bool reads_results = false; ///< of the children
 
 private:
   steps* owner_;
@@ -133,18 +135,19 @@ public:
                      expected<child_jobs> jobs)
     : operation{owner, step_kind::children, std::move(called)} {
     children = std::make_unique<expected<child_jobs>>(std::move(jobs));
+    reads_results = !std::is_void_v<T>;
   }
 
-  void accept_children(std::vector<expected<std::string>> ended) override {
-    for (auto& child : ended)
-      if (!child)
-        results_.emplace_back(tl::unexpect, std::move(child).error());
-      else if constexpr (std::is_void_v<T>)
-        results_.emplace_back();
-      else if constexpr (std::is_same_v<T, std::string>)
-        results_.emplace_back(std::move(*child));
-      else
-        results_.emplace_back(tl::in_place, parse_stored(*child).get<T>());
+  void accept_child(expected<std::string> child) override {
+    if (!child)
+      results_.emplace_back(tl::unexpect, std::move(child).error());
+    else if constexpr (std::is_void_v<T>)
+      results_.emplace_back();
+    else if constexpr (std::is_same_v<T, std::string>)
+      results_.emplace_back(std::move(*child));
+    else
+      results_.emplace_back(
+        tl::in_place, parse_stored(child->empty() ? "null" : *child).get<T>());
   }
 
   std::vector<expected<T>> await_resume() { return std::move(results_); }

@@ -1,0 +1,112 @@
+#include "inbox/steps/run_journal.hpp"
+
+#include "inbox/values/fault_point.hpp"
+#include "inbox/workflow/children.hpp"
+
+namespace inbox {
+
+run_journal::run_journal(const workflow_environment& environment,
+                         const context& job)
+  : environment_(environment), job_(job) {
+  const auto column = job.job().of().description.position(column_role::run_id);
+  run_id_ = job.columns().at(*column).as_octets().value_or("");
+  had_run_id_ = !run_id_.empty();
+}
+
+std::string_view run_journal::started_run() const noexcept {
+  return had_run_id_ ? std::string_view{} : run_id_;
+}
+
+expected<void> run_journal::start_run() {
+  if (!run_id_.empty())
+    return {};
+  const auto id = job_.job().shared_id();
+  const value proposed{new_run_id()};
+  return environment_.with_connection([&](connection& database) {
+    return store(database)
+      .start_runs({&id, 1}, {&proposed, 1})
+      .and_then([this](std::vector<std::string> actual) -> expected<void> {
+        run_id_ = std::move(actual.front());
+        if (run_id_.empty())
+          return refuse(errc::interrupted, "the job was deleted");
+        return {};
+      });
+  });
+}
+
+expected<std::vector<step_record>> run_journal::load() const {
+  std::vector<step_record> records;
+  if (run_id_.empty())
+    return records;
+  const auto read = [&](connection& database) {
+    return store(database).read(run_id_).map(
+      [&](std::vector<step_record> all) { records = std::move(all); });
+  };
+  return environment_.with_connection(read).map(
+    [&] { return std::move(records); });
+}
+
+expected<std::vector<child_status>>
+run_journal::load_children(const std::string& step) const {
+  std::vector<child_status> children;
+  const auto read = [&](connection& database) {
+    return read_children(database, environment_.database->speaks(),
+                         job_.job().of().description.name(), run_id_, step)
+      .map([&](std::vector<child_status> all) { children = std::move(all); });
+  };
+  return environment_.with_connection(read).map(
+    [&] { return std::move(children); });
+}
+
+std::shared_ptr<step_write> run_journal::next_write() {
+  auto write = std::make_shared<step_write>();
+  write->starts_run = run_id_.empty();
+  write->run_id = write->starts_run ? new_run_id() : run_id_;
+  write->changed = std::exchange(changed_, {});
+  return write;
+}
+
+/// The job's row is locked last, so that its lease can be extended while the
+/// step runs. The record's primary key lets only one attempt commit.
+expected<void> run_journal::commit_in(connection& database,
+                                      step_record record) {
+  const auto id = job_.job().shared_id();
+  write_batch batch{.database = database,
+                    .sql = environment_.database->speaks(),
+                    .queue = job_.job().of(),
+                    .now = environment_.clock()};
+  const auto is_held = store(database).lock_if_held(
+    id, run_id_, *job_.job().held(), batch.now);
+  if (!is_held)
+    return tl::make_unexpected(is_held.error());
+  if (!*is_held || job_.why() == stop_reason::lease_lost)
+    return refuse(errc::interrupted, "the job has lost its lease");
+  const auto write = next_write();
+  write->added = std::move(record);
+  const pending_write pending{.write = write.get(), .id = &id};
+  return write->apply(batch, {&pending, 1}).and_then([&database] {
+    fault_point("step_written");
+    return database.commit();
+  });
+}
+
+step_store run_journal::store(connection& database) const {
+  return {database, environment_.database->speaks(),
+          job_.job().of().description};
+}
+
+failure attempt_failure(const failure& why, std::string_view step) {
+  if (why.code() == errc::undecodable)
+    return why;
+  const bool passes = (why.is_retryable() && why.code() != errc::full)
+                      || why.is_session_lost() || why.is_outcome_unknown()
+                      || why.code() == errc::interrupted
+                      || why.code() == errc::closed;
+  const auto subject = step.empty()
+                         ? "the workflow's steps cannot be read: "
+                         : "\"" + std::string{step} + "\" cannot go on: ";
+  return {passes ? errc::interrupted : errc::handler_failed,
+          subject + why.message()};
+}
+
+} // namespace inbox

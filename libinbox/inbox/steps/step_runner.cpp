@@ -1,0 +1,153 @@
+#include "inbox/steps/step_runner.hpp"
+
+#include "inbox/steps/steps.hpp"
+#include "inbox/values/fault_point.hpp"
+#include "inbox/values/stable_hash.hpp"
+#include "inbox/workflow/children.hpp"
+
+namespace inbox {
+
+namespace {
+
+tl::unexpected<failure> child_failure(const child_status& child,
+                                      const std::string& why) {
+  return refuse(errc::job_failed, "job " + child.id + " of " + child.queue
+                                    + " ended as "
+                                    + std::string{to_string(child.state)}
+                                    + (why.empty() ? "" : ": " + why));
+}
+
+/// A child that is done has an error if its result could not be stored.
+expected<std::string> result_of_child(const child_status& child,
+                                      bool needs_result) {
+  if (child.state != child_state::done
+      || (needs_result && !child.error.empty()))
+    return child_failure(child, child.error);
+  return child.result.value_or("");
+}
+
+/// Called within a catch clause.
+tl::unexpected<failure> undecodable_record(const step_record& record) {
+  return tl::make_unexpected(detail::exception_failure(
+    errc::undecodable, "the value of " + std::string{to_string(record.kind)}
+                         + " \"" + record.name + "\" does not decode: "));
+}
+
+} // namespace
+
+expected<void> step_runner::run_in_transaction(detail::operation& step,
+                                               step_record record) {
+  const auto product = environment_.database->speaks().name();
+  if (step.writes_in != product)
+    return refuse(errc::handler_failed,
+                  "step \"" + step.name + "\" takes the transaction of "
+                    + std::string{step.writes_in} + ", but the queue is in "
+                    + std::string{product});
+  expected<void> ran;
+  std::vector<added_rows> added;
+  const auto transact = [&](connection& database) -> expected<void> {
+    const auto lent = database.lend();
+    if (!lent)
+      return refuse(errc::connection_lost, "the connection has ended");
+    ran = call_lent(step, record, *lent);
+    added = lent->added();
+    return ran.and_then(
+      [&] { return journal_.commit_in(database, std::move(record)); });
+  };
+  const auto done = journal_.start_run().and_then([&] {
+    return environment_.with_connection([&](connection& database) {
+      return database.begin()
+        .and_then([&] { return transact(database); })
+        .or_else([&](const failure&) { database.roll_back(); });
+    });
+  });
+  if (!done)
+    return tl::make_unexpected(ran ? attempt_failure(done.error(), step.name)
+                                   : ran.error());
+  fault_point("step_committed");
+  for (const auto& rows : added)
+    environment_.on_added(rows);
+  return {};
+}
+
+std::string step_runner::idempotency_key() {
+  if (!running_)
+    throw std::logic_error{"call idempotency_key() inside a step's function"};
+  if (const auto started = journal_.start_run(); !started)
+    throw std::runtime_error{"the idempotency key cannot be stored: "
+                             + started.error().message()};
+  return journal_.run_id() + "-"
+         + stable_hash{}.add_bytes(running_->name).hex();
+}
+
+/// The workflow gets the decoded value, as it will in every replay.
+expected<void> step_runner::call(detail::operation& step, step_record& record,
+                                 lent_client* writes_by) {
+  const auto subject = "step \"" + record.name + "\"";
+  running_ = &step;
+  try {
+    record.result = step.run(writes_by).dump();
+    running_ = nullptr;
+  } catch (...) {
+    running_ = nullptr;
+    return tl::make_unexpected(
+      detail::exception_failure(errc::handler_failed, subject + " threw: "));
+  }
+  record.state = step_state::done;
+  record.ended_at = environment_.clock();
+  if (const auto fits = detail::check_step_value(*record.result); !fits)
+    return refuse(errc::wrong_type, subject + ": " + fits.error().message());
+  return decode_record(step, record);
+}
+
+/// The scope lets the service refuse a write that would wait for this one.
+expected<void> step_runner::call_lent(detail::operation& step,
+                                      step_record& record, lent_client& lent) {
+  lent.announces = environment_.announces;
+  expected<void> ran;
+  std::vector<after_call> left;
+  {
+    handler_scope scope{environment_.database.get(), &lent};
+    ran = call(step, record, &lent);
+    left = scope.take_left();
+  }
+  for (auto& later : left)
+    handler_scope::leave(std::move(later));
+  if (auto misuse = lent.let_go(); misuse && ran)
+    return tl::make_unexpected(std::move(*misuse));
+  return ran;
+}
+
+nlohmann::json detail::parse_stored(std::string_view text) {
+  if (is_json_too_deep(text))
+    throw std::length_error{too_deep_message("it")};
+  return nlohmann::json::parse(text);
+}
+
+expected<void> decode_record(detail::operation& awaited,
+                             const step_record& record) {
+  try {
+    awaited.accept(detail::parse_stored(record.result.value_or("null")));
+    return {};
+  } catch (...) {
+    return undecodable_record(record);
+  }
+}
+
+/// No change of the workflow's types can read a result that is not JSON, so
+/// that is the child's failure.
+expected<void> decode_children(detail::operation& awaited,
+                               const step_record& record,
+                               std::span<const child_status> children) {
+  for (const auto& child : children)
+    try {
+      awaited.accept_child(result_of_child(child, awaited.reads_results));
+    } catch (...) {
+      if (child.result && nlohmann::json::accept(*child.result))
+        return undecodable_record(record);
+      awaited.accept_child(child_failure(child, "it returned no JSON"));
+    }
+  return {};
+}
+
+} // namespace inbox

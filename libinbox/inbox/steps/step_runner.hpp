@@ -1,0 +1,52 @@
+#pragma once
+
+#include "inbox/steps/run_journal.hpp"
+
+namespace inbox {
+
+namespace detail {
+class operation;
+} // namespace detail
+
+/// Calls the functions of one attempt's steps. Each error that it returns ends
+/// the attempt.
+class step_runner {
+public:
+  /// The arguments outlive this.
+  step_runner(const workflow_environment& environment, run_journal& journal)
+    : environment_(environment), journal_(journal) {}
+
+  /// Calls the step and puts its value into `record`, which the caller commits.
+  expected<void> run(detail::operation& step, step_record& record) {
+    return call(step, record, nullptr);
+  }
+
+  /// Calls the step, and commits its writes together with its record.
+  expected<void> run_in_transaction(detail::operation& step,
+                                    step_record record);
+
+  /// The key of the step that is running. Throws outside of one.
+  std::string idempotency_key();
+
+private:
+  expected<void> call(detail::operation& step, step_record& record,
+                      lent_client* writes_by);
+  expected<void> call_lent(detail::operation& step, step_record& record,
+                           lent_client& lent);
+
+  const workflow_environment& environment_;
+  run_journal& journal_;
+  const detail::operation* running_ = nullptr;
+};
+
+/// Gives a recorded value to the operation that awaits it.
+/// @returns `errc::undecodable` if the value does not have the awaited type.
+expected<void> decode_record(detail::operation& awaited,
+                             const step_record& record);
+
+/// The same for the results of children, which have all ended.
+expected<void> decode_children(detail::operation& awaited,
+                               const step_record& record,
+                               std::span<const child_status> children);
+
+} // namespace inbox
