@@ -64,8 +64,9 @@ endif()
 
 if(TARGET inbox::stand AND INBOX_MYSQL)
   inbox_suites(faults_workflows
-    SOURCES workflows_test.cpp
-    LINK inbox::stand inbox::mysql
+    SOURCES workflows_test.cpp workflow_children_test.cpp
+            workflow_signals_test.cpp
+    LINK inbox::stand inbox::mysql MySQLConnector::MySQLConnector
     LABELS faults)
 endif()
 

@@ -107,6 +107,8 @@ public:
     return place_->table(other);
   }
 
+  std::string url() const { return place_->url(); }
+
   shared_database database() const { return unbox(place_->make_pool({}).to); }
 
   std::string table;

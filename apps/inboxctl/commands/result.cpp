@@ -168,7 +168,9 @@ expected<exit_code> print_result(const workspace& work, inbox::admin& admin,
   if ((request.with_children && !request.waits)
       || (job->state == inbox::result_state::done && job->error.empty()))
     return exit_code::success;
-  with.tell.complain(describe_result(*job, id, wait));
+  const bool has_timed_out = request.waits && !job->has_ended();
+  with.tell.complain((has_timed_out ? "the wait timed out; " : "")
+                     + describe_result(*job, id, wait));
   return exit_code::failed;
 }
 

@@ -86,11 +86,7 @@ public:
     query.name(column(column_role::run_id)).text(" IS NOT NULL AND ");
     query.name(column(column_role::retry_after)).text(" > ");
     query.bind(host_now() + max_delay / 2);
-    if (const auto* group = jobs_.find(column_role::group))
-      query.text(" AND ")
-        .name(group->name)
-        .text(" = ")
-        .bind(call_.queue.group());
+    of_queue(query);
     if (!only.is_null())
       query.text(" AND ").name(jobs_.id().name).text(" = ").bind(only);
     return query.text(" ORDER BY 1 LIMIT 200").run(call_.link);
@@ -132,6 +128,10 @@ private:
   std::optional<finding>
   check_children(const value& id, std::string_view run_id,
                  std::span<const child_status> children) const {
+    if (const auto child = find_held_back(id, children))
+      return endless(id, "for job " + *child
+                           + ", which has the same key in a queue that is "
+                             "ordered by key");
     auto ended = ended_by_table(children);
     if (ended.empty())
       return std::nullopt;
@@ -142,6 +142,37 @@ private:
           id, "for job " + child.id + " of " + escape_controls(child.queue)
                 + ", which another program has deleted or finished");
     return std::nullopt;
+  }
+
+  /// A producer that does not know of `ordered_by_key` can add such a child.
+  std::optional<std::string>
+  find_held_back(const value& id,
+                 std::span<const child_status> children) const {
+    const auto key = held_back_key(call_.link, call_.sql, call_.queue, id)
+                       .value_or(std::nullopt);
+    if (!key)
+      return std::nullopt;
+    auto query = select_unfinished(call_.sql, jobs_, jobs_.id().name);
+    query.name(column(column_role::partition_key)).text(" = ").bind(*key);
+    const auto found
+      = of_queue(query).text(" ORDER BY 1 LIMIT 1000").run(call_.link);
+    std::set<std::string> same_key;
+    for (std::size_t at = 0; found && at < found->rows->size(); ++at)
+      same_key.insert(id_text(found->rows->at(at, 0)));
+    for (const auto& child : children)
+      if (child.table == jobs_.name().qualified()
+          && same_key.contains(child.id))
+        return child.id;
+    return std::nullopt;
+  }
+
+  detail::sql_text& of_queue(detail::sql_text& query) const {
+    if (const auto* group = jobs_.find(column_role::group))
+      query.text(" AND ")
+        .name(group->name)
+        .text(" = ")
+        .bind(call_.queue.group());
+    return query;
   }
 
   /// The ids of the children whose rows are finished or deleted.

@@ -47,6 +47,25 @@ std::string_view to_string(child_state state) noexcept {
   return child_state_names[static_cast<std::size_t>(state)];
 }
 
+expected<std::optional<std::string>> held_back_key(connection& database,
+                                                   const dialect& sql,
+                                                   const subscription& queue,
+                                                   const value& id) {
+  const auto& jobs = queue.description;
+  const auto* key = jobs.find(column_role::partition_key);
+  if (!key || !queue.settings.ordered_by_key)
+    return std::nullopt;
+  detail::sql_text find{sql};
+  find.text("SELECT ").name(key->name).text(" FROM ").name(jobs.name());
+  find.text(" WHERE ").name(jobs.id().name).text(" = ").bind(id);
+  return find.run(database).map(
+    [](const execution& found) -> std::optional<std::string> {
+      if (found.rows->size() == 0 || found.rows->at(0, 0).is_null())
+        return std::nullopt;
+      return id_text(found.rows->at(0, 0));
+    });
+}
+
 expected<std::optional<std::uint64_t>>
 remaining_children(connection& database, const dialect& sql,
                    const table_name& jobs, std::string_view run_id,

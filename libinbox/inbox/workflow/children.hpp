@@ -23,11 +23,18 @@ std::string new_run_id();
 
 /// Adds the children of a job of `batch.queue`. The child that ends last makes
 /// the parent due, in the transaction that ends it.
-/// @returns `errc::invalid_setting` for more than `max_children` and for a
-///          unique key, and `errc::missing_role` for a table without a role
-///          that it needs.
+/// @returns `errc::invalid_setting` for more than `max_children`, for a
+///          unique key and for a child that its parent would hold back, and
+///          `errc::missing_role` for a table without a role that it needs.
 expected<void> add_children(write_batch& batch, const fan_out& parent,
                             std::span<const child_jobs> children);
+
+/// The key that a waiting job holds back; nothing unless it has one and its
+/// queue is ordered by key.
+expected<std::optional<std::string>> held_back_key(connection& database,
+                                                   const dialect& sql,
+                                                   const subscription& queue,
+                                                   const value& id);
 
 /// How many children have not ended; nothing if there is no such fan-out. It
 /// locks nothing. A parent that reads this while its own row is locked, and

@@ -68,6 +68,32 @@ expected<std::size_t> check_fan_out(const subscription& queue,
   return valid.map([count] { return count; });
 }
 
+bool has_child_with_key(const subscription& queue, const child_jobs& children,
+                        const std::string& key) {
+  const auto& jobs = queue.description;
+  return children.queue.description.name() == jobs.name()
+         && std::ranges::any_of(children.jobs, [&](const new_row& job) {
+              return job.partition_key == key
+                     && (!jobs.has(column_role::group)
+                         || job.group.value_or(children.queue.group())
+                              == queue.group());
+            });
+}
+
+expected<void> check_not_held_back(write_batch& batch, const value& parent_id,
+                                   std::span<const child_jobs> children) {
+  return held_back_key(batch.database, batch.sql, batch.queue, parent_id)
+    .and_then([&](const std::optional<std::string>& key) -> expected<void> {
+      for (const auto& some : children)
+        if (key && has_child_with_key(batch.queue, some, *key))
+          return refuse(errc::invalid_setting,
+                        "the queue is ordered by key, so a child with its "
+                        "parent's key would never run; give the child another "
+                        "key or queue");
+      return {};
+    });
+}
+
 /// Gives the last row of `row` a value for its parent column.
 void put_link(std::uint16_t column, std::string link, row_values& row) {
   const auto at = std::ranges::lower_bound(row.columns, column);
@@ -164,7 +190,9 @@ expected<void> add_children(write_batch& batch, const fan_out& parent,
                             std::span<const child_jobs> children) {
   const auto key = new_run_id();
   auto done = check_fan_out(batch.queue, children).and_then([&](auto count) {
-    return record_fan_out(batch, parent, key, count);
+    return check_not_held_back(batch, parent.parent_id, children).and_then([&] {
+      return record_fan_out(batch, parent, key, count);
+    });
   });
   std::size_t first = 0;
   for (const auto& some : children) {

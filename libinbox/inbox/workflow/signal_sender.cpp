@@ -64,8 +64,15 @@ private:
       .and_then([this](const auto& found) -> expected<signal_result> {
         if (found)
           return signal_result::too_late;
-        return refuse(errc::no_such_job, "there is no job with the id "
-                                           + signal_.job.view().to_display());
+        const bool moves_dead = queue_.has_dead_letters()
+                                && (queue_.dead_letter_table()
+                                    || !jobs_.has(column_role::status));
+        return refuse(errc::no_such_job,
+                      "there is no job with the id "
+                        + signal_.job.view().to_display()
+                        + (moves_dead ? "; if it is a dead letter, pause the "
+                                        "queue and redrive it first"
+                                      : ""));
       });
   }
 
