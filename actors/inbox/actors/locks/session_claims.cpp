@@ -1,4 +1,5 @@
 // What the claims of a session bring, and what the claimer hears of them.
+#include <algorithm>
 #include <utility>
 
 #include "inbox/actors/locks/session_work.hpp"
@@ -34,6 +35,42 @@ bool session_work::on_claim(const claim_order& order,
     is_told_ = rows == 0; // then its worker counts as free again
   }
   return looks_again || skips;
+}
+
+void session_work::count_finished(std::span<const settlement> ends) {
+  const auto finished = std::ranges::count_if(
+    ends, [](const settlement& end) { return !comes_back(end.what); });
+  const std::lock_guard guard{of_->book->mutex};
+  of_->book->cursor.on_finished(static_cast<std::size_t>(finished),
+                                of_->book->locks.waiting());
+}
+
+void session_work::place_claim(std::span<const settlement> ends, instant now) {
+  {
+    const std::lock_guard guard{of_->book->mutex};
+    cursor_.place(of_->book->cursor, ends, now, claims_ == 1);
+  }
+  cursor_.apply(session_);
+}
+
+bool session_work::move_cursor(bool is_full, instant now) {
+  auto& book = *of_->book;
+  const std::lock_guard guard{book.mutex};
+  book.locks.on_time(now);
+  claim_cursor::result found{.rows = rows_.size(), .is_full = is_full};
+  if (book.locks.waiting() > 0)
+    found.waiting = static_cast<std::size_t>(std::ranges::count_if(
+      rows_, [this](const auto& job) { return !is_free(*job); }));
+  if (!rows_.empty())
+    found.last_id = rows_.back()->id();
+  const auto next = cursor_.on_claimed(book.cursor, found, now);
+  skips_rows_ = next.skips_rows;
+  if (skips_rows_) {
+    of_->counters->subtract<&queue_snapshot::held>(rows_.size());
+    rows_.clear();
+    is_dry_ = !next.goes_on;
+  }
+  return next.needs_trip;
 }
 
 void session_work::read(const claimed_rows& rows) {

@@ -75,7 +75,7 @@ bool session_work::begin() {
     // One that is in work elsewhere goes back and keeps no other.
     if (!is_free(d)) {
       conclusions_[i].decision.end = inbox::release(d);
-      skipped_.push_back(d.number());
+      cursor_.on_skipped(d.number());
       continue;
     }
     book.locks.lock(rows_[i]);
@@ -203,7 +203,7 @@ trip session_work::next_trip(bool claims, instant now) {
 bool session_work::on_trip(const trip& request, trip_result result,
                            instant now) {
   is_lost_ = is_lost_ || result.session_lost.has_value();
-  reset_claim_start();
+  cursor_.reset(session_);
   if (is_lent() && !result.settlements.empty()
       && settles_again(result.settlements.front()))
     return true;
@@ -212,7 +212,7 @@ bool session_work::on_trip(const trip& request, trip_result result,
   rows_.clear();
   conclusions_.clear();
   calls_.clear();
-  skipped_.clear();
+  cursor_.on_settled();
   called_ = 0;
   if (!request.claim)
     return claims_next_ && !is_lost_;

@@ -6,7 +6,7 @@
 
 #include "inbox/actors/delivery_log.hpp"
 #include "inbox/actors/lease/protocol.hpp"
-#include "inbox/actors/locks/claim_cursor.hpp"
+#include "inbox/actors/locks/session_cursor.hpp"
 #include "inbox/actors/workers/cancelled_calls.hpp"
 #include "inbox/decisions/lock_book.hpp"
 #include "inbox/decisions/low_water_mark.hpp"
@@ -187,12 +187,9 @@ private:
   void fail_claim(const failure& why);
   void note(std::size_t row);
 
-  bool can_use_cursor() const;
-  bool has_returned_job(std::span<const settlement> ends) const;
   void count_finished(std::span<const settlement> ends);
   /// Sets where the next claim begins. `ends` are written before it.
   void place_claim(std::span<const settlement> ends, instant now);
-  void reset_claim_start() const;
   /// Reports the claimed rows to the cursor, and drops them if all must wait.
   /// @returns true when another trip has to follow.
   bool move_cursor(bool is_full, instant now);
@@ -221,11 +218,9 @@ private:
   bool claims_next_ = false; ///< the trip after this one claims
   bool is_told_ = false;     ///< the claimer knows that the worker is free
   std::optional<failure> trouble_; ///< the last claim failed
-  bool uses_cursor_ = can_use_cursor();
-  claim_cursor::position position_;      ///< of the last claim
-  std::vector<delivery_number> skipped_; ///< rows in hand that were not free
-  bool repeats_claim_ = false; ///< it began where the one before it did
-  bool skips_rows_ = false;    ///< the next trip rolls the last claim back
+  bool uses_cursor_ = session_cursor::is_supported(*of_->statements, session_);
+  session_cursor cursor_;
+  bool skips_rows_ = false; ///< the next trip rolls the last claim back
 };
 
 } // namespace inbox::actors
