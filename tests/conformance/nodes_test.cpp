@@ -97,6 +97,26 @@ struct authority {
 
 } // namespace
 
+CAF_TEST(a header column keeps its type on a node) {
+  std::atomic<bool> is_urgent{false};
+  yard y;
+  y.s.db().run("CREATE TABLE own (id INTEGER PRIMARY KEY, urgent BOOLEAN, "
+               "until TEXT); INSERT INTO own VALUES (1, 1, NULL)");
+  table_spec spec;
+  spec.name = "own";
+  spec.columns = {
+    {.name = "id", .role = column_role::id},
+    {.name = "until", .role = column_role::locked_until},
+    {.name = "urgent", .type = column_type::boolean, .is_header = true}};
+  const subscription own{"emails", unbox(table::make(spec)), {}};
+  unbox(y.s.make_service().serve(own, *y.port).start());
+  y.join(adapt([&is_urgent](const delivery& job) {
+    is_urgent = job.headers() == header_map{{"urgent", "true"}};
+  }));
+  INBOX_UNTIL(y.s, y.s.db().count("SELECT count(*) FROM own") == 0);
+  CAF_CHECK(is_urgent.load());
+}
+
 CAF_TEST(a node counts the attempts of the standard table from 1) {
   yard y;
   const auto table = y.s.name("inbox_jobs");

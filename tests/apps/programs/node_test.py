@@ -120,6 +120,32 @@ class Node(unittest.TestCase):
         self.assertEqual(self.project.jobs("payload", "status = 'failed'"),
                          [("hang",), ("crash",)])
 
+    def test_a_node_that_cannot_run_jobs_leaves_them_to_another(self):
+        service, address = self.project.start_service()
+        self.join(address, "--workers", "8", "--long-running", "--exec",
+                  "false")
+        self.join(address, "--workers", "2", *LONG_RUNNING)
+        service.expect("(?s)has joined.*has joined")
+        self.project.enqueue(*["ok"] * 3)
+        self.project.wait_for_jobs()
+        self.assertEqual(self.project.jobs("status, attempts"),
+                         [("done", 1)] * 3)
+        self.assertEqual(service.log().count("returns jobs without"), 1)
+
+    def test_header_columns_reach_the_node(self):
+        self.project.database.executescript("""
+            CREATE TABLE own (id INTEGER PRIMARY KEY, body TEXT, tenant TEXT,
+              locked_until TEXT);
+            INSERT INTO own VALUES (1, 'echo', 'acme', NULL)""")
+        self.project.configure(
+            '[queue.q]\ntable = "own"\nheader_columns = ["tenant"]',
+            '[queue.q.columns]\nid = "id"\npayload = "body"',
+            'locked_until = "locked_until"')
+        _, address = self.project.start_service()
+        self.join(address, "--config", "missing.toml", *LONG_RUNNING)
+        line, = self.project.wait_until(lambda: self.project.events("line"))
+        self.assertEqual(json.loads(line)["headers"], {"tenant": "acme"})
+
     def test_result_and_progress(self):
         self.project.enqueue("hold", '{"outcome": "ack", "result": [1]}')
         _, address = self.project.start_service()

@@ -1,6 +1,7 @@
 #include "inbox/actors/nodes/node_book.hpp"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 namespace inbox::actors {
@@ -9,6 +10,16 @@ namespace {
 
 std::uint32_t free_of(const node_book::node& n) noexcept {
   return n.slots - std::min(n.slots, n.busy);
+}
+
+/// The node with the lowest rank gets the queue's next job.
+auto rank_of(const node_book::node& candidate, line_number line) {
+  const auto returned = candidate.returned.find(line);
+  const std::int64_t free_slots = free_of(candidate);
+  return std::tuple{free_slots == 0,
+                    returned == candidate.returned.end() ? call_number{0}
+                                                         : returned->second,
+                    -free_slots};
 }
 
 } // namespace
@@ -51,7 +62,7 @@ node_book::begin(std::string_view queue, line_number line,
   for (auto at = nodes_.begin(); at != nodes_.end(); ++at)
     if (at->second.slots > 0 && at->second.queues.contains(queue)
         && (best == nodes_.end()
-            || free_of(at->second) > free_of(best->second)))
+            || rank_of(at->second, line) < rank_of(best->second, line)))
       best = at;
   if (best == nodes_.end())
     return std::nullopt;
@@ -76,6 +87,15 @@ std::optional<node_book::call> node_book::end(node_ticket ticket,
   calls_.erase(found);
   --nodes_[ticket].busy;
   return ended;
+}
+
+void node_book::on_ran(const call& ended) {
+  nodes_.at(ended.by).returned.erase(ended.line);
+}
+
+bool node_book::on_returned(const call& ended) {
+  auto& by = nodes_.at(ended.by);
+  return by.returned.insert_or_assign(ended.line, last_).second && by.slots > 0;
 }
 
 std::optional<std::pair<call_number, node_ticket>>
@@ -115,6 +135,8 @@ std::vector<node_ticket> node_book::silent_since(instant then) const {
 }
 
 void node_book::close(line_number line) {
+  for (auto& [ticket, n] : nodes_)
+    n.returned.erase(line);
   for (auto at = calls_.begin(); at != calls_.end();)
     if (at->second.line == line) {
       --nodes_[at->second.by].busy;

@@ -26,6 +26,9 @@ public:
     std::uint32_t slots = 0; ///< of those, what it takes now
     std::uint32_t busy = 0;
     bool is_ready = false;
+    /// The queues whose last job it returned unstarted, and how many calls had
+    /// begun by then.
+    std::map<line_number, call_number> returned{};
   };
   struct call {
     node_ticket by = 0;
@@ -46,7 +49,8 @@ public:
   std::uint32_t slots(std::string_view queue) const noexcept;
   std::uint32_t free_slots(std::string_view queue) const noexcept;
 
-  /// Gives a row to the node with the most free slots.
+  /// Gives a row to the node with the most free slots. Nodes that return the
+  /// queue's jobs come after all others with a free slot, and take turns.
   /// @returns nothing when none takes rows of that queue.
   std::optional<std::pair<call_number, node_ticket>>
   begin(std::string_view queue, line_number line, const shared_delivery& job);
@@ -56,6 +60,13 @@ public:
 
   /// @returns nothing when that node does not have the call.
   std::optional<call> end(node_ticket ticket, call_number number);
+
+  /// The node has run the job of an ended call.
+  void on_ran(const call& ended);
+  /// The node could not start it.
+  /// @returns true if this is news: it ran its previous job, and is not
+  /// leaving.
+  bool on_returned(const call& ended);
 
   /// Where a row is; nothing when no node has it.
   std::optional<std::pair<call_number, node_ticket>>

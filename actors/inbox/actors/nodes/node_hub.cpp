@@ -25,12 +25,14 @@ constexpr std::uint8_t wire_index(column_role role) {
 }
 
 /// A node that takes no batches may know only the roles up to `fetched`, and
-/// counts attempts from 1.
+/// counts attempts from 1. It gets header columns as data.
 call_order for_earlier_release(call_order order) {
   for (auto& column : order.row)
     if (wire_roles[column.role].counts_from_zero) {
       column.role = wire_index(column_role::attempt);
       ++column.number;
+    } else if (wire_roles[column.role].is_header) {
+      column.role = wire_index(column_role::data);
     }
   std::erase_if(order.row, [](const message_column& column) {
     return column.role > wire_index(column_role::fetched);
@@ -114,9 +116,28 @@ void node_hub::warn_of_unserved(node_ticket ticket, order_batch notice) {
     tell_anonymously(links_.at(ticket), std::move(notice));
 }
 
+std::optional<node_book::call> node_hub::end_call(node_ticket ticket,
+                                                  const call_answer& answer) {
+  const auto ended = book_.end(ticket, answer.call);
+  if (!ended)
+    return ended;
+  const bool has_run = answer.has_outcome
+                       || static_cast<errc>(answer.error) != errc::not_started;
+  if (has_run)
+    book_.on_ran(*ended);
+  else if (book_.on_returned(*ended))
+    log_({log_level::warning,
+          "worker node " + book_.find(ticket)->name
+            + " returns jobs without running them, and now gets jobs only when "
+              "other nodes are full: "
+            + answer.why,
+          {{"queue", lines_.at(ended->line).queue}}});
+  return ended;
+}
+
 void node_hub::on_answer(const call_answer& a) {
   const std::lock_guard lock{mutex_};
-  const auto ended = book_.end(a.ticket, a.call);
+  const auto ended = end_call(a.ticket, a);
   if (!ended)
     return; // too late: the row went to somebody else
   tell_other_lines(a.ticket, ended->line);
@@ -142,7 +163,7 @@ void node_hub::on_batch(const answer_batch& batch) {
     batching_.insert(batch.ticket);
   std::map<line_number, std::vector<call_end>> by_line;
   for (const auto& a : batch.answers)
-    if (const auto ended = book_.end(batch.ticket, a.call))
+    if (const auto ended = end_call(batch.ticket, a))
       by_line[ended->line].push_back(
         {ended->row, a.read(), static_cast<stop_reason>(a.asked)});
   for (auto& [number, ends] : by_line) {

@@ -49,6 +49,8 @@ private:
   void leave_alone(line_number by, const delivery& row);
   void close(line_number by);
 
+  std::optional<node_book::call> end_call(node_ticket ticket,
+                                          const call_answer& answer);
   void send_orders(node_ticket ticket, std::vector<call_order> orders);
   void check_offers();
   void warn_of_unserved(node_ticket ticket, order_batch notice);

@@ -31,9 +31,12 @@ expected<shared_statements> received_rows::describe(const call_order& order) {
                     "the job has a column with the unknown role "
                       + std::to_string(c.role)
                       + "; upgrade this worker node to the service's release");
-    const auto [role, counts_from_zero] = wire_roles[c.role];
-    spec.columns.push_back({c.name, role});
-    if (counts_from_zero)
+    const auto& sent = wire_roles[c.role];
+    spec.columns.push_back({.name = c.name,
+                            .role = sent.role,
+                            .type = sent.type,
+                            .is_header = sent.is_header});
+    if (sent.counts_from_zero)
       spec.attempts_from = 0;
   }
   return table::make(std::move(spec)).map([&](table made) {

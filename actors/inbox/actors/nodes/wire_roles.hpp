@@ -12,13 +12,16 @@ namespace inbox::actors {
 struct wire_role {
   column_role role = column_role::data;
   bool counts_from_zero = false; ///< for the attempt column
+  bool is_header = false;
+  /// A header's type, if its text depends on it.
+  column_type type = column_type::unknown;
 
   friend bool operator==(const wire_role&, const wire_role&) = default;
 };
 
 /// A column's role travels to a node as its index here, because the values of
 /// `column_role` change when a role is added. Only append to this list.
-inline constexpr std::array<wire_role, role_count + 1> wire_roles{{
+inline constexpr std::array<wire_role, role_count + 4> wire_roles{{
   {.role = column_role::id},
   {.role = column_role::group},
   {.role = column_role::partition_key},
@@ -41,6 +44,9 @@ inline constexpr std::array<wire_role, role_count + 1> wire_roles{{
   {.role = column_role::progress},
   {.role = column_role::run_id},
   {.role = column_role::parent},
+  {.is_header = true},
+  {.is_header = true, .type = column_type::boolean},
+  {.is_header = true, .type = column_type::time},
 }};
 static_assert(wire_roles.back() != wire_role{},
               "inbox: append the new role to wire_roles");
@@ -48,10 +54,14 @@ static_assert(wire_roles.back() != wire_role{},
 /// The index in `wire_roles` for a column of `description`.
 inline std::uint8_t wire_number(const table& description,
                                 const table_column& column) {
-  const wire_role wanted{.role = column.role,
-                         .counts_from_zero = column.role == column_role::attempt
-                                             && description.attempts_from()
-                                                  == 0};
+  wire_role wanted{.role = column.role};
+  if (column.role == column_role::attempt)
+    wanted.counts_from_zero = description.attempts_from() == 0;
+  if (column.role == column_role::data && column.is_header) {
+    wanted.is_header = true;
+    if (column.type == column_type::boolean || column.type == column_type::time)
+      wanted.type = column.type;
+  }
   return static_cast<std::uint8_t>(std::ranges::find(wire_roles, wanted)
                                    - wire_roles.begin());
 }
