@@ -159,8 +159,10 @@ parse_configuration(std::string_view text, std::string file,
     settings::declare_scheduled_queue(in, made);
     return settings::read_schedule(in, made);
   });
-  made.ingests = read_each(root, "ingest", [&made](settings::section& in) {
-    return settings::read_ingest(in, made);
+  // One by one, because each is compared with those before it.
+  read_each(root, "ingest", [&made](settings::section& in) {
+    return settings::read_ingest(in, made).map(
+      [&made](auto one) { return made.ingests.emplace_back(std::move(one)); });
   });
   if (auto read = root.finish(); !read)
     return tl::make_unexpected(std::move(read).error());

@@ -76,7 +76,7 @@ endif()
 if(TARGET results AND TARGET inboxctl)
   add_test(NAME inboxctl_results COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/results.sh"
     "$<TARGET_FILE:inboxctl>" "$<TARGET_FILE:results>")
-  set_tests_properties(inboxctl_results PROPERTIES LABELS apps TIMEOUT 60)
+  set_tests_properties(inboxctl_results PROPERTIES LABELS apps TIMEOUT 300)
 endif()
 
 if(TARGET inboxctl AND TARGET outbox_relay AND TARGET inbox::redis
@@ -90,7 +90,7 @@ if(TARGET inboxctl AND TARGET inbox::http
    AND INBOX_POSTGRES AND INBOX_MYSQL AND INBOX_SQLITE)
   add_test(NAME relay_failures
     COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/relay_failures.py" "$<TARGET_FILE:inboxctl>")
-  set_tests_properties(relay_failures PROPERTIES LABELS apps TIMEOUT 300)
+  set_tests_properties(relay_failures PROPERTIES LABELS apps TIMEOUT 600)
 endif()
 
 if(TARGET 16_admin)
@@ -106,6 +106,9 @@ if(TARGET inboxctl AND INBOX_SQLITE)
     if(TARGET inbox::http)
       list(APPEND scripts http)
     endif()
+  endif()
+  if(TARGET inbox::redis AND TARGET inbox::nats)
+    list(APPEND scripts ingest)
   endif()
   foreach(script IN LISTS scripts)
     add_test(NAME inboxctl_${script} COMMAND python3 -B

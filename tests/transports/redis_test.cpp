@@ -32,7 +32,8 @@ CAF_TEST(entries of other producers are read) {
   cli({"XADD", topic, "1-1", "customer", "ada", "total", "3"});
   cli({"XADD", topic, "1-2", "type", "order", "payload", "text"});
   const auto read = read_back(2);
-  CAF_CHECK_EQUAL(ids_of(read), (text_list{topic + "/1-1", topic + "/1-2"}));
+  CAF_CHECK(read[0].message_id.starts_with(topic + "/1-1/"));
+  CAF_CHECK(read[1].message_id.starts_with(topic + "/1-2/"));
   CAF_CHECK_EQUAL(read[0].payload, R"({"customer":"ada","total":"3"})");
   CAF_CHECK_EQUAL(read[1].payload, "text");
   CAF_CHECK_EQUAL(read[1].headers.at("type"), "order");

@@ -1,6 +1,7 @@
 #include "inbox/redis/stream_entry.hpp"
 
 #include "inbox/transport/settings.hpp"
+#include "inbox/values/stable_hash.hpp"
 
 namespace inbox::redis {
 
@@ -38,6 +39,19 @@ void for_each_word(const outgoing& message, const stream_url& target, Add add) {
   }
 }
 
+/// An entry's id is only a millisecond and a counter, and so recurs in streams
+/// of the same name on other servers.
+std::string position_id(const address& server, const std::string& stream,
+                        std::string_view entry_id,
+                        std::span<const std::string_view> fields) {
+  stable_hash hash;
+  hash.add_field(server.description).add_field(server.socket);
+  hash.add_field(std::to_string(server.database));
+  for (const auto field : fields)
+    hash.add_field(field);
+  return stream + "/" + std::string{entry_id} + "/" + hash.hex();
+}
+
 } // namespace
 
 void append_xadd(std::string& pipeline, const outgoing& message,
@@ -53,7 +67,8 @@ void append_xadd(std::string& pipeline, const outgoing& message,
     });
 }
 
-outgoing read_entry(const std::string& stream, std::string_view entry_id,
+outgoing read_entry(const address& server, const std::string& stream,
+                    std::string_view entry_id,
                     std::span<const std::string_view> fields) {
   outgoing message{.name = stream};
   bool has_payload = false;
@@ -80,7 +95,7 @@ outgoing read_entry(const std::string& stream, std::string_view entry_id,
       message.headers.clear();
     }
   if (message.message_id.empty())
-    message.message_id = stream + "/" + std::string{entry_id};
+    message.message_id = position_id(server, stream, entry_id, fields);
   return message;
 }
 

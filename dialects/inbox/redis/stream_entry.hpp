@@ -19,7 +19,8 @@ void append_xadd(std::string& pipeline, const outgoing& message,
 /// Also reads the entries of other producers: without a `payload` field, the
 /// payload is a JSON object of all fields.
 /// @param fields names and values, alternating.
-outgoing read_entry(const std::string& stream, std::string_view entry_id,
+outgoing read_entry(const address& server, const std::string& stream,
+                    std::string_view entry_id,
                     std::span<const std::string_view> fields);
 
 } // namespace inbox::redis

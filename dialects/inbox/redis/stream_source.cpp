@@ -182,7 +182,8 @@ private:
       for (const auto* field : elements_of(element_of(entry, 1)))
         fields.push_back(bytes_of(*field));
       if (!fields.empty())
-        batch.push_back(read_entry(settings_.topic, ids_.back(), fields));
+        batch.push_back(
+          read_entry(target_.server, settings_.topic, ids_.back(), fields));
     }
     return batch;
   }

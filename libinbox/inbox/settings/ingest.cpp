@@ -24,6 +24,13 @@ expected<configured_ingest> read_ingest(section& in, configuration& config) {
   if (made.settings.batch > max_ingest_batch)
     in.refuse("batch",
               "batch is " + std::to_string(max_ingest_batch) + " at most");
+  for (const auto& other : config.ingests)
+    if (other.from == made.from && other.source.topic == made.source.topic
+        && other.source.group == made.source.group && other.queue != made.queue)
+      in.refuse("group", "[ingest." + other.settings.name
+                           + "] reads the same topic in the same group, so "
+                             "each queue would get only some of the messages; "
+                             "set another group, or on RabbitMQ another topic");
   if (!config.declare(made.queue))
     in.refuse("queue",
               "the file does not describe the queue \"" + made.queue
