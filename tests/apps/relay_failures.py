@@ -19,7 +19,7 @@ from urllib.parse import parse_qs, urlsplit
 
 INBOXCTL = os.path.abspath(sys.argv.pop(1))
 TABLE = f"relay_failures_{os.getpid()}"
-PATIENCE = 60
+PATIENCE = 180
 
 
 class Endpoint(ThreadingHTTPServer):
@@ -31,6 +31,7 @@ class Endpoint(ThreadingHTTPServer):
         super().__init__(("127.0.0.1", 0), Request)
         self.changed = threading.Condition()
         self.confirmed: list[dict[str, str]] = []
+        self.statuses: list[int] = []
 
     def handle_error(self, request: object, client_address: object) -> None:
         """A relay that stops closes its connections in mid-request."""
@@ -42,11 +43,14 @@ class Request(BaseHTTPRequestHandler):
 
     def do_POST(self) -> None:
         status = int(self.rfile.read(int(self.headers["content-length"])))
+        self.server.statuses.append(status)
         if status == 200:
             with self.server.changed:
                 self.server.confirmed.append(dict(self.headers))
                 self.server.changed.notify_all()
-        self.wfile.write(b"HTTP/1.1 %d \r\ncontent-length: 0\r\n\r\n" % status)
+        wait = b"retry-after: 600\r\n" if status == 507 else b""
+        self.wfile.write(b"HTTP/1.1 %d \r\n%scontent-length: 0\r\n\r\n"
+                         % (status, wait))
 
 
 def postgres(sql: str) -> None:
@@ -131,6 +135,17 @@ class RelayFailures(unittest.TestCase):
         self.relay_debezium(postgres, "INBOX_TEST_POSTGRES_URL", "uuid",
                             [502] * 30 + [200] * 5, "batch = 10\nworkers = 1")
 
+    def test_retry_after_is_obeyed_without_due_times(self) -> None:
+        self.relay_debezium(postgres, "INBOX_TEST_POSTGRES_URL", "uuid",
+                            [507, 500], 'poll_interval = "50ms"')
+        statuses = self.endpoint.statuses
+        for _ in range(PATIENCE * 20):
+            if statuses.count(500) >= 4:  # after 7 seconds
+                break
+            time.sleep(0.05)
+        self.assertGreaterEqual(statuses.count(500), 4)
+        self.assertEqual(statuses.count(507), 1)
+
     def relay_standard_outbox(self, records: list[tuple[str, int]],
                               settings: str) -> None:
         subprocess.run([INBOXCTL, "init", "sqlite:shop.db"], cwd=self.folder,
@@ -166,6 +181,18 @@ class RelayFailures(unittest.TestCase):
         self.expect_confirmed(1)
         log = self.expect_logged("key=bad")
         self.assertEqual(log.count("cannot publish"), 1, log)
+
+    def test_a_copied_message_id_is_replaced(self) -> None:
+        self.relay_standard_outbox([("'a'", 200)], 'poll_interval = "50ms"')
+        for marker in ("x-outbox-id", "x-message-topic", "other"):
+            self.sqlite(
+                "INSERT INTO inbox_outbox (name, partition_key, payload,"
+                " headers) VALUES ('events', 'a', '200',"
+                f" json_object('x-message-id', 'same', '{marker}', '7'))")
+        self.expect_confirmed(4)
+        self.assertEqual(
+            [m["x-message-id"] == "same" for m in self.endpoint.confirmed],
+            [False, False, False, True])
 
     def test_keys_that_http_cannot_carry_are_encoded(self) -> None:
         keys = ["'50% off'", "'50% '", "' a'", "CAST(x'61ff' AS text)"]

@@ -149,9 +149,12 @@ CAF_TEST(one batch probes an outage and obeys the wait that the broker asks for)
   // A batch that was in flight at the same time does not end the outage.
   CAF_CHECK(gate.leave(first, fine, start) == change::none);
   CAF_CHECK(!gate.enter(start + 59s));
+  CAF_CHECK(gate.is_blocking(start + 89s));
+  CAF_CHECK(!gate.is_blocking(start + 90s)); // nothing waits to be sent
   const auto probe = gate.enter(start + 1min);
   CAF_REQUIRE(probe.has_value());
   CAF_CHECK(!gate.enter(start + 1min));
+  CAF_CHECK(gate.is_blocking(start + 1h));
   CAF_CHECK(gate.leave(probe.value_or(first), fine, start + 1min)
             == change::outage_ended);
   CAF_CHECK(gate.enter(start + 1min) && gate.enter(start + 1min));

@@ -96,9 +96,9 @@ conclusion conclude(const delivery& d, const handled& answer,
     c.decision.end = release(d);
   else
     return by_policy(d, answer.error(), with);
-  if (!answer && is_postponed(answer.error())
-      && c.decision.end.what == event::release)
-    c.decision.end.delay = postponement;
+  if (const auto wait = answer ? std::nullopt : postponed_for(answer.error());
+      wait && c.decision.end.what == event::release)
+    c.decision.end.delay = *wait;
   return c;
 }
 

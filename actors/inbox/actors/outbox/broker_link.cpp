@@ -37,7 +37,7 @@ std::vector<send_result> broker_link::send(std::span<const outgoing> batch,
 
 bool broker_link::is_available() const {
   const std::scoped_lock lock{mutex_};
-  return !gate_.is_outage();
+  return !gate_.is_blocking(clock_());
 }
 
 /// A message that has not failed yet is the better probe, so it goes first.

@@ -11,6 +11,9 @@ namespace {
 /// The longest wait that a broker can ask for.
 constexpr duration longest_broker_pause = 1h;
 
+/// If no batch has used its turn for this long, none is waiting.
+constexpr duration longest_idle_outage = 30s;
+
 duration requested_pause(std::span<const send_result> results) {
   duration longest{};
   for (const auto& result : results)
@@ -31,6 +34,11 @@ outage_gate::find_outage(std::span<const send_result> results) const {
   if (first(send_status::confirmed))
     return partial_failure_ == partial_failure::outage ? unavailable : nullptr;
   return unavailable ? unavailable : first(send_status::unknown);
+}
+
+bool outage_gate::is_blocking(time_point now) const noexcept {
+  return is_outage()
+         && (is_probing_ || now < closed_until_ + longest_idle_outage);
 }
 
 std::optional<outage_gate::ticket> outage_gate::enter(time_point now) {

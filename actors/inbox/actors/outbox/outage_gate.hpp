@@ -36,6 +36,10 @@ public:
 
   bool is_outage() const noexcept { return failures_ > 0; }
 
+  /// Whether an outage still holds up records. A relay that has had nothing to
+  /// send for a while, because others have sent it, cannot know of its end.
+  bool is_blocking(time_point now) const noexcept;
+
   /// The result that makes a batch an outage; null if it is none. A missing
   /// answer counts only if the broker has confirmed nothing.
   const send_result* find_outage(std::span<const send_result> results) const;

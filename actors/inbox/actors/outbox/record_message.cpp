@@ -69,6 +69,21 @@ void restore_job_options(outgoing& message, time_point now) {
     message.delay = std::max(time_point{duration{*due}}, now) - now;
 }
 
+/// Whether the headers were copied from a job, whose id they then carry. An
+/// outbox and an ingest each add one of these headers beside the id.
+bool are_copied(const header_map& headers) {
+  return headers.contains(outbox_id_header)
+         || headers.contains(message_topic_header);
+}
+
+/// Takes the id out of a record's headers; empty if it is not the record's own.
+std::string take_own_id(header_map& headers) {
+  const auto marker = headers.find(outbox_id_header);
+  const bool was_replaced = marker != headers.end() && marker->second.empty();
+  auto id = take_text(headers, message_id_header).value_or("");
+  return was_replaced || !are_copied(headers) ? id : std::string{};
+}
+
 /// @returns the event's id.
 value_view read_debezium_event(outgoing& message, const row& columns) {
   const auto id = cell_named(columns, "id");
@@ -109,10 +124,8 @@ bool stores_message_id(const table& records) {
 std::string chosen_message_id(const outgoing& message) {
   const auto& headers = message.headers;
   const auto header = headers.find(message_id_header);
-  // An outbox and an ingest each add one of these headers beside the id.
-  const bool is_copied = headers.contains(outbox_id_header)
-                         || headers.contains(message_topic_header);
-  if (!message.message_id.empty() || header == headers.end() || is_copied)
+  if (!message.message_id.empty() || header == headers.end()
+      || are_copied(headers))
     return message.message_id;
   return header->second;
 }
@@ -133,6 +146,8 @@ new_row record_for(const outgoing& message, const table& records,
     headers.emplace(message_id_header, std::move(id));
   else if (stores_message_id(records))
     headers.emplace(message_id_header, random_message_id());
+  if (are_copied(headers)) // Tells `take_own_id` that the id was replaced.
+    headers[std::string{outbox_id_header}].clear();
   if (records.has(column_role::partition_key)
       && !records.has_custom(event::insert))
     record.partition_key = message.partition_key;
@@ -164,7 +179,7 @@ outgoing message_from(record_view record, std::string_view source,
   const auto event_id = is_debezium_outbox(description)
                           ? read_debezium_event(message, record.columns)
                           : record.id;
-  auto id = take_text(message.headers, message_id_header).value_or("");
+  auto id = take_own_id(message.headers);
   if (id.empty())
     id = derive_message_id(
       {.source = source,

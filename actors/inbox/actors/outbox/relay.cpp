@@ -41,22 +41,24 @@ bool lacks_verdict(const send_result& result) {
 /// every batch, and a batch of such records would look like a lasting outage.
 handled postpone(const delivery& record, const send_result& result,
                  bool is_sink_up) {
-  if (!record.of().description.has(column_role::retry_after))
-    return tl::make_unexpected(postponed(result.reason));
   // During an outage the gate sets the pace, and the record must be ready when
   // the sink is back.
-  return snooze(is_sink_up
-                  ? std::clamp<duration>(result.retry_after, postponement, 1h)
-                  : wait_after_probe,
-                result.reason);
+  const auto wait = is_sink_up ? std::clamp<duration>(result.retry_after,
+                                                      postponement, 1h)
+                               : wait_after_probe;
+  if (!record.of().description.has(column_role::retry_after))
+    return tl::make_unexpected(postponed(result.reason, wait));
+  return snooze(wait, result.reason);
 }
 
-/// A table without due times cannot store the wait. The policy for
-/// `errc::busy` then delays the record in this process.
+/// A table without due times cannot store the wait. The record then waits in
+/// this process, as long as the broker asks or by the policy for `errc::busy`.
 handled retry_record(const delivery& record, const send_result& result,
                      const outbox_settings& how) {
   if (!record.of().description.has(column_role::retry_after))
-    return refuse(errc::busy, result.reason);
+    return tl::make_unexpected(result.retry_after > duration::zero()
+                                 ? postponed(result.reason, result.retry_after)
+                                 : failure{errc::busy, result.reason});
   const auto wait = how.sink
                       ? message_backoff.delay(record.attempt().value_or(1), 0)
                       : wait_for_handler(how.resend_after, record.attempt());
