@@ -2,6 +2,8 @@
 
 #include <CLI/CLI.hpp>
 
+#include "inbox/table/outbox_tables.hpp"
+
 #include "commands/shared_tables.hpp"
 #include "json_text.hpp"
 #include "workspace.hpp"
@@ -15,6 +17,11 @@ namespace {
 constexpr auto ddl_example = "Example:\n"
                              "  inboxctl ddl emails | sqlite3 jobs.db";
 
+/// The preset accepts several types for the id and the payload.
+constexpr auto debezium_note
+  = "-- Debezium's outbox table is your own; the manual's page on Debezium has "
+    "its SQL.\n";
+
 struct written {
   std::string name;
   std::string text;
@@ -23,6 +30,8 @@ struct written {
 
 expected<written> write_ddl(const workspace& work,
                             const inbox::subscription& of, bool is_outbox) {
+  if (is_outbox && inbox::is_debezium_outbox(of.description))
+    return written{of.name, debezium_note, true};
   const auto is_into = [&](const auto& s) { return s.message.name == of.name; };
   const bool has_schedule = !is_outbox
                             && std::ranges::any_of(work.schedules, is_into);

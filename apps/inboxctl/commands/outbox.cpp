@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <iostream>
 
 #include <CLI/CLI.hpp>
@@ -46,7 +47,8 @@ json record_json(const named_record& r) {
           {"created_at", cell_json(r.record.created_at)},
           {"processed_at", cell_json(r.record.processed_at)},
           {"attempt", cell_json(r.record.attempt)},
-          {"last_error", cell_json(r.record.last_error)}};
+          {"last_error", cell_json(r.record.last_error)},
+          {"key", cell_json(r.record.partition_key)}};
 }
 
 /// What people see of a record, with its headings.
@@ -57,6 +59,14 @@ record_lines(const std::vector<named_record>& all) {
   for (const auto& [name, r] : all)
     lines.push_back({cell(r.id), name, cell(r.created_at), cell(r.processed_at),
                      cell(r.attempt), cell(r.last_error)});
+  const auto has_key = [](const named_record& r) {
+    return !r.record.partition_key.is_null();
+  };
+  if (std::ranges::any_of(all, has_key))
+    for (std::size_t at = 0; at < lines.size(); ++at)
+      lines[at].insert(lines[at].begin() + 2,
+                       at == 0 ? "key"
+                               : cell(all[at - 1].record.partition_key));
   return lines;
 }
 

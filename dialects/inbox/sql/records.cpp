@@ -109,9 +109,11 @@ statement select_records(const dialect& speaks, const table& t,
   std::vector<fragment> columns;
   for (const auto role : {id, created_at, processed_at, attempt, last_error})
     columns.push_back(column_or_null(t, role));
-  if (what.what == admin_query::kind::show_record)
-    for (const auto role : {headers, payload})
-      columns.push_back(column_or_null(t, role));
+  for (const auto role : {headers, payload})
+    columns.push_back(what.what == admin_query::kind::show_record
+                        ? column_or_null(t, role)
+                        : literal("NULL"));
+  columns.push_back(column_or_null(t, partition_key));
   writer w{speaks};
   w.text("SELECT ").list(columns).text(" FROM ").name(t.name());
   if (what.what != admin_query::kind::list_records)

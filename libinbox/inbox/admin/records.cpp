@@ -19,7 +19,8 @@ record_summary record_in(const row& r) {
           .attempt = at(3),
           .last_error = at(4),
           .headers = at(5),
-          .payload = at(6)};
+          .payload = at(6),
+          .partition_key = at(7)};
 }
 
 expected<std::optional<record_summary>>

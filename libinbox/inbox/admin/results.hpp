@@ -61,13 +61,14 @@ struct job_page {
 
 /// One record of an outbox. A value is NULL if the table lacks its column.
 struct record_summary {
-  value id;           ///< The record's id.
-  value created_at;   ///< When it was written.
-  value processed_at; ///< NULL while it waits.
-  value attempt;      ///< An integer.
-  value last_error;   ///< Why it could not be sent.
-  value headers;      ///< Set by `admin::show_record` only.
-  value payload;      ///< Set by `admin::show_record` only.
+  value id;              ///< The record's id.
+  value created_at;      ///< When it was written.
+  value processed_at;    ///< NULL while it waits.
+  value attempt;         ///< An integer.
+  value last_error;      ///< Why it could not be sent.
+  value headers;         ///< Set by `admin::show_record` only.
+  value payload;         ///< Set by `admin::show_record` only.
+  value partition_key{}; ///< NULL if the table has no such column.
 };
 
 /// One page of records.

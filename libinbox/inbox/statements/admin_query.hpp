@@ -20,9 +20,9 @@ struct admin_query {
     count_records,        ///< As `record_counts::read` expects.
     count_failed_records, ///< Waiting records that have an error.
     count_record_names,   ///< Each name in the table, and its waiting records.
-    list_records,         ///< Id, created_at, processed_at, attempt, error.
+    list_records,         ///< The fields of `record_summary`, in order.
     find_record,          ///< One record, with the columns of `list_records`.
-    show_record,          ///< As `find_record`, then headers and payload.
+    show_record,          ///< As `find_record`, with headers and payload.
     resend_record,        ///< Empty where the table has nothing to reset.
   };
 

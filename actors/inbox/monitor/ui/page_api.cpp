@@ -23,6 +23,7 @@ page_json records_json(const record_page& page) {
   auto records = page_json::array();
   for (const auto& record : page.records)
     records.push_back({{"id", id_text(record.id)},
+                       {"key", text_or_null(record.partition_key)},
                        {"created_at", text_or_null(record.created_at)},
                        {"last_error", text_or_null(record.last_error)}});
   return records;

@@ -4,7 +4,8 @@ import {ask} from "./ask.js";
 import {byId} from "./route.js";
 import {count, element, moment, span} from "./words.js";
 
-/** @typedef {{id: string, created_at: string | null, last_error: string | null}} WaitingRecord */
+/** @typedef {{id: string, key: string | null, created_at: string | null,
+ *   last_error: string | null}} WaitingRecord */
 /** @typedef {{table: string, waiting: number, processed: number | null,
  *   lag_seconds: number | null, records: WaitingRecord[]}} Outbox */
 
@@ -13,9 +14,10 @@ function table(records) {
   return element("table", {class: "stacked"},
     element("caption", {class: "note"}, "First waiting records"),
     element("thead", {}, element("tr", {},
-      ...["Id", "Added", "Last error"].map((title) => element("th", {scope: "col"}, title)))),
-    element("tbody", {}, ...records.map(({id, created_at, last_error}) => element("tr", {},
+      ...["Id", "Key", "Added", "Last error"].map((title) => element("th", {scope: "col"}, title)))),
+    element("tbody", {}, ...records.map(({id, key, created_at, last_error}) => element("tr", {},
       element("th", {scope: "row"}, id),
+      element("td", {"data-title": "Key"}, key ?? "–"),
       element("td", {"data-title": "Added"}, moment(created_at)),
       element("td", {"data-title": "Last error", class: last_error ? "error" : null},
               last_error ?? "–")))));
