@@ -148,6 +148,15 @@ class PageTest(unittest.TestCase):
         browser.see("#job-said", "Cancelled 1 job.")
         self.assertEqual(self.statuses(), ["discarded"])
 
+    def test_the_view_of_a_job_recovers_from_a_failed_request(self):
+        self.site.add(**LATER)
+        self.open("queue=mail&job=1")
+        browser.see("#job-state", "Delayed")
+        self.site.sql("ALTER TABLE inbox_jobs RENAME TO away")
+        browser.see("#job-body .alarm", "inbox_jobs")
+        self.site.sql("ALTER TABLE away RENAME TO inbox_jobs")
+        browser.see("#job-state", "Delayed")
+
     def test_searches_and_pages_have_links(self):
         self.site.add(60)
         self.site.add(unique_key="order-7", **DEAD)
@@ -178,6 +187,7 @@ class PageTest(unittest.TestCase):
         browser.open(second_page)
         self.see_jobs(*range(51, 61))
         browser.click("#job-rows a")
+        browser.see("#job-state", "Ready")  # The link moves as the job loads.
         browser.click("#job-link")
         browser.open(browser.evaluate("location.href"))
         browser.see("#job-name", "Job 51 of mail")
@@ -203,6 +213,7 @@ class PageTest(unittest.TestCase):
         browser.tab_to("#confirm-yes")
         browser.press("Enter")
         browser.see("#said", "Returned 2 jobs to mail.")
+        browser.see("#states", "Processed")  # hidden until the first count
         browser.tab_to("#states :checked")
         browser.press("ArrowLeft")
         browser.see("#states :has(:checked)", "Processed")
@@ -368,7 +379,7 @@ class PageTest(unittest.TestCase):
         self.site.add(queue="busy", **LATER)
         self.site.add(queue="still", run_at="2026-01-01 00:00:00")
         self.open("")
-        browser.see("#queues tbody :first-child", "still\t■ Stalled")
+        browser.see("#queues tbody > :first-child", "still\t■ Stalled")
         browser.see("#queues", "busy\t● Healthy")
         browser.see("#why", "Is a service running for this queue?")
         self.assertRegex(

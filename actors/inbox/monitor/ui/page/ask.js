@@ -51,6 +51,6 @@ export async function ask(path, parameters = {}, change = null) {
   if (asked.status === 401 && await askForToken(told.error))
     return ask(path, parameters, change);
   if (!asked.ok)
-    throw new Error(told.error);
+    throw new Error(told.error, {cause: asked.status});
   return told;
 }

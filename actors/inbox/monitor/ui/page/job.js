@@ -23,7 +23,7 @@ let shown = null;
 let drawn = ""; // the response that the dialog shows
 /** @type {import("./job_parts.js").Job | null} */
 let shownJob = null;
-let isUnfinished = false;
+let mayChange = false; // what the dialog shows
 let hasChanged = false;
 
 const buttons = jobActions.map((action) => {
@@ -123,7 +123,7 @@ function redraw(parts) {
 
 /** @param {string | null} state null hides all buttons. */
 function offerActions(state) {
-  isUnfinished = state !== null && state !== "processed" && state !== "dead";
+  mayChange = state !== null && state !== "processed" && state !== "dead";
   for (const {action, button} of buttons)
     button.hidden = shown?.readOnly || !action.states.includes(state ?? "");
 }
@@ -142,6 +142,7 @@ async function load() {
   const failed = details instanceof Error;
   shownJob = failed ? null : {...details.job, is_child: Boolean(details.parent)};
   offerActions(shownJob && stateOf(shownJob));
+  mayChange ||= failed && details.cause !== 404;
   byId("job-state").replaceChildren(shownJob
     ? element("span", {}, stateBadge(shownJob, wanted.queue), " ", ...waitWords(shownJob)) : "");
   redraw(failed ? [element("p", {class: "alarm"}, details.message)]
@@ -187,9 +188,9 @@ dialog.addEventListener("close", () => {
   hasChanged = false;
 });
 
-/** Follows an unfinished job, so that its progress and its end show. */
+/** Follows an unfinished job, so that its progress and its end show, and repeats a failed request. */
 async function follow() {
-  if (isUnfinished && !document.hidden)
+  if (mayChange && !document.hidden)
     await load();
   setTimeout(follow, 2000);
 }
