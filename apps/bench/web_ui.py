@@ -4,10 +4,12 @@
     apps/bench/web_ui.py INBOXCTL POSTGRES_URL [JOBS]
 
 JOBS is 1,000,000 by default. The script creates and drops the schema
-bench_web_ui, and needs psql. It fails if a median is above 100 ms.
+bench_web_ui, and needs psql. It fails if a median is above 100 ms, or if
+a response lacks jobs.
 """
 
 import json
+import math
 import statistics
 import subprocess
 import sys
@@ -54,13 +56,18 @@ def fetch(url: str) -> tuple[float, Any]:
     return (time.perf_counter() - start) * 1000, json.loads(body)
 
 
-def measure(api: str, name: str, query: str) -> float:
+def measure(api: str, name: str, query: str, total: int | None = None) -> float:
+    """Returns the median time, or infinity if a response was incomplete.
+
+    Like the page, it accepts a search that stopped with all `total` jobs.
+    """
     runs = [fetch(f"{api}&{query}") for _ in range(ROUNDS)]
     median = statistics.median(took for took, _ in runs)
-    page = runs[-1][1]
-    print(f"{name:34} {median:7.1f} ms {len(page['jobs']):4} jobs"
-          + (", stopped at the time limit" if page["timed_out"] else ""))
-    return median
+    is_complete = all(not page["timed_out"] or len(page["jobs"]) == total
+                      for _, page in runs)
+    print(f"{name:34} {median:7.1f} ms {len(runs[-1][1]['jobs']):4} jobs"
+          + ("" if is_complete else ", stopped at the time limit"))
+    return median if is_complete else math.inf
 
 
 def measure_all(api: str, jobs: int) -> bool:
@@ -77,7 +84,9 @@ def measure_all(api: str, jobs: int) -> bool:
                 "unique key of a waiting job": f"key=order-{jobs - 5000}",
                 "partition key": "key=customer-17",
                 "key that no job has": "key=none"}
-    medians = [measure(api, name, query) for name, query in queries.items()]
+    totals = {"list in-work": 20, "list dead": jobs // 2 // 20000}
+    medians = [measure(api, name, query, totals.get(name))
+               for name, query in queries.items()]
     print("Bounded by a time limit, without a target:")
     measure(api, "error text", "error=after%207700%20")
     measure(api, "error text, continued", "error=after%207700%20&deep=1")
