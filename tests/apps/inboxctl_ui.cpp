@@ -86,7 +86,7 @@ CAF_TEST(rows in work are told from ready ones in each form) {
 
 CAF_TEST(services say how quickly rows are finished that a table deletes) {
   for_each_server(row_lock_queue(), [](const place& at) {
-    const auto port = std::to_string(20'000 + ::getpid() % 10'000);
+    const auto port = std::to_string(10'000 + ::getpid() % 2'000);
     const page seen{at, {"--monitor", port}};
     CAF_CHECK(eventually([&] {
       return seen.log().find("monitor=127.0.0.1:" + port) != std::string::npos;

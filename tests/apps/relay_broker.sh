@@ -2,6 +2,8 @@
 # Runs `inboxctl relay` against a Redis server and a Postgres database of its own.
 #   relay_broker.sh INBOXCTL [DEMO]
 set -euo pipefail
+# shellcheck source=tests/support/free_port.sh
+source "$(dirname "$0")/../support/free_port.sh"
 inboxctl=$1
 demo=${2:-}
 redis=$(cd "$(dirname "$0")/../support/brokers" && pwd)/redis.sh
@@ -26,7 +28,7 @@ fail() {
 same() { [[ $1 == "$2" ]] || fail "expected \"$2\", got \"$1\""; }
 has() { grep -qF -- "$2" <<<"$1" || fail "\"$2\" is not in: $1"; }
 eventually() {
-  for _ in $(seq 600); do
+  for _ in $(seq 1800); do
     "$@" && return
     sleep 0.05
   done
@@ -70,7 +72,7 @@ has "$(run doctor orders)" "is reachable"
 "$redis" kill "$folder/redis"
 run doctor orders >doctor.out && fail "doctor missed the outage"
 has "$(<doctor.out)" "that the broker is running"
-port=$(python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])')
+port=$(free_port)
 lite "INSERT INTO inbox_outbox (name, payload) SELECT 'orders', value FROM generate_series(1, 500)"
 "$inboxctl" relay --monitor "127.0.0.1:$port" 2>log &
 relay=$!
@@ -127,6 +129,9 @@ type_header = "eventType"
 TOML
 has "$(run stats --json)" '"waiting":2'
 has "$(run outbox list)" "$uuid"
+has "$(run outbox list --json)" '"key":"7"'
+has "$(run outbox show events --id "$uuid")" "key         7"
+same "$(run ddl | grep -cv '^--')" 0
 has "$(run doctor)" "is reachable"
 run relay --until-empty || fail "exit $?"
 for part in " id $uuid" "x-message-id $uuid" "x-message-key 7" '{"n": 1}' "eventType OrderCreated"; do

@@ -2,6 +2,8 @@
 # in a throw-away directory, on a private socket and on a random port of
 # 127.0.0.1 (for the tests that put a proxy in between).
 
+source "$(dirname "${BASH_SOURCE[0]}")/free_port.sh"
+
 mariadb_directory=
 
 # start_mariadb [--NAME=VALUE...]: with these options beside the usual ones;
@@ -22,7 +24,7 @@ start_mariadb() {
   [[ $# -eq 0 ]] || printf '%s\n' "$@" >"$mariadb_directory/options"
   local attempt
   for attempt in 1 2 3 4 5; do
-    mariadb_port=$(server_port)
+    mariadb_port=$(free_port)
     launch_mariadb && return 0
   done
   die "MariaDB does not start: $(tail -5 "$mariadb_directory/log")"

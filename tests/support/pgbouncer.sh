@@ -12,7 +12,7 @@ start_pgbouncer() {
     || die "pgbouncer is not installed"
   as_postgres mkdir -p "$directory"
   for attempt in 1 2 3 4 5; do
-    configure_pgbouncer "$directory" "$(server_port)"
+    configure_pgbouncer "$directory" "$(free_port)"
     as_postgres "$bouncer" -q "$directory/ini" >"$postgres_directory/pgbouncer.log" 2>&1 &
     pgbouncer_pid=$!
     await_pgbouncer && return 0

@@ -3,6 +3,8 @@
 # socket and on a random port of 127.0.0.1 (for the tests that put a proxy in
 # between).
 
+source "$(dirname "${BASH_SOURCE[0]}")/free_port.sh"
+
 postgres_directory=
 
 # Asked each time, since the packages may be installed after this was read.
@@ -27,7 +29,7 @@ start_postgres() {
   configure_postgres
   [[ $# -eq 0 ]] || printf '%s\n' "$@" >>"$postgres_directory/data/postgresql.conf"
   for attempt in 1 2 3 4 5; do
-    port=$(server_port)
+    port=$(free_port)
     if as_postgres "$bin/pg_ctl" -D "$postgres_directory/data" -s -w -t 60 \
       -l "$postgres_directory/log" -o "-p $port" start; then
       # For those who stop it and start it again.

@@ -2,6 +2,8 @@
 # throw-away directory, on a private socket and on a random port of 127.0.0.1.
 # It writes nothing to disk.
 
+source "$(dirname "${BASH_SOURCE[0]}")/free_port.sh"
+
 redis_directory=
 
 # start_redis: sets and exports INBOX_TEST_REDIS_URL, unless it names a server
@@ -16,7 +18,7 @@ start_redis() {
   say "starting Redis in $redis_directory"
   local attempt port
   for attempt in 1 2 3 4 5; do
-    port=$(server_port)
+    port=$(free_port)
     configure_redis "$port"
     if run_redis; then
       export INBOX_TEST_REDIS_URL="redis://127.0.0.1:$port?socket=$redis_directory/socket"

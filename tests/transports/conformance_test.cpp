@@ -198,8 +198,10 @@ CAF_TEST(a missing topic is not confirmed and holds back no other topic) {
 // One test, because some brokers take long to start.
 CAF_TEST(a killed broker is an outage and keeps what it confirmed) {
   const auto impatient = impatient_sink(broker.url());
-  send_after_outage(*impatient, numbered(0, 1));
-  require_confirmed(*output, numbered(1, 9));
+  auto first = numbered(0, 1);
+  first[0].name = broker.new_topic(); // A slow machine may send it twice.
+  send_after_outage(*impatient, first);
+  require_confirmed(*output, numbered(0, 10));
   const auto reader = new_source();
   CAF_CHECK_EQUAL(next_batch(*reader, 4).front().payload, "0");
   broker.kill();

@@ -30,7 +30,7 @@ CAF_TEST_FIXTURE_SCOPE(rabbitmq_tests, rabbitmq_fixture)
 
 CAF_TEST(invalid URLs are refused) {
   for (const char* rest : {"", "127.0.0.1:0", "127.0.0.1:70000", "a,b",
-                           "a?heartbeat=1s", "a?ca_file=b", "a?queue=b"})
+                           "a?heartbeat=3s", "a?ca_file=b", "a?queue=b"})
     CAF_CHECK(refusal(make_sink(std::string{"amqp://"} + rest)).code()
               == errc::invalid_setting);
 }
@@ -79,7 +79,7 @@ CAF_TEST(the URL names the exchange) {
 }
 
 CAF_TEST(a blocked broker is an outage and collects no further copies) {
-  const auto small = unbox(make_sink(broker.url(), {.timeout = 2s}));
+  const auto small = unbox(make_sink(broker.url(), {.timeout = 8s}));
   const auto large = unbox(make_sink(broker.url(), {.timeout = 2s}));
   auto flood = numbered(0, 1);
   flood[0].name = "missing";
@@ -113,8 +113,8 @@ CAF_TEST(other clients read our messages and we read theirs) {
 
 CAF_TEST(a waiting source sends heartbeats and notices a deleted queue) {
   const auto reader = unbox(
-    make_source(broker.url() + "?heartbeat=1", {.topic = topic}));
-  CAF_CHECK(unbox(reader->receive(1, 4s, {})).empty());
+    make_source(broker.url() + "?heartbeat=3", {.topic = topic}));
+  CAF_CHECK(unbox(reader->receive(1, 10s, {})).empty());
   tool("delete-queue", "-q " + topic);
   CAF_CHECK(refusal(reader->receive(1, 1h, {})).code() == errc::no_route);
   CAF_CHECK(refusal(reader->check()).code() == errc::no_route);

@@ -6,7 +6,9 @@ The environment variable INBOXCTL names the program under test.
 import contextlib
 import os
 import pathlib
+import random
 import re
+import socket
 import sqlite3
 import subprocess
 import sys
@@ -26,6 +28,15 @@ def wait_until(condition, describe=lambda: ""):
         assert time.monotonic() < deadline, f"timed out\n{describe()}"
         time.sleep(0.005)
     return value
+
+
+def free_port():
+    """A port that no outgoing connection can take while its server restarts."""
+    while True:
+        with socket.socket() as probe, contextlib.suppress(OSError):
+            port = random.SystemRandom().randrange(5000, 10000)
+            probe.bind(("127.0.0.1", port))
+            return port
 
 
 def is_running(pid):
@@ -98,11 +109,11 @@ class Project(contextlib.ExitStack):
                              **environment)
         return service, service.expect(r"can join at (\S+)\n")[1]
 
-    def start_endpoint(self, port=0):
+    def start_endpoint(self, port=None):
         """Returns a process that runs endpoint.py, and its port."""
         server = subprocess.Popen(
-            [sys.executable, "-S", HERE / "endpoint.py", str(port)],
-            cwd=self.folder)
+            [sys.executable, "-S", HERE / "endpoint.py",
+             str(port or free_port())], cwd=self.folder)
         self.callback(server.wait)
         self.callback(server.kill)
         ports = self.wait_until(lambda: [

@@ -11,7 +11,7 @@ import random
 import signal
 import sys
 
-from project import LONG_RUNNING, Project, is_running
+from project import LONG_RUNNING, Project, free_port, is_running
 
 KILLS = 20
 JOBS_PER_KILL = 40
@@ -53,7 +53,7 @@ def long_running(project):
 
 
 def cluster(project, handler):
-    service, address = project.start_service()
+    service, address = project.start_service(port=free_port())
     return {"service": restartable(
                 lambda: project.start_service(port=address)[0], service),
             "node": restartable(lambda: project.start(

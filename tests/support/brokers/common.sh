@@ -8,22 +8,14 @@
 #   url          prints the server's URL
 #   topic NAME   creates what a sink and a source need for that topic
 
+# shellcheck source=tests/support/free_port.sh
+source "$(dirname "${BASH_SOURCE[0]}")/../free_port.sh"
+
 export password=s3cret-Pa55
 
 fail() {
   echo "$0: $*" >&2
   exit 1
-}
-
-# Below the ports that the kernel gives to outgoing connections, so that it is
-# still free when the broker starts again.
-free_port() {
-  local candidate
-  while :; do
-    candidate=$((12000 + RANDOM % 8000))
-    (: <"/dev/tcp/127.0.0.1/$candidate") 2>/dev/null || break
-  done
-  echo "$candidate"
 }
 
 # Writes $dir/cert.pem and $dir/key.pem. The certificate is its own authority.
@@ -35,10 +27,11 @@ make_certificate() {
 
 # A zombie does not count: a container may have no process that reaps it.
 is_running() {
-  local status
+  local status fields
   [[ -s $dir/pid ]] || return 1
   status=$(cat "/proc/$(<"$dir/pid")/stat" 2>/dev/null) || return 1
-  [[ $status != *') Z '* ]]
+  read -ra fields <<<"${status##*) }"
+  [[ ${fields[0]} != Z || ${fields[17]} -gt 1 ]] # threads may hold its port
 }
 
 start_server() {

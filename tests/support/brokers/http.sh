@@ -1,12 +1,15 @@
 #!/usr/bin/env bash
 # A webhook endpoint for tests, on loopback:
 #   http.sh start DIR [secure] | topic DIR NAME | kill DIR | stop DIR
+#   http.sh install    # the npm packages, which start would otherwise install
 # Accepted requests are in DIR/requests.jsonl; see webhooks/server.cjs.
 set -euo pipefail
 
 here=$(cd "$(dirname "$0")" && pwd)
 # shellcheck source=tests/support/brokers/process.sh
 source "$here/process.sh"
+# shellcheck source=tests/support/free_port.sh
+source "$here/../free_port.sh"
 
 # Installs the locked npm packages once, and prints their directory.
 node_modules() {
@@ -31,6 +34,7 @@ start() {
   local modules mode='' address options
   [[ -s $directory/secret ]] \
     || echo "whsec_$(openssl rand -base64 24)" >"$directory/secret"
+  [[ -s $directory/port ]] || free_port >"$directory/port"
   ! is_secure || mode=secure
   if ! is_running; then
     modules=$(node_modules)
@@ -47,4 +51,8 @@ start() {
   fi
 }
 
-dispatch "$@"
+if [[ ${1:-} == install ]]; then
+  node_modules >/dev/null
+else
+  dispatch "$@"
+fi

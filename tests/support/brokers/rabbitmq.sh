@@ -23,7 +23,7 @@ taken = []
 while len(taken) < 3:
     candidate = socket.socket()
     try:
-        candidate.bind(("127.0.0.1", random.randrange(20000, 32000)))
+        candidate.bind(("127.0.0.1", random.randrange(5000, 10000)))
         taken.append(candidate)
     except OSError:
         pass

@@ -104,8 +104,6 @@ const server = secure
   ? https.createServer({ key: read("key.pem"), cert: read("ca.pem") }, handle)
   : http.createServer(handle);
 server.keepAliveTimeout = 0;
-const port = fs.existsSync(file("port")) ? Number(read("port")) : 0;
-server.listen(port, "127.0.0.1", () => {
-  fs.writeFileSync(file("port"), `${server.address().port}\n`);
+server.listen(Number(read("port")), "127.0.0.1", () => {
   fs.writeFileSync(file("ready"), "");
 });
