@@ -89,10 +89,10 @@ class RelayFailures(unittest.TestCase):
             f'url = "http://127.0.0.1:{self.endpoint.server_port}/"\n'
             f'{settings}\n')
         with open(self.folder / "log", "wb") as log:
-            relay = subprocess.Popen([INBOXCTL, "relay"], cwd=self.folder,
-                                     stderr=log)
-        self.addCleanup(relay.wait)
-        self.addCleanup(relay.kill)
+            self.relay = subprocess.Popen([INBOXCTL, "relay"], cwd=self.folder,
+                                          stderr=log)
+        self.addCleanup(self.relay.wait)
+        self.addCleanup(self.relay.kill)
 
     def expect_confirmed(self, count: int) -> None:
         confirmed = self.endpoint.confirmed
@@ -145,6 +145,12 @@ class RelayFailures(unittest.TestCase):
             time.sleep(0.05)
         self.assertGreaterEqual(statuses.count(500), 4)
         self.assertEqual(statuses.count(507), 1)
+        self.relay.kill()
+        self.relay.wait()
+        drained = subprocess.run([INBOXCTL, "relay", "--until-empty"],
+                                 cwd=self.folder, timeout=PATIENCE, text=True,
+                                 capture_output=True)
+        self.assertEqual(drained.returncode, 0, drained.stderr)
 
     def relay_standard_outbox(self, records: list[tuple[str, int]],
                               settings: str) -> None:

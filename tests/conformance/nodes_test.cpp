@@ -110,9 +110,10 @@ CAF_TEST(a header column keeps its type on a node) {
     {.name = "urgent", .type = column_type::boolean, .is_header = true}};
   const subscription own{"emails", unbox(table::make(spec)), {}};
   unbox(y.s.make_service().serve(own, *y.port).start());
-  y.join(adapt([&is_urgent](const delivery& job) {
+  y.join(handler{[&is_urgent](const delivery& job, context&) -> handled {
     is_urgent = job.headers() == header_map{{"urgent", "true"}};
-  }));
+    return ack();
+  }});
   INBOX_UNTIL(y.s, y.s.db().count("SELECT count(*) FROM own") == 0);
   CAF_CHECK(is_urgent.load());
 }

@@ -100,4 +100,15 @@ CAF_TEST(a source takes over what another source of its group left) {
   CAF_CHECK(rest == ids_of(numbered(1, 3)));
 }
 
+CAF_TEST(a source notices that its consumer was deleted) {
+  const auto reader = unbox(
+    make_source(broker.url(), {.topic = topic, .timeout = 3s}));
+  CAF_CHECK(unbox(reader->receive(1, 10ms, {})).empty());
+  broker.run("request",
+             {"$JS.API.CONSUMER.DELETE." + topic + ".inbox_" + topic, ""});
+  require_confirmed(*output, numbered(0, 1));
+  CAF_CHECK(refusal(reader->receive(1, 1min, {})).code() == errc::connect);
+  CAF_CHECK_EQUAL(ids_of(consume(*reader, 1)), ids_of(numbered(0, 1)));
+}
+
 CAF_TEST_FIXTURE_SCOPE_END()

@@ -16,7 +16,7 @@ constexpr duration ping_interval = 10s;
 std::string error_text(natsStatus status) {
   natsStatus last = NATS_OK;
   const char* text = nats_GetLastError(&last);
-  if (text == nullptr || last != status)
+  if (text == nullptr || last != status || status == NATS_NO_RESPONDERS)
     return natsStatus_GetText(status);
   const std::string_view all{text};
   const auto end = all.find("): ");

@@ -126,8 +126,14 @@ expected<void> pull_consumer::bind() {
 }
 
 /// With both `no_wait` and `expires`, the server waits for the first message
-/// only, and not for a full batch.
+/// only, and not for a full batch. It ignores a request to a deleted consumer.
 expected<void> pull_consumer::request(std::size_t limit, duration wait) {
+  const auto now = std::chrono::steady_clock::now();
+  silent_since_ = silent_since_.value_or(now);
+  if (now - *silent_since_ > settings_.timeout)
+    return refuse(errc::connect,
+                  "the NATS consumer " + name_
+                    + " does not answer; it may have been deleted");
   const auto subject = "$JS.API.CONSUMER.MSG.NEXT." + stream_ + "." + name_;
   const auto body = R"({"no_wait":true,"batch":)" + std::to_string(limit)
                     + R"(,"expires":)"
@@ -146,6 +152,7 @@ expected<bool> pull_consumer::take(duration wait) {
     return false;
   if (!message)
     return server_.error(status);
+  silent_since_.reset();
   if (const auto sequence = position_of(*message).sequence; sequence > 0) {
     fetched_[sequence] = std::move(message);
     return true;

@@ -56,7 +56,8 @@ private:
   std::string stream_;
   handle<jsCtx> context_;
   reply_inbox inbox_{server_};
-  std::uint64_t request_ = 0; ///< the number of the last pull request
+  std::uint64_t request_ = 0;           ///< the number of the last pull request
+  std::optional<instant> silent_since_; ///< the first unanswered request
   std::optional<backlog> backlog_;
   /// Fetched and not acknowledged, by stream sequence.
   std::map<std::uint64_t, handle<natsMsg>> fetched_;

@@ -95,10 +95,9 @@ conclusion conclude(const delivery& d, const handled& answer,
   else if (does_not_count(answer.error().code(), with.asked))
     c.decision.end = release(d);
   else
-    return by_policy(d, answer.error(), with);
-  if (const auto wait = answer ? std::nullopt : postponed_for(answer.error());
-      wait && c.decision.end.what == event::release)
-    c.decision.end.delay = *wait;
+    c = by_policy(d, answer.error(), with);
+  if (auto& end = c.decision.end; !answer && comes_back(end.what))
+    end.delay = std::max(end.delay, wait_of(answer.error()));
   return c;
 }
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <charconv>
-#include <optional>
 #include <string>
 #include <string_view>
 
@@ -14,26 +13,31 @@ namespace inbox {
 /// The shortest wait of a postponed job.
 inline constexpr duration postponement = std::chrono::seconds{5};
 
-/// The `failure::native` code of a postponed job is this and its wait.
-inline constexpr std::string_view postponed_code = "postponed ";
+/// A `failure::native` code that begins with this ends with a wait.
+inline constexpr std::string_view wait_code = "wait ";
 
-/// A handler's result that snoozes a job whose table has no due times. The job
-/// is released without spending an attempt, and waits in this process.
-inline failure postponed(std::string reason, duration wait = {}) {
-  return failure{errc::not_started, std::move(reason)}.with_native(
-    std::string{postponed_code}
-    + std::to_string(std::max(wait, postponement).count()));
+/// Makes a job that returns after this failure wait at least that long. Without
+/// due times in its table, it waits in this process.
+inline failure with_wait(failure why, duration wait) {
+  return std::move(why).with_native(std::string{wait_code}
+                                    + std::to_string(wait.count()));
 }
 
-/// The job's wait, if `postponed` made the failure.
-inline std::optional<duration> postponed_for(const failure& why) {
+/// The wait that `with_wait` has set; otherwise zero.
+inline duration wait_of(const failure& why) {
   const std::string_view code = why.native();
-  if (why.code() != errc::not_started || !code.starts_with(postponed_code))
-    return std::nullopt;
   duration::rep wait = 0;
-  std::from_chars(code.data() + postponed_code.size(),
-                  code.data() + code.size(), wait);
+  if (code.starts_with(wait_code))
+    std::from_chars(code.data() + wait_code.size(), code.data() + code.size(),
+                    wait);
   return duration{wait};
+}
+
+/// A handler's result that snoozes a job whose table has no due times. The job
+/// is released without spending an attempt.
+inline failure postponed(std::string reason, duration wait) {
+  return with_wait({errc::not_started, std::move(reason)},
+                   std::max(wait, postponement));
 }
 
 } // namespace inbox

@@ -52,13 +52,12 @@ handled postpone(const delivery& record, const send_result& result,
 }
 
 /// A table without due times cannot store the wait. The record then waits in
-/// this process, as long as the broker asks or by the policy for `errc::busy`.
+/// this process, by the policy for `errc::busy` or as long as the broker asks.
 handled retry_record(const delivery& record, const send_result& result,
                      const outbox_settings& how) {
   if (!record.of().description.has(column_role::retry_after))
-    return tl::make_unexpected(result.retry_after > duration::zero()
-                                 ? postponed(result.reason, result.retry_after)
-                                 : failure{errc::busy, result.reason});
+    return tl::make_unexpected(
+      with_wait({errc::busy, result.reason}, result.retry_after));
   const auto wait = how.sink
                       ? message_backoff.delay(record.attempt().value_or(1), 0)
                       : wait_for_handler(how.resend_after, record.attempt());
