@@ -211,8 +211,10 @@ CAF_TEST(a killed broker is an outage and keeps what it confirmed) {
   }
   const auto checked = impatient->check({});
   CAF_CHECK(!checked && checked.error().code() == errc::connect);
-  if (has_source())
+  if (has_source()) {
     CAF_CHECK(!reader->acknowledge());
+    CAF_CHECK(!new_source()->receive(1, 10ms, {}));
+  }
   broker.start();
   send_after_outage(*impatient, numbered(10, 1));
   const auto kept = has_source() ? consume(*reader, 11) : read_back(11);

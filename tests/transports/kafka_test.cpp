@@ -157,4 +157,16 @@ CAF_TEST(the cluster in INBOX_TEST_KAFKA_URL or else the mock relays in order) {
   CAF_CHECK_EQUAL(ids_of(ours), ids_of(batch));
 }
 
+CAF_TEST(a source reports a deleted topic instead of hanging) {
+  const auto reader = unbox(
+    make_source(broker.url()
+                  + "?topic.metadata.refresh.interval.ms=500"
+                    "&topic.metadata.propagation.max.ms=500",
+                {.topic = topic}));
+  require_confirmed(*output, numbered(0, 1));
+  consume(*reader, 1);
+  broker.run("control", {"topic_error", topic, "3"});
+  CAF_CHECK(refusal(reader->receive(1, 1min, {})).code() == errc::no_route);
+}
+
 CAF_TEST_FIXTURE_SCOPE_END()

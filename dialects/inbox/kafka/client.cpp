@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <array>
+#include <future>
+#include <thread>
 
 #include "inbox/values/utf8.hpp"
 
@@ -11,6 +13,9 @@ namespace {
 
 /// How long the brokers may take to reconnect before an outage is reported.
 constexpr duration reconnect_grace = 2s;
+
+/// How long the end of a consumer is awaited.
+constexpr duration longest_destroy = 3s;
 
 int milliseconds_until(instant deadline, duration most) {
   const auto left = std::clamp<instant::duration>(
@@ -107,7 +112,8 @@ expected<void> client::check(const configuration& cluster,
 }
 
 expected<void> client::await_metadata(const std::string* topic,
-                                      instant deadline) {
+                                      instant deadline,
+                                      const std::stop_token& stop) {
   if (topic && !is_topic_name(*topic))
     return refuse(errc::no_route, std::string{topic_name_rule});
   do {
@@ -119,7 +125,8 @@ expected<void> client::await_metadata(const std::string* topic,
       return tl::unexpected{
         failure_of(*code, "topic " + *topic + ": " + rd_kafka_err2str(*code))};
     rd_kafka_poll(handle(), 0);
-  } while (!all_brokers_down_ && instant::clock::now() < deadline);
+  } while (!all_brokers_down_ && !stop.stop_requested()
+           && instant::clock::now() < deadline);
   return tl::unexpected{unreachable()};
 }
 
@@ -141,8 +148,24 @@ void client::on_error(rd_kafka_t*, int code, const char* text, void* self) {
 }
 
 /// Without the flag, destroying a consumer waits for brokers that may be down.
+/// Before librdkafka 2.1 it never returns after the consumer's topic was
+/// deleted, so it gets a thread that can be left behind. No callback runs from
+/// then on.
 void client::destroy(rd_kafka_t* handle) {
-  rd_kafka_destroy_flags(handle, RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE);
+  const auto destroy_now = [handle] {
+    rd_kafka_destroy_flags(handle, RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE);
+  };
+  if (rd_kafka_type(handle) == RD_KAFKA_PRODUCER)
+    return destroy_now();
+  std::packaged_task<void()> task{destroy_now};
+  const auto done = task.get_future();
+  try {
+    std::thread worker{std::move(task)};
+    const auto status = done.wait_for(longest_destroy);
+    status == std::future_status::ready ? worker.join() : worker.detach();
+  } catch (const std::system_error&) { // no thread is left
+    destroy_now();
+  }
 }
 
 } // namespace inbox::kafka

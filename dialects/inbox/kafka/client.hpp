@@ -2,6 +2,7 @@
 
 #include <optional>
 #include <span>
+#include <stop_token>
 #include <string>
 
 #include "inbox/kafka/configuration.hpp"
@@ -27,6 +28,12 @@ public:
 
   expected<void> open(rd_kafka_type_t type, conf_ptr conf);
 
+  /// Waits until a broker has replied; with a topic, until it has reported
+  /// that.
+  /// @pre a consumer's events are not redirected yet.
+  expected<void> await_metadata(const std::string* topic, instant deadline,
+                                const std::stop_token& stop = {});
+
   /// Call it after each poll.
   /// @returns an error if no broker can be reached, or the client has failed
   ///          for good.
@@ -46,7 +53,6 @@ private:
   static void on_error(rd_kafka_t*, int code, const char* text, void* self);
   static void destroy(rd_kafka_t* handle);
 
-  expected<void> await_metadata(const std::string* topic, instant deadline);
   failure unreachable() const;
 
   std::string last_error_;

@@ -55,12 +55,17 @@ consumer::~consumer() {
 }
 
 expected<void> consumer::open(const configuration& cluster,
-                              const source_settings& settings) {
+                              const source_settings& settings,
+                              const std::stop_token& stop) {
   topic_ = settings.topic;
   return cluster.make_conf(consumer_properties(settings.group))
     .and_then([this](conf_ptr conf) {
       rd_kafka_conf_set_rebalance_cb(conf.get(), on_rebalance);
       return client::open(RD_KAFKA_CONSUMER, std::move(conf));
+    })
+    .and_then([&] {
+      return await_metadata(nullptr, instant::clock::now() + settings.timeout,
+                            stop);
     })
     .and_then([this] {
       rd_kafka_poll_set_consumer(handle());

@@ -20,8 +20,11 @@ public:
   /// Leaves the group, so that its partitions are reassigned at once.
   ~consumer() override;
 
+  /// Returns once a broker has replied, so that an empty batch means that the
+  /// topic is empty.
   expected<void> open(const configuration& cluster,
-                      const source_settings& settings);
+                      const source_settings& settings,
+                      const std::stop_token& stop);
 
   expected<std::vector<outgoing>> receive(std::size_t limit, instant deadline,
                                           const std::stop_token& stop);

@@ -18,10 +18,12 @@ public:
   expected<std::vector<outgoing>>
   receive(std::size_t limit, duration wait,
           const std::stop_token& stop) override {
-    auto batch = join().and_then(
+    auto batch = join(stop).and_then(
       [&] { return consumer_->receive(limit, deadline_after(wait), stop); });
     if (!batch)
       consumer_.reset();
+    if (!batch && stop.stop_requested())
+      return {};
     return batch;
   }
 
@@ -41,11 +43,11 @@ public:
   std::string description() const override { return cluster_.description(); }
 
 private:
-  expected<void> join() {
+  expected<void> join(const std::stop_token& stop) {
     if (consumer_)
       return {};
     consumer_ = std::make_unique<consumer>();
-    return consumer_->open(cluster_, settings_);
+    return consumer_->open(cluster_, settings_, stop);
   }
 
   configuration cluster_;

@@ -5,6 +5,7 @@ loopback port in DIRECTORY/control carries one command, and gets "ok" back:
 
     down | up              disconnects or restores all brokers
     topic NAME PARTITIONS  creates a topic
+    topic_error NAME CODE  sets the topic's error in metadata; 0 clears it
     fail API CODE...       fails the next requests with that API key
 """
 
@@ -32,6 +33,9 @@ def execute(cluster, verb, *words):
         code = kafka.rd_kafka_mock_topic_create(
             cluster, words[0], int(words[1]), BROKERS)
         return 0 if code == TOPIC_EXISTS else code
+    if verb == b"topic_error":
+        kafka.rd_kafka_mock_topic_set_error(cluster, words[0], int(words[1]))
+        return 0
     if verb == b"fail":
         codes = [int(word) for word in words[1:]]
         kafka.rd_kafka_mock_push_request_errors_array(
