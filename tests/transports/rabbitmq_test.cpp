@@ -3,6 +3,7 @@
 #include <thread>
 
 #include "fixture.hpp"
+#include "inbox/rabbitmq/properties.hpp"
 #include "shell.hpp"
 
 using namespace inbox;
@@ -118,6 +119,20 @@ CAF_TEST(a waiting source sends heartbeats and notices a deleted queue) {
   tool("delete-queue", "-q " + topic);
   CAF_CHECK(refusal(reader->receive(1, 1h, {})).code() == errc::no_route);
   CAF_CHECK(refusal(reader->check()).code() == errc::no_route);
+}
+
+CAF_TEST(a null header is neither an id nor a key) {
+  auto sent = numbered(0, 1).front();
+  sent.partition_key = "key";
+  std::vector<amqp_table_entry_t> entries;
+  const auto properties = rabbitmq::properties_of(sent, entries);
+  CAF_REQUIRE(!entries.empty());
+  for (auto& entry : entries)
+    entry.value.kind = AMQP_FIELD_KIND_VOID;
+  outgoing read;
+  rabbitmq::read_properties(properties, read);
+  CAF_CHECK_EQUAL(read.message_id, sent.message_id);
+  CAF_CHECK(!read.partition_key);
 }
 
 CAF_TEST_FIXTURE_SCOPE_END()

@@ -103,6 +103,13 @@ std::string header_text(const amqp_field_value_t& field) {
                              nlohmann::json::error_handler_t::replace);
 }
 
+/// As the text "null", it would be shared by unrelated messages.
+bool is_null_id_or_key(const amqp_table_entry_t& entry) {
+  const auto name = text_of(entry.key);
+  return entry.value.kind == AMQP_FIELD_KIND_VOID
+         && (name == message_id_header || name == message_key_header);
+}
+
 } // namespace
 
 std::size_t header_frame_bytes(const outgoing& message) {
@@ -168,7 +175,8 @@ void read_properties(const amqp_basic_properties_t& properties,
                      outgoing& into) {
   if ((properties._flags & AMQP_BASIC_HEADERS_FLAG) != 0)
     for (const auto& entry : entries_of(properties.headers))
-      into.headers.emplace(text_of(entry.key), header_text(entry.value));
+      if (!is_null_id_or_key(entry))
+        into.headers.emplace(text_of(entry.key), header_text(entry.value));
   for (const auto& each : text_properties)
     if ((properties._flags & each.flag) != 0)
       into.headers.emplace(each.header, text_of(properties.*each.member));
@@ -176,7 +184,8 @@ void read_properties(const amqp_basic_properties_t& properties,
     into.partition_key = std::move(key.mapped());
   if (auto id = into.headers.extract(std::string{message_id_header}))
     into.message_id = std::move(id.mapped());
-  else if ((properties._flags & AMQP_BASIC_MESSAGE_ID_FLAG) != 0)
+  if (into.message_id.empty()
+      && (properties._flags & AMQP_BASIC_MESSAGE_ID_FLAG) != 0)
     into.message_id = text_of(properties.message_id);
 }
 
