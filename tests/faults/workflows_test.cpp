@@ -157,6 +157,9 @@ CAF_TEST(steps move with their job and are deleted with it) {
     unbox(at.server->serve(at.helpers, body, shop::settings()).start());
     CAF_CHECK_EQUAL(at.await_end(id), "jobs");
     CAF_CHECK_EQUAL(at.db->count("SELECT count(*) FROM inbox_steps"), 2);
+    CAF_CHECK_EQUAL(count_rows(at, "inbox_steps JOIN inbox_jobs ON "
+                                   "inbox_jobs.run_id = inbox_steps.run_id"),
+                    2);
     unbox(at.operators.prune(other, {}));
     CAF_CHECK_EQUAL(at.db->count("SELECT count(*) FROM inbox_steps"), 0);
   });
@@ -175,7 +178,11 @@ CAF_TEST(a table that deletes finished jobs deletes their steps) {
     unbox(at.server->enqueue("flows", {.payload = "runs through"}));
     CAF_CHECK(eventually(
       [&] { return at.db->count("SELECT count(*) FROM flows") == 0; }));
-    CAF_CHECK_EQUAL(at.db->count("SELECT count(*) FROM inbox_steps"), 0);
+    CAF_CHECK_EQUAL(count_rows(at, "inbox_steps"), 0);
+    CAF_CHECK_EQUAL(
+      count_rows(at,
+                 "inbox_steps JOIN flows ON flows.run_id = inbox_steps.run_id"),
+      0);
   });
 }
 

@@ -127,11 +127,12 @@ expected<void> prepared_queue::find_index(link& on) {
   const auto name = index_found_by(on, speaks().find_claim_index(t));
   if (!name)
     return tl::make_unexpected(name.error());
-  if (sql::is_ordered(set_->of()))
-    return index_found_by(on, speaks().find_key_index(t))
-      .map([&](std::string key) {
-        by_key_ = key_claims(speaks(), set_->of(), {*name, std::move(key)});
-      });
+  if (sql::is_ordered(set_->of())) {
+    auto key = index_found_by(on, speaks().find_key_index(t));
+    if (!key)
+      return tl::make_unexpected(key.error());
+    by_key_ = key_claims(speaks(), set_->of(), {*name, std::move(*key)});
+  }
   if (claim_index_name(t).empty())
     return {};
   index_ = *name;

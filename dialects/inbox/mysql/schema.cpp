@@ -81,7 +81,10 @@ std::string definition(const table_column& c, place where) {
     case column_role::progress:
     case column_role::history: return "text";
     case column_role::result: return "mediumtext";
+    // As in the table of steps, so that the two can be joined.
     case column_role::run_id:
+      return std::string{short_text} + " CHARACTER SET utf8mb4"
+             + exact_collation;
     case column_role::parent: return "varchar(255)";
     case column_role::headers: return "json NOT NULL DEFAULT ('{}')";
     case column_role::payload: return type_name(c, "longblob");

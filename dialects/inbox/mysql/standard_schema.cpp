@@ -42,7 +42,8 @@ std::string create_version_1(const inbox::dialect& speaks,
   errors text,
   result mediumtext,
   progress text,
-  run_id varchar(255),
+  run_id )"
+         + name_type + R"(,
   parent varchar(255),
   active_key )"
          + name_type
