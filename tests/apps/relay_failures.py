@@ -83,11 +83,14 @@ class RelayFailures(unittest.TestCase):
         with closing(sqlite3.connect(self.folder / "shop.db")) as database:
             database.executescript(sql)
 
-    def start_relay(self, database: str, settings: str) -> None:
+    def configure(self, database: str, settings: str) -> None:
         (self.folder / "inboxctl.toml").write_text(
             f'database.url = "{database}"\n[outbox.events]\n'
             f'url = "http://127.0.0.1:{self.endpoint.server_port}/"\n'
             f'{settings}\n')
+
+    def start_relay(self, database: str, settings: str) -> None:
+        self.configure(database, settings)
         with open(self.folder / "log", "wb") as log:
             self.relay = subprocess.Popen([INBOXCTL, "relay"], cwd=self.folder,
                                           stderr=log)
@@ -151,6 +154,35 @@ class RelayFailures(unittest.TestCase):
                                  cwd=self.folder, timeout=PATIENCE, text=True,
                                  capture_output=True)
         self.assertEqual(drained.returncode, 0, drained.stderr)
+
+    def test_an_ordered_outbox_names_its_own_indexes_on_mariadb(self) -> None:
+        mariadb(
+            f"CREATE TABLE {TABLE} (seq serial, id char(36) PRIMARY KEY,"
+            " aggregatetype varchar(99), aggregateid varchar(99),"
+            " type varchar(99), payload text, attempts int NOT NULL DEFAULT 0,"
+            " run_at datetime(6) NOT NULL DEFAULT '2020-01-01',"
+            " created_at datetime(6), locked_until datetime(6),"
+            " last_error text, KEY (run_at, seq), KEY (aggregateid, seq));"
+            f"INSERT INTO {TABLE} (id, aggregatetype, aggregateid, payload)"
+            " VALUES (uuid(), 'order', '1', '200')")
+        self.addCleanup(mariadb, f"DROP TABLE {TABLE}")
+        self.start_relay(
+            os.environ["INBOX_TEST_MYSQL_URL"],
+            f'preset = "debezium"\ntable = "{TABLE}"\nsequence = "seq"')
+        self.expect_confirmed(1)
+
+    def test_ddl_and_doctor_know_the_indexes_of_an_ordered_outbox(self) -> None:
+        def run(command: str) -> str:
+            return subprocess.run([INBOXCTL, command], cwd=self.folder,
+                                  capture_output=True, text=True).stdout
+
+        self.configure("sqlite:shop.db", 'table = "own"\ncolumns = { id = "id",'
+                       ' name = "name", payload = "body", partition_key = "k",'
+                       ' locked_until = "until" }')
+        self.sqlite(run("ddl"))
+        self.assertNotIn("own_key", run("doctor"))
+        self.sqlite("DROP INDEX own_key")
+        self.assertIn("own_key", run("doctor"))
 
     def relay_standard_outbox(self, records: list[tuple[str, int]],
                               settings: str) -> None:

@@ -4,6 +4,7 @@
 
 #include "inbox/table/outbox_tables.hpp"
 
+#include "commands/relay_checks.hpp"
 #include "commands/shared_tables.hpp"
 #include "json_text.hpp"
 #include "workspace.hpp"
@@ -42,7 +43,8 @@ expected<written> write_ddl(const workspace& work,
     });
 }
 
-expected<std::vector<written>> write_all(const workspace& work) {
+expected<std::vector<written>> write_all(const workspace& work,
+                                         const reporter& tell) {
   std::vector<written> all;
   expected<void> done;
   const auto add = [&](const inbox::subscription& of, bool is_outbox) {
@@ -54,7 +56,7 @@ expected<std::vector<written>> write_all(const workspace& work) {
   for (const auto& q : work.queues)
     add(with_shared_columns(q, work.queues), false);
   for (const auto& o : work.outboxes)
-    add(o.records.queue, true);
+    add(with_relay_order(o, tell), true);
   return done.map([&all] { return std::move(all); });
 }
 
@@ -81,8 +83,10 @@ void print_text(const std::vector<written>& all) {
 
 expected<exit_code> ddl(const std::vector<std::string>& names,
                         const surroundings& with) {
-  const auto all
-    = open_workspace(with, names, sections::both).and_then(write_all);
+  const auto all = open_workspace(with, names, sections::both)
+                     .and_then([&with](const workspace& work) {
+                       return write_all(work, with.tell);
+                     });
   if (!all)
     return tl::unexpected{all.error()};
   with.options.json ? print_json(*all) : print_text(*all);

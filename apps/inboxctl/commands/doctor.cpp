@@ -82,7 +82,9 @@ public:
   expected<void> add(const inbox::record_settings& of) {
     const auto& records = of.records.queue;
     return check_description(records, true)
-      .and_then([&] { return admin_.doctor_outbox(records, options_); })
+      .and_then([&] {
+        return admin_.doctor_outbox(with_relay_order(of, tell_), options_);
+      })
       .map([&](findings found) {
         if (const auto relay = is_locked(found) ? std::nullopt
                                                 : check_destination(of))

@@ -110,6 +110,14 @@ bool has_destination(const workspace& work, const record_settings& of) {
          || work.config.find_route(of.records.queue.name) != nullptr;
 }
 
+inbox::subscription with_relay_order(const record_settings& of,
+                                     const reporter& tell) {
+  auto records = of.records.queue;
+  records.settings.ordered_by_key = inbox::actors::relays_in_order(
+    records.description, relay_settings(of, tell), !of.relay.url.empty());
+  return records;
+}
+
 expected<void> check_outbox(const workspace& work, const record_settings& of,
                             const reporter& tell) {
   return inbox::actors::check_relay(of.records.queue, relay_settings(of, tell))

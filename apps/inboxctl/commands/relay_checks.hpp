@@ -14,4 +14,9 @@ inbox::expected<void> check_outbox(const workspace& work,
                                    const inbox::record_settings& of,
                                    const reporter& tell);
 
+/// The outbox's records with the order that its relay keeps, which decides what
+/// indexes they need.
+inbox::subscription with_relay_order(const inbox::record_settings& of,
+                                     const reporter& tell);
+
 } // namespace inboxctl

@@ -159,6 +159,13 @@ batch_handler handler_of(std::shared_ptr<relay> sender) {
     }};
 }
 
+bool relays_in_order(const table& records, const outbox_settings& how,
+                     bool has_sink) {
+  return how.relaying.ordered.value_or(
+    can_keep_order(records) && how.when == processed::when_sent
+    && (has_sink || is_standard_outbox(records)));
+}
+
 subscription_settings relayed(const table& records,
                               const outbox_settings& how) {
   const auto& options = how.relaying;
@@ -167,9 +174,7 @@ subscription_settings relayed(const table& records,
   s.batch = options.batch;
   // One worker claims nothing ahead, and so keeps a publisher's order.
   s.prefetch = s.workers == 1 ? s.batch : 2 * s.workers * s.batch;
-  s.ordered_by_key = options.ordered.value_or(
-    can_keep_order(records) && how.when == processed::when_sent
-    && (how.sink || is_standard_outbox(records)));
+  s.ordered_by_key = relays_in_order(records, how, how.sink != nullptr);
   s.poll_interval = options.poll_interval;
   s.lease = options.lease.value_or(s.lease);
   s.timeout = duration::zero(); // a sink has its own

@@ -51,6 +51,10 @@ std::shared_ptr<broker_link> link_to_publisher(publisher to,
 /// The handler that calls a relay.
 batch_handler handler_of(std::shared_ptr<relay> sender);
 
+/// Whether a relay of that table keeps the order of each key.
+bool relays_in_order(const table& records, const outbox_settings& how,
+                     bool has_sink);
+
 /// How the records of that table are served to a relay.
 subscription_settings relayed(const table& records, const outbox_settings& how);
 
