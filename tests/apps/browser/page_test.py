@@ -316,6 +316,7 @@ class PageTest(unittest.TestCase):
         self.assertEqual(browser.texts(".timeline ul a")[0], "parts 111")
         browser.click(".timeline ul a")
         browser.see("#job-parent", "mail 1 sees this child as dead")
+        self.assertTrue(browser.has_focus("#job .title button"))
         browser.click("#redrive-job")
         browser.see("#confirm", "its parent still sees it as dead")
         browser.click("#confirm-no")

@@ -171,7 +171,9 @@ export function showJob(queue, readOnly, queues) {
   byId("job-state").replaceChildren();
   body.replaceChildren("Loading…");
   offerActions(null);
-  if (!dialog.open)
+  if (dialog.open) // The link that had the focus is gone.
+    dialog.querySelector("button")?.focus();
+  else
     dialog.showModal();
   load();
 }
