@@ -1,5 +1,6 @@
 #include "inbox/admin/waiting_children.hpp"
 
+#include <algorithm>
 #include <charconv>
 
 #include "inbox/workflow/batch_sql.hpp"
@@ -59,8 +60,10 @@ expected<void> cancel_pending(write_batch& batch, std::span<const value> ids) {
 void cancel_waiting_children(write_batch& batch,
                              std::span<const child_status> children,
                              const std::stop_token& stop) {
-  const auto all = unfinished_ids(children,
-                                  batch.queue.description.name().qualified());
+  auto all = unfinished_ids(children,
+                            batch.queue.description.name().qualified());
+  // Workers begin at the first child, and would lock the rows of every batch.
+  std::ranges::reverse(all);
   for (std::span<const value> ids = all;
        !ids.empty() && !stop.stop_requested();) {
     const auto some = ids.first(detail::chunk_size(ids));
