@@ -157,8 +157,10 @@ CONFORMANCE("I-3", "a broker that is away is logged once") {
 
 CONFORMANCE("I-4", "a refused message waits in the broker, or is skipped") {
   stand s{where};
-  s.db().run(std::string{"ALTER TABLE "} + s.name()
-             + " ADD COLUMN checked integer CHECK (length(payload) < 3)");
+  // SQLite adds a check only with a column, and MySQL only without one.
+  s.db().run("ALTER TABLE " + s.name()
+             + (s.is_mariadb() ? " ADD" : " ADD COLUMN checked integer")
+             + " CHECK (length(payload) < 3)");
   const auto from = std::make_shared<list_source>();
   from->add("a");
   from->add("b", "too long");
