@@ -44,7 +44,7 @@ private:
 expected<void> decode_record(detail::operation& awaited,
                              const step_record& record);
 
-/// The same for the results of children, which have all ended.
+/// Gives the results of finished children to the operation that awaits them.
 expected<void> decode_children(detail::operation& awaited,
                                const step_record& record,
                                std::span<const child_status> children);
