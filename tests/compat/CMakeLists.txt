@@ -1,5 +1,6 @@
 # What each release offered still works with the installed package.
-set(releases 1eba503 3c8a5c5)
+set(releases 1eba503 3c8a5c5 a966f43b)
+list(GET releases -1 newest)
 
 inbox_suites(compat_aliases SOURCES aliases_test.cpp LINK inbox::actors
   LABELS compat)
@@ -16,6 +17,13 @@ endif()
 
 inbox_program(compat_receipts SOURCES receipts.cpp
   LINK inbox::actors inbox::any inbox::mysql inbox::postgres inbox::sqlite)
+inbox_program(compat_standard SOURCES standard.cpp LINK inbox::actors inbox::any)
+
+if(NOT (INBOX_REDIS AND INBOX_NATS AND INBOX_RABBITMQ AND INBOX_KAFKA AND INBOX_HTTP))
+  message(STATUS "inbox: without the compatibility tests of a966f43b and later, "
+    "which need all transports")
+  list(SUBLIST releases 0 2 releases)
+endif()
 
 # inbox_compat_test(NAME PART RELEASE [ARGUMENT...])
 function(inbox_compat_test name part release)
@@ -36,10 +44,14 @@ foreach(release IN LISTS releases)
     "--cmake=-DCMAKE_CXX_COMPILER_LAUNCHER=${CMAKE_CXX_COMPILER_LAUNCHER}"
     "--cmake=-DCAF_DIR=${CAF_DIR}")
   set_tests_properties(compat_${release}_programs PROPERTIES TIMEOUT 1800)
+  if(NOT release STREQUAL newest)
+    set_property(TEST compat_${release}_programs APPEND PROPERTY LABELS long)
+  endif()
   inbox_long_tests(200 compat_${release}_programs)
   inbox_long_tests(50 compat_${release}_api compat_${release}_command_line)
   foreach(database IN ITEMS mysql postgres sqlite)
     inbox_compat_test(compat_${release}_stored_${database} stored ${release}
-      --database ${database} --receipts $<TARGET_FILE:compat_receipts>)
+      --database ${database} --receipts $<TARGET_FILE:compat_receipts>
+      --standard $<TARGET_FILE:compat_standard>)
   endforeach()
 endforeach()

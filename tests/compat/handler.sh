@@ -8,9 +8,12 @@ printf '%s\t' "${INBOX_QUEUE:-}" "$payload" "${INBOX_ATTEMPT:-}" \
 printf '%s\n' "${INBOX_HEADERS:-}" >>"$DELIVERIES"
 compgen -e INBOX_ >>"$DELIVERIES.variables"
 
-[[ -n ${RECORDING:-} ]] || exit 0
-case $(base64 -d <<<"$payload") in
+text=$(base64 -d <<<"$payload" | tr -d '\0')
+case ${RECORDING:+$text} in
   dead) exit 75 ;;
   failed) exit 1 ;;
+  dropped) exit 65 ;;
+  snooze*) echo "$text" >&3 && exit 75 ;;
   leased | expired) exec tail --pid="$PPID" -f /dev/null ;;
 esac
+[[ ${INBOX_QUEUE:-} != labels ]] || echo "result <$text>" >&3

@@ -1,5 +1,6 @@
 # Builds the demos of a release, by that release's own apps/demos/CMakeLists.txt,
-# against the installed package. RELEASE names the release's source tree.
+# against the installed package. RELEASE names the release's source tree, and
+# PRECOMPILED lists further headers to precompile.
 cmake_minimum_required(VERSION 3.25)
 project(released_programs LANGUAGES CXX)
 
@@ -10,7 +11,8 @@ foreach(component IN ITEMS nodes postgres sqlite)
 endforeach()
 
 set(CMAKE_CXX_EXTENSIONS OFF)
-add_compile_options(-Wall -Wextra -Wpedantic -Werror)
+add_compile_options(-Wall -Wextra -Wpedantic -Werror -O0 -g0)
+add_link_options(-Wl,--strip-debug)
 include(CheckLinkerFlag)
 check_linker_flag(CXX -fuse-ld=lld HAS_LLD)
 check_linker_flag(CXX -fuse-ld=gold HAS_GOLD)
@@ -22,17 +24,23 @@ endif()
 
 # Precompiled headers halve the build time. They would hide a header that no
 # longer includes another one; the api tests find that.
+# Sources must have the same definitions as the header.
+add_compile_definitions($<TARGET_PROPERTY:SQLiteCpp,INTERFACE_COMPILE_DEFINITIONS>)
 file(CONFIGURE OUTPUT empty.cpp CONTENT "")
 add_library(precompiled OBJECT "${CMAKE_CURRENT_BINARY_DIR}/empty.cpp")
 target_link_libraries(precompiled PRIVATE inbox::actors)
 target_precompile_headers(precompiled PRIVATE
-  <iostream> <syncstream> <inbox/actors/service.hpp> <inbox/describe.hpp>)
+  <iostream> <syncstream> <inbox/actors/service.hpp> <inbox/describe.hpp>
+  ${PRECOMPILED})
 
 function(inbox_program name)
   cmake_parse_arguments(ARG "" "" "SOURCES;LINK" ${ARGN})
   add_executable(${name} ${ARG_SOURCES})
   target_link_libraries(${name} PRIVATE ${ARG_LINK})
   target_precompile_headers(${name} REUSE_FROM precompiled)
+  if(ARG_SOURCES MATCHES ";")
+    set_target_properties(${name} PROPERTIES UNITY_BUILD ON)
+  endif()
 endfunction()
 
 add_subdirectory("${RELEASE}/apps/demos" demos)

@@ -23,7 +23,8 @@ def dependency_flags(prefix):
 
 def public_headers(release, source, released):
     entries = release.manifest.get("entry_headers") or installed_by(source)
-    return released.reachable_from(*entries) & set(released.files)
+    return {name for name in released.reachable_from(*entries)
+            if name in released.files and "/detail/" not in name}
 
 
 def is_kept(release, declaration):

@@ -8,7 +8,8 @@ import json
 import re
 import shlex
 
-from . import configuration, deployment, facts, http_routes
+from . import (configuration, deployment, facts, http_handlers, http_routes,
+               workers)
 from .process import Failure, empty_folder
 
 
@@ -21,7 +22,11 @@ def observe_help(system, command=()):
 
 
 def observe_command(system, line):
-    result = system.inboxctl(*shlex.split(line), check=False)
+    words = [system.database.url if word == "$URL" else word
+             for word in shlex.split(line)]
+    if words[0] == "--config":
+        system, words = system.with_config(words[1]), words[2:]
+    result = system.inboxctl(*words, check=False)
     found = {f"exit {result.returncode}"}
     if "--json" in line and result.stdout:
         found |= facts.of_json(json.loads(result.stdout))
@@ -31,8 +36,20 @@ def observe_command(system, line):
     return f"inboxctl {line}", found | facts.of_metrics(result.stdout)
 
 
+def observe_standard(release, system, source):
+    yield from http_routes.observe_requests(system,
+                                            release.manifest["requests"])
+    yield from workers.observe(system)
+    for line in release.manifest["standard_commands"]:
+        yield observe_command(system, line)
+    yield from http_routes.observe_transports(system)
+    yield from http_handlers.observe(system)
+    workers.check_examples(system, source)
+
+
 def observe(release, options):
     with deployment.restored(release, options) as system:
+        source = release.extract(options.work / "source")
         found = dict(observe_help(system))
         if release.has("http"):
             found.update(http_routes.observe_page(system))
@@ -41,8 +58,13 @@ def observe(release, options):
         variables = system.log.with_suffix(".variables").read_text()
         found["a handler's environment"] = set(variables.split())
         if release.has("http"):
-            found.update(http_routes.observe_monitor(system))
-        source = release.extract(options.work / "source")
+            found.update(http_routes.observe_monitor(
+                system, release.has("monitor_counts")))
+        if release.has("standard"):
+            with system.standard_tables() as standard:
+                found.update(
+                    (f"standard.toml: {title}", seen) for title, seen
+                    in observe_standard(release, standard, source))
         found.update(configuration.observe(system, source))
     empty_folder(options.work)
     return found

@@ -2,7 +2,10 @@
 
 import re
 
+from .http_handlers import SECRET
 from .process import run
+
+COMMENTED_SECTION = r"# +\[[\w.]+\]$"
 
 
 def load(system, text):
@@ -19,9 +22,19 @@ def with_one_default_set(text):
     for number, line in enumerate(lines):
         if line.startswith("["):
             section = line
-        elif setting := re.match(r'# ([\w.*"]+) = ', line):
+        elif re.match(COMMENTED_SECTION, line):
+            section = ""
+        elif section and (setting := re.match(r'# ([\w.*"]+) = ', line)):
             yield f"{section} {setting[1]}", "\n".join(
                 [*lines[:number], line[2:], *lines[number + 1:]])
+
+
+def commented_sections(text):
+    """Returns the sections that are commented out, with all their keys."""
+    return "".join(
+        line + "\n" for paragraph in text.split("\n\n")
+        if re.search(COMMENTED_SECTION, paragraph, re.M)
+        for line in re.findall(r"^# +(\[.*\]|\w+ = .*)$", paragraph, re.M))
 
 
 def observe(system, source):
@@ -34,8 +47,13 @@ def observe(system, source):
             found.add(f"{setting} is known")
         if result.returncode == 0:
             found.add(f"{setting} loads")
+    if sections := commented_sections(example):
+        # The example shortens its secret.
+        text = example + sections.replace("whsec_...", SECRET)
+        found.add(f"exit {load(system, text).returncode} with all sections")
     yield "config/inboxctl.example.toml", found
     blocks = re.findall(r"^```toml\n(.*?)^```",
                         (source / "README.md").read_text(), re.M | re.S)
     # A later block adds to the earlier ones.
-    yield "README.md", {f"exit {load(system, ''.join(blocks)).returncode}"}
+    if text := "".join(blocks):
+        yield "README.md", {f"exit {load(system, text).returncode}"}

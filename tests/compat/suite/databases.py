@@ -83,8 +83,10 @@ class Mysql:
                     self.name], input=text).stdout.splitlines()
 
     def dump(self):
-        return run(["mariadb-dump", *self.login, "--compact", "--hex-blob",
-                    "--skip-extended-insert", self.name]).stdout
+        # Strict mode refuses the dump's values for generated columns.
+        return "SET sql_mode = '';\n" + run(
+            ["mariadb-dump", *self.login, "--compact", "--hex-blob",
+             "--skip-extended-insert", self.name]).stdout
 
     def drop(self):
         self.sql(f"DROP DATABASE {self.name}")

@@ -2,6 +2,7 @@
 
 import base64
 import contextlib
+import copy
 import json
 import os
 import re
@@ -9,7 +10,7 @@ import time
 from collections import namedtuple
 from datetime import date, datetime, timedelta, timezone
 
-from . import databases
+from . import broker, databases
 from .process import background, empty_folder, run, wait_until
 from .release import SUITE
 
@@ -28,6 +29,14 @@ def recorded_two_days_ago(dump):
     """Shifts all dates by whole days, so that the dump does not age."""
     recorded = date.fromisoformat(re.match(r"-- Recorded (\S+)", dump)[1])
     shift = utc_today() - timedelta(days=2) - recorded
+    first = (recorded - date(1970, 1, 1)).total_seconds()
+
+    def shift_unix_time(seconds):
+        is_time = 0 <= int(seconds[0]) - first < 365 * 86400
+        return str(int(seconds[0]) + is_time * shift.days * 86400)
+
+    # The workflow and ingest tables count seconds or microseconds.
+    dump = re.sub(r"\b\d{10}(?=(\d{6})?\b)", shift_unix_time, dump)
     return re.sub(r"\b20\d\d-\d\d-\d\d", lambda day: str(
         date.fromisoformat(day[0]) + shift), dump)
 
@@ -49,7 +58,23 @@ class Deployment:
             **{name: value for name, value in os.environ.items()
                if not name.startswith("INBOX")},
             "URL": database.url, "LEASE": "30s", "DELIVERIES": str(self.log),
-            "HANDLER": str(SUITE / "handler.sh")}
+            "HANDLER": str(SUITE / "handler.sh"), "no_proxy": "127.0.0.1"}
+
+    def with_config(self, name):
+        """Uses a file of the release's folder, or else a scratch file."""
+        other = copy.copy(self)
+        other.config = self.config.with_name(name)
+        if not other.config.exists():
+            other.config = self.options.work / name
+        return other
+
+    @contextlib.contextmanager
+    def standard_tables(self):
+        """Yields the deployment of standard.toml, which has a broker."""
+        other = self.with_config("standard.toml")
+        with broker.scratch(self.options.work) as other.broker:
+            other.environment = {**self.environment, "BROKER": other.broker.url}
+            yield other
 
     def command(self, *words):
         return [self.options.prefix / "bin/inboxctl", "--config", self.config,
@@ -58,6 +83,10 @@ class Deployment:
     def inboxctl(self, *words, **options):
         return run(self.command(*words), env=self.environment,
                    cwd=self.options.work, **options)
+
+    def enqueue(self, queue, payload, *flags):
+        self.inboxctl("enqueue", queue, *flags,
+                      input=payload.decode(errors="surrogateescape"))
 
     def json(self, *words):
         return json.loads(self.inboxctl("--json", *words).stdout)
@@ -72,6 +101,11 @@ class Deployment:
         return run([self.options.receipts, self.config, len(ids), *payloads],
                    env=self.environment).stdout.splitlines()
 
+    def library(self, action):
+        """Returns the lines that standard.cpp prints."""
+        return run([self.options.standard, self.config, action],
+                   env=self.environment).stdout.splitlines()
+
     def take_deliveries(self):
         """Returns what the handler received since the last call."""
         rows = [line.split("\t") for line in
@@ -84,6 +118,12 @@ class Deployment:
     def wait_for_delivery(self):
         wait_until("a job to start",
                    lambda: self.log.read_bytes().endswith(b"\n"))
+
+    def kill_during_job(self, queue, payload, key, lease):
+        self.enqueue(queue, payload, "--key", key)
+        self.take_deliveries()
+        with self.start("serve", queue, LEASE=lease):
+            self.wait_for_delivery()
 
     def wait_for_rows(self, query):
         wait_until(query, lambda: self.database.sql(query))

@@ -41,8 +41,8 @@ def installed_by(source):
         *source.glob("*/CMakeLists.txt"),
         *source.glob("libinbox/compat/CMakeLists.txt")])
     sections = re.findall(
-        r"(?:\bHEADERS|inbox_compat_headers\(\w+)((?:\s+inbox/\S+\.hpp)+)",
-        lists)
+        r"(?:\bHEADERS(?: FILES)?|inbox_compat_headers\(\w+)"
+        r"((?:\s+inbox/\S+\.hpp)+)", lists)
     return set(" ".join(sections).split())
 
 

@@ -48,12 +48,34 @@ def observe_page(system):
         yield f"POST {path}", request(port, "POST", path, body, TOKEN)
 
 
-def observe_monitor(system):
+def observe_requests(system, lines):
+    """Each line has a method, a path and perhaps a body."""
+    port = free_port()
+    with system.start("ui", "--listen", f"127.0.0.1:{port}",
+                      INBOXCTL_TOKEN=TOKEN):
+        wait_for(port, "/api/queues", ".queues[].now.ready number", TOKEN)
+        for line in lines:
+            yield line, request(port, *line.split(), token=TOKEN)
+
+
+def observe_transports(system):
+    for command, metric in (("relay", "inbox_relay_available gauge"),
+                            ("ingest", "inbox_ingest_failing gauge")):
+        port = free_port()
+        with system.start(command, "--monitor", f"127.0.0.1:{port}"):
+            wait_for(port, "/health/ready", "status 200")
+            wait_for(port, "/metrics", metric)
+            yield f"GET /metrics of {command}", request(port, "GET", "/metrics")
+
+
+def observe_monitor(system, with_counts):
     port = free_port()
     with system.start("serve", "--monitor", f"127.0.0.1:{port}", "mails",
                       "reports"):
         wait_for(port, "/health/ready", "status 200")
-        # The monitor first counts rows 30 seconds after the first request.
-        wait_for(port, "/metrics", "inbox_table_rows label state=ready")
+        # The monitor first counts rows 30 seconds after the first request, so
+        # one release waits for that. `inboxctl metrics` has the same names.
+        if with_counts:
+            wait_for(port, "/metrics", "inbox_table_rows label state=ready")
         for path in ("/metrics", "/health/live", "/health/ready"):
             yield f"GET {path}", request(port, "GET", path)

@@ -34,6 +34,7 @@ def parse_arguments(description):
         help="a scratch folder; a stable path lets ccache hit")
     add("--database", choices=databases.KINDS, default="sqlite")
     add("--receipts", type=absolute, help="receipts.cpp, compiled")
+    add("--standard", type=absolute, help="standard.cpp, compiled")
     add("--compiler", default="c++")
     add("--cmake", action="append", default=[], metavar="ARGUMENT",
         help="passed to CMake when it configures the release's programs")

@@ -40,6 +40,9 @@ def run_demos(release, source, demos):
     run([script, demos, source / "apps/demos"], timeout=600)
     run([source / "tests/demos/quickstart.sh", demos / "quickstart"],
         timeout=600)
+    for command in release.manifest.get("demo_commands", []):
+        run(["bash", "-o", "pipefail", "-c", command], cwd=demos,
+            env={**os.environ, "SOURCE": str(source)})
 
 
 def run_orders(demos, database):
@@ -81,8 +84,9 @@ def check(release, options):
     # Proves that each C++ snippet of the README is part of a demo.
     run([source / "tests/checks/readme.sh", source])
     run_package_user(source, options)
+    headers = ";".join(release.manifest.get("precompiled", []))
     demos = build(SUITE / "programs", options.work / "build", options,
-                  f"-DRELEASE={source}") / "demos"
+                  f"-DRELEASE={source}", f"-DPRECOMPILED={headers}") / "demos"
     run_demos(release, source, demos)
     for name, kind, run_demo in OTHER_DEMOS:
         if (source / f"apps/demos/{name}.cpp").exists():

@@ -1,6 +1,9 @@
 """Has a release's own programs write the data that stored.py checks."""
 
-from . import deployment
+import getpass
+import socket
+
+from . import deployment, record_standard
 from .deployment import READY
 
 SEEN_MESSAGES = """CREATE TABLE seen_messages (
@@ -8,36 +11,24 @@ SEEN_MESSAGES = """CREATE TABLE seen_messages (
   seen_at timestamp NOT NULL DEFAULT CURRENT_TIMESTAMP);"""
 
 
-def enqueue(system, queue, payload, *flags):
-    system.inboxctl("enqueue", queue, *flags,
-                    input=payload.decode(errors="surrogateescape"))
-
-
-def kill_during_job(system, payload, lease):
-    enqueue(system, "mails", payload, "--key", "ada")
-    system.take_deliveries()
-    with system.start("serve", "mails", LEASE=lease):
-        system.wait_for_delivery()
-
-
 def write_jobs(system):
     for payload in (b"done", b"dead", b"failed"):
-        enqueue(system, "mails", payload, "--key", "ada")
-    enqueue(system, "parcels", b"dead", "--key", "ada")
+        system.enqueue("mails", payload, "--key", "ada")
+    system.enqueue("parcels", b"dead", "--key", "ada")
     system.serve("mails", "parcels")
-    kill_during_job(system, b"leased", "30d")
-    kill_during_job(system, b"expired", "10s")
-    enqueue(system, "mails", b"delayed", "--key", "ada", "--delay", "30d")
-    enqueue(system, "mails", READY.payload, "--key", READY.key, "--priority",
-            "-1", "--header", f"note={READY.headers['note']}")
-    enqueue(system, "parcels", b"ready", "--key", "bob")
-    enqueue(system, "parcels", b"delayed", "--key", "eve", "--delay", "30d")
+    system.kill_during_job("mails", b"leased", "ada", "30d")
+    system.kill_during_job("mails", b"expired", "ada", "10s")
+    system.enqueue("mails", b"delayed", "--key", "ada", "--delay", "30d")
+    system.enqueue("mails", READY.payload, "--key", READY.key, "--priority",
+                   "-1", "--header", f"note={READY.headers['note']}")
+    system.enqueue("parcels", b"ready", "--key", "bob")
+    system.enqueue("parcels", b"delayed", "--key", "eve", "--delay", "30d")
 
 
 def write_control(system):
-    enqueue(system, "mails", b"unique", "--key", "ada", "--delay", "30d",
-            "--unique", "weekly")
-    enqueue(system, "exports", b"paused")
+    system.enqueue("mails", b"unique", "--key", "ada", "--delay", "30d",
+                   "--unique", "weekly")
+    system.enqueue("exports", b"paused")
     system.inboxctl("pause", "exports")
     with system.start("serve", "reports"):
         system.wait_for_rows(
@@ -63,6 +54,16 @@ def write_dump(release, options):
         if release.has("saved_tables"):
             system.inboxctl("check", "--saved",
                             folder / f"{options.database}.tables.json")
+        if release.has("standard"):
+            with system.standard_tables() as standard:
+                record_standard.write(standard)
+        # A pause names the user and the host that asked for it.
+        dump = system.database.dump().replace(
+            f"{getpass.getuser()}@{socket.gethostname()}", "user@host")
         (folder / f"{options.database}.sql").write_text(
             f"-- Recorded {deployment.utc_today()} by {release.commit}.\n"
-            + system.database.dump(), encoding="utf-8")
+            + dump, encoding="utf-8")
+        if release.has("standard"):
+            with system.standard_tables() as standard:
+                record_standard.save_messages(
+                    standard, folder / f"{options.database}.messages.json")

@@ -1,6 +1,6 @@
 """Today's inboxctl opens and serves the data that a release stored."""
 
-from . import deployment
+from . import deployment, stored_standard
 from .deployment import READY, Delivery
 from .process import expect
 
@@ -140,3 +140,7 @@ def check(release, options):
         if release.has("saved_tables"):
             check_saved_tables(system, release.folder / "stored"
                                / f"{options.database}.tables.json")
+        if release.has("standard"):
+            with system.standard_tables() as standard:
+                stored_standard.check(standard, release.folder / "stored"
+                                      / f"{options.database}.messages.json")

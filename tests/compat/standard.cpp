@@ -1,0 +1,93 @@
+// Writes and reads what only the library can in the standard tables: workflows,
+// and outbox records with a stored id. It uses only what a966f43b offered, so
+// the same source writes the dumps and checks them.
+//
+//   standard CONFIG serve    runs the due workflows, and prints each step
+//   standard CONFIG record   adds a record to the outbox "shipments"
+
+#include <iostream>
+#include <stdexcept>
+#include <string>
+#include <vector>
+
+#include "inbox/any/by_url.hpp"
+#include "inbox/inbox.hpp"
+#include "inbox/settings.hpp"
+#include "inbox/workflow.hpp"
+
+using namespace std::chrono_literals;
+
+namespace {
+
+const inbox::job_queue<std::string> labels{"labels"};
+
+/// The payload says where the workflow waits.
+inbox::workflow<std::string> fulfil(std::string order, inbox::steps& s) {
+  auto result = co_await s.step("charge", [&] {
+    std::cout << "charge " + order + "\n";
+    return "Zoë's " + order;
+  });
+  if (order == "early" || order == "asleep")
+    co_await s.sleep("rest", order == "early" ? 24h : 720h);
+  if (order == "early" || order == "waiting" || order == "overdue") {
+    const auto timeout = order == "overdue" ? 24h : 720h;
+    const auto name = co_await s.signal<std::string>("approved", timeout);
+    result += ", " + name.value_or("timed out");
+  }
+  if (order == "parent") {
+    const std::vector<std::string> jobs{"done", "dropped", "snooze 1d",
+                                        "snooze 30d"};
+    const auto children = co_await s.all<std::string>("labels", labels, jobs);
+    for (const auto& child : children)
+      result += ", " + child.value_or("failed");
+  }
+  const auto key = co_await s.step("ship", [&] {
+    std::cout << "ship " + order + "\n";
+    // The job's error then holds the key of the first attempt.
+    if (order == "failed" && s.job().attempt() == 1)
+      throw std::runtime_error{s.idempotency_key()};
+    return s.idempotency_key();
+  });
+  co_return order == "failed" ? key : result;
+}
+
+void serve(const inbox::pool& pool, const inbox::subscription& orders) {
+  inbox::admin admin{pool};
+  const auto is_busy = [&] {
+    const auto stats = inbox::or_exit(admin.stats(orders));
+    return stats.count(inbox::job_state::ready) > 0
+           || stats.count(inbox::job_state::in_work) > 0;
+  };
+  inbox::service service{pool};
+  service.serve(orders, inbox::workflow_handler{fulfil});
+  inbox::or_exit(service.start());
+  while (is_busy() && !service.wait(20ms)) {
+  }
+  inbox::or_exit(service.stop());
+}
+
+void record(const inbox::pool& pool) {
+  inbox::admin admin{pool};
+  inbox::outbox records;
+  records.track("shipments");
+  const inbox::outgoing message{.name = "shipments",
+                                .payload = "stored id",
+                                .headers = {{"shop", "north"}},
+                                .partition_key = "Zoë"};
+  inbox::or_exit(records.record(admin, message));
+}
+
+} // namespace
+
+int main(int argc, char** argv) {
+  if (argc != 3) {
+    std::cerr << "usage: standard CONFIG serve|record\n";
+    return 2;
+  }
+  const auto config = inbox::or_exit(inbox::read_configuration(argv[1]));
+  const auto pool = inbox::any::pool(config.database.url);
+  if (std::string_view{argv[2]} == "record")
+    record(pool);
+  else
+    serve(pool, config.find("orders")->queue);
+}
