@@ -5,7 +5,7 @@ cmake_minimum_required(VERSION 3.25)
 project(released_programs LANGUAGES CXX)
 
 find_package(inbox REQUIRED)
-foreach(component IN ITEMS nodes postgres sqlite)
+foreach(component IN ITEMS mysql nodes postgres sqlite)
   string(TOUPPER ${component} option)
   set(INBOX_${option} ${inbox_${component}_FOUND})
 endforeach()
