@@ -10,15 +10,15 @@ namespace bench {
 
 namespace {
 
-const std::string name{table_name};
+const std::string mysql_table{table_name};
 
 std::string create() {
-  return "CREATE TABLE " + name
+  return "CREATE TABLE " + mysql_table
          + " (id bigint NOT NULL AUTO_INCREMENT PRIMARY KEY, name varchar(255) "
            "COLLATE utf8mb4_bin NOT NULL, retry_after datetime(6) NOT NULL, "
            "attempt int NOT NULL DEFAULT 1, locked_until datetime(6) NOT NULL "
            "DEFAULT '1970-01-01 00:00:00', payload longblob NOT NULL, KEY "
-         + name
+         + mysql_table
          + "_claim (name, retry_after, id)) ENGINE = InnoDB DEFAULT CHARSET = "
            "utf8mb4";
 }
@@ -27,7 +27,7 @@ std::string create() {
 /// keeps below `cte_max_recursion_depth`.
 std::string insert(std::size_t rows) {
   const auto count = std::to_string(rows);
-  return "INSERT INTO " + name
+  return "INSERT INTO " + mysql_table
          + " (id, name, retry_after, payload) WITH RECURSIVE number (n) AS "
            "(SELECT 1 UNION ALL SELECT n + 1 FROM number WHERE n < "
          + count + ") SELECT n, '" + std::string{group_name}
@@ -42,7 +42,7 @@ constexpr std::array told{"version", "innodb_flush_log_at_trx_commit",
 } // namespace
 
 mysql_stage::~mysql_stage() {
-  (void)on_.run("DROP TABLE IF EXISTS " + name);
+  (void)on_.run("DROP TABLE IF EXISTS " + mysql_table);
 }
 
 inbox::expected<std::shared_ptr<mysql_stage>>
@@ -70,9 +70,9 @@ void mysql_stage::find_server() {
 }
 
 inbox::expected<void> mysql_stage::fill(std::size_t rows) {
-  const std::string texts[]{"DROP TABLE IF EXISTS " + name, create(),
+  const std::string texts[]{"DROP TABLE IF EXISTS " + mysql_table, create(),
                             "SET max_recursive_iterations = 100000000",
-                            insert(rows), "ANALYZE TABLE " + name};
+                            insert(rows), "ANALYZE TABLE " + mysql_table};
   for (const auto& text : texts)
     if (auto ran = on_.run(text); !ran)
       return tl::make_unexpected(ran.error());
@@ -80,13 +80,12 @@ inbox::expected<void> mysql_stage::fill(std::size_t rows) {
 }
 
 inbox::expected<void> mysql_stage::clear() {
-  return on_.run("DROP TABLE IF EXISTS " + name).map([](const auto&) {});
+  return on_.run("DROP TABLE IF EXISTS " + mysql_table).map([](const auto&) {});
 }
 
 inbox::expected<std::size_t> mysql_stage::left() {
-  return ask("SELECT count(*) FROM " + name).map([](const std::string& n) {
-    return std::stoul(n);
-  });
+  return ask("SELECT count(*) FROM " + mysql_table)
+    .map([](const std::string& n) { return std::stoul(n); });
 }
 
 std::optional<inbox::duration> mysql_stage::server_cpu() {

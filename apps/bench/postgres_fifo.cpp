@@ -12,13 +12,13 @@ namespace bench {
 
 namespace {
 
-constexpr std::size_t count = 24;
-constexpr std::uint32_t sessions = 8;
-constexpr serving how{.workers = 4, .is_fifo = true};
+constexpr std::size_t fifo_count = 24;
+constexpr std::uint32_t fifo_sessions = 8;
+constexpr serving fifo_serving{.workers = 4, .is_fifo = true};
 
-std::vector<std::string> groups() {
+std::vector<std::string> fifo_groups() {
   std::vector<std::string> all;
-  for (std::size_t i = 0; i < count; ++i)
+  for (std::size_t i = 0; i < fifo_count; ++i)
     all.push_back(std::string{group_name} + std::to_string(i));
   return all;
 }
@@ -68,7 +68,7 @@ inbox::expected<void> drain(pg_hand& hand, const inbox::statement_set& set,
 /// One group after another, each connection one at a time.
 inbox::expected<void> head_claims(const pg_loop& loop, stopwatch& watch,
                                   tally& rows) {
-  const auto all = groups();
+  const auto all = fifo_groups();
   const auto& set = *loop.statements;
   std::atomic<std::size_t> next = 0;
   return run_workers(loop, watch, [&](pg_hand& hand) {
@@ -84,23 +84,24 @@ inbox::expected<void> head_claims(const pg_loop& loop, stopwatch& watch,
 } // namespace
 
 inbox::expected<scenario> postgres_fifo_scenario(const std::string& url) {
-  auto on = postgres_stage::open(url, 50, groups());
+  auto on = postgres_stage::open(url, 50, fifo_groups());
   if (!on)
     return tl::make_unexpected(on.error());
   auto by = pg_link::open(url);
   if (!by)
     return tl::make_unexpected(by.error());
-  auto set = statements(inbox::postgres::dialect{}, how);
+  auto set = statements(inbox::postgres::dialect{}, fifo_serving);
   if (!set)
     return tl::make_unexpected(set.error());
-  const subject library{"inbox", sessions, [=](stopwatch& watch, tally& rows) {
+  const subject library{"inbox", fifo_sessions,
+                        [=](stopwatch& watch, tally& rows) {
                           return drain_by_library(
-                            inbox::postgres::pool(url, {.size = sessions}), how,
-                            watch, rows, groups());
+                            inbox::postgres::pool(url, {.size = fifo_sessions}),
+                            fifo_serving, watch, rows, fifo_groups());
                         }};
   const subject raw{
-    "head_claims", sessions,
-    [loop = pg_loop{url, *set, sessions}](stopwatch& watch, tally& rows) {
+    "head_claims", fifo_sessions,
+    [loop = pg_loop{url, *set, fifo_sessions}](stopwatch& watch, tally& rows) {
       return head_claims(loop, watch, rows);
     }};
   // As `inboxctl ddl` prints it for FIFO groups.
@@ -110,7 +111,7 @@ inbox::expected<scenario> postgres_fifo_scenario(const std::string& url) {
             + " (name, locked_until) WHERE locked_until IS NOT NULL")
       .map([](const pg_result&) {});
   };
-  return scenario{"postgres.fifo" + std::to_string(count),
+  return scenario{"postgres.fifo" + std::to_string(fifo_count),
                   std::make_shared<furnished_stage>(*on, index_leases),
                   {library, raw},
                   true};

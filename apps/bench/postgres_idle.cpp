@@ -15,7 +15,7 @@ namespace {
 using namespace std::chrono_literals;
 
 /// Seconds of one run.
-constexpr std::size_t most = 10;
+constexpr std::size_t most_seconds = 10;
 
 /// A second passes for each row: that nothing happens meanwhile is what is
 /// measured, so there is nothing to wait for but the time.
@@ -92,7 +92,7 @@ std::vector<scenario> postgres_idle_scenarios(std::shared_ptr<stage> on,
                        return by_empty_system(scheduler, watch, rows);
                      }}},
                    true,
-                   most});
+                   most_seconds});
   return all;
 }
 

@@ -34,7 +34,7 @@ struct stream {
 /// A row finds both sides idle, or others in work beside it.
 const stream streams[]{{"idle", true, 5ms, 1}, {"loaded", false, 2ms, 100}};
 
-std::string insert_and_announce() {
+std::string insert_one_and_announce() {
   const auto name = std::string{table_name};
   const auto group = std::string{group_name};
   return "INSERT INTO " + name + " (name, retry_after, payload) VALUES ('"
@@ -48,7 +48,7 @@ inbox::expected<void> feed(const std::string& url, const stream& how,
   auto by = pg_link::open(url);
   if (!by)
     return tl::make_unexpected(by.error());
-  const auto text = insert_and_announce();
+  const auto text = insert_one_and_announce();
   auto waits_for = rows.rows();
   const auto wait = [&] {
     --waits_for;

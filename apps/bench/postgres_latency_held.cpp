@@ -18,13 +18,13 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr inbox::duration patience = 30s;
+constexpr inbox::duration held_patience = 30s;
 
 // 2,000 rows a second.
-constexpr std::size_t at_once = 4;
-constexpr inbox::duration pace = 2ms;
+constexpr std::size_t held_at_once = 4;
+constexpr inbox::duration held_pace = 2ms;
 
-const std::string table{table_name};
+const std::string held_table{table_name};
 
 /// The producer's sessions.
 struct producer {
@@ -42,15 +42,15 @@ struct producer {
     std::future<inbox::expected<pg_result>> visit;
     auto due = std::chrono::steady_clock::now();
     for (std::size_t sent = 0; sent < rows;) {
-      std::this_thread::sleep_until(due += pace);
-      const auto now = std::min(at_once, rows - sent);
+      std::this_thread::sleep_until(due += held_pace);
+      const auto now = std::min(held_at_once, rows - sent);
       for (std::size_t i = 0; i < now; ++i)
         at.send(++sent);
       if (auto added = adds.run(insert_and_announce(now)); !added)
         return tl::make_unexpected(added.error());
       if (!visit.valid() && sent >= rows / 3)
         visit = std::async(std::launch::async, [this] {
-          return visits.run("VACUUM (ANALYZE) " + table);
+          return visits.run("VACUUM (ANALYZE) " + held_table);
         });
     }
     return visit.get().map([](const pg_result&) {});
@@ -75,7 +75,7 @@ inbox::expected<void> serve(inbox::service& service, producer& by,
     service.wait(1ms);
   watch.start();
   auto fed = by.feed(at, rows.rows());
-  const bool all = fed && rows.wait_for_all(patience);
+  const bool all = fed && rows.wait_for_all(held_patience);
   watch.stop();
   auto stopped = service.stop();
   if (!fed || !stopped)
@@ -87,7 +87,7 @@ inbox::expected<void> serve(inbox::service& service, producer& by,
   return {};
 }
 
-subject stream(std::string name, const std::string& url, bool is_held) {
+subject held_stream(std::string name, const std::string& url, bool is_held) {
   return {std::move(name), 9, [=](stopwatch& watch, tally& rows) {
             auto by = producer::open(url);
             auto holder = pg_link::open(url);
@@ -107,10 +107,10 @@ subject stream(std::string name, const std::string& url, bool is_held) {
 
 scenario postgres_held_latency_scenario(std::shared_ptr<stage> on,
                                         const std::string& url) {
-  return {
-    "postgres.latency.held",
-    fed(std::move(on)),
-    {stream("inbox", url, true), stream("inbox, no snapshot", url, false)}};
+  return {"postgres.latency.held",
+          fed(std::move(on)),
+          {held_stream("inbox", url, true),
+           held_stream("inbox, no snapshot", url, false)}};
 }
 
 } // namespace bench

@@ -8,7 +8,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr inbox::duration patience = 10s;
+constexpr inbox::duration listen_patience = 10s;
 
 /// Claims and settles until a claim is short.
 inbox::expected<void> work_off(const pg_loop& loop, pg_hand& hand, arrivals& at,
@@ -44,7 +44,7 @@ inbox::expected<void> listen(const pg_loop& loop, pg_hand& hand, arrivals& at,
     return tl::make_unexpected(heard.error());
   ready.set_value();
   while (rows.handled() < rows.rows()) {
-    if (auto heard = ear->await_announcement(patience); !heard)
+    if (auto heard = ear->await_announcement(listen_patience); !heard)
       return heard;
     if (auto done = work_off(loop, hand, at, rows); !done)
       return done;

@@ -15,8 +15,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr serving how{inbox::form::lease, 4, 100};
-constexpr std::uint32_t sessions = 8; // as a pool has them
+constexpr serving metrics_serving{inbox::form::lease, 4, 100};
+constexpr std::uint32_t metrics_sessions = 8; // as a pool has them
 
 /// Asks for everything until it is told to stop.
 void ask(const std::stop_token& end, std::uint16_t port) {
@@ -32,7 +32,7 @@ void ask(const std::stop_token& end, std::uint16_t port) {
 inbox::expected<void> drain_and_tell(const std::string& url, stopwatch& watch,
                                      tally& rows) {
   inbox::service service{inbox::postgres::pool(url)};
-  serve_rows(service, jobs(how), rows);
+  serve_rows(service, jobs(metrics_serving), rows);
   const auto told = inbox::monitor::open(service, {.port = 0});
   if (!told)
     return tl::make_unexpected(told.error());
@@ -46,13 +46,13 @@ scenario postgres_metrics_scenario(std::shared_ptr<stage> on,
                                    const std::string& url) {
   return {"postgres.metrics",
           std::move(on),
-          {{"inbox, asked", sessions,
+          {{"inbox, asked", metrics_sessions,
             [=](stopwatch& watch, tally& rows) {
               return drain_and_tell(url, watch, rows);
             }},
-           {"inbox", sessions, [=](stopwatch& watch, tally& rows) {
-              return drain_by_library(inbox::postgres::pool(url), how, watch,
-                                      rows);
+           {"inbox", metrics_sessions, [=](stopwatch& watch, tally& rows) {
+              return drain_by_library(inbox::postgres::pool(url),
+                                      metrics_serving, watch, rows);
             }}}};
 }
 

@@ -217,10 +217,11 @@ inbox::expected<void> raw_relay(const std::string& url, stopwatch& watch,
   return results[0] ? results[1] : results[0];
 }
 
-using drain = inbox::expected<void> (*)(const std::string&, stopwatch&, tally&);
+using outbox_drain = inbox::expected<void> (*)(const std::string&, stopwatch&,
+                                               tally&);
 
 subject by(std::string name, std::uint32_t connections, const std::string& url,
-           drain run) {
+           outbox_drain run) {
   return {std::move(name), connections,
           [url, run](stopwatch& watch, tally& rows) {
             return run(url, watch, rows);

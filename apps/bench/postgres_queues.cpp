@@ -9,13 +9,13 @@ namespace bench {
 
 namespace {
 
-constexpr std::size_t count = 24;
-constexpr std::uint32_t sessions = 8;
-constexpr serving how{inbox::form::lease, 1, 100};
+constexpr std::size_t queue_count = 24;
+constexpr std::uint32_t queues_sessions = 8;
+constexpr serving queues_serving{inbox::form::lease, 1, 100};
 
 std::vector<std::string> groups() {
   std::vector<std::string> all;
-  for (std::size_t i = 0; i < count; ++i)
+  for (std::size_t i = 0; i < queue_count; ++i)
     all.push_back(std::string{group_name} + std::to_string(i));
   return all;
 }
@@ -27,21 +27,22 @@ postgres_queues_scenarios(const std::string& url) {
   auto on = postgres_stage::open(url, 50, groups());
   if (!on)
     return tl::make_unexpected(on.error());
-  auto set = statements(inbox::postgres::dialect{}, how);
+  auto set = statements(inbox::postgres::dialect{}, queues_serving);
   if (!set)
     return tl::make_unexpected(set.error());
-  const subject library{"inbox", sessions, [=](stopwatch& watch, tally& rows) {
-                          return drain_by_library(
-                            inbox::postgres::pool(url, {.size = sessions}), how,
-                            watch, rows, groups());
-                        }};
-  const pg_loop loop{url, *set, 2, how.prefetch};
+  const subject library{
+    "inbox", queues_sessions, [=](stopwatch& watch, tally& rows) {
+      return drain_by_library(
+        inbox::postgres::pool(url, {.size = queues_sessions}), queues_serving,
+        watch, rows, groups());
+    }};
+  const pg_loop loop{url, *set, 2, queues_serving.prefetch};
   const subject raw{"lease_fused_any", loop.connections,
                     [=](stopwatch& watch, tally& rows) {
                       return lease_fused_groups(loop, groups(), watch, rows);
                     }};
   return std::vector<scenario>{
-    {"postgres.queues" + std::to_string(count) + ".k100.ff50",
+    {"postgres.queues" + std::to_string(queue_count) + ".k100.ff50",
      *on,
      {library, raw}}};
 }

@@ -7,7 +7,7 @@ namespace bench {
 
 namespace {
 
-constexpr auto create
+constexpr auto create_records
   = "SET client_min_messages = warning; DROP TABLE IF EXISTS "
     "inbox_bench_records; "
     "CREATE TABLE inbox_bench_records (id bigint GENERATED "
@@ -31,7 +31,7 @@ public:
                        "generate_series(1, "
                      + std::to_string(rows) + "); ANALYZE inbox_bench_records"
                  : std::string{};
-    return by_.run(create + records).map([](const pg_result&) {});
+    return by_.run(create_records + records).map([](const pg_result&) {});
   }
   inbox::expected<void> clear() override {
     return by_.run("DROP TABLE IF EXISTS inbox_bench_records")

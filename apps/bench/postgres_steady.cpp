@@ -25,8 +25,8 @@ using namespace std::chrono_literals;
 using std::chrono::steady_clock;
 using milliseconds = std::chrono::duration<double, std::milli>;
 
-constexpr serving how{.workers = 4, .prefetch = 100};
-constexpr inbox::duration patience = 30s;
+constexpr serving steady_serving{.workers = 4, .prefetch = 100};
+constexpr inbox::duration steady_patience = 30s;
 
 // 2,000 rows a second.
 constexpr std::size_t at_once = 4;
@@ -136,7 +136,7 @@ private:
 
 /// Whoever has fallen behind has time for as long as rows are handled.
 inbox::expected<void> wait_for_the_rest(tally& rows) {
-  for (auto before = rows.handled(); !rows.wait_for_all(patience);)
+  for (auto before = rows.handled(); !rows.wait_for_all(steady_patience);)
     if (std::exchange(before, rows.handled()) == rows.handled())
       return inbox::refuse(inbox::errc::timed_out, "a row was not handled");
   return {};
@@ -195,11 +195,12 @@ inbox::expected<void> by_library(const std::string& url, stopwatch& watch,
                                  tally& rows) {
   arrivals at{rows.rows()};
   inbox::service service{inbox::postgres::pool(url, {.listen_notify = true})};
-  service.serve(jobs(how), inbox::adapt([&](std::span<const std::byte>,
-                                            inbox::context& about) {
-                  at.begin(*about.id().as_integer());
-                  rows.mark(*about.id().as_integer());
-                }));
+  service.serve(
+    jobs(steady_serving),
+    inbox::adapt([&](std::span<const std::byte>, inbox::context& about) {
+      at.begin(*about.id().as_integer());
+      rows.mark(*about.id().as_integer());
+    }));
   if (auto started = service.start(); !started)
     return started;
   watch.start();
@@ -225,7 +226,7 @@ inbox::expected<void> by_loop(const pg_loop& loop, stopwatch& watch,
         [&](const pg_result&) { return listen(loop, hand, at, ready, rows); });
     });
   });
-  if (ready.get_future().wait_for(patience) != std::future_status::ready)
+  if (ready.get_future().wait_for(steady_patience) != std::future_status::ready)
     return ended.get();
   auto fed = feed(loop.url, "listen", at, rows);
   auto listened = ended.get();
@@ -238,10 +239,10 @@ inbox::expected<void> by_loop(const pg_loop& loop, stopwatch& watch,
 
 inbox::expected<scenario> postgres_steady_scenario(std::shared_ptr<stage> on,
                                                    const std::string& url) {
-  auto set = statements(inbox::postgres::dialect{}, how);
+  auto set = statements(inbox::postgres::dialect{}, steady_serving);
   if (!set)
     return tl::make_unexpected(set.error());
-  const pg_loop loop{url, *set, 1, how.prefetch};
+  const pg_loop loop{url, *set, 1, steady_serving.prefetch};
   return scenario{"postgres.steady",
                   fed(std::move(on)),
                   {{"inbox", 9,

@@ -13,7 +13,8 @@ namespace bench {
 
 namespace {
 
-constexpr serving how{.form = inbox::form::row_lock, .workers = 4};
+constexpr serving transactions_serving{.form = inbox::form::row_lock,
+                                       .workers = 4};
 
 /// A row for each that is worked off, in the same transaction.
 void serve_with_notes(inbox::service& by,
@@ -36,20 +37,22 @@ postgres_transactions_scenario(const std::shared_ptr<stage>& on,
   auto by = pg_link::open(url);
   if (!by)
     return tl::make_unexpected(by.error());
-  auto set = statements(inbox::postgres::dialect{}, how);
+  auto set = statements(inbox::postgres::dialect{}, transactions_serving);
   if (!set)
     return tl::make_unexpected(set.error());
   const auto link = std::make_shared<pg_link>(std::move(*by));
   const subject library{
-    "inbox", how.workers + 1, [=](stopwatch& watch, tally& rows) {
+    "inbox", transactions_serving.workers + 1,
+    [=](stopwatch& watch, tally& rows) {
       return drain_by_library(
-        inbox::postgres::pool(url, {.size = how.workers + 1}), how, watch, rows,
-        {std::string{group_name}}, serve_with_notes);
+        inbox::postgres::pool(url, {.size = transactions_serving.workers + 1}),
+        transactions_serving, watch, rows, {std::string{group_name}},
+        serve_with_notes);
     }};
-  const pg_loop loop{url, *set, how.workers};
-  const subject same{"same_statements", how.workers,
+  const pg_loop loop{url, *set, transactions_serving.workers};
+  const subject same{"same_statements", transactions_serving.workers,
                      std::bind_front(row_lock_as_handler, loop)};
-  const subject raw{"rowlock_pipe1", how.workers,
+  const subject raw{"rowlock_pipe1", transactions_serving.workers,
                     std::bind_front(row_lock_with_notes, loop)};
   const auto create_notes = [link] {
     return link

@@ -18,7 +18,7 @@ std::uint32_t sessions_for(const serving& how) {
   return how.form == inbox::form::lease ? 3 : how.workers + 2;
 }
 
-subject by_library(const std::string& file, const serving& how) {
+subject by_sqlite_library(const std::string& file, const serving& how) {
   const auto sessions = sessions_for(how);
   return {"inbox", sessions, [=](stopwatch& watch, tally& rows) {
             const auto over = inbox::sqlite::pool(
@@ -48,8 +48,8 @@ inbox::expected<scenario> drain(const options& given, synchronous sync,
                     + std::string{to_string(sync)} + ".k" + std::to_string(rows)
                     + ".w" + std::to_string(how.workers),
                   *on,
-                  {by_library((*on)->file(), how), raw("sel_fused", sel_fused),
-                   raw("sel_each", sel_each)},
+                  {by_sqlite_library((*on)->file(), how),
+                   raw("sel_fused", sel_fused), raw("sel_each", sel_each)},
                   // Each of the last loop's commits waits for the disk.
                   sync == synchronous::full};
 }

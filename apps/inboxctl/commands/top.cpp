@@ -165,9 +165,9 @@ std::string document_of(const look& now, const paces& all) {
   return document({{"queues", std::move(queues)}});
 }
 
-using show = std::function<void(const look& now, const paces& all)>;
+using display = std::function<void(const look& now, const paces& all)>;
 
-show choose(bool as_json) {
+display choose(bool as_json) {
   if (as_json)
     return [](const look& now, const paces& all) {
       std::cout << document_of(now, all) << std::flush;

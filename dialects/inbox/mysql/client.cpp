@@ -18,7 +18,8 @@ namespace {
 ::sql::Driver& driver() {
   static std::once_flag once;
   static ::sql::Driver* made = nullptr;
-  std::call_once(once, [] { made = sql::mysql::get_mysql_driver_instance(); });
+  std::call_once(once,
+                 [] { made = ::sql::mysql::get_mysql_driver_instance(); });
   return *made;
 }
 

@@ -139,7 +139,7 @@ int number_in(const std::exception& thrown) {
   return known ? known->getErrorCode() : 0;
 }
 
-failure named(errc code, std::string text, int number) {
+failure coded_failure(errc code, std::string text, int number) {
   text += advice(number, code);
   failure f{code, std::move(text)};
   return number == 0 ? f
@@ -165,8 +165,8 @@ errc classify(int number, std::string_view message) noexcept {
 
 failure to_failure(const std::exception& thrown, std::string_view secret) {
   const auto number = number_in(thrown);
-  return named(classify(number, thrown.what()), cleaned(thrown.what(), secret),
-               number);
+  return coded_failure(classify(number, thrown.what()),
+                       cleaned(thrown.what(), secret), number);
 }
 
 failure login_failure(const std::exception& thrown, const address& where) {
@@ -187,7 +187,7 @@ failure login_failure(const std::exception& thrown, const address& where) {
                            + "; check host and port in the URL and that the "
                              "server runs"}
       .with_native(std::string{prefix} + std::to_string(number));
-  return named(code, std::move(text), number);
+  return coded_failure(code, std::move(text), number);
 }
 
 int number_of(const failure& f) noexcept {

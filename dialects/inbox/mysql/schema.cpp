@@ -25,7 +25,8 @@ constexpr auto short_text = "varchar(255)";
 constexpr auto lease_definition
   = "datetime(6) NOT NULL DEFAULT '1970-01-01 00:00:00'";
 
-std::string type_name(const table_column& c, std::string_view when_unknown) {
+std::string declared_type(const table_column& c,
+                          std::string_view when_unknown) {
   switch (c.type) {
     case column_type::unknown: return std::string{when_unknown};
     case column_type::integer: return "bigint";
@@ -43,7 +44,7 @@ std::string type_name(const table_column& c, std::string_view when_unknown) {
 /// which each letter counts, or as many bytes.
 std::string indexed(const table_column& c, std::string_view when_unknown,
                     const char* collation = " COLLATE utf8mb4_bin") {
-  const auto type = type_name(c, when_unknown);
+  const auto type = declared_type(c, when_unknown);
   if (type == "longblob")
     return "varbinary(255)";
   return type == "longtext" || type == short_text
@@ -71,7 +72,7 @@ std::string definition(const table_column& c, place where) {
     case column_role::retry_after:
     case column_role::created_at:
       return "datetime(6) NOT NULL DEFAULT (UTC_TIMESTAMP(6))";
-    case column_role::attempt: return type_name(c, "int") + " NOT NULL";
+    case column_role::attempt: return declared_type(c, "int") + " NOT NULL";
     case column_role::status:
       return c.type == column_type::integer ? "smallint NOT NULL"
                                             : "varchar(63) NOT NULL";
@@ -87,9 +88,9 @@ std::string definition(const table_column& c, place where) {
              + exact_collation;
     case column_role::parent: return "varchar(255)";
     case column_role::headers: return "json NOT NULL DEFAULT ('{}')";
-    case column_role::payload: return type_name(c, "longblob");
+    case column_role::payload: return declared_type(c, "longblob");
     case column_role::data:
-    case column_role::fetched: return type_name(c, "longtext");
+    case column_role::fetched: return declared_type(c, "longtext");
   }
   return "longtext";
 }

@@ -19,7 +19,7 @@ std::string_view setting(const row_set& rows, std::string_view name) {
   return {};
 }
 
-std::int64_t number(std::string_view text) {
+std::int64_t to_number(std::string_view text) {
   return std::strtoll(std::string{text}.c_str(), nullptr, 10);
 }
 
@@ -65,7 +65,7 @@ expected<server> find_out(link& on, const server_rules& rules) {
   if (!found)
     return found;
   found->largest_packet = static_cast<std::uint64_t>(
-    number(setting(*rows, "max_allowed_packet")));
+    to_number(setting(*rows, "max_allowed_packet")));
   found->logs_statements = setting(*rows, "log_bin") == "ON"
                            && setting(*rows, "binlog_format") == "STATEMENT";
   // MySQL 8.4 dropped the variable, and enables TLS by default.

@@ -76,7 +76,7 @@ tl::unexpected<failure> unreadable(const std::string& url) {
 }
 
 /// "db:5432", "a:5432,b:5433" or "a local socket".
-std::string place(const PQconninfoOption* options) {
+std::string server_location(const PQconninfoOption* options) {
   const auto host = option(options, "host");
   const auto address = option(options, "hostaddr");
   const auto& name = host.empty() ? address : host;
@@ -115,7 +115,7 @@ expected<address> read_address(std::string url) {
       errc::invalid_setting,
       "the Postgres URL has a port that is not a number, or an @ after its "
       "host; write %40 for an @ and %2F for a / in a password");
-  const auto where = place(options.get());
+  const auto where = server_location(options.get());
   address a{
     url, "postgres at " + where, where.find(',') != std::string::npos, {}};
   if (const auto password = option(options.get(), "password");

@@ -9,7 +9,7 @@ using namespace sql;
 namespace {
 
 /// A column as it was before the claim wrote into it.
-fragment before_claim(const table& t, const table_column& c) {
+fragment column_before_claim(const table& t, const table_column& c) {
   switch (c.role) {
     case column_role::attempt:
       return expression(
@@ -109,7 +109,7 @@ statement update_and_return(writer& w, const table& t, const fragment& which) {
 std::vector<fragment> before_claim(const table& t) {
   std::vector<fragment> columns;
   for (const auto& c : t.claimed())
-    columns.push_back(before_claim(t, c));
+    columns.push_back(column_before_claim(t, c));
   return columns;
 }
 

@@ -10,14 +10,14 @@ namespace {
 /// and so we look more than once.
 constexpr int looks = 3;
 
-expected<int> ask(link& on, const char* text, deadline until) {
+expected<int> ask_number(link& on, const char* text, deadline until) {
   return on.ask(text, until).map([](const result_ptr& told) {
     return std::stoi(PQgetvalue(told.get(), 0, 0));
   });
 }
 
 expected<int> process_of(link& on, deadline until) {
-  return ask(on, "SELECT pg_backend_pid()", until);
+  return ask_number(on, "SELECT pg_backend_pid()", until);
 }
 
 /// While the other session is in a transaction, nobody else has its process. If
@@ -27,7 +27,8 @@ expected<bool> is_shared(link& on, link& other, deadline until) {
   const auto before = process_of(on, until);
   if (!before)
     return tl::make_unexpected(before.error());
-  const auto theirs = ask(other, "BEGIN; SELECT pg_backend_pid()", until);
+  const auto theirs = ask_number(other, "BEGIN; SELECT pg_backend_pid()",
+                                 until);
   if (!theirs)
     return tl::make_unexpected(theirs.error());
   const auto after = process_of(on, until);

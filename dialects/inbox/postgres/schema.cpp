@@ -11,7 +11,8 @@ namespace {
 
 using sql::place;
 
-std::string type_name(const table_column& c, std::string_view when_unknown) {
+std::string declared_type(const table_column& c,
+                          std::string_view when_unknown) {
   switch (c.type) {
     case column_type::unknown: return std::string{when_unknown};
     case column_type::integer: return "bigint";
@@ -26,7 +27,7 @@ std::string type_name(const table_column& c, std::string_view when_unknown) {
 }
 
 std::string id_definition(const table_column& c, place where) {
-  auto type = type_name(c, "bigint");
+  auto type = declared_type(c, "bigint");
   // An identity by default, not always: a producer may choose an id, and a row
   // that comes back from the dead letters keeps its own.
   if (type == "bigint" && where == place::queue)
@@ -37,14 +38,14 @@ std::string id_definition(const table_column& c, place where) {
 std::string definition(const table_column& c, place where) {
   switch (c.role) {
     case column_role::id: return id_definition(c, where);
-    case column_role::group: return type_name(c, "text") + " NOT NULL";
+    case column_role::group: return declared_type(c, "text") + " NOT NULL";
     case column_role::partition_key:
-    case column_role::unique_key: return type_name(c, "text");
+    case column_role::unique_key: return declared_type(c, "text");
     case column_role::priority:
-      return type_name(c, "integer") + " NOT NULL DEFAULT 0";
+      return declared_type(c, "integer") + " NOT NULL DEFAULT 0";
     case column_role::retry_after:
     case column_role::created_at: return "timestamptz NOT NULL DEFAULT now()";
-    case column_role::attempt: return type_name(c, "integer") + " NOT NULL";
+    case column_role::attempt: return declared_type(c, "integer") + " NOT NULL";
     case column_role::status:
       return c.type == column_type::integer ? "smallint NOT NULL"
                                             : "text NOT NULL";
@@ -57,9 +58,9 @@ std::string definition(const table_column& c, place where) {
     case column_role::parent:
     case column_role::history: return "text";
     case column_role::headers: return "jsonb NOT NULL DEFAULT '{}'";
-    case column_role::payload: return type_name(c, "bytea");
+    case column_role::payload: return declared_type(c, "bytea");
     case column_role::data:
-    case column_role::fetched: return type_name(c, "text");
+    case column_role::fetched: return declared_type(c, "text");
   }
   return "text";
 }

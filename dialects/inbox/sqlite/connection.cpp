@@ -21,7 +21,7 @@ constexpr int oldest_version = 3'035'000;
 /// How many texts `execute` remembers at most.
 constexpr std::size_t remembered_texts = 32;
 
-expected<void> bind_values(prepared& text, std::span<const value> values) {
+expected<void> bind_arguments(prepared& text, std::span<const value> values) {
   const auto wanted = static_cast<std::size_t>(text.placeholders());
   if (wanted != values.size())
     return refuse(errc::statement, "the statement has " + std::to_string(wanted)
@@ -298,7 +298,7 @@ expected<execution> connection::execute_one(prepared& text,
                                             std::span<const value> values) {
   if (text.is_empty())
     return execution{std::make_shared<row_set>(), 0};
-  if (auto bound = bind_values(text, values); !bound)
+  if (auto bound = bind_arguments(text, values); !bound)
     return tl::make_unexpected(bound.error());
   expected<write_turn> turn;
   if (!text.is_read_only() && !file_->in_transaction())

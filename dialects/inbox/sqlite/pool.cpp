@@ -53,7 +53,8 @@ private:
   std::string description_{"sqlite"};
 };
 
-expected<location> place(const std::string& path_or_url, std::uint32_t size) {
+expected<location> checked_location(const std::string& path_or_url,
+                                    std::uint32_t size) {
   auto where = parse_location(path_or_url);
   if (where && where->name == ":memory:" && size > 1)
     return refuse(errc::invalid_setting,
@@ -66,7 +67,7 @@ expected<location> place(const std::string& path_or_url, std::uint32_t size) {
 
 inbox::pool make_pool(const std::string& path_or_url, pool_settings settings,
                       const std::optional<dialect_words>& speaks) {
-  auto where = place(path_or_url, settings.size);
+  auto where = checked_location(path_or_url, settings.size);
   if (!where)
     return {tl::make_unexpected(where.error()), settings.size};
   return {std::make_shared<const file_database>(

@@ -143,7 +143,7 @@ bool has_unique_active_key(const table& description,
 }
 
 /// The described column of that name, or one without a role.
-table_column described(const table& t, const std::string& name) {
+table_column described_column(const table& t, const std::string& name) {
   const auto* c = find_named(t.columns(), name);
   return c ? *c : table_column{name};
 }
@@ -270,7 +270,7 @@ findings check_dead_letters(subscription& of, const table_name& to,
   const auto* id = find_named(there, t.id().name);
   of.moved = {{}, id && id->is_unique && id->type == column_type::integer};
   for (const auto& c : from) {
-    const auto known = described(t, c.name);
+    const auto known = described_column(t, c.name);
     const auto* target = find_named(there, c.name);
     if (known.role == column_role::locked_until)
       continue; // a dead letter is nobody's (C-041)
@@ -292,7 +292,7 @@ findings check_dead_letters(subscription& of, const table_name& to,
   for (const auto& c : there)
     if (!c.may_be_null && !c.is_filled && !c.is_computed
         && (!find_named(from, c.name)
-            || described(t, c.name).role == column_role::locked_until))
+            || described_column(t, c.name).role == column_role::locked_until))
       found.push_back(unfilled(to, c));
   if (found.empty())
     found.push_back(

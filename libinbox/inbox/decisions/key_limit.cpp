@@ -9,14 +9,14 @@ namespace {
 constexpr std::uint32_t most_permits = 10;
 
 /// FNV-1a, since std::hash may differ from one build to the next.
-class stable_hash {
+class permit_hash {
 public:
-  stable_hash& add(std::string_view text) noexcept {
+  permit_hash& add(std::string_view text) noexcept {
     for (const char c : text)
       add(static_cast<unsigned char>(c));
     return add(std::uint64_t{0x100}); // between two texts; no octet is this
   }
-  stable_hash& add(std::uint64_t number) noexcept {
+  permit_hash& add(std::uint64_t number) noexcept {
     hash_ = (hash_ ^ number) * 0x100000001b3;
     return *this;
   }
@@ -52,12 +52,12 @@ std::vector<std::int64_t> permits_of(std::string_view table,
                                      const subscription& queue,
                                      const key_limit& limit,
                                      std::string_view key) {
-  stable_hash of_key;
+  permit_hash of_key;
   of_key.add(table);
   of_key.add(queue.group()).add(limit.setting).add(key);
   std::vector<std::int64_t> all;
   for (std::uint32_t i = 0; i < limit.permits; ++i)
-    all.push_back(stable_hash{of_key}.add(i).get());
+    all.push_back(permit_hash{of_key}.add(i).get());
   return all;
 }
 

@@ -22,7 +22,7 @@ constexpr std::array<std::string_view, 12> months{"jan", "feb", "mar", "apr",
 constexpr std::array<std::string_view, 7> weekdays{"sun", "mon", "tue", "wed",
                                                    "thu", "fri", "sat"};
 
-constexpr std::array<cron_field_rule, 5> rules{{
+constexpr std::array<cron_field_rule, 5> field_rules{{
   {"minute", 0, 59, {}, "0,30"},
   {"hour", 0, 23, {}, "7,9-17/2"},
   {"day of the month", 1, 31, {}, "1,15"},
@@ -86,7 +86,7 @@ expected<cron_expression> cron_expression::parse(std::string_view text) {
     return wrong(text, zone.error().message());
   cron_expression made{*zone};
   for (std::size_t i = 0; i < parts; ++i) {
-    auto field = read_cron_field(rules[i], words[i]);
+    auto field = read_cron_field(field_rules[i], words[i]);
     if (!field)
       return wrong(text, field.error().message());
     made.fields_[i] = *field;

@@ -3,11 +3,9 @@
 namespace inbox::settings {
 
 expected<configured_ingest> read_ingest(section& in, configuration& config) {
-  configured_ingest made{.from = {},
-                         .source = {.topic = in.key()},
-                         .queue = in.key(),
-                         .settings = {.name = in.key()},
-                         .where = in.where("from")};
+  configured_ingest made;
+  made.source.topic = made.queue = made.settings.name = in.key();
+  made.where = in.where("from");
   in.read("from", made.from);
   in.read("topic", made.source.topic);
   in.read("group", made.source.group);

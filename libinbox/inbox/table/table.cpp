@@ -145,19 +145,19 @@ result check_key(const table_spec& spec, const std::vector<key_part>& parts) {
   return {};
 }
 
-using rule = result (*)(const table_spec&);
+using table_rule = result (*)(const table_spec&);
 
-constexpr rule rules[] = {check_column_names,
-                          check_roles,
-                          check_uses,
-                          check_types,
-                          check_form,
-                          check_replaced,
-                          detail::check_status_values};
+constexpr table_rule table_rules[] = {check_column_names,
+                                      check_roles,
+                                      check_uses,
+                                      check_types,
+                                      check_form,
+                                      check_replaced,
+                                      detail::check_status_values};
 
 /// Runs every rule that needs no further input.
 result check_all(const table_spec& spec) {
-  for (const auto check : rules)
+  for (const auto check : table_rules)
     if (auto checked = check(spec); !checked)
       return checked;
   return {};

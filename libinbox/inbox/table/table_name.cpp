@@ -10,7 +10,7 @@ bool has_nul(std::string_view text) {
   return text.find('\0') != std::string_view::npos;
 }
 
-std::string in_quotes(std::string_view text) {
+std::string quoted_part(std::string_view text) {
   return "\"" + std::string{text} + "\"";
 }
 
@@ -25,11 +25,11 @@ expected<table_name> table_name::make(std::string schema, std::string name) {
                   "a table's name contains a NUL character; remove it");
   if (name.find('.') != std::string::npos)
     return refuse(errc::invalid_description,
-                  "the table name " + in_quotes(name)
+                  "the table name " + quoted_part(name)
                     + " contains a dot; give the part before it as the schema");
   if (schema.find('.') != std::string::npos)
     return refuse(errc::invalid_description,
-                  "the schema name " + in_quotes(schema)
+                  "the schema name " + quoted_part(schema)
                     + " contains a dot; a schema's name has one part");
   table_name made;
   made.schema_ = std::move(schema);
@@ -44,11 +44,11 @@ expected<table_name> table_name::parse(std::string_view qualified) {
   if (qualified.find('.', dot + 1) != std::string_view::npos)
     return refuse(
       errc::invalid_description,
-      in_quotes(qualified)
+      quoted_part(qualified)
         + " contains more than one dot; write \"table\" or \"schema.table\"");
   if (dot == 0)
     return refuse(errc::invalid_description,
-                  in_quotes(qualified)
+                  quoted_part(qualified)
                     + " has nothing before its dot; write "
                       "\"table\" or \"schema.table\"");
   return make(std::string{qualified.substr(0, dot)},

@@ -5,10 +5,9 @@
 
 #include "inbox/decisions/in_work.hpp"
 #include "inbox/test/deliveries.hpp"
+#include "start_instant.hpp"
 
 namespace inbox::test {
-
-inline constexpr instant start{std::chrono::hours{1}};
 
 inline shared_statements capped_at_five() {
   return jobs({{column_role::id, column_type::integer},

@@ -5,12 +5,11 @@
 #include <vector>
 
 #include "inbox/decisions/session_book.hpp"
+#include "start_instant.hpp"
 
 namespace inbox::test {
 
 using std::chrono::steady_clock;
-
-inline constexpr steady_clock::time_point start{std::chrono::hours{1}};
 
 /// So many ask for a session.
 inline std::vector<loan_number> ask(session_book& book, int times,

@@ -211,41 +211,42 @@ CAF_TEST(C-012 custom events of a file are refused with their line) {
 
 CAF_TEST(an outbox and a route are refused with their line) {
   const refused cases[] = {
-    {outbox("prefetch = 4"), errc::invalid_config,
+    {outbox_text("prefetch = 4"), errc::invalid_config,
      "jobs.toml:3: [outbox.o] unknown key \"prefetch\"; legal keys: table, "
      "columns, custom, processed, resend_after, unsent, keep, timeout, exec, "
      "url, secrets, workers, batch, ordered, topic, source, cloudevents, "
      "type_header, poll_interval, lease"},
-    {outbox("ordered = true"), errc::invalid_setting,
+    {outbox_text("ordered = true"), errc::invalid_setting,
      "jobs.toml:3: [outbox.o] ordered needs columns with the roles "
      "partition_key and locked_until; "},
-    {outbox("url = \"nats://broker\"\nexec = [\"x\"]"), errc::invalid_setting,
+    {outbox_text("url = \"nats://broker\"\nexec = [\"x\"]"),
+     errc::invalid_setting,
      "jobs.toml:3: [outbox.o] url and exec are both set; "},
-    {outbox("processed = \"when_read\""), errc::invalid_setting,
+    {outbox_text("processed = \"when_read\""), errc::invalid_setting,
      "jobs.toml:3: [outbox.o] processed is \"when_read\"; legal values: "
      "when_sent, when_handled"},
-    {outbox("unsent = \"retry\""), errc::invalid_setting,
+    {outbox_text("unsent = \"retry\""), errc::invalid_setting,
      "jobs.toml:3: [outbox.o] unsent is \"retry\"; legal values: fail, "
      "set_aside, skip"},
-    {outbox("timeout = 5"), errc::invalid_setting,
+    {outbox_text("timeout = 5"), errc::invalid_setting,
      "jobs.toml:3: [outbox.o] timeout needs a unit; for seconds, write "},
     {"[outbox.\"mails.*\"]\ntable = \"t\"\n", errc::invalid_setting,
      "jobs.toml:1: [outbox.mails.*] an outbox is named after one message, and "
      "* is not a wildcard here"},
-    {outbox("keep = \"1d\""), errc::invalid_setting,
+    {outbox_text("keep = \"1d\""), errc::invalid_setting,
      "jobs.toml:3: [outbox.o] keep is set and no column of the table has the "
      "role processed_at, "},
-    {outbox("", "group = \"g\""), errc::invalid_config,
+    {outbox_text("", "group = \"g\""), errc::invalid_config,
      "jobs.toml:8: [outbox.o.columns] unknown key \"group\"; legal keys: id, "
      "name, retry_after, attempt, locked_until, processed_at, created_at, "
      "last_error, history, headers, payload, partition_key, generated"},
-    {outbox("", "headers = \"called\""), errc::invalid_description,
+    {outbox_text("", "headers = \"called\""), errc::invalid_description,
      "jobs.toml:8: [outbox.o.columns] the column \"called\" already has the "
      "role name; "},
     {"[outbox.o]\ntable = \"t\"\ncolumns = { id = \"id\" }\n",
      errc::invalid_description,
      "jobs.toml:3: [outbox.o] no column has the role name; "},
-    {outbox("", "[outbox.o.custom]\nclaim = \"SELECT :limit\""),
+    {outbox_text("", "[outbox.o.custom]\nclaim = \"SELECT :limit\""),
      errc::invalid_config,
      "jobs.toml:9: [outbox.o.custom] unknown key \"claim\"; legal keys: fetch, "
      "ack, retry, discard, recover"},

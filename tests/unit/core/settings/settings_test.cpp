@@ -188,14 +188,14 @@ CAF_TEST(C-016 a lock key names any column of the table) {
 }
 
 CAF_TEST(an outbox is read as a queue over its records) {
-  const auto c = unbox(parse(outbox(R"(processed = "when_handled"
+  const auto c = unbox(parse(outbox_text(R"(processed = "when_handled"
 resend_after = "5m"
 unsent = "skip"
 keep = "2d"
 timeout = "3s"
 exec = ["./publish"]
 )",
-                                    R"(created_at = "born"
+                                         R"(created_at = "born"
 processed_at = "done"
 generated = ["id", "born"]
 [outbox.o.custom]
@@ -220,7 +220,7 @@ recover = "SELECT * FROM box WHERE called = :group"
 }
 
 CAF_TEST(an outbox counts a record as processed once it is sent) {
-  const auto c = unbox(parse(outbox("")));
+  const auto c = unbox(parse(outbox_text("")));
   const auto& o = c.outboxes.at(0);
   CAF_CHECK(!o.until_handled);
   CAF_CHECK(o.resend_after == 30s);

@@ -24,8 +24,8 @@ inline std::string queue(const std::string& lines,
 }
 
 /// An outbox with these lines, and these columns beside the three required.
-inline std::string outbox(const std::string& lines,
-                          const std::string& columns = "") {
+inline std::string outbox_text(const std::string& lines,
+                               const std::string& columns = "") {
   return "[outbox.o]\ntable = \"box\"\n" + lines
          + "\n[outbox.o.columns]\nid = \"id\"\nname = \"called\"\npayload = "
            "\"body\"\n"
