@@ -15,6 +15,7 @@ include(InboxDebian)
 include(InboxPackage)
 include(InboxPkgConfig)
 include(InboxCheckStatements)
+include(InboxPrecompile)
 
 option(INBOX_APPS "Build inboxctl, the demos and the benchmarks" ${PROJECT_IS_TOP_LEVEL})
 option(INBOX_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})

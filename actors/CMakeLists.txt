@@ -112,7 +112,6 @@ endif()
 target_precompile_headers(inbox_actors PRIVATE
   <algorithm> <map> <random> <inbox/actors/caf.hpp>
   <inbox/statements/driver.hpp>)
-inbox_in_batches(inbox_actors)
 
 # For tests of services that use the others
 inbox_library(testing
@@ -123,10 +122,15 @@ inbox_library(testing
     inbox/testing/deliver.hpp
     inbox/testing/test_service.hpp
   PUBLIC inbox::actors)
+inbox_in_batches(inbox_testing)
 
 # Metrics as text need no HTTP server, so inbox::actors provides them.
 target_sources(inbox_actors PRIVATE inbox/monitor/metrics.cpp
   PUBLIC FILE_SET HEADERS FILES inbox/monitor/metrics.hpp)
+
+inbox_in_batches(inbox_actors
+  queues "/(control|lease|locks|notify|queue|workers)/"
+  outbox "/(ingest|outbox|schedule)/")
 
 # Figures, health and a page to look at, over HTTP
 if(INBOX_MONITOR)
@@ -166,6 +170,7 @@ if(INBOX_MONITOR)
       inbox/monitor/ui.hpp
     PUBLIC inbox::actors
     PRIVATE Httplib::httplib)
+  inbox_in_batches(inbox_monitor)
 endif()
 
 # Worker nodes, over CAF's TCP module

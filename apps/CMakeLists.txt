@@ -1,6 +1,6 @@
 # Programs over the library, a folder each.
-foreach(folder IN ITEMS inboxctl demos bench)
-  if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt")
-    add_subdirectory(${folder})
-  endif()
-endforeach()
+if(INBOX_TOML)
+  add_subdirectory(inboxctl)
+endif()
+add_subdirectory(demos)
+add_subdirectory(bench)

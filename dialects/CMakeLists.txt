@@ -346,7 +346,3 @@ foreach(component IN LISTS components)
   target_precompile_headers(inbox_${component} REUSE_FROM inbox_core)
   inbox_in_batches(inbox_${component})
 endforeach()
-set_source_files_properties(inbox/mysql/client.cpp inbox/mysql/set_up.cpp
-  inbox/mysql/tables.cpp inbox/postgres/tables.cpp
-  inbox/sqlite/enqueue.cpp inbox/sqlite/schema.cpp
-  PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -47,17 +47,13 @@ inbox_library(core
     inbox/describe/describe.cpp
     inbox/describe/new_rows.cpp
     inbox/describe/row.cpp
+    inbox/job_queue.cpp
     inbox/json.cpp
+    inbox/migrate.cpp
     inbox/schedule/cron_expression.cpp
     inbox/schedule/cron_field.cpp
     inbox/schedule/due_slots.cpp
     inbox/schedule/time_zone.cpp
-    inbox/settings.cpp
-    inbox/settings/queue.cpp
-    inbox/settings/queue_table.cpp
-    inbox/settings/schedule.cpp
-    inbox/settings/section.cpp
-    inbox/settings/tree.cpp
     inbox/statements/announcement.cpp
     inbox/statements/bindings.cpp
     inbox/statements/dialect.cpp
@@ -93,7 +89,6 @@ inbox_library(core
     inbox/admin/finished_jobs.cpp
     inbox/admin/migrations.cpp
     inbox/admin/schema.cpp
-    inbox/settings/standard.cpp
     inbox/table/standard_table.cpp
     inbox/checks/status_column.cpp
     inbox/admin/job_counter.cpp
@@ -103,23 +98,11 @@ inbox_library(core
     inbox/admin/limit_scope.cpp
     inbox/admin/resolved_table.cpp
     inbox/schedule/zone_file.cpp
-    inbox/admin/adopt/adoption.cpp
-    inbox/admin/adopt/configuration_text.cpp
-    inbox/admin/adopt/constraints.cpp
-    inbox/admin/adopt/cpp_text.cpp
-    inbox/admin/adopt/markers.cpp
-    inbox/admin/adopt/plan_statements.cpp
-    inbox/admin/adopt/planner.cpp
-    inbox/admin/adopt/queues.cpp
-    inbox/admin/adopt/roles.cpp
-    inbox/admin/adopt/statuses.cpp
-    inbox/admin/adopt/survey_reader.cpp
     inbox/values/detail/small_file.cpp
     inbox/values/detail/text_decoder.cpp
     inbox/transport/broker_url.cpp
     inbox/transport/ingested_ids.cpp
     inbox/transport/ingested_job.cpp
-    inbox/settings/ingest.cpp
     inbox/decisions/write_book.cpp
     inbox/workflow/batch_sql.cpp
     inbox/workflow/children.cpp
@@ -144,7 +127,6 @@ inbox_library(core
     inbox/admin/job_result.cpp
     inbox/admin/leaving_jobs.cpp
     inbox/admin/run_after.cpp
-    inbox/settings/relay.cpp
     inbox/table/outbox_tables.cpp
     inbox/transport/relay_settings.cpp
     inbox/admin/search.cpp
@@ -252,6 +234,7 @@ inbox_library(core
     inbox/transport/sink.hpp
     inbox/transport/source.hpp
     inbox/values/detail/json_depth.hpp
+    inbox/values/detail/json_instances.hpp
     inbox/values/detail/shell_quote.hpp
     inbox/values/detail/small_file.hpp
     inbox/values/detail/text_decoder.hpp
@@ -281,17 +264,45 @@ inbox_library(core
   PUBLIC nlohmann_json::nlohmann_json tl::expected
   PRIVATE $<LINK_ONLY:date::date-tz>)
 
-# toml++ is read within one source alone and is no part of the interface.
-target_include_directories(inbox_core PRIVATE "${TOMLPLUSPLUS_INCLUDE_DIR}")
+# The configuration file's reader, and adoption, which writes such files.
+if(INBOX_TOML)
+  target_sources(inbox_core PRIVATE
+    inbox/admin/adopt/adoption.cpp
+    inbox/admin/adopt/configuration_text.cpp
+    inbox/admin/adopt/constraints.cpp
+    inbox/admin/adopt/cpp_text.cpp
+    inbox/admin/adopt/markers.cpp
+    inbox/admin/adopt/plan_statements.cpp
+    inbox/admin/adopt/planner.cpp
+    inbox/admin/adopt/queues.cpp
+    inbox/admin/adopt/roles.cpp
+    inbox/admin/adopt/statuses.cpp
+    inbox/admin/adopt/survey_reader.cpp
+    inbox/settings.cpp
+    inbox/settings/ingest.cpp
+    inbox/settings/queue.cpp
+    inbox/settings/queue_table.cpp
+    inbox/settings/relay.cpp
+    inbox/settings/schedule.cpp
+    inbox/settings/section.cpp
+    inbox/settings/standard.cpp
+    inbox/settings/tree.cpp)
+  # toml++ is read within one source alone and is no part of the interface.
+  target_include_directories(inbox_core PRIVATE "${TOMLPLUSPLUS_INCLUDE_DIR}")
+endif()
 
 # Read by nearly every source of the project, and so compiled once.
 target_precompile_headers(inbox_core PRIVATE
   <algorithm> <chrono> <functional> <map> <memory> <optional> <string>
   <unordered_map> <vector> <inbox/statements/driver.hpp>)
 
-inbox_in_batches(inbox_core)
-set_source_files_properties(inbox/table/table.cpp inbox/table/table_name.cpp
-  inbox/table/new_rows.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+# The sources that read or write JSON are all in "jobs", so that its parser is
+# compiled once.
+inbox_in_batches(inbox_core
+  admin "/admin/"
+  jobs "/(checks|decisions|delivery|steps|transport|workflow)/|/(asyncapi|headers|job_queue|job_result|json|migrate)\\.cpp"
+  adopt "/adopt/"
+  settings "^inbox/settings")
 
 # The time zones' library defines macros, with which no other source would take
 # the compiled headers.

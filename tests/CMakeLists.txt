@@ -8,7 +8,7 @@ target_include_directories(inbox_test_support INTERFACE
 # The framework's main, once for all programs.
 add_library(inbox_test_main OBJECT support/main.cpp)
 target_link_libraries(inbox_test_main
-  PRIVATE inbox::test_support inbox::core CAF::core CAF::io inbox::warnings)
+  PRIVATE inbox::test_support inbox::actors CAF::core CAF::io inbox::warnings)
 target_compile_features(inbox_test_main PRIVATE cxx_std_20)
 set_target_properties(inbox_test_main PROPERTIES CXX_EXTENSIONS OFF)
 target_precompile_headers(inbox_test_main PRIVATE <inbox/test/precompiled.hpp>)

@@ -99,5 +99,7 @@ if(INBOX_POSTGRES)
   bench_broker(rabbitmq Rabbitmq rabbitmq)
 endif()
 
-target_precompile_headers(bench PRIVATE <fmt/format.h> <inbox/actors/service.hpp>
-  <inbox/delivery/delivery.hpp> <inbox/statements/driver.hpp>)
+# The advisory loop brings the names of all placeholders into its namespace.
+inbox_in_batches(bench
+  postgres "^(postgres|relay|broker)_"
+  advisory "^postgres_advisory")

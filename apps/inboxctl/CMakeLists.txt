@@ -122,11 +122,9 @@ if(TARGET inbox::nodes)
   target_compile_definitions(inboxctl_parts PRIVATE INBOXCTL_WITH_NODES)
 endif()
 
-target_precompile_headers(inboxctl_parts PRIVATE
-  <CLI/CLI.hpp> <fmt/format.h> <nlohmann/json.hpp> <inbox/actors/service.hpp>
-  <inbox/statements/driver.hpp>)
-
-inbox_in_batches(inboxctl_parts)
+# Only "commands" includes CLI11, which is slow to compile.
+inbox_in_batches(inboxctl_parts
+  commands "^(adopt/|commands/|command_line|completion|duration_option|manual|whole_number)")
 
 inbox_program(inboxctl SOURCES main.cpp LINK inboxctl_parts)
 # They lie beside it, in the build as when installed.

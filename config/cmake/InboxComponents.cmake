@@ -14,6 +14,7 @@ set(INBOX_HTTP AUTO CACHE STRING "Webhooks and HTTP handlers, over libcurl")
 set_property(CACHE INBOX_ACTORS INBOX_NODES INBOX_MONITOR INBOX_POSTGRES
   INBOX_MYSQL INBOX_SQLITE INBOX_REDIS INBOX_NATS INBOX_RABBITMQ INBOX_KAFKA
   INBOX_HTTP PROPERTY STRINGS AUTO ON OFF)
+option(INBOX_TOML "The TOML reader and adoption, which inboxctl needs" ON)
 
 # Settles one of the options above: ON or OFF afterwards. Behind Debian's package
 # stands what a user of pkg-config needs: its modules, or -l where it has none.
@@ -45,9 +46,14 @@ macro(inbox_find_dependencies)
   set_property(GLOBAL PROPERTY INBOX_DEBIAN_PACKAGES
     nlohmann-json3-dev libexpected-dev libhowardhinnant-date-dev)
   set_property(GLOBAL PROPERTY INBOX_PKG_CONFIG_core nlohmann_json -ldate-tz)
-  # Header-only, so that no user of an installed inbox needs it.
-  find_path(TOMLPLUSPLUS_INCLUDE_DIR toml++/toml.h REQUIRED)
-  mark_as_advanced(TOMLPLUSPLUS_INCLUDE_DIR)
+  if(INBOX_TOML)
+    # Header-only, so that no user of an installed inbox needs it.
+    find_path(TOMLPLUSPLUS_INCLUDE_DIR toml++/toml.h REQUIRED)
+    mark_as_advanced(TOMLPLUSPLUS_INCLUDE_DIR)
+  elseif(INBOX_TESTS)
+    message(STATUS "inbox: without INBOX_TOML there are no tests")
+    set(INBOX_TESTS OFF)
+  endif()
   inbox_settle_component(INBOX_ACTORS actors CAF libcaf-dev -lcaf_core)
   if(CAF_DIR) # a CAF 1.x, at a place of its own
     get_target_property(caf_headers CAF::core INTERFACE_INCLUDE_DIRECTORIES)

@@ -40,6 +40,16 @@ elseif(PROJECT_IS_TOP_LEVEL AND INBOX_HAS_GOLD)
   add_link_options(-fuse-ld=gold)
 endif()
 
+# Sources are compiled in batches. This lets a linker drop what a program does
+# not use of a batch.
+if(NOT CMAKE_BUILD_TYPE STREQUAL "Debug")
+  add_compile_options(-ffunction-sections -fdata-sections)
+  check_linker_flag(CXX -Wl,--gc-sections INBOX_HAS_GC_SECTIONS)
+  if(INBOX_HAS_GC_SECTIONS)
+    add_link_options(-Wl,--gc-sections)
+  endif()
+endif()
+
 if(INBOX_FAULTS)
   add_compile_definitions(INBOX_FAULTS)
 endif()
@@ -66,12 +76,21 @@ function(inbox_library name)
   set_property(GLOBAL APPEND PROPERTY INBOX_COMPONENTS ${name})
 endfunction()
 
-# inbox_in_batches(TARGET): compiles several sources as one, which takes a
-# fraction of the time where their headers are large. A source whose unnamed
-# namespace has a name of another one is left out by SKIP_UNITY_BUILD_INCLUSION.
+# inbox_in_batches(TARGET [NAME REGEX]...): compiles the target's sources as one
+# unit, because most of the time goes into the headers and templates that they
+# share. The sources that match a REGEX form a unit of their own; the last match
+# wins. A linker takes whole units, so keep apart what many programs do not use.
+# Names in unnamed namespaces must be unique within a unit.
 function(inbox_in_batches target)
-  set_target_properties(${target} PROPERTIES
-    UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 10)
+  set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
+  get_target_property(sources ${target} SOURCES)
+  set(batches ${target} . ${ARGN})
+  while(batches)
+    list(POP_FRONT batches name pattern)
+    set(members ${sources})
+    list(FILTER members INCLUDE REGEX "${pattern}")
+    set_property(SOURCE ${members} PROPERTY UNITY_GROUP ${name})
+  endwhile()
 endfunction()
 
 # inbox_program(NAME SOURCES ... LINK ...): an executable of this project.

@@ -32,6 +32,20 @@ outcome ack_with_json(const Result& result) {
     -1, ' ', false, nlohmann::json::error_handler_t::replace));
 }
 
+namespace detail {
+
+// The parts of `job_queue` that do not depend on the job's type. They are not
+// inline, so that programs compile faster. Each passes on the errors it is
+// given.
+expected<subscription> with_settings(const expected<subscription>& queue,
+                                     subscription_settings&& settings);
+expected<new_row> to_job_row(const expected<subscription>& queue,
+                             expected<std::string>&& payload,
+                             const job_options& options);
+expected<row_id> only_id(expected<std::vector<row_id>>&& ids);
+
+} // namespace detail
+
 /// Writes jobs through a `Target`, such as a client library's transaction.
 /// "inbox/postgres/jobs.hpp" and its siblings define it for each database.
 template <class Target>
@@ -56,10 +70,7 @@ public:
   /// `settings` leaves unset.
   expected<subscription>
   to_subscription(subscription_settings settings = {}) const {
-    return queue_.and_then([&](const subscription& queue) {
-      return standard_queue(queue.name, std::move(settings),
-                            queue.description.name().qualified());
-    });
+    return detail::with_settings(queue_, std::move(settings));
   }
 
   /// Adds a job.
@@ -76,8 +87,8 @@ public:
       if constexpr (requires { &writer<Target>::add_one; })
         return writer<Target>::add_one(target, *queue_, row, options);
       else
-        return writer<Target>::add(target, *queue_, {&row, 1}, options)
-          .map([](std::vector<row_id> ids) { return std::move(ids.front()); });
+        return detail::only_id(
+          writer<Target>::add(target, *queue_, {&row, 1}, options));
     });
   }
 
@@ -182,15 +193,7 @@ private:
   }
 
   expected<new_row> to_row(const Job& job, const job_options& options) const {
-    return queue_.and_then([&job](const auto&) { return to_payload(job); })
-      .map([&options](std::string payload) {
-        return new_row{.payload = std::move(payload),
-                       .headers = options.headers,
-                       .delay = options.delay,
-                       .priority = options.priority,
-                       .partition_key = options.partition_key,
-                       .unique_key = options.unique_key};
-      });
+    return detail::to_job_row(queue_, to_payload(job), options);
   }
 
   expected<subscription> queue_;

@@ -1,6 +1,9 @@
 #include "inbox/json.hpp"
 
 #include "inbox/delivery/delivery.hpp"
+#include "inbox/values/detail/json_instances.hpp"
+
+INBOX_JSON_INSTANCES()
 
 namespace inbox::detail {
 

@@ -10,20 +10,13 @@ namespace inbox {
 
 /// Creates the standard table or brings it up to date; see `admin::migrate`.
 /// Safe to call at every start, and from many processes at once.
-inline expected<migration_result>
-migrate(pool database, std::string_view table = standard_table_name) {
-  return admin{std::move(database)}.migrate(table);
-}
+expected<migration_result>
+migrate(pool database, std::string_view table = standard_table_name);
 
 /// Creates the standard outbox table or brings it up to date. Safe to call at
 /// every start, and from many processes at once.
-inline expected<void>
-create_outbox(pool database, std::string_view name = standard_outbox_name) {
-  return standard_outbox(name).and_then([&](const table& description) {
-    return admin{std::move(database)}.create_tables(
-      {.name = "outbox", .description = description, .settings = {}});
-  });
-}
+expected<void> create_outbox(pool database,
+                             std::string_view name = standard_outbox_name);
 
 /// Creates the table and indexes of a described struct if they are missing; see
 /// `admin::create_tables`.

@@ -30,7 +30,6 @@ if(TARGET inboxctl AND NOT INBOX_SANITIZE)
   set_tests_properties(deployment PROPERTIES LABELS checks TIMEOUT 60)
 endif()
 
-include(headers_alone.cmake)
 include(type_ids.cmake)
 
 get_property(components GLOBAL PROPERTY INBOX_COMPONENTS)

@@ -34,8 +34,22 @@ set_tests_properties(package PROPERTIES
   FIXTURES_REQUIRED installed LABELS package TIMEOUT 300)
 inbox_long_tests(60 package)
 
-# A project that fetches the sources. It builds the libraries once more, so it
-# is started early.
+if(INBOX_POSTGRES AND NOT INBOX_SANITIZE)
+  add_test(NAME tutorial_build COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/tutorial_build.sh"
+    "${PROJECT_SOURCE_DIR}" "-DCMAKE_PREFIX_PATH=${INBOX_TEST_PREFIX}"
+    "-DCMAKE_CXX_COMPILER=${CMAKE_CXX_COMPILER}" "-DCAF_DIR=${CAF_DIR}")
+  set_tests_properties(tutorial_build PROPERTIES
+    FIXTURES_REQUIRED installed LABELS package TIMEOUT 300 SKIP_REGULAR_EXPRESSION SKIPPED)
+endif()
+
+if(TARGET inboxctl AND TARGET inbox::monitor)
+  add_test(NAME link_only_what_serves
+    COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/link_only_what_serves.sh"
+    $<TARGET_FILE:00_first_job> $<TARGET_FILE:inboxctl>)
+  set_tests_properties(link_only_what_serves PROPERTIES LABELS package TIMEOUT 120)
+endif()
+
+# These two compile for minutes, so only `tests/run --long` runs them.
 if(NOT INBOX_SANITIZE)
   add_test(NAME fetch_content COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/fetch_content.sh"
     "${PROJECT_SOURCE_DIR}" "${CMAKE_CURRENT_BINARY_DIR}/fetching"
@@ -43,7 +57,13 @@ if(NOT INBOX_SANITIZE)
     "-DCMAKE_CXX_COMPILER_LAUNCHER=${CMAKE_CXX_COMPILER_LAUNCHER}"
     "-DCMAKE_PREFIX_PATH=${CMAKE_PREFIX_PATH}")
   set_tests_properties(fetch_content PROPERTIES
-    LABELS package TIMEOUT 1500 COST 1000)
+    LABELS "package;long" TIMEOUT 1500 COST 1000)
+
+  file(GLOB demos CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/apps/demos/*.cpp")
+  add_test(NAME headers_alone COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/headers_alone.sh"
+    "${CMAKE_CXX_COMPILER}" "${INBOX_TEST_PREFIX}" ${demos})
+  set_tests_properties(headers_alone PROPERTIES
+    FIXTURES_REQUIRED installed LABELS "package;long" TIMEOUT 3600 COST 1000)
 endif()
 
 # The Debian packages that cpack makes of this build, over Debian's CAF.

@@ -28,3 +28,5 @@ if(INBOX_MYSQL)
   target_link_libraries(inbox_stand
     PRIVATE inbox::mysql MySQLConnector::MySQLConnector)
 endif()
+# A program without the test framework uses handler_sql.
+inbox_in_batches(inbox_stand handler_sql "/handler_sql")

@@ -1,21 +1,14 @@
 # The conformance suite of sinks and sources. It runs once for each transport.
-inbox_program(transport_tests
-  SOURCES
-    $<TARGET_OBJECTS:inbox_test_main>
-    broker_url_test.cpp
-    conformance_test.cpp
-    nats_test.cpp
-    redis_test.cpp
-    profiles.cpp
-  LINK inbox::transports inbox::test_support CAF::core CAF::io)
-target_sources(transport_tests PRIVATE webhook_log.cpp)
+set(sources broker_url_test.cpp conformance_test.cpp nats_test.cpp redis_test.cpp
+  profiles.cpp webhook_log.cpp)
+set(libraries inbox::transports)
 foreach(transport IN ITEMS rabbitmq kafka http)
   if(TARGET inbox_${transport})
-    target_sources(transport_tests PRIVATE ${transport}_test.cpp)
-    target_link_libraries(transport_tests PRIVATE inbox::${transport})
+    list(APPEND sources ${transport}_test.cpp)
+    list(APPEND libraries inbox::${transport})
   endif()
 endforeach()
-target_precompile_headers(transport_tests REUSE_FROM inbox_test_main)
+inbox_test_program(transport_tests SOURCES ${sources} LINK ${libraries})
 target_compile_definitions(transport_tests PRIVATE
   INBOX_BROKER_SCRIPTS="${PROJECT_SOURCE_DIR}/tests/support/brokers")
 

@@ -144,6 +144,7 @@ add_library(inbox_scripted STATIC
   "${PROJECT_SOURCE_DIR}/tests/support/inbox/test/scripted_table.cpp")
 target_link_libraries(inbox_scripted
   PUBLIC inbox::actors inbox::test_support PRIVATE inbox::warnings)
+inbox_in_batches(inbox_scripted)
 
 if(INBOX_VIRTUAL_TIME)
   inbox_suites(unit_actors

@@ -111,14 +111,14 @@ public:
   template <class Job, class F>
   service& serve(const job_queue<Job>& queue, F with,
                  subscription_settings settings = {}) {
-    auto served = queue.to_subscription(std::move(settings));
     if constexpr (detail::runs_elsewhere<F>) {
-      return serve(std::move(served), with);
+      return serve(queue.to_subscription(std::move(settings)), with);
     } else {
       using input = typename detail::input_type<F>::type;
       static_assert(std::is_same_v<input, Job> || std::is_void_v<input>,
                     "inbox: the handler of a job_queue<Job> takes a Job");
-      return serve(std::move(served), adapt(std::move(with)));
+      return serve(queue.to_subscription(std::move(settings)),
+                   adapt(std::move(with)));
     }
   }
 

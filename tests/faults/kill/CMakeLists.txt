@@ -2,8 +2,7 @@
 # database, so that each has its own time.
 inbox_program(kill_victim SOURCES victim.cpp
   LINK inbox::any inbox::stand)
-inbox_program(kill SOURCES kill_test.cpp $<TARGET_OBJECTS:inbox_test_main>
-  LINK inbox::stand)
+inbox_test_program(kill SOURCES kill_test.cpp LINK inbox::stand)
 add_dependencies(kill kill_victim inboxctl)
 target_compile_definitions(kill PRIVATE
   INBOX_KILL_INBOXCTL="$<TARGET_FILE:inboxctl>"

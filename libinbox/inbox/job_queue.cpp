@@ -1,0 +1,34 @@
+#include "inbox/job_queue.hpp"
+
+namespace inbox::detail {
+
+expected<subscription> with_settings(const expected<subscription>& queue,
+                                     subscription_settings&& settings) {
+  if (!queue)
+    return queue;
+  return standard_queue(queue->name, std::move(settings),
+                        queue->description.name().qualified());
+}
+
+expected<new_row> to_job_row(const expected<subscription>& queue,
+                             expected<std::string>&& payload,
+                             const job_options& options) {
+  if (!queue)
+    return tl::make_unexpected(queue.error());
+  if (!payload)
+    return tl::make_unexpected(std::move(payload).error());
+  return new_row{.payload = std::move(*payload),
+                 .headers = options.headers,
+                 .delay = options.delay,
+                 .priority = options.priority,
+                 .partition_key = options.partition_key,
+                 .unique_key = options.unique_key};
+}
+
+expected<row_id> only_id(expected<std::vector<row_id>>&& ids) {
+  if (!ids)
+    return tl::make_unexpected(std::move(ids).error());
+  return std::move(ids->front());
+}
+
+} // namespace inbox::detail
