@@ -3,7 +3,14 @@
 #include "inbox/delivery/delivery.hpp"
 #include "inbox/values/detail/json_instances.hpp"
 
-INBOX_JSON_INSTANCES()
+#ifdef INBOX_HAS_JSON_INSTANCES
+template nlohmann::json nlohmann::json::parse(const char*, const char*,
+                                              nlohmann::json::parser_callback_t,
+                                              bool, bool);
+template std::string
+nlohmann::json::dump(int, char, bool, nlohmann::json::error_handler_t) const;
+template nlohmann::json& nlohmann::json::operator[](std::string);
+#endif
 
 namespace inbox::detail {
 

@@ -32,7 +32,7 @@ struct result_options {
   result_request request{};
 };
 
-json text_or_null(const std::string& text) {
+json null_if_empty(const std::string& text) {
   return text.empty() ? json(nullptr) : json(text);
 }
 
@@ -50,8 +50,8 @@ json children_json(const std::vector<inbox::child_status>& children) {
     all.push_back({{"queue", child.queue},
                    {"id", child_id_json(child)},
                    {"state", to_string(child.state)},
-                   {"result", text_or_null(child.result.value_or(""))},
-                   {"error", text_or_null(child.error)}});
+                   {"result", null_if_empty(child.result.value_or(""))},
+                   {"error", null_if_empty(child.error)}});
   return all;
 }
 
@@ -151,8 +151,8 @@ expected<exit_code> print_result(const workspace& work, inbox::admin& admin,
     json fields{{"queue", queue.name},
                 {"id", id_json(id)},
                 {"state", to_string(job->state)},
-                {"result", text_or_null(job->result.value_or(""))},
-                {"error", text_or_null(job->error)},
+                {"result", null_if_empty(job->result.value_or(""))},
+                {"error", null_if_empty(job->error)},
                 {"progress", progress_json(job->progress)}};
     if (wait)
       fields["waiting_for"] = to_string(*wait);

@@ -33,11 +33,17 @@ def wait_for(port, path, fact, token=None):
                lambda: fact in request(port, "GET", path, token=token))
 
 
+def wait_for_counts(port):
+    """The page counts finished jobs later than waiting ones."""
+    for state in ("ready", "dead", "processed"):
+        wait_for(port, "/api/queues", f".queues[].now.{state} number", TOKEN)
+
+
 def observe_page(system):
     port = free_port()
     with system.start("ui", "--listen", f"127.0.0.1:{port}", "mails",
                       INBOXCTL_TOKEN=TOKEN):
-        wait_for(port, "/api/queues", ".queues[].now.ready number", TOKEN)
+        wait_for_counts(port)
         for path in ("/", "/api/queues", "/api/rows?queue=mails&state=ready",
                      "/api/rows?queue=mails&state=dead",
                      "/api/rows?queue=other&state=ready",
@@ -53,7 +59,7 @@ def observe_requests(system, lines):
     port = free_port()
     with system.start("ui", "--listen", f"127.0.0.1:{port}",
                       INBOXCTL_TOKEN=TOKEN):
-        wait_for(port, "/api/queues", ".queues[].now.ready number", TOKEN)
+        wait_for_counts(port)
         for line in lines:
             yield line, request(port, *line.split(), token=TOKEN)
 
