@@ -31,6 +31,7 @@ inbox_library(actors
     inbox/actors/queue/claimer.cpp
     inbox/actors/queue/queue_runtime.cpp
     inbox/actors/queue/supervisor.cpp
+    inbox/actors/queue/worker_factory.cpp
     inbox/actors/schedule/schedule_cursor.cpp
     inbox/actors/schedule/scheduler.cpp
     inbox/actors/schedule/scheduler_actor.cpp
@@ -54,6 +55,7 @@ inbox_library(actors
     inbox/actors/workers/actor_workers.cpp
     inbox/actors/workers/after_calls.cpp
     inbox/actors/workers/call_ends.cpp
+    inbox/actors/workers/call_path.cpp
     inbox/actors/workers/handler_pool.cpp
     inbox/actors/workers/key_limits.cpp
     inbox/actors/workers/log_queue.cpp

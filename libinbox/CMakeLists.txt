@@ -104,7 +104,7 @@ inbox_library(core
     inbox/transport/ingested_ids.cpp
     inbox/transport/ingested_job.cpp
     inbox/decisions/write_book.cpp
-    inbox/workflow/batch_sql.cpp
+    inbox/statements/batch_sql.cpp
     inbox/workflow/children.cpp
     inbox/workflow/fan_in.cpp
     inbox/workflow/fan_out.cpp

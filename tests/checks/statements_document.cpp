@@ -48,6 +48,9 @@ What is odd, and why:
   stop the queue. A claim reports one less than it stores.
 * **A settlement names the lease end and the attempt it holds.** A late holder
   changes nothing. A lease end can repeat within one second, the pair cannot.
+* **An extension and a checkpoint skip locked rows,** so that one locked row
+  delays no other job. MySQL runs `try_lock` before `extend`. For a row that was
+  not found, `peek` tells whether it was skipped or is lost.
 * **Statuses are literals,** so that a planner can use a partial index, and an
   enum needs no cast. A settlement expects the status ready or running inside
   `IS TRUE`, which keeps the planner on the id's index.

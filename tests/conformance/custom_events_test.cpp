@@ -145,6 +145,22 @@ CONFORMANCE("C-244", "a custom extend says whether the lease goes on") {
   gate.open();
 }
 
+CONFORMANCE("C-244", "a custom extend that refuses is not asked again") {
+  door gate;
+  notebook s{where};
+  s.write(
+    event::extend,
+    {s.note("'asked'"), "UPDATE " + s.name()
+                          + " SET locked_until = :locked_until WHERE id = :id"
+                            " AND locked_until = :held_until AND attempt < 0"});
+  s.add();
+  auto& served = s.serve(s.queue({.poll_interval = 1h, .lease = 6s}),
+                         after(gate, ack()));
+  INBOX_UNTIL(s, s.figures(served).lost >= 1);
+  CAF_CHECK_EQUAL(s.noted("asked"), 1);
+  gate.open();
+}
+
 CONFORMANCE("C-019", "an event written for another database is refused") {
   notebook s{where};
   s.custom.push_back({event::ack, "oracle", {"SELECT :id"}});

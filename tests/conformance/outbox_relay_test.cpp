@@ -4,6 +4,8 @@
 
 #include <set>
 
+#include "inbox/admin.hpp"
+
 using namespace inbox;
 using namespace inbox::test;
 
@@ -32,6 +34,18 @@ CONFORMANCE("B78", "a message that is recorded with its order leaves after the c
   CAF_CHECK(sent.all() == (texts{"good"}));
   CAF_CHECK(s.notes() == (texts{"good"}));
   CAF_CHECK_EQUAL(s.count("outbox"), 1);
+}
+
+CONFORMANCE("O-2", "a relay follows the control_interval of its service") {
+  recorded s{where, true, true};
+  unbox(admin{s.make_pool()}.pause(s.queue({}, "orders", "outbox")));
+  s.leave("a");
+  s.how_served.control_interval = {}; // never looks for a pause
+  auto& shop = s.make_service();
+  shop.use(s.make_outbox({.when = processed::when_sent, .relay = true}));
+  shop.route("orders", [](const outgoing&) { return expected<void>{}; });
+  unbox(shop.start());
+  INBOX_UNTIL(s, s.waiting() == 0);
 }
 
 CONFORMANCE("B60", "a dead broker loses nothing, however long it is dead") {

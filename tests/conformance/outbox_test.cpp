@@ -103,6 +103,30 @@ CONFORMANCE("B59", "a message that names no record is handled all the same") {
                   1u);
 }
 
+CONFORMANCE("B59", "only a copy of a deleted record is acknowledged unrun") {
+  recorded s{where, false};
+  payloads seen;
+  header_map copied;
+  auto& shop = s.make_service(s.bus);
+  shop.use(s.make_outbox());
+  const auto note = [&](std::string_view order, context& about) {
+    if (order == "[1]")
+      copied = *about.headers();
+    seen.add(order);
+  };
+  unbox(shop.serve("orders", note, hourly).start());
+  unbox(shop.publish({.name = "orders", .payload = "[1]"}));
+  INBOX_UNTIL(s, seen.size() == 1 && s.count("outbox") == 0);
+  const header_map ingested{{"x-outbox-id", "7"}, {"x-message-topic", "other"}};
+  const auto out = s.bus.as_publisher();
+  unbox(out({.name = "orders", .payload = "[ 1 ]", .headers = copied}));
+  unbox(out({.name = "orders", .payload = "follow-up", .headers = copied}));
+  unbox(out({.name = "orders", .payload = "ingested", .headers = ingested}));
+  unbox(out({.name = "orders", .payload = "end"}));
+  INBOX_UNTIL(s, seen.all().back() == "end");
+  CAF_CHECK(seen.all() == (texts{"[1]", "follow-up", "ingested", "end"}));
+}
+
 CONFORMANCE("C-303", "what nobody has processed is sent again at the start") {
   recorded s{where};
   payloads seen;

@@ -47,6 +47,23 @@ CONFORMANCE("C-100", "a service that may wait starts when the database comes") {
   CAF_CHECK(served.stop().has_value());
 }
 
+CONFORMANCE("C-100", "a start that waits outlives a connection lost in its checks") {
+  stand s{where};
+  s.add();
+  s.how_served.wait_for_database = true;
+  proxy between{s.server_port()};
+  s.other_url = s.over_tcp(between.port());
+  between.arm(fault::cut_before, "jobs");
+  auto& served = s.make_service();
+  served.serve(s.queue({.poll_interval = 10ms}), s.seen.answering(ack()));
+  auto started = std::async(std::launch::async, [&] { return served.start(); });
+  CAF_CHECK(started.wait_for(900ms) == std::future_status::timeout);
+  between.heal();
+  unbox(started.get());
+  INBOX_UNTIL(s, s.count() == 0);
+  s.stop(served);
+}
+
 CONFORMANCE("B69", "workers that never get a session are told of at start") {
   const bool keeps = !is_lease(where) && !is_sqlite(where);
   for (const std::uint32_t workers : {2U, 3U}) {

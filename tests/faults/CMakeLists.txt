@@ -64,9 +64,15 @@ endif()
 
 if(TARGET inbox::stand AND INBOX_MYSQL)
   inbox_suites(faults_workflows
-    SOURCES workflows_test.cpp workflow_children_test.cpp
-            workflow_signals_test.cpp
-    LINK inbox::stand inbox::mysql MySQLConnector::MySQLConnector
+    SOURCES
+      call_path_test.cpp
+      locked_rows_test.cpp
+      own_tables_test.cpp
+      workflow_children_test.cpp
+      workflow_guards_test.cpp
+      workflow_signals_test.cpp
+      workflows_test.cpp
+    LINK inbox::stand inbox::mysql MySQLConnector::MySQLConnector SQLiteCpp
     LABELS faults)
 endif()
 

@@ -48,6 +48,12 @@ inline std::int64_t count_rows(shop& at, const text& table) {
   return at.db->count("SELECT count(*) FROM " + table);
 }
 
+/// Waits for the next extension of a running job's lease.
+inline bool is_extended(const shop& at, const value& id) {
+  const auto before = at.column(id, "locked_until");
+  return eventually([&] { return at.column(id, "locked_until") != before; });
+}
+
 /// What `doctor` reports about waits.
 inline text stuck_waits(admin& operators, const subscription& queue) {
   text all;

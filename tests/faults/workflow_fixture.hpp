@@ -107,6 +107,9 @@ public:
     return place_->table(other);
   }
 
+  /// A client beside `db`, for a lock that is kept.
+  std::unique_ptr<raw_database> client() const { return place_->client(30s); }
+
   std::string url() const { return place_->url(); }
 
   shared_database database() const { return unbox(place_->make_pool({}).to); }

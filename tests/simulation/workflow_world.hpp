@@ -29,7 +29,7 @@ public:
         .function = std::move(function),
         .database = unbox(file.pool().to),
         .clock = [this] { return now_; },
-        .with_connection = [this](auto& work) { return work(*link); },
+        .with_connection = [this](auto& work, auto*) { return work(*link); },
         .on_added = [](const added_rows&) {}} {
     unbox(migrate(file.pool()));
     link = environment_.database->connect();

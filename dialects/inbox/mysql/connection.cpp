@@ -126,6 +126,16 @@ expected<void> connection::prepare(const shared_statements& statements) {
 }
 
 trip_result connection::run(const trip& request, time_point now) {
+  return sql::with_skipped_rows(
+    request, run_parts(request, now), [&](const settlement& row) {
+      return session_.queue_of(request.statements)
+        .and_then([&](prepared_queue* queue) {
+          return write_row(session_, *queue, row, now);
+        });
+    });
+}
+
+trip_result connection::run_parts(const trip& request, time_point now) {
   const auto by_form = [&](const trip& rest) {
     return sql::run_by_form(session_, rest, now);
   };

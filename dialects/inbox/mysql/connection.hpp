@@ -49,6 +49,7 @@ public:
   void interrupt() noexcept override { session_.on.interrupt(); }
 
 private:
+  trip_result run_parts(const trip& request, time_point now);
   expected<answer> send(std::string_view text, std::span<const value> values);
   expected<execution> execute_one(std::string_view text,
                                   std::span<const value> values);

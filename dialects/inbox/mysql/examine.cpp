@@ -97,6 +97,36 @@ finding check_claim(const check_context& p) {
   return check_plan(seen);
 }
 
+/// Checkpoints, counts of children and ingested ids must commit with their
+/// jobs.
+findings check_own_engines(const check_context& p) {
+  const auto& schema = p.of.description.name().schema();
+  const std::array in_schema{schema.empty() ? value{} : value{schema}};
+  const auto tables = p.on.execute(
+    "SELECT t.table_name, e.engine FROM information_schema.tables AS t JOIN "
+    "information_schema.engines AS e ON e.engine = t.engine WHERE "
+    "t.table_schema = COALESCE(?, DATABASE()) AND e.transactions <> 'YES' AND "
+    "t.table_name IN ('inbox_children', 'inbox_control', 'inbox_fan_outs', "
+    "'inbox_ingested', 'inbox_steps') ORDER BY 1",
+    in_schema);
+  if (!tables)
+    return {not_told("engine", tables.error())};
+  findings found;
+  for (std::size_t at = 0; at < tables->rows->size(); ++at) {
+    const auto name = *table_name::make(
+      schema, std::string{tables->rows->at(at, 0).as_octets().value_or("")});
+    found.push_back(
+      {.check = "engine",
+       .how = level::fault,
+       .text = name.qualified() + " uses the engine "
+               + tables->rows->at(at, 1).to_display()
+               + ", which has no transactions, so its rows outlive a rollback",
+       .fix = "ALTER TABLE " + p.speaks.quote_table(name)
+              + " ENGINE = InnoDB;"});
+  }
+  return found;
+}
+
 } // namespace
 
 findings dialect::diagnose(inbox::connection& link,
@@ -104,6 +134,7 @@ findings dialect::diagnose(inbox::connection& link,
   const check_context p{link, *this, s};
   findings all{check_claim(p), check_binlog(p), check_time_zone(p),
                check_isolation(p)};
+  std::ranges::move(check_own_engines(p), std::back_inserter(all));
   std::ranges::move(check_keepalive(link), std::back_inserter(all));
   std::ranges::move(check_unique_key(p, of_), std::back_inserter(all));
   std::ranges::move(check_similar_groups(p), std::back_inserter(all));

@@ -37,7 +37,8 @@ lease_rows::lease_rows(session& on, prepared_queue& with, time_point now)
     answers_{set_, lease_end_} {}
 
 bool lease_rows::is_one_statement(const row_write& r) const {
-  return set_.at(r.what).size() == 1 && set_.checks_hold(r.what);
+  return set_.at(r.what).size() == 1 && set_.checks_hold(r.what)
+         && r.what != event::extend;
 }
 
 expected<void> lease_rows::write(const statement_batch& g) {
@@ -89,11 +90,13 @@ expected<void> lease_rows::write_once(const statement_batch& g) {
   return done;
 }
 
-/// Locks the rows that still hold their lease.
+/// Locks the rows that still hold their lease. An extension skips locked rows.
 /// @returns their ids, in order.
 expected<std::vector<value_view>>
 lease_rows::locked_among(const statement_batch& g) {
-  auto held = run(set_.at(event::held).front(), g, ids_of(g));
+  const auto lock = g.lead().what == event::extend ? event::try_lock
+                                                   : event::held;
+  auto held = run(set_.at(lock).front(), g, ids_of(g));
   if (!held)
     return tl::make_unexpected(held.error());
   returned_ = std::move(held->rows);

@@ -114,6 +114,13 @@ expected<void> connection::prepare(const shared_statements& statements) {
 }
 
 trip_result connection::run(const trip& request, time_point now) {
+  return sql::with_skipped_rows(
+    request, run_parts(request, now), [&](const settlement& row) {
+      return write_row(session_, *request.statements, row, now);
+    });
+}
+
+trip_result connection::run_parts(const trip& request, time_point now) {
   session_.statements.release_forgotten(session_.until());
   const auto by_form = [&](const trip& rest) {
     return sql::run_by_form(session_, rest, now);

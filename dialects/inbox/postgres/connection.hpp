@@ -60,6 +60,7 @@ public:
   link& lent() noexcept { return session_.on; }
 
 private:
+  trip_result run_parts(const trip& request, time_point now);
   /// Gives up all that is prepared, by handlers too.
   expected<void> deallocate();
   expected<result_ptr> send(std::string_view text,

@@ -56,6 +56,16 @@ statement to_table(const spelling& how, const subscription& s) {
   return w.name(t.id()).text(" FROM moved").finish();
 }
 
+/// The server evaluates an array once, whatever the plan.
+std::vector<fragment> held_and_unlocked(const spelling& how) {
+  const auto& t = how.of;
+  const auto is_unlocked = [&t, held = how.held](writer& w) {
+    w.name(t.id()).text(" = ANY(ARRAY(SELECT ").name(t.id()).text(" FROM ");
+    w.name(t.name()).where(held).text(" FOR NO KEY UPDATE SKIP LOCKED))");
+  };
+  return {is_unlocked, has_token(t), has_attempt(t)};
+}
+
 spelling spell(const inbox::dialect& speaks, const subscription& s) {
   const auto& t = s.description;
   const bool takes_many = t.kind() == form::lease || s.shares_commits();
@@ -74,7 +84,8 @@ spelling spell(const inbox::dialect& speaks, const subscription& s) {
                       .end = ", chr(10)), ",
                       .now = "to_char(statement_timestamp() AT TIME ZONE "
                              "'UTC', 'YYYY-MM-DD\"T\"HH24:MI:SS\"Z\"')"},
-          .move_at_once = to_table};
+          .move_at_once = to_table,
+          .held_and_unlocked = held_and_unlocked};
 }
 
 mending_style by_hand(const table& t) {

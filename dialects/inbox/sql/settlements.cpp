@@ -90,10 +90,18 @@ statement put_off(const spelling& how, const fragment& attempt,
           no_lease(how), attempt, last_error(how.of), set_ready(how.of)});
 }
 
-statement read_back(const spelling& how) {
+statement read_back(const spelling& how, std::string_view locking) {
   writer w{how.speaks};
   w.text("SELECT ").name(how.of.id()).text(" FROM ").name(how.of.name());
-  return w.where(how.held).text(how.locking).finish();
+  return w.where(how.held).text(locking).finish();
+}
+
+/// A locked row must not delay the extension of the others.
+statement extension_of(spelling how) {
+  if (how.held_and_unlocked)
+    how.held = how.held_and_unlocked(how);
+  return settle(how, {assign(how.of.find(column_role::locked_until),
+                             bound(placeholder::meaning::token))});
 }
 
 /// @param any_status finds a held row whose status a custom statement changed.
@@ -102,10 +110,13 @@ void put_lease(statement_set& to, const spelling& how,
   const auto& t = how.of;
   to.put(event::release,
          {settle(how, {no_lease(how), uncount(how), set_ready(t)})});
-  to.put(event::extend,
-         {settle(how, {assign(t.find(column_role::locked_until),
-                              bound(placeholder::meaning::token))})});
-  to.put(event::held, {read_back(how)});
+  to.put(event::extend, {extension_of(how)});
+  to.put(event::held, {read_back(how, how.locking)});
+  if (!how.locking.empty()) {
+    to.put(event::try_lock,
+           {read_back(how, std::string{how.locking} + " SKIP LOCKED")});
+    to.put(event::peek, {read_back(how, "")});
+  }
   const auto leaves_lease = [&to](event e) { return !to.checks_hold(e); };
   if (std::ranges::any_of(custom_events, leaves_lease))
     to.put(event::clear_lease,

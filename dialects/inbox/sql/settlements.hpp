@@ -28,6 +28,9 @@ struct spelling {
   /// Moves a dead letter to another table by one statement. Empty where this
   /// takes an INSERT and a DELETE.
   std::function<statement(const spelling&, const subscription&)> move_at_once{};
+  /// Like `held`, but skips locked rows. Empty where an extension runs
+  /// `event::try_lock` first, and where rows have no locks.
+  std::function<std::vector<fragment>(const spelling&)> held_and_unlocked{};
 };
 
 /// Puts every settlement of the table's form. An event that the table has no

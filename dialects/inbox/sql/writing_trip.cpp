@@ -204,10 +204,15 @@ private:
   expected<flags> lock(std::span<const settlement> jobs) const {
     if (kind_ != form::lease)
       return flags(jobs.size(), true);
+    // A locked row must not delay the checkpoints of other jobs.
+    const auto fence = set_.at(event::try_lock).empty() ? event::held
+                                                        : event::try_lock;
     std::vector<settlement> checks;
     checks.reserve(jobs.size());
     for (const auto& job : jobs)
-      checks.push_back({.what = event::held, .id = job.id, .held = job.held});
+      checks.push_back({.what = job.what == event::extend ? fence : event::held,
+                        .id = job.id,
+                        .held = job.held});
     return write_all(checks);
   }
 
@@ -280,6 +285,23 @@ bool has_writes(const trip& request) noexcept {
   const auto has_any = [](const auto& job) { return job.writes != nullptr; };
   return std::ranges::any_of(request.settlements, has_any)
          || std::ranges::any_of(request.extensions, has_any);
+}
+
+trip_result with_skipped_rows(
+  const trip& request, trip_result result,
+  const std::function<expected<bool>(const settlement&)>& read) {
+  for (std::size_t at = 0; at < result.extensions.size(); ++at) {
+    const auto& job = request.extensions[at];
+    auto& answer = result.extensions[at];
+    const bool may_skip = job.writes
+                          || !request.statements->description().has_custom(
+                            event::extend);
+    if (answer.went == settled::how::lost && may_skip
+        && read({.what = event::peek, .id = job.id, .held = job.held})
+             .value_or(true))
+      answer.went = settled::how::held;
+  }
+  return result;
 }
 
 trip_result run_writing(connection& database, const dialect& sql,

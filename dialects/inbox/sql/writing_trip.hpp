@@ -12,6 +12,13 @@ using rows_writer
 /// Whether a settlement or an extension of the trip has `job_writes`.
 bool has_writes(const trip& request) noexcept;
 
+/// Extensions and fenced writes skip rows that another transaction has locked,
+/// which makes these look lost. Answers `held` for each that may still be held.
+/// @param read runs `event::peek`.
+trip_result
+with_skipped_rows(const trip& request, trip_result result,
+                  const std::function<expected<bool>(const settlement&)>& read);
+
 /// Runs a trip that has `job_writes`, in any form. The jobs that have some
 /// share one transaction, and the rest of the trip runs as usual. An extension
 /// with writes only checks the lease, and leaves its token as it is.

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "inbox/statements/driver.hpp"
+#include "inbox/statements/batch_sql.hpp"
 
 namespace inbox {
 
@@ -25,7 +25,8 @@ std::string control_table::ddl() const {
   return "CREATE TABLE IF NOT EXISTS " + quoted_ + " (kind "
          + speaks_.name_type(20) + " NOT NULL, name " + speaks_.name_type(500)
          + " NOT NULL, value " + speaks_.name_type(255)
-         + " NOT NULL, PRIMARY KEY (kind, name));";
+         + " NOT NULL, PRIMARY KEY (kind, name))"
+         + detail::table_options(speaks_) + ";";
 }
 
 expected<void> control_table::create(connection& on) const {

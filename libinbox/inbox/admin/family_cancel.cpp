@@ -4,8 +4,8 @@
 
 #include "inbox/admin/ids.hpp"
 #include "inbox/admin/waiting_children.hpp"
+#include "inbox/statements/batch_sql.hpp"
 #include "inbox/table/standard_table.hpp"
-#include "inbox/workflow/batch_sql.hpp"
 #include "inbox/workflow/children.hpp"
 #include "inbox/workflow/job_end.hpp"
 

@@ -1,6 +1,6 @@
 #include "inbox/admin/leaving_jobs.hpp"
 
-#include "inbox/workflow/batch_sql.hpp"
+#include "inbox/statements/batch_sql.hpp"
 #include "inbox/workflow/job_end.hpp"
 #include "inbox/workflow/parent_address.hpp"
 #include "inbox/workflow/schema.hpp"

@@ -1,8 +1,8 @@
 // The call of `admin` that makes delayed jobs due.
 
 #include "inbox/admin/call.hpp"
+#include "inbox/statements/batch_sql.hpp"
 #include "inbox/statements/bindings.hpp"
-#include "inbox/workflow/batch_sql.hpp"
 #include "inbox/workflow/schema.hpp"
 
 namespace inbox {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "inbox/admin/call.hpp"
-#include "inbox/workflow/batch_sql.hpp"
+#include "inbox/statements/batch_sql.hpp"
 #include "inbox/workflow/children.hpp"
 
 namespace inbox {

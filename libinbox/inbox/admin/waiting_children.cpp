@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "inbox/workflow/batch_sql.hpp"
+#include "inbox/statements/batch_sql.hpp"
 #include "inbox/workflow/job_end.hpp"
 
 namespace inbox {

@@ -3,7 +3,7 @@
 #include <charconv>
 
 #include "inbox/admin/call.hpp"
-#include "inbox/workflow/batch_sql.hpp"
+#include "inbox/statements/batch_sql.hpp"
 #include "inbox/workflow/children.hpp"
 #include "inbox/workflow/job_end.hpp"
 #include "inbox/workflow/parent_address.hpp"

@@ -8,6 +8,25 @@
 
 namespace inbox {
 
+namespace {
+
+/// Whether every earlier attempt ended without an outcome, and that has
+/// happened twice or leaves the job at most two attempts.
+bool is_prime_suspect(const delivery& job) {
+  const auto& queue = job.of();
+  const auto& jobs = queue.description;
+  const auto history = jobs.position(column_role::history);
+  if (!history || *history >= job.columns().size()
+      || !job.columns().at(*history).as_octets().value_or("").empty()
+      || jobs.has_custom(event::retry) || jobs.has_custom(event::retry_after))
+    return false;
+  const auto attempt = job.attempt().value_or(1);
+  const auto limit = queue.settings.max_attempts;
+  return attempt > 2 || (limit && *limit <= attempt + 1);
+}
+
+} // namespace
+
 void in_work::add(shared_delivery d) {
   const auto number = d->number();
   const bool is_next = locks_.join(d);
@@ -48,6 +67,8 @@ std::vector<in_work::step> in_work::next(std::uint32_t room, instant now,
   waiting_.erase(stays, at);
   if (suspect && running_ < settings_.workers)
     start_alone(*suspect, now, more_may_come, steps);
+  if (!clearing_)
+    wait_ends_.reset();
   return steps;
 }
 
@@ -55,13 +76,19 @@ void in_work::start_alone(delivery_number suspect, instant now,
                           bool more_may_come, std::vector<step>& steps) {
   release_all_but(suspect, steps);
   // What is released counts as held until that is written.
-  clearing_ = leaving_ > 0 || more_may_come;
+  const auto job = held_.find(suspect);
+  const auto lease = job->second.row->of().settings.lease;
+  const bool is_prime = is_prime_suspect(*job->second.row);
+  if (is_prime && !wait_ends_)
+    wait_ends_ = now + lease;
+  waits_for_running_ = is_prime && running_ > 0 && now < *wait_ends_;
+  clearing_ = leaving_ > 0 || more_may_come || waits_for_running_;
   if (clearing_)
     return;
   waiting_.clear();
-  start(held_.find(suspect), steps);
+  start(job, steps);
   watched_ = suspect;
-  watch_ends_ = now + settings_.watch;
+  watch_ends_ = now + (is_prime ? lease : settings_.watch);
 }
 
 void in_work::release_all_but(delivery_number stays, std::vector<step>& steps) {
@@ -145,7 +172,10 @@ void in_work::follow(const delivery& d) {
 }
 
 std::optional<instant> in_work::next_due() const noexcept {
-  return watched_ ? std::optional{watch_ends_} : std::nullopt;
+  if (watched_)
+    return watch_ends_;
+  return clearing_ && waits_for_running_ && !draining_ ? wait_ends_
+                                                       : std::nullopt;
 }
 
 void in_work::finish(delivery_number number, ending how,

@@ -25,6 +25,8 @@ namespace inbox {
 /// released first, as are those of claims under way, and until it has run for
 /// `watch` or ended nothing else starts and nothing is claimed, so that its
 /// crashes do not take its neighbours to the cap. Rows that run already go on.
+/// A prime suspect waits up to a lease for those too, and then stays alone for
+/// up to a lease.
 ///
 /// A delivery handed to the workers counts as running, though it may still
 /// wait in their line; `put_back` takes it out of there again.
@@ -152,6 +154,8 @@ private:
   std::deque<value> retried_order_;
   std::optional<delivery_number> watched_;
   instant watch_ends_{};
+  std::optional<instant> wait_ends_; ///< of a prime suspect, for running jobs
+  bool waits_for_running_ = false;
   bool clearing_ = false; ///< rows are released for a suspect's sake
   bool draining_ = false;
 };

@@ -101,6 +101,9 @@ void lease_book::note(entry& e, const settled& result, instant since,
       e.taken_over = true;
       e.due = now;
       break;
+    case settled::how::held: // its row was locked, which is usually brief
+      e.due = now + std::min<duration>(lease_ / 10, 20ms);
+      break;
     default:
       // An unknown outcome is tried again too: written after all, the row
       // holds another token, the next try says lost and the row comes back.

@@ -25,8 +25,9 @@ public:
 
   /// The deliveries to extend now, at most `most`; each is extending after.
   /// Each is due half a lease after its token was written, and a tenth of the
-  /// lease after an extension that failed; when one is due, those due within
-  /// the next twentieth of the lease come along, so that one trip serves them.
+  /// lease after an extension that failed, or at most 20 ms if that skipped a
+  /// locked row; when one is due, those due within the next twentieth of the
+  /// lease come along, so that one trip serves them.
   std::vector<extension> take_due(instant now, std::size_t most);
 
   /// Whether the delivery is in the book, with or without its lease.

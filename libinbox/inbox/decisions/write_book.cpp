@@ -52,12 +52,21 @@ std::vector<delivery_number> write_book::take(lease_book& leases, instant now,
   return gone;
 }
 
-void write_book::on_written(const std::vector<settled>& results) {
-  for (const auto& result : results)
-    if (const auto job = sent_.extract(result.delivery))
+bool write_book::on_written(const std::vector<settled>& results) {
+  bool has_skipped = false;
+  for (const auto& result : results) {
+    auto job = sent_.extract(result.delivery);
+    if (job && result.went == settled::how::held) {
+      auto& later = waiting_[result.delivery];
+      later.insert(later.begin(), job.mapped().begin(), job.mapped().end());
+      has_skipped = true;
+    } else if (job) {
       answer_writes(job.mapped(), result.went == settled::how::lost
                                     ? lease_lost_error()
                                     : result.why);
+    }
+  }
+  return has_skipped;
 }
 
 void write_book::fail_waiting(const failure& why) {

@@ -26,8 +26,10 @@ public:
                                     std::size_t most,
                                     std::vector<extension>& trip);
 
-  /// Answers the writes that were sent.
-  void on_written(const std::vector<settled>& results);
+  /// Answers the writes that were sent. Those of a job whose row was locked
+  /// wait again.
+  /// @returns whether there were such writes.
+  bool on_written(const std::vector<settled>& results);
 
   /// Fails the writes that wait.
   void fail_waiting(const failure& why);

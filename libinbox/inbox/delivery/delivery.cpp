@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "inbox/table/header_column.hpp"
+#include "inbox/values/trace.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -174,6 +175,25 @@ expected<header_map> delivery::headers() const {
       if (auto text = header_text(columns[i], row_.at(i)))
         all->insert_or_assign(columns[i].name, std::move(*text));
   return all;
+}
+
+delivery delivery::with_trace(const header_map& trace) const {
+  const auto column = of_->description().position(column_role::headers);
+  auto headers = stored_headers();
+  if (!column || !headers || find_trace(*headers) == trace)
+    return *this;
+  std::erase_if(*headers, [](auto& one) { return is_trace_header(one.first); });
+  headers->insert(trace.begin(), trace.end());
+  auto text = to_json(*headers);
+  if (!text)
+    return *this;
+  const auto changed = value::json(std::move(*text));
+  row_set::builder cells{row_.set()->columns()};
+  for (std::size_t at = 0; at < row_.size(); ++at)
+    cells.add(at == *column ? changed.view() : row_.at(at));
+  auto copy = *this;
+  copy.row_ = row{std::move(cells).finish(), 0};
+  return copy;
 }
 
 expected<header_map> delivery::stored_headers() const {

@@ -65,6 +65,10 @@ public:
   /// themselves. Parsed when asked for.
   expected<header_map> headers() const;
 
+  /// A copy whose headers column continues another span. It is unchanged if the
+  /// table has no such column, or if that does not decode.
+  delivery with_trace(const header_map& trace) const;
+
   /// The payload's octets; empty for NULL and in row mode.
   std::string_view payload() const noexcept;
 

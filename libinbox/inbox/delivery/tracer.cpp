@@ -12,12 +12,20 @@ class row_trace {
 public:
   row_trace(const tracer& by, const delivery& d) : row_{&d} {
     if (by)
-      begin(by);
+      begin(by, {});
+  }
+
+  /// The span of a step, within the trace of this thread.
+  row_trace(const tracer& by, const delivery& d, std::string_view step)
+    : row_{&d} {
+    if (const auto* parent = trace_scope::here())
+      parent_ = *parent;
+    begin(by, step);
   }
 
   /// For what the handler sends.
   header_map headers() const {
-    auto all = find_trace(row_->headers().value_or(header_map{}));
+    auto all = parent();
     if (!span_.traceparent.empty())
       all.insert_or_assign(std::string{traceparent_header}, span_.traceparent);
     return all;
@@ -32,20 +40,26 @@ public:
   }
 
 private:
-  void begin(const tracer& by) noexcept {
+  header_map parent() const {
+    return parent_ ? *parent_
+                   : find_trace(row_->headers().value_or(header_map{}));
+  }
+
+  void begin(const tracer& by, std::string_view step) noexcept {
     try {
-      const auto headers = find_trace(row_->headers().value_or(header_map{}));
+      const auto headers = parent();
       const auto text = [&headers](std::string_view name) -> std::string_view {
         const auto found = headers.find(name);
         return found == headers.end() ? "" : std::string_view{found->second};
       };
       span_ = by({row_->of().name, row_->id(), row_->attempt().value_or(1),
-                  text(traceparent_header), text(tracestate_header)});
+                  text(traceparent_header), text(tracestate_header), step});
     } catch (...) {
     }
   }
 
   const delivery* row_;
+  std::optional<header_map> parent_; ///< instead of the row's headers
   trace_span span_;
 };
 
@@ -82,6 +96,18 @@ batch_handler traced(batch_handler to, tracer by) {
       return answers;
     },
     asks};
+}
+
+expected<void> detail::trace_step(const tracer& by, const delivery& job,
+                                  std::string_view step,
+                                  const std::function<expected<void>()>& run) {
+  if (!by)
+    return run();
+  const row_trace trace{by, job, step};
+  const trace_scope here{[&trace] { return trace.headers(); }};
+  auto ran = run();
+  trace.end(ran.map([] { return ack(); }));
+  return ran;
 }
 
 publisher traced(publisher to) {

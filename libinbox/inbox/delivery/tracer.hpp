@@ -14,6 +14,9 @@ struct traced_call {
   std::string_view
     traceparent{};               ///< of whoever sent the row; empty without one
   std::string_view tracestate{}; ///< the same
+  /// The name of a workflow's step, whose parent is the span of the job. Empty
+  /// for the span of a job.
+  std::string_view step{};
 };
 
 /// What a tracer begins with a handler's call.
@@ -24,8 +27,9 @@ struct trace_span {
   std::function<void(const handled& answer)> end{};
 };
 
-/// Begins a span for each row that a handler is called with, on the handler's
-/// thread. What it throws ends no delivery, and is not told.
+/// Begins a span for each row that a handler is called with, and for each step
+/// of a workflow, on the handler's thread. What it throws ends no delivery, and
+/// is not told.
 using tracer = std::function<trace_span(const traced_call& call)>;
 
 /// A handler whose messages, and rows that it enqueues on its thread, belong to
@@ -35,6 +39,15 @@ handler traced(handler to, tracer by);
 /// The same for a batch. What a call with several rows sends belongs to none of
 /// their traces.
 batch_handler traced(batch_handler to, tracer by);
+
+namespace detail {
+
+/// Runs a workflow's step in a span of its own, if there is a tracer.
+expected<void> trace_step(const tracer& by, const delivery& job,
+                          std::string_view step,
+                          const std::function<expected<void>()>& run);
+
+} // namespace detail
 
 /// Sends messages with the headers of this thread's trace, unless they have
 /// their own.

@@ -95,7 +95,8 @@ struct settled {
   enum class how : std::uint8_t {
     done,    ///< Written and committed.
     lost,    ///< The row no longer holds the token; nothing was changed.
-    held,    ///< Read back: the row still holds the token.
+    held,    ///< The row still holds the token: a read-back found it, or
+             ///< an extension skipped it because it was locked.
     failed,  ///< Definitely not written; `why` says why.
     unknown, ///< The session ended in the commit; `why` says how.
   };

@@ -22,16 +22,18 @@ expected<void> run_journal::start_run() {
     return {};
   const auto id = job_.job().shared_id();
   const value proposed{new_run_id()};
-  return environment_.with_connection([&](connection& database) {
-    return store(database)
-      .start_runs({&id, 1}, {&proposed, 1})
-      .and_then([this](std::vector<std::string> actual) -> expected<void> {
-        run_id_ = std::move(actual.front());
-        if (run_id_.empty())
-          return refuse(errc::interrupted, "the job was deleted");
-        return {};
-      });
-  });
+  return environment_.with_connection(
+    [&](connection& database) {
+      return store(database)
+        .start_runs({&id, 1}, {&proposed, 1})
+        .and_then([this](std::vector<std::string> actual) -> expected<void> {
+          run_id_ = std::move(actual.front());
+          if (run_id_.empty())
+            return refuse(errc::interrupted, "the job was deleted");
+          return {};
+        });
+    },
+    nullptr);
 }
 
 expected<std::vector<step_record>> run_journal::load() const {
@@ -42,8 +44,9 @@ expected<std::vector<step_record>> run_journal::load() const {
     return store(database).read(run_id_).map(
       [&](std::vector<step_record> all) { records = std::move(all); });
   };
-  return environment_.with_connection(read).map(
-    [&] { return std::move(records); });
+  return environment_.with_connection(read, nullptr).map([&] {
+    return std::move(records);
+  });
 }
 
 expected<std::vector<child_status>>
@@ -54,8 +57,9 @@ run_journal::load_children(const std::string& step) const {
                          job_.job().of().description.name(), run_id_, step)
       .map([&](std::vector<child_status> all) { children = std::move(all); });
   };
-  return environment_.with_connection(read).map(
-    [&] { return std::move(children); });
+  return environment_.with_connection(read, nullptr).map([&] {
+    return std::move(children);
+  });
 }
 
 std::shared_ptr<step_write> run_journal::next_write() {

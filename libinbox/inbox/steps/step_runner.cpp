@@ -33,7 +33,30 @@ tl::unexpected<failure> undecodable_record(const step_record& record) {
                          + " \"" + record.name + "\" does not decode: "));
 }
 
+/// The savepoint is gone if the transaction has ended during the step. MySQL
+/// then begins another one silently, which holds only the step's later writes.
+expected<void> release_step_savepoint(connection& database) {
+  const auto released = database.execute("RELEASE SAVEPOINT inbox_step", {});
+  if (released)
+    return {};
+  if (database.is_lost())
+    return tl::make_unexpected(released.error());
+  return refuse(errc::statement,
+                "its transaction ended while it ran, as after a deadlock, a "
+                "COMMIT or DDL; let such errors leave the step");
+}
+
 } // namespace
+
+expected<void> step_runner::may_begin(const std::string& name) const {
+  if (job_.why() == stop_reason::timed_out)
+    return refuse(errc::handler_failed,
+                  "the workflow timed out before step \"" + name + "\"");
+  if (job_.why() != stop_reason::none
+      || (environment_.is_draining && environment_.is_draining()))
+    return refuse(errc::interrupted, "the workflow was asked to stop");
+  return {};
+}
 
 expected<void> step_runner::run_in_transaction(detail::operation& step,
                                                step_record record) {
@@ -51,16 +74,30 @@ expected<void> step_runner::run_in_transaction(detail::operation& step,
       return refuse(errc::connection_lost, "the connection has ended");
     ran = call_lent(step, record, *lent);
     added = lent->added();
-    return ran.and_then(
-      [&] { return journal_.commit_in(database, std::move(record)); });
+    return ran.and_then([&] { return release_step_savepoint(database); })
+      .and_then(
+        [&] { return journal_.commit_in(database, std::move(record)); });
   };
+  const auto in_transaction = [&](connection& database) {
+    return database.begin()
+      .and_then([&] { return database.execute("SAVEPOINT inbox_step", {}); })
+      .and_then([&](const execution&) { return transact(database); })
+      .or_else([&](const failure&) { database.roll_back(); });
+  };
+  // The attempt may have been asked to stop while it waited for a connection.
+  bool has_begun = false;
   const auto done = journal_.start_run().and_then([&] {
-    return environment_.with_connection([&](connection& database) {
-      return database.begin()
-        .and_then([&] { return transact(database); })
-        .or_else([&](const failure&) { database.roll_back(); });
-    });
+    return environment_.with_connection(
+      [&](connection& database) {
+        return may_begin(step.name).and_then([&] {
+          has_begun = true;
+          return in_transaction(database);
+        });
+      },
+      &job_);
   });
+  if (!has_begun)
+    ran = may_begin(step.name);
   if (!done)
     return tl::make_unexpected(ran ? attempt_failure(done.error(), step.name)
                                    : ran.error());
@@ -80,9 +117,17 @@ std::string step_runner::idempotency_key() {
          + stable_hash{}.add_bytes(running_->name).hex();
 }
 
-/// The workflow gets the decoded value, as it will in every replay.
 expected<void> step_runner::call(detail::operation& step, step_record& record,
                                  lent_client* writes_by) {
+  return detail::trace_step(environment_.trace, job_.job(), step.name, [&] {
+    return call_untraced(step, record, writes_by);
+  });
+}
+
+/// The workflow gets the decoded value, as it will in every replay.
+expected<void> step_runner::call_untraced(detail::operation& step,
+                                          step_record& record,
+                                          lent_client* writes_by) {
   const auto subject = "step \"" + record.name + "\"";
   running_ = &step;
   try {

@@ -13,8 +13,12 @@ class operation;
 class step_runner {
 public:
   /// The arguments outlive this.
-  step_runner(const workflow_environment& environment, run_journal& journal)
-    : environment_(environment), journal_(journal) {}
+  step_runner(const workflow_environment& environment, const context& job,
+              run_journal& journal)
+    : environment_(environment), job_(job), journal_(journal) {}
+
+  /// Refuses to begin new work of that name once the attempt is to stop.
+  expected<void> may_begin(const std::string& name) const;
 
   /// Calls the step and puts its value into `record`, which the caller commits.
   expected<void> run(detail::operation& step, step_record& record) {
@@ -31,10 +35,13 @@ public:
 private:
   expected<void> call(detail::operation& step, step_record& record,
                       lent_client* writes_by);
+  expected<void> call_untraced(detail::operation& step, step_record& record,
+                               lent_client* writes_by);
   expected<void> call_lent(detail::operation& step, step_record& record,
                            lent_client& lent);
 
   const workflow_environment& environment_;
+  const context& job_;
   run_journal& journal_;
   const detail::operation* running_ = nullptr;
 };

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "inbox/delivery/delivery.hpp"
+#include "inbox/delivery/tracer.hpp"
 #include "inbox/workflow/step_store.hpp"
 #include "inbox/workflow/step_write.hpp"
 #include "inbox/workflow/workflow_handler.hpp"
@@ -14,12 +15,17 @@ struct workflow_environment {
   workflow_handler function;
   shared_database database{};
   clock_source clock{};
-  /// Lends a connection to the calling thread, for reads and for transactional
-  /// steps. The work does not throw.
-  std::function<expected<void>(const work&)> with_connection{};
+  /// Lends a connection to the calling thread. The work does not throw.
+  /// `step_of` is the job if the work runs one of its steps, and so may keep
+  /// the connection for long; otherwise it is null.
+  std::function<expected<void>(const work&, const context* step_of)>
+    with_connection{};
   /// Wakes the queues that a transactional step has added jobs to.
   std::function<void(const added_rows&)> on_added{};
   bool announces = false; ///< those jobs, to other services
+  tracer trace{};         ///< begins the spans of steps; may be empty
+  std::function<bool()>
+    is_draining{}; ///< whether the service stops; may be empty
 };
 
 } // namespace inbox

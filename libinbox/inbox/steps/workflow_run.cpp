@@ -4,8 +4,23 @@
 
 #include "inbox/steps/steps.hpp"
 #include "inbox/values/fault_point.hpp"
+#include "inbox/values/trace.hpp"
 
 namespace inbox {
+
+namespace {
+
+/// Children are inserted on another thread, which knows nothing of the trace.
+void continue_trace(child_jobs& children) {
+  const auto* trace = trace_scope::here();
+  if (!trace || !children.queue.description.has(column_role::headers))
+    return;
+  for (auto& child : children.jobs)
+    if (!has_traceparent(child.headers))
+      child.headers.insert(trace->begin(), trace->end());
+}
+
+} // namespace
 
 void detail::operation::await_suspend(
   std::coroutine_handle<> suspended) noexcept {
@@ -26,7 +41,7 @@ workflow_run::workflow_run(const workflow_environment& environment,
   : environment_(environment),
     job_(job),
     journal_{environment, job},
-    runner_{environment, journal_},
+    runner_{environment, job, journal_},
     steps_{new steps{*this}},
     is_repeated_{is_repeated} {}
 
@@ -105,11 +120,8 @@ workflow_run::turn workflow_run::after_commit() {
 }
 
 workflow_run::turn workflow_run::run_step(step_record record) {
-  if (job_.why() == stop_reason::timed_out)
-    return fail({errc::handler_failed,
-                 "the workflow timed out before step \"" + record.name + "\""});
-  if (job_.why() != stop_reason::none)
-    return fail({errc::interrupted, "the workflow was asked to stop"});
+  if (auto allowed = runner_.may_begin(record.name); !allowed)
+    return fail(std::move(allowed).error());
   if (!awaited_->writes_in.empty()) {
     const auto done = runner_.run_in_transaction(*awaited_, std::move(record));
     return done ? turn{} : fail(done.error());
@@ -156,11 +168,14 @@ workflow_run::turn workflow_run::end_wait(step_record record) {
 
 /// The record's value is the number of children.
 workflow_run::turn workflow_run::start_children(step_record record) {
+  if (auto allowed = runner_.may_begin(record.name); !allowed)
+    return fail(std::move(allowed).error());
   auto& children = *awaited_->children;
   if (!children)
     return fail({errc::handler_failed,
                  "the children of \"" + record.name
                    + "\" cannot be added: " + children.error().message()});
+  continue_trace(*children);
   auto write = journal_.next_write();
   record.result = std::to_string(children->jobs.size());
   write->added = std::move(record);

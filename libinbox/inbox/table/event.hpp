@@ -28,12 +28,15 @@ enum class event : std::uint8_t {
   unlock,      ///< Advisory form: gives a key back.
   recover,     ///< Outbox: finds the records that wait.
 
+  try_lock, ///< Locks rows that are still held, and skips those that another
+            ///< transaction has locked.
+  peek,     ///< Reads without a lock whether a delivery still holds its row.
   stamp = acquire,   ///< @deprecated Use `acquire`.
   unclaim = release, ///< @deprecated Use `release`.
 };
 
 /// How many there are.
-inline constexpr std::uint8_t event_count = 18;
+inline constexpr std::uint8_t event_count = 20;
 
 /// Whether the row goes back into the queue.
 constexpr bool comes_back(event e) noexcept {
@@ -67,6 +70,8 @@ constexpr std::string_view to_string(event e) noexcept {
     case event::lock: return "lock";
     case event::unlock: return "unlock";
     case event::recover: return "recover";
+    case event::try_lock: return "try_lock";
+    case event::peek: return "peek";
   }
   return "unknown";
 }

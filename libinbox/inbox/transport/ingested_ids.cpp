@@ -42,7 +42,8 @@ std::string ingested_ids::ddl() const {
          + sql_.name_type(longest_queue_key) + " NOT NULL, message "
          + sql_.name_type(longest_ingest_key)
          + " NOT NULL, seen_at BIGINT NOT NULL, PRIMARY KEY (queue, message), "
-           "UNIQUE (seen_at, queue, message))";
+           "UNIQUE (seen_at, queue, message))"
+         + detail::table_options(sql_);
 }
 
 expected<void> ingested_ids::create(connection& link) const {
@@ -70,66 +71,53 @@ expected<void> ingested_ids::create(connection& link) const {
 
 expected<std::set<std::string>>
 ingested_ids::find(connection& link, std::span<const std::string> keys) const {
+  std::set<std::string> found;
   if (keys.empty())
-    return std::set<std::string>{};
-  return link
-    .execute(
-      "SELECT message FROM " + quoted_ + " WHERE " + matching(keys.size()),
-      values_for(keys))
-    .map([](const execution& found) {
-      const auto texts = first_texts(found);
-      return std::set<std::string>{texts.begin(), texts.end()};
+    return found;
+  return matching("SELECT message FROM ", keys)
+    .run(link)
+    .map([&found](const execution& rows) {
+      for (auto& key : first_texts(rows))
+        found.insert(std::move(key));
+      return std::move(found);
     });
 }
 
 expected<void> ingested_ids::add(connection& link,
                                  std::span<const std::string> keys,
                                  time_point now) const {
-  if (keys.empty())
-    return {};
-  const auto seen_at = std::to_string(unix_seconds(now));
-  auto text = "INSERT INTO " + quoted_ + " (queue, message, seen_at) VALUES ";
+  constexpr std::array<std::string_view, 3> columns{"queue", "message",
+                                                    "seen_at"};
   std::vector<value> values;
-  for (const auto& key : keys) {
-    text.append(values.empty() ? "(" : ", (")
-      .append(sql_.placeholder(values.size() + 1) + ", ")
-      .append(sql_.placeholder(values.size() + 2) + ", " + seen_at + ")");
-    values.emplace_back(queue_);
-    values.emplace_back(key);
-  }
-  return link.execute(text, values).map([](const execution&) {});
+  for (const auto& key : keys)
+    values.insert(values.end(),
+                  {value{queue_}, value{key}, value{unix_seconds(now)}});
+  return detail::insert_rows(link, sql_, name_, columns, values);
 }
 
 expected<bool> ingested_ids::prune(connection& link, time_point before) const {
-  const auto is_old = " AND seen_at < " + std::to_string(unix_seconds(before));
-  const auto old = link
-                     .execute("SELECT message FROM " + quoted_
-                                + " WHERE queue = " + sql_.placeholder(1)
-                                + is_old + " ORDER BY seen_at LIMIT "
-                                + std::to_string(ids_per_pruning),
-                              values_for({}))
-                     .map(first_texts);
+  const value limit{unix_seconds(before)};
+  detail::sql_text query{sql_};
+  query.text("SELECT message FROM ").name(name_).text(" WHERE queue = ");
+  query.bind(queue_).text(" AND seen_at < ").bind(limit);
+  query.text(" ORDER BY seen_at LIMIT " + std::to_string(ids_per_pruning));
+  const auto old = query.run(link).map(first_texts);
   if (!old || old->empty())
     return old.map([](const auto&) { return false; });
-  return link
-    .execute(
-      "DELETE FROM " + quoted_ + " WHERE " + matching(old->size()) + is_old,
-      values_for(*old))
+  return matching("DELETE FROM ", *old)
+    .text(" AND seen_at < ")
+    .bind(limit)
+    .run(link)
     .map([&old](const execution&) { return old->size() == ids_per_pruning; });
 }
 
-std::string ingested_ids::matching(std::size_t keys) const {
-  auto text = "queue = " + sql_.placeholder(1) + " AND message IN (";
-  for (std::size_t n = 0; n < keys; ++n)
-    text.append(n == 0 ? "" : ", ").append(sql_.placeholder(n + 2));
-  return text + ")";
-}
-
-std::vector<value>
-ingested_ids::values_for(std::span<const std::string> keys) const {
-  std::vector<value> values{value{queue_}};
-  values.insert(values.end(), keys.begin(), keys.end());
-  return values;
+detail::sql_text
+ingested_ids::matching(std::string_view verb,
+                       std::span<const std::string> keys) const {
+  detail::sql_text statement{sql_};
+  statement.text(verb).name(name_).text(" WHERE queue = ").bind(queue_);
+  statement.text(" AND message IN ");
+  return statement.bind_list(std::vector<value>(keys.begin(), keys.end()));
 }
 
 } // namespace inbox

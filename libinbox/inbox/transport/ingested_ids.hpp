@@ -4,7 +4,7 @@
 #include <span>
 #include <string>
 
-#include "inbox/statements/driver.hpp"
+#include "inbox/statements/batch_sql.hpp"
 
 namespace inbox {
 
@@ -34,9 +34,9 @@ public:
   expected<bool> prune(connection& link, time_point before) const;
 
 private:
-  /// "queue = ? AND message IN (?, ...)" for so many keys.
-  std::string matching(std::size_t keys) const;
-  std::vector<value> values_for(std::span<const std::string> keys) const;
+  /// The verb, the table, and a condition that finds these keys.
+  detail::sql_text matching(std::string_view verb,
+                            std::span<const std::string> keys) const;
 
   const dialect& sql_;
   table_name name_;

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <array>
 
-#include "inbox/workflow/batch_sql.hpp"
+#include "inbox/statements/batch_sql.hpp"
 #include "inbox/workflow/job_end.hpp"
 #include "inbox/workflow/schema.hpp"
 

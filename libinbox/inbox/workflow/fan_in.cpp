@@ -4,7 +4,7 @@
 #include <charconv>
 #include <map>
 
-#include "inbox/workflow/batch_sql.hpp"
+#include "inbox/statements/batch_sql.hpp"
 #include "inbox/workflow/children.hpp"
 #include "inbox/workflow/parent_address.hpp"
 #include "inbox/workflow/schema.hpp"

@@ -4,8 +4,8 @@
 #include <array>
 #include <random>
 
+#include "inbox/statements/batch_sql.hpp"
 #include "inbox/statements/insertion.hpp"
-#include "inbox/workflow/batch_sql.hpp"
 #include "inbox/workflow/children.hpp"
 #include "inbox/workflow/parent_address.hpp"
 #include "inbox/workflow/schema.hpp"

@@ -2,8 +2,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "inbox/statements/batch_sql.hpp"
 #include "inbox/values/utf8.hpp"
-#include "inbox/workflow/batch_sql.hpp"
 #include "inbox/workflow/children.hpp"
 #include "inbox/workflow/schema.hpp"
 

@@ -2,7 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "inbox/workflow/batch_sql.hpp"
+#include "inbox/statements/batch_sql.hpp"
 
 namespace inbox::detail {
 

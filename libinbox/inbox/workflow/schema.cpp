@@ -1,5 +1,7 @@
 #include "inbox/workflow/schema.hpp"
 
+#include "inbox/statements/batch_sql.hpp"
+
 namespace inbox {
 
 namespace {
@@ -13,7 +15,7 @@ std::vector<std::string> version_1(const dialect& sql, const table_name& jobs) {
   const auto create = [&](std::string_view name, const std::string& columns) {
     return "CREATE TABLE IF NOT EXISTS "
            + sql.quote_table(workflow_table(jobs, name)) + " (\n  " + columns
-           + "\n)";
+           + "\n)" + detail::table_options(sql);
   };
   const auto key = sql.name_type(32) + " NOT NULL,\n  ";
   const auto word = sql.name_type(16) + " NOT NULL,\n  ";

@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "inbox/statements/insertion.hpp"
+#include "inbox/table/detail/status_values.hpp"
 #include "inbox/workflow/children.hpp"
 #include "inbox/workflow/step_store.hpp"
 
@@ -142,14 +143,18 @@ private:
     return statement;
   }
 
-  /// A dead letter that stays in place takes signals, for after its redrive.
+  /// A dead letter that stays in place takes signals, for after its redrive. A
+  /// job with a status of the application's own is never changed.
   sql_text& unfinished(sql_text& statement) const {
     const auto* status = jobs_.find(column_role::status);
     const auto* finished = jobs_.find(column_role::processed_at);
     const auto& values = jobs_.status_values();
-    for (const auto& ended : {values.done, values.discarded})
-      if (status && !ended.is_null())
-        statement.text(" AND ").name(status->name).text(" <> ").bind(ended);
+    if (status) {
+      auto open = detail::unfinished_statuses(values);
+      open.push_back(values.dead);
+      statement.text(" AND ").name(status->name);
+      statement.text(" IN (" + detail::status_list(open) + ")");
+    }
     if (finished && !status)
       statement.text(" AND ").name(finished->name).text(" IS NULL");
     return statement;

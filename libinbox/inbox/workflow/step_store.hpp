@@ -5,7 +5,7 @@
 
 #include <vector>
 
-#include "inbox/workflow/batch_sql.hpp"
+#include "inbox/statements/batch_sql.hpp"
 #include "inbox/workflow/step_record.hpp"
 
 namespace inbox {

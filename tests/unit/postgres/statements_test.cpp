@@ -92,9 +92,10 @@ CAF_TEST(a settlement names its rows and what holds them and no more) {
      R"(RETURNING "id")",
      "ids, held token"},
     {"extend (C-064)", jobs(leased), event::extend,
-     R"(UPDATE "jobs" SET "locked_until" = $1 WHERE "id" = ANY($2) )"
-     R"(AND "locked_until" = $3 RETURNING "id")",
-     "token, ids, held token"},
+     R"(UPDATE "jobs" SET "locked_until" = $1 WHERE "id" = ANY(ARRAY()"
+     R"(SELECT "id" FROM "jobs" WHERE "id" = ANY($2) AND "locked_until" = $3 )"
+     R"(FOR NO KEY UPDATE SKIP LOCKED)) AND "locked_until" = $4 RETURNING "id")",
+     "token, ids, held token, held token"},
     {"no attempt, nothing to take back", jobs(leased), event::release,
      R"(UPDATE "jobs" SET "locked_until" = DEFAULT WHERE "id" = ANY($1) )"
      R"(AND "locked_until" = $2 RETURNING "id")",

@@ -12,6 +12,15 @@ constexpr duration progress_interval = 250ms;
 /// Ticks that are not numbered by `arm`, which counts from 1.
 constexpr std::uint64_t channel_tick = 0;
 constexpr auto progress_tick = ~std::uint64_t{0};
+constexpr auto locked_tick = progress_tick - 1;
+
+/// How long a write waits that has found its row locked.
+constexpr duration locked_interval = 20ms;
+
+/// Extensions and fenced writes borrow a connection each, so that a slow write
+/// delays no extension. These are their tickets.
+constexpr std::uint64_t for_extensions = 0;
+constexpr std::uint64_t for_writes = 1;
 
 class leaseholder_state {
 public:
@@ -44,7 +53,7 @@ public:
       [this](finish& f) { on_finish(f); },
       [this](const lent& l) { on_lent(l); },
       [this](const not_lent& n) { on_not_lent(n); },
-      [this](const trip_done& t) { on_extended(t); },
+      [this](const trip_done& t) { on_trip_done(t); },
       [this](tick t) { on_tick(t); },
     };
   }
@@ -79,6 +88,7 @@ private:
   /// reports gather in the channel for an interval.
   void on_channel(bool is_interval_over) {
     writes_.add(channel_->take_writes());
+    writes_rest_ = false;
     progress_rests_ = progress_rests_ && !is_interval_over;
     if (!progress_rests_ && channel_->has_progress()) {
       writes_.add(channel_->take_progress());
@@ -90,7 +100,7 @@ private:
   }
 
   void on_tick(tick t) {
-    if (t.timer == channel_tick || t.timer == progress_tick)
+    if (t.timer == channel_tick || t.timer >= locked_tick)
       return on_channel(t.timer == progress_tick);
     if (t.timer != timer_)
       return;
@@ -103,27 +113,32 @@ private:
   }
 
   void ask_if_due(instant now) {
-    if (asked_)
-      return;
-    if (const auto due = writes_.has_waiting() ? now : book_->next_due();
-        !due || *due > now)
-      return;
-    asked_ = true;
-    tell(self_, pool_, borrow{0, loan_purpose::extend, borrower{self_}});
+    if (const auto due = book_->next_due(); due && *due <= now)
+      ask_for(for_extensions);
+    if (writes_.has_waiting() && !writes_rest_)
+      ask_for(for_writes);
+  }
+
+  void ask_for(std::uint64_t ticket) {
+    if (!std::exchange(asked_[ticket], true))
+      tell(self_, pool_, borrow{ticket, loan_purpose::extend, borrower{self_}});
   }
 
   void on_lent(const lent& l) {
     trip request;
     request.statements = settings_.statements;
     const auto now = steady_now(self_);
-    request.extensions = book_->take_due(now, settings_.chunk);
-    if (channel_)
+    if (l.ticket == for_extensions) {
+      request.extensions = book_->take_due(now, settings_.chunk);
+    } else {
+      writes_loan_ = l.loan;
       writes_.add(channel_->take_writes());
-    for (const auto job :
-         writes_.take(*book_, now, settings_.chunk, request.extensions))
-      channel_->forget(job);
+      for (const auto job :
+           writes_.take(*book_, now, settings_.chunk, request.extensions))
+        channel_->forget(job);
+    }
     if (request.extensions.empty()) {
-      asked_ = false;
+      asked_[l.ticket] = false;
       tell(self_, pool_, end_loan{l.loan, true});
       arm();
       return;
@@ -132,17 +147,22 @@ private:
   }
 
   void on_not_lent(const not_lent& n) {
-    asked_ = false;
-    writes_.fail_waiting(n.why);
+    asked_[n.ticket] = false;
+    if (n.ticket == for_writes)
+      writes_.fail_waiting(n.why);
     arm();
   }
 
-  void on_extended(const trip_done& t) {
-    asked_ = false;
+  void on_trip_done(const trip_done& t) {
+    const bool has_written = writes_loan_ == t.loan;
+    asked_[has_written ? for_writes : for_extensions] = false;
     tell(self_, pool_, end_loan{t.loan, !t.result.session_lost});
     const auto now = steady_now(self_);
     pass_on(book_->on_extended(t.result.extensions, t.since, now));
-    writes_.on_written(t.result.extensions);
+    if (has_written && writes_.on_written(t.result.extensions)) {
+      writes_rest_ = true;
+      tell_after(self_, leaseholder{self_}, locked_interval, tick{locked_tick});
+    }
     tell_lost(now);
     ask_if_due(now); // a chunk may have been left out
     arm();
@@ -175,10 +195,11 @@ private:
       return;
     armed_ = *due;
     const auto wait = *due - steady_now(self_);
-    tell_after(self_, leaseholder{self_},
-               std::max(std::chrono::duration_cast<duration>(wait),
-                        asked_ ? duration{10ms} : duration{1ms}),
-               tick{++timer_});
+    tell_after(
+      self_, leaseholder{self_},
+      std::max(std::chrono::duration_cast<duration>(wait),
+               asked_[for_extensions] ? duration{10ms} : duration{1ms}),
+      tick{++timer_});
   }
 
   leaseholder::pointer self_;
@@ -192,7 +213,9 @@ private:
   bool progress_rests_ = false; ///< a `progress_tick` is under way
   std::optional<instant> armed_;
   std::uint64_t timer_ = 0;
-  bool asked_ = false; ///< a session, or an extension is under way
+  bool writes_rest_ = false;    ///< a `locked_tick` is under way
+  std::array<bool, 2> asked_{}; ///< by ticket: a loan is asked for, or in use
+  std::optional<loan_number> writes_loan_; ///< the latest one for writes
 };
 
 } // namespace

@@ -139,6 +139,7 @@ expected<void> outbox_client::publish(const shared_records& table,
     return {}; // the relay sends it, in its turn
   set_message_id(*sent,
                  stores_id ? sent->message_id : derived_id(*table, *sent, *id));
+  table->add_check(*sent);
   auto result = destination(*sent);
   fault_point("sent");
   switch (resend_policy{settings_.outbox}.verdict(result)) {

@@ -110,7 +110,8 @@ expected<void> outbox_core::prepare(tracked_name& name,
                                     const pool& source) const {
   // With a sink only the relay sends, so a new record is due at once.
   const auto delay = settings_.sink ? duration::zero() : settings_.resend_after;
-  return records::make(name.queue, *source.to, delay, settings_.relaying.source)
+  return records::make(name.queue, *source.to, delay, settings_.relaying.source,
+                       settings_.when == processed::when_handled)
     .map([&name](records made) {
       name.table.store(std::make_shared<const records>(std::move(made)));
     });

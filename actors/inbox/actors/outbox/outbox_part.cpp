@@ -32,7 +32,9 @@ outbox_part::outbox_part(std::shared_ptr<outbox_core> core,
     queues_{queues},
     router_{routes} {
   settings_.log = log.wrap(settings_.log);
-  context_.settings = {.log = settings_.log, .clock = settings_.clock};
+  context_.settings.log = settings_.log;
+  context_.settings.clock = settings_.clock;
+  context_.settings.trace = nullptr; // the relay is no handler of the user's
   tracker_ = std::make_shared<tracker>(core_->names(), settings_.log);
 }
 
@@ -67,6 +69,15 @@ expected<void> outbox_part::check() {
                     "records as processed when_sent"}
           .on_table(target->name().qualified()));
   }
+  for (const auto& declared : queues_.all())
+    if (std::holds_alternative<workflow_handler>(declared.target)
+        && core_->names()->find(declared.queue.group()))
+      return tl::make_unexpected(
+        failure{errc::declaration,
+                "the outbox would send a workflow's message again while that "
+                "workflow waits, and so start it twice; mark records as "
+                "processed when_sent"}
+          .in_subscription(declared.queue.name));
   return {};
 }
 

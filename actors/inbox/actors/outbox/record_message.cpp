@@ -3,11 +3,15 @@
 #include <algorithm>
 #include <charconv>
 
+#include <nlohmann/json.hpp>
+
 #include "inbox/actors/outbox.hpp"
 #include "inbox/actors/outbox/message_id.hpp"
 #include "inbox/actors/outbox/records.hpp"
 #include "inbox/transport/ingest_settings.hpp"
 #include "inbox/transport/settings.hpp"
+#include "inbox/values/detail/json_depth.hpp"
+#include "inbox/values/stable_hash.hpp"
 
 namespace inbox::actors {
 
@@ -82,6 +86,19 @@ std::string take_own_id(header_map& headers) {
   const bool was_replaced = marker != headers.end() && marker->second.empty();
   auto id = take_text(headers, message_id_header).value_or("");
   return was_replaced || !are_copied(headers) ? id : std::string{};
+}
+
+/// A JSON column may reformat the payload, so JSON is hashed in one spelling.
+/// A table that keeps processed records compares their payloads itself.
+std::string record_check(std::string_view payload, const table& records) {
+  stable_hash hash;
+  hash.add_field(records.name().name());
+  if (records.has(column_role::processed_at))
+    return hash.hex();
+  if (inbox::detail::is_json_too_deep(payload))
+    return hash.add_field(payload).hex();
+  const auto json = nlohmann::json::parse(payload, nullptr, false);
+  return hash.add_field(json.is_discarded() ? payload : json.dump()).hex();
 }
 
 /// @returns the event's id.
@@ -192,6 +209,21 @@ outgoing message_from(record_view record, std::string_view source,
   message.headers.insert_or_assign(std::string{outbox_id_header},
                                    records::write_id(record.id));
   return message;
+}
+
+void add_record_check(outgoing& message, const table& records) {
+  message.headers.insert_or_assign(std::string{record_check_header},
+                                   record_check(message.payload, records));
+}
+
+/// An ingested job is no copy, since the ingest has skipped those. Without the
+/// header, the sender is a former release or does not wait for a handler.
+bool may_be_of_deleted_record(const header_map& headers,
+                              std::string_view payload, const table& records) {
+  const auto check = headers.find(record_check_header);
+  return !headers.contains(message_topic_header)
+         && (check == headers.end()
+             || check->second == record_check(payload, records));
 }
 
 void address_message(outgoing& message, const table& records,

@@ -36,6 +36,18 @@ struct record_view {
 outgoing message_from(record_view record, std::string_view source,
                       time_point now);
 
+/// Names the table and the payload of a record that waits for a handler. A
+/// table that deletes processed records cannot otherwise tell a copy of one of
+/// them from a message of another sender.
+inline constexpr std::string_view record_check_header = "x-outbox-check";
+
+/// Sets that header.
+void add_record_check(outgoing& message, const table& records);
+
+/// Whether a job can stem from a record that this table has deleted.
+bool may_be_of_deleted_record(const header_map& headers,
+                              std::string_view payload, const table& records);
+
 /// Gives a message the topic and the headers that a relay's settings ask for.
 void address_message(outgoing& message, const table& records,
                      const row& columns, const relay_settings& settings);

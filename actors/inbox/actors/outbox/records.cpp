@@ -45,11 +45,24 @@ value_view named_in(const row& r, const table_column* c) {
 } // namespace
 
 expected<records> records::make(subscription of, shared_database in,
-                                duration resend_after, std::string source) {
+                                duration resend_after, std::string source,
+                                bool waits_for_handler) {
   return in->speaks().records(of.description).map([&](record_statements by) {
-    return records{std::move(of), in, std::move(by), resend_after,
-                   std::move(source)};
+    records made{std::move(of), in, std::move(by), resend_after,
+                 std::move(source)};
+    made.waits_for_handler_ = waits_for_handler;
+    return made;
   });
+}
+
+void records::add_check(outgoing& message) const {
+  if (waits_for_handler_)
+    add_record_check(message, of_.description);
+}
+
+bool records::may_have_deleted(const header_map& headers,
+                               std::string_view payload) const {
+  return may_be_of_deleted_record(headers, payload, of_.description);
 }
 
 std::string records::write_id(const value_view& id) {
@@ -205,11 +218,13 @@ expected<outgoing> records::message_in(const row& record, const value_view& id,
     if (column.is_header)
       if (auto text = header_text(column, named_in(record, &column)))
         headers->insert_or_assign(column.name, std::move(*text));
-  return message_from({.outbox = of_,
-                       .columns = record,
-                       .id = id,
-                       .headers = std::move(*headers)},
-                      source_, now);
+  auto message = message_from({.outbox = of_,
+                               .columns = record,
+                               .id = id,
+                               .headers = std::move(*headers)},
+                              source_, now);
+  add_check(message);
+  return message;
 }
 
 /// The database sets the creation time, and may reformat a JSON payload.

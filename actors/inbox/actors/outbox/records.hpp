@@ -33,13 +33,22 @@ public:
     unknown,   ///< there is no such record, or it is of another message
   };
 
+  /// @param waits_for_handler records are processed `when_handled`.
   /// @returns what `dialect::records` refuses.
   static expected<records> make(subscription of, shared_database in,
-                                duration resend_after, std::string source = {});
+                                duration resend_after, std::string source = {},
+                                bool waits_for_handler = false);
 
   const subscription& of() const noexcept { return of_; }
   const std::string& name() const noexcept { return of_.name; }
   bool has_custom(event e) const { return of_.description.has_custom(e); }
+
+  /// Adds `record_check_header` if the record waits for a handler.
+  void add_check(outgoing& message) const;
+
+  /// Whether a job that names a missing record is a copy of a processed one.
+  bool may_have_deleted(const header_map& headers,
+                        std::string_view payload) const;
 
   /// Writes a message's record, which nobody else sends for a while.
   expected<value> add(connection& on, const outgoing& message,
@@ -107,6 +116,7 @@ private:
   record_statements by_;
   duration resend_after_;
   std::string source_; ///< see `relay_settings::source`
+  bool waits_for_handler_ = false;
 };
 
 using shared_records = std::shared_ptr<const records>;

@@ -193,6 +193,8 @@ expected<outgoing> relayed_message(const delivery& record,
                                .id = record.id(),
                                .headers = std::move(*headers)},
                               how.relaying.source, how.clock());
+  if (how.when == processed::when_handled)
+    add_record_check(message, record.of().description);
   address_message(message, record.of().description, record.columns(),
                   how.relaying);
   return message;

@@ -121,6 +121,10 @@ expected<records::state> tracker::claim_record(const tracked_name& name,
     return records::state::unknown;
   const auto ticket = ++last_ticket_;
   auto state = client->check(table, *id, job, ticket);
+  if (state == records::state::processed
+      && !table->of().description.has(column_role::processed_at)
+      && !table->may_have_deleted(*job.headers(), job.payload()))
+    return records::state::unknown;
   if (state == records::state::waiting)
     mark_when_settled(
       job, *table,

@@ -5,9 +5,7 @@
 #include "inbox/actors/lease/leaseholder.hpp"
 #include "inbox/actors/lease/settler.hpp"
 #include "inbox/actors/locks/lock_registry.hpp"
-#include "inbox/actors/workers/actor_workers.hpp"
-#include "inbox/actors/workers/thread_workers.hpp"
-#include "inbox/actors/workflow/workflow_workers.hpp"
+#include "inbox/actors/queue/worker_factory.hpp"
 #include "inbox/workflow/job_channel.hpp"
 
 namespace inbox::actors {
@@ -44,12 +42,6 @@ bool may_share(const statement_set& of) {
 template <class Actor>
 caf::actor untyped(const Actor& a) {
   return caf::actor_cast<caf::actor>(a);
-}
-
-/// Whether the handler has to be called as a function.
-bool is_wrapped(const queue_settings& settings) {
-  return !settings.layers.empty() || !settings.wrappers.empty()
-         || settings.limits;
 }
 
 template <class Message>
@@ -100,172 +92,24 @@ queue_runtime::queue_runtime(caf::actor_system& sys, queue_settings settings,
                                               on_death_);
   if (const auto channel = job_channel::of(of()))
     channel->wake_by(settings.on_added);
+  worker_factory workers{settings,
+                         std::make_shared<const call_path>(
+                           call_path::parts{.database = settings.database,
+                                            .clock = settings.clock,
+                                            .publishes = settings.publishes,
+                                            .clients = clients_,
+                                            .after = after_,
+                                            .counters = counters_,
+                                            .limits = settings.limits,
+                                            .trace = settings.trace,
+                                            .layers = settings.layers,
+                                            .wrappers = settings.wrappers}),
+                         on_death_};
   if (of().keeps_session())
-    serve_by_sessions(sys, settings, pool);
+    serve_by_sessions(sys, settings, pool, workers);
   else
-    serve_by_lease(sys, settings, pool);
-}
-
-namespace {
-
-/// Since when a row could have been handled; nothing where it does not say.
-std::optional<time_point> due_time(const delivery& d) {
-  for (const auto role : {column_role::retry_after, column_role::created_at})
-    if (const auto at = d.of().description.position(role))
-      if (const auto due = d.columns().at(*at).as_time())
-        return due;
-  return std::nullopt;
-}
-
-void note_wait(queue_counters& to, const delivery& d, time_point now) {
-  if (const auto due = due_time(d))
-    to.waits.add(std::max(now - *due, duration::zero()));
-}
-
-/// Around all else, so that a row over a limit is no run and has no trace.
-std::vector<handler_layer> limiting(const queue_settings& settings) {
-  if (!settings.limits)
-    return {};
-  return {[limits = settings.limits](const delivery& d, context& about,
-                                     const handler& next) {
-    return limits->pass(d, about, next);
-  }};
-}
-
-/// Null unless the queue's handler is a workflow.
-shared_workflows workflows_of(const queue_settings& settings) {
-  const auto* function = std::get_if<workflow_handler>(&settings.target);
-  if (!function)
-    return nullptr;
-  return std::make_shared<workflow_environment>(workflow_environment{
-    .function = *function,
-    .database = settings.database,
-    .clock = settings.clock,
-    .with_connection = borrowing_from(settings.connections),
-    .on_added = settings.on_added,
-    .announces = settings.announces});
-}
-
-/// The queue's function. A workflow then waits at each checkpoint.
-handler function_of(const queue_settings& settings) {
-  const auto workflows = workflows_of(settings);
-  return workflows ? blocking_handler(workflows)
-                   : std::get<handler>(settings.target);
-}
-
-} // namespace
-
-/// The handler within its layers, with what it takes of the service at hand.
-handler_call queue_runtime::call_of(const queue_settings& settings) const {
-  const auto call_here = [in = settings.database, clients = clients_,
-                          out = settings.publishes, after = after_,
-                          counters = counters_](const lent_client* by,
-                                                const auto& call) {
-    handler_scope here{in.get(), by, clients, out ? &*out : nullptr};
-    const auto begun = std::chrono::steady_clock::now();
-    auto answer = call();
-    counters->runs.add(std::chrono::duration_cast<duration>(
-      std::chrono::steady_clock::now() - begun));
-    after->keep(here.take_left());
-    return answer;
-  };
-  const auto* batch = std::get_if<batch_handler>(&settings.target);
-  auto inner = batch     ? handler_call{*batch}
-               : remote_ ? handler_call{remote_->as_handler()}
-                         : handler_call{function_of(settings)};
-  for (const auto& wrapper : settings.wrappers)
-    inner = wrapper(std::move(inner));
-  if (const auto* one = std::get_if<handler>(&inner))
-    return wrap(
-      limiting(settings),
-      handler{[call_here,
-               call = traced(wrap(settings.layers, *one), settings.trace),
-               counters = counters_,
-               clock = settings.clock](const delivery& d, context& about) {
-        note_wait(*counters, d, clock());
-        return call_here(about.client(), [&] { return call(d, about); });
-      }});
-  const auto& many = std::get<batch_handler>(inner);
-  return wrap(
-    limiting(settings),
-    batch_handler{[call_here,
-                   call = traced(wrap(settings.layers, many), settings.trace),
-                   counters = counters_,
-                   clock = settings.clock](auto rows, const auto& signal) {
-      for (const auto now = clock(); const auto& d : rows)
-        note_wait(*counters, *d, now);
-      return call_here(nullptr, [&] { return call(rows, signal); });
-    }});
-}
-
-line_factory queue_runtime::remote_line(const queue_settings& settings) const {
-  if (const auto* own = std::get_if<own_workers>(&settings.target))
-    return own->line;
-  const auto* actor = std::get_if<actor_handler>(&settings.target);
-  if (!actor)
-    return nullptr;
-  return [this, actor](std::shared_ptr<call_ends> ends) {
-    return make_actor_workers(*actor, of().settings.workers,
-                              of().settings.timeout, std::move(ends),
-                              on_death_);
-  };
-}
-
-std::shared_ptr<worker_line>
-queue_runtime::make_workflow_line(const queue_settings& settings,
-                                  std::shared_ptr<call_ends> ends) const {
-  const auto& how = of().settings;
-  workflow_workers::settings options{
-    .workflows = workflows_of(settings),
-    .threads = how.workers,
-    .most_running = std::max(how.workers, how.prefetch)};
-  options.in_scope = [in = settings.database, out = settings.publishes,
-                      after = after_](const std::function<void()>& call) {
-    handler_scope here{in.get(), nullptr, nullptr, out ? &*out : nullptr};
-    call();
-    after->keep(here.take_left());
-  };
-  options.on_start = [to = counters_, now = settings.clock](const delivery& d) {
-    note_wait(*to, d, now());
-  };
-  options.on_end = [to = counters_](duration took) { to->runs.add(took); };
-  return hire<workflow_workers>(std::move(options), std::move(ends));
-}
-
-/// Workers that report the end of each call.
-std::shared_ptr<worker_line>
-queue_runtime::make_line(const queue_settings& settings,
-                         std::shared_ptr<call_ends> ends) {
-  const auto& how = of().settings;
-  if (std::holds_alternative<workflow_handler>(settings.target)
-      && !is_wrapped(settings) && !settings.trace)
-    return make_workflow_line(settings, std::move(ends));
-  const auto remote = remote_line(settings);
-  if (!remote)
-    return hire<thread_workers>(call_of(settings), how.workers, how.batch,
-                                std::move(ends));
-  if (!is_wrapped(settings))
-    return remote(std::move(ends));
-  remote_ = remote_calls::open(remote, [ends] {
-    std::vector<call_end> none;
-    ends->put(none, 0);
-  });
-  return hire<remote_threads>(call_of(settings), how.workers, std::move(ends),
-                              remote_);
-}
-
-/// Workers that keep their sessions; null where a line is asked.
-std::shared_ptr<session_threads>
-queue_runtime::make_threads(const queue_settings& settings) {
-  if (const auto* own = std::get_if<own_workers>(&settings.target))
-    return own->threads ? own->threads() : nullptr;
-  if (const auto remote = remote_line(settings)) {
-    if (!is_wrapped(settings))
-      return nullptr;
-    remote_ = remote_calls::open(remote, [] {});
-  }
-  return hire<session_threads>(call_of(settings), of().settings.workers,
-                               settings.clock);
+    serve_by_lease(sys, settings, pool, workers);
+  remote_ = workers.remote();
 }
 
 void queue_runtime::begin() {
@@ -274,7 +118,8 @@ void queue_runtime::begin() {
 
 void queue_runtime::serve_by_lease(caf::actor_system& sys,
                                    const queue_settings& settings,
-                                   const session_pool& pool) {
+                                   const session_pool& pool,
+                                   worker_factory& workers) {
   // Where one session writes, a trip waits in it for the one before.
   settler_settings how{statements_, settings.clock, counters_};
   how.sessions = settings.one_writer ? 1 : 2;
@@ -299,14 +144,15 @@ void queue_runtime::serve_by_lease(caf::actor_system& sys,
   parts_.leaseholder = caf::actor_cast<holder>(lease);
   parts_.ends = std::make_shared<call_ends>(
     [to = supervisor_] { tell_anonymously(to, calls_ended{}); });
-  parts_.line = make_line(settings, parts_.ends);
+  parts_.line = workers.make_line(parts_.ends);
   parts_.workers = parts_.line;
   claimers_ = {adopt(parts_.claimer, "claimer")};
 }
 
 void queue_runtime::serve_by_sessions(caf::actor_system& sys,
                                       const queue_settings& settings,
-                                      const session_pool& pool) {
+                                      const session_pool& pool,
+                                      worker_factory& workers) {
   const auto& of = this->of().settings;
   auto rows = std::make_shared<session_work::settings>();
   rows->statements = statements_;
@@ -325,12 +171,12 @@ void queue_runtime::serve_by_sessions(caf::actor_system& sys,
     sys, claiming(settings, counters_, watch_, is_failing_, 1, of.workers),
     caf::actor_cast<claim_carrier>(locks));
   parts_.source = untyped(locks);
-  serve_by by{.threads = make_threads(settings)};
+  serve_by by{.threads = workers.make_threads()};
   parts_.workers = by.threads;
   if (!by.threads) {
     by.ends = std::make_shared<call_ends>(
       [locks] { tell_anonymously(locks, calls_ended{}); });
-    parts_.workers = by.asks = make_line(settings, by.ends);
+    parts_.workers = by.asks = workers.make_line(by.ends);
   }
   tell_anonymously(locks, std::move(by));
   claimers_ = {adopt(locks, "lock registry"), adopt(parts_.claimer, "claimer")};

@@ -9,15 +9,15 @@
 #include "inbox/actors/queue/supervisor.hpp"
 #include "inbox/actors/service.hpp"
 #include "inbox/actors/sessions/shared_session.hpp"
-#include "inbox/actors/workers/after_calls.hpp"
+#include "inbox/actors/workers/call_path.hpp"
 #include "inbox/actors/workers/handler_pool.hpp"
-#include "inbox/actors/workers/key_limits.hpp"
 #include "inbox/actors/workers/remote_call.hpp"
 
 namespace inbox::actors {
 
 class connection_pool;
 class session_threads;
+class worker_factory;
 
 /// Workers that somebody else makes: a simulation, whose time is its own.
 struct own_workers {
@@ -29,9 +29,6 @@ struct own_workers {
 /// What runs a queue's handler.
 using handler_target = std::variant<handler, batch_handler, actor_handler,
                                     own_workers, workflow_handler>;
-
-/// Puts something around a handler that, unlike a layer, sees a whole batch.
-using handler_wrapper = std::function<handler_call(handler_call)>;
 
 /// The database that the handler has a `client` of; empty when it has none.
 std::string_view asked_by(const handler_target& target);
@@ -57,6 +54,8 @@ struct queue_settings {
   bool announces = false; ///< what handlers add to queues, to other services
   std::function<void(const added_rows&)> on_added;
   std::shared_ptr<const connection_pool> connections; ///< for workflows
+  std::function<bool()>
+    is_draining; ///< whether the service stops; may be empty
 };
 
 /// The actors of one subscription and their way in and out. Owned by the
@@ -94,22 +93,13 @@ public:
   bool is_failing() const noexcept { return *is_failing_; }
 
 private:
-  handler_call call_of(const queue_settings& settings) const;
-  /// Null for a function.
-  line_factory remote_line(const queue_settings& settings) const;
   /// Monitors an actor, which ends with the queue.
   template <class Actor>
   Actor adopt(Actor actor, const char* name);
-  std::shared_ptr<worker_line> make_line(const queue_settings& settings,
-                                         std::shared_ptr<call_ends> ends);
-  std::shared_ptr<worker_line>
-  make_workflow_line(const queue_settings& settings,
-                     std::shared_ptr<call_ends> ends) const;
-  std::shared_ptr<session_threads> make_threads(const queue_settings& settings);
   void serve_by_lease(caf::actor_system& sys, const queue_settings& settings,
-                      const session_pool& pool);
+                      const session_pool& pool, worker_factory& workers);
   void serve_by_sessions(caf::actor_system& sys, const queue_settings& settings,
-                         const session_pool& pool);
+                         const session_pool& pool, worker_factory& workers);
 
   shared_statements statements_;
   std::shared_ptr<queue_counters> counters_;

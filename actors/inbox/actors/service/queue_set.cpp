@@ -45,7 +45,11 @@ expected<void> queue_set::examine_when_reachable() {
   while (true) {
     auto examined = pool_->run(
       [&](connection& database) { return examine(database, assumed); }, 60s);
-    const bool waits = !examined && examined.error().code() == errc::connect
+    const auto is_outage = [](errc code) {
+      return code == errc::connect || code == errc::connection_lost
+             || code == errc::outcome_unknown;
+    };
+    const bool waits = !examined && is_outage(examined.error().code())
                        && context_.settings.wait_for_database;
     if (!waits || context_.end->wait(500ms, true))
       return examined;
@@ -166,6 +170,7 @@ queue_settings queue_set::settings_for(std::size_t queue) const {
     settings.second_look = longer_than_a_claim;
   settings.on_end = [end](auto why) { end->on_queue_end(std::move(why)); };
   settings.on_stop = [end] { end->drain(false); };
+  settings.is_draining = [end] { return end->is_draining(); };
   settings.on_death = context_.on_death;
   settings.publishes = publisher_;
   settings.connections = pool_;

@@ -1,6 +1,7 @@
 #include "inbox/actors/service/router.hpp"
 
 #include "inbox/actors/outbox.hpp"
+#include "inbox/actors/outbox/record_message.hpp"
 #include "inbox/actors/outbox/send_by.hpp"
 #include "inbox/delivery/argument.hpp"
 #include "inbox/delivery/tracer.hpp"
@@ -54,7 +55,8 @@ private:
         && !target.has(column_role::partition_key))
       job.partition_key.reset();
     if (!target.has(column_role::headers))
-      for (const auto header : {outbox_id_header, message_id_header})
+      for (const auto header :
+           {outbox_id_header, message_id_header, record_check_header})
         job.headers.erase(std::string{header});
     if (const auto* reply = inbox::detail::reply_scope::within(source.get()))
       return reply->insert(queue, job, writer->now());

@@ -2,6 +2,8 @@
 
 #include <stop_token>
 
+#include "inbox/values/trace.hpp"
+
 namespace inbox::actors {
 
 std::shared_ptr<remote_calls>
@@ -46,7 +48,9 @@ handled remote_calls::call(const delivery& job, const context& about) {
     return refuse(errc::interrupted, "the service has stopped");
   waiting_[number] = &mine;
   lock.unlock();
-  workers->run({std::make_shared<const delivery>(job)});
+  const auto* trace = trace_scope::here();
+  workers->run(
+    {std::make_shared<const delivery>(trace ? job.with_trace(*trace) : job)});
   {
     const std::stop_callback forward{
       about.stopping(), [&] { workers->stop(number, about.why()); }};

@@ -1,8 +1,8 @@
 #pragma once
 
-// Layers, limits and the outbox wrap a function. For a queue that has them, an
-// actor or a worker node is called through a function that waits for its
-// answer.
+// Layers, limits, tracers and the outbox wrap a function. For a queue that has
+// them, an actor or a worker node is called through a function that waits for
+// its answer.
 
 #include <condition_variable>
 #include <map>

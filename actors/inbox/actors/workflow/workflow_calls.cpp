@@ -20,10 +20,16 @@ expected<void> commit_and_wait(const delivery& job, shared_write write) {
 
 } // namespace
 
-std::function<expected<void>(const workflow_environment::work&)>
-borrowing_from(std::shared_ptr<const connection_pool> pool) {
-  return [pool = std::move(pool)](const workflow_environment::work& work) {
-    return pool->take(30s).and_then([&](connection_loan loan) {
+/// Where one connection writes, the pool never lends that one to user code.
+connection_lender borrowing_from(std::shared_ptr<const connection_pool> pool,
+                                 bool has_one_writer) {
+  const auto for_steps = has_one_writer ? loan_purpose::other
+                                        : loan_purpose::hold;
+  return [pool = std::move(pool), for_steps](
+           const workflow_environment::work& work, const context* step_of) {
+    auto lent = step_of ? pool->take(30s, for_steps, step_of->stopping())
+                        : pool->take(30s);
+    return std::move(lent).and_then([&](connection_loan loan) {
       auto done = work(*loan.database);
       const bool is_usable = !loan.database->is_lost();
       pool->give_back(std::move(loan), is_usable);

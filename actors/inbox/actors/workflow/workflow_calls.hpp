@@ -7,9 +7,12 @@ namespace inbox::actors {
 
 using shared_workflows = std::shared_ptr<const workflow_environment>;
 
-/// A `workflow_environment::with_connection` that borrows from this pool.
-std::function<expected<void>(const workflow_environment::work&)>
-borrowing_from(std::shared_ptr<const connection_pool> pool);
+using connection_lender = decltype(workflow_environment::with_connection);
+
+/// Borrows from this pool. A step never gets the last free connection, which
+/// the service needs to extend leases.
+connection_lender borrowing_from(std::shared_ptr<const connection_pool> pool,
+                                 bool has_one_writer);
 
 /// Checks that the table of steps can be read.
 /// @returns `errc::schema` with what to do.

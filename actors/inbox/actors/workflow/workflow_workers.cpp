@@ -15,7 +15,7 @@ struct workflow_workers::attempt {
   shared_workflows workflows;
   shared_delivery job;
   std::shared_ptr<stop_signal> signal = std::make_shared<stop_signal>();
-  instant since = std::chrono::steady_clock::now();
+  instant since{};
   context about;
   workflow_run run;
 };
@@ -49,7 +49,7 @@ workflow_workers::shared_attempt workflow_workers::take(guard& lock) {
     next = std::make_shared<attempt>(settings_.workflows, line_.front());
     line_.pop_front();
     running_.emplace(next->job->number(), next);
-    settings_.on_start(*next->job);
+    next->since = settings_.path->on_start(*next->job);
   } else {
     next = std::move(resumable_.front());
     resumable_.pop_front();
@@ -61,11 +61,11 @@ workflow_workers::shared_attempt workflow_workers::take(guard& lock) {
 
 void workflow_workers::advance(const shared_attempt& current) {
   workflow_run::pause paused;
-  settings_.in_scope([&] { paused = current->run.advance(); });
+  settings_.path->in_scope(*current->job,
+                           [&] { paused = current->run.advance(); });
   if (!paused.answer)
     return commit(*current, std::move(paused.write));
-  settings_.on_end(std::chrono::duration_cast<duration>(
-    std::chrono::steady_clock::now() - current->since));
+  settings_.path->on_end(current->since);
   auto answer = end_attempt(*current->job, current->run, std::move(paused));
   const auto number = current->job->number();
   const std::lock_guard lock{mutex_};

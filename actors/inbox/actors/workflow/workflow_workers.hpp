@@ -3,7 +3,7 @@
 #include <deque>
 #include <unordered_map>
 
-#include "inbox/actors/workers/thread_team.hpp"
+#include "inbox/actors/workers/call_path.hpp"
 #include "inbox/actors/workflow/workflow_calls.hpp"
 
 namespace inbox::actors {
@@ -16,12 +16,9 @@ class workflow_workers : public thread_team,
 public:
   struct settings {
     shared_workflows workflows;
+    shared_call_path path;
     std::uint32_t threads = 1;
     std::uint32_t most_running = 1; ///< at least `threads`
-    /// Calls its argument with what a handler's thread needs.
-    std::function<void(const std::function<void()>&)> in_scope{};
-    std::function<void(const delivery&)> on_start{};
-    std::function<void(duration)> on_end{}; ///< with the attempt's length
   };
 
   workflow_workers(settings options, std::shared_ptr<call_ends> ends)

@@ -94,6 +94,47 @@ CAF_TEST(a suspect that has run for its watch holds nobody up) {
   CAF_CHECK(book.next(3, start + 251ms) == (steps{{kind::start, 3}}));
 }
 
+CAF_TEST(a job whose attempts have all crashed runs alone for a lease) {
+  const auto job_of = [](int attempt, const value& errors,
+                         std::uint32_t limit) {
+    const auto of = test::jobs({{column_role::id, column_type::integer},
+                                {column_role::attempt, column_type::integer},
+                                {column_role::locked_until, column_type::time},
+                                {column_role::history, column_type::text}},
+                               [limit](subscription_settings& settings) {
+                                 settings.max_attempts = limit;
+                               });
+    return std::make_shared<const delivery>(
+      test::deliver(of, {2, attempt, {}, errors}, time_point{30s}, 2));
+  };
+  const auto stays_alone = [](const shared_delivery& job) {
+    fixture other;
+    auto& jobs = other.book;
+    add_first(jobs, 1);
+    jobs.next(4, start);
+    jobs.add(job);
+    const bool waits = jobs.next(3, start).empty();
+    jobs.finish(1, ending::gone);
+    CAF_CHECK_EQUAL(jobs.next(4, start).size(), waits ? 1U : 0U);
+    jobs.next(3, start + 29s);
+    CAF_CHECK_EQUAL(jobs.may_claim(), !waits);
+    jobs.next(3, start + 30s);
+    CAF_CHECK(jobs.may_claim());
+    return waits;
+  };
+  CAF_CHECK(stays_alone(job_of(3, {}, 25)));
+  CAF_CHECK(stays_alone(job_of(2, {}, 3)));
+  CAF_CHECK(!stays_alone(job_of(2, {}, 25)));
+  CAF_CHECK(!stays_alone(job_of(3, "it failed\n", 3)));
+  CAF_MESSAGE("it waits for a running job no longer than a lease");
+  add_first(book, 1);
+  book.next(4, start);
+  book.add(job_of(3, {}, 25));
+  CAF_CHECK(book.next(3, start).empty());
+  CAF_CHECK(book.next_due() == start + 30s);
+  CAF_CHECK(book.next(3, start + 30s) == (steps{{kind::start, 2}}));
+}
+
 CAF_TEST(a suspect that ends lets the others start) {
   book.add(row_of(1, 1, 2));
   book.next(4, start);

@@ -37,6 +37,15 @@ CAF_TEST(those due soon come along with one that is due) {
   CAF_CHECK_EQUAL(book.take_due(start + 10s, 100).size(), 2u);
 }
 
+CAF_TEST(an extension that has skipped a locked row is soon tried again) {
+  lease_book book{30s};
+  book.hold(1, 7, until(30), start);
+  CAF_REQUIRE_EQUAL(book.take_due(start + 15s, 100).size(), 1u);
+  book.on_extended({answer(1, settled::how::held)}, start + 15s, start + 15s);
+  CAF_CHECK(book.next_due() == start + 15s + 20ms);
+  CAF_CHECK(book.take_lost(start + 16s).empty());
+}
+
 CAF_TEST(B18 chunks take the nearest to its expiry first) {
   lease_book book{10s};
   book.hold(1, 1, until(1), start + 2s);

@@ -1,4 +1,4 @@
-#include "inbox/workflow/batch_sql.hpp"
+#include "inbox/statements/batch_sql.hpp"
 
 #include <algorithm>
 #include <bit>
@@ -62,6 +62,10 @@ sql_text& sql_text::bind_case(std::string_view key, std::span<const value> keys,
 
 expected<execution> sql_text::run(connection& database) const {
   return database.execute(text_, values_);
+}
+
+std::string table_options(const dialect& sql) {
+  return sql.name() == "mysql" ? " ENGINE = InnoDB" : "";
 }
 
 std::size_t chunk_size(std::span<const value> values) {

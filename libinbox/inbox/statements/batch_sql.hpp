@@ -42,6 +42,10 @@ private:
   std::vector<value> values_;
 };
 
+/// What follows the columns in the CREATE TABLE of a table of the library's
+/// own. MySQL's default engine may have no transactions.
+std::string table_options(const dialect& sql);
+
 /// How many of the first values fit one statement: at most 128, and at most
 /// 2 MiB unless the first one is larger.
 std::size_t chunk_size(std::span<const value> values);

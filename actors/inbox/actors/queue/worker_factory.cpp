@@ -1,0 +1,92 @@
+#include "inbox/actors/queue/worker_factory.hpp"
+
+#include "inbox/actors/locks/session_threads.hpp"
+#include "inbox/actors/workers/actor_workers.hpp"
+#include "inbox/actors/workers/timed_line.hpp"
+#include "inbox/actors/workflow/workflow_workers.hpp"
+
+namespace inbox::actors {
+
+worker_factory::worker_factory(const queue_settings& settings,
+                               shared_call_path path,
+                               const failure_sink& on_death)
+  : settings_{settings},
+    queue_{settings.statements->of().settings},
+    path_{std::move(path)},
+    on_death_{on_death} {
+  std::visit([this](const auto& kind) { take(kind); }, settings.target);
+}
+
+void worker_factory::take(const workflow_handler& function) {
+  const auto workflows = std::make_shared<const workflow_environment>(
+    workflow_environment{.function = function,
+                         .database = settings_.database,
+                         .clock = settings_.clock,
+                         .with_connection = borrowing_from(
+                           settings_.connections, settings_.one_writer),
+                         .on_added = settings_.on_added,
+                         .announces = settings_.announces,
+                         .trace = settings_.trace,
+                         .is_draining = settings_.is_draining});
+  function_ = blocking_handler(workflows);
+  line_ = [this, workflows](std::shared_ptr<call_ends> ends) {
+    return hire<workflow_workers>(
+      workflow_workers::settings{
+        .workflows = workflows,
+        .path = path_,
+        .threads = queue_.workers,
+        .most_running = std::max(queue_.workers, queue_.prefetch)},
+      std::move(ends));
+  };
+}
+
+void worker_factory::take(const actor_handler& actor) {
+  take_remote([this, &actor](std::shared_ptr<call_ends> ends) {
+    return make_actor_workers(actor, queue_.workers, queue_.timeout,
+                              std::move(ends), on_death_);
+  });
+}
+
+void worker_factory::take(const own_workers& workers) {
+  take_remote(workers.line);
+}
+
+void worker_factory::take_remote(line_factory line) {
+  remote_line_ = std::move(line);
+  line_ = [this](std::shared_ptr<call_ends> ends) {
+    return std::make_shared<timed_line>(remote_line_(std::move(ends)), path_);
+  };
+}
+
+handler_call worker_factory::function(std::function<void()> on_capacity) {
+  if (function_)
+    return path_->around(*function_);
+  remote_ = remote_calls::open(remote_line_, std::move(on_capacity));
+  return path_->around(remote_->as_handler());
+}
+
+std::shared_ptr<worker_line>
+worker_factory::make_line(std::shared_ptr<call_ends> ends) {
+  if (uses_line())
+    return line_(std::move(ends));
+  auto call = function([ends] {
+    std::vector<call_end> none;
+    ends->put(none, 0);
+  });
+  if (remote_)
+    return hire<remote_threads>(std::move(call), queue_.workers,
+                                std::move(ends), remote_);
+  return hire<thread_workers>(std::move(call), queue_.workers, queue_.batch,
+                              std::move(ends));
+}
+
+std::shared_ptr<session_threads> worker_factory::make_threads() {
+  if (const auto* own = std::get_if<own_workers>(&settings_.target))
+    return own->threads ? own->threads() : nullptr;
+  if (uses_line())
+    return nullptr;
+  return hire<session_threads>(function([] {}), queue_.workers,
+                               settings_.clock);
+}
+
+} // namespace inbox::actors

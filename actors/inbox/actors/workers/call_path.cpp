@@ -1,0 +1,92 @@
+#include "inbox/actors/workers/call_path.hpp"
+
+#include "inbox/values/trace.hpp"
+
+namespace inbox::actors {
+
+bool call_path::needs_function() const noexcept {
+  return parts_.limits || parts_.trace || !parts_.layers.empty()
+         || !parts_.wrappers.empty();
+}
+
+/// Gives the handler access to the service while `call` runs.
+template <class Call>
+auto call_path::with_service(const lent_client* transaction,
+                             const Call& call) const {
+  handler_scope scope{parts_.database.get(), transaction, parts_.clients,
+                      parts_.publishes ? &*parts_.publishes : nullptr};
+  auto answer = call();
+  parts_.after->keep(scope.take_left());
+  return answer;
+}
+
+/// Limits come first, so that a job over a limit counts as no run and has no
+/// span.
+handler_call call_path::around(handler_call inner) const {
+  for (const auto& wrapper : parts_.wrappers)
+    inner = wrapper(std::move(inner));
+  std::vector<handler_layer> limiting;
+  if (parts_.limits)
+    limiting.emplace_back([limits = parts_.limits](const delivery& job,
+                                                   context& about,
+                                                   const handler& next) {
+      return limits->pass(job, about, next);
+    });
+  if (const auto* one = std::get_if<handler>(&inner))
+    return wrap(limiting, around_one(*one));
+  return wrap(limiting, around_batch(std::get<batch_handler>(inner)));
+}
+
+handler call_path::around_one(const handler& inner) const {
+  return [self = shared_from_this(),
+          call = traced(wrap(parts_.layers, inner), parts_.trace)](
+           const delivery& job, context& about) {
+    const auto started = self->on_start(job);
+    auto answer = self->with_service(about.client(),
+                                     [&] { return call(job, about); });
+    self->on_end(started);
+    return answer;
+  };
+}
+
+batch_handler call_path::around_batch(const batch_handler& inner) const {
+  return {.call = [self = shared_from_this(),
+                   call = traced(wrap(parts_.layers, inner), parts_.trace)](
+                    auto jobs, const auto& signal) {
+    for (const auto now = self->parts_.clock(); const auto& job : jobs)
+      self->record_wait(*job, now);
+    const auto started = std::chrono::steady_clock::now();
+    auto answers = self->with_service(nullptr,
+                                      [&] { return call(jobs, signal); });
+    self->on_end(started);
+    return answers;
+  }};
+}
+
+instant call_path::on_start(const delivery& job) const {
+  record_wait(job, parts_.clock());
+  return std::chrono::steady_clock::now();
+}
+
+void call_path::in_scope(const delivery& job,
+                         const std::function<void()>& part) const {
+  const trace_scope trace{
+    [&job] { return job.headers().value_or(header_map{}); }};
+  with_service(nullptr, [&part] { return part(), true; });
+}
+
+void call_path::on_end(instant started) const {
+  parts_.counters->runs.add(std::chrono::duration_cast<duration>(
+    std::chrono::steady_clock::now() - started));
+}
+
+/// A job waits from its due time, or else from its creation.
+void call_path::record_wait(const delivery& job, time_point now) const {
+  for (const auto role : {column_role::retry_after, column_role::created_at})
+    if (const auto column = job.of().description.position(role))
+      if (const auto due = job.columns().at(*column).as_time())
+        return parts_.counters->waits.add(
+          std::max(now - *due, duration::zero()));
+}
+
+} // namespace inbox::actors

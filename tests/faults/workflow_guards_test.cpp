@@ -1,0 +1,164 @@
+// What protects a plain handler also protects a workflow and its steps.
+#define CAF_SUITE workflow_guards
+#include "inbox/actors/outbox.hpp"
+#include "inbox/mysql/transaction.hpp"
+#include "inbox/postgres/transaction.hpp"
+#include "inbox/sqlite/pool.hpp"
+#include "inbox/test/handler_sql.hpp"
+#include "workflow_checks.hpp"
+
+using namespace inbox;
+using namespace inbox::test;
+using namespace inbox::test::workflow_checks;
+
+namespace {
+
+template <class Db>
+void steps_leave_a_connection_free(shop& at) {
+  constexpr int pool_size = 8;
+  std::atomic<int> begun{0};
+  std::atomic<int> in_step{0};
+  std::atomic<bool> may_end{false};
+  const stops_first guard{at};
+  std::vector<value> ids(pool_size);
+  std::ranges::generate(ids, [&at] { return at.add(); });
+  auto settings = shop::settings();
+  settings.workers = pool_size;
+  settings.lease = 6s;
+  const auto body = [&](text, steps& s) -> workflow<int> {
+    ++begun;
+    co_await s.step("long", [&](transaction<Db>&) {
+      ++in_step;
+      eventually([&] { return may_end.load(); });
+    });
+    co_return 1;
+  };
+  unbox(at.server->serve(at.jobs, body, settings).start());
+  CAF_REQUIRE(
+    eventually([&] { return begun == pool_size && in_step >= pool_size - 1; }));
+  CAF_CHECK(is_extended(at, ids.front()));
+  CAF_CHECK_EQUAL(in_step.load(), pool_size - 1);
+  may_end = true;
+  for (const auto& id : ids)
+    CAF_CHECK_EQUAL(at.await_end(id), "1");
+  CAF_CHECK_EQUAL(in_step.load(), pool_size);
+}
+
+/// Runs a workflow whose first step calls `interrupt`, and whose next line adds
+/// children. With a layer, a workflow has a thread of its own.
+void stop_before_children(
+  shop& at, subscription_settings settings, bool has_layer,
+  const std::function<void(const context&)>& interrupt) {
+  at.restart();
+  if (has_layer)
+    at.server->layer([](const delivery& job, context& about,
+                        const handler& next) { return next(job, about); });
+  const auto body = [&](text, steps& s) -> workflow<> {
+    co_await s.step("first", [&] { interrupt(s.job()); });
+    const std::vector<text> two{"x", "y"};
+    co_await s.all("help", at.helpers, two);
+  };
+  const auto id = at.add();
+  const stops_first guard{at};
+  unbox(at.server->serve(at.jobs, body, std::move(settings)).start());
+  at.await_steps(id, "first:done");
+  at.server.reset();
+  CAF_CHECK_EQUAL(count_rows(at, "inbox_jobs WHERE queue = 'helpers'"), 0);
+  at.db->run("DELETE FROM inbox_jobs");
+}
+
+} // namespace
+
+CAF_TEST(transactional steps never take the last connection) {
+  run_in(cell::postgres_lease, steps_leave_a_connection_free<postgres_db>);
+  run_in(cell::mariadb_lease, steps_leave_a_connection_free<mysql_db>);
+}
+
+CAF_TEST(a step whose transaction has ended is not recorded) {
+  run_in(cell::mariadb_lease, [](shop& at) {
+    at.db->run("CREATE TABLE ledger (entry INT) ENGINE = InnoDB");
+    const auto id = at.add();
+    const auto book = "INSERT INTO " + at.name_of("ledger") + " VALUES (1)";
+    const stops_first guard{at};
+    at.start([&book](text, steps& s) -> workflow<> {
+      co_await s.step("transfer", [&book](transaction<mysql_db>& lent) {
+        // The server does the same to the victim of a deadlock.
+        for (const auto& sql : {book, text{"ROLLBACK"}, book})
+          run_lent(cell::mariadb_lease, lent.lent(), sql);
+      });
+    });
+    check_has(at.await_end(id), "its transaction ended");
+    CAF_CHECK_EQUAL(at.steps_of(id), "");
+    CAF_CHECK_EQUAL(count_rows(at, "ledger"), 0);
+  });
+}
+
+CAF_TEST(a workflow that has timed out adds no children) {
+  on_each_database([](shop& at) {
+    auto settings = shop::settings();
+    settings.timeout = 2s;
+    stop_before_children(at, settings, false, [](const context& job) {
+      eventually([&job] { return job.why() != stop_reason::none; });
+    });
+  });
+}
+
+CAF_TEST(at a drain a workflow adds no children) {
+  on_each_database([](shop& at) {
+    for (const bool has_layer : {false, true})
+      stop_before_children(at, shop::settings(), has_layer,
+                           [&at](const context&) { at.server->drain(); });
+  });
+}
+
+CAF_TEST(at a drain a workflow stops after its step and keeps its attempt) {
+  on_each_database([](shop& at) {
+    std::atomic<int> calls{0};
+    const stops_first guard{at};
+    const auto id = at.add();
+    const auto body = [&](text, steps& s) -> workflow<int> {
+      co_await s.step("first", [&] {
+        ++calls;
+        at.server->drain();
+      });
+      co_await s.step("second", [&] { ++calls; });
+      co_return calls.load();
+    };
+    at.start(body);
+    CAF_REQUIRE(at.server->wait(1min));
+    CAF_CHECK_EQUAL(at.steps_of(id), "first:done");
+    CAF_CHECK_EQUAL(at.column(id, "attempts"), "0");
+    at.restart();
+    at.start(body);
+    CAF_CHECK_EQUAL(at.await_end(id), "2");
+  });
+}
+
+CAF_TEST(a signal leaves a job with a status of the application alone) {
+  on_each_database([](shop& at) {
+    const auto id = at.add();
+    at.db->run("UPDATE inbox_jobs SET status = 'cancelled'");
+    CAF_CHECK(send(at, id, "go") == signal_result::too_late);
+    CAF_CHECK_EQUAL(at.column(id, "run_id"), "NULL");
+  });
+}
+
+CAF_TEST(an outbox that waits for handlers refuses a workflow) {
+  run_in(cell::sqlite_lease, [](shop& at) {
+    const auto database = sqlite::pool(at.url());
+    unbox(create_outbox(database));
+    for (const auto when : {processed::when_handled, processed::when_sent}) {
+      outbox records{database, {.when = when}};
+      records.track("jobs", unbox(standard_outbox()));
+      at.restart();
+      at.server->use(records).serve(
+        at.jobs, [](text, steps&) -> workflow<> { co_return; });
+      const auto started = at.server->start();
+      if (when == processed::when_sent)
+        CAF_CHECK(started.has_value());
+      else
+        check_has(refusal(started).message(), "when_sent");
+      at.server.reset();
+    }
+  });
+}
