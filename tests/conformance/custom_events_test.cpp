@@ -2,6 +2,8 @@
 #define CAF_SUITE conformance_custom_events
 #include "recorded.hpp"
 
+#include "inbox/test/eventually.hpp"
+
 using namespace inbox;
 using namespace inbox::test;
 
@@ -146,7 +148,7 @@ CONFORMANCE("C-244", "a custom extend says whether the lease goes on") {
 }
 
 CONFORMANCE("C-244", "a custom extend that refuses is not asked again") {
-  door gate;
+  std::atomic<bool> is_lost{false};
   notebook s{where};
   s.write(
     event::extend,
@@ -154,11 +156,14 @@ CONFORMANCE("C-244", "a custom extend that refuses is not asked again") {
                           + " SET locked_until = :locked_until WHERE id = :id"
                             " AND locked_until = :held_until AND attempt < 0"});
   s.add();
-  auto& served = s.serve(s.queue({.poll_interval = 1h, .lease = 6s}),
-                         after(gate, ack()));
-  INBOX_UNTIL(s, s.figures(served).lost >= 1);
+  s.serve(s.queue({.poll_interval = 1h, .lease = 6s}),
+          [&is_lost](const call&, context& about) -> handled {
+            eventually([&about] { return about.why() != stop_reason::none; });
+            is_lost = about.why() == stop_reason::lease_lost;
+            return ack();
+          });
+  INBOX_UNTIL(s, is_lost.load());
   CAF_CHECK_EQUAL(s.noted("asked"), 1);
-  gate.open();
 }
 
 CONFORMANCE("C-019", "an event written for another database is refused") {
