@@ -11,7 +11,8 @@ target_compile_options(inbox_warnings INTERFACE -Wall -Wextra -Wpedantic
 # are none (its bug 105651).
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
   target_compile_options(inbox_warnings INTERFACE
-    -Wno-restrict -Wno-stringop-overflow $<$<NOT:$<CONFIG:Debug>>:-Wno-array-bounds>)
+    -Wno-restrict -Wno-stringop-overflow
+    "$<$<NOT:$<CONFIG:Debug>>:-Wno-array-bounds;-Wno-stringop-overread>")
 elseif(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # Optimized builds of later versions warn falsely inside std::function and
   # std::string.
