@@ -101,7 +101,7 @@ class Deployment:
         return run([self.options.receipts, self.config, len(ids), *payloads],
                    env=self.environment).stdout.splitlines()
 
-    def library(self, action):
+    def program(self, action):
         """Returns the lines that standard.cpp prints."""
         return run([self.options.standard, self.config, action],
                    env=self.environment).stdout.splitlines()

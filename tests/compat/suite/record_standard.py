@@ -28,7 +28,7 @@ def write_jobs(system):
 def write_workflows(system):
     system.enqueue("orders", b"waiting\nearly\nparent\noverdue\nfailed\nasleep"
                    b"\nfinished", "--lines")  # 10 to 16
-    system.library("serve")  # the children are 17 to 20
+    system.program("serve")  # the children are 17 to 20
     system.inboxctl("signal", "orders", "11", "approved", '"ada"')
     system.enqueue("labels", b"done\nsnooze 1d", "--lines", "--then", "books",
                    "--then-payload", "Hamlet")
@@ -36,7 +36,7 @@ def write_workflows(system):
 
 
 def write_outbox(system):
-    system.library("record")
+    system.program("record")
     # The id of this record is derived from created_at, among other columns.
     # Dates before 2000 are not shifted when the dump is loaded.
     system.database.sql(

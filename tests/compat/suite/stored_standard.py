@@ -77,7 +77,7 @@ def check_jobs(system):
 
 def expect_resumed(system, results):
     """Only these workflows run, and only their unrecorded step."""
-    expect("the steps that ran", sorted(system.library("serve")),
+    expect("the steps that ran", sorted(system.program("serve")),
            sorted(f"ship {payload}" for payload, _ in results.values()))
     for number, (payload, result) in results.items():
         expect(f'the result of the workflow "{payload}"',
