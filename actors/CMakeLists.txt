@@ -27,17 +27,16 @@ inbox_library(actors
     inbox/actors/outbox/resend_policy.cpp
     inbox/actors/outbox/resend_task.cpp
     inbox/actors/outbox/tracker.cpp
-    inbox/actors/queue/call_timeouts.cpp
+    inbox/actors/workers/call_timeouts.cpp
     inbox/actors/queue/claimer.cpp
     inbox/actors/queue/queue_runtime.cpp
     inbox/actors/queue/supervisor.cpp
     inbox/actors/queue/worker_factory.cpp
     inbox/actors/schedule/schedule_cursor.cpp
     inbox/actors/schedule/scheduler.cpp
-    inbox/actors/schedule/scheduler_actor.cpp
+    inbox/actors/service/scheduler_actor.cpp
     inbox/actors/service.cpp
-    inbox/actors/service/asyncapi.cpp
-    inbox/actors/service/body.cpp
+    inbox/actors/body.cpp
     inbox/actors/service/declared_queues.cpp
     inbox/actors/service/end.cpp
     inbox/actors/service/job_writer.cpp
@@ -72,7 +71,6 @@ inbox_library(actors
     inbox/actors/ingest/ingest_part.cpp
     inbox/actors/ingest/ingest_reader.cpp
     inbox/actors/ingest/ingest_store.cpp
-    inbox/actors/workflow/service_calls.cpp
     inbox/actors/workflow/workflow_calls.cpp
     inbox/actors/workflow/workflow_workers.cpp
     inbox/actors/result_reader.cpp
@@ -93,6 +91,7 @@ inbox_library(actors
     inbox/actors/message.hpp
     inbox/actors/outbox.hpp
     inbox/actors/outbox/relay.hpp
+    inbox/actors/relay_factory.hpp
     inbox/actors/remote_workers.hpp
     inbox/actors/service.hpp
     inbox/actors/service/signal_watch.hpp
@@ -184,7 +183,6 @@ if(INBOX_NODES)
       inbox/actors/nodes/network.cpp
       inbox/actors/nodes/node_book.cpp
       inbox/actors/nodes/node_hub.cpp
-      inbox/actors/nodes/node_line.cpp
       inbox/actors/nodes/node_port.cpp
       inbox/actors/nodes/proof.cpp
       inbox/actors/nodes/reachable.cpp

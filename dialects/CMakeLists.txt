@@ -5,7 +5,6 @@ inbox_library(sql
     inbox/sql/build.cpp
     inbox/sql/called_trip.cpp
     inbox/sql/claims.cpp
-    inbox/sql/conditions.cpp
     inbox/sql/custom.cpp
     inbox/sql/examine.cpp
     inbox/sql/fetch.cpp
@@ -24,10 +23,7 @@ inbox_library(sql
     inbox/sql/settlements.cpp
     inbox/sql/tables.cpp
     inbox/sql/unique_rows.cpp
-    inbox/sql/writer.cpp
-    inbox/sql/status.cpp
     inbox/sql/standard_schema.cpp
-    inbox/sql/exact_text.cpp
     inbox/sql/similar_groups.cpp
     inbox/sql/writing_trip.cpp
     inbox/sql/search.cpp

@@ -4,20 +4,20 @@ inbox_library(core
     inbox/admin/cancel.cpp
     inbox/admin/changes.cpp
     inbox/admin/control.cpp
-    inbox/admin/control_reader.cpp
-    inbox/admin/control_table.cpp
-    inbox/admin/copied_columns.cpp
-    inbox/admin/dead_letters.cpp
+    inbox/store/control_reader.cpp
+    inbox/store/control_table.cpp
+    inbox/store/copied_columns.cpp
+    inbox/store/dead_letters.cpp
     inbox/admin/diagnosis.cpp
     inbox/admin/doctor.cpp
     inbox/admin/ids.cpp
     inbox/admin/jobs.cpp
-    inbox/admin/mend.cpp
-    inbox/admin/mender.cpp
-    inbox/admin/pause.cpp
+    inbox/store/mend.cpp
+    inbox/store/mender.cpp
+    inbox/store/pause.cpp
     inbox/admin/record_counts.cpp
     inbox/admin/records.cpp
-    inbox/admin/slot_line.cpp
+    inbox/store/slot_line.cpp
     inbox/asyncapi.cpp
     inbox/checks/claim_index.cpp
     inbox/checks/clock_skew.cpp
@@ -86,38 +86,43 @@ inbox_library(core
     inbox/values/detail/json_depth.cpp
     inbox/values/detail/shell_quote.cpp
     inbox/table/detail/status_values.cpp
-    inbox/admin/finished_jobs.cpp
-    inbox/admin/migrations.cpp
+    inbox/store/finished_jobs.cpp
+    inbox/store/migrations.cpp
     inbox/admin/schema.cpp
     inbox/table/standard_table.cpp
     inbox/checks/status_column.cpp
     inbox/admin/job_counter.cpp
     inbox/admin/control_check.cpp
-    inbox/admin/control_migration.cpp
-    inbox/admin/control_scope.cpp
-    inbox/admin/limit_scope.cpp
-    inbox/admin/resolved_table.cpp
+    inbox/store/control_migration.cpp
+    inbox/store/control_scope.cpp
+    inbox/store/limit_scope.cpp
+    inbox/store/resolved_table.cpp
     inbox/schedule/zone_file.cpp
     inbox/values/detail/small_file.cpp
     inbox/values/detail/text_decoder.cpp
     inbox/transport/broker_url.cpp
-    inbox/transport/ingested_ids.cpp
+    inbox/store/ingested_ids.cpp
     inbox/transport/ingested_job.cpp
     inbox/decisions/write_book.cpp
-    inbox/statements/batch_sql.cpp
-    inbox/workflow/children.cpp
-    inbox/workflow/fan_in.cpp
+    inbox/statements/conditions.cpp
+    inbox/statements/exact_text.cpp
+    inbox/statements/status.cpp
+    inbox/statements/writer.cpp
+    inbox/store/executor.cpp
+    inbox/store/jobs.cpp
+    inbox/store/children.cpp
+    inbox/store/fan_in.cpp
     inbox/workflow/fan_out.cpp
     inbox/workflow/job_channel.cpp
     inbox/workflow/job_end.cpp
     inbox/workflow/job_writes.cpp
-    inbox/workflow/parent_address.cpp
-    inbox/workflow/schema.cpp
+    inbox/store/parent_address.cpp
+    inbox/store/workflow_tables.cpp
     inbox/workflow/step_record.cpp
     inbox/workflow/replay.cpp
-    inbox/workflow/step_store.cpp
+    inbox/store/steps.cpp
     inbox/workflow/step_write.cpp
-    inbox/workflow/signal_sender.cpp
+    inbox/store/signals.cpp
     inbox/steps/workflow_run.cpp
     inbox/steps/run_journal.cpp
     inbox/steps/step_runner.cpp
@@ -125,7 +130,7 @@ inbox_library(core
     inbox/admin/stuck_waits.cpp
     inbox/admin/family_cancel.cpp
     inbox/admin/job_result.cpp
-    inbox/admin/leaving_jobs.cpp
+    inbox/store/leaving_jobs.cpp
     inbox/admin/run_after.cpp
     inbox/table/outbox_tables.cpp
     inbox/transport/relay_settings.cpp
@@ -134,7 +139,6 @@ inbox_library(core
     inbox/admin/search_reader.cpp
     inbox/admin/retry_now.cpp
     inbox/checks/key_order.cpp
-    inbox/admin/waiting_children.cpp
     inbox/admin/workflow_status.cpp
     inbox/admin/record_names.cpp
   HEADERS
@@ -300,7 +304,8 @@ target_precompile_headers(inbox_core PRIVATE
 # compiled once.
 inbox_in_batches(inbox_core
   admin "/admin/"
-  jobs "/(checks|decisions|delivery|steps|transport|workflow)/|/(asyncapi|headers|job_queue|job_result|json|migrate)\\.cpp"
+  store "/store/"
+  jobs "/(checks|decisions|delivery|steps|transport|workflow)/|/(asyncapi|headers|job_queue|job_result|json|migrate|parent_address|signals)\\.cpp"
   adopt "/adopt/"
   settings "^inbox/settings")
 

@@ -2,6 +2,8 @@
 if(INBOX_POSTGRES AND INBOX_MYSQL AND INBOX_SQLITE)
   inbox_program(statements_document SOURCES statements_document.cpp
     LINK inbox::mysql inbox::postgres inbox::sqlite)
+  target_compile_definitions(statements_document PRIVATE
+    INBOX_STORE_SOURCES="${PROJECT_SOURCE_DIR}/libinbox/inbox/store")
   add_test(NAME statements_document COMMAND ${CMAKE_COMMAND}
     -DPROGRAM=$<TARGET_FILE:statements_document>
     -DDOCUMENT=${PROJECT_SOURCE_DIR}/dialects/STATEMENTS.md

@@ -2,7 +2,7 @@
 #define CAF_SUITE conformance_mend
 #include "inbox/test/conformance.hpp"
 
-#include "inbox/admin/mend.hpp"
+#include "inbox/store/mend.hpp"
 
 using namespace inbox;
 using namespace inbox::test;

@@ -4,7 +4,7 @@
 // CAF_SUITE.
 
 #include "inbox/admin/cancel.hpp"
-#include "inbox/admin/pause.hpp"
+#include "inbox/store/pause.hpp"
 #include "inbox/test/conformance.hpp"
 
 namespace inbox::test {

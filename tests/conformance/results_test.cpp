@@ -138,7 +138,7 @@ handler obey_in_transaction() {
 /// Submits a fenced write, and waits for its outcome.
 expected<void> write_fenced(const delivery& job, std::uint64_t done) {
   std::promise<expected<void>> outcome;
-  job_channel::of(job.of())->submit(
+  job.of().channel->submit(
     job, {.all = {progress_write({.done = done})}},
     [&outcome](expected<void> went) { outcome.set_value(std::move(went)); });
   return outcome.get_future().get();

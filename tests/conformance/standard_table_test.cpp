@@ -6,11 +6,11 @@
 #include <cppconn/connection.h>
 #include <cppconn/driver.h>
 
-#include "inbox/admin/migrations.hpp"
 #include "inbox/mysql/address.hpp"
 #include "inbox/mysql/jobs.hpp"
 #include "inbox/postgres/jobs.hpp"
 #include "inbox/sqlite/jobs.hpp"
+#include "inbox/store/migrations.hpp"
 
 using namespace inbox;
 using namespace inbox::test;

@@ -65,7 +65,6 @@ endif()
 if(TARGET inbox::stand AND INBOX_MYSQL)
   inbox_suites(faults_workflows
     SOURCES
-      call_path_test.cpp
       locked_rows_test.cpp
       own_tables_test.cpp
       workflow_children_test.cpp
@@ -74,6 +73,20 @@ if(TARGET inbox::stand AND INBOX_MYSQL)
       workflows_test.cpp
     LINK inbox::stand inbox::mysql MySQLConnector::MySQLConnector SQLiteCpp
     LABELS faults)
+endif()
+
+if(TARGET inbox::stand AND TARGET inboxctl AND INBOX_MYSQL AND TARGET inbox::nodes
+    AND TARGET inbox::monitor AND TARGET inbox::http)
+  inbox_suites(faults_call_path
+    SOURCES call_path_test.cpp call_stops_test.cpp
+    LINK inbox::stand inbox::mysql inbox::nodes inboxctl_parts Httplib::httplib
+      MySQLConnector::MySQLConnector SQLiteCpp
+    LABELS faults)
+  target_compile_definitions(faults_call_path PRIVATE
+    INBOX_CALL_PATH_WORKER="${CMAKE_CURRENT_SOURCE_DIR}/call_path_worker.py"
+    INBOXCTL_FOLDER="$<TARGET_FILE_DIR:inboxctl>")
+  add_dependencies(faults_call_path inboxctl)
+  inbox_long_tests(40 call_path call_stops)
 endif()
 
 # These change what every new session of their server begins with.

@@ -112,6 +112,8 @@ public:
 
   std::string url() const { return place_->url(); }
 
+  pool make_pool() const { return place_->make_pool({}); }
+
   shared_database database() const { return unbox(place_->make_pool({}).to); }
 
   std::string table;

@@ -10,9 +10,9 @@
 #include "inbox/decisions/conclusion.hpp"
 #include "inbox/sqlite/temporary.hpp"
 #include "inbox/steps/workflow_run.hpp"
+#include "inbox/store/signals.hpp"
 #include "inbox/test/unit.hpp"
 #include "inbox/workflow.hpp"
-#include "inbox/workflow/signal_sender.hpp"
 
 namespace inbox::simulation {
 
@@ -149,12 +149,12 @@ private:
 
   expected<void> commit(const attempt& current) {
     auto request = trip_of(parents_);
-    request.extensions.push_back({.delivery = current.job.number(),
-                                  .id = current.job.shared_id(),
-                                  .held = *current.job.held(),
-                                  .writes = std::make_shared<job_writes>(
-                                    job_writes{{current.paused->write}})});
-    const auto went = link->run(request, now_).extensions.front();
+    request.checkpoints.push_back({.delivery = current.job.number(),
+                                   .id = current.job.shared_id(),
+                                   .held = *current.job.held(),
+                                   .writes = std::make_shared<job_writes>(
+                                     job_writes{{current.paused->write}})});
+    const auto went = link->run(request, now_).checkpoints.front();
     if (went.why)
       CAF_FAIL(went.why->to_string());
     if (went.went == settled::how::lost) {

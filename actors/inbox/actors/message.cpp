@@ -9,7 +9,7 @@
 #include "inbox/actors/locks/lock_registry.hpp"
 #include "inbox/actors/outbox/protocol.hpp"
 #include "inbox/actors/result_reader.hpp"
-#include "inbox/actors/schedule/scheduler_actor.hpp"
+#include "inbox/actors/service/scheduler_actor.hpp"
 #include "inbox/actors/spawn_service.hpp"
 #include "inbox/actors/workers/actor_workers.hpp"
 #include "inbox/values/outcome.hpp"

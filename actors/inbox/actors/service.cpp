@@ -1,10 +1,13 @@
 #include "inbox/actors/service.hpp"
 
+#include "inbox/actors/body.hpp"
 #include "inbox/actors/outbox.hpp"
-#include "inbox/actors/service/body.hpp"
 #include "inbox/actors/service/queue_commands.hpp"
 #include "inbox/actors/service/signal_watch.hpp"
 #include "inbox/actors/workers/async_line.hpp"
+#include "inbox/asyncapi.hpp"
+#include "inbox/store/signals.hpp"
+#include "inbox/store/workflow_tables.hpp"
 
 namespace inbox {
 
@@ -58,7 +61,7 @@ service& service::serve(expected<subscription> queue,
   if (by.handler && queue) {
     auto open = [handler = by.handler,
                  concurrency = queue->settings.workers](auto ends) {
-      return actors::make_async_line(handler, concurrency, ends);
+      return std::make_shared<actors::async_line>(handler, concurrency, ends);
     };
     body_->queues.declared().add(std::move(queue),
                                  actors::own_workers{std::move(open), nullptr});
@@ -84,6 +87,54 @@ service& service::serve(expected<subscription> queue,
     actors::own_workers{[by, name](auto ends) { return by.open(name, ends); },
                         nullptr});
   return *this;
+}
+
+service& service::serve(expected<subscription> queue,
+                        workflow_handler function) {
+  if (const auto obstacle = queue ? find_workflow_obstacle(queue->description)
+                                  : std::nullopt)
+    queue = tl::make_unexpected(
+      failure{errc::missing_role, *obstacle}
+        .in_subscription(queue->name)
+        .on_table(queue->description.name().qualified()));
+  body_->queues.declared().add(std::move(queue), std::move(function));
+  return *this;
+}
+
+expected<signal_result> service::signal(std::string_view queue,
+                                        const job_signal& signal) {
+  const auto& queues = body_->queues;
+  const auto writer = queues.writer();
+  const auto served = queues.declared().find(queue);
+  if (!served)
+    return tl::make_unexpected(served.error());
+  const auto send = [&](connection& database) {
+    auto result = commit_signal(database, writer->sql(), **served, signal,
+                                writer->now());
+    if (result == signal_result::delivered)
+      writer->announce(database, **served, {(*served)->group()});
+    return result;
+  };
+  auto sent = writer->may_write().and_then(
+    [&] { return queues.pool().run(send); });
+  if (sent == signal_result::delivered)
+    queues.wake(queue);
+  return sent;
+}
+
+std::string service::asyncapi(const service_title& title) const {
+  std::vector<documented_queue> all;
+  for (const auto& d : body_->queues.declared().all()) {
+    handler_types types;
+    if (const auto* one = std::get_if<handler>(&d.target))
+      types = one->types();
+    else if (const auto* many = std::get_if<batch_handler>(&d.target))
+      types = many->types;
+    all.push_back(
+      {d.queue, types.schema, types.replies, types.reply_schema, types.sends});
+  }
+  const auto& source = body_->queues.declared().source().to;
+  return to_asyncapi(title, source ? (*source)->description() : "unknown", all);
 }
 
 expected<void> service::start() {

@@ -5,8 +5,6 @@
 
 #include <fmt/format.h>
 
-#include "inbox/actors/outbox/relay.hpp"
-
 #include "commands/outbox_broker.hpp"
 #include "commands/relaying.hpp"
 #include "program/find.hpp"

@@ -56,16 +56,6 @@ expected<inbox::header_map> program_headers(const inbox::delivery& record,
     });
 }
 
-/// The queue over an outbox's records, as a relay serves it in batches.
-inbox::subscription batched_queue(const record_settings& of,
-                                  const inbox::outbox_settings& how) {
-  auto queue = of.records.queue;
-  const auto unsent = queue.settings.on_decode_failure;
-  queue.settings = inbox::actors::relayed(queue.description, how);
-  queue.settings.on_failure = queue.settings.on_decode_failure = unsent;
-  return queue;
-}
-
 /// A program takes one record at a time, and has the outbox's time-out.
 inbox::subscription program_queue(const record_settings& of,
                                   const inbox::outbox_settings& how) {
@@ -140,12 +130,13 @@ expected<void> relaying::add_program(const record_settings& of) {
 }
 
 void relaying::serve_batches(const record_settings& of,
-                             const inbox::outbox_settings& how,
-                             std::shared_ptr<inbox::actors::broker_link> link) {
-  const auto sender = std::make_shared<inbox::actors::relay>(
-    of.records.queue.name, std::move(link), how);
-  run_.service().report_relay([sender] { return sender->snapshot(); });
-  serve(batched_queue(of, how), inbox::actors::handler_of(sender),
+                             const inbox::outbox_settings& how) {
+  auto [queue, handler, snapshot] = relays_.make(of.records.queue, how,
+                                                 run_.service().as_publisher());
+  queue.settings.on_failure = queue.settings.on_decode_failure
+    = of.records.queue.settings.on_decode_failure;
+  run_.service().report_relay(std::move(snapshot));
+  serve(queue, std::move(handler),
         how.sink ? " to " + how.sink->description() : "");
 }
 
@@ -157,25 +148,21 @@ expected<void> relaying::add_route(const record_settings& of) {
   if (!typed)
     return tl::unexpected{explain(typed.error(), to.queue)};
   run_.service().route(name, typed->description);
-  const auto how = relay_settings(of, tell_);
-  serve_batches(
-    of, how,
-    inbox::actors::link_to_publisher(run_.service().as_publisher(), how));
+  serve_batches(of, relay_settings(of, tell_));
   return {};
 }
 
 expected<void> relaying::add_broker(const record_settings& of) {
   auto how = relay_settings(of, tell_);
-  auto& broker = brokers_[{of.relay.url, of.relay.secrets, of.relay.timeout}];
-  if (!broker.sink) {
+  auto& sink = sinks_[{of.relay.url, of.relay.secrets, of.relay.timeout}];
+  if (!sink) {
     auto made = make_outbox_sink(of);
     if (!made)
       return tl::unexpected{std::move(made.error())};
-    broker.sink = how.sink = std::move(*made);
-    broker.link = inbox::actors::link_to_sink(how);
+    sink = std::move(*made);
   }
-  how.sink = broker.sink;
-  serve_batches(of, how, broker.link);
+  how.sink = sink;
+  serve_batches(of, how);
   return {};
 }
 

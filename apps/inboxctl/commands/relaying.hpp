@@ -3,7 +3,7 @@
 #include <map>
 #include <tuple>
 
-#include "inbox/actors/outbox/relay.hpp"
+#include "inbox/actors/relay_factory.hpp"
 
 #include "commands/left_records.hpp"
 #include "commands/serving.hpp"
@@ -42,11 +42,7 @@ private:
     std::shared_ptr<left_records> left;
   };
 
-  /// Outboxes with the same URL, secrets and time-out share one.
-  struct shared_broker {
-    inbox::shared_sink sink;
-    std::shared_ptr<inbox::actors::broker_link> link;
-  };
+  /// Outboxes with the same URL, secrets and time-out share a sink.
   using broker_key = std::tuple<std::string, std::vector<std::string>,
                                 std::optional<inbox::duration>>;
 
@@ -57,8 +53,7 @@ private:
   void serve(const inbox::subscription& queue, Handler by,
              std::string_view destination = {});
   void serve_batches(const inbox::record_settings& of,
-                     const inbox::outbox_settings& how,
-                     std::shared_ptr<inbox::actors::broker_link> link);
+                     const inbox::outbox_settings& how);
   inbox::expected<std::uint64_t> count_failed(const sent& name,
                                               inbox::admin& admin) const;
 
@@ -67,7 +62,8 @@ private:
   const reporter& tell_;
   std::shared_ptr<spawner> spawns_; ///< once a program needs it
   std::vector<sent> sent_;
-  std::map<broker_key, shared_broker> brokers_;
+  std::map<broker_key, inbox::shared_sink> sinks_;
+  inbox::actors::relay_factory relays_;
 };
 
 } // namespace inboxctl

@@ -62,7 +62,7 @@ std::string webhook_id(std::string_view id) {
     return "msg_" + std::to_string(number(random))
            + std::to_string(number(random));
   }
-  return percent_encoded(id);
+  return percent_encode(id);
 }
 
 std::vector<std::string> own_lines(const endpoint& target,
@@ -93,18 +93,6 @@ bool is_header_value(std::string_view text) {
   const auto is_control = [](unsigned char c) { return c < ' ' || c == 0x7f; };
   return std::ranges::none_of(text, is_control) && is_utf8(text)
          && !text.starts_with(' ') && !text.ends_with(' ');
-}
-
-std::string percent_encoded(std::string_view text) {
-  constexpr auto hex = "0123456789ABCDEF"sv;
-  std::string escaped;
-  for (const unsigned char c : text) {
-    if (c > ' ' && c < 0x7f && c != '%')
-      escaped += static_cast<char>(c);
-    else
-      escaped += {'%', hex[c / 16], hex[c % 16]};
-  }
-  return escaped;
 }
 
 std::string to_lower(std::string_view text) {

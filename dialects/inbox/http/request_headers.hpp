@@ -5,16 +5,13 @@
 #include <vector>
 
 #include "inbox/http/endpoint.hpp"
+#include "inbox/values/hex.hpp"
 
 namespace inbox::http {
 
 /// True for UTF-8 without control characters, and without the outer spaces that
 /// a server would trim.
 bool is_header_value(std::string_view text);
-
-/// The text with spaces, control characters, "%" and bytes outside ASCII
-/// written as "%XX".
-std::string percent_encoded(std::string_view text);
 
 /// The text with its ASCII letters in lower case.
 std::string to_lower(std::string_view text);

@@ -33,12 +33,12 @@ request to_request(const outgoing& message) {
     post.order_key = *message.partition_key;
   const bool is_plain = is_header_value(post.order_key);
   set(message_key_header,
-      is_plain ? std::string{post.order_key} : percent_encoded(post.order_key));
+      is_plain ? std::string{post.order_key} : percent_encode(post.order_key));
   set(key_encoding_header, is_plain ? "" : "percent");
   // CloudEvents' HTTP binding tells receivers to percent-decode its headers.
   if (const auto key = post.headers.find("ce-partitionkey");
       key != post.headers.end() && !is_header_value(key->second))
-    key->second = percent_encoded(key->second);
+    key->second = percent_encode(key->second);
   return post;
 }
 

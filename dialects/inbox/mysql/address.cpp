@@ -3,6 +3,8 @@
 #include <charconv>
 #include <optional>
 
+#include "inbox/values/hex.hpp"
+
 namespace inbox::mysql {
 
 namespace {
@@ -26,30 +28,9 @@ std::string_view take_until(std::string_view& rest, char mark) {
   return taken;
 }
 
-/// Decodes %40 and the like; nothing when two digits do not follow a percent
-/// sign.
-std::optional<std::string> decoded(std::string_view text) {
-  std::string out;
-  for (std::size_t at = 0; at < text.size(); ++at) {
-    if (text[at] != '%') {
-      out += text[at];
-      continue;
-    }
-    unsigned code = 0;
-    const auto* first = text.data() + at + 1;
-    if (text.size() - at < 3
-        || std::from_chars(first, first + 2, code, 16).ptr != first + 2
-        || code == 0)
-      return std::nullopt;
-    out += static_cast<char>(code);
-    at += 2;
-  }
-  return out;
-}
-
 expected<void> read_login(std::string_view login, address& into) {
-  auto user = decoded(take_until(login, ':'));
-  auto password = decoded(login);
+  auto user = decode_url_part(take_until(login, ':'));
+  auto password = decode_url_part(login);
   if (!user || !password)
     return unreadable("a user or password that cannot be read");
   into.user = std::move(*user);
@@ -87,7 +68,7 @@ expected<void> read_tls(std::string_view value, address& into) {
 
 expected<void> read_setting(std::string_view text, address& into) {
   const auto name = take_until(text, '=');
-  const auto value = decoded(text);
+  const auto value = decode_url_part(text);
   if (!value)
     return unreadable("a setting that cannot be read");
   if (name == "socket")
@@ -139,7 +120,7 @@ expected<void> read_rest(std::string_view rest, address& into) {
   }
   if (authority.find('@') != authority.npos)
     return unreadable("a second @ before its host");
-  auto database = decoded(place);
+  auto database = decode_url_part(place);
   if (!database)
     return unreadable("a database's name that cannot be read");
   into.database = std::move(*database);

@@ -6,7 +6,7 @@
 
 #include "inbox/mysql/cells.hpp"
 #include "inbox/sql/lists.hpp"
-#include "inbox/sql/writer.hpp"
+#include "inbox/statements/writer.hpp"
 #include "inbox/values/hex.hpp"
 
 namespace inbox::mysql {

@@ -2,8 +2,8 @@
 
 #include "inbox/mysql/portable_sql.hpp"
 #include "inbox/mysql/product.hpp"
-#include "inbox/sql/exact_text.hpp"
 #include "inbox/statements/dialect.hpp"
+#include "inbox/statements/exact_text.hpp"
 #include "inbox/statements/key_indexes.hpp"
 
 namespace inbox::mysql {

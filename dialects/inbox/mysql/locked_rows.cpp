@@ -2,7 +2,7 @@
 
 #include "inbox/mysql/dialect.hpp"
 #include "inbox/mysql/session.hpp"
-#include "inbox/sql/conditions.hpp"
+#include "inbox/statements/conditions.hpp"
 
 namespace inbox::mysql {
 

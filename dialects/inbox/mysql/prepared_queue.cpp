@@ -5,7 +5,7 @@
 #include "inbox/mysql/claim.hpp"
 #include "inbox/mysql/dialect.hpp"
 #include "inbox/mysql/locked_rows.hpp"
-#include "inbox/sql/writer.hpp"
+#include "inbox/statements/writer.hpp"
 
 namespace inbox::mysql {
 

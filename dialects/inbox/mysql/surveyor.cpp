@@ -1,7 +1,7 @@
 #include "inbox/mysql/surveyor.hpp"
 
 #include "inbox/mysql/bind.hpp"
-#include "inbox/sql/writer.hpp"
+#include "inbox/statements/writer.hpp"
 
 namespace inbox::mysql {
 

@@ -6,6 +6,7 @@
 #include <span>
 
 #include "inbox/transport/settings.hpp"
+#include "inbox/values/hex.hpp"
 
 namespace inbox::nats {
 
@@ -31,30 +32,13 @@ bool is_plain_name(std::string_view name) {
             });
 }
 
-std::string percent_encoded(std::string_view text) {
-  constexpr std::string_view digits = "0123456789ABCDEF";
-  std::string encoded;
-  for (const unsigned char c : text) {
-    if (c > ' ' && c < 127 && c != '%' && c != '&' && c != '=' && c != '+'
-        && !(c == '-' && encoded.ends_with("Nats")))
-      encoded += static_cast<char>(c);
-    else
-      encoded += {'%', digits[c >> 4], digits[c & 15]};
-  }
-  return encoded;
+/// The server acts on "Nats-" anywhere in the headers.
+std::string nats_encoded(std::string_view text) {
+  return percent_encode(text, text.find("Nats-") == text.npos ? "&=+" : "&=+-");
 }
 
 std::string percent_decoded(std::string_view text) {
-  std::string decoded;
-  for (std::size_t at = 0; at < text.size(); ++at) {
-    auto byte = static_cast<unsigned char>(text[at]);
-    if (byte == '%' && at + 2 < text.size()) {
-      std::from_chars(&text[at + 1], &text[at + 1] + 2, byte, 16);
-      at += 2;
-    }
-    decoded += static_cast<char>(byte);
-  }
-  return decoded;
+  return percent_decode(text).value_or(std::string{text});
 }
 
 class header_writer {
@@ -65,8 +49,8 @@ public:
     if (is_plain_name(name) && is_plain_value(value))
       set(name.c_str(), value);
     else
-      escaped_ += (escaped_.empty() ? "" : "&") + percent_encoded(name) + "="
-                  + percent_encoded(value);
+      escaped_ += (escaped_.empty() ? "" : "&") + nats_encoded(name) + "="
+                  + nats_encoded(value);
   }
 
   void set(const char* name, const std::string& value) {
@@ -147,7 +131,7 @@ handle<natsMsg> to_nats(const outgoing& message, const std::string& reply) {
     headers.add(std::string{message_key_header}, *message.partition_key);
   if (has_id) {
     headers.add(std::string{message_id_header}, message.message_id);
-    headers.set(deduplication_header, percent_encoded(message.message_id));
+    headers.set(deduplication_header, nats_encoded(message.message_id));
   }
   return headers.finish() ? std::move(result) : nullptr;
 }

@@ -11,11 +11,11 @@
 #include "inbox/postgres/signal.hpp"
 #include "inbox/postgres/wire.hpp"
 #include "inbox/sql/answers.hpp"
-#include "inbox/sql/writer.hpp"
 #include "inbox/statements/announcement.hpp"
 #include "inbox/statements/insertion.hpp"
+#include "inbox/statements/writer.hpp"
+#include "inbox/store/signals.hpp"
 #include "inbox/values/hex.hpp"
-#include "inbox/workflow/signal_sender.hpp"
 
 namespace inbox::postgres {
 

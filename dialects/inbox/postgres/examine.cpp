@@ -9,7 +9,7 @@
 #include "inbox/postgres/dialect.hpp"
 #include "inbox/postgres/hazards.hpp"
 #include "inbox/sql/schema.hpp"
-#include "inbox/sql/writer.hpp"
+#include "inbox/statements/writer.hpp"
 
 namespace inbox::postgres {
 

@@ -1,6 +1,6 @@
 #include "inbox/postgres/surveyor.hpp"
 
-#include "inbox/sql/writer.hpp"
+#include "inbox/statements/writer.hpp"
 
 namespace inbox::postgres {
 

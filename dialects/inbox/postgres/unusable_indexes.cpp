@@ -1,8 +1,8 @@
 #include <algorithm>
 
 #include "inbox/postgres/hazards.hpp"
-#include "inbox/sql/conditions.hpp"
 #include "inbox/sql/schema.hpp"
+#include "inbox/statements/conditions.hpp"
 
 namespace inbox::postgres {
 

@@ -4,6 +4,8 @@
 #include <charconv>
 #include <optional>
 
+#include "inbox/values/hex.hpp"
+
 namespace inbox::redis {
 
 namespace {
@@ -30,36 +32,19 @@ halves split(std::string_view text, char mark) {
 }
 
 template <class Number>
-std::optional<Number> number_in(std::string_view text, int base = 10) {
+std::optional<Number> number_in(std::string_view text) {
   Number read{};
   const auto* end = text.data() + text.size();
-  const auto [stopped, error] = std::from_chars(text.data(), end, read, base);
+  const auto [stopped, error] = std::from_chars(text.data(), end, read);
   if (error != std::errc{} || stopped != end)
     return std::nullopt;
   return read;
 }
 
-/// With %40 and the like as the octets they stand for. None may be a zero,
-/// which would cut a path short.
-std::optional<std::string> plain(std::string_view text) {
-  auto [begin, rest] = split(text, '%');
-  std::string all{begin};
-  while (rest) {
-    const auto octet = number_in<std::uint8_t>(rest->substr(0, 2), 16);
-    if (rest->size() < 2 || !octet || *octet == 0)
-      return std::nullopt;
-    const auto next = split(rest->substr(2), '%');
-    all += static_cast<char>(*octet);
-    all += next.before;
-    rest = next.after;
-  }
-  return all;
-}
-
 expected<void> read_login(std::string_view text, address& into) {
   const auto [user, password] = split(text, ':');
-  auto plain_user = plain(user);
-  auto plain_password = plain(password.value_or(""));
+  auto plain_user = decode_url_part(user);
+  auto plain_password = decode_url_part(password.value_or(""));
   if (!plain_user || !plain_password)
     return unreadable("a user or a password that cannot be read");
   into.user = std::move(*plain_user);
@@ -105,7 +90,7 @@ expected<void> read_place(std::string_view text, address& into) {
 
 expected<void> read_setting(std::string_view text, address& into) {
   const auto [name, value] = split(text, '=');
-  auto path = plain(value.value_or(""));
+  auto path = decode_url_part(value.value_or(""));
   if (name != "socket" || !path || path->empty())
     return unreadable("a setting other than the path of a socket");
   into.socket = std::move(*path);

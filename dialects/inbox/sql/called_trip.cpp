@@ -100,7 +100,7 @@ private:
                     return steps_.fetch(claimed(order, values, ids));
                   });
     if (kind_ == form::lease || !rows || rows->rows->size() == 0)
-      rows = inbox::detail::end_transaction(on_, std::move(rows));
+      rows = store::end_transaction(on_, std::move(rows));
     return std::move(rows).map_error(
       [this](const failure& why) { return of_event(why, set_, event::claim); });
   }

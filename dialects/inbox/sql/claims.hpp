@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "inbox/sql/conditions.hpp"
+#include "inbox/statements/conditions.hpp"
 
 namespace inbox::sql {
 

@@ -1,7 +1,7 @@
 #include "inbox/sql/custom.hpp"
 
-#include "inbox/sql/writer.hpp"
 #include "inbox/statements/detail/custom_insert.hpp"
+#include "inbox/statements/writer.hpp"
 #include "inbox/table/custom_rules.hpp"
 
 namespace inbox::sql {

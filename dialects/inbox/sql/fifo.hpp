@@ -1,6 +1,6 @@
 #pragma once
 
-#include "inbox/sql/conditions.hpp"
+#include "inbox/statements/conditions.hpp"
 
 namespace inbox::sql {
 

@@ -1,7 +1,7 @@
 #include "inbox/sql/history.hpp"
 
 #include "inbox/decisions/settle.hpp"
-#include "inbox/sql/conditions.hpp"
+#include "inbox/statements/conditions.hpp"
 
 namespace inbox::sql {
 

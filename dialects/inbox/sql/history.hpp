@@ -1,6 +1,6 @@
 #pragma once
 
-#include "inbox/sql/writer.hpp"
+#include "inbox/statements/writer.hpp"
 
 namespace inbox::sql {
 

@@ -3,9 +3,9 @@
 #include <optional>
 #include <span>
 
-#include "inbox/sql/conditions.hpp"
 #include "inbox/sql/records.hpp"
-#include "inbox/sql/writer.hpp"
+#include "inbox/statements/conditions.hpp"
+#include "inbox/statements/writer.hpp"
 
 namespace inbox::sql {
 

@@ -93,8 +93,7 @@ private:
     if (!set_.query_of<rows_query>(event::fetch))
       return on_.fetch(std::move(taken));
     return on_.owner()->begin().and_then([&] {
-      return inbox::detail::end_transaction(*on_.owner(),
-                                            on_.fetch(std::move(taken)));
+      return store::end_transaction(*on_.owner(), on_.fetch(std::move(taken)));
     });
   }
 

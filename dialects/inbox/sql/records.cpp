@@ -1,8 +1,8 @@
 #include "inbox/sql/records.hpp"
 
-#include "inbox/sql/conditions.hpp"
 #include "inbox/sql/custom.hpp"
-#include "inbox/sql/exact_text.hpp"
+#include "inbox/statements/conditions.hpp"
+#include "inbox/statements/exact_text.hpp"
 #include "inbox/table/outbox_tables.hpp"
 
 namespace inbox::sql {

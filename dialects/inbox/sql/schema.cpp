@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "inbox/sql/conditions.hpp"
 #include "inbox/sql/key_order.hpp"
+#include "inbox/statements/conditions.hpp"
 #include "inbox/table/detail/status_values.hpp"
 
 namespace inbox::sql {

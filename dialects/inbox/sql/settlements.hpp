@@ -2,8 +2,8 @@
 
 #include <vector>
 
-#include "inbox/sql/conditions.hpp"
 #include "inbox/sql/history.hpp"
+#include "inbox/statements/conditions.hpp"
 
 namespace inbox::sql {
 

@@ -1,7 +1,7 @@
 #include "inbox/sql/similar_groups.hpp"
 
-#include "inbox/sql/conditions.hpp"
-#include "inbox/sql/exact_text.hpp"
+#include "inbox/statements/conditions.hpp"
+#include "inbox/statements/exact_text.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox::sql {

@@ -1,6 +1,6 @@
 #include "inbox/sql/standard_schema.hpp"
 
-#include "inbox/sql/writer.hpp"
+#include "inbox/statements/writer.hpp"
 
 namespace inbox::sql {
 

@@ -1,7 +1,7 @@
 #include "inbox/sql/tables.hpp"
 
 #include "inbox/sql/answers.hpp"
-#include "inbox/sql/writer.hpp"
+#include "inbox/statements/writer.hpp"
 
 namespace inbox::sql {
 

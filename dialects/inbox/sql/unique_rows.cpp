@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "inbox/sql/conditions.hpp"
+#include "inbox/statements/conditions.hpp"
 #include "inbox/table/standard_table.hpp"
 
 namespace inbox::sql {

@@ -14,20 +14,29 @@ namespace {
 /// How often a transaction runs that the database ends with a deadlock.
 constexpr int max_write_attempts = 4;
 
-void add_pending(settlement& job, std::vector<pending_write>& pending) {
-  if (job.writes)
-    for (const auto& write : job.writes->all)
-      pending.push_back({.write = write.get(),
-                         .id = &job.id,
-                         .end = job.what == event::extend ? nullptr : &job});
+/// A job whose writes are part of a transaction.
+struct writing_job {
+  const settlement* end;  ///< null for a checkpoint
+  const checkpoint* step; ///< null for a settlement
+  settled* answer;
+};
+
+/// The jobs that share a transaction.
+struct writing_jobs {
+  std::vector<writing_job> jobs{};
+  bool is_last_try = false;
+  int attempt = 1;
+};
+
+std::size_t parts_in(const writing_jobs& batch) {
+  return batch.jobs.size();
 }
 
 bool is_done(const settled& answer) {
   return answer.went == settled::how::done;
 }
 
-/// A fenced write is treated as a settlement of `event::extend` that is not
-/// written.
+/// Its public functions beside `run` are the port of `write_batch`.
 class writing_trip {
 public:
   writing_trip(connection& database, const dialect& sql, const trip& request,
@@ -49,11 +58,45 @@ public:
     if (database_.is_lost() && !result.session_lost)
       result.session_lost = failure{errc::connection_lost,
                                     "the connection ended"};
-    if (const auto channel = due_.empty() ? nullptr
-                                          : job_channel::of(set_.of()))
+    if (const auto& channel = set_.of().channel)
       for (const auto& rows : due_)
         channel->wake(rows);
     return result;
+  }
+
+  expected<void> commit(const writing_jobs& batch) {
+    const auto woken = due_.size();
+    auto done = store::transact(database_, [&] { return write(batch); });
+    if (!done)
+      due_.resize(woken);
+    return done;
+  }
+
+  bool may_retry(writing_jobs& batch, const failure& why) const {
+    if (why.code() == errc::conflict && !database_.is_lost())
+      return batch.attempt++ < max_write_attempts;
+    return batch.jobs.size() == 1 && may_split(batch, why)
+           && !std::exchange(batch.is_last_try, true);
+  }
+
+  bool may_split(const writing_jobs&, const failure& why) const {
+    return !database_.is_lost() && !why.is_retryable();
+  }
+
+  static std::vector<writing_jobs> split(const writing_jobs& batch) {
+    std::vector<writing_jobs> parts;
+    for (const auto& job : batch.jobs)
+      parts.push_back({.jobs = {job}, .is_last_try = true});
+    return parts;
+  }
+
+  void report(const writing_jobs& batch, settled::how went,
+              const failure& why) const {
+    for (const auto& job : batch.jobs) {
+      job.answer->went = went;
+      job.answer->why = of_event(why, set_,
+                                 job.end ? job.end->what : event::extend);
+    }
   }
 
 private:
@@ -95,10 +138,10 @@ private:
       return database_.execute(text, {}).map([](const execution&) {});
     };
     if (!set_.of().transactional || what == event::ack)
-      return apply(jobs, true);
+      return apply(jobs, {}, true);
     // The usual trip undoes all that follows the handler's savepoint.
     return run_text(after_handler(what))
-      .and_then([&] { return apply(jobs, true); })
+      .and_then([&] { return apply(jobs, {}, true); })
       .and_then([&] { return run_text(before_handler); });
   }
 
@@ -106,24 +149,27 @@ private:
     if (set_.of().transactional && !request_.settlements.empty())
       database_.roll_back();
     auto rest = request_;
-    const auto jobs = take_jobs(rest);
-    std::vector<settled> answers;
-    write(jobs, answers, false);
+    rest.checkpoints.clear();
+    std::erase_if(rest.settlements, [this](auto& job) { return is_mine(job); });
+    rest.roll_back = rest.roll_back || kind_ == form::advisory;
+    std::vector<settled> ends(request_.settlements.size());
+    std::vector<settled> steps(request_.checkpoints.size());
+    writing_jobs batch;
+    for (std::size_t at = 0; at < ends.size(); ++at)
+      if (const auto& job = request_.settlements[at]; is_mine(job))
+        batch.jobs.push_back({&job, nullptr, &(ends[at] = {job.delivery})});
+    for (std::size_t at = 0; at < steps.size(); ++at) {
+      const auto& job = request_.checkpoints[at];
+      batch.jobs.push_back({nullptr, &job, &(steps[at] = {job.delivery})});
+    }
+    write_batch(*this, batch);
     auto result = run_usual(rest);
-    std::span<const settled> next = answers;
-    for (std::size_t at = 0; at < request_.settlements.size(); ++at)
-      if (is_mine(request_.settlements[at]))
-        insert_answer(result.settlements, at, next);
-    for (std::size_t at = 0; at < request_.extensions.size(); ++at)
-      if (request_.extensions[at].writes)
-        insert_answer(result.extensions, at, next);
+    for (std::size_t at = 0, next = 0; at < ends.size(); ++at)
+      if (!is_mine(request_.settlements[at]))
+        ends[at] = result.settlements[next++];
+    result.settlements = std::move(ends);
+    result.checkpoints = std::move(steps);
     return result;
-  }
-
-  static void insert_answer(std::vector<settled>& all, std::size_t at,
-                            std::span<const settled>& next) {
-    all.insert(all.begin() + static_cast<std::ptrdiff_t>(at), next.front());
-    next = next.subspan(1);
   }
 
   /// The advisory form gives all keys of a claim back together.
@@ -131,95 +177,50 @@ private:
     return job.writes || kind_ == form::advisory;
   }
 
-  std::vector<settlement> take_jobs(trip& rest) const {
-    std::vector<settlement> jobs;
-    for (const auto& job : rest.settlements)
-      if (is_mine(job))
-        jobs.push_back(job);
-    for (const auto& job : rest.extensions)
-      if (job.writes)
-        jobs.push_back({.what = event::extend,
-                        .delivery = job.delivery,
-                        .id = job.id,
-                        .held = job.held,
-                        .writes = job.writes});
-    std::erase_if(rest.settlements, [this](auto& job) { return is_mine(job); });
-    std::erase_if(rest.extensions, [](auto& job) { return !!job.writes; });
-    rest.roll_back = rest.roll_back || kind_ == form::advisory;
-    return jobs;
-  }
-
-  /// After a definite error each job is tried alone, so that none fails
-  /// another.
-  void write(std::span<const settlement> jobs, std::vector<settled>& answers,
-             bool is_last_try) {
-    const auto held = commit(jobs, is_last_try);
-    if (!held && !is_last_try && !database_.is_lost()
-        && !held.error().is_retryable() && !held.error().is_outcome_unknown()) {
-      for (const auto& job : jobs)
-        write({&job, 1}, answers, true);
-      return;
-    }
-    for (std::size_t at = 0; at < jobs.size(); ++at) {
-      auto& answer = answers.emplace_back();
-      answer.delivery = jobs[at].delivery;
-      if (!held) {
-        answer.went = ended_by(held.error());
-        answer.why = of_event(held.error(), set_, jobs[at].what);
-      } else if (!(*held)[at]) {
-        answer.went = settled::how::lost;
-      }
-    }
-  }
-
-  expected<flags> commit(std::span<const settlement> jobs, bool is_last_try) {
-    const auto woken = due_.size();
-    for (int attempt = 1;; ++attempt) {
-      auto held = commit_once(jobs, is_last_try);
-      if (held)
-        return held;
-      database_.roll_back();
-      due_.resize(woken);
-      if (held.error().code() != errc::conflict || database_.is_lost()
-          || attempt == max_write_attempts)
-        return held;
-    }
-  }
-
-  expected<flags> commit_once(std::span<const settlement> jobs,
-                              bool is_last_try) {
-    auto held = database_.begin().and_then([&] { return lock(jobs); });
+  expected<void> write(const writing_jobs& batch) {
+    const auto held = lock(batch.jobs);
     if (!held)
-      return held;
+      return tl::make_unexpected(held.error());
     std::vector<settlement> ends;
-    for (std::size_t at = 0; at < jobs.size(); ++at)
-      if ((*held)[at])
-        ends.push_back(jobs[at]);
-    return apply(ends, is_last_try)
-      .and_then([&] { return settle(std::move(ends)); })
-      .and_then([&] { return database_.commit(); })
-      .and_then([&] { return held; });
+    std::vector<const checkpoint*> steps;
+    for (std::size_t at = 0; at < batch.jobs.size(); ++at) {
+      const auto& job = batch.jobs[at];
+      job.answer->went = (*held)[at] ? settled::how::done : settled::how::lost;
+      if ((*held)[at] && job.end)
+        ends.push_back(*job.end);
+      else if ((*held)[at])
+        steps.push_back(job.step);
+    }
+    return apply(ends, steps, batch.is_last_try).and_then([&] {
+      return settle(std::move(ends));
+    });
   }
 
-  expected<flags> lock(std::span<const settlement> jobs) const {
+  expected<flags> lock(std::span<const writing_job> jobs) const {
     if (kind_ != form::lease)
       return flags(jobs.size(), true);
     // A locked row must not delay the checkpoints of other jobs.
     const auto fence = set_.at(event::try_lock).empty() ? event::held
                                                         : event::try_lock;
     std::vector<settlement> checks;
-    checks.reserve(jobs.size());
-    for (const auto& job : jobs)
-      checks.push_back({.what = job.what == event::extend ? fence : event::held,
-                        .id = job.id,
-                        .held = job.held});
+    for (const auto& [end, step, answer] : jobs)
+      checks.push_back({.what = end ? event::held : fence,
+                        .id = end ? end->id : step->id,
+                        .held = end ? end->held : step->held});
     return write_all(checks);
   }
 
-  expected<void> apply(std::vector<settlement>& jobs, bool is_last_try) {
+  expected<void> apply(std::vector<settlement>& ends,
+                       const std::vector<const checkpoint*>& steps,
+                       bool is_last_try) {
     std::vector<pending_write> pending;
-    for (auto& job : jobs)
-      add_pending(job, pending);
+    for (auto& end : ends)
+      if (end.writes)
+        for (const auto& write : end.writes->all)
+          pending.push_back({.write = write.get(), .id = &end.id, .end = &end});
+    for (const auto* step : steps)
+      for (const auto& write : step->writes->all)
+        pending.push_back({.write = write.get(), .id = &step->id});
     inbox::write_batch batch{.database = database_,
                              .sql = sql_,
                              .queue = set_.of(),
@@ -233,8 +234,6 @@ private:
   expected<void> settle(std::vector<settlement> jobs) const {
     std::vector<settlement> built_in;
     for (auto& job : jobs) {
-      if (job.what == event::extend)
-        continue;
       if (set_.call_of(job.what) || !set_.checks_hold(job.what)) {
         if (auto done = settle_custom(job); !done)
           return done;
@@ -283,24 +282,24 @@ private:
 
 bool has_writes(const trip& request) noexcept {
   const auto has_any = [](const auto& job) { return job.writes != nullptr; };
-  return std::ranges::any_of(request.settlements, has_any)
-         || std::ranges::any_of(request.extensions, has_any);
+  return !request.checkpoints.empty()
+         || std::ranges::any_of(request.settlements, has_any);
 }
 
 trip_result with_skipped_rows(
   const trip& request, trip_result result,
   const std::function<expected<bool>(const settlement&)>& read) {
-  for (std::size_t at = 0; at < result.extensions.size(); ++at) {
-    const auto& job = request.extensions[at];
-    auto& answer = result.extensions[at];
-    const bool may_skip = job.writes
-                          || !request.statements->description().has_custom(
-                            event::extend);
-    if (answer.went == settled::how::lost && may_skip
-        && read({.what = event::peek, .id = job.id, .held = job.held})
-             .value_or(true))
-      answer.went = settled::how::held;
-  }
+  const auto check = [&read](const auto& jobs, std::vector<settled>& answers) {
+    for (std::size_t at = 0; at < answers.size(); ++at)
+      if (answers[at].went == settled::how::lost
+          && read(
+               {.what = event::peek, .id = jobs[at].id, .held = jobs[at].held})
+               .value_or(true))
+        answers[at].went = settled::how::held;
+  };
+  check(request.checkpoints, result.checkpoints);
+  if (!request.statements->description().has_custom(event::extend))
+    check(request.extensions, result.extensions);
   return result;
 }
 

@@ -9,10 +9,10 @@ namespace inbox::sql {
 using rows_writer
   = std::function<expected<std::vector<bool>>(std::span<const settlement>)>;
 
-/// Whether a settlement or an extension of the trip has `job_writes`.
+/// Whether the trip has checkpoints, or a settlement with `job_writes`.
 bool has_writes(const trip& request) noexcept;
 
-/// Extensions and fenced writes skip rows that another transaction has locked,
+/// Extensions and checkpoints skip rows that another transaction has locked,
 /// which makes these look lost. Answers `held` for each that may still be held.
 /// @param read runs `event::peek`.
 trip_result
@@ -20,8 +20,7 @@ with_skipped_rows(const trip& request, trip_result result,
                   const std::function<expected<bool>(const settlement&)>& read);
 
 /// Runs a trip that has `job_writes`, in any form. The jobs that have some
-/// share one transaction, and the rest of the trip runs as usual. An extension
-/// with writes only checks the lease, and leaves its token as it is.
+/// share one transaction, and the rest of the trip runs as usual.
 /// @param write_rows may be empty; `steps.write` then writes each row.
 trip_result run_writing(connection& database, const dialect& sql,
                         const trip& request, const lent_steps& steps,

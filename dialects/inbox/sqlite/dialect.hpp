@@ -2,8 +2,8 @@
 
 #include <optional>
 
-#include "inbox/sql/exact_text.hpp"
 #include "inbox/statements/dialect.hpp"
+#include "inbox/statements/exact_text.hpp"
 #include "inbox/statements/key_indexes.hpp"
 
 namespace inbox::sqlite {

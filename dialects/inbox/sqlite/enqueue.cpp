@@ -10,7 +10,7 @@
 #include "inbox/sqlite/signal.hpp"
 #include "inbox/sqlite/statement_values.hpp"
 #include "inbox/statements/insertion.hpp"
-#include "inbox/workflow/signal_sender.hpp"
+#include "inbox/store/signals.hpp"
 
 namespace inbox::sqlite {
 

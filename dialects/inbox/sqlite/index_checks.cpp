@@ -1,7 +1,7 @@
 #include "inbox/sqlite/index_checks.hpp"
 
-#include "inbox/sql/conditions.hpp"
 #include "inbox/sql/schema.hpp"
+#include "inbox/statements/conditions.hpp"
 
 namespace inbox::sqlite {
 

@@ -1,7 +1,7 @@
 #include "inbox/sqlite/surveyor.hpp"
 
 #include "inbox/admin/adopt/vocabulary.hpp"
-#include "inbox/sql/writer.hpp"
+#include "inbox/statements/writer.hpp"
 
 namespace inbox::sqlite {
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "inbox/sql/conditions.hpp"
 #include "inbox/sql/tables.hpp"
+#include "inbox/statements/conditions.hpp"
 
 namespace inbox::sqlite {
 

@@ -66,16 +66,6 @@ admin_call::read_page(admin_query what,
   });
 }
 
-expected<void>
-admin_call::transact(const std::function<expected<void>()>& work) const {
-  auto done = link.begin().and_then(work);
-  if (done)
-    done = link.commit();
-  if (!done)
-    link.roll_back();
-  return done;
-}
-
 void admin_call::wake(const subscription& target,
                       std::set<std::string> groups) const {
   if (!database.listen_notify)

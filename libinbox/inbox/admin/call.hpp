@@ -6,6 +6,7 @@
 #include "inbox/admin/ids.hpp"
 #include "inbox/statements/admin_query.hpp"
 #include "inbox/statements/insertion.hpp"
+#include "inbox/store/executor.hpp"
 
 namespace inbox {
 
@@ -24,8 +25,7 @@ struct detail::admin_call {
   /// Runs a list query from the start, or from the id `after`.
   expected<shared_rows> read_page(admin_query what,
                                   const std::optional<value>& after) const;
-  /// Commits if `work` succeeds, and rolls back otherwise.
-  expected<void> transact(const std::function<expected<void>()>& work) const;
+  store::executor tables() const { return {link, sql, queue}; }
   /// Wakes listening services for the due jobs of `target`'s own group, or of
   /// `groups`. A failure is only logged: polling finds the jobs.
   void wake(const subscription& target,

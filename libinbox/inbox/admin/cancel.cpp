@@ -2,10 +2,8 @@
 
 #include <utility>
 
-#include "inbox/admin/pause.hpp"
 #include "inbox/decisions/settle.hpp"
-#include "inbox/statements/driver.hpp"
-#include "inbox/table/detail/status_values.hpp"
+#include "inbox/store/jobs.hpp"
 #include "inbox/values/short_id.hpp"
 
 namespace inbox {
@@ -31,20 +29,6 @@ trip trip_of(const shared_statements& statements) {
   trip alone;
   alone.statements = statements;
   return alone;
-}
-
-/// A plain `=` may ignore case, so the dialect's own query decides whether the
-/// job is in the queue's group.
-expected<bool> is_in_group(connection& database, const dialect& speaks,
-                           const subscription& queue, const value& id) {
-  return speaks.look(queue).and_then([&](const look_statements& queries) {
-    std::vector<value> values;
-    for (const auto& p : queries.find_row.params)
-      values.push_back(
-        p.what == placeholder::meaning::group ? value{queue.group()} : id);
-    return database.execute(queries.find_row.text, values)
-      .map([](const execution& found) { return found.rows->size() > 0; });
-  });
 }
 
 } // namespace
@@ -125,27 +109,8 @@ expected<row_cancel::state> row_cancel::end(const claimed_rows& taken,
 
 /// A row that is there and not finished, and could not be taken, is in work.
 expected<row_cancel::state> row_cancel::find() const {
-  const auto& t = of_.description;
-  std::vector<value> values{id_};
-  std::string text = "SELECT 1 FROM " + speaks_.quote_table(t.name())
-                     + " WHERE " + speaks_.quote(t.id().name) + " = "
-                     + speaks_.placeholder(1);
-  if (const auto* group = t.find(column_role::group)) {
-    if (const auto own = is_in_group(on_, speaks_, of_, id_); own && !*own)
-      return state::unknown;
-    text += " AND " + speaks_.quote(group->name) + " = "
-            + speaks_.placeholder(2);
-    values.emplace_back(of_.group());
-  }
-  if (const auto* mark = t.find(column_role::processed_at))
-    text += " AND " + speaks_.quote(mark->name) + " IS NULL";
-  if (const auto* status = t.find(column_role::status))
-    text += " AND " + speaks_.quote(status->name) + " IN ("
-            + detail::status_list(
-              detail::unfinished_statuses(t.status_values()))
-            + ")";
-  return on_.execute(text, values).map([](const execution& found) {
-    return found.rows->size() > 0 ? state::in_work : state::unknown;
+  return store::is_unfinished({on_, speaks_, of_}, id_).map([](bool is) {
+    return is ? state::in_work : state::unknown;
   });
 }
 
@@ -164,22 +129,6 @@ expected<void> row_cancel::tell(time_point now) {
     .and_then([&] { return scope_->remove(on_, line_); })
     .and_then([&](bool) { return scope_->add(on_, line_); })
     .map([&](bool) { is_told_ = true; });
-}
-
-std::vector<std::string> cancelled_rows(std::span<const control_line> lines,
-                                        const subscription& queue,
-                                        connection& on) {
-  const auto beginning = name_of(queue, "");
-  const auto is_recent = [&on](const control_line& l) {
-    const auto now = on.clock();
-    const auto since = parse_time(l.value.substr(0, l.value.find(' ')));
-    return now && since && *now - *since < cancel_lasts;
-  };
-  std::vector<std::string> ids;
-  for (const auto& l : lines)
-    if (l.kind == cancels && l.name.starts_with(beginning) && is_recent(l))
-      ids.push_back(l.name.substr(beginning.size()));
-  return ids;
 }
 
 } // namespace inbox

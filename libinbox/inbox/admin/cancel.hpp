@@ -5,16 +5,13 @@
 #include <string_view>
 #include <vector>
 
-#include "inbox/admin/control_scope.hpp"
 #include "inbox/statements/statement_set.hpp"
 #include "inbox/statements/trip.hpp"
+#include "inbox/store/control_scope.hpp"
+#include "inbox/store/pause.hpp"
 #include "inbox/values/time.hpp"
 
 namespace inbox {
-
-/// A line that nobody has renewed for so long was left behind, and is not
-/// heeded: its id may be another row's by now.
-inline constexpr duration cancel_lasts = 5s;
 
 /// Ends one row for good, as `drop` does, whoever has it: call `look`, each
 /// second at least, until the row is not in work any more. Meanwhile a line of
@@ -61,13 +58,5 @@ private:
   shared_statements statements_;
   bool is_told_ = false;
 };
-
-/// The rows of a queue whose handlers are to be told, as
-/// `short_id` writes their ids.
-/// @param on tells the time where there is such a line; none is heeded when it
-///        does not.
-std::vector<std::string> cancelled_rows(std::span<const control_line> lines,
-                                        const subscription& queue,
-                                        connection& on);
 
 } // namespace inbox

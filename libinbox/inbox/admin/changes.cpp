@@ -1,10 +1,10 @@
 // The calls of `admin` that add, move and delete jobs.
 
 #include "inbox/admin/call.hpp"
-#include "inbox/admin/dead_letters.hpp"
-#include "inbox/admin/mend.hpp"
 #include "inbox/statements/announcement.hpp"
 #include "inbox/statements/insertion.hpp"
+#include "inbox/store/dead_letters.hpp"
+#include "inbox/store/mend.hpp"
 
 namespace inbox {
 
@@ -73,7 +73,8 @@ expected<void> admin::enqueue_streamed(
     insertions inserts{call.sql, queue.description, [&](const insertion& one) {
                          return inbox::run(call.link, one).and_then(on_ids);
                        }};
-    return call.transact([&] { return inserts.add(groups.noting(jobs)); })
+    return store::transact(call.link,
+                           [&] { return inserts.add(groups.noting(jobs)); })
       .map([&] {
         if (jobs.count > 0)
           call.wake(queue, groups.all());

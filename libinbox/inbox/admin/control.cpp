@@ -4,11 +4,11 @@
 
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/family_cancel.hpp"
-#include "inbox/admin/migrations.hpp"
-#include "inbox/admin/pause.hpp"
-#include "inbox/admin/slot_line.hpp"
 #include "inbox/schedule/cron_expression.hpp"
-#include "inbox/workflow/schema.hpp"
+#include "inbox/store/migrations.hpp"
+#include "inbox/store/pause.hpp"
+#include "inbox/store/slot_line.hpp"
+#include "inbox/store/workflow_tables.hpp"
 
 namespace inbox {
 

@@ -1,8 +1,8 @@
 #include "inbox/admin/control_check.hpp"
 
-#include "inbox/admin/control_migration.hpp"
-#include "inbox/admin/control_scope.hpp"
 #include "inbox/statements/dialect.hpp"
+#include "inbox/store/control_migration.hpp"
+#include "inbox/store/control_scope.hpp"
 
 namespace inbox {
 

@@ -2,8 +2,8 @@
 
 #include <optional>
 
-#include "inbox/admin/control_table.hpp"
 #include "inbox/statements/finding.hpp"
+#include "inbox/store/control_table.hpp"
 
 namespace inbox {
 

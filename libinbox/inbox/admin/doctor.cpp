@@ -5,11 +5,12 @@
 
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/control_check.hpp"
-#include "inbox/admin/dead_letters.hpp"
 #include "inbox/admin/diagnosis.hpp"
-#include "inbox/admin/migrations.hpp"
 #include "inbox/admin/stuck_waits.hpp"
 #include "inbox/checks/idle_workers.hpp"
+#include "inbox/store/dead_letters.hpp"
+#include "inbox/store/jobs.hpp"
+#include "inbox/store/migrations.hpp"
 #include "inbox/values/detail/shell_quote.hpp"
 #include "inbox/values/escape.hpp"
 #include "inbox/values/in_words.hpp"
@@ -172,10 +173,8 @@ std::optional<finding> find_table_lock(const admin_call& call,
   if (probe && !probe->open())
     return std::nullopt;
   const auto& name = call.queue.description.name();
-  const auto read = (probe ? *probe : call.link)
-                      .execute("SELECT 1 FROM " + call.sql.quote_table(name)
-                                 + " WHERE 1 = 0",
-                               {});
+  const auto read = store::probe_table(
+    {probe ? *probe : call.link, call.sql, name});
   // Behind a pooler it is the statement's time-out that ends the wait.
   if (read
       || (read.error().code() != errc::busy

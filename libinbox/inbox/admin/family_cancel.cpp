@@ -1,42 +1,45 @@
 #include "inbox/admin/family_cancel.hpp"
 
 #include <algorithm>
+#include <charconv>
 
 #include "inbox/admin/ids.hpp"
-#include "inbox/admin/waiting_children.hpp"
-#include "inbox/statements/batch_sql.hpp"
+#include "inbox/store/children.hpp"
+#include "inbox/store/jobs.hpp"
 #include "inbox/table/standard_table.hpp"
-#include "inbox/workflow/children.hpp"
-#include "inbox/workflow/job_end.hpp"
 
 namespace inbox {
 
 namespace {
 
-expected<std::vector<child_status>>
-unfinished_children(const family_cancel::context& shared,
-                    const subscription& queue, const std::string& run_id) {
-  auto children = read_children(shared.database, shared.sql,
-                                queue.description.name(), run_id, std::nullopt);
-  if (children)
-    std::erase_if(*children, [](const child_status& child) {
-      return child.state != child_state::unfinished;
-    });
-  return children;
-}
-
+/// Cancels those of the children that wait in the parent's standard table, many
+/// in each transaction, until the first error.
 /// @returns the children that have to be cancelled one by one.
 expected<std::vector<child_status>>
 cancel_in_bulk(const family_cancel::context& shared, const subscription& queue,
                const std::string& run_id, std::vector<child_status> children) {
   if (children.empty() || !is_standard_table(queue.description))
     return children;
+  std::vector<value> ids;
+  // Workers begin at the first child, and would lock the rows of every batch.
+  for (auto child = children.rbegin(); child != children.rend(); ++child) {
+    std::int64_t id = 0;
+    const auto* end = child->id.data() + child->id.size();
+    if (child->table == queue.description.name().qualified()
+        && std::from_chars(child->id.data(), end, id).ptr == end)
+      ids.emplace_back(id);
+  }
   write_batch batch{.database = shared.database,
                     .sql = shared.sql,
                     .queue = queue,
                     .now = host_now()};
-  cancel_waiting_children(batch, children, shared.options.stop);
-  return unfinished_children(shared, queue, run_id);
+  (void)store::in_chunks(ids, [&](std::span<const value> some, std::size_t) {
+    if (shared.options.stop.stop_requested())
+      return expected<void>{};
+    return store::transact(
+      shared.database, [&] { return store::cancel_unclaimed(batch, some); });
+  });
+  return store::read_unfinished_children(batch.tables(), run_id);
 }
 
 } // namespace
@@ -68,7 +71,8 @@ expected<void> family_cancel::cancel_parent() {
   if (!was_cancelled || run_id_.empty()
       || (state_ != row_cancel::state::ended && !*was_cancelled))
     return was_cancelled.map([](bool) {});
-  return unfinished_children(context_, queue_, run_id_)
+  return store::read_unfinished_children(
+           {context_.database, context_.sql, queue_}, run_id_)
     .and_then([this](std::vector<child_status> children) {
       if (!children.empty())
         state_ = row_cancel::state::ended;
@@ -80,23 +84,15 @@ expected<void> family_cancel::cancel_parent() {
 }
 
 expected<bool> family_cancel::read_run_id() {
-  const auto& jobs = queue_.description;
-  const auto* run_id = jobs.find(column_role::run_id);
-  if (!run_id)
+  if (!queue_.description.has(column_role::run_id))
     return false;
-  const auto* error = jobs.find(column_role::last_error);
-  detail::sql_text find{context_.sql};
-  find.text("SELECT ").name(run_id->name).text(", ");
-  find.name((error ? error : run_id)->name).text(" FROM ").name(jobs.name());
-  find.text(" WHERE ").name(jobs.id().name).text(" = ").bind(id_);
-  if (const auto* group = jobs.find(column_role::group))
-    find.text(" AND ").name(group->name).text(" = ").bind(queue_.group());
-  return find.run(context_.database).map([this](const execution& found) {
-    if (found.rows->size() == 0)
-      return false;
-    run_id_ = found.rows->at(0, 0).as_octets().value_or("");
-    return found.rows->at(0, 1).as_octets() == cancelled_reason;
-  });
+  return store::read_job({context_.database, context_.sql, queue_}, id_)
+    .map([this](const std::vector<row>& found) {
+      if (found.empty())
+        return false;
+      run_id_ = store::text_at(found.front(), 0);
+      return store::text_at(found.front(), 1) == cancelled_reason;
+    });
 }
 
 expected<void> family_cancel::cancel_children() {

@@ -1,7 +1,7 @@
 #include "inbox/admin/call.hpp"
-#include "inbox/workflow/children.hpp"
-#include "inbox/workflow/signal_sender.hpp"
-#include "inbox/workflow/step_store.hpp"
+#include "inbox/store/children.hpp"
+#include "inbox/store/signals.hpp"
+#include "inbox/store/steps.hpp"
 
 namespace inbox {
 
@@ -59,15 +59,14 @@ void mark_unread_signals(std::vector<step_summary>& all) {
 
 expected<std::vector<step_summary>>
 summarize_run(const detail::admin_call& call, std::string_view run_id) {
-  const auto& jobs = call.queue.description;
-  auto records = step_store{call.link, call.sql, jobs}.read(run_id);
+  auto records = store::read_steps(call.tables(), run_id);
   if (!records)
     return tl::make_unexpected(std::move(records).error());
   std::vector<step_summary> all(records->size());
   for (std::size_t at = 0; at < all.size(); ++at)
     static_cast<step_record&>(all[at]) = std::move((*records)[at]);
   mark_unread_signals(all);
-  return read_children(call.link, call.sql, jobs.name(), run_id, std::nullopt)
+  return store::read_children(call.tables(), run_id)
     .map([&all](std::vector<child_status> children) {
       std::ranges::stable_sort(children, {}, listing_rank);
       for (auto& child : children)

@@ -86,7 +86,7 @@ expected<change_result> change_records(const admin_call& call,
     }
     return {};
   };
-  return call.transact(change_all).map([&] { return result; });
+  return store::transact(call.link, change_all).map([&] { return result; });
 }
 
 } // namespace

@@ -1,9 +1,9 @@
 // The call of `admin` that makes delayed jobs due.
 
 #include "inbox/admin/call.hpp"
-#include "inbox/statements/batch_sql.hpp"
 #include "inbox/statements/bindings.hpp"
-#include "inbox/workflow/schema.hpp"
+#include "inbox/store/children.hpp"
+#include "inbox/store/jobs.hpp"
 
 namespace inbox {
 
@@ -12,25 +12,13 @@ namespace {
 /// Two queries, because the columns of a join could differ in collation.
 expected<bool> has_unfinished_children(const detail::admin_call& call,
                                        const value& id) {
-  const auto& jobs = call.queue.description;
-  const auto* column = jobs.find(column_role::run_id);
-  if (!column)
+  if (!call.queue.description.has(column_role::run_id))
     return false;
-  detail::sql_text find_run{call.sql};
-  find_run.text("SELECT ").name(column->name).text(" FROM ").name(jobs.name());
-  find_run.text(" WHERE ").name(jobs.id().name).text(" = ").bind(id);
-  const auto job = find_run.run(call.link);
-  if (!job)
-    return tl::make_unexpected(job.error());
-  if (job->rows->size() == 0 || job->rows->at(0, 0).is_null())
-    return false;
-  const std::string run_id{job->rows->at(0, 0).as_octets().value_or("")};
-  detail::sql_text find_open{call.sql};
-  find_open.text("SELECT 1 FROM ");
-  find_open.name(workflow_table(jobs.name(), fan_outs_table));
-  find_open.text(" WHERE remaining > 0 AND run_id = ").bind(run_id);
-  return find_open.run(call.link).map(
-    [](const execution& found) { return found.rows->size() > 0; });
+  const auto job = store::read_job(call.tables(), id);
+  if (!job || job->empty() || job->front().at(0).is_null())
+    return job.map([](const auto&) { return false; });
+  return store::waits_for_children(call.tables(),
+                                   store::text_at(job->front(), 0));
 }
 
 expected<change_result> make_jobs_due(const detail::admin_call& call,
@@ -57,7 +45,7 @@ expected<change_result> make_jobs_due(const detail::admin_call& call,
     }
     return {};
   };
-  return call.transact(update_all).map([&] {
+  return store::transact(call.link, update_all).map([&] {
     if (result.rows > 0)
       call.wake(call.queue);
     return std::move(result);

@@ -3,8 +3,9 @@
 #include <algorithm>
 
 #include "inbox/admin/call.hpp"
-#include "inbox/statements/batch_sql.hpp"
-#include "inbox/workflow/children.hpp"
+#include "inbox/store/jobs.hpp"
+#include "inbox/store/steps.hpp"
+#include "inbox/workflow/fan_out.hpp"
 
 namespace inbox {
 
@@ -36,12 +37,11 @@ expected<row_id> add_waiting_job(write_batch& batch, const new_row& job,
   if (!ids)
     return tl::make_unexpected(ids.error());
   const fan_out parent{.parent_id = static_cast<const value&>(ids->front()),
-                       .run_id = new_run_id(),
+                       .run_id = store::new_run_id(),
                        .name = run_after_name};
   const value run_id{parent.run_id};
-  return detail::set_column(batch.database, batch.sql, jobs,
-                            column_role::run_id, {&parent.parent_id, 1},
-                            {&run_id, 1})
+  return store::set_column(batch.tables(), column_role::run_id,
+                           {&parent.parent_id, 1}, {&run_id, 1})
     .and_then([&] { return add_children(batch, parent, children); })
     .map([&] { return ids->front(); });
 }
@@ -60,16 +60,11 @@ expected<row_id> admin::enqueue_after(const subscription& queue, new_row job,
                       .sql = call.sql,
                       .queue = queue,
                       .now = host_now()};
-    row_id id;
-    const auto added = call.transact([&] {
-      return add_waiting_job(batch, job, children).map([&id](row_id fresh) {
-        id = std::move(fresh);
-      });
-    });
-    return added.map([&] {
+    const auto add = [&] { return add_waiting_job(batch, job, children); };
+    return store::transact(call.link, add).map([&](row_id id) {
       for (const auto& some : children)
         call.wake(some.jobs.empty() ? queue : some.queue);
-      return std::move(id);
+      return id;
     });
   });
 }
@@ -89,8 +84,7 @@ expected<std::vector<child_status>> admin::children(const subscription& queue,
   if (!run_id)
     return std::vector<child_status>{};
   return run(queue, [&](const detail::admin_call& call) {
-    return read_children(call.link, call.sql, queue.description.name(), *run_id,
-                         std::nullopt);
+    return store::read_children(call.tables(), *run_id);
   });
 }
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "inbox/admin/call.hpp"
-#include "inbox/admin/migrations.hpp"
+#include "inbox/store/migrations.hpp"
+#include "inbox/store/workflow_tables.hpp"
 #include "inbox/table/outbox_tables.hpp"
-#include "inbox/workflow/schema.hpp"
 
 namespace inbox {
 
@@ -76,11 +76,11 @@ expected<void> add_workflow_tables(const admin_call& call,
   const auto& jobs = call.queue.description;
   if (!uses_workflow_tables(jobs))
     return {};
-  const auto exist = has_workflow_tables(call.link, call.sql, jobs.name());
+  const auto exist = has_workflow_tables(call.tables());
   if (!exist || *exist)
     return exist.map([](bool) {});
   return with_migration_lock(call.link, source.lock_for_changes(), [&] {
-    return create_workflow_tables(call.link, call.sql, jobs.name());
+    return store::execute_all(call.link, workflow_ddl(call.sql, jobs.name()));
   });
 }
 

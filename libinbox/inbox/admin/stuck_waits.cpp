@@ -4,12 +4,13 @@
 #include <map>
 #include <set>
 
+#include "inbox/store/children.hpp"
+#include "inbox/store/jobs.hpp"
+#include "inbox/store/steps.hpp"
 #include "inbox/table/standard_table.hpp"
 #include "inbox/values/detail/shell_quote.hpp"
 #include "inbox/values/escape.hpp"
 #include "inbox/values/in_words.hpp"
-#include "inbox/workflow/children.hpp"
-#include "inbox/workflow/step_store.hpp"
 
 namespace inbox {
 
@@ -17,22 +18,6 @@ namespace {
 
 constexpr std::size_t max_reported_waits = 5;
 constexpr duration long_signal_wait = std::chrono::hours{24 * 7};
-
-/// Begins a query of unfinished jobs, up to its next condition.
-detail::sql_text select_unfinished(const dialect& sql, const table& jobs,
-                                   const std::string& second_column) {
-  detail::sql_text query{sql};
-  query.text("SELECT ").name(jobs.id().name).text(", ").name(second_column);
-  query.text(" FROM ").name(jobs.name()).text(" WHERE ");
-  if (const auto* finished = jobs.find(column_role::processed_at))
-    query.name(finished->name).text(" IS NULL AND ");
-  if (const auto* status = jobs.find(column_role::status)) {
-    const auto& values = jobs.status_values();
-    query.name(status->name).text(" IN (").bind(values.ready).text(", ");
-    query.bind(values.running).text(") AND ");
-  }
-  return query;
-}
 
 /// A table without a description is read as a standard table. If it is none,
 /// the queries fail.
@@ -53,48 +38,32 @@ expected<subscription> queue_in_table(const detail::admin_call& call,
 expected<std::set<std::string>> find_ended_ids(const detail::admin_call& call,
                                                const subscription& queue,
                                                std::span<const value> texts) {
-  const auto& jobs = queue.description;
   const auto ids = read_ids(texts, call.link, queue);
   if (!ids)
     return tl::make_unexpected(ids.error());
   std::set<std::string> ended;
   for (const auto& id : *ids)
     ended.insert(id_text(id));
-  for (std::span<const value> rest = *ids; !rest.empty();) {
-    const auto some = rest.first(detail::chunk_size(rest));
-    auto query = select_unfinished(call.sql, jobs, jobs.id().name);
-    const auto found
-      = query.name(jobs.id().name).text(" IN ").bind_list(some).run(call.link);
-    if (!found)
-      return tl::make_unexpected(found.error());
-    for (std::size_t at = 0; at < found->rows->size(); ++at)
-      ended.erase(id_text(found->rows->at(at, 0)));
-    rest = rest.subspan(some.size());
-  }
-  return ended;
+  const auto erase_unfinished = [&](std::span<const value> some, std::size_t) {
+    return store::read_unfinished_ids({call.link, call.sql, queue}, some)
+      .map([&ended](const std::vector<row>& found) {
+        for (const auto& job : found)
+          ended.erase(id_text(job.at(0)));
+      });
+  };
+  return store::in_chunks(*ids, erase_unfinished).map([&ended] {
+    return std::move(ended);
+  });
 }
 
 class wait_checker {
 public:
   explicit wait_checker(const detail::admin_call& call)
-    : call_(call), jobs_(call.queue.description) {}
-
-  /// Ids and run ids of jobs that no timer will wake.
-  expected<execution> parked(const value& only = {}) const {
-    auto query = select_unfinished(call_.sql, jobs_,
-                                   column(column_role::run_id));
-    query.name(column(column_role::run_id)).text(" IS NOT NULL AND ");
-    query.name(column(column_role::retry_after)).text(" > ");
-    query.bind(host_now() + max_delay / 2);
-    of_queue(query);
-    if (!only.is_null())
-      query.text(" AND ").name(jobs_.id().name).text(" = ").bind(only);
-    return query.text(" ORDER BY 1 LIMIT 200").run(call_.link);
-  }
+    : call_(call), tables_(call.tables()) {}
 
   std::optional<finding> check(const value& id, std::string_view run_id) const {
-    const auto steps = step_store{call_.link, call_.sql, jobs_}.read(run_id);
-    const auto children = unfinished_children(run_id);
+    const auto steps = store::read_steps(tables_, run_id);
+    const auto children = store::read_unfinished_children(tables_, run_id);
     if (!steps || !children)
       return std::nullopt;
     // Children and later waits go first: a wait that was removed from the
@@ -112,17 +81,6 @@ public:
   }
 
 private:
-  expected<std::vector<child_status>>
-  unfinished_children(std::string_view run_id) const {
-    auto children = read_children(call_.link, call_.sql, jobs_.name(), run_id,
-                                  std::nullopt);
-    if (children)
-      std::erase_if(*children, [](const child_status& child) {
-        return child.state != child_state::unfinished;
-      });
-    return children;
-  }
-
   /// Reads the records again if a child is missing, because it may have ended
   /// regularly meanwhile.
   std::optional<finding>
@@ -135,8 +93,8 @@ private:
     auto ended = ended_by_table(children);
     if (ended.empty())
       return std::nullopt;
-    for (const auto& child :
-         unfinished_children(run_id).value_or(std::vector<child_status>{}))
+    for (const auto& child : store::read_unfinished_children(tables_, run_id)
+                               .value_or(std::vector<child_status>{}))
       if (ended[child.table].contains(child.id))
         return endless(
           id, "for job " + child.id + " of " + escape_controls(child.queue)
@@ -148,31 +106,19 @@ private:
   std::optional<std::string>
   find_held_back(const value& id,
                  std::span<const child_status> children) const {
-    const auto key = held_back_key(call_.link, call_.sql, call_.queue, id)
-                       .value_or(std::nullopt);
+    const auto key
+      = store::read_held_back_key(tables_, id).value_or(std::nullopt);
     if (!key)
       return std::nullopt;
-    auto query = select_unfinished(call_.sql, jobs_, jobs_.id().name);
-    query.name(column(column_role::partition_key)).text(" = ").bind(*key);
-    const auto found
-      = of_queue(query).text(" ORDER BY 1 LIMIT 1000").run(call_.link);
     std::set<std::string> same_key;
-    for (std::size_t at = 0; found && at < found->rows->size(); ++at)
-      same_key.insert(id_text(found->rows->at(at, 0)));
+    for (const auto& job :
+         store::read_ids_of_key(tables_, *key).value_or(std::vector<row>{}))
+      same_key.insert(id_text(job.at(0)));
     for (const auto& child : children)
-      if (child.table == jobs_.name().qualified()
+      if (child.table == tables_.of.name->qualified()
           && same_key.contains(child.id))
         return child.id;
     return std::nullopt;
-  }
-
-  detail::sql_text& of_queue(detail::sql_text& query) const {
-    if (const auto* group = jobs_.find(column_role::group))
-      query.text(" AND ")
-        .name(group->name)
-        .text(" = ")
-        .bind(call_.queue.group());
-    return query;
   }
 
   /// The ids of the children whose rows are finished or deleted.
@@ -207,7 +153,8 @@ private:
   /// Checks again, since the job may have been woken meanwhile.
   std::optional<finding> endless(const value& id,
                                  const std::string& why) const {
-    if (const auto again = parked(id); !again || again->rows->size() == 0)
+    if (const auto again = store::read_parked(tables_, id);
+        !again || again->empty())
       return std::nullopt;
     return finding{
       .check = "waits",
@@ -221,12 +168,8 @@ private:
            + " " + detail::shell_word(id_text(id));
   }
 
-  const std::string& column(column_role role) const {
-    return jobs_.find(role)->name;
-  }
-
   const detail::admin_call& call_;
-  const table& jobs_;
+  store::executor tables_;
 };
 
 } // namespace
@@ -236,14 +179,15 @@ void find_stuck_waits(const detail::admin_call& call, findings& into) {
   if (!jobs.has(column_role::run_id) || !jobs.has(column_role::retry_after))
     return;
   const wait_checker checker{call};
-  const auto parked = checker.parked();
   const auto enough = into.size() + max_reported_waits;
-  for (std::size_t at = 0;
-       parked && at < parked->rows->size() && into.size() < enough; ++at)
-    if (auto found = checker.check(
-          value::copy_of(parked->rows->at(at, 0)),
-          parked->rows->at(at, 1).as_octets().value_or("")))
+  for (const auto& job :
+       store::read_parked(call.tables()).value_or(std::vector<row>{})) {
+    if (into.size() == enough)
+      return;
+    if (auto found = checker.check(value::copy_of(job.at(0)),
+                                   store::text_at(job, 1)))
       into.push_back(std::move(*found));
+  }
 }
 
 } // namespace inbox

@@ -4,6 +4,8 @@
 #include <array>
 #include <cctype>
 
+#include "inbox/statements/conditions.hpp"
+#include "inbox/store/executor.hpp"
 #include "inbox/table/detail/status_values.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -71,51 +73,24 @@ status_counts status_counts_in(const row_set& found) {
 expected<status_counts> count_by_status(connection& link, const dialect& sql,
                                         const subscription& queue,
                                         const std::string& column) {
-  const auto& described = queue.description;
-  std::string query = "SELECT inbox_status, count(*) FROM (SELECT "
-                      + sql.quote(column) + " AS inbox_status FROM "
-                      + sql.quote_table(described.name()) + " WHERE 1 = 1";
-  std::vector<value> values;
-  if (const auto* group = described.find(column_role::group)) {
-    query += " AND " + sql.quote(group->name) + " = " + sql.placeholder(1);
-    values.emplace_back(queue.group());
-  }
-  if (const auto* mark = described.find(column_role::processed_at))
-    query += " AND " + sql.quote(mark->name) + " IS NULL";
-  query += " LIMIT " + std::to_string(most_status_rows)
-           + ") AS jobs GROUP BY inbox_status ORDER BY 2 DESC, 1";
-  return link.execute(query, values).map([](const execution& found) {
-    return status_counts_in(*found.rows);
-  });
+  const sql::fragment status = [&](sql::writer& out) { out.name(column); };
+  return store::executor{link, sql, queue}
+    .run("SELECT inbox_status, count(*) FROM (SELECT ? AS inbox_status "
+         "FROM {jobs} WHERE {in_queue} AND {processed_at} IS NULL LIMIT ?) AS "
+         "jobs GROUP BY inbox_status ORDER BY 2 DESC, 1",
+         {status, sql::literal(std::to_string(most_status_rows))})
+    .map([](const execution& found) { return status_counts_in(*found.rows); });
 }
 
 /// @pre the table has a status and a processed_at column.
 expected<execution> count_unclaimable(connection& link, const dialect& sql,
                                       const subscription& queue) {
-  const auto& described = queue.description;
-  const auto name = [&](column_role role) {
-    return sql.quote(described.find(role)->name);
-  };
-  auto columns = name(column_role::status) + ", "
-                 + name(column_role::processed_at);
-  auto condition = name(column_role::processed_at) + " IS NOT NULL AND "
-                   + name(column_role::status) + " IN ("
-                   + detail::status_list(
-                     detail::unfinished_statuses(described.status_values()))
-                   + ")";
-  std::vector<value> values;
-  if (described.has(column_role::group)) {
-    columns += ", " + name(column_role::group);
-    condition += " AND " + name(column_role::group) + " = "
-                 + sql.placeholder(1);
-    values.emplace_back(queue.group());
-  }
-  return link.execute("SELECT count(*) FROM (SELECT " + columns + " FROM "
-                        + sql.quote_table(described.name()) + " ORDER BY "
-                        + sql.quote(described.id().name) + " DESC LIMIT "
-                        + std::to_string(most_status_rows) + ") AS jobs WHERE "
-                        + condition,
-                      values);
+  return store::executor{link, sql, queue}.run(
+    "SELECT count(*) FROM (SELECT {status}, {processed_at}, {group} "
+    "FROM {jobs} ORDER BY {id} DESC LIMIT ?) AS jobs "
+    "WHERE {processed_at} IS NOT NULL AND ? AND {in_queue}",
+    {sql::literal(std::to_string(most_status_rows)),
+     sql::has_unfinished_status(queue.description)});
 }
 
 /// A name such as "state" or "http_status" needs more evidence than "status".

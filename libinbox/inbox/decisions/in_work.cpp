@@ -4,28 +4,10 @@
 #include <utility>
 
 #include "inbox/decisions/settle.hpp"
+#include "inbox/decisions/suspect_gate.hpp"
 #include "inbox/values/short_id.hpp"
 
 namespace inbox {
-
-namespace {
-
-/// Whether every earlier attempt ended without an outcome, and that has
-/// happened twice or leaves the job at most two attempts.
-bool is_prime_suspect(const delivery& job) {
-  const auto& queue = job.of();
-  const auto& jobs = queue.description;
-  const auto history = jobs.position(column_role::history);
-  if (!history || *history >= job.columns().size()
-      || !job.columns().at(*history).as_octets().value_or("").empty()
-      || jobs.has_custom(event::retry) || jobs.has_custom(event::retry_after))
-    return false;
-  const auto attempt = job.attempt().value_or(1);
-  const auto limit = queue.settings.max_attempts;
-  return attempt > 2 || (limit && *limit <= attempt + 1);
-}
-
-} // namespace
 
 void in_work::add(shared_delivery d) {
   const auto number = d->number();

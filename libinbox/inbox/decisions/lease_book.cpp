@@ -48,12 +48,12 @@ bool lease_book::is_held(delivery_number d, instant now) const {
   return at != held_.end() && !at->second.is_ended(now);
 }
 
-std::optional<extension> lease_book::take_fence(delivery_number d) {
+std::optional<checkpoint> lease_book::take_fence(delivery_number d) {
   auto& e = held_.at(d);
   if (std::exchange(e.extending, true))
     return std::nullopt;
   e.is_fence = true;
-  return extension{d, e.id, e.held};
+  return checkpoint{d, e.id, e.held, nullptr};
 }
 
 std::optional<instant> lease_book::next_due() const noexcept {

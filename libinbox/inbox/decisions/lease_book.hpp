@@ -42,7 +42,7 @@ public:
 
   /// The token for a write that leaves the lease as it is. The delivery is
   /// extending after; nothing if it is so already. @pre it is in the book.
-  std::optional<extension> take_fence(delivery_number d);
+  std::optional<checkpoint> take_fence(delivery_number d);
 
   /// When `take_due` or `take_lost` will have something; nothing when empty.
   std::optional<instant> next_due() const noexcept;

@@ -31,7 +31,7 @@ void write_book::add(std::vector<fenced_write> writes) {
 
 std::vector<delivery_number> write_book::take(lease_book& leases, instant now,
                                               std::size_t most,
-                                              std::vector<extension>& trip) {
+                                              std::vector<checkpoint>& trip) {
   std::vector<delivery_number> gone;
   for (auto at = waiting_.begin();
        at != waiting_.end() && sent_.size() < most;) {

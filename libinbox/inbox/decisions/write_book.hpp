@@ -24,7 +24,7 @@ public:
   /// @returns the jobs that have been settled meanwhile.
   std::vector<delivery_number> take(lease_book& leases, instant now,
                                     std::size_t most,
-                                    std::vector<extension>& trip);
+                                    std::vector<checkpoint>& trip);
 
   /// Answers the writes that were sent. Those of a job whose row was locked
   /// wait again.

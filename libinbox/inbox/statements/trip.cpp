@@ -10,6 +10,8 @@ trip_result all_failed(const trip& request, const failure& why) {
     result.settlements.push_back({s.delivery, went, why, {}});
   for (const auto& e : request.extensions)
     result.extensions.push_back({e.delivery, went, why, {}});
+  for (const auto& c : request.checkpoints)
+    result.checkpoints.push_back({c.delivery, went, why, {}});
   // Another session can ask again after a loss. What the database refuses, it
   // would refuse there, too.
   const auto looked = why.is_session_lost() ? how::unknown : went;

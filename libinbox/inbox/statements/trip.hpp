@@ -48,10 +48,18 @@ struct extension {
   delivery_number delivery = 0; ///< its number
   value id;                     ///< the row's
   token held;                   ///< what it holds now
-  /// What commits with it, such as a checkpoint; usually null.
+  /// Always null: such writes travel as a `checkpoint`.
   std::shared_ptr<const job_writes> writes{};
 
   friend bool operator==(const extension&, const extension&) = default;
+};
+
+/// Writes of a running job that commit only while it holds its lease.
+struct checkpoint {
+  delivery_number delivery = 0;             ///< its number
+  value id;                                 ///< the row's
+  token held;                               ///< what it holds now
+  std::shared_ptr<const job_writes> writes; ///< never null
 };
 
 /// A claim to make.
@@ -81,11 +89,13 @@ struct trip {
   /// Give the rows back without settling: the row lock form ends its open
   /// transaction, the advisory form unlocks its keys.
   bool roll_back = false;
+  std::vector<checkpoint>
+    checkpoints{}; ///< A trip with these has nothing else.
 
   /// Whether there is nothing to do.
   bool empty() const noexcept {
     return settlements.empty() && extensions.empty() && read_backs.empty()
-           && !claim && !roll_back;
+           && !claim && !roll_back && checkpoints.empty();
   }
 };
 
@@ -96,7 +106,7 @@ struct settled {
     done,    ///< Written and committed.
     lost,    ///< The row no longer holds the token; nothing was changed.
     held,    ///< The row still holds the token: a read-back found it, or
-             ///< an extension skipped it because it was locked.
+             ///< the row was skipped because it was locked.
     failed,  ///< Definitely not written; `why` says why.
     unknown, ///< The session ended in the commit; `why` says how.
   };
@@ -133,6 +143,7 @@ struct trip_result {
   /// Present when the session is no longer usable; the parts say what it
   /// meant for them.
   std::optional<failure> session_lost;
+  std::vector<settled> checkpoints{}; ///< how each went
 };
 
 /// The result of a trip of which nothing was done.

@@ -1,7 +1,8 @@
 #include "inbox/steps/run_journal.hpp"
 
+#include "inbox/store/children.hpp"
+#include "inbox/store/jobs.hpp"
 #include "inbox/values/fault_point.hpp"
-#include "inbox/workflow/children.hpp"
 
 namespace inbox {
 
@@ -21,11 +22,10 @@ expected<void> run_journal::start_run() {
   if (!run_id_.empty())
     return {};
   const auto id = job_.job().shared_id();
-  const value proposed{new_run_id()};
+  const value proposed{store::new_run_id()};
   return environment_.with_connection(
     [&](connection& database) {
-      return store(database)
-        .start_runs({&id, 1}, {&proposed, 1})
+      return store::start_runs(tables(database), {&id, 1}, {&proposed, 1})
         .and_then([this](std::vector<std::string> actual) -> expected<void> {
           run_id_ = std::move(actual.front());
           if (run_id_.empty())
@@ -41,8 +41,8 @@ expected<std::vector<step_record>> run_journal::load() const {
   if (run_id_.empty())
     return records;
   const auto read = [&](connection& database) {
-    return store(database).read(run_id_).map(
-      [&](std::vector<step_record> all) { records = std::move(all); });
+    return store::read_steps(tables(database), run_id_)
+      .map([&](std::vector<step_record> all) { records = std::move(all); });
   };
   return environment_.with_connection(read, nullptr).map([&] {
     return std::move(records);
@@ -53,8 +53,7 @@ expected<std::vector<child_status>>
 run_journal::load_children(const std::string& step) const {
   std::vector<child_status> children;
   const auto read = [&](connection& database) {
-    return read_children(database, environment_.database->speaks(),
-                         job_.job().of().description.name(), run_id_, step)
+    return store::read_children(tables(database), run_id_, step)
       .map([&](std::vector<child_status> all) { children = std::move(all); });
   };
   return environment_.with_connection(read, nullptr).map([&] {
@@ -65,22 +64,21 @@ run_journal::load_children(const std::string& step) const {
 std::shared_ptr<step_write> run_journal::next_write() {
   auto write = std::make_shared<step_write>();
   write->starts_run = run_id_.empty();
-  write->run_id = write->starts_run ? new_run_id() : run_id_;
+  write->run_id = write->starts_run ? store::new_run_id() : run_id_;
   write->changed = std::exchange(changed_, {});
   return write;
 }
 
 /// The job's row is locked last, so that its lease can be extended while the
 /// step runs. The record's primary key lets only one attempt commit.
-expected<void> run_journal::commit_in(connection& database,
-                                      step_record record) {
+expected<void> run_journal::write_in(connection& database, step_record record) {
   const auto id = job_.job().shared_id();
   write_batch batch{.database = database,
                     .sql = environment_.database->speaks(),
                     .queue = job_.job().of(),
                     .now = environment_.clock()};
-  const auto is_held = store(database).lock_if_held(
-    id, run_id_, *job_.job().held(), batch.now);
+  const auto is_held = store::lock_if_held(
+    batch.tables(), id, run_id_, *job_.job().held()->attempt, batch.now);
   if (!is_held)
     return tl::make_unexpected(is_held.error());
   if (!*is_held || job_.why() == stop_reason::lease_lost)
@@ -88,15 +86,13 @@ expected<void> run_journal::commit_in(connection& database,
   const auto write = next_write();
   write->added = std::move(record);
   const pending_write pending{.write = write.get(), .id = &id};
-  return write->apply(batch, {&pending, 1}).and_then([&database] {
+  return write->apply(batch, {&pending, 1}).map([] {
     fault_point("step_written");
-    return database.commit();
   });
 }
 
-step_store run_journal::store(connection& database) const {
-  return {database, environment_.database->speaks(),
-          job_.job().of().description};
+store::executor run_journal::tables(connection& database) const {
+  return {database, environment_.database->speaks(), job_.job().of()};
 }
 
 failure attempt_failure(const failure& why, std::string_view step) {

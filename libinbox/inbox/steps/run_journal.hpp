@@ -31,13 +31,13 @@ public:
     run_id_ = write.stored_run_id();
   }
 
-  /// Adds the record to the connection's open transaction, and commits that if
-  /// the job still holds its lease.
+  /// Adds the record to the connection's open transaction, if the job
+  /// still holds its lease.
   /// @pre `start_run` succeeded.
-  expected<void> commit_in(connection& database, step_record record);
+  expected<void> write_in(connection& database, step_record record);
 
 private:
-  step_store store(connection& database) const;
+  store::executor tables(connection& database) const;
 
   const workflow_environment& environment_;
   const context& job_;

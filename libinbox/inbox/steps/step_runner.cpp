@@ -1,9 +1,9 @@
 #include "inbox/steps/step_runner.hpp"
 
 #include "inbox/steps/steps.hpp"
+#include "inbox/store/children.hpp"
 #include "inbox/values/fault_point.hpp"
 #include "inbox/values/stable_hash.hpp"
-#include "inbox/workflow/children.hpp"
 
 namespace inbox {
 
@@ -68,21 +68,20 @@ expected<void> step_runner::run_in_transaction(detail::operation& step,
                     + std::string{product});
   expected<void> ran;
   std::vector<added_rows> added;
-  const auto transact = [&](connection& database) -> expected<void> {
+  const auto run_step = [&](connection& database) -> expected<void> {
     const auto lent = database.lend();
     if (!lent)
       return refuse(errc::connection_lost, "the connection has ended");
     ran = call_lent(step, record, *lent);
     added = lent->added();
     return ran.and_then([&] { return release_step_savepoint(database); })
-      .and_then(
-        [&] { return journal_.commit_in(database, std::move(record)); });
+      .and_then([&] { return journal_.write_in(database, std::move(record)); });
   };
   const auto in_transaction = [&](connection& database) {
-    return database.begin()
-      .and_then([&] { return database.execute("SAVEPOINT inbox_step", {}); })
-      .and_then([&](const execution&) { return transact(database); })
-      .or_else([&](const failure&) { database.roll_back(); });
+    return store::transact(database, [&] {
+      return database.execute("SAVEPOINT inbox_step", {})
+        .and_then([&](const execution&) { return run_step(database); });
+    });
   };
   // The attempt may have been asked to stop while it waited for a connection.
   bool has_begun = false;

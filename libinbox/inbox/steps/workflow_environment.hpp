@@ -2,7 +2,7 @@
 
 #include "inbox/delivery/delivery.hpp"
 #include "inbox/delivery/tracer.hpp"
-#include "inbox/workflow/step_store.hpp"
+#include "inbox/store/steps.hpp"
 #include "inbox/workflow/step_write.hpp"
 #include "inbox/workflow/workflow_handler.hpp"
 

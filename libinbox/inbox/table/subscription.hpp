@@ -12,6 +12,7 @@
 
 namespace inbox {
 
+class job_channel;
 class delivery; // "inbox/delivery/delivery.hpp"
 
 /// How one queue is served. Plain data; `check` holds the rules.
@@ -108,6 +109,8 @@ struct subscription {
   /// Takes what handlers report, on any thread, and does not block. Set by
   /// whoever serves the queue; may be empty.
   std::function<void(const delivery&, job_progress)> on_progress{};
+  /// Takes the checkpoints of running jobs. Set by whoever serves the queue.
+  std::shared_ptr<job_channel> channel{};
 
   /// Whether a row keeps its session from the claim to the commit.
   bool keeps_session() const noexcept {

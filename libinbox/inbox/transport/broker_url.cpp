@@ -2,7 +2,8 @@
 
 #include <algorithm>
 #include <cctype>
-#include <charconv>
+
+#include "inbox/values/hex.hpp"
 
 namespace inbox {
 
@@ -22,21 +23,9 @@ std::string_view take_until(std::string_view& rest, char separator) {
 
 /// @returns false for a percent sign without two hexadecimal digits, or %00.
 bool decode_percent(std::string_view text, std::string& into) {
-  for (std::size_t at = 0; at < text.size(); ++at) {
-    auto byte = static_cast<unsigned char>(text[at]);
-    if (byte == '%') {
-      const std::string digits{text.substr(at + 1, 2)};
-      const auto* end = digits.data() + digits.size();
-      if (digits.size() < 2
-          || std::from_chars(digits.data(), end, byte, 16).ptr != end)
-        return false;
-      at += 2;
-    }
-    if (byte == 0)
-      return false;
-    into += static_cast<char>(byte);
-  }
-  return true;
+  const auto decoded = decode_url_part(text);
+  into = decoded.value_or("");
+  return decoded.has_value();
 }
 
 tl::unexpected<failure> invalid_percent_escape() {

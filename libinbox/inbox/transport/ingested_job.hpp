@@ -9,7 +9,7 @@
 
 namespace inbox {
 
-/// The longest result of `ingest_key`.
+/// The longest result of `ingest_key`, and the width of its column.
 inline constexpr std::size_t longest_ingest_key = 400;
 
 /// What tells a message from every other: its topic and its id, in ASCII. Empty

@@ -29,4 +29,33 @@ std::optional<std::string> from_hex(std::string_view digits) {
   return octets;
 }
 
+std::string percent_encode(std::string_view text, std::string_view also) {
+  constexpr auto digits = "0123456789ABCDEF";
+  std::string encoded;
+  for (const unsigned char c : text)
+    if (c > ' ' && c < 127 && c != '%'
+        && also.find(static_cast<char>(c)) == also.npos)
+      encoded += static_cast<char>(c);
+    else
+      encoded += {'%', digits[c >> 4], digits[c & 15]};
+  return encoded;
+}
+
+std::optional<std::string> percent_decode(std::string_view text) {
+  std::string decoded;
+  for (std::size_t at = 0; (at = text.find('%')) != text.npos;) {
+    const auto byte = from_hex(text.substr(at + 1, 2));
+    if (!byte || byte->empty())
+      return std::nullopt;
+    decoded.append(text.substr(0, at)).append(*byte);
+    text.remove_prefix(at + 3);
+  }
+  return decoded.append(text);
+}
+
+std::optional<std::string> decode_url_part(std::string_view text) {
+  auto decoded = percent_decode(text);
+  return decoded && decoded->find('\0') == text.npos ? decoded : std::nullopt;
+}
+
 } // namespace inbox

@@ -28,4 +28,9 @@ struct outgoing {
   std::string message_id{};
 };
 
+/// Names the table and the payload of a record that waits for a handler. A
+/// table that deletes processed records cannot otherwise tell a copy of one of
+/// them from a message of another sender.
+inline constexpr std::string_view record_check_header = "x-outbox-check";
+
 } // namespace inbox

@@ -1,14 +1,10 @@
-// Adds children.
+#include "inbox/workflow/fan_out.hpp"
 
 #include <algorithm>
-#include <array>
-#include <random>
 
-#include "inbox/statements/batch_sql.hpp"
 #include "inbox/statements/insertion.hpp"
-#include "inbox/workflow/children.hpp"
-#include "inbox/workflow/parent_address.hpp"
-#include "inbox/workflow/schema.hpp"
+#include "inbox/store/jobs.hpp"
+#include "inbox/store/steps.hpp"
 
 namespace inbox {
 
@@ -82,7 +78,7 @@ bool has_child_with_key(const subscription& queue, const child_jobs& children,
 
 expected<void> check_not_held_back(write_batch& batch, const value& parent_id,
                                    std::span<const child_jobs> children) {
-  return held_back_key(batch.database, batch.sql, batch.queue, parent_id)
+  return store::read_held_back_key(batch.tables(), parent_id)
     .and_then([&](const std::optional<std::string>& key) -> expected<void> {
       for (const auto& some : children)
         if (key && has_child_with_key(batch.queue, some, *key))
@@ -129,69 +125,14 @@ expected<std::vector<row_id>> insert_child_jobs(write_batch& batch,
     [&ids] { return std::move(ids); });
 }
 
-expected<void> record_children(write_batch& batch, const child_jobs& children,
-                               std::span<const row_id> ids,
-                               const std::string& key, std::size_t first) {
-  constexpr std::array<std::string_view, 6> columns{
-    "fan_out_key", "ordinal", "queue", "job_table", "job_id", "state"};
-  const auto& jobs = children.queue.description;
-  added_rows due{.to = jobs.name(), .groups = {}};
-  std::vector<value> values;
-  for (std::size_t at = 0; at < ids.size(); ++at) {
-    const auto group = children.jobs[at].group.value_or(children.queue.group());
-    values.insert(values.end(),
-                  {key, static_cast<std::int64_t>(first + at), group,
-                   jobs.name().qualified(), id_text(ids[at]),
-                   to_string(child_state::unfinished)});
-    due.groups.insert(jobs.has(column_role::group) ? group : "");
-  }
-  batch.due.push_back(std::move(due));
-  return detail::insert_rows(batch.database, batch.sql,
-                             workflow_table(jobs.name(), children_table),
-                             columns, values);
-}
-
-expected<void> record_fan_out(write_batch& batch, const fan_out& parent,
-                              const std::string& key, std::size_t count) {
-  constexpr std::array<std::string_view, 6> columns{
-    "fan_out_key", "run_id", "name", "remaining", "added_us", "parent"};
-  const std::array<value, 6> values{
-    key,
-    parent.run_id,
-    parent.name,
-    static_cast<std::int64_t>(count),
-    static_cast<std::int64_t>(batch.now.time_since_epoch().count()),
-    detail::parent_address(batch.queue, parent.parent_id)};
-  return detail::insert_rows(
-    batch.database, batch.sql,
-    workflow_table(batch.queue.description.name(), fan_outs_table), columns,
-    values);
-}
-
-std::mt19937_64 seeded_engine() {
-  std::random_device device;
-  std::seed_seq seed{device(), device(), device(),
-                     device(), device(), device()};
-  return std::mt19937_64{seed};
-}
-
 } // namespace
-
-std::string new_run_id() {
-  constexpr std::string_view digits = "0123456789abcdef";
-  thread_local auto engine = seeded_engine();
-  std::string id(32, '0');
-  for (auto& digit : id)
-    digit = digits[engine() % digits.size()];
-  return id;
-}
 
 expected<void> add_children(write_batch& batch, const fan_out& parent,
                             std::span<const child_jobs> children) {
-  const auto key = new_run_id();
+  const auto key = store::new_run_id();
   auto done = check_fan_out(batch.queue, children).and_then([&](auto count) {
     return check_not_held_back(batch, parent.parent_id, children).and_then([&] {
-      return record_fan_out(batch, parent, key, count);
+      return store::insert_fan_out(batch, parent, key, count);
     });
   });
   std::size_t first = 0;
@@ -199,7 +140,7 @@ expected<void> add_children(write_batch& batch, const fan_out& parent,
     if (done && !some.jobs.empty())
       done = insert_child_jobs(batch, some, key, first)
                .and_then([&](const std::vector<row_id>& ids) {
-                 return record_children(batch, some, ids, key, first);
+                 return store::insert_children(batch, some, ids, key, first);
                });
     first += some.jobs.size();
   }

@@ -4,23 +4,10 @@
 #include <typeinfo>
 #include <utility>
 
+#include "inbox/store/workflow_tables.hpp"
 #include "inbox/workflow/job_end.hpp"
 
 namespace inbox {
-
-namespace {
-
-/// The `on_progress` of a queue that has a channel. Every delivery refers to
-/// its subscription, so this is also how a handler finds the channel.
-struct channel_reporter {
-  std::shared_ptr<job_channel> channel;
-
-  void operator()(const delivery& job, job_progress progress) const {
-    channel->report(job, std::move(progress));
-  }
-};
-
-} // namespace
 
 failure lease_lost_error() {
   return {errc::interrupted, "the job no longer holds its lease"};
@@ -28,14 +15,10 @@ failure lease_lost_error() {
 
 void job_channel::install(subscription& queue) {
   const auto& jobs = queue.description;
-  if (jobs.has(column_role::progress) || jobs.has(column_role::run_id)
-      || jobs.has(column_role::parent))
-    queue.on_progress = channel_reporter{std::make_shared<job_channel>()};
-}
-
-std::shared_ptr<job_channel> job_channel::of(const subscription& queue) {
-  const auto* reporter = queue.on_progress.target<channel_reporter>();
-  return reporter ? reporter->channel : nullptr;
+  if (!jobs.has(column_role::progress) && !uses_workflow_tables(jobs))
+    return;
+  queue.channel = std::make_shared<job_channel>();
+  queue.on_progress = std::bind_front(&job_channel::report, queue.channel);
 }
 
 void job_channel::submit(const delivery& job, job_writes writes,

@@ -30,9 +30,6 @@ public:
   /// without the roles progress, run_id and parent gets none.
   static void install(subscription& queue);
 
-  /// Null if the queue has none.
-  static std::shared_ptr<job_channel> of(const subscription& queue);
-
   /// Commits the writes if the job still holds its lease. `done` is called
   /// once: when they are durable, with `errc::interrupted` if the lease is lost
   /// or the queue has stopped, and otherwise with the database's error. After

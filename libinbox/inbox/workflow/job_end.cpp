@@ -2,10 +2,9 @@
 
 #include <nlohmann/json.hpp>
 
-#include "inbox/statements/batch_sql.hpp"
+#include "inbox/store/jobs.hpp"
+#include "inbox/store/steps.hpp"
 #include "inbox/values/utf8.hpp"
-#include "inbox/workflow/children.hpp"
-#include "inbox/workflow/schema.hpp"
 
 namespace inbox {
 
@@ -59,8 +58,7 @@ private:
       ids.push_back(*writes[at].id);
       texts.emplace_back(writes[at].as<column_write>().text_);
     }
-    return detail::set_column(batch.database, batch.sql,
-                              batch.queue.description, Role, ids, texts);
+    return store::set_column(batch.tables(), Role, ids, texts);
   }
 
   expected<void> on_refused(write_batch& batch,
@@ -115,7 +113,7 @@ public:
     for (const auto& write : writes)
       if (!comes_back(write.end->what))
         ends.push_back(write.as<child_end_write>().end_by(*write.end));
-    const auto count = [&] { return count_children(batch, ends); };
+    const auto count = [&] { return store::count_children(batch, ends); };
     if (!batch.is_last_try || ends.empty())
       return count();
     return try_in_savepoint(batch.database, count)
@@ -171,8 +169,8 @@ public:
         (what == event::ack ? done : dropped)
           .emplace_back(write.as<run_end_write>().run_id_);
     }
-    return delete_runs(batch, done).and_then([&] {
-      return delete_runs(batch, dropped, true);
+    return store::delete_runs(batch.tables(), done).and_then([&] {
+      return store::delete_runs(batch.tables(), dropped, true);
     });
   }
 
@@ -240,21 +238,6 @@ shared_write progress_write(const job_progress& progress) {
     {"total", progress.total},
     {"message", to_printable(progress.message, max_progress_message)}};
   return std::make_shared<column_write<column_role::progress>>(fields.dump());
-}
-
-expected<void> delete_runs(write_batch& batch, std::span<const value> run_ids,
-                           bool keep_children) {
-  const auto steps = workflow_table(batch.queue.description.name(),
-                                    steps_table);
-  for (auto rest = run_ids; !rest.empty();) {
-    const auto some = rest.first(detail::chunk_size(rest));
-    detail::sql_text remove{batch.sql};
-    remove.text("DELETE FROM ").name(steps).text(" WHERE run_id IN ");
-    if (const auto done = remove.bind_list(some).run(batch.database); !done)
-      return tl::make_unexpected(done.error());
-    rest = rest.subspan(some.size());
-  }
-  return delete_fan_outs(batch, run_ids, keep_children);
 }
 
 } // namespace inbox

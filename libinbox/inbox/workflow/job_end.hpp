@@ -4,16 +4,10 @@
 // the deletion of its run.
 
 #include "inbox/delivery/delivery.hpp"
+#include "inbox/store/children.hpp"
 #include "inbox/workflow/job_writes.hpp"
 
 namespace inbox {
-
-/// How `last_error` begins for a job that is done, if its result was refused.
-inline constexpr std::string_view result_not_stored
-  = "the result was not stored: ";
-
-/// The reason with which a cancelled job is dropped.
-inline constexpr std::string_view cancelled_reason = "cancelled";
 
 /// Adds the writes that a final settlement needs; a plain job needs none.
 /// @param result of an ack; may be empty.
@@ -29,11 +23,5 @@ shared_write end_of_run(std::string run_id);
 
 /// Sets the job's progress column. A value that it refuses is left out.
 shared_write progress_write(const job_progress& progress);
-
-/// Deletes all that belongs to these runs.
-/// @param keep_children keeps the records of unfinished fan-outs, by which a
-///        cancellation finds the children.
-expected<void> delete_runs(write_batch& batch, std::span<const value> run_ids,
-                           bool keep_children = false);
 
 } // namespace inbox

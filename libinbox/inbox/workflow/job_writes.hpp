@@ -11,25 +11,11 @@
 #include <span>
 #include <vector>
 
-#include "inbox/statements/driver.hpp"
-#include "inbox/statements/lent_client.hpp"
+#include "inbox/store/executor.hpp"
 
 namespace inbox {
 
 class job_write;
-
-/// The open transaction in which the writes of one queue's jobs run.
-struct write_batch {
-  connection& database;      ///< in the transaction
-  const dialect& sql;        ///< of that database
-  const subscription& queue; ///< of the jobs
-  time_point now;            ///< of the round trip
-  /// An error would fail the job's settlement, because the batch is not tried
-  /// again. A write that the job can do without then uses a savepoint.
-  bool is_last_try = false;
-  /// Queues that have new due jobs; they are woken after the commit.
-  std::vector<added_rows> due{};
-};
 
 /// One write of a job whose row is locked and still held.
 struct pending_write {

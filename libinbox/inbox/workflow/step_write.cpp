@@ -1,17 +1,10 @@
 #include "inbox/workflow/step_write.hpp"
 
-#include "inbox/workflow/children.hpp"
-#include "inbox/workflow/step_store.hpp"
+#include "inbox/store/jobs.hpp"
+#include "inbox/store/steps.hpp"
+#include "inbox/workflow/fan_out.hpp"
 
 namespace inbox {
-
-namespace {
-
-step_store steps_of(write_batch& batch) {
-  return {batch.database, batch.sql, batch.queue.description};
-}
-
-} // namespace
 
 expected<void> step_write::apply(write_batch& batch,
                                  std::span<const pending_write> writes) const {
@@ -21,7 +14,7 @@ expected<void> step_write::apply(write_batch& batch,
   for (const auto& job : writes)
     if (auto done = job.as<step_write>().apply_one(batch, job, inserted); !done)
       return done;
-  return steps_of(batch).insert(inserted);
+  return store::insert_steps(batch.tables(), inserted);
 }
 
 expected<void> step_write::start_runs(write_batch& batch,
@@ -35,8 +28,7 @@ expected<void> step_write::start_runs(write_batch& batch,
       ids.push_back(*job.id);
       proposed.emplace_back(write.run_id);
     }
-  return steps_of(batch)
-    .start_runs(ids, proposed)
+  return store::start_runs(batch.tables(), ids, proposed)
     .map([&starting](std::vector<std::string> actual) {
       for (std::size_t at = 0; at < actual.size(); ++at)
         starting[at]->stored_run_id_ = std::move(actual[at]);
@@ -47,10 +39,11 @@ expected<void> step_write::apply_one(write_batch& batch,
                                      const pending_write& job,
                                      std::vector<value>& inserted) const {
   for (const auto& step : changed)
-    if (auto done = steps_of(batch).update(stored_run_id(), step); !done)
+    if (auto done = store::update_step(batch.tables(), stored_run_id(), step);
+        !done)
       return done;
   if (added)
-    step_store::append(stored_run_id(), *added, inserted);
+    store::append_step(stored_run_id(), *added, inserted);
   if (!children.empty())
     return add_children(
       batch,
@@ -73,20 +66,19 @@ expected<void> step_write::apply_one(write_batch& batch,
 expected<bool> step_write::park(write_batch& batch,
                                 std::vector<value>& inserted) const {
   if (awaited->kind == step_kind::children)
-    return remaining_children(batch.database, batch.sql,
-                              batch.queue.description.name(), stored_run_id(),
-                              awaited->name)
-      .map([](auto remaining) { return remaining.value_or(0) > 0; });
+    return store::waits_for_children(batch.tables(), stored_run_id(),
+                                     awaited->name);
   if (awaited->kind == step_kind::sleep) {
     if (is_new_wait)
-      step_store::append(stored_run_id(), *awaited, inserted);
+      store::append_step(stored_run_id(), *awaited, inserted);
     return true;
   }
-  return steps_of(batch).state_of(stored_run_id(), *awaited).map([&](auto now) {
-    if (!now)
-      step_store::append(stored_run_id(), *awaited, inserted);
-    return !now || *now == step_state::waiting;
-  });
+  return store::read_step_state(batch.tables(), stored_run_id(), *awaited)
+    .map([&](auto now) {
+      if (!now)
+        store::append_step(stored_run_id(), *awaited, inserted);
+      return !now || *now == step_state::waiting;
+    });
 }
 
 } // namespace inbox

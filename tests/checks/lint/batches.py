@@ -15,7 +15,7 @@ from pathlib import Path
 from .compile_flags import INCLUDE
 from .translation_units import HEADER_SUFFIXES, Unit
 
-BATCH_SIZE = 32
+BATCH_SIZE = 64
 PROGRAM = re.compile(r"^int main\(|^#define CAF_SUITE ", re.MULTILINE)
 # A name that starts with an underscore is reserved only in the global scope.
 NEEDS_GLOBAL_SCOPE = re.compile(
@@ -25,7 +25,9 @@ INCLUDES = re.compile(r"(?s).*^#include [^\n]*\n(?=\n)", re.MULTILINE)
 QUOTED_INCLUDE = re.compile(r'^#include "(.+?)"', re.MULTILINE)
 UNNAMED_NAMESPACE = re.compile(r"(?ms)^namespace \{$(.*?)^\} // namespace$")
 NAMESPACE = re.compile(r"^namespace ([\w:]+) \{", re.MULTILINE)
-TYPE = re.compile(r"^(?:struct|class|enum class) (\w+)[^;\n]*\{", re.MULTILINE)
+# Not a specialization, of which there may be many.
+TYPE = re.compile(r"^(?:struct|class|enum class) (\w+)(?![\w<])[^;\n]*\{",
+                  re.MULTILINE)
 # In formatted code, only declarations at namespace scope are not indented.
 DECLARED_NAME = re.compile(
     r"^(?:(?:struct|class|enum class|enum) (\w+)"

@@ -3,7 +3,7 @@
 
 #include "inbox/sql/build.hpp"
 #include "inbox/sql/claims.hpp"
-#include "inbox/sql/conditions.hpp"
+#include "inbox/statements/conditions.hpp"
 
 using namespace inbox;
 using namespace inbox::sql;

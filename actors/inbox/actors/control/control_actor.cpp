@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "inbox/admin/cancel.hpp"
+#include "inbox/store/pause.hpp"
 
 namespace inbox::actors {
 

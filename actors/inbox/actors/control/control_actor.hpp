@@ -4,11 +4,11 @@
 // `row_cancelled` to the queues. Where no listener does so, it also polls for
 // the jobs of idle queues, in the same round trip.
 
-#include "inbox/actors/control/cancel_requests.hpp"
 #include "inbox/actors/control/control_tables.hpp"
 #include "inbox/actors/lease/protocol.hpp"
 #include "inbox/actors/notify/lookout.hpp"
 #include "inbox/actors/reply.hpp"
+#include "inbox/actors/workers/cancel_requests.hpp"
 
 namespace inbox::actors {
 

@@ -2,8 +2,7 @@
 
 #include <utility>
 
-#include "inbox/admin/cancel.hpp"
-#include "inbox/admin/pause.hpp"
+#include "inbox/store/pause.hpp"
 
 namespace inbox::actors {
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "inbox/admin/control_reader.hpp"
 #include "inbox/statements/driver.hpp"
+#include "inbox/store/control_reader.hpp"
 #include "inbox/values/log.hpp"
 
 namespace inbox::actors {

@@ -1,7 +1,7 @@
 #include "inbox/actors/ingest/ingest_part.hpp"
 
 #include "inbox/actors/pass_time.hpp"
-#include "inbox/admin/migrations.hpp"
+#include "inbox/store/migrations.hpp"
 
 namespace inbox::actors {
 

@@ -1,6 +1,5 @@
 #include "inbox/actors/ingest/ingest_reader.hpp"
 
-#include "inbox/actors/outbox/resend_policy.hpp"
 #include "inbox/delivery/seen.hpp"
 #include "inbox/transport/ingested_job.hpp"
 #include "inbox/values/fault_point.hpp"
@@ -113,7 +112,8 @@ expected<void> ingest_reader::acknowledge() {
 duration ingest_reader::report_failure(const failure& why) {
   // Another process stored the same message at the same time.
   const bool is_race = failures_ == 0 && inbox::detail::is_repeated(why);
-  const auto wait = resend_policy::retry_delay(++failures_);
+  const auto wait = backoff{.first = 200ms, .cap = 5s, .jitter = 0}.delay(
+    ++failures_, 0);
   if (is_race)
     return {};
   std::unique_lock lock{mutex_};

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "inbox/actors/service/job_writer.hpp"
-#include "inbox/transport/ingested_ids.hpp"
+#include "inbox/store/ingested_ids.hpp"
 
 namespace inbox::actors {
 

@@ -3,7 +3,7 @@
 #include "inbox/actors/lease/claim_credit.hpp"
 #include "inbox/actors/lease/endings.hpp"
 #include "inbox/actors/lease/protocol.hpp"
-#include "inbox/actors/queue/call_timeouts.hpp"
+#include "inbox/actors/workers/call_timeouts.hpp"
 
 namespace inbox::actors {
 

@@ -43,7 +43,7 @@ public:
     settler_ = std::move(to);
     work_ = std::move(work);
     book_.emplace(settings_.statements->of().settings.lease);
-    channel_ = job_channel::of(settings_.statements->of());
+    channel_ = settings_.statements->of().channel;
     if (channel_)
       channel_->open([self = leaseholder{self_}] {
         tell_anonymously(self, tick{channel_tick});
@@ -134,10 +134,10 @@ private:
       writes_loan_ = l.loan;
       writes_.add(channel_->take_writes());
       for (const auto job :
-           writes_.take(*book_, now, settings_.chunk, request.extensions))
+           writes_.take(*book_, now, settings_.chunk, request.checkpoints))
         channel_->forget(job);
     }
-    if (request.extensions.empty()) {
+    if (request.empty()) {
       asked_[l.ticket] = false;
       tell(self_, pool_, end_loan{l.loan, true});
       arm();
@@ -158,8 +158,9 @@ private:
     asked_[has_written ? for_writes : for_extensions] = false;
     tell(self_, pool_, end_loan{t.loan, !t.result.session_lost});
     const auto now = steady_now(self_);
-    pass_on(book_->on_extended(t.result.extensions, t.since, now));
-    if (has_written && writes_.on_written(t.result.extensions)) {
+    pass_on(book_->on_extended(
+      has_written ? t.result.checkpoints : t.result.extensions, t.since, now));
+    if (has_written && writes_.on_written(t.result.checkpoints)) {
       writes_rest_ = true;
       tell_after(self_, leaseholder{self_}, locked_interval, tick{locked_tick});
     }

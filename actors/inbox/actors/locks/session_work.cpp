@@ -50,6 +50,11 @@ bool session_work::is_free(const delivery& d) const {
 }
 
 bool session_work::is_ready() const {
+  if (!rows_.empty()
+      && of_->book->suspects.is_alone(*rows_.front(),
+                                      std::chrono::steady_clock::now())
+      && of_->counters->get<&queue_snapshot::in_work>() > 0)
+    return false;
   return rows_.empty()
          || (!has_any_behind() && std::ranges::any_of(rows_, [this](auto& d) {
               return is_free(*d);
@@ -59,6 +64,13 @@ bool session_work::is_ready() const {
 bool session_work::begin() {
   auto& book = *of_->book;
   std::unique_lock guard{book.mutex};
+  const auto now = std::chrono::steady_clock::now();
+  // A crash costs no attempt in the row lock form.
+  if (queue().description.kind() != form::row_lock && !rows_.empty()
+      && !book.suspects.admit(*rows_.front(), now)) {
+    release();
+    return true;
+  }
   if (!is_ready())
     return false;
   conclusions_.resize(rows_.size());
@@ -79,6 +91,7 @@ bool session_work::begin() {
       continue;
     }
     book.locks.lock(rows_[i]);
+    book.suspects.on_start(d, now);
     const circumstances with{jitter_of(d),
                              d.attempt() ? 0 : book.trouble.failures(d.id())};
     if (auto again = book.trouble.end_again(d))
@@ -90,11 +103,11 @@ bool session_work::begin() {
     else
       calls_.push_back(rows_[i]);
   }
+  open_ = calls_.size();
+  of_->counters->add<&queue_snapshot::in_work>(open_);
   guard.unlock();
   for (std::size_t i = 0; i < rows_.size(); ++i)
     note(i);
-  open_ = calls_.size();
-  of_->counters->add<&queue_snapshot::in_work>(open_);
   return true;
 }
 
@@ -167,6 +180,8 @@ bool session_work::may_claim(instant now) const noexcept {
   const bool others_wait = session_.waiting && *session_.waiting > 0;
   return !trouble_ && !stops_ && !is_lost_ && !rolls_back_
          && !of_->book->is_paused
+         && !of_->book->suspects.keeps_out(
+           rows_.empty() ? 0 : rows_.front()->number(), now)
          && (!others_wait || now - since_ < fair_share);
 }
 
@@ -268,6 +283,7 @@ void session_work::on_settled(const std::vector<settlement>& ends,
     const std::lock_guard guard{book.mutex};
     for (std::size_t i = 0; i < ends.size(); ++i) {
       const auto& d = *rows_[i];
+      book.suspects.on_end(d);
       if (conclusions_[i].fault && !d.attempt())
         book.trouble.on_failed(d.id());
       // The handler's writes are gone, and so it must not be acknowledged.

@@ -10,6 +10,7 @@
 #include "inbox/actors/workers/cancelled_calls.hpp"
 #include "inbox/decisions/lock_book.hpp"
 #include "inbox/decisions/low_water_mark.hpp"
+#include "inbox/decisions/suspect_gate.hpp"
 #include "inbox/decisions/trouble_book.hpp"
 
 namespace inbox::actors {
@@ -26,6 +27,7 @@ struct work_book {
   std::mutex mutex;                   ///< of all that follows
   lock_book locks;
   trouble_book trouble;
+  suspect_gate suspects;
   low_water_mark mark;
   claim_cursor cursor;
   std::uint64_t claims = 0;  ///< numbers them for the mark

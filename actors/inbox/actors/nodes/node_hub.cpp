@@ -1,8 +1,8 @@
 #include "inbox/actors/nodes/node_hub.hpp"
 
 #include "inbox/actors/nodes/comma_list.hpp"
-#include "inbox/actors/nodes/node_line.hpp"
 #include "inbox/actors/nodes/wire_roles.hpp"
+#include "inbox/actors/workers/async_line.hpp"
 
 namespace inbox::actors {
 
@@ -42,12 +42,65 @@ call_order for_earlier_release(call_order order) {
 
 } // namespace
 
+/// Sends one queue's jobs. The hub passes their answers to the queue itself.
+class node_hub::node_calls final : public async_handler {
+public:
+  node_calls(std::shared_ptr<node_hub> owner, line_number line)
+    : hub{std::move(owner)}, number{line} {}
+  ~node_calls() override { hub->close(number); }
+
+  void start(std::vector<shared_delivery> jobs, async_reply) override {
+    hub->run(number, jobs);
+  }
+  void stop(const shared_delivery& job, stop_reason why) override {
+    hub->stop(number, job->number(), why);
+  }
+
+  const std::shared_ptr<node_hub> hub;
+  const line_number number;
+};
+
+/// Workers whose number is that of the nodes' slots.
+class node_hub::node_line final : public async_line {
+public:
+  node_line(const std::shared_ptr<node_calls>& calls, std::string queue)
+    : async_line{calls, 0, nullptr}, calls_{*calls}, queue_{std::move(queue)} {}
+
+  std::uint32_t room(std::uint32_t) const override {
+    return calls_.hub->slots(queue_, true);
+  }
+  std::optional<std::uint32_t> places() const override {
+    return calls_.hub->slots(queue_, false);
+  }
+  /// A call's time depends on its node, so nothing is claimed ahead.
+  std::uint32_t pace(duration) const override { return 0; }
+
+  std::vector<shared_delivery> stop_older(instant begun,
+                                          stop_reason why) override {
+    auto jobs = unanswered(begun);
+    for (const auto& job : jobs)
+      stop(job->number(), why);
+    return jobs;
+  }
+
+  std::vector<shared_delivery> abandon() override {
+    auto jobs = unanswered();
+    for (const auto& job : jobs)
+      calls_.hub->leave_alone(calls_.number, *job);
+    return jobs;
+  }
+
+private:
+  node_calls& calls_;
+  std::string queue_;
+};
+
 std::shared_ptr<worker_line>
 node_hub::open_line(std::string queue, std::shared_ptr<call_ends> ends) {
   const std::lock_guard lock{mutex_};
   lines_[++last_] = {queue, std::move(ends)};
-  return std::make_shared<node_line>(shared_from_this(), last_,
-                                     std::move(queue));
+  return std::make_shared<node_line>(
+    std::make_shared<node_calls>(shared_from_this(), last_), std::move(queue));
 }
 
 void node_hub::join(node_ticket ticket, node_book::node joined, node_link to) {

@@ -35,7 +35,8 @@ public:
   void look(instant silent_since);
 
 private:
-  friend class node_line;
+  class node_calls;
+  class node_line;
   struct line {
     std::string queue;
     std::shared_ptr<call_ends> ends;

@@ -72,7 +72,7 @@ public:
                const std::shared_ptr<call_ends>& ends)
     : slots_{work->settings.slots}, shared_slots_{work->slots}, ends_{ends} {
     for (const auto& [queue, async] : work->async_handlers)
-      async_[queue] = all_.emplace_back(make_async_line(
+      async_[queue] = all_.emplace_back(std::make_shared<async_line>(
         std::make_shared<slot_releaser>(async, shared_slots_), slots_, ends));
     if (work->handlers.empty())
       return;

@@ -1,7 +1,7 @@
 #include "inbox/actors/outbox/outbox_core.hpp"
 #include "inbox/actors/outbox/record_message.hpp"
-#include "inbox/actors/outbox/send_by.hpp"
 #include "inbox/actors/outbox/tracker.hpp"
+#include "inbox/actors/service/send_by.hpp"
 
 namespace inbox {
 

@@ -1,7 +1,5 @@
 #include "inbox/actors/outbox/outbox_part.hpp"
 
-#include "inbox/actors/outbox/relay.hpp"
-
 namespace inbox::actors {
 
 namespace {
@@ -145,33 +143,24 @@ void outbox_part::stop() {
     client_->close();
 }
 
-/// Each name may have a route of its own, and so has its own outages.
 outbox_part::relay_list outbox_part::make_relays() const {
-  const auto shared = settings_.sink ? link_to_sink(settings_) : nullptr;
-  const auto routes = without_recording(router_.as_publisher());
+  relay_factory factory;
   relay_list relays;
   for (const auto& tracked : core_->names()->all())
-    relays.push_back(std::make_shared<relay>(
-      tracked.queue.name,
-      shared ? shared : link_to_publisher(routes, settings_), settings_));
+    relays.push_back(factory.make(tracked.queue, settings_,
+                                  without_recording(router_.as_publisher())));
   return relays;
 }
 
-/// A record is a job, and the relay is a handler that sends it.
 declared_queues outbox_part::relay_queues(pool source,
-                                          const relay_list& relays) const {
-  std::vector<subscription> all;
+                                          const relay_list& relays) {
   source.size = relay_pool_size;
-  for (const auto& tracked : core_->names()->all()) {
-    auto& queue = all.emplace_back(tracked.queue);
-    queue.settings = relayed(queue.description, settings_);
-    queue.ended_by_others = marks_when_handled();
+  for (const auto& [queue, handler, snapshot] : relays)
     if (queue.keeps_session() && queue.settings.workers > 1)
       source.size += queue.settings.workers;
-  }
   declared_queues queues{std::move(source)};
-  for (std::size_t at = 0; at < all.size(); ++at)
-    queues.add(std::move(all[at]), handler_of(relays[at]));
+  for (const auto& one : relays)
+    queues.add(one.queue, one.handler);
   return queues;
 }
 
@@ -181,7 +170,7 @@ std::optional<service_snapshot> outbox_part::resending_part::snapshot() const {
     return std::nullopt;
   auto now = relay_->snapshot();
   for (const auto& running : relays_)
-    now.relays.push_back(running->snapshot());
+    now.relays.push_back(running.snapshot());
   return now;
 }
 
@@ -210,7 +199,7 @@ expected<void> outbox_part::resending_part::start_relay() {
                   "the outbox's relay runs in another service; use a separate "
                   "outbox here, without a relay");
   auto relays = outbox_.make_relays();
-  auto queues = outbox_.relay_queues(*outbox_.core_->source(), relays);
+  auto queues = relay_queues(*outbox_.core_->source(), relays);
   relay_ = std::make_unique<queue_set>(outbox_.context_, queues.source());
   relay_->declared() = std::move(queues);
   return relay_->check()

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "inbox/actors/outbox/outbox_core.hpp"
-#include "inbox/actors/outbox/relay.hpp"
 #include "inbox/actors/outbox/tracker.hpp"
+#include "inbox/actors/relay_factory.hpp"
 #include "inbox/actors/service/queue_set.hpp"
 #include "inbox/actors/service/router.hpp"
 #include "inbox/actors/service/service_table.hpp"
@@ -37,7 +37,7 @@ public:
   void stop() override;
 
 private:
-  using relay_list = std::vector<std::shared_ptr<relay>>;
+  using relay_list = std::vector<relay_queue>;
 
   class resending_part final : public service_part {
   public:
@@ -61,8 +61,7 @@ private:
   bool marks_when_handled() const noexcept;
   relay_list make_relays() const;
   /// @param source the outbox's database.
-  /// @param relays one for each tracked name, in their order.
-  declared_queues relay_queues(pool source, const relay_list& relays) const;
+  static declared_queues relay_queues(pool source, const relay_list& relays);
   expected<void> start_client();
 
   std::shared_ptr<outbox_core> core_;

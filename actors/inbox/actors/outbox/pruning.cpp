@@ -1,43 +1,25 @@
 #include "inbox/actors/outbox/records.hpp"
 #include "inbox/delivery/seen.hpp"
+#include "inbox/store/jobs.hpp"
 
 namespace inbox::actors {
 
 namespace {
 
-/// Deletes messages that consumers remember from before then, a thousand in a
-/// transaction. A service that remembers none has no table for them.
+/// Deletes messages that consumers remember from before then.
+/// A service that remembers none has no table for them.
 expected<std::uint64_t> forget_seen(connection& on, const dialect& speaks,
                                     time_point before) {
   const auto described = *to_table<seen_message>();
-  const auto table = speaks.quote(described.name().name());
-  const auto id = speaks.quote(described.id().name);
-  const auto at = speaks.quote(described.find(column_role::created_at)->name);
-  const auto old = "SELECT " + id + " FROM " + table + " WHERE " + at + " < "
-                   + speaks.placeholder(1) + " LIMIT 1000";
-  const auto remove = "DELETE FROM " + table + " WHERE " + id + " = "
-                      + speaks.placeholder(1);
-  const std::vector<value> until{before};
   std::uint64_t gone = 0;
   const auto end = std::chrono::steady_clock::now() + longest_pruning;
   while (std::chrono::steady_clock::now() < end) {
-    const auto found = on.execute(old, until);
-    if (!found)
-      return found.error().code() == errc::schema
-               ? expected<std::uint64_t>{gone}
-               : tl::make_unexpected(found.error());
-    if (found->rows->size() == 0)
-      return gone;
-    auto done = on.begin();
-    for (std::size_t i = 0; done && i < found->rows->size(); ++i, ++gone) {
-      const std::vector<value> one{value::copy_of(found->rows->at(i, 0))};
-      done = on.execute(remove, one).map([](const auto&) {});
-    }
-    done = done.and_then([&on] { return on.commit(); });
-    if (!done) {
-      on.roll_back();
-      return tl::make_unexpected(done.error());
-    }
+    const auto some = store::delete_older({on, speaks, described}, before);
+    if (!some && some.error().code() != errc::schema)
+      return tl::make_unexpected(some.error());
+    if (some.value_or(0) == 0)
+      break;
+    gone += *some;
   }
   return gone;
 }

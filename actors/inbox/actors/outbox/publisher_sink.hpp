@@ -1,7 +1,7 @@
 #pragma once
 
 #include "inbox/actors/outbox/resend_policy.hpp"
-#include "inbox/actors/outbox/send_by.hpp"
+#include "inbox/actors/service/send_by.hpp"
 #include "inbox/transport/sink.hpp"
 
 namespace inbox::actors {

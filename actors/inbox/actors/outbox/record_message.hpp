@@ -36,12 +36,7 @@ struct record_view {
 outgoing message_from(record_view record, std::string_view source,
                       time_point now);
 
-/// Names the table and the payload of a record that waits for a handler. A
-/// table that deletes processed records cannot otherwise tell a copy of one of
-/// them from a message of another sender.
-inline constexpr std::string_view record_check_header = "x-outbox-check";
-
-/// Sets that header.
+/// Sets `record_check_header`.
 void add_record_check(outgoing& message, const table& records);
 
 /// Whether a job can stem from a record that this table has deleted.

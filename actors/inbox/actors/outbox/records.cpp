@@ -8,9 +8,9 @@
 #include "inbox/actors/outbox.hpp"
 #include "inbox/actors/outbox/message_id.hpp"
 #include "inbox/actors/outbox/record_message.hpp"
-#include "inbox/admin/mend.hpp"
 #include "inbox/delivery/detail/event_calls.hpp"
 #include "inbox/statements/insertion.hpp"
+#include "inbox/store/mend.hpp"
 #include "inbox/table/header_column.hpp"
 #include "inbox/values/detail/json_depth.hpp"
 #include "inbox/values/hex.hpp"
@@ -197,14 +197,12 @@ expected<void> records::run_custom(connection& on, event how,
   if (const auto& call = custom(how)->call)
     return inbox::detail::call_in_transaction(
       on, call, settlement{.what = how, .id = with.id, .held = {}});
-  auto done = on.begin();
-  for (const auto& s : by_.custom.at(how))
-    done = done.and_then(
-      [&] { return run(on, s, with).map([](const auto&) {}); });
-  if (done)
-    return on.commit();
-  on.roll_back();
-  return done;
+  return store::transact(on, [&]() -> expected<void> {
+    for (const auto& s : by_.custom.at(how))
+      if (auto done = run(on, s, with); !done)
+        return tl::make_unexpected(std::move(done.error()));
+    return {};
+  });
 }
 
 expected<outgoing> records::message_in(const row& record, const value_view& id,

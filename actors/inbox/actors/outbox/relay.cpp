@@ -159,6 +159,21 @@ batch_handler handler_of(std::shared_ptr<relay> sender) {
     }};
 }
 
+relay_queue relay_factory::make(subscription records,
+                                const outbox_settings& how, publisher routes) {
+  // Each name may have a route of its own, and so has its own outages.
+  auto& link = links_[how.sink];
+  if (!link || !how.sink)
+    link = how.sink ? link_to_sink(how)
+                    : link_to_publisher(std::move(routes), how);
+  const auto sender = std::make_shared<relay>(records.name, link, how);
+  records.settings = relayed(records.description, how);
+  records.ended_by_others = how.when == processed::when_handled;
+  return {.queue = std::move(records),
+          .handler = handler_of(sender),
+          .snapshot = [sender] { return sender->snapshot(); }};
+}
+
 bool relays_in_order(const table& records, const outbox_settings& how,
                      bool has_sink) {
   return how.relaying.ordered.value_or(

@@ -2,12 +2,9 @@
 
 #include <atomic>
 
-#include "inbox/actors/outbox.hpp"
-#include "inbox/actors/service_snapshot.hpp"
+#include "inbox/actors/relay_factory.hpp"
 
 namespace inbox::actors {
-
-class broker_link;
 
 /// The batch handler of a queue over the records of one name. It sends them to
 /// a sink. During an outage it waits, and no record spends an attempt.
@@ -50,25 +47,5 @@ std::shared_ptr<broker_link> link_to_publisher(publisher to,
 
 /// The handler that calls a relay.
 batch_handler handler_of(std::shared_ptr<relay> sender);
-
-/// Whether a relay of that table keeps the order of each key.
-bool relays_in_order(const table& records, const outbox_settings& how,
-                     bool has_sink);
-
-/// How the records of that table are served to a relay.
-subscription_settings relayed(const table& records, const outbox_settings& how);
-
-/// The message that a relay sends for a record.
-/// @returns `errc::undecodable` if its headers cannot be read.
-expected<outgoing> relayed_message(const delivery& record,
-                                   const outbox_settings& how);
-
-/// Whether the table can keep what the relay needs.
-expected<void> check_relay(const subscription& of, const outbox_settings& how);
-
-/// How long a message has until it is sent again, longer each time, where the
-/// table counts.
-duration wait_for_handler(duration resend_after,
-                          const std::optional<std::uint64_t>& attempt);
 
 } // namespace inbox::actors

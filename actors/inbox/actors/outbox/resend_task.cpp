@@ -1,6 +1,6 @@
 #include "inbox/actors/outbox/resend_task.hpp"
 
-#include "inbox/actors/outbox/send_by.hpp"
+#include "inbox/actors/service/send_by.hpp"
 
 namespace inbox::actors {
 

@@ -90,7 +90,7 @@ queue_runtime::queue_runtime(caf::actor_system& sys, queue_settings settings,
   if (const auto& size = of().settings.handler_pool)
     clients_ = std::make_shared<handler_pool>(sys, settings.database, *size,
                                               on_death_);
-  if (const auto channel = job_channel::of(of()))
+  if (const auto channel = of().channel)
     channel->wake_by(settings.on_added);
   worker_factory workers{settings,
                          std::make_shared<const call_path>(
@@ -185,7 +185,7 @@ void queue_runtime::serve_by_sessions(caf::actor_system& sys,
 queue_runtime::~queue_runtime() {
   if (parts_.ends)
     parts_.ends->close();
-  if (const auto channel = job_channel::of(of()))
+  if (const auto channel = of().channel)
     channel->close();
   for (const auto& actor : actors_)
     stop_actor(actor);

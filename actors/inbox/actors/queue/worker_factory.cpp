@@ -2,7 +2,6 @@
 
 #include "inbox/actors/locks/session_threads.hpp"
 #include "inbox/actors/workers/actor_workers.hpp"
-#include "inbox/actors/workers/timed_line.hpp"
 #include "inbox/actors/workflow/workflow_workers.hpp"
 
 namespace inbox::actors {
@@ -54,7 +53,9 @@ void worker_factory::take(const own_workers& workers) {
 void worker_factory::take_remote(line_factory line) {
   remote_line_ = std::move(line);
   line_ = [this](std::shared_ptr<call_ends> ends) {
-    return std::make_shared<timed_line>(remote_line_(std::move(ends)), path_);
+    auto workers = remote_line_(std::move(ends));
+    workers->record_in(path_);
+    return workers;
   };
 }
 

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "inbox/actors/service/job_writer.hpp"
-#include "inbox/admin/slot_line.hpp"
 #include "inbox/schedule/cron_expression.hpp"
 #include "inbox/schedule/schedule.hpp"
+#include "inbox/store/slot_line.hpp"
 
 namespace inbox::actors {
 

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "inbox/actors/schedule/schedule_cursor.hpp"
-#include "inbox/actors/schedule/scheduler_actor.hpp"
 #include "inbox/actors/service/queue_set.hpp"
 #include "inbox/actors/service/router.hpp"
+#include "inbox/actors/service/scheduler_actor.hpp"
 
 namespace inbox::actors {
 

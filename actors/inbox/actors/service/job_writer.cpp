@@ -7,6 +7,8 @@
 #include "inbox/statements/announcement.hpp"
 #include "inbox/statements/insertion.hpp"
 
+#include "inbox/store/executor.hpp"
+
 namespace inbox::actors {
 
 namespace {
@@ -23,24 +25,15 @@ insert_once(connection& on, const std::vector<insertion>& rows,
             const std::function<expected<void>(connection&)>& first) {
   if (rows.size() == 1 && !first && !has_unique_keys(rows))
     return run(on, rows.front());
-  if (auto begun = on.begin(); !begun)
-    return tl::make_unexpected(begun.error());
-  std::vector<row_id> ids;
-  ids.reserve(std::transform_reduce(rows.begin(), rows.end(), std::size_t{0},
-                                    std::plus{},
-                                    std::mem_fn(&insertion::rows)));
-  auto done = first ? first(on) : expected<void>{};
-  for (auto r = rows.begin(); done && r != rows.end(); ++r)
-    done = run(on, *r).map([&ids](std::vector<row_id> fresh) {
-      std::ranges::move(fresh, std::back_inserter(ids));
-    });
-  if (!done) {
-    on.roll_back();
-    return tl::make_unexpected(std::move(done.error()));
-  }
-  if (auto committed = on.commit(); !committed)
-    return tl::make_unexpected(committed.error());
-  return ids;
+  return store::transact(on, [&] {
+    std::vector<row_id> ids;
+    auto done = first ? first(on) : expected<void>{};
+    for (auto r = rows.begin(); done && r != rows.end(); ++r)
+      done = run(on, *r).map([&ids](std::vector<row_id> fresh) {
+        std::ranges::move(fresh, std::back_inserter(ids));
+      });
+    return done.map([&ids] { return std::move(ids); });
+  });
 }
 
 /// Who adds rows of the same keys as others may deadlock with them, above all

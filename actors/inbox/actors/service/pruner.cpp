@@ -1,6 +1,6 @@
 #include "inbox/actors/service/pruner.hpp"
 
-#include "inbox/admin/finished_jobs.hpp"
+#include "inbox/store/finished_jobs.hpp"
 
 namespace inbox::actors {
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "inbox/actors/schedule/scheduler_actor.hpp"
 #include "inbox/actors/service/queue_set.hpp"
+#include "inbox/actors/service/scheduler_actor.hpp"
 
 namespace inbox::actors {
 

@@ -1,8 +1,8 @@
 #include "inbox/actors/service/queue_commands.hpp"
 
-#include "inbox/admin/dead_letters.hpp"
-#include "inbox/admin/mend.hpp"
-#include "inbox/admin/pause.hpp"
+#include "inbox/store/dead_letters.hpp"
+#include "inbox/store/mend.hpp"
+#include "inbox/store/pause.hpp"
 
 namespace inbox::actors {
 

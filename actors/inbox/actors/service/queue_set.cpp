@@ -3,9 +3,9 @@
 #include "inbox/actors/service/startup.hpp"
 #include "inbox/actors/sessions/watched_database.hpp"
 #include "inbox/actors/workflow/workflow_calls.hpp"
-#include "inbox/admin/limit_scope.hpp"
-#include "inbox/admin/migrations.hpp"
 #include "inbox/checks/idle_workers.hpp"
+#include "inbox/store/limit_scope.hpp"
+#include "inbox/store/migrations.hpp"
 
 namespace inbox::actors {
 

@@ -1,8 +1,7 @@
 #include "inbox/actors/service/router.hpp"
 
 #include "inbox/actors/outbox.hpp"
-#include "inbox/actors/outbox/record_message.hpp"
-#include "inbox/actors/outbox/send_by.hpp"
+#include "inbox/actors/service/send_by.hpp"
 #include "inbox/delivery/argument.hpp"
 #include "inbox/delivery/tracer.hpp"
 #include "inbox/transport/settings.hpp"

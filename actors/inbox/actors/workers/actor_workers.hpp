@@ -4,15 +4,15 @@
 
 #include "inbox/actors/actor_handler.hpp"
 #include "inbox/actors/supervision.hpp"
-#include "inbox/actors/workers/call_ends.hpp"
-#include "inbox/actors/workers/workers.hpp"
+#include "inbox/actors/workers/async_line.hpp"
 
 namespace inbox::actors {
 
-/// One delivery to ask the target about.
+/// Deliveries to ask the target about.
 struct work {
   using local = void;
-  shared_delivery row;
+  std::vector<shared_delivery> jobs;
+  async_reply reply;
 };
 
 /// The target is to end its work on that delivery early.
@@ -23,8 +23,8 @@ struct stop_work {
 };
 
 /// Workers in front of one actor of the host's, local or remote, that answers
-/// a `message` with an `outcome`; each asks it one delivery at a time. They
-/// live in its actor system, since actors ask only within one.
+/// a `message` with an `outcome`. Their actor lives in its actor
+/// system, since actors ask only within one.
 /// @param timeout bound on its silence; zero means none.
 std::unique_ptr<worker_line>
 make_actor_workers(const actor_handler& target, std::uint32_t count,

@@ -6,9 +6,42 @@
 
 namespace inbox::actors {
 
-/// Workers that pass up to `concurrency` jobs at once to `handler`.
-std::shared_ptr<worker_line>
-make_async_line(std::shared_ptr<async_handler> handler,
-                std::uint32_t concurrency, std::shared_ptr<call_ends> ends);
+/// Workers that pass up to `concurrency` jobs at once to a handler that needs
+/// no thread for each: an `async_handler`, an actor, or worker nodes.
+class async_line : public worker_line {
+public:
+  async_line(std::shared_ptr<async_handler> handler, std::uint32_t concurrency,
+             std::shared_ptr<call_ends> ends);
+  ~async_line() override { async_line::close(); }
+
+  /// A run lasts from sending the job until its answer is read.
+  void record_in(std::shared_ptr<const call_path> path) override;
+  std::uint32_t room(std::uint32_t line) const override;
+  void run(std::vector<shared_delivery> jobs) override;
+  void on_end(delivery_number number) override;
+  std::uint32_t pace(duration within) const override;
+  std::uint32_t running() const override;
+  bool runs(delivery_number number) const override;
+  delivery_number find(std::string_view id) const override;
+  void stop(delivery_number number, stop_reason why) override;
+  void stop_all(stop_reason why) override;
+  std::vector<shared_delivery> abandon() override;
+  void close() override;
+
+protected:
+  /// The jobs without an answer. With a time, only those that began by then
+  /// and were not asked to stop.
+  std::vector<shared_delivery> unanswered(std::optional<instant> by = {}) const;
+
+private:
+  struct state;
+
+  std::shared_ptr<async_handler> handler_;
+  std::uint32_t concurrency_;
+  std::shared_ptr<const call_path> path_; ///< may be null
+  std::shared_ptr<state>
+    calls_; ///< shared with replies, which may outlive this
+  async_reply reply_;
+};
 
 } // namespace inbox::actors

@@ -4,8 +4,8 @@
 #include <mutex>
 #include <set>
 
-#include "inbox/actors/control/cancel_requests.hpp"
 #include "inbox/actors/workers/call_ends.hpp"
+#include "inbox/actors/workers/cancel_requests.hpp"
 
 namespace inbox::actors {
 

@@ -9,6 +9,8 @@
 
 namespace inbox::actors {
 
+class call_path;
+
 /// Who runs a queue's handler: threads of the service, or actors of the host.
 /// The supervisor bounds their calls; the service makes and closes them. Any
 /// thread.
@@ -64,6 +66,9 @@ public:
 /// threads is this and `thread_team`, which both are `workers`.
 class worker_line : public virtual workers {
 public:
+  /// Lets workers that run elsewhere record their calls in the histograms.
+  virtual void record_in(std::shared_ptr<const call_path>) {}
+
   /// How many deliveries more it takes now.
   /// @param line how many may wait in front of busy workers.
   virtual std::uint32_t room(std::uint32_t line) const = 0;

@@ -12,7 +12,7 @@ namespace {
 expected<void> commit_and_wait(const delivery& job, shared_write write) {
   const auto outcome = std::make_shared<std::promise<expected<void>>>();
   auto committed = outcome->get_future();
-  job_channel::of(job.of())->submit(
+  job.of().channel->submit(
     job, {.all = {std::move(write)}},
     [outcome](expected<void> done) { outcome->set_value(std::move(done)); });
   return committed.get();
@@ -40,7 +40,7 @@ connection_lender borrowing_from(std::shared_ptr<const connection_pool> pool,
 
 expected<void> check_steps_table(connection& database, const dialect& sql,
                                  const subscription& queue) {
-  const auto read = step_store{database, sql, queue.description}.read("none");
+  const auto read = store::read_steps({database, sql, queue}, "none");
   if (read)
     return {};
   if (read.error().is_retryable())
@@ -51,12 +51,13 @@ expected<void> check_steps_table(connection& database, const dialect& sql,
               + "; create it with inbox::migrate, admin::create_tables or the "
                 "SQL of inboxctl ddl, and grant access to it"}
       .in_subscription(queue.name)
-      .on_table(steps_table_of(queue.description.name()).qualified()));
+      .on_table(
+        store::own_table(queue.description.name(), "inbox_steps").qualified()));
 }
 
 handled end_attempt(const delivery& job, const workflow_run& run,
                     workflow_run::pause last) {
-  const auto channel = job_channel::of(job.of());
+  const auto channel = job.of().channel;
   if (last.write)
     channel->attach(job, std::move(last.write));
   if (const auto started = run.started_run();
@@ -68,8 +69,7 @@ handled end_attempt(const delivery& job, const workflow_run& run,
 handler blocking_handler(shared_workflows workflows) {
   return
     [workflows = std::move(workflows)](const delivery& job, context& about) {
-      workflow_run run{*workflows, about,
-                       job_channel::of(job.of())->note_call(job)};
+      workflow_run run{*workflows, about, job.of().channel->note_call(job)};
       auto paused = run.advance();
       for (; !paused.answer; paused = run.advance())
         run.on_committed(commit_and_wait(job, paused.write));

@@ -80,13 +80,13 @@ void workflow_workers::commit(const attempt& current, shared_write write) {
     const std::lock_guard lock{mutex_};
     ++committing_;
   }
-  job_channel::of(current.job->of())
-    ->submit(*current.job, {.all = {std::move(write)}},
-             [weak = weak_from_this(),
-              job = current.job->number()](expected<void> outcome) {
-               if (const auto self = weak.lock())
-                 self->on_committed(job, std::move(outcome));
-             });
+  current.job->of().channel->submit(
+    *current.job, {.all = {std::move(write)}},
+    [weak = weak_from_this(),
+     job = current.job->number()](expected<void> outcome) {
+      if (const auto self = weak.lock())
+        self->on_committed(job, std::move(outcome));
+    });
 }
 
 void workflow_workers::on_committed(delivery_number job,

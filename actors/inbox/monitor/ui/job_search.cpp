@@ -2,8 +2,8 @@
 
 #include <charconv>
 
-#include "inbox/admin/dead_letters.hpp"
 #include "inbox/monitor/ui/page_api.hpp"
+#include "inbox/store/dead_letters.hpp"
 #include "inbox/values/hex.hpp"
 #include "inbox/values/utf8.hpp"
 

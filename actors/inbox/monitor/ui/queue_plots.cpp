@@ -1,6 +1,6 @@
 #include "inbox/monitor/ui/queue_plots.hpp"
 
-#include "inbox/admin/pause.hpp"
+#include "inbox/store/pause.hpp"
 
 namespace inbox::actors {
 

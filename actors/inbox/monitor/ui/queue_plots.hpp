@@ -5,9 +5,9 @@
 #include <mutex>
 #include <vector>
 
-#include "inbox/admin/control_reader.hpp"
 #include "inbox/monitor/looks/look_loop.hpp"
 #include "inbox/monitor/looks/queue_look.hpp"
+#include "inbox/store/control_reader.hpp"
 
 namespace inbox::actors {
 

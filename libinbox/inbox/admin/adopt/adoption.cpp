@@ -4,6 +4,7 @@
 #include "inbox/admin/adopt/survey_reader.hpp"
 #include "inbox/admin/adopt/wording.hpp"
 #include "inbox/statements/schema_source.hpp"
+#include "inbox/store/executor.hpp"
 
 namespace inbox::adopt {
 
@@ -163,18 +164,12 @@ expected<migration_steps> adoption::migration(const plan& proposed) {
 }
 
 expected<void> adoption::apply(std::span<const migration_step> steps) {
-  auto done = connection_->begin();
-  for (const auto& step : steps)
-    if (done)
-      done = connection_->execute(step.sql, {})
-               .map([](const execution&) {})
-               .map_error(
-                 [&](failure why) { return std::move(why).at(step.sql); });
-  if (done)
-    done = connection_->commit();
-  if (!done)
-    connection_->roll_back();
-  return done;
+  return store::transact(*connection_, [&]() -> expected<void> {
+    for (const auto& step : steps)
+      if (auto done = connection_->execute(step.sql, {}); !done)
+        return tl::make_unexpected(std::move(done.error()).at(step.sql));
+    return {};
+  });
 }
 
 } // namespace inbox::adopt

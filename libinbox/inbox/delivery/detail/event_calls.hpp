@@ -6,7 +6,7 @@
 
 #include "inbox/delivery/argument.hpp"
 #include "inbox/delivery/delivery.hpp"
-#include "inbox/statements/driver.hpp"
+#include "inbox/store/executor.hpp"
 
 /// Calls the functions that a description has in place of SQL.
 namespace inbox::detail {
@@ -37,26 +37,12 @@ auto call_event(std::unique_ptr<lent_client> client, const Function& function,
   return done;
 }
 
-/// Commits the open transaction if the work in it succeeded, and rolls it back
-/// otherwise.
-template <class T>
-expected<T> end_transaction(connection& database, expected<T> work) {
-  if (work)
-    if (auto committed = database.commit(); !committed)
-      work = tl::make_unexpected(std::move(committed.error()));
-  if (!work)
-    database.roll_back();
-  return work;
-}
-
 /// Calls a function in a transaction of its own.
 template <class Function, class Argument>
 auto call_in_transaction(connection& database, const Function& function,
                          const Argument& argument) {
-  return database.begin().and_then([&] {
-    return end_transaction(database,
-                           call_event(database.lend(), function, argument));
-  });
+  return store::transact(
+    database, [&] { return call_event(database.lend(), function, argument); });
 }
 
 } // namespace inbox::detail

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "inbox/admin/control_table.hpp"
 #include "inbox/statements/driver.hpp"
+#include "inbox/store/control_table.hpp"
 
 namespace inbox::test {
 

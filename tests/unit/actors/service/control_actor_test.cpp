@@ -5,8 +5,8 @@
 #include "inbox/test/samples.hpp"
 
 #include "inbox/actors/control/control_actor.hpp"
-#include "inbox/actors/schedule/scheduler_actor.hpp"
-#include "inbox/admin/pause.hpp"
+#include "inbox/actors/service/scheduler_actor.hpp"
+#include "inbox/store/pause.hpp"
 
 using namespace inbox;
 using namespace inbox::actors;

@@ -5,7 +5,7 @@
 #include "inbox/test/unit.hpp"
 
 #include "inbox/admin/cancel.hpp"
-#include "inbox/admin/pause.hpp"
+#include "inbox/store/pause.hpp"
 
 using namespace inbox;
 using role = column_role;

@@ -2,7 +2,7 @@
 #include "inbox/test/control_lines.hpp"
 #include "inbox/test/unit.hpp"
 
-#include "inbox/admin/control_reader.hpp"
+#include "inbox/store/control_reader.hpp"
 
 using namespace inbox;
 

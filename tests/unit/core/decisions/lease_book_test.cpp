@@ -205,7 +205,7 @@ CAF_TEST(a write that arrives before its lease is held waits for it) {
   fenced_write early{.delivery = 1};
   early.done = [&answers](const auto&) { ++answers; };
   writes.add({early});
-  std::vector<extension> sent;
+  std::vector<checkpoint> sent;
   CAF_CHECK(writes.take(leases, start, 10, sent).empty());
   CAF_CHECK(sent.empty());
   leases.hold(1, 7, until(10), start);

@@ -1,0 +1,32 @@
+#include "inbox/statements/exact_text.hpp"
+
+#include "inbox/statements/conditions.hpp"
+
+namespace inbox::sql {
+
+namespace {
+
+const collated_text* collation_rules(const writer& out) {
+  return dynamic_cast<const collated_text*>(&out.speaks());
+}
+
+} // namespace
+
+fragment exact_text(const table_column* column, std::string_view prefix) {
+  return [column, prefix](writer& out) {
+    if (const auto* rules = collation_rules(out))
+      out.text(prefix).put(expression(column, rules->exact_form()));
+  };
+}
+
+fragment equals_exactly(const table_column* column, placeholder::meaning text) {
+  if (!column)
+    return {};
+  return [column, text](writer& out) {
+    out.name(*column).text(" = ").bind(text);
+    if (collation_rules(out))
+      out.put(exact_text(column, " AND ")).text(" = ").bind(text);
+  };
+}
+
+} // namespace inbox::sql

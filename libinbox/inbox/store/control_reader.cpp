@@ -1,0 +1,141 @@
+#include "inbox/store/control_reader.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "inbox/statements/driver.hpp"
+
+namespace inbox {
+
+namespace {
+
+constexpr duration after_refusal = 1min;
+
+/// A migration may move a queue table to another schema.
+constexpr duration scope_lifetime = 1min;
+
+bool steers(const control_line& line) {
+  return line.kind == control_line::pause || line.kind == control_line::cancel;
+}
+
+std::set<std::string> awaited_lookups(const std::vector<control_scope>& all) {
+  std::set<std::string> queries;
+  for (const auto& scope : all)
+    if (!scope.awaited_lookup().empty())
+      queries.insert(scope.awaited_lookup());
+  return queries;
+}
+
+/// A query that returns a row if any of these does.
+std::string any_row_of(const std::set<std::string>& queries) {
+  if (queries.size() == 1)
+    return *queries.begin();
+  std::string text = "SELECT 1 WHERE 1 = 0";
+  for (const auto& query : queries)
+    text += " OR EXISTS (" + query + ")";
+  return text;
+}
+
+} // namespace
+
+std::size_t control_reader::watch(const table_name& queue_table) {
+  const auto position = static_cast<std::size_t>(
+    std::ranges::find(queue_tables_, queue_table) - queue_tables_.begin());
+  if (position == queue_tables_.size())
+    queue_tables_.push_back(queue_table);
+  return position;
+}
+
+std::vector<control_reader::result> control_reader::read_all(connection& on,
+                                                             instant now) {
+  probe_ = nullptr;
+  const auto is_located = locate(on, now);
+  if (!is_located)
+    return {queue_tables_.size(),
+            result{.rows = tl::make_unexpected(is_located.error()),
+                   .is_refused = is_located.error().code() == errc::statement}};
+  const auto stored = read_tables(on, now, *is_located);
+  choose_probe(stored);
+  std::vector<result> results;
+  for (const auto& scope : scopes_)
+    results.push_back(result_for(scope, stored));
+  return results;
+}
+
+expected<bool> control_reader::locate(connection& on, instant now) {
+  if (!scopes_.empty() && now < expiry_)
+    if (auto is_outdated = has_new_table(on); !is_outdated || !*is_outdated)
+      return is_outdated;
+  std::vector<control_scope> scopes;
+  for (const auto& name : queue_tables_) {
+    auto scope = control_scope::find(on, sql_, name);
+    if (!scope)
+      return tl::make_unexpected(scope.error());
+    scopes.push_back(std::move(*scope));
+  }
+  scopes_ = std::move(scopes);
+  expiry_ = now + scope_lifetime;
+  return true;
+}
+
+expected<bool> control_reader::has_new_table(connection& on) const {
+  for (const auto& query : awaited_lookups(scopes_))
+    if (const auto found = on.execute(query, {});
+        !found || found->rows->size() > 0)
+      return found.map([](const execution&) { return true; });
+  return false;
+}
+
+control_reader::stored_rows
+control_reader::read_tables(connection& on, instant now, bool is_located) {
+  std::erase_if(
+    refusals_, [now](const auto& each) { return now >= each.second.retry_at; });
+  stored_rows all;
+  for (const auto& [key, refused] : refusals_)
+    all.emplace(key, tl::make_unexpected(refused.why));
+  for (const auto& scope : scopes_)
+    for (const auto& table : scope.tables()) {
+      const auto key = table.steering_lookup();
+      if (all.contains(key))
+        continue;
+      const auto& rows = all.emplace(key, table.read(on)).first->second;
+      if (rows)
+        continue;
+      // A table that was found just now is not missing: its columns are wrong.
+      const auto code = rows.error().code();
+      if (code == errc::statement || (code == errc::schema && is_located))
+        refusals_.emplace(
+          key, refusal{.why = rows.error(), .retry_at = now + after_refusal});
+      else if (code == errc::schema)
+        expiry_ = now;
+    }
+  return all;
+}
+
+control_reader::result
+control_reader::result_for(const control_scope& scope,
+                           const stored_rows& all) const {
+  lines own;
+  std::size_t index = 0;
+  for (const auto& table : scope.tables()) {
+    const auto key = table.steering_lookup();
+    const auto& rows = all.at(key);
+    if (!rows)
+      return {.rows = rows, .is_refused = refusals_.contains(key)};
+    std::ranges::move(scope.select(*rows, index++), std::back_inserter(own));
+  }
+  return {.rows = std::move(own), .blind_spot = scope.blind_spot()};
+}
+
+void control_reader::choose_probe(const stored_rows& all) {
+  auto queries = awaited_lookups(scopes_);
+  for (const auto& [steering_lookup, rows] : all) {
+    if (!rows || std::ranges::any_of(*rows, steers))
+      return;
+    queries.insert(steering_lookup);
+  }
+  const auto text = any_row_of(queries);
+  probe_ = &probes_.try_emplace(text, statement{text, {}}).first->second;
+}
+
+} // namespace inbox

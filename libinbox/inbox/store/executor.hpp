@@ -1,0 +1,140 @@
+#pragma once
+
+// Runs the statements of the store. Each is one text for all databases:
+//
+//   ?              the next argument
+//   {jobs}         the table of the jobs
+//   {inbox_NAME}   that table of the library, in the schema of the jobs' table
+//   {ROLE}         the jobs' column with that role; NULL if there is none
+//   {in_queue}     the job belongs to the queue
+//   {unfinished}   the job waits or runs
+//   {dead}         the job is a dead letter in the queue's own table
+//   {text:N}       the type of a case-sensitive text of N characters
+//   {options}      ends a CREATE TABLE; MySQL's default may lack transactions
+
+#include "inbox/statements/driver.hpp"
+#include "inbox/statements/writer.hpp"
+
+namespace inbox::store {
+
+/// What a `?` stands for. It refers to what it was made from.
+struct argument {
+  template <std::convertible_to<value> T>
+  argument(const T& one)
+    : write{[&one](sql::writer& out) { out.bind_value(one); }} {}
+  /// `?, ?`, padded to a power of two so that few texts are prepared.
+  /// @pre `list` is not empty.
+  argument(std::span<const value> list);
+  argument(const table_name& table)
+    : write{[&table](sql::writer& out) { out.name(table); }} {}
+  argument(sql::fragment part) : write{std::move(part)} {}
+
+  sql::fragment write;
+};
+
+using arguments = std::initializer_list<argument>;
+
+/// `WHEN ? THEN ? ...` for each key and its value, padded like a list.
+argument cases(std::span<const value> keys, std::span<const value> values);
+
+/// What braces refer to. Roles need a table, and `{in_queue}` a queue.
+struct subject {
+  subject(const table_name& beside) : name{&beside} {}
+  subject(const table& described) : name{&described.name()}, jobs{&described} {}
+  subject(const subscription& served)
+    : name{&served.description.name()},
+      jobs{&served.description},
+      queue{&served} {}
+
+  const table_name* name;
+  const table* jobs = nullptr;
+  const subscription* queue = nullptr;
+};
+
+/// A table of the library, in the schema of the jobs' table.
+table_name own_table(const table_name& jobs, std::string_view name);
+
+/// A statement in a database's own syntax.
+struct bound_sql {
+  std::string text;
+  std::vector<value> values;
+};
+
+bound_sql write(const dialect& sql, subject of, std::string_view text,
+                arguments values = {});
+
+/// Runs statements on a connection. What it refers to outlives it.
+struct executor {
+  connection& database;
+  const dialect& sql;
+  subject of;
+
+  expected<execution> run(std::string_view text, arguments values = {}) const;
+  expected<void> execute(std::string_view text, arguments values = {}) const;
+  expected<std::vector<row>> rows(std::string_view text,
+                                  arguments values = {}) const;
+  /// @returns whether the statement has returned or changed a row.
+  expected<bool> any(std::string_view text, arguments values = {}) const;
+  /// Runs an INSERT that ends in `VALUES ?`, for rows of `width` values each.
+  expected<void> insert(std::string_view text, std::size_t width,
+                        std::span<const value> values) const;
+
+  /// Whether that table of the library exists.
+  expected<bool> exists(std::string_view table) const;
+  /// Runs `ddl` if that table is missing. An error contains it.
+  expected<void> create(std::string_view table, const std::string& ddl) const;
+};
+
+/// Runs statements that are written already, until one fails.
+expected<void> execute_all(connection& database,
+                           std::span<const std::string> statements);
+
+/// A cell as text; empty for NULL.
+std::string text_at(const row& found, std::size_t column);
+
+/// Calls `work(part, offset)` for consecutive parts that fit one statement
+/// each: at most 128 values, and 2 MiB unless one value is larger.
+expected<void> in_chunks(
+  std::span<const value> values,
+  const std::function<expected<void>(std::span<const value>, std::size_t)>&
+    work);
+
+/// Commits the open transaction if `done` has a value, and rolls it back
+/// otherwise.
+template <class T>
+expected<T> end_transaction(connection& database, expected<T> done) {
+  if (done)
+    if (auto committed = database.commit(); !committed)
+      done = tl::make_unexpected(std::move(committed.error()));
+  if (!done)
+    database.roll_back();
+  return done;
+}
+
+/// Runs a function that returns `expected` in a transaction of its own.
+template <class Work>
+auto transact(connection& database, Work work) {
+  return database.begin().and_then(
+    [&] { return end_transaction(database, work()); });
+}
+
+} // namespace inbox::store
+
+namespace inbox {
+
+/// The open transaction in which the writes of one queue's jobs run.
+struct write_batch {
+  connection& database;      ///< in the transaction
+  const dialect& sql;        ///< of that database
+  const subscription& queue; ///< of the jobs
+  time_point now;            ///< of the round trip
+  /// An error would fail the job's settlement, because the batch is not tried
+  /// again. A write that the job can do without then uses a savepoint.
+  bool is_last_try = false;
+  /// Queues that have new due jobs; they are woken after the commit.
+  std::vector<added_rows> due{};
+
+  store::executor tables() const { return {database, sql, queue}; }
+};
+
+} // namespace inbox

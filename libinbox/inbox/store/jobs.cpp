@@ -1,0 +1,161 @@
+#include "inbox/store/jobs.hpp"
+
+#include <map>
+
+#include "inbox/statements/conditions.hpp"
+#include "inbox/statements/insertion.hpp"
+#include "inbox/store/children.hpp"
+
+namespace inbox::store {
+
+expected<void> probe_table(const executor& tables) {
+  return tables.execute("SELECT 1 FROM {jobs} WHERE 1 = 0");
+}
+
+expected<bool> is_unfinished(const executor& tables, const value& id) {
+  return tables.any(
+    "SELECT 1 FROM {jobs} WHERE {id} = ? AND {in_queue} AND {unfinished}",
+    {id});
+}
+
+expected<std::vector<row>> read_unfinished_ids(const executor& tables,
+                                               std::span<const value> ids) {
+  return tables.rows(
+    "SELECT {id} FROM {jobs} WHERE {id} IN (?) AND {unfinished}", {ids});
+}
+
+expected<std::vector<row>> read_job(const executor& tables, const value& id) {
+  return tables.rows("SELECT {run_id}, {last_error}, {partition_key} "
+                     "FROM {jobs} WHERE {id} = ? AND {in_queue}",
+                     {id});
+}
+
+expected<std::optional<std::string>> read_held_back_key(const executor& tables,
+                                                        const value& id) {
+  if (!tables.of.queue->settings.ordered_by_key)
+    return std::nullopt;
+  return read_job(tables, id)
+    .map([](const std::vector<row>& found) -> std::optional<std::string> {
+      if (found.empty() || found.front().at(2).is_null())
+        return std::nullopt;
+      return id_text(found.front().at(2));
+    });
+}
+
+expected<std::vector<row>> read_ids_of_key(const executor& tables,
+                                           const std::string& key) {
+  return tables.rows(
+    "SELECT {id} FROM {jobs} WHERE {in_queue} AND {unfinished} "
+    "AND {partition_key} = ? ORDER BY 1 LIMIT 1000",
+    {key});
+}
+
+expected<std::vector<row>> read_parked(const executor& tables,
+                                       const value& only) {
+  const sql::fragment and_only = [&](sql::writer& out) {
+    if (!only.is_null())
+      out.text(" AND ").name(tables.of.jobs->id()).text(" = ").bind_value(only);
+  };
+  return tables.rows(
+    "SELECT {id}, {run_id} FROM {jobs} WHERE {in_queue} AND {unfinished} "
+    "AND {run_id} IS NOT NULL AND {retry_after} > ?? ORDER BY 1 LIMIT 200",
+    {host_now() + (max_delay / 2), and_only});
+}
+
+expected<std::vector<row>> read_states(const executor& tables,
+                                       std::span<const value> ids) {
+  return tables.rows(
+    "SELECT {id}, {run_id}, {retry_after}, {parent}, {status}, {last_error}, "
+    "CASE WHEN {unfinished} THEN 1 ELSE 0 END, "
+    "CASE WHEN {result} IS NULL THEN 0 ELSE 1 END "
+    "FROM {jobs} WHERE {id} IN (?)",
+    {ids});
+}
+
+/// The column after ELSE gives Postgres the type of the values.
+expected<void> set_column(const executor& tables, column_role role,
+                          std::span<const value> ids,
+                          std::span<const value> values) {
+  const auto column = sql::named(tables.of.jobs->find(role));
+  return in_chunks(values, [&](std::span<const value> part, std::size_t at) {
+    const auto some = ids.subspan(at, part.size());
+    return tables.execute(
+      "UPDATE {jobs} SET ? = CASE {id}? ELSE ? END WHERE {id} IN (?)",
+      {column, cases(some, part), column, some});
+  });
+}
+
+expected<std::vector<std::string>> start_runs(const executor& tables,
+                                              std::span<const value> ids,
+                                              std::span<const value> proposed) {
+  std::vector<std::string> actual;
+  for (const auto& one : proposed)
+    actual.emplace_back(*one.view().as_text());
+  const auto start = [&](std::span<const value> some, std::size_t at) {
+    const auto done = tables.run(
+      "UPDATE {jobs} SET {run_id} = CASE {id}? ELSE {run_id} END "
+      "WHERE {run_id} IS NULL AND {id} IN (?)",
+      {cases(some, proposed.subspan(at)), some});
+    if (!done || done->affected == some.size())
+      return done.map([](const execution&) {});
+    // A signal that came first has given its job a run id.
+    return tables
+      .rows("SELECT {id}, {run_id} FROM {jobs} WHERE {id} IN (?)", {some})
+      .map([&](const std::vector<row>& found) {
+        std::map<std::string, std::string> stored;
+        for (const auto& job : found)
+          stored.emplace(id_text(job.at(0)), text_at(job, 1));
+        for (const auto& id : some)
+          actual[at++] = stored[id_text(id)];
+      });
+  };
+  return in_chunks(ids, start).map([&actual] { return std::move(actual); });
+}
+
+expected<bool> lock_if_held(const executor& tables, const value& id,
+                            std::string_view run_id, std::int64_t attempt,
+                            time_point now) {
+  return tables.any("UPDATE {jobs} SET {run_id} = {run_id} WHERE {id} = ? "
+                    "AND {run_id} = ? AND {locked_until} > ? AND {attempt} = ?",
+                    {id, run_id, now, attempt});
+}
+
+/// A claim sets the status, so a job that is still pending has no holder.
+expected<void> cancel_unclaimed(write_batch& batch,
+                                std::span<const value> ids) {
+  return batch.tables()
+    .execute("UPDATE {jobs} SET status = 'discarded', finished_at = ?, "
+             "last_error = ? "
+             "WHERE id IN (?) AND status = 'pending' AND run_id IS NULL",
+             {batch.now, cancelled_reason, ids})
+    .and_then([&] {
+      return batch.tables().rows("SELECT parent FROM {jobs} WHERE id IN (?) "
+                                 "AND status = 'discarded' AND last_error = ?",
+                                 {ids, cancelled_reason});
+    })
+    .and_then([&](const std::vector<row>& links) {
+      std::vector<child_end> ends;
+      for (const auto& link : links)
+        ends.push_back({.link = text_at(link, 0),
+                        .state = child_state::cancelled,
+                        .text = std::string{cancelled_reason}});
+      return count_children(batch, ends);
+    });
+}
+
+expected<std::size_t> delete_older(const executor& tables, time_point before) {
+  return tables
+    .run("SELECT {id} FROM {jobs} WHERE {created_at} < ? LIMIT 1000", {before})
+    .and_then([&](const execution& found) {
+      const auto remove = [&](std::span<const value> some, std::size_t) {
+        return tables.execute(
+          "DELETE FROM {jobs} WHERE {id} IN (?) AND {created_at} < ?",
+          {some, before});
+      };
+      return in_chunks(first_values(*found.rows), remove).map([&found] {
+        return found.rows->size();
+      });
+    });
+}
+
+} // namespace inbox::store

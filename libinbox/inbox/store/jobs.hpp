@@ -1,0 +1,68 @@
+#pragma once
+
+// Statements on the jobs' own table, for workflows and for operators. Lists of
+// ids are at most one part of `in_chunks`, unless stated otherwise.
+
+#include "inbox/store/executor.hpp"
+
+namespace inbox::store {
+
+/// Fails if the table cannot be read.
+expected<void> probe_table(const executor& tables);
+
+/// Whether the queue has an unfinished job with this id.
+expected<bool> is_unfinished(const executor& tables, const value& id);
+
+/// Those of the ids that name an unfinished job, in any queue.
+expected<std::vector<row>> read_unfinished_ids(const executor& tables,
+                                               std::span<const value> ids);
+
+/// The run id, last error and key of a job of the queue; no row without one.
+expected<std::vector<row>> read_job(const executor& tables, const value& id);
+
+/// The key that a waiting job holds back; nothing unless it has one and its
+/// queue is ordered by key.
+expected<std::optional<std::string>> read_held_back_key(const executor& tables,
+                                                        const value& id);
+
+/// The ids of the queue's first 1,000 unfinished jobs with this key.
+expected<std::vector<row>> read_ids_of_key(const executor& tables,
+                                           const std::string& key);
+
+/// Ids and run ids of the queue's first 200 jobs that no timer will wake.
+/// @param only the id of the one job that is asked for; NULL for all.
+expected<std::vector<row>> read_parked(const executor& tables,
+                                       const value& only = {});
+
+/// The id, run id, due time, parent, status and last error of each job, and
+/// whether it is unfinished and has a result, as 0 or 1.
+expected<std::vector<row>> read_states(const executor& tables,
+                                       std::span<const value> ids);
+
+/// Sets a column of any number of jobs, each to its own value.
+expected<void> set_column(const executor& tables, column_role role,
+                          std::span<const value> ids,
+                          std::span<const value> values);
+
+/// Gives any number of jobs their proposed run id, unless they have one.
+/// @returns the run id of each job; empty for a job that does not exist.
+expected<std::vector<std::string>> start_runs(const executor& tables,
+                                              std::span<const value> ids,
+                                              std::span<const value> proposed);
+
+/// Locks a workflow's row if that attempt still holds its lease. Extensions
+/// move the lease's end, so the attempt stands for the token.
+/// @returns whether it does.
+expected<bool> lock_if_held(const executor& tables, const value& id,
+                            std::string_view run_id, std::int64_t attempt,
+                            time_point now);
+
+/// Cancels those of the jobs that are not claimed and have no run, and tells
+/// their parents. @pre they lie in a standard table.
+expected<void> cancel_unclaimed(write_batch& batch, std::span<const value> ids);
+
+/// Deletes up to 1,000 rows of a table whose created_at lies before that time.
+/// @returns how many it found.
+expected<std::size_t> delete_older(const executor& tables, time_point before);
+
+} // namespace inbox::store

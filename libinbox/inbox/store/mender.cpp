@@ -1,0 +1,146 @@
+#include "inbox/store/mender.hpp"
+
+#include "inbox/statements/bindings.hpp"
+#include "inbox/statements/insertion.hpp"
+#include "inbox/store/leaving_jobs.hpp"
+
+namespace inbox {
+
+mender::mender(connection& on, const dialect& sql, const mending_statements& by,
+               const mending& what, const mending_options& how)
+  : on_{on},
+    sql_{sql},
+    what_{what},
+    by_{by},
+    how_{how},
+    bound_{what.of},
+    // Dead letters are due at once, also where the column keeps seconds.
+    now_{what.which == mending::rows::dead && what.to
+           ? std::chrono::floor<std::chrono::seconds>(how.now)
+           : how.now} {
+  if (what.which == mending::rows::dead)
+    bound_.settings.group = what.of.dead_letter_group().value_or(
+      what.of.group());
+  bound_.settings.dead_letter = what.to ? what.to->group() : "";
+}
+
+expected<mended> mender::count() {
+  return run(by_.count, {}).map([this](const execution& found) {
+    sum_.rows = static_cast<std::uint64_t>(
+      found.rows->at(0, 0).as_integer().value_or(0));
+    return std::move(sum_);
+  });
+}
+
+expected<mended> mender::all() {
+  value last;
+  for (const auto* find = &by_.first;; find = &by_.next) {
+    std::vector<value> found;
+    auto done = change_found(*find, last, found);
+    if (!done)
+      done = each_alone(found, done.error());
+    if (!done)
+      return ended(std::move(done.error()));
+    if (found.size() < by_.page || (how_.goes_on && !how_.goes_on(sum_.rows)))
+      return std::move(sum_);
+    last = std::move(found.back());
+  }
+}
+
+expected<mended> mender::named(ids rows) {
+  for (const auto& id : rows) {
+    const auto found = alone(id);
+    if (!found)
+      return ended(found.error());
+    if (!*found)
+      sum_.missing.push_back(id);
+  }
+  return std::move(sum_);
+}
+
+expected<void> mender::each_alone(ids rows, const failure& why) {
+  if (rows.empty() || why.is_session_lost())
+    return tl::make_unexpected(why);
+  for (const auto& id : rows)
+    if (auto done = alone(id); !done)
+      return tl::make_unexpected(std::move(done.error()));
+  return {};
+}
+
+expected<bool> mender::alone(const value& id) {
+  std::vector<value> found;
+  auto done = change_found(by_.one, id, found);
+  if (!done && (found.empty() || done.error().is_session_lost()))
+    return tl::make_unexpected(std::move(done.error()));
+  if (!done) {
+    ++sum_.kept;
+    if (!sum_.why)
+      sum_.why = std::move(done.error());
+  }
+  return !found.empty();
+}
+
+expected<void> mender::change_found(const statement& find, const value& by,
+                                    std::vector<value>& found) {
+  const auto change = [&] {
+    return run(find, {&by, 1}).and_then([&](const execution& answer) {
+      found = first_values(*answer.rows);
+      return how_.dry_run ? expected<std::uint64_t>{found.size()}
+                          : change_with_links(found);
+    });
+  };
+  return store::transact(on_, change).map([this](std::uint64_t rows) {
+    sum_.rows += rows;
+  });
+}
+
+expected<std::uint64_t> mender::change_with_links(ids rows) {
+  leaving_jobs links{on_, sql_, what_};
+  return links.read(rows)
+    .and_then([&] { return change(rows); })
+    .and_then([&links](std::uint64_t changed) {
+      return links.finish().map([changed] { return changed; });
+    });
+}
+
+expected<std::uint64_t> mender::change(ids rows) {
+  std::uint64_t changed = 0;
+  for (const auto& by : by_.change)
+    for (; rows.size() >= by.ids; rows = rows.subspan(by.ids)) {
+      const auto done = write(by.texts, rows.first(by.ids));
+      if (!done)
+        return done;
+      changed += *done;
+    }
+  return changed;
+}
+
+/// A row that is copied to another table is deleted here, and no other is.
+expected<std::uint64_t> mender::write(const std::vector<statement>& texts,
+                                      ids rows) {
+  std::optional<std::uint64_t> changed;
+  for (const auto& text : texts) {
+    const auto done = run(text, rows);
+    if (!done)
+      return tl::make_unexpected(done.error());
+    if (changed.value_or(done->affected) != done->affected)
+      return refuse(errc::conflict, "the rows changed while they were moved");
+    changed = done->affected;
+  }
+  return changed.value_or(0);
+}
+
+expected<execution> mender::run(const statement& what, ids rows) {
+  return execute(on_, what, bound_, rows, now_);
+}
+
+tl::unexpected<failure> mender::ended(failure why) const {
+  if (sum_.rows == 0)
+    return tl::make_unexpected(std::move(why));
+  return tl::make_unexpected(
+    failure{why.code(), "after " + std::to_string(sum_.rows)
+                          + " rows were changed: " + why.message()}
+      .with_native(why.native()));
+}
+
+} // namespace inbox

@@ -1,0 +1,51 @@
+#pragma once
+
+#include "inbox/store/mend.hpp"
+
+namespace inbox {
+
+struct execution;
+
+/// Runs the statements that change rows by hand, transaction by transaction.
+/// Used once, by a thread that waits for the database.
+class mender {
+public:
+  /// All of them outlive this.
+  mender(connection& on, const dialect& sql, const mending_statements& by,
+         const mending& what, const mending_options& how);
+
+  /// Changes none.
+  expected<mended> count();
+  /// All that there are.
+  expected<mended> all();
+  expected<mended> named(std::span<const value> rows);
+
+private:
+  using ids = std::span<const value>;
+
+  /// After a refusal; a session that is lost has no second try.
+  expected<void> each_alone(ids rows, const failure& why);
+  /// @returns whether it is one of them.
+  expected<bool> alone(const value& id);
+  /// Finds rows, changes them while they are locked, and counts them once that
+  /// is written.
+  expected<void> change_found(const statement& find, const value& by,
+                              std::vector<value>& found);
+  /// Also tells the parents of these jobs, and deletes their runs.
+  expected<std::uint64_t> change_with_links(ids rows);
+  expected<std::uint64_t> change(ids rows);
+  expected<std::uint64_t> write(const std::vector<statement>& texts, ids rows);
+  expected<execution> run(const statement& what, ids rows);
+  tl::unexpected<failure> ended(failure why) const;
+
+  connection& on_;
+  const dialect& sql_;
+  const mending& what_;
+  const mending_statements& by_;
+  const mending_options& how_;
+  subscription bound_; ///< its group is the source, its dead letter the target
+  const time_point now_;
+  mended sum_;
+};
+
+} // namespace inbox

@@ -1,0 +1,50 @@
+#include "inbox/store/resolved_table.hpp"
+
+#include <algorithm>
+
+#include "inbox/statements/driver.hpp"
+
+namespace inbox {
+
+namespace {
+
+/// A custom dialect's lookup may return only that the table exists.
+resolved_table read_resolved(const row_set& rows, const table_name& spelt) {
+  constexpr std::size_t column_count = 5;
+  if (rows.columns().size() < column_count)
+    return resolved_table::assumed(spelt);
+  const auto text = [&rows](std::size_t column) {
+    return std::string{rows.at(0, column).as_octets().value_or("")};
+  };
+  return {.name = table_name::make(text(0), text(1)).value_or(spelt),
+          .lock_name = text(2),
+          .ignores_case = rows.at(0, 3).as_integer() == 1,
+          .hides_tables = rows.at(0, 4).as_integer() == 1};
+}
+
+} // namespace
+
+bool resolved_table::is_called(std::string_view spelling) const {
+  const auto fold = [this](char c) {
+    return ignores_case && c >= 'A' && c <= 'Z'
+             ? static_cast<char>(c - 'A' + 'a')
+             : c;
+  };
+  return std::ranges::equal(spelling, name.name(), {}, fold, fold);
+}
+
+expected<std::optional<resolved_table>> resolve_table(connection& database,
+                                                      const dialect& sql,
+                                                      const table_name& name) {
+  const auto query = sql.table_lookup(name);
+  if (query.empty())
+    return std::nullopt;
+  return database.execute(query, {}).map(
+    [&name](const execution& found) -> std::optional<resolved_table> {
+      if (found.rows->size() == 0)
+        return std::nullopt;
+      return read_resolved(*found.rows, name);
+    });
+}
+
+} // namespace inbox

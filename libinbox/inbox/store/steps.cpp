@@ -1,0 +1,163 @@
+#include "inbox/store/steps.hpp"
+
+#include <algorithm>
+#include <random>
+
+#include "inbox/store/children.hpp"
+#include "inbox/values/utf8.hpp"
+
+namespace inbox::store {
+
+namespace {
+
+std::optional<time_point> read_step_time(const value_view& cell) {
+  const auto number = cell.as_integer();
+  return number ? std::optional{time_point{duration{*number}}} : std::nullopt;
+}
+
+template <class Enum>
+expected<Enum> parse_step_word(const value_view& cell, Enum last) {
+  const auto word = cell.as_octets().value_or("");
+  for (int at = 0; at <= static_cast<int>(last); ++at)
+    if (to_string(static_cast<Enum>(at)) == word)
+      return static_cast<Enum>(at);
+  return refuse(errc::undecodable,
+                "inbox_steps holds the unknown kind or state \""
+                  + to_printable(word, 20) + "\"; upgrade this program");
+}
+
+expected<step_record> to_step_record(const row& stored) {
+  const auto kind = parse_step_word(stored.at(1), step_kind::children);
+  const auto state = parse_step_word(stored.at(3), step_state::rejected);
+  if (!kind || !state)
+    return tl::make_unexpected(kind ? state.error() : kind.error());
+  const auto result = stored.at(5).as_octets();
+  return step_record{
+    .name = text_at(stored, 2),
+    .kind = *kind,
+    .state = *state,
+    .started_at = read_step_time(stored.at(6)).value_or(time_point{}),
+    .due_at = read_step_time(stored.at(7)),
+    .ended_at = read_step_time(stored.at(8)),
+    .result = result ? std::optional<std::string>{*result} : std::nullopt,
+    .position = stored.at(4).as_integer().value_or(0)};
+}
+
+value step_result(const step_record& step) {
+  return step.result ? value{*step.result} : value{};
+}
+
+std::mt19937_64 seeded_engine() {
+  std::random_device device;
+  std::seed_seq seed{device(), device(), device(),
+                     device(), device(), device()};
+  return std::mt19937_64{seed};
+}
+
+} // namespace
+
+std::string new_run_id() {
+  constexpr std::string_view digits = "0123456789abcdef";
+  thread_local auto engine = seeded_engine();
+  std::string id(32, '0');
+  for (auto& digit : id)
+    digit = digits[engine() % digits.size()];
+  return id;
+}
+
+value step_time(std::optional<time_point> time) {
+  return time ? value{std::int64_t{time->time_since_epoch().count()}} : value{};
+}
+
+expected<std::vector<step_record>> read_steps(const executor& tables,
+                                              std::string_view run_id) {
+  const auto found = tables.rows(
+    "SELECT run_id, kind, name, state, position, result, started_at, due_at, "
+    "ended_at FROM {inbox_steps} WHERE run_id = ?",
+    {run_id});
+  if (!found)
+    return tl::make_unexpected(found.error());
+  std::vector<step_record> all;
+  for (const auto& stored : *found) {
+    auto record = to_step_record(stored);
+    if (!record)
+      return tl::make_unexpected(std::move(record).error());
+    all.push_back(std::move(*record));
+  }
+  std::ranges::sort(all, {}, [](const step_record& step) {
+    return std::pair{step.started_at, step.position};
+  });
+  return all;
+}
+
+expected<std::optional<step_state>> read_step_state(const executor& tables,
+                                                    std::string_view run_id,
+                                                    const step_record& step) {
+  return tables
+    .rows("SELECT state FROM {inbox_steps} "
+          "WHERE run_id = ? AND kind = ? AND name = ?",
+          {run_id, to_string(step.kind), step.name})
+    .and_then([](const auto& found) -> expected<std::optional<step_state>> {
+      if (found.empty())
+        return std::nullopt;
+      return parse_step_word(found.front().at(0), step_state::rejected);
+    });
+}
+
+expected<std::vector<row>> read_open_waits(const executor& tables,
+                                           std::span<const value> run_ids) {
+  auto waits = tables.rows(
+    "SELECT run_id, kind, name, due_at, 0 FROM {inbox_steps} "
+    "WHERE state = 'waiting' AND kind <> 'children' AND run_id IN (?) "
+    "ORDER BY started_at",
+    {run_ids});
+  if (!waits)
+    return waits;
+  return tables
+    .rows("SELECT run_id, 'children', name, NULL, remaining "
+          "FROM {inbox_fan_outs} WHERE remaining > 0 AND run_id IN (?)",
+          {run_ids})
+    .map([&waits](const std::vector<row>& fan_outs) {
+      waits->insert(waits->end(), fan_outs.begin(), fan_outs.end());
+      return std::move(*waits);
+    });
+}
+
+void append_step(std::string_view run_id, const step_record& step,
+                 std::vector<value>& values) {
+  values.insert(values.end(),
+                {run_id, to_string(step.kind), step.name, to_string(step.state),
+                 step.position, step_result(step), step_time(step.started_at),
+                 step_time(step.due_at), step_time(step.ended_at)});
+}
+
+expected<void> insert_steps(const executor& tables,
+                            std::span<const value> values) {
+  return tables.insert(
+    "INSERT INTO {inbox_steps} (run_id, kind, name, state, position, result, "
+    "started_at, due_at, ended_at) VALUES ?",
+    9, values);
+}
+
+expected<void> update_step(const executor& tables, std::string_view run_id,
+                           const step_record& step) {
+  return tables.execute(
+    "UPDATE {inbox_steps} SET state = ?, result = ?, ended_at = ? "
+    "WHERE run_id = ? AND kind = ? AND name = ? "
+    "AND (state = 'waiting' OR ? = 0)",
+    {to_string(step.state), step_result(step), step_time(step.ended_at), run_id,
+     to_string(step.kind), step.name,
+     step.state == step_state::timed_out ? 1 : 0});
+}
+
+expected<void> delete_runs(const executor& tables,
+                           std::span<const value> run_ids, bool keep_children) {
+  return in_chunks(run_ids,
+                   [&](std::span<const value> some, std::size_t) {
+                     return tables.execute(
+                       "DELETE FROM {inbox_steps} WHERE run_id IN (?)", {some});
+                   })
+    .and_then([&] { return delete_fan_outs(tables, run_ids, keep_children); });
+}
+
+} // namespace inbox::store

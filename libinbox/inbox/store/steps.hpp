@@ -1,0 +1,48 @@
+#pragma once
+
+// The table inbox_steps. A transaction that changes a run's records holds the
+// lock on its job's row.
+
+#include "inbox/store/executor.hpp"
+#include "inbox/workflow/step_record.hpp"
+
+namespace inbox::store {
+
+/// A new value for a run_id column.
+std::string new_run_id();
+
+/// A time as the table stores it: microseconds since 1970.
+value step_time(std::optional<time_point> time);
+
+/// The records of a run, in the order in which they began.
+expected<std::vector<step_record>> read_steps(const executor& tables,
+                                              std::string_view run_id);
+
+/// The stored state of a record; nothing if there is none.
+expected<std::optional<step_state>> read_step_state(const executor& tables,
+                                                    std::string_view run_id,
+                                                    const step_record& step);
+
+/// The run id, kind, name, deadline and unfinished children of each open wait
+/// of these runs. Sleeps and signals come first, by their start.
+expected<std::vector<row>> read_open_waits(const executor& tables,
+                                           std::span<const value> run_ids);
+
+/// Appends the values that `insert_steps` takes for one record.
+void append_step(std::string_view run_id, const step_record& step,
+                 std::vector<value>& values);
+expected<void> insert_steps(const executor& tables,
+                            std::span<const value> values);
+
+/// Stores a new state. A time-out is stored only if the record still waits.
+expected<void> update_step(const executor& tables, std::string_view run_id,
+                           const step_record& step);
+
+/// Deletes the steps and fan-outs of these runs.
+/// @param keep_children keeps the records of unfinished fan-outs, by which a
+///        cancellation finds the children. The last child deletes them.
+expected<void> delete_runs(const executor& tables,
+                           std::span<const value> run_ids,
+                           bool keep_children = false);
+
+} // namespace inbox::store

@@ -1,0 +1,90 @@
+#include "inbox/store/workflow_tables.hpp"
+
+namespace inbox {
+
+namespace {
+
+constexpr std::int64_t workflow_version = 1;
+
+/// Released statements never change. Only MySQL and MariaDB read the comments,
+/// and for them LONG VARCHAR means text of up to 16 MiB.
+constexpr std::array workflow_version_1{
+  "CREATE TABLE IF NOT EXISTS {inbox_fan_outs} (\n"
+  "  fan_out_key {text:32} NOT NULL,\n"
+  "  run_id {text:255} NOT NULL,\n"
+  "  name {text:255} NOT NULL,\n"
+  "  remaining BIGINT NOT NULL,\n"
+  "  added_us BIGINT NOT NULL,\n"
+  "  parent /*! LONG */ VARCHAR /*! CHARACTER SET utf8mb4 */ NOT NULL,\n"
+  "  PRIMARY KEY (fan_out_key),\n"
+  "  UNIQUE (run_id, name)\n){options}",
+  "CREATE TABLE IF NOT EXISTS {inbox_children} (\n"
+  "  fan_out_key {text:32} NOT NULL,\n"
+  "  ordinal BIGINT NOT NULL,\n"
+  "  queue {text:255} NOT NULL,\n"
+  "  job_table {text:255} NOT NULL,\n"
+  "  job_id /*! LONG */ VARCHAR /*! CHARACTER SET utf8mb4 */ NOT NULL,\n"
+  "  state {text:32} NOT NULL,\n"
+  "  outcome /*! LONG */ VARCHAR /*! CHARACTER SET utf8mb4 */,\n"
+  "  PRIMARY KEY (fan_out_key, ordinal)\n){options}",
+  "CREATE TABLE IF NOT EXISTS {inbox_steps} (\n"
+  "  run_id {text:64} NOT NULL,\n"
+  "  kind {text:16} NOT NULL,\n"
+  "  name {text:200} NOT NULL,\n"
+  "  state {text:16} NOT NULL,\n"
+  "  position INTEGER NOT NULL,\n"
+  "  result /*! LONG */ VARCHAR /*! CHARACTER SET utf8mb4 */,\n"
+  "  started_at BIGINT NOT NULL,\n"
+  "  due_at BIGINT,\n"
+  "  ended_at BIGINT,\n"
+  "  PRIMARY KEY (run_id, kind, name)\n){options}",
+  "CREATE TABLE IF NOT EXISTS {inbox_workflow_versions} (\n"
+  "  version INTEGER NOT NULL PRIMARY KEY\n){options}",
+  "INSERT INTO {inbox_workflow_versions} (version) SELECT 1 FROM (SELECT 1 AS "
+  "n) AS one WHERE NOT EXISTS (SELECT 1 FROM {inbox_workflow_versions})"};
+
+} // namespace
+
+bool uses_workflow_tables(const table& jobs) noexcept {
+  return jobs.has(column_role::run_id) || jobs.has(column_role::parent);
+}
+
+std::optional<std::string> find_workflow_obstacle(const table& jobs) {
+  using enum column_role;
+  for (const auto role : {locked_until, retry_after, run_id, attempt})
+    if (!jobs.has(role))
+      return "workflows need a column with the role "
+             + std::string{to_string(role)}
+             + "; add one, or use the standard table";
+  if (const auto* key = jobs.find(unique_key); key && key->replaces)
+    return "workflows cannot run in a table whose unique key replaces jobs, "
+           "because a new job would abandon the steps and children of a "
+           "waiting workflow; remove replaces, or use another table";
+  return std::nullopt;
+}
+
+std::vector<std::string> workflow_ddl(const dialect& sql,
+                                      const table_name& jobs) {
+  std::vector<std::string> statements;
+  for (const auto* text : workflow_version_1)
+    statements.push_back(store::write(sql, jobs, text).text);
+  return statements;
+}
+
+expected<bool> has_workflow_tables(const store::executor& tables) {
+  if (auto found = tables.exists("inbox_workflow_versions"); !found || !*found)
+    return found;
+  return tables.rows("SELECT MAX(version) FROM {inbox_workflow_versions}")
+    .and_then([](const std::vector<row>& found) -> expected<bool> {
+      const auto stored = found.front().at(0).as_integer().value_or(0);
+      if (stored <= workflow_version)
+        return stored == workflow_version;
+      return refuse(errc::schema, "the workflow tables have version "
+                                    + std::to_string(stored)
+                                    + ", but this program uses version "
+                                    + std::to_string(workflow_version)
+                                    + "; upgrade libinbox and inboxctl");
+    });
+}
+
+} // namespace inbox
