@@ -251,6 +251,7 @@ if(INBOX_RABBITMQ)
       inbox/rabbitmq/address.cpp
       inbox/rabbitmq/confirm_channel.cpp
       inbox/rabbitmq/connection.cpp
+      inbox/rabbitmq/consumer.cpp
       inbox/rabbitmq/exchange_sink.cpp
       inbox/rabbitmq/new_socket.cpp
       inbox/rabbitmq/pending_confirms.cpp

@@ -128,6 +128,7 @@ inbox_library(core
     inbox/steps/step_runner.cpp
     inbox/admin/job_steps.cpp
     inbox/admin/stuck_waits.cpp
+    inbox/admin/table_risks.cpp
     inbox/admin/family_cancel.cpp
     inbox/admin/job_result.cpp
     inbox/store/leaving_jobs.cpp

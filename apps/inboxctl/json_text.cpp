@@ -82,8 +82,28 @@ json cell_json(const value_view& v) {
   return v.is_null() ? json(nullptr) : id_json(v);
 }
 
+std::string escape_line_ends(std::string text) {
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 3> ends{
+    {{"\xc2\x85", "\\u0085"},
+     {"\xe2\x80\xa8", "\\u2028"},
+     {"\xe2\x80\xa9", "\\u2029"}}};
+  for (const auto& [raw, escape] : ends) {
+    std::string escaped;
+    std::size_t from = 0;
+    for (auto at = text.find(raw); at != text.npos; at = text.find(raw, from)) {
+      escaped.append(text, from, at - from).append(escape);
+      from = at + raw.size();
+    }
+    if (from > 0)
+      text = escaped.append(text, from);
+  }
+  return text;
+}
+
 std::string document(const json& whole) {
-  return whole.dump(-1, ' ', false, json::error_handler_t::replace) + "\n";
+  return escape_line_ends(
+           whole.dump(-1, ' ', false, json::error_handler_t::replace))
+         + "\n";
 }
 
 } // namespace inboxctl

@@ -38,4 +38,8 @@ json cell_json(const inbox::value_view& v);
 /// no UTF-8.
 std::string document(const json& whole);
 
+/// JSON text with U+0085, U+2028 and U+2029 as escapes. Some readers end a line
+/// at them.
+std::string escape_line_ends(std::string text);
+
 } // namespace inboxctl

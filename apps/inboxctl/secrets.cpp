@@ -1,111 +1,180 @@
 #include "secrets.hpp"
 
 #include <algorithm>
+#include <array>
+#include <cctype>
 #include <string_view>
+#include <vector>
 
 namespace inboxctl {
 
 namespace {
 
-constexpr auto npos = std::string::npos;
+constexpr auto no_place = std::string_view::npos;
 constexpr std::string_view scheme_end = "://";
 
-/// The end of the word that `at` lies in; quotes hold a word together.
-std::size_t end_of_word(const std::string& text, std::size_t at) {
-  const auto here = text.begin() + static_cast<std::ptrdiff_t>(at);
-  const bool quoted = std::count(text.begin(), here, '"') % 2 == 1;
-  return std::min(text.find(quoted ? '"' : ' ', at), text.size());
-}
+/// Finds the ends of words from left to right, in one pass over the text.
+/// Double quotes hold a word together.
+class word_ends {
+public:
+  explicit word_ends(std::string_view text) : text_{text} {}
 
-void hide(std::string& text, std::size_t from, std::size_t to) {
-  text.replace(from, to - from, "***");
-}
+  std::size_t after(std::size_t at) {
+    for (; read_ < at; ++read_)
+      is_quoted_ = is_quoted_ != (text_[read_] == '"');
+    auto& end = is_quoted_ ? quote_ : space_;
+    if (end <= at)
+      end = std::min(text_.find_first_of(is_quoted_ ? "\"" : " \n", at),
+                     text_.size());
+    return end;
+  }
+
+private:
+  std::string_view text_;
+  std::size_t read_ = 0;
+  std::size_t quote_ = 0;
+  std::size_t space_ = 0;
+  bool is_quoted_ = false;
+};
 
 /// True for what may follow the colon behind a host.
 bool is_port(std::string_view text) {
   const auto end = text.find_first_not_of("0123456789");
-  return end == npos || std::string_view{" /?#,;:)'\""}.find(text[end]) != npos;
+  return end == no_place
+         || std::string_view{" /?#,;:)'\""}.find(text[end]) != no_place;
 }
 
-/// Hides what a URL has between its user's name and its last @ before `end`;
-/// a password may hold an @ or a slash that nobody escaped. Without any @ it
-/// is all behind the colon, unless that is a port.
-void hide_password(std::string& text, std::size_t begin, std::size_t end) {
-  const auto part = std::string_view{text}.substr(begin, end - begin);
-  const auto colon = part.find(':', part.starts_with('[') ? part.find(']') : 0);
-  const auto at = part.rfind('@');
-  if (at != npos && colon < at)
-    hide(text, begin + colon + 1, begin + at);
-  else if (at == npos && colon < part.find('/')
-           && !is_port(part.substr(colon + 1)))
-    hide(text, begin + colon + 1, end_of_word(text, begin));
-}
+/// Collects the secrets of a text. Each search takes linear time.
+class secret_finder {
+public:
+  explicit secret_finder(std::string_view text) : text_{text} {}
 
-/// Hides the values of parameters whose names begin with `stem`, such as
-/// "password=" and "passwd=".
-void hide_parameters(std::string& text, std::string_view stem) {
-  for (auto at = text.find(stem); at != npos; at = text.find(stem, at + 1)) {
-    const auto equals = text.find_first_not_of("abcdefghijklmnopqrstuvwxyz",
-                                               at);
-    if (equals == npos || text[equals] != '=')
-      continue;
-    const auto end = std::min(text.find('&', equals), end_of_word(text, at));
-    hide(text, equals + 1, end);
-  }
-}
-
-/// NATS takes a token in place of a user and a password.
-void hide_tokens(std::string& text) {
-  for (const std::string_view scheme : {"nats://", "natss://"})
-    for (auto at = text.find(scheme); at != npos;
-         at = text.find(scheme, at + 1)) {
-      const auto begin = at + scheme.size();
-      const auto end = text.find_first_of(":@ ", begin);
-      if (end != npos && text[end] == '@')
-        hide(text, begin, end);
+  /// @param has_spaces a password may hold spaces although nothing quotes it.
+  void find_in_urls(bool has_spaces) {
+    word_ends words{text_};
+    for (auto at = text_.find(scheme_end); at != no_place;) {
+      const auto begin = at + scheme_end.size();
+      const auto next = text_.find(scheme_end, begin);
+      const auto word_end = std::min(words.after(at), next);
+      find_login(text_.substr(0, at),
+                 text_.substr(begin, (has_spaces ? next : word_end) - begin),
+                 word_end);
+      at = next;
     }
-}
-
-void hide_signing_secrets(std::string& text) {
-  constexpr std::string_view prefix = "whsec_";
-  for (auto at = text.find(prefix); at != npos;
-       at = text.find(prefix, at + 1)) {
-    const auto begin = at + prefix.size();
-    const auto end = std::min(text.find_first_of(" \"',;.\n", begin),
-                              text.size());
-    if (end > begin)
-      hide(text, begin, end);
   }
-}
 
-/// Hides what stands between a colon and an @ of the same word.
-void hide_pairs(std::string& text) {
-  for (auto at = text.find(':'); at != npos; at = text.find(':', at + 1)) {
-    const auto last = text.rfind('@', end_of_word(text, at));
-    if (last != npos && last > at && text.compare(at, 3, scheme_end) != 0)
-      hide(text, at + 1, last);
+  /// The values of "password=" and its like; not of "passed=" or "max_tokens=".
+  void find_parameters() {
+    constexpr std::array<std::string_view, 13> endings{
+      "passcode", "secretkey",  "secret_key", " pass",   "password",
+      "passwd",   "passphrase", "secret",     "secrets", "token",
+      "?pass",    "&pass",      "_pass"};
+    word_ends words{text_};
+    for (auto at = text_.find('='); at != no_place;
+         at = text_.find('=', at + 1)) {
+      const auto length = std::min<std::size_t>(at, 10);
+      auto name = " " + std::string{text_.substr(at - length, length)};
+      for (auto& c : name)
+        c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+      if (std::ranges::none_of(endings,
+                               [&](auto end) { return name.ends_with(end); }))
+        continue;
+      const auto rest = text_.substr(at + 1, words.after(at) - at - 1);
+      at += hide(rest.substr(0, rest.find('&')));
+    }
   }
+
+  void find_signing_secrets() {
+    constexpr std::string_view prefix = "whsec_";
+    for (auto at = text_.find(prefix); at != no_place;
+         at = text_.find(prefix, at)) {
+      const auto rest = text_.substr(at += prefix.size());
+      at += hide(rest.substr(0, rest.find_first_of(" \"',;.\n")));
+    }
+  }
+
+  /// What stands between a colon and an @ in a word that is no URL.
+  void find_pairs() {
+    word_ends words{text_};
+    for (auto at = text_.find(':'); at != no_place; at = text_.find(':', at)) {
+      const auto word = text_.substr(at + 1, words.after(at) - at - 1);
+      if (!word.starts_with("//") && !word.starts_with(' ')
+          && word.find('@') != no_place)
+        hide(word.substr(0, word.rfind('@')));
+      at += word.size() + 1;
+    }
+  }
+
+  std::string masked() && {
+    std::ranges::sort(hidden_);
+    std::string shown;
+    std::size_t from = 0;
+    for (const auto& [begin, end] : hidden_) {
+      if (begin >= from)
+        shown.append(text_.substr(from, begin - from)).append("***");
+      from = std::max(from, end);
+    }
+    return shown.append(text_.substr(from));
+  }
+
+private:
+  /// A password may hold an @ or a slash that nobody escaped. Without any @, it
+  /// is all behind the colon. A web address with a port has no password.
+  void find_login(std::string_view before, std::string_view url,
+                  std::size_t word_end) {
+    // NATS takes a token in place of a user and a password.
+    if (const auto end = url.find_first_of(":@ ");
+        (before.ends_with("nats") || before.ends_with("natss"))
+        && end != no_place && url[end] == '@')
+      hide(url.substr(0, end));
+    const auto colon = url.find(':', url.starts_with('[') ? url.find(']') : 0);
+    if (colon == no_place || colon > url.find_first_of("/ "))
+      return;
+    auto rest = url.substr(colon + 1);
+    const bool is_web = before.ends_with("http") || before.ends_with("https");
+    const bool has_port = is_port(rest);
+    if (has_port) // unless an @ shows that a password begins with digits
+      rest = rest.substr(0, rest.find_first_of(is_web ? "/= " : "= "));
+    if (const auto first = rest.find('@'); first != no_place)
+      hide(rest.substr(
+        0, rest.rfind('@', rest.find_first_of(is_web ? "/ " : " ", first))));
+    else if (!has_port && !is_web)
+      hide(rest.substr(0, word_end - std::min(word_end, offset_of(rest))));
+  }
+
+  std::size_t offset_of(std::string_view part) const {
+    return static_cast<std::size_t>(part.data() - text_.data());
+  }
+
+  /// @returns the size of `part`, which views the text.
+  std::size_t hide(std::string_view part) {
+    if (!part.empty())
+      hidden_.emplace_back(offset_of(part), offset_of(part) + part.size());
+    return part.size();
+  }
+
+  std::string_view text_;
+  std::vector<std::pair<std::size_t, std::size_t>> hidden_;
+};
+
+std::string without_secrets(std::string_view text, bool is_command_line) {
+  secret_finder finder{text};
+  finder.find_in_urls(is_command_line);
+  finder.find_parameters();
+  finder.find_signing_secrets();
+  if (is_command_line)
+    finder.find_pairs();
+  return std::move(finder).masked();
 }
 
 } // namespace
 
 std::string without_passwords(std::string text) {
-  for (auto at = text.find(scheme_end); at != npos;
-       at = text.find(scheme_end, at + 1))
-    hide_password(text, at + scheme_end.size(), end_of_word(text, at));
-  for (const auto* stem : {"pass", "token", "secret"})
-    hide_parameters(text, stem);
-  hide_tokens(text);
-  hide_signing_secrets(text);
-  return text;
+  return without_secrets(text, false);
 }
 
 std::string without_credentials(std::string text) {
-  // Nothing quotes the words of a command line: a space may be a password's.
-  if (const auto at = text.find(scheme_end); at != npos)
-    hide_password(text, at + scheme_end.size(), text.size());
-  hide_pairs(text);
-  return without_passwords(std::move(text));
+  return without_secrets(text, true);
 }
 
 } // namespace inboxctl

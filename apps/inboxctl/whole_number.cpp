@@ -23,7 +23,24 @@ std::string trouble_with(const std::string& text, std::uint32_t most) {
 } // namespace
 
 CLI::Validator whole_number(std::uint32_t most) {
-  return {[most](const std::string& text) { return trouble_with(text, most); },
+  return {[most](std::string& text) {
+            const auto trouble = trouble_with(text, most);
+            return trouble.empty() ? decimal_number()(text) : trouble;
+          },
+          ""};
+}
+
+CLI::Validator decimal_number() {
+  return {[](std::string& text) {
+            std::int64_t number = 0;
+            const auto* end = text.data() + text.size();
+            const auto [rest, wrong] = std::from_chars(
+              text.data() + (text.starts_with('+') ? 1 : 0), end, number);
+            if (rest != end || wrong != std::errc{})
+              return "must be a whole number; it is " + text;
+            text = std::to_string(number);
+            return std::string{};
+          },
           ""};
 }
 

@@ -11,4 +11,7 @@ namespace inboxctl {
 CLI::Validator
 whole_number(std::uint32_t most = std::numeric_limits<std::uint32_t>::max());
 
+/// For `transform`: a decimal integer. CLI11 would read 010 as 8.
+CLI::Validator decimal_number();
+
 } // namespace inboxctl

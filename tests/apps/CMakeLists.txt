@@ -7,6 +7,7 @@ if(TARGET inboxctl AND INBOX_SQLITE)
   inbox_suites(inboxctl_tests
     SOURCES
       inboxctl_adopt.cpp
+      inboxctl_adopt_risks.cpp
       inboxctl_check.cpp
       inboxctl_doctor.cpp
       inboxctl_doctor_tables.cpp
@@ -100,7 +101,7 @@ if(TARGET 16_admin)
 endif()
 
 if(TARGET inboxctl AND INBOX_SQLITE)
-  set(scripts long_running)
+  set(scripts long_running values)
   if(TARGET inbox::nodes)
     list(APPEND scripts node)
     if(TARGET inbox::http)
@@ -110,10 +111,19 @@ if(TARGET inboxctl AND INBOX_SQLITE)
   if(TARGET inbox::redis AND TARGET inbox::nats)
     list(APPEND scripts ingest)
   endif()
+  if(TARGET inbox::http AND TARGET inbox::nats)
+    list(APPEND scripts relay_limits nats_cluster)
+  endif()
+  if(INBOX_POSTGRES)
+    list(APPEND scripts producers)
+  endif()
   foreach(script IN LISTS scripts)
     add_test(NAME inboxctl_${script} COMMAND python3 -B
       "${CMAKE_CURRENT_SOURCE_DIR}/programs/${script}_test.py")
     set_tests_properties(inboxctl_${script} PROPERTIES LABELS apps TIMEOUT 300
       ENVIRONMENT "INBOXCTL=$<TARGET_FILE:inboxctl>")
   endforeach()
+  if(nats_cluster IN_LIST scripts)
+    set_tests_properties(inboxctl_nats_cluster PROPERTIES LABELS "apps;long")
+  endif()
 endif()

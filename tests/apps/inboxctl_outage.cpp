@@ -66,6 +66,8 @@ CAF_TEST(a stop while a program is away leaves the rows as they were) {
   at->run({"enqueue", "emails", "--payload", "x"});
   CAF_CHECK(serving->says("cannot start"));
   serving->send(SIGTERM);
+  CAF_REQUIRE(serving->says("stopping"));
+  std::this_thread::sleep_for(std::chrono::milliseconds{150}); // or an echo
   serving->send(SIGTERM);
   CAF_MESSAGE(serving->wait().err);
   const auto row = at->run({"list", "emails", "--json"}).json()["rows"][0];

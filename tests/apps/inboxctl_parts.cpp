@@ -207,14 +207,32 @@ CAF_TEST(what is no password stays in the log) {
   for (const char* text :
        {"GET http://localhost:8080/mails?id=5 took 3ms", "http://[::1]:80/",
         R"({"to":"ada@example.org","from":"http://h:80"})",
-        "postgres://mailer@127.0.0.1:5432/mail", "http://relay: refused"})
+        "postgres://mailer@127.0.0.1:5432/mail", "http://relay: refused",
+        "passed=9 failed=3, max_tokens=4096 exceeded",
+        "at https://example.org:8080/users/ada@example.org"})
     CAF_CHECK_EQUAL(without_passwords(text), text);
+  const std::string advice = "postgres://, mysql:// or mariadb://USER@HOST/DB";
+  CAF_CHECK_EQUAL(without_credentials(advice), advice);
+}
+
+// Quadratic work on these would take longer than the test's time limit.
+CAF_TEST(a long text is masked in one pass) {
+  for (const char* part : {"a://", "password=", "\"a:", "whsec_", "a://b:c@"}) {
+    std::string text;
+    while (text.size() < 2'000'000)
+      text += part;
+    CAF_CHECK(without_credentials(text + " end").ends_with(" end"));
+  }
 }
 
 CAF_TEST(a password is taken out and the rest stays) {
   const std::pair<const char*, const char*> cases[] = {
     {"at postgres://ada:s3:cr/e@t@h:5432/d now",
      "at postgres://ada:***@h:5432/d now"},
+    {"https://ada:123,abc@h/a@b", "https://ada:***@h/a@b"},
+    {"postgres://ada:12?ab@h/d", "postgres://ada:***@h/d"},
+    {"postgres://ada:p@ss/word@h", "postgres://ada:***@h"},
+    {"pass=x secretkey=y bypass=z", "pass=*** secretkey=*** bypass=z"},
     {"postgres://ada:secret/d now", "postgres://ada:*** now"},
     {R"(["a://b:c d@h", "e://f:g@h"])", R"(["a://b:***@h", "e://f:***@h"])"},
     {"a://h/d?password=secret&tls=on", "a://h/d?password=***&tls=on"},

@@ -103,6 +103,7 @@ CAF_TEST(the second signal ends everything at once with 1) {
     const int pid = started_pid(at);
     serve->send(SIGTERM);
     CAF_REQUIRE(serve->says("stopping"));
+    std::this_thread::sleep_for(std::chrono::milliseconds{150}); // or an echo
     serve->send(SIGTERM);
     const auto ended = serve->wait();
     CAF_MESSAGE(ended.err);

@@ -114,7 +114,8 @@ INSERT INTO @jobs (run_at, attempts, locked_at, locked_by) VALUES
   ({past}, 24, NULL, NULL))",
    .offers = {"--exclude max_attempts", "--exclude locked_at",
               "--delete-finished"},
-   .answers = {"--exclude", "max_attempts", "--exclude", "locked_at"},
+   .answers = {"--exclude", "max_attempts", "--exclude", "locked_at",
+               "--ignore", "unique-indexes"},
    .waiting = "15"},
   {.name = "delayed_job",
    .sql = R"(

@@ -45,10 +45,20 @@ public:
     return {};
   }
 
+  bool holds_batch() override { return !is_away; }
+
+  std::vector<log_entry> take_notices() override {
+    if (!has_dropped.exchange(false))
+      return {};
+    return {
+      {.level = log_level::warning, .text = "dropped some", .fields = {}}};
+  }
+
   std::string description() const override { return "list"; }
 
   std::atomic<std::size_t> acknowledged{0};
   std::atomic<bool> is_away{false};
+  std::atomic<bool> has_dropped{false};
   std::atomic<bool> loses_acknowledgement{false};
 
 private:
@@ -142,6 +152,43 @@ CONFORMANCE("I-3", "nothing is acknowledged that the table does not have") {
              + (s.is_mariadb() ? s.name() : "jobs"));
   INBOX_UNTIL(s, from->acknowledged == 1 && copying.snapshot().is_ready);
   CAF_CHECK_EQUAL(s.count(), 1);
+}
+
+CONFORMANCE("I-3", "a batch that the broker has taken back is not stored") {
+  stand s{where};
+  const auto from = std::make_shared<list_source>();
+  auto& copying = start_ingest(s, from);
+  s.db().run("ALTER TABLE " + s.name() + " RENAME TO "
+             + (s.is_mariadb() ? s.name("away") : "away"));
+  from->add("");
+  INBOX_UNTIL(s, metrics_of(copying).errors >= 1);
+  from->is_away = true;
+  const auto errors = metrics_of(copying).errors + 2;
+  INBOX_UNTIL(s, metrics_of(copying).errors >= errors);
+  s.db().run("ALTER TABLE " + s.name("away") + " RENAME TO "
+             + (s.is_mariadb() ? s.name() : "jobs"));
+  INBOX_UNTIL(s, metrics_of(copying).errors > errors);
+  CAF_CHECK_EQUAL(s.count(), 0);
+}
+
+CONFORMANCE("I-3", "a source's warning is logged and counted") {
+  stand s{where};
+  const auto from = std::make_shared<list_source>();
+  from->has_dropped = true;
+  auto& copying = start_ingest(s, from);
+  INBOX_UNTIL(s, metrics_of(copying).warnings == 1);
+  INBOX_UNTIL(s, s.logged("dropped some") == 1);
+}
+
+CONFORMANCE("I-1", "id_header names the header that has a message's id") {
+  stand s{where};
+  const auto from = std::make_shared<list_source>();
+  from->add("offset-1", "x", {{"id", "event"}});
+  from->add("offset-2", "x", {{"id", "event"}});
+  from->add("offset-3");
+  start_ingest(s, from, {.id_header = "id"});
+  INBOX_UNTIL(s, from->acknowledged == 3);
+  CAF_CHECK_EQUAL(s.count(), 2);
 }
 
 CONFORMANCE("I-3", "a broker that is away is logged once") {

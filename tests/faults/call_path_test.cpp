@@ -222,7 +222,7 @@ CAF_TEST(a result that cannot be stored does not repeat the work) {
     // A workflow cannot go on without its step's value.
     const bool is_step = which == kind::step
                          || which == kind::transactional_step;
-    CAF_CHECK_EQUAL(at.column(id, "status"), is_step ? "dead" : "done");
+    CAF_CHECK_EQUAL(at.column(id, "status"), is_step ? "failed" : "done");
     check_has(at.column(id, "last_error"),
               is_step ? "the limit is" : "the result was not stored");
     CAF_CHECK_EQUAL(calls.load(), 1);
@@ -245,7 +245,7 @@ CAF_TEST(a transaction that has ended is not committed) {
                                  return ack();
                                }};
       at.await_end(id);
-      CAF_CHECK_EQUAL(at.column(id, "status"), "dead");
+      CAF_CHECK_EQUAL(at.column(id, "status"), "failed");
       CAF_CHECK_EQUAL(at.steps_of(id), "");
     },
     others);
@@ -253,14 +253,14 @@ CAF_TEST(a transaction that has ended is not committed) {
 
 CAF_TEST(the outcome decides what becomes of the job) {
   for_each_kind({cell::postgres_lease}, [](shop& at, kind which, cell) {
-    const std::array ids{at.add("done"), at.add("discarded"), at.add("dead")};
+    const std::array ids{at.add("done"), at.add("discarded"), at.add("failed")};
     const served_kind served{at,
                              which,
                              {.poll_interval = 10ms,
                               .max_attempts = 2,
                               .on_failure = retry_by(fixed{0s})},
                              [](const call& job) -> handled {
-                               if (job.payload == "dead")
+                               if (job.payload == "failed")
                                  return refuse(errc::handler_failed, "broken");
                                return job.payload == "done" ? ack()
                                                             : drop("no use");

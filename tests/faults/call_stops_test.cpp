@@ -64,7 +64,7 @@ CAF_TEST(a time-out stops the call and costs an attempt) {
           return refuse(errc::handler_failed, "stopped");
         }};
       at.await_end(id);
-      CAF_CHECK_EQUAL(at.column(id, "status"), "dead");
+      CAF_CHECK_EQUAL(at.column(id, "status"), "failed");
       CAF_CHECK(std::chrono::steady_clock::now() - begun < 15s);
     },
     {{kind::asynchronous, ": enforces the time-out itself"}});

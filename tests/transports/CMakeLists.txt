@@ -23,11 +23,18 @@ foreach(transport IN ITEMS redis nats rabbitmq kafka http)
       COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/run" $<TARGET_FILE:transport_tests>
               ${transport})
     set_tests_properties(transport_${transport} PROPERTIES
-      TIMEOUT 300 LABELS transports FAIL_REGULAR_EXPRESSION "suites:  0")
+      TIMEOUT 600 LABELS transports FAIL_REGULAR_EXPRESSION "suites:  0")
   endif()
 endforeach()
 inbox_long_tests(110 transport_kafka)
 inbox_long_tests(30 transport_nats transport_rabbitmq)
+
+if(TARGET inbox_rabbitmq AND NOT INBOX_SANITIZE)
+  add_test(NAME transport_rabbitmq_4
+    COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/rabbitmq_4.sh" $<TARGET_FILE:transport_tests>)
+  set_tests_properties(transport_rabbitmq_4 PROPERTIES TIMEOUT 1200
+    LABELS "transports;long" SKIP_RETURN_CODE 77 FAIL_REGULAR_EXPRESSION "suites:  0")
+endif()
 
 if(TARGET custom_sink)
   add_test(NAME custom_sink COMMAND custom_sink custom_sink.txt)

@@ -72,6 +72,12 @@ inline message_list consume(source& reader, std::size_t count) {
   return all;
 }
 
+inline bool has_notice(source& reader, std::string_view part) {
+  return std::ranges::any_of(reader.take_notices(), [part](const auto& notice) {
+    return mentions(notice.text, part);
+  });
+}
+
 /// A new topic on the plain broker, and a sink for it.
 struct transport_fixture {
   /// Messages of one key, with the ids TOPIC-first, TOPIC-(first + 1), ...

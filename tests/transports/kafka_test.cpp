@@ -26,6 +26,7 @@ struct kafka_fixture : transport_fixture {
   // Numbers from Kafka's protocol.
   std::string produce_api = "0";
   std::string commit_api = "8";
+  std::string find_coordinator_api = "10";
 };
 
 } // namespace
@@ -36,7 +37,7 @@ CAF_TEST(a URL cannot weaken the guarantees and its values are not repeated) {
   for (const char* rest :
        {"?acks=1", "?topic.request.required.acks=0", "?enable.auto.commit=true",
         "?enable.idempotence=false", "?hidden=1", "?linger.ms=hidden",
-        "?ca_file=hidden", "/hidden"}) {
+        "?ca_file=hidden", "/hidden", "?group.protocol=consumer"}) {
     const auto why = refusal(make_sink(broker.url() + rest));
     CAF_CHECK(why.code() == errc::invalid_setting);
     CAF_CHECK(!mentions(why.message(), "hidden"));
@@ -59,7 +60,7 @@ CAF_TEST(kcat finds each key in the partition that Java would choose) {
   for (const auto& [key, hash] : hashes)
     CAF_CHECK(mentions(records, key + " "
                                   + std::to_string((hash & 0x7fffffff) % 11)
-                                  + " 0 x-message-id=" + topic + "-0\n"));
+                                  + " 0 x-message-id=" + topic + "-0,"));
 }
 
 CAF_TEST(a record that the broker refuses does not condemn its record batch) {
@@ -90,7 +91,10 @@ CAF_TEST(a login or TLS that the broker lacks sends nothing in the clear) {
 }
 
 CAF_TEST(foreign records keep their ids through a rebalance) {
-  run_shell("printf 'k:a\\nk:\\n' | " + kcat("-P -K: -Z -H tenant=t"));
+  run_shell(
+    "printf 'k:a\\nk:\\n' | "
+    + kcat(
+      "-P -K: -Z -H tenant=t -H x-message-id=copied -H x-message-check=0"));
   const auto reader = new_source(topic);
   const auto first = next_batch(*reader, 1).at(0);
   CAF_CHECK(first.payload == "a" && first.partition_key == "k");
@@ -167,6 +171,62 @@ CAF_TEST(a source reports a deleted topic instead of hanging) {
   consume(*reader, 1);
   broker.run("control", {"topic_error", topic, "3"});
   CAF_CHECK(refusal(reader->receive(1, 1min, {})).code() == errc::no_route);
+}
+
+CAF_TEST(a group that starts at the end misses nothing in a quiet partition) {
+  topic += "-quiet";
+  broker.run("topic", {topic, "2"});
+  const auto start = [this] {
+    return unbox(make_source(broker.url() + "?auto.offset.reset=latest",
+                             {.topic = topic, .group = topic}));
+  };
+  run_shell("echo old | " + kcat("-P -p 1"));
+  auto reader = start();
+  CAF_CHECK(unbox(reader->receive(1, 0s, {})).empty());
+  CAF_CHECK(has_notice(*reader, "the group has no offsets"));
+  reader.reset();
+  run_shell("echo meanwhile | " + kcat("-P -p 1"));
+  CAF_CHECK_EQUAL(consume(*start(), 1).at(0).payload, "meanwhile");
+}
+
+CAF_TEST(records that were deleted before they were read are reported) {
+  const auto reader = unbox(
+    make_source(broker.url() + "?auto.offset.reset=latest",
+                {.topic = topic, .group = topic}));
+  unbox(reader->receive(1, 0s, {}));      // commits offset 0, and is not polled
+  for (auto& message : numbered(0, 12)) { // The mock keeps 5 MB.
+    message.payload.assign(900'000, 'x');
+    require_confirmed(*output, {message});
+  }
+  CAF_CHECK_NOT_EQUAL(next_batch(*reader, 1).at(0).message_id, topic + "-0");
+  CAF_CHECK(has_notice(*reader, "Kafka has deleted records"));
+}
+
+CAF_TEST(a group without a coordinator is an error) {
+  test_broker own{"no-coordinator"};
+  std::string not_available;
+  for (int request = 0; request < 500; ++request)
+    not_available += " 15";
+  own.run("control", {"fail", find_coordinator_api, not_available});
+  const auto reader = unbox(
+    make_source(own.url(), {.topic = own.new_topic(), .timeout = 3s}));
+  CAF_CHECK(mentions(refusal(reader->check()).message(), "group's offsets"));
+  CAF_CHECK(!reader->receive(1, 0s, {}));
+}
+
+CAF_TEST(a partition without a leader does not hold its batch) {
+  topic += "-leaderless";
+  broker.run("topic", {topic, "4"});
+  broker.run("control", {"leaderless", topic, "0"});
+  auto batch = numbered(0, 40);
+  for (auto& message : batch)
+    message.partition_key = message.payload;
+  const auto results
+    = unbox(make_sink(broker.url(), {.timeout = 4min}))->send(batch, {});
+  const auto confirmed = std::ranges::count_if(results, is_confirmed);
+  CAF_CHECK(confirmed > 20 && confirmed < 40);
+  for (const auto& result : results)
+    CAF_CHECK(is_confirmed(result) || mentions(result.reason, "its leader"));
 }
 
 CAF_TEST_FIXTURE_SCOPE_END()

@@ -111,4 +111,19 @@ CAF_TEST(a source notices that its consumer was deleted) {
   CAF_CHECK_EQUAL(ids_of(consume(*reader, 1)), ids_of(numbered(0, 1)));
 }
 
+CAF_TEST(the settings by which a stream drops messages are reported) {
+  const text_list topics{topic};
+  CAF_CHECK(output->find_risks(topics).empty());
+  for (const auto& [members, advice] : std::map<std::string, std::string>{
+         {R"("retention":"interest")", "no consumer"},
+         {R"("max_msgs":5)", "discard: new"},
+         {R"("storage":"memory")", "storage: file"}}) {
+    recreate_stream(members);
+    CAF_CHECK(mentions(output->find_risks(topics).at(0), advice));
+    const auto reader = new_source();
+    unbox(reader->check());
+    CAF_CHECK(has_notice(*reader, advice));
+  }
+}
+
 CAF_TEST_FIXTURE_SCOPE_END()

@@ -3,6 +3,7 @@
 #include <thread>
 
 #include "fixture.hpp"
+#include "inbox/rabbitmq/connection.hpp"
 #include "inbox/rabbitmq/properties.hpp"
 #include "shell.hpp"
 
@@ -15,6 +16,26 @@ struct rabbitmq_fixture : transport_fixture {
   /// Runs a program of amqp-tools, an independent client.
   std::string tool(const std::string& name, const std::string& words) const {
     return run_shell("amqp-" + name + " --url " + broker.url() + " " + words);
+  }
+
+  /// Replaces the topic with a queue of that type, which may limit deliveries.
+  void use_queue(const std::string& type, int delivery_limit = 0,
+                 bool auto_delete = false) {
+    using namespace rabbitmq;
+    topic += "-" + type;
+    std::array<amqp_table_entry_t, 2> arguments{
+      {{amqp_cstring_bytes("x-queue-type"),
+        {AMQP_FIELD_KIND_UTF8, {.bytes = bytes_of(type)}}},
+       {amqp_cstring_bytes("x-delivery-limit"),
+        {AMQP_FIELD_KIND_I32, {.i32 = delivery_limit}}}}};
+    const auto limit = time_limit::after(1min);
+    rabbitmq::connection client;
+    unbox(client.open(unbox(address::parse(broker.url())), limit));
+    unbox(client.call(limit, [&](auto state) {
+      amqp_queue_declare(state, the_channel, bytes_of(topic), 0, /*durable=*/1,
+                         0, auto_delete ? 1 : 0,
+                         {delivery_limit > 0 ? 2 : 1, arguments.data()});
+    }));
   }
 
   void set_alarm(bool on) const {
@@ -125,7 +146,8 @@ CAF_TEST(a null header is neither an id nor a key) {
   auto sent = numbered(0, 1).front();
   sent.partition_key = "key";
   std::vector<amqp_table_entry_t> entries;
-  const auto properties = rabbitmq::properties_of(sent, entries);
+  std::string check;
+  const auto properties = rabbitmq::properties_of(sent, check, entries);
   CAF_REQUIRE(!entries.empty());
   for (auto& entry : entries)
     entry.value.kind = AMQP_FIELD_KIND_VOID;
@@ -133,6 +155,53 @@ CAF_TEST(a null header is neither an id nor a key) {
   rabbitmq::read_properties(properties, read);
   CAF_CHECK_EQUAL(read.message_id, sent.message_id);
   CAF_CHECK(!read.partition_key);
+}
+
+CAF_TEST(an auto-delete queue is read to its end) {
+  use_queue("classic", 0, true);
+  require_confirmed(*output, numbered(0, 3));
+  CAF_CHECK_EQUAL(ids_of(read_back(3)), ids_of(numbered(0, 3)));
+}
+
+CAF_TEST(a stream is refused) {
+  use_queue("stream");
+  const auto reader = new_source();
+  auto batch = reader->receive(9, 100ms, {});
+  for (int sent = 0; batch && batch->empty() && sent < 300; ++sent) {
+    require_confirmed(*output, numbered(sent, 1));
+    batch = reader->receive(9, 100ms, {});
+  }
+  CAF_CHECK(mentions(refusal(batch).message(), "is a stream"));
+}
+
+CAF_TEST(restarts use up the deliveries of one message only) {
+  use_queue("quorum", 3);
+  require_confirmed(*output, numbered(0, 4));
+  for (int start = 0; start < 3; ++start) {
+    const auto reader = new_source();
+    CAF_CHECK_EQUAL(ids_of(next_batch(*reader, 9)), ids_of(numbered(0, 1)));
+    CAF_CHECK_EQUAL(has_notice(*reader, "delivery limit"), start > 0);
+  }
+  const auto all = read_back(4);
+  CAF_CHECK_EQUAL(ids_of(all), ids_of(numbered(0, 4)));
+  for (const auto& [name, value] : all.back().headers)
+    CAF_CHECK(name != "x-delivery-count" || value == "0");
+}
+
+CAF_TEST(a batch that waits for the database keeps its connection) {
+  require_confirmed(*output, numbered(0, 1));
+  const auto reader = unbox(
+    make_source(broker.url() + "?heartbeat=2", {.topic = topic}));
+  next_batch(*reader, 1);
+  std::this_thread::sleep_for(8s);
+  CAF_CHECK(reader->holds_batch());
+  unbox(reader->acknowledge());
+}
+
+CAF_TEST(a message with copied headers does not get their id) {
+  tool("publish", "-r " + topic
+                    + " -H 'x-message-id: 7' -H 'x-message-check: 0' -b reply");
+  CAF_CHECK(read_back(1).at(0).message_id.empty());
 }
 
 CAF_TEST_FIXTURE_SCOPE_END()

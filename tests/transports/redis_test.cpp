@@ -1,6 +1,7 @@
 #define CAF_SUITE transport_redis
 
 #include "fixture.hpp"
+#include "inbox/transport/detail/message_ids.hpp"
 
 using namespace inbox;
 using namespace inbox::test;
@@ -24,8 +25,9 @@ CAF_TEST(other clients read plain fields) {
                                .partition_key = "k",
                                .message_id = "7"}});
   CAF_CHECK(cli({"XRANGE", topic, "-", "+"})
-              .ends_with("\npayload\n{}\nx-message-id\n7\nx-message-key\nk\na\n"
-                         "b\nheader:payload\nc"));
+              .ends_with("\npayload\n{}\nx-message-id\n7\nx-message-check\n"
+                         + detail::id_check("7", "{}")
+                         + "\nx-message-key\nk\na\nb\nheader:payload\nc"));
 }
 
 CAF_TEST(entries of other producers are read) {
@@ -86,7 +88,27 @@ CAF_TEST(pending entries that were deleted are skipped) {
   next_batch(*new_source(), 2);
   cli({"XTRIM", topic, "MAXLEN", "0"});
   require_confirmed(*output, numbered(2, 1));
-  CAF_CHECK_EQUAL(ids_of(read_back(1)), ids_of(numbered(2, 1)));
+  const auto reader = new_source();
+  CAF_CHECK_EQUAL(ids_of(consume(*reader, 1)), ids_of(numbered(2, 1)));
+  CAF_CHECK(has_notice(*reader, "were deleted from the stream"));
+}
+
+CAF_TEST(entries that a former consumer left pending are read) {
+  cli({"XADD", topic, "1-1", "payload", "left"});
+  cli({"XADD", topic, "1-2", "payload", "in work"});
+  cli({"XADD", topic, "1-3", "payload", "new"});
+  cli({"XGROUP", "CREATE", topic, "inbox", "0"});
+  cli({"XREADGROUP", "GROUP", "inbox", "former", "COUNT", "2", "STREAMS", topic,
+       ">"});
+  cli({"XCLAIM", topic, "inbox", "former", "0", "1-1", "IDLE", "60000"});
+  const auto read = read_back(2);
+  CAF_CHECK(read[0].payload == "left" && read[1].payload == "new");
+}
+
+CAF_TEST(an entry with copied fields gets an id of its own) {
+  cli({"XADD", topic, "1-1", "payload", "reply", "x-message-id", "7",
+       "x-message-check", detail::id_check("7", "request")});
+  CAF_CHECK(read_back(1).at(0).message_id.starts_with(topic + "/1-1/"));
 }
 
 CAF_TEST_FIXTURE_SCOPE_END()

@@ -26,6 +26,9 @@ std::int64_t number_in(const value_view& v) {
   return v.as_integer().value_or(v.as_boolean().value_or(false));
 }
 
+static_assert(static_cast<int>(column_role::payload) == 18,
+              "remote actors of a release find the payload by this number");
+
 auto find_payload(std::vector<message_column>& in) {
   return std::ranges::find(in, static_cast<std::uint8_t>(column_role::payload),
                            &message_column::role);

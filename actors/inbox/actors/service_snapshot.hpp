@@ -21,6 +21,7 @@ struct ingest_snapshot {
   std::uint64_t rejected = 0;   ///< messages dropped under `skip_rejected`
   std::uint64_t errors = 0;     ///< failed calls of the broker or the database
   bool is_failing = false;      ///< nothing is copied at the moment
+  std::uint64_t warnings = 0; ///< that the broker has dropped messages, or may
 };
 
 /// The relay of one message name at this moment.

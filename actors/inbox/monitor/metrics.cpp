@@ -77,6 +77,9 @@ void add_ingests(metrics_text& to, const std::vector<ingest_snapshot>& all) {
   each("inbox_ingest_errors_total",
        "Failed calls of the broker or the database", kind::counter,
        &ingest_snapshot::errors);
+  each("inbox_ingest_warnings_total",
+       "Signs that the broker has dropped messages, or may", kind::counter,
+       &ingest_snapshot::warnings);
   each("inbox_ingest_failing", "Whether no messages can be copied", kind::gauge,
        &ingest_snapshot::is_failing);
 }

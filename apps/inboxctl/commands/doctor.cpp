@@ -75,8 +75,25 @@ public:
         }
         std::ranges::move(check_ingests(work_, of.queue.name),
                           std::back_inserter(found));
+        if (!is_locked(found))
+          find_missed_slots(of.queue, found);
         keep({&of.queue, std::move(found)});
       });
+  }
+
+  void find_missed_slots(const inbox::subscription& queue, findings& into) {
+    for (const auto& schedule : work_.schedules)
+      if (schedule.message.name == queue.name)
+        if (const auto read = admin_.schedule(queue, schedule.how.name,
+                                              schedule.at);
+            read
+            && (!read->due
+                || *read->due + std::chrono::minutes{2} < inbox::host_now()))
+          into.push_back(
+            {.check = "schedule",
+             .how = finding::level::advice,
+             .text = "no process runs the schedule " + schedule.how.name,
+             .fix = "inboxctl serve"});
   }
 
   expected<void> add(const inbox::record_settings& of) {

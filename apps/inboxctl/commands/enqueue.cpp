@@ -185,7 +185,7 @@ void add_limit_options(CLI::App& to, enqueue_options& how) {
       "--max-depth", how.max_depth,
       fmt::format("Nesting limit for --jsonl (default: {})", how.max_depth))
     ->type_name("N")
-    ->check(whole_number())
+    ->transform(whole_number())
     ->envname("INBOXCTL_MAX_DEPTH");
 }
 
@@ -200,7 +200,7 @@ void add_enqueue(CLI::App& to, action& chosen) {
   add_row_options(*command, how->row);
   command->add_option("--count", how->count, "Add the job this many times")
     ->type_name("N")
-    ->check(whole_number());
+    ->transform(whole_number());
   add_waiting_options(*command, how->waiting);
   add_limit_options(*command, *how);
   command->footer(enqueue_example);

@@ -127,6 +127,12 @@ inbox::findings check_ingests(const workspace& work, const std::string& queue) {
        .fix = reached ? ""
                       : fmt::format("check from and topic in [ingest.{}]",
                                     ingest.settings.name)});
+    if (from)
+      for (auto& notice : (*from)->take_notices())
+        if (notice.level == inbox::log_level::warning)
+          found.push_back({.check = "ingest",
+                           .how = level::advice,
+                           .text = std::move(notice.text)});
   }
   return found;
 }

@@ -232,7 +232,7 @@ void add_list(CLI::App& to, action& chosen) {
   command->add_option("--limit", how->limit, "Maximum number of jobs")
     ->capture_default_str()
     ->type_name("N")
-    ->check(whole_number());
+    ->transform(whole_number());
   command->footer(list_example);
   command->callback([how, &chosen] {
     chosen = [how](const surroundings& with) { return list(*how, with); };

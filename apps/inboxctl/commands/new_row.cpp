@@ -8,6 +8,7 @@
 
 #include "duration_option.hpp"
 #include "octets.hpp"
+#include "whole_number.hpp"
 
 namespace inboxctl {
 
@@ -65,7 +66,8 @@ void add_row_options(CLI::App& to, row_options& how) {
     ->allow_extra_args(false);
   add_duration(to, "--delay", how.delay, "Delay the job, as in 10s");
   to.add_option("--priority", how.priority, "Lower values are claimed first")
-    ->type_name("N");
+    ->type_name("N")
+    ->transform(decimal_number());
   to.add_option("--key", how.key, "The partition key")->type_name("K");
   to.add_option("--group", how.group, "The group, instead of the queue's")
     ->type_name("G");

@@ -167,7 +167,7 @@ void add_node(CLI::App& to, action& chosen,
                  "Jobs to run at once, over all queues (default: the sum of "
                  "their workers)")
     ->type_name("N")
-    ->check(whole_number(most_workers));
+    ->transform(whole_number(most_workers));
   command
     ->add_option("--name", options->name,
                  "Name in the service's log (default: host/process id)")

@@ -167,7 +167,7 @@ void add_list_records(CLI::App& to, action& chosen) {
     ->add_option("--limit", how->limit, "Maximum number of records per name")
     ->capture_default_str()
     ->type_name("N")
-    ->check(whole_number());
+    ->transform(whole_number());
   command->add_flag("--all", how->all, "Include processed records");
   command->callback([how, &chosen] {
     chosen = [how](const surroundings& with) {

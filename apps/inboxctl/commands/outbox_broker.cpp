@@ -58,6 +58,11 @@ inbox::finding check_outbox_broker(const inbox::record_settings& outbox) {
             .how = level::fault,
             .text = naming_broker(broker, reached.error().message()),
             .fix = broker_advice(reached.error().code())};
+  if (const auto risks = (*sink)->find_risks(known_topics(outbox));
+      !risks.empty())
+    return {.check = "broker",
+            .how = level::advice,
+            .text = fmt::format("{}: {}", broker, fmt::join(risks, "; "))};
   return {
     .check = "broker", .how = level::fine, .text = broker + " is reachable"};
 }

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "commands/monitored.hpp"
+#include "commands/new_row.hpp"
 #include "commands/node_access.hpp"
 #include "commands/served_queues.hpp"
 #include "commands/serving.hpp"
@@ -109,15 +110,63 @@ expected<void> serve_on_nodes(const std::vector<served_queue>& queues,
     });
 }
 
+/// Whether the configuration leaves the queue's jobs to another program.
+bool has_no_handler(const inbox::queue_settings& queue) {
+  return queue.exec.empty() && queue.endpoint.url.empty();
+}
+
+/// Takes the queues out that are only named because a schedule adds their jobs.
+void leave_scheduled_queues(workspace& work) {
+  std::erase_if(work.queues, [&work](const inbox::queue_settings& queue) {
+    return has_no_handler(queue)
+           && std::ranges::any_of(work.schedules, [&](const auto& schedule) {
+                return schedule.message.name == queue.queue.name;
+              });
+  });
+}
+
+/// No inboxctl serves a queue without a handler, so each runs its schedules.
+expected<void> add_schedules(const workspace& work, serving& run) {
+  std::set<std::string> routed;
+  for (const auto& schedule : work.config.schedules) {
+    const auto& target = *work.config.find(schedule.message.name);
+    const auto& name = target.queue.name;
+    const bool is_served = std::ranges::any_of(
+      work.queues, [&](const auto& queue) { return queue.queue.name == name; });
+    if (!is_served && !has_no_handler(target))
+      continue;
+    auto message = schedule.message;
+    if (!is_served)
+      message.name = target.queue.group();
+    if (!is_served && routed.insert(message.name).second) {
+      auto admin = admin_of(work);
+      auto done = run.when_reachable([&] {
+        return with_payload_type(admin, target)
+          .map([&](const inbox::subscription& typed) {
+            run.service().route(message.name, typed.description);
+          });
+      });
+      if (!done)
+        return done;
+      run.announce("adding the scheduled jobs of " + name
+                   + ", for another program");
+    }
+    run.service().schedule(schedule.at, std::move(message), schedule.how);
+  }
+  return {};
+}
+
 expected<exit_code> serve(const serve_options& how, const surroundings& with) {
   if (how.nodes
       && (how.instead.exec || how.instead.long_running || how.instead.workers))
     return inbox::refuse(inbox::errc::invalid_setting,
                          "with --nodes, the nodes run the jobs; give --exec, "
                          "--long-running and --workers to inboxctl node");
-  const auto work = open_workspace(with, how.queues);
+  auto work = open_workspace(with, how.queues);
   if (!work)
     return tl::unexpected{work.error()};
+  if (how.queues.empty() && !how.nodes && !how.instead.exec)
+    leave_scheduled_queues(*work);
   auto queues = prepare_queues(*work, how.instead);
   if (!queues)
     return tl::unexpected{std::move(queues.error())};
@@ -137,8 +186,8 @@ expected<exit_code> serve(const serve_options& how, const surroundings& with) {
                                     run, handlers);
   if (!added)
     return tl::unexpected{added.error()};
-  for (const auto& s : work->schedules)
-    run.service().schedule(s.at, s.message, s.how);
+  if (const auto scheduled = add_schedules(*work, run); !scheduled)
+    return run.not_started(scheduled.error());
   const auto seen = monitored(run.service(), how.monitor, !how.leaves_counting);
   if (!seen)
     return tl::unexpected{seen.error()};
@@ -163,7 +212,7 @@ void add_serve(CLI::App& to, action& chosen,
       "--workers", how->instead.workers,
       "Jobs to run at once (10000 at most); overrides the configuration")
     ->type_name("N")
-    ->check(whole_number(most_workers));
+    ->transform(whole_number(most_workers));
   command
     ->add_option("--monitor", how->monitor,
                  "Serve metrics and health over HTTP: /metrics, /health/live, "

@@ -35,9 +35,6 @@ program_answer read_success(const program_end& end) {
   std::string_view result{end.said};
   if (!result.starts_with(prefix))
     return {inbox::ack(), {}};
-  if (result.size() > max_answer_size || !inbox::is_utf8(result))
-    return {inbox::ack(), "the job is done, but its result is not stored: it "
-                          "must be UTF-8 text of 1 MiB at most"};
   result.remove_prefix(prefix.size());
   if (result.ends_with('\n'))
     result.remove_suffix(1);

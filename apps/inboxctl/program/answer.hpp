@@ -8,8 +8,9 @@
 
 namespace inboxctl {
 
-/// The most that a program may write to file descriptor 3, in bytes.
-inline constexpr std::size_t max_answer_size = std::size_t{1} << 20U;
+/// The most that is read of file descriptor 3, in bytes: more than the longest
+/// result with its word and its newline.
+inline constexpr std::size_t max_answer_size = (std::size_t{1} << 20U) + 8;
 
 /// How a program ended and what it had to say.
 struct program_end {

@@ -55,7 +55,7 @@ private:
   }
 
   handled run_now(const inbox::delivery& d, inbox::context& ctx) const {
-    const auto headers = what_.headers ? what_.headers(d) : ctx.headers();
+    const auto headers = what_.headers ? what_.headers(d) : call_headers(d);
     const auto input = describe_delivery(d, ctx, &headers);
     if (!input)
       return tl::unexpected{input.error()};

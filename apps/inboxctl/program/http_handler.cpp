@@ -10,6 +10,7 @@
 #include "inbox/values/utf8.hpp"
 
 #include "json_text.hpp"
+#include "program/input.hpp"
 #include "program/outage.hpp"
 #include "secrets.hpp"
 #endif
@@ -26,8 +27,9 @@ using inbox::http::request_state;
 
 namespace {
 
-/// The size of a result, at most.
-constexpr std::size_t largest_response = std::size_t{1} << 20;
+/// One byte more than a result may have, so that the queue refuses a longer
+/// one.
+constexpr std::size_t largest_response = (std::size_t{1} << 20) + 1;
 constexpr inbox::duration default_busy_wait = std::chrono::seconds{5};
 
 /// Writes each byte that `is_kept` refuses as `escape` and two hex digits.
@@ -100,9 +102,7 @@ std::string describe_status(const inbox::http::response& answer) {
 handled outcome_of_status(inbox::http::response answer) {
   const int status = answer.status;
   if (status / 100 == 2)
-    return answer.truncated || !inbox::is_utf8(answer.body)
-             ? inbox::ack()
-             : inbox::ack_with(std::move(answer.body));
+    return inbox::ack_with(std::move(answer.body));
   auto reason = describe_status(answer);
   if (status == 422)
     return inbox::drop(std::move(reason));
@@ -126,7 +126,7 @@ public:
                         .over = "the URL is reachable again"})} {}
 
   handled operator()(const inbox::delivery& job, inbox::context& about) const {
-    const auto& headers = about.headers();
+    const auto headers = call_headers(job);
     if (!headers)
       return tl::unexpected{headers.error()};
     if (!outage_->may_start(about.stopping()))

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "inbox/values/headers.hpp"
+#include "inbox/values/trace.hpp"
 #include "inbox/values/utf8.hpp"
 
 #include "json_text.hpp"
@@ -125,8 +126,13 @@ std::string payload_member(const inbox::delivery& d) {
 
 } // namespace
 
+expected<inbox::header_map> call_headers(const inbox::delivery& job) {
+  const auto* trace = inbox::trace_scope::here();
+  return trace ? job.with_trace(*trace).headers() : job.headers();
+}
+
 expected<std::string> describe_item(const inbox::delivery& d) {
-  const auto headers = d.headers().and_then(inbox::to_json);
+  const auto headers = call_headers(d).and_then(inbox::to_json);
   if (!headers)
     return tl::unexpected{headers.error()};
   return "{\"id\":" + id_json(d.id()).dump()

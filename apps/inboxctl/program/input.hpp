@@ -22,6 +22,9 @@ struct program_input {
 /// never inherits one of them from whoever started inboxctl.
 bool is_ours(std::string_view variable);
 
+/// The job's headers, with the span of this thread's call in place of its own.
+inbox::expected<inbox::header_map> call_headers(const inbox::delivery& job);
+
 /// @param headers replace those of the delivery.
 /// @returns `errc::undecodable` when the headers are no JSON object of strings
 ///          or a role's value cannot stand in the environment.

@@ -10,13 +10,13 @@
 #include "json_text.hpp"
 #include "program/answer.hpp"
 #include "program/input.hpp"
+#include "program/json_members.hpp"
 #include "secrets.hpp"
 
 namespace inboxctl {
 
 namespace {
 
-/// Sorted members keep the parsing of a large result fast.
 using worker_json = nlohmann::json;
 
 constexpr std::size_t max_reason_size = 1000;
@@ -37,25 +37,47 @@ std::string_view cancel_word(inbox::stop_reason why) {
   }
 }
 
-/// A string member; other values count as their JSON text, and null as empty.
-std::string text_member(const worker_json& object, const char* name) {
+/// The member's value; discarded if it is missing or has a flaw.
+worker_json parsed_member(const json_members& object, const char* name) {
   const auto found = object.find(name);
-  if (found == object.end() || found->is_null())
-    return {};
-  return found->is_string() ? found->get<std::string>() : found->dump();
+  const bool is_readable = found != object.end()
+                           && !inbox::detail::is_json_too_deep(found->second);
+  return worker_json::parse(is_readable ? found->second : "", nullptr, false);
+}
+
+/// A string member; any other value counts as it is written, and null as empty.
+std::string text_member(const json_members& object, const char* name) {
+  const auto parsed = parsed_member(object, name);
+  if (parsed.is_string())
+    return parsed.get<std::string>();
+  return parsed.is_null() || !object.contains(name)
+           ? ""
+           : std::string{object.at(name)};
 }
 
 std::string safe_text(std::string text, std::size_t max_size) {
   return inbox::to_printable(without_passwords(std::move(text)), max_size);
 }
 
-inbox::handled read_call_outcome(const worker_json& line) {
+/// The result is stored as it was written.
+inbox::outcome read_call_result(const json_members& line) {
+  const auto result = line.find("result");
+  if (result == line.end() || result->second == "null")
+    return inbox::ack();
+  if (inbox::detail::is_json_too_deep(result->second))
+    return inbox::ack_without_result(inbox::detail::too_deep_message("it"));
+  return worker_json::accept(result->second)
+           ? inbox::ack_with(std::string{result->second})
+           : inbox::ack_without_result(
+             "it is not JSON; look for NaN, Infinity, a huge number, or half a "
+             "surrogate pair");
+}
+
+inbox::handled read_call_outcome(const json_members& line,
+                                 std::string_view text) {
   const auto word = text_member(line, "outcome");
-  if (word == "ack") {
-    const auto result = line.find("result");
-    const bool has_result = result != line.end() && !result->is_null();
-    return has_result ? inbox::ack_with(result->dump()) : inbox::ack();
-  }
+  if (word == "ack")
+    return read_call_result(line);
   auto reason = safe_text(text_member(line, "reason"), max_reason_size);
   if (word == "retry")
     return inbox::retry(std::move(reason));
@@ -69,16 +91,20 @@ inbox::handled read_call_outcome(const worker_json& line) {
     return std::move(*later);
   return inbox::refuse(
     inbox::errc::handler_failed,
-    "invalid outcome in " + safe_text(line.dump(), max_sample_size)
+    "invalid outcome in "
+      + safe_text(std::string{text.substr(0, max_reason_size)}, max_sample_size)
       + "; use ack, fail, retry or drop, or retry_after or snooze with a delay "
         "such as \"30s\"");
 }
 
-std::optional<inbox::job_progress> read_call_progress(const worker_json& from) {
-  if (!from.is_object())
+std::optional<inbox::job_progress> read_call_progress(std::string_view text) {
+  auto members = split_json_object(text);
+  if (!members)
     return std::nullopt;
-  const auto done = from.value("done", worker_json(0U));
-  const auto total = from.value("total", worker_json(0U));
+  auto& from = *members;
+  from.insert({{"done", "0"}, {"total", "0"}});
+  const auto done = parsed_member(from, "done");
+  const auto total = parsed_member(from, "total");
   if (!done.is_number_unsigned() || !total.is_number_unsigned())
     return std::nullopt;
   return inbox::job_progress{.done = done.get<std::uint64_t>(),
@@ -95,12 +121,12 @@ inbox::expected<std::string> job_line(call_id call,
     std::ranges::replace(item, '\n', ' ');
     std::ranges::replace(item, '\r', ' ');
     const auto& lock = job.lock_key();
-    return fmt::format("{{\"call\":{},\"queue\":{},{}{}{}{}\n", call,
-                       json_string(job.of().name),
-                       optional_member("group", job.group()),
-                       optional_member("key", job.partition_key()),
-                       lock ? "\"lock\":" + json_string(*lock) + "," : "",
-                       std::string_view{item}.substr(1));
+    return escape_line_ends(fmt::format(
+      "{{\"call\":{},\"queue\":{},{}{}{}{}\n", call, json_string(job.of().name),
+      optional_member("group", job.group()),
+      optional_member("key", job.partition_key()),
+      lock ? "\"lock\":" + json_string(*lock) + "," : "",
+      std::string_view{item}.substr(1)));
   });
 }
 
@@ -120,23 +146,20 @@ inbox::expected<worker_message> read_worker_line(std::string_view line) {
   const auto refuse = [line](std::string_view problem) {
     return tl::unexpected{invalid_line(line, problem)};
   };
-  if (inbox::detail::is_json_too_deep(line))
-    return refuse(inbox::detail::too_deep_message("it"));
-  const auto object = worker_json::parse(line, nullptr, false);
-  if (!object.is_object())
+  const auto object = split_json_object(line);
+  if (!object)
     return refuse("it is not a JSON object; write logs to standard error");
-  const auto call = object.find("call");
-  if (call == object.end() && object.value("ready", worker_json{}) == true)
+  if (!object->contains("call") && text_member(*object, "ready") == "true")
     return ready_message{};
-  if (call == object.end() || !call->is_number_unsigned())
+  const auto call = parsed_member(*object, "call");
+  if (!call.is_number_unsigned())
     return refuse("it needs the job's \"call\" number");
-  const auto id = call->get<call_id>();
-  if (object.contains("outcome") || !object.contains("progress"))
-    return outcome_message{.call = id, .answer = read_call_outcome(object)};
-  if (auto progress = read_call_progress(object["progress"]))
-    return progress_message{.call = id, .progress = std::move(*progress)};
-  return refuse("progress must be an object whose done and total are whole "
-                "numbers, 0 or more");
+  const auto id = call.get<call_id>();
+  if (object->contains("outcome") || !object->contains("progress"))
+    return outcome_message{.call = id,
+                           .answer = read_call_outcome(*object, line)};
+  return progress_message{
+    .call = id, .progress = read_call_progress(object->at("progress"))};
 }
 
 } // namespace inboxctl

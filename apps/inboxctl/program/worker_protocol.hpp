@@ -26,7 +26,7 @@ struct ready_message {};
 
 struct progress_message {
   call_id call = 0;
-  inbox::job_progress progress;
+  std::optional<inbox::job_progress> progress; ///< nothing if it is invalid
 };
 
 struct outcome_message {

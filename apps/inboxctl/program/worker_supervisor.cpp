@@ -144,8 +144,12 @@ inbox::expected<void> worker_supervisor::on_line(std::string_view line) {
     return tl::unexpected{invalid_line(line, ready_advice)};
   if (auto* report = std::get_if<progress_message>(&*message)) {
     const auto* job = jobs_.find(report->call);
-    if (job && job->of().on_progress)
-      job->of().on_progress(*job, std::move(report->progress));
+    if (!report->progress && !std::exchange(has_bad_progress_, true))
+      log(log_level::warning,
+          "a progress report was ignored; it must be an object whose done and "
+          "total are whole numbers, 0 or more");
+    if (report->progress && job && job->of().on_progress)
+      job->of().on_progress(*job, std::move(*report->progress));
     return {};
   }
   auto& [call, answer] = std::get<outcome_message>(*message);

@@ -58,7 +58,8 @@ private:
   std::unique_ptr<worker_process> process_;
   bool is_ready_ = false;
   bool has_exited_ = false;
-  bool has_answers_ = false; ///< the last read brought some
+  bool has_bad_progress_ = false; ///< it was logged
+  bool has_answers_ = false;      ///< the last read brought some
   /// With a process: when it has to be ready, or to exit after it closed a
   /// pipe. Without one: when the next one starts.
   inbox::instant deadline_;

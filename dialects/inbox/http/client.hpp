@@ -45,7 +45,7 @@ struct request {
 
 /// How far a request got.
 enum class request_state : std::uint8_t {
-  answered, ///< The server returned a status.
+  answered, ///< The server returned a status, and for 2xx the rest too.
   not_sent, ///< The server cannot have seen the request.
   unknown,  ///< The server may have processed the request.
   invalid,  ///< Not sent, because HTTP cannot carry one of its headers.

@@ -54,7 +54,7 @@ bool is_header_name(std::string_view name) {
 }
 
 /// Escapes the bytes that a server might trim or decode, which would invalidate
-/// the signature.
+/// the signature, and the dot, which separates the signed parts.
 std::string webhook_id(std::string_view id) {
   if (id.empty()) {
     std::random_device random;
@@ -62,7 +62,7 @@ std::string webhook_id(std::string_view id) {
     return "msg_" + std::to_string(number(random))
            + std::to_string(number(random));
   }
-  return percent_encode(id);
+  return percent_encode(id, ".");
 }
 
 std::vector<std::string> own_lines(const endpoint& target,

@@ -75,6 +75,10 @@ response transfer::finish(bool complete, std::string error) {
     return {.state = connected_ ? request_state::unknown
                                 : request_state::not_sent,
             .error = std::move(error)};
+  // A server that streams its response sends the status before it has finished.
+  if (status < 300 && !complete && !is_too_long_)
+    return {.state = request_state::unknown,
+            .error = "the response broke off after its status: " + error};
   return {.state = request_state::answered,
           .status = static_cast<int>(status),
           .body = std::move(body_),
@@ -95,6 +99,7 @@ std::size_t transfer::on_body(char* bytes, std::size_t, std::size_t size,
   auto& active = *static_cast<transfer*>(self);
   const auto taken = std::min(size, active.max_body_ - active.body_.size());
   active.body_.append(bytes, taken);
+  active.is_too_long_ = taken < size;
   return taken; // Less than `size` ends the transfer.
 }
 

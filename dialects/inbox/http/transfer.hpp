@@ -44,6 +44,7 @@ private:
   std::size_t max_body_;
   std::string body_;
   bool connected_ = false;
+  bool is_too_long_ = false;
 };
 
 } // namespace inbox::http

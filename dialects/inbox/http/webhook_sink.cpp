@@ -104,7 +104,8 @@ bool needs_a_table(const outgoing& message) {
 
 class webhook_sink final : public sink {
 public:
-  explicit webhook_sink(client poster) : client_(std::move(poster)) {}
+  webhook_sink(client poster, duration timeout)
+    : client_(std::move(poster)), timeout_(timeout) {}
 
   std::vector<send_result> send(std::span<const outgoing> batch,
                                 const std::stop_token& stop) override {
@@ -131,6 +132,8 @@ public:
   expected<void> check(std::span<const std::string>) override {
     return client_.check();
   }
+
+  duration timeout() const override { return timeout_; }
 
   std::string description() const override {
     return "webhooks at " + client_.origin();
@@ -160,6 +163,7 @@ private:
   }
 
   client client_;
+  duration timeout_;
   std::mutex mutex_;
   instant paused_until_;
   std::string pause_reason_;
@@ -171,8 +175,9 @@ expected<shared_sink> make_sink(std::string_view url,
                                 const sink_settings& settings) {
   return client::make(
            url, {.timeout = settings.timeout, .secrets = settings.secrets})
-    .map([](client poster) -> shared_sink {
-      return std::make_shared<webhook_sink>(std::move(poster));
+    .map([&settings](client poster) -> shared_sink {
+      return std::make_shared<webhook_sink>(std::move(poster),
+                                            settings.timeout);
     });
 }
 

@@ -17,13 +17,6 @@ constexpr duration reconnect_grace = 2s;
 /// How long the end of a consumer is awaited.
 constexpr duration longest_destroy = 3s;
 
-int milliseconds_until(instant deadline, duration most) {
-  const auto left = std::clamp<instant::duration>(
-    deadline - instant::clock::now(), 0s, most);
-  return static_cast<int>(
-    std::chrono::ceil<std::chrono::milliseconds>(left).count());
-}
-
 /// Asks for the metadata of one topic or, without one, of those in use.
 /// @returns nothing if no broker replies, and else the topic's error code.
 std::optional<rd_kafka_resp_err_t>
@@ -55,6 +48,13 @@ errc errc_of(rd_kafka_resp_err_t code) {
 }
 
 } // namespace
+
+int milliseconds_until(instant deadline, duration most) {
+  const auto left = std::clamp<instant::duration>(
+    deadline - instant::clock::now(), 0s, most);
+  return static_cast<int>(
+    std::chrono::ceil<std::chrono::milliseconds>(left).count());
+}
 
 int poll_slice(instant deadline) {
   return milliseconds_until(deadline, 100ms);
@@ -144,6 +144,11 @@ void client::on_error(rd_kafka_t*, int code, const char* text, void* self) {
              || !owner.login_refused_) {
     owner.login_refused_ = code == RD_KAFKA_RESP_ERR__AUTHENTICATION;
     owner.last_error_ = to_printable(text, 400);
+    if (owner.login_refused_ && rd_kafka_version() < 0x02060100
+        && owner.last_error_.find("SCRAM") != std::string::npos)
+      owner.last_error_ += std::string{"; SCRAM with Kafka 4 needs librdkafka "
+                                       "2.6.1 or later, and this is "}
+                           + rd_kafka_version_str();
   }
 }
 

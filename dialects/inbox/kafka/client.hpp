@@ -10,6 +10,9 @@
 
 namespace inbox::kafka {
 
+/// Milliseconds until the deadline, rounded up, and at most `most`.
+int milliseconds_until(instant deadline, duration most);
+
 /// Milliseconds until the deadline, and at most 100, so that a caller notices a
 /// stop soon.
 int poll_slice(instant deadline);

@@ -81,6 +81,9 @@ expected<property_map> properties_of(const broker_url& url) {
     const auto property = property_of(option);
     if (auto allowed = check_option(property, tls); !allowed)
       return tl::unexpected{allowed.error()};
+    if (property == "group.protocol" && value != "classic")
+      return invalid_url(
+        "cannot set group.protocol, because ingest needs the classic protocol");
     properties[property] = value;
   }
   add_login(url, tls, properties);
@@ -126,6 +129,19 @@ configuration::make_conf(const property_map& defaults) const {
     .and_then([&] { return set_all(conf.get(), defaults); })
     .and_then([&] { return set_all(conf.get(), properties_); })
     .map([&] { return std::move(conf); });
+}
+
+bool configuration::take_start_at_end() {
+  bool at_end = false;
+  for (const auto* name : {"auto.offset.reset", "topic.auto.offset.reset"})
+    if (const auto found = properties_.find(name);
+        found != properties_.end()
+        && (found->second == "latest" || found->second == "largest"
+            || found->second == "end")) {
+      properties_.erase(found);
+      at_end = true;
+    }
+  return at_end;
 }
 
 std::string configuration::description() const {

@@ -31,6 +31,14 @@ public:
   /// The URL's properties, and `defaults` for those that it does not set.
   expected<conf_ptr> make_conf(const property_map& defaults) const;
 
+  /// Removes auto.offset.reset=latest, with which a partition without an offset
+  /// would jump to its end at every start. @returns whether it was set.
+  bool take_start_at_end();
+
+  bool has(const std::string& property) const {
+    return properties_.contains(property);
+  }
+
   /// "kafka at a:9092,b:9092".
   std::string description() const;
 

@@ -1,3 +1,5 @@
+#include <utility>
+
 #include "inbox/kafka/consumer.hpp"
 #include "inbox/kafka/transport.hpp"
 
@@ -20,7 +22,7 @@ public:
           const std::stop_token& stop) override {
     auto batch = join(stop).and_then(
       [&] { return consumer_->receive(limit, deadline_after(wait), stop); });
-    if (!batch)
+    if (!batch && !consumer_->is_overdue())
       consumer_.reset();
     if (!batch && stop.stop_requested())
       return {};
@@ -37,7 +39,11 @@ public:
   }
 
   expected<void> check() override {
-    return client::check(cluster_, {&settings_.topic, 1}, settings_.timeout);
+    return consumer{notices_}.open(cluster_, settings_, {});
+  }
+
+  std::vector<log_entry> take_notices() override {
+    return std::exchange(notices_, {});
   }
 
   std::string description() const override { return cluster_.description(); }
@@ -46,12 +52,15 @@ private:
   expected<void> join(const std::stop_token& stop) {
     if (consumer_)
       return {};
-    consumer_ = std::make_unique<consumer>();
-    return consumer_->open(cluster_, settings_, stop);
+    consumer_ = std::make_unique<consumer>(notices_);
+    return consumer_->open(cluster_, settings_, stop).and_then([this] {
+      return consumer_->subscribe(deadline_after(settings_.timeout));
+    });
   }
 
   configuration cluster_;
   source_settings settings_;
+  std::vector<log_entry> notices_;
   std::unique_ptr<consumer> consumer_;
 };
 

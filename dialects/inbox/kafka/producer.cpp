@@ -1,6 +1,7 @@
 #include "inbox/kafka/producer.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "inbox/kafka/records.hpp"
 
@@ -14,16 +15,19 @@ std::string in_milliseconds(duration span) {
 }
 
 property_map producer_properties(duration timeout) {
-  return {{"enable.idempotence", "true"},
-          {"acks", "all"},
-          {"partitioner", "murmur2_random"},
-          {"linger.ms", "1"},
-          // librdkafka checks this once a second, so it ends before ours does.
-          {"message.timeout.ms",
-           in_milliseconds(std::max(timeout - 1s, timeout / 2))},
-          // By default, a missing topic would hold its batch for 30 seconds.
-          {"topic.metadata.propagation.max.ms",
-           in_milliseconds(std::min<duration>(timeout / 4, 1s))}};
+  return {
+    {"enable.idempotence", "true"},
+    {"acks", "all"},
+    {"partitioner", "murmur2_random"},
+    {"linger.ms", "1"},
+    // The records of a misspelled topic would be confirmed, and never read.
+    {"allow.auto.create.topics", "false"},
+    // librdkafka checks this once a second, so it ends before ours does.
+    {"message.timeout.ms",
+     in_milliseconds(std::max(timeout - 1s, timeout / 2))},
+    // By default, a missing topic would hold its batch for 30 seconds.
+    {"topic.metadata.propagation.max.ms",
+     in_milliseconds(std::min<duration>(timeout / 4, 1s))}};
 }
 
 } // namespace
@@ -40,6 +44,8 @@ std::vector<send_result> producer::send(std::span<const outgoing> batch,
                                         instant deadline,
                                         const std::stop_token& stop) {
   slots_.assign(batch.size(), {});
+  begun_ = last_report_ = instant::clock::now();
+  has_confirmed_ = false;
   for (std::size_t i = 0; i < batch.size(); ++i) {
     slots_[i].message = &batch[i];
     produce(slots_[i]);
@@ -86,7 +92,25 @@ void producer::await_reports(instant deadline, const std::stop_token& stop) {
       give_up({errc::connect, "the batch was cancelled"});
     else if (instant::clock::now() >= deadline)
       give_up({errc::connect, "Kafka did not confirm the message in time"});
+    else
+      return_stuck_messages();
   }
+}
+
+/// A partition without a leader or enough replicas holds its messages until
+/// their time-out, and the whole batch with them. So once the others are
+/// confirmed, those that wait in the queue are given back. For a minute after
+/// that, batches wait only briefly.
+void producer::return_stuck_messages() {
+  const auto now = instant::clock::now();
+  const bool is_known = now < stuck_until_;
+  if ((!is_known && !has_confirmed_)
+      || now - last_report_
+           < std::max<instant::duration>(is_known ? 100ms : 1s, 2 * latency_))
+    return;
+  last_report_ = now;
+  rd_kafka_purge(handle(),
+                 RD_KAFKA_PURGE_F_QUEUE | RD_KAFKA_PURGE_F_NON_BLOCKING);
 }
 
 /// Purging keeps queued messages from being sent after the caller has moved on.
@@ -112,8 +136,18 @@ void producer::on_report(rd_kafka_t*, const rd_kafka_message_t* report,
   --owner.in_flight_;
   entry.result = result_of(report->err, rd_kafka_message_status(report));
   entry.rejected_by_broker = entry.result.status == send_status::rejected;
-  if (report->err == RD_KAFKA_RESP_ERR__MSG_TIMED_OUT
-      && !owner.last_error().empty())
+  owner.last_report_ = instant::clock::now();
+  if (!report->err && !std::exchange(owner.has_confirmed_, true))
+    owner.latency_ = owner.last_report_ - owner.begun_;
+  if (report->err == RD_KAFKA_RESP_ERR__PURGE_QUEUE && !owner.error_) {
+    if (owner.has_confirmed_) // else all may be down, which is an outage
+      owner.stuck_until_ = owner.last_report_ + 1min;
+    entry.result = {
+      .status = send_status::retry_later,
+      .reason = "Kafka: the message's partition takes no messages, while "
+                "others do; check its leader and its replicas"};
+  } else if (report->err == RD_KAFKA_RESP_ERR__MSG_TIMED_OUT
+             && !owner.last_error().empty())
     entry.result.reason += "; last error: " + owner.last_error();
   else if (owner.error_
            && (report->err == RD_KAFKA_RESP_ERR__PURGE_QUEUE

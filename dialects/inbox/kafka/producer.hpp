@@ -35,11 +35,17 @@ private:
 
   void produce(slot& entry);
   void await_reports(instant deadline, const std::stop_token& stop);
+  void return_stuck_messages();
   void give_up(failure why);
 
   std::vector<slot> slots_;
   std::size_t in_flight_ = 0;
   std::optional<failure> error_;
+  instant begun_;               ///< of the current batch
+  instant last_report_;         ///< or the batch's start
+  bool has_confirmed_ = false;  ///< a message of the current batch
+  instant::duration latency_{}; ///< of the first confirmation of a batch
+  instant stuck_until_;         ///< a partition took no messages of late
 };
 
 } // namespace inbox::kafka

@@ -1,7 +1,7 @@
 #include "inbox/kafka/records.hpp"
 
 #include "inbox/kafka/configuration.hpp"
-#include "inbox/transport/settings.hpp"
+#include "inbox/transport/detail/message_ids.hpp"
 
 namespace inbox::kafka {
 
@@ -73,10 +73,13 @@ rd_kafka_resp_err_t enqueue(rd_kafka_t* producer, const outgoing& message,
                             void* opaque) {
   auto* headers = rd_kafka_headers_new(message.headers.size() + 1);
   for (const auto& [name, value] : message.headers)
-    if (name != message_id_header && name != message_key_header)
+    if (!detail::is_id_header(name) && name != message_key_header)
       add_header(headers, name, value);
-  if (!message.message_id.empty())
+  if (!message.message_id.empty()) {
     add_header(headers, message_id_header, message.message_id);
+    add_header(headers, detail::id_check_header,
+               detail::id_check(message.message_id, message.payload));
+  }
   const auto& key = message.partition_key;
   // The tags are spelled out, since librdkafka's macros are not standard C++.
   const auto code = rd_kafka_producev(
@@ -106,8 +109,7 @@ outgoing message_of(const rd_kafka_message_t& record) {
                    .headers = headers_of(record)};
   if (record.key)
     message.partition_key = text_of(record.key, record.key_len);
-  if (auto id = message.headers.extract(std::string{message_id_header}))
-    message.message_id = std::move(id.mapped());
+  message.message_id = detail::take_header_id(message);
   if (message.message_id.empty())
     message.message_id = position_of(message.name, record);
   return message;

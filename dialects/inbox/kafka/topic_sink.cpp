@@ -33,6 +33,8 @@ public:
     return client::check(cluster_, topics, timeout_);
   }
 
+  duration timeout() const override { return timeout_; }
+
   std::string description() const override { return cluster_.description(); }
 
 private:

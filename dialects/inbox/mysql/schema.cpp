@@ -66,6 +66,8 @@ std::string definition(const table_column& c, place where) {
     case column_role::partition_key: return indexed(c, short_text);
     case column_role::unique_key:
       return indexed(c, short_text, exact_collation);
+    case column_role::max_attempts:
+    case column_role::max_retries: return "int";
     case column_role::priority:
       return indexed(c, "int") + " NOT NULL DEFAULT 0";
     // Not CURRENT_TIMESTAMP, which is the producer's local time.

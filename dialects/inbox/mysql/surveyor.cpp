@@ -48,7 +48,17 @@ adopt::catalog_queries surveyor::catalog(const inbox::dialect&,
                         ".referential_constraints"
                         " WHERE unique_constraint_schema = "
                         + schema + " AND referenced_table_name = " + name
-                        + " AND table_name <> referenced_table_name"};
+                        + " AND table_name <> referenced_table_name",
+    // A generated column stands for the condition of a partial index.
+    .unique_indexes
+    = "SELECT k.index_name, GROUP_CONCAT(CONCAT_WS(' ', k.column_name, "
+      "c.generation_expression)) FROM (SELECT index_name, column_name"
+      + from_indexes
+      + " AND non_unique = 0 AND index_name <> 'PRIMARY') AS k LEFT JOIN "
+        "(SELECT column_name, generation_expression FROM "
+        "information_schema.columns"
+      + of_table
+      + ") AS c ON c.column_name = k.column_name GROUP BY k.index_name"};
 }
 
 bool surveyor::is_indexable(const stored_column& column) const {

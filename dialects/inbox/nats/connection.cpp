@@ -143,4 +143,38 @@ tl::unexpected<failure> connection::error(natsStatus status) const {
   return refuse(errc::connect, std::move(text));
 }
 
+std::vector<std::string>
+connection::find_risks(const std::string& subject) const {
+  const auto stream = find_stream(subject);
+  natsMsg* received = nullptr;
+  if (stream)
+    natsConnection_RequestString(&received, get(),
+                                 ("$JS.API.STREAM.INFO." + *stream).c_str(), "",
+                                 to_milliseconds(timeout_));
+  const handle<natsMsg> reply{received};
+  auto info = nlohmann::json::parse(reply ? payload_of(*reply) : "", nullptr,
+                                    false);
+  std::vector<std::string> risks;
+  if (!info.is_object() || !info["config"].is_object()
+      || !info["state"].is_object())
+    return risks;
+  auto& config = info["config"];
+  const auto add_if = [&](bool applies, const char* text) {
+    if (applies)
+      risks.push_back("the stream " + *stream + " " + text);
+  };
+  add_if(config["retention"] == "interest"
+           && info["state"]["consumer_count"] == 0,
+         "has retention: interest and no consumer, so it keeps no message; "
+         "start its consumers first");
+  add_if(
+    config["discard"] == "old"
+      && (config["max_msgs"] > 0 || config["max_bytes"] > 0
+          || config["max_msgs_per_subject"] > 0),
+    "drops its oldest messages when it is full, read or not; set discard: new");
+  add_if(config["storage"] == "memory" && config["num_replicas"] == 1,
+         "loses its messages when the server restarts; set storage: file");
+  return risks;
+}
+
 } // namespace inbox::nats

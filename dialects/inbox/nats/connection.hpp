@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include <nats/nats.h>
 
@@ -45,6 +46,10 @@ public:
   /// The name of the stream that stores a subject.
   /// @returns `errc::no_route` if there is none, or more than one.
   expected<std::string> find_stream(const std::string& subject) const;
+
+  /// The settings by which the subject's stream drops messages that it has
+  /// confirmed and that no consumer has read.
+  std::vector<std::string> find_risks(const std::string& subject) const;
 
   /// The most recent `-ERR` of the server, such as a denied permission.
   std::string last_error() const;

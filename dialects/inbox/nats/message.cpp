@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <span>
 
+#include "inbox/transport/detail/message_ids.hpp"
 #include "inbox/transport/settings.hpp"
 #include "inbox/values/hex.hpp"
 
@@ -124,13 +125,15 @@ handle<natsMsg> to_nats(const outgoing& message, const std::string& reply) {
   header_writer headers{*result};
   const bool has_id = !message.message_id.empty();
   for (const auto& [name, value] : message.headers)
-    if (!(has_id && name == message_id_header)
+    if (!(has_id && detail::is_id_header(name))
         && !(message.partition_key && name == message_key_header))
       headers.add(name, value);
   if (message.partition_key)
     headers.add(std::string{message_key_header}, *message.partition_key);
   if (has_id) {
     headers.add(std::string{message_id_header}, message.message_id);
+    headers.add(std::string{detail::id_check_header},
+                detail::id_check(message.message_id, message.payload));
     headers.set(deduplication_header, nats_encoded(message.message_id));
   }
   return headers.finish() ? std::move(result) : nullptr;
@@ -145,8 +148,9 @@ outgoing from_nats(natsMsg& message) {
   add_escaped_headers(take_header(headers, escaped_header).value_or(""),
                       headers);
   result.partition_key = take_header(headers, message_key_header);
-  result.message_id
-    = take_header(headers, message_id_header).value_or(broker_id.value_or(""));
+  result.message_id = detail::take_header_id(result);
+  if (broker_id && *broker_id != nats_encoded(result.message_id))
+    result.message_id = *broker_id;
   return result;
 }
 

@@ -39,7 +39,13 @@ std::optional<send_result> read_acknowledgement(std::string_view reply) {
   if (reply.starts_with(R"({"stream":)")
       && reply.find(R"("seq":)") != std::string_view::npos
       && reply.find(R"("error":)") == std::string_view::npos)
-    return send_result{.status = send_status::confirmed};
+    // Up to 2.10, a cluster takes the retry of a message that it could not
+    // store for a duplicate, with the sequence 0.
+    return reply.find(R"("seq":0)") == std::string_view::npos
+             ? send_result{.status = send_status::confirmed}
+             : failed(send_status::retry_later,
+                      "JetStream has not stored the message, and accepts its "
+                      "id again only after the stream's duplicate window");
   return read_refusal(reply);
 }
 

@@ -42,6 +42,17 @@ public:
     return {};
   }
 
+  std::vector<std::string>
+  find_risks(std::span<const std::string> topics) override {
+    std::vector<std::string> risks;
+    if (const auto server = connection::open(target_, timeout_))
+      for (const auto& topic : topics)
+        std::ranges::move(server->find_risks(topic), std::back_inserter(risks));
+    return risks;
+  }
+
+  duration timeout() const override { return timeout_; }
+
   std::string description() const override { return target_.description; }
 
 private:

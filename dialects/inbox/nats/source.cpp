@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <cctype>
+#include <utility>
 
 #include "inbox/nats/consumer.hpp"
 #include "inbox/nats/transport.hpp"
@@ -42,9 +43,17 @@ public:
   expected<void> check() override {
     return connection::open(target_, settings_.timeout)
       .and_then([this](const connection& server) {
+        for (auto& risk : server.find_risks(settings_.topic))
+          notices_.push_back({.level = log_level::warning,
+                              .text = std::move(risk),
+                              .fields = {}});
         return server.find_stream(settings_.topic);
       })
       .map([](const std::string&) {});
+  }
+
+  std::vector<log_entry> take_notices() override {
+    return std::exchange(notices_, {});
   }
 
   std::string description() const override { return target_.description; }
@@ -62,6 +71,7 @@ private:
   address target_;
   source_settings settings_;
   std::unique_ptr<pull_consumer> consumer_;
+  std::vector<log_entry> notices_;
 };
 
 bool is_group_name(std::string_view name) {

@@ -41,6 +41,8 @@ std::string definition(const table_column& c, place where) {
     case column_role::group: return declared_type(c, "text") + " NOT NULL";
     case column_role::partition_key:
     case column_role::unique_key: return declared_type(c, "text");
+    case column_role::max_attempts:
+    case column_role::max_retries: return "integer";
     case column_role::priority:
       return declared_type(c, "integer") + " NOT NULL DEFAULT 0";
     case column_role::retry_after:

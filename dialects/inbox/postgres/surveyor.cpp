@@ -34,7 +34,15 @@ WHERE i.indrelid = to_regclass($1) AND i.indpred IS NULL)",
 SELECT DISTINCT c.relname::text FROM pg_constraint AS f
 JOIN pg_class AS c ON c.oid = f.conrelid
 WHERE f.contype = 'f' AND f.confrelid = to_regclass($1) AND f.conparentid = 0
-AND f.conrelid <> f.confrelid ORDER BY 1)"};
+AND f.conrelid <> f.confrelid ORDER BY 1)",
+          .unique_indexes = R"(
+SELECT min(name), definition FROM (
+  SELECT c.relname::text AS name,
+    substring(pg_get_indexdef(i.indexrelid) FROM ' USING [a-z]+ (.*)') AS definition
+  FROM pg_index AS i JOIN pg_class AS c ON c.oid = i.indexrelid
+  WHERE i.indisunique AND NOT i.indisprimary AND (i.indrelid = to_regclass($1)
+    OR i.indrelid IN (SELECT relid FROM pg_partition_tree(to_regclass($1))))) AS found
+GROUP BY definition ORDER BY 1)"};
 }
 
 std::string surveyor::text_prefix(const std::string& column,

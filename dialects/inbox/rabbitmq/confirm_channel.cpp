@@ -70,7 +70,8 @@ expected<void> confirm_channel::write(const outgoing& message,
   if (size > connection::room_bytes)
     return write_large(message, limit);
   return reserve(header_frame_bytes(message) + size, limit).and_then([&] {
-    const auto properties = properties_of(message, header_entries_);
+    std::string check;
+    const auto properties = properties_of(message, check, header_entries_);
     return connection_.outcome_of(amqp_basic_publish(
       connection_.handle(), the_channel, bytes_of(exchange_),
       bytes_of(message.name), /*mandatory=*/1,
@@ -97,7 +98,8 @@ expected<void> confirm_channel::write_large(const outgoing& message,
   frame.payload.method = {.id = AMQP_BASIC_PUBLISH_METHOD, .decoded = &method};
   auto outcome = send(frame, 1024);
 
-  auto properties = properties_of(message, header_entries_);
+  std::string check;
+  auto properties = properties_of(message, check, header_entries_);
   frame.frame_type = AMQP_FRAME_HEADER;
   frame.payload.properties = {.class_id = AMQP_BASIC_CLASS,
                               .body_size = message.payload.size(),

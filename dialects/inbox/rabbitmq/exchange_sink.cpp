@@ -47,6 +47,8 @@ public:
     return outcome;
   }
 
+  duration timeout() const override { return timeout_; }
+
   std::string description() const override { return broker_.description(); }
 
 private:

@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "inbox/rabbitmq/address.hpp"
-#include "inbox/transport/settings.hpp"
+#include "inbox/transport/detail/message_ids.hpp"
 
 namespace inbox::rabbitmq {
 
@@ -44,14 +44,17 @@ void add_entry(std::vector<amqp_table_entry_t>& entries, std::string_view name,
   entry.value.value.bytes = bytes_of(text);
 }
 
-void fill_entries(const outgoing& message,
+void fill_entries(const outgoing& message, std::string& check,
                   std::vector<amqp_table_entry_t>& entries) {
   entries.clear();
   for (const auto& [name, value] : message.headers)
-    if (name != message_id_header && name != message_key_header)
+    if (!detail::is_id_header(name) && name != message_key_header)
       add_entry(entries, name, value);
-  if (!message.message_id.empty())
+  if (!message.message_id.empty()) {
+    check = detail::id_check(message.message_id, message.payload);
     add_entry(entries, message_id_header, message.message_id);
+    add_entry(entries, detail::id_check_header, check);
+  }
   if (message.partition_key)
     add_entry(entries, message_key_header, *message.partition_key);
 }
@@ -113,7 +116,7 @@ bool is_null_id_or_key(const amqp_table_entry_t& entry) {
 } // namespace
 
 std::size_t header_frame_bytes(const outgoing& message) {
-  constexpr std::size_t framing = 128;
+  constexpr std::size_t framing = 192;
   constexpr std::size_t per_header = 6;
   auto bytes = framing + message.message_id.size()
                + (text_properties.size() + 1) * (max_short_string + 1);
@@ -149,9 +152,9 @@ std::string_view id_property_of(const outgoing& message) {
 }
 
 amqp_basic_properties_t
-properties_of(const outgoing& message,
+properties_of(const outgoing& message, std::string& check,
               std::vector<amqp_table_entry_t>& entries) {
-  fill_entries(message, entries);
+  fill_entries(message, check, entries);
   amqp_basic_properties_t properties{};
   properties._flags = AMQP_BASIC_DELIVERY_MODE_FLAG | AMQP_BASIC_HEADERS_FLAG;
   properties.delivery_mode = AMQP_DELIVERY_PERSISTENT;
@@ -182,10 +185,7 @@ void read_properties(const amqp_basic_properties_t& properties,
       into.headers.emplace(each.header, text_of(properties.*each.member));
   if (auto key = into.headers.extract(std::string{message_key_header}))
     into.partition_key = std::move(key.mapped());
-  if (auto id = into.headers.extract(std::string{message_id_header}))
-    into.message_id = std::move(id.mapped());
-  if (into.message_id.empty()
-      && (properties._flags & AMQP_BASIC_MESSAGE_ID_FLAG) != 0)
+  if ((properties._flags & AMQP_BASIC_MESSAGE_ID_FLAG) != 0)
     into.message_id = text_of(properties.message_id);
 }
 

@@ -17,11 +17,12 @@ std::string rejection_of(const outgoing& message, std::size_t frame_max);
 /// The id for the `message_id` property, which holds only 255 bytes.
 std::string_view id_property_of(const outgoing& message);
 
-/// The properties point into `message` and `entries`.
+/// The properties point into `message`, `check` and `entries`.
 amqp_basic_properties_t properties_of(const outgoing& message,
+                                      std::string& check,
                                       std::vector<amqp_table_entry_t>& entries);
 
-/// Sets a received message's headers, key and id.
+/// Sets a received message's headers and key, and the id of its properties.
 void read_properties(const amqp_basic_properties_t& properties, outgoing& into);
 
 } // namespace inbox::rabbitmq

@@ -1,7 +1,6 @@
 #include "inbox/redis/stream_entry.hpp"
 
-#include "inbox/transport/settings.hpp"
-#include "inbox/values/stable_hash.hpp"
+#include "inbox/transport/detail/message_ids.hpp"
 
 namespace inbox::redis {
 
@@ -12,7 +11,8 @@ constexpr std::string_view header_prefix = "header:";
 
 /// Calls `add(word, prefix)` for each word of the command.
 template <class Add>
-void for_each_word(const outgoing& message, const stream_url& target, Add add) {
+void for_each_word(const outgoing& message, std::string_view check,
+                   const stream_url& target, Add add) {
   const auto add_all = [&add](std::initializer_list<std::string_view> words) {
     for (const auto word : words)
       add(word, "");
@@ -25,11 +25,12 @@ void for_each_word(const outgoing& message, const stream_url& target, Add add) {
   add_all({"*", payload_field, message.payload});
   const bool has_id = !message.message_id.empty();
   if (has_id)
-    add_all({message_id_header, message.message_id});
+    add_all(
+      {message_id_header, message.message_id, detail::id_check_header, check});
   if (message.partition_key)
     add_all({message_key_header, *message.partition_key});
   for (const auto& [name, value] : message.headers) {
-    if ((has_id && name == message_id_header)
+    if ((has_id && detail::is_id_header(name))
         || (message.partition_key && name == message_key_header))
       continue;
     const bool clashes = name == payload_field
@@ -56,12 +57,14 @@ std::string position_id(const address& server, const std::string& stream,
 
 void append_xadd(std::string& pipeline, const outgoing& message,
                  const stream_url& target) {
+  const auto check = detail::id_check(message.message_id, message.payload);
   std::size_t words = 0;
-  for_each_word(message, target,
+  for_each_word(message, check, target,
                 [&words](std::string_view, std::string_view) { ++words; });
   pipeline.append("*").append(std::to_string(words)).append("\r\n");
   for_each_word(
-    message, target, [&](std::string_view word, std::string_view prefix) {
+    message, check, target,
+    [&](std::string_view word, std::string_view prefix) {
       pipeline.append("$").append(std::to_string(prefix.size() + word.size()));
       pipeline.append("\r\n").append(prefix).append(word).append("\r\n");
     });
@@ -78,8 +81,6 @@ outgoing read_entry(const address& server, const std::string& stream,
     if (name == payload_field && !has_payload) {
       message.payload = value;
       has_payload = true;
-    } else if (name == message_id_header) {
-      message.message_id = value;
     } else if (name == message_key_header) {
       message.partition_key = value;
     } else {
@@ -88,6 +89,7 @@ outgoing read_entry(const address& server, const std::string& stream,
       message.headers[std::string{name}] = value;
     }
   }
+  message.message_id = detail::take_header_id(message);
   // Fields that are not UTF-8 do not fit into JSON, and stay headers.
   if (!has_payload)
     if (auto json = to_json(message.headers)) {

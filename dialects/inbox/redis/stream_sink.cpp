@@ -66,6 +66,8 @@ public:
     return checked;
   }
 
+  duration timeout() const override { return timeout_; }
+
   std::string description() const override {
     return target_.server.description;
   }

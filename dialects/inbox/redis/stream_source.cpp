@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <utility>
 
 #include "inbox/redis/stream_connection.hpp"
 #include "inbox/redis/stream_entry.hpp"
@@ -49,9 +50,9 @@ public:
       connection_.emplace();
     auto batch = [&] {
       const auto interruption = connection_->interrupt_on(stop);
-      return (is_new ? join_group() : expected<void>{}).and_then([&] {
-        return read_oldest(limit, wait);
-      });
+      return (is_new ? join_group() : expected<void>{})
+        .and_then([this] { return adopt_pending(); })
+        .and_then([&] { return read_oldest(limit, wait); });
     }();
     if (batch)
       return batch;
@@ -77,6 +78,10 @@ public:
       return connection.check_stream(settings_.topic, target_.create_streams,
                                      deadline());
     });
+  }
+
+  std::vector<log_entry> take_notices() override {
+    return std::exchange(notices_, {});
   }
 
   std::string description() const override {
@@ -114,6 +119,44 @@ private:
     if (created || !created.error().native().empty())
       return {};
     return tl::make_unexpected(created.error());
+  }
+
+  /// Takes over what other consumers of the group have left unacknowledged for
+  /// ten seconds.
+  expected<void> adopt_pending() {
+    if (instant::clock::now() < next_adoption_)
+      return {};
+    next_adoption_ = instant::clock::now() + 5s;
+    for (std::string cursor = "0"; cursor != "0-0" && !cursor.empty();) {
+      const auto claimed = connection_->ask(
+        {"XAUTOCLAIM", settings_.topic, settings_.group, shared_consumer,
+         "10000", cursor, "COUNT", "1000", "JUSTID"},
+        deadline());
+      if (!claimed && claimed.error().native().empty())
+        return tl::make_unexpected(claimed.error());
+      if (!claimed && claimed.error().native() == "NOGROUP")
+        break;        // The next command reports that.
+      if (!claimed) { // before Redis 6.2, or without the permission
+        next_adoption_ = instant::clock::now() + 24h;
+        notices_.push_back({.level = log_level::info,
+                            .text = "entries that other consumers of the group "
+                                    "have left pending are not copied",
+                            .fields = {{"error", claimed.error().message()}}});
+        break;
+      }
+      cursor = id_of(claimed->get());
+      note_deleted(elements_of(element_of(claimed->get(), 2)).size());
+    }
+    return {};
+  }
+
+  void note_deleted(std::size_t entries) {
+    if (entries > 0)
+      notices_.push_back(
+        {.level = log_level::warning,
+         .text = "unacknowledged entries were deleted from the stream, and may "
+                 "not have become jobs; trim it less",
+         .fields = {{"entries", std::to_string(entries)}}});
   }
 
   expected<message_list> read_oldest(std::size_t limit, duration wait) {
@@ -185,6 +228,7 @@ private:
         batch.push_back(
           read_entry(target_.server, settings_.topic, ids_.back(), fields));
     }
+    note_deleted(ids_.size() - batch.size());
     return batch;
   }
 
@@ -192,6 +236,8 @@ private:
   source_settings settings_;
   std::optional<stream_connection> connection_;
   std::vector<std::string> ids_; ///< the entries of the last batch
+  std::vector<log_entry> notices_;
+  instant next_adoption_;
 };
 
 } // namespace

@@ -56,6 +56,13 @@ expected<location> parse_location(std::string_view path_or_url) {
   if (name.empty())
     return refuse(errc::unknown_database,
                   "the URL names no database file; write sqlite:PATH");
+  if (scheme == "sqlite" && !name.starts_with("file:")
+      && name.find('?') != name.npos
+      && ::access(std::string{name}.c_str(), F_OK) != 0)
+    return refuse(
+      errc::unknown_database,
+      "sqlite:PATH takes no parameters; remove the ? and what follows it, or "
+      "write sqlite:file:PATH?NAME=VALUE for SQLite's own");
   return to_location(name);
 }
 

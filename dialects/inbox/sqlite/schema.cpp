@@ -44,6 +44,8 @@ std::string definition(const table_column& c, place where) {
     case column_role::group: return type_name(c, "TEXT") + " NOT NULL";
     case column_role::partition_key:
     case column_role::unique_key: return type_name(c, "TEXT");
+    case column_role::max_attempts:
+    case column_role::max_retries: return "INTEGER";
     case column_role::priority:
       return type_name(c, "INTEGER") + " NOT NULL DEFAULT 0";
     case column_role::retry_after:

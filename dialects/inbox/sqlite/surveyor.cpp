@@ -35,7 +35,14 @@ adopt::catalog_queries surveyor::catalog(const inbox::dialect& sql,
     .referring_tables = "SELECT DISTINCT t.name FROM " + tables
                         + " JOIN pragma_foreign_key_list(t.name, " + schema
                         + ") AS f WHERE t.type = 'table' AND f.\"table\" = "
-                        + name + " COLLATE NOCASE AND t.name <> f.\"table\""};
+                        + name + " COLLATE NOCASE AND t.name <> f.\"table\"",
+    .unique_indexes
+    = "SELECT l.name, coalesce((SELECT substr(t.sql, instr(t.sql, '(')) FROM "
+      + tables
+      + " WHERE t.name = l.name), (SELECT group_concat(name) FROM "
+        "pragma_index_info(l.name, "
+      + schema + "))) FROM pragma_index_list" + arguments
+      + " AS l WHERE l.\"unique\" AND l.origin <> 'pk'"};
 }
 
 /// SQLite has none of these types, but accepts their names.

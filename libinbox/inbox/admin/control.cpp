@@ -110,6 +110,8 @@ expected<schedule_status> admin::schedule(const subscription& queue,
         // Until a slot is taken, the table holds the time the schedule began.
         if (stored && times.next(stored->slot - duration{1}) == stored->slot)
           status.last = stored->slot;
+        if (stored)
+          status.due = times.next(stored->slot);
         return status;
       });
     });

@@ -7,6 +7,7 @@
 #include "inbox/admin/control_check.hpp"
 #include "inbox/admin/diagnosis.hpp"
 #include "inbox/admin/stuck_waits.hpp"
+#include "inbox/admin/table_risks.hpp"
 #include "inbox/checks/idle_workers.hpp"
 #include "inbox/store/dead_letters.hpp"
 #include "inbox/store/jobs.hpp"
@@ -234,6 +235,7 @@ expected<findings> admin::doctor(const subscription& queue,
         && !is_standard_table(queue.description))
       find_unknown_groups(call, all);
     find_stuck_waits(call, all);
+    adopt::find_table_risks(call.link, **pool_.to, queue, all);
     return add_diagnosis(call, all).map([&] {
       if (const auto others = others_among_dead(queue, settings_.queues))
         advise(all, "shared",

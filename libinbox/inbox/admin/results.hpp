@@ -102,6 +102,8 @@ enum class cancel_state : std::uint8_t {
 struct schedule_status {
   std::optional<time_point> last; ///< The last slot that a process took.
   time_point next;                ///< The next slot.
+  /// The first slot that no process has taken; nothing if none ever ran it.
+  std::optional<time_point> due{};
 };
 
 } // namespace inbox

@@ -1,7 +1,6 @@
 #include "inbox/decisions/settle.hpp"
 
 #include <algorithm>
-#include <tuple>
 
 #include "inbox/values/utf8.hpp"
 #include "inbox/workflow/job_end.hpp"
@@ -23,8 +22,8 @@ settlement ended_by(const delivery& d, event what,
 
 /// Why a row that is not done must not come back; `none` when it may.
 settle_note why_last(const delivery& d) noexcept {
-  const auto& [cap, age] = std::tie(d.of().settings.max_attempts,
-                                    d.of().settings.max_age);
+  const auto cap = attempt_limit(d);
+  const auto& age = d.of().settings.max_age;
   if (cap && d.attempt() && *d.attempt() >= *cap)
     return settle_note::capped; // C-126
   return age && d.age() > age ? settle_note::too_old : settle_note::none;
@@ -52,6 +51,17 @@ decided go_on(const delivery& d, const outcome& answer) {
 
 } // namespace
 
+std::optional<std::uint64_t> attempt_limit(const delivery& job) noexcept {
+  for (const auto role : {column_role::max_attempts, column_role::max_retries})
+    if (const auto at = job.of().description.position(role);
+        at && *at < job.columns().size())
+      if (const auto own = job.columns().at(*at).as_integer();
+          own >= (role == column_role::max_retries ? 0 : 1))
+        return static_cast<std::uint64_t>(*own)
+               + (role == column_role::max_retries ? 1 : 0);
+  return job.of().settings.max_attempts;
+}
+
 decided settle(const delivery& d, const outcome& answer) {
   if (answer.what() == outcome::kind::ack)
     return {ended_by(d, event::ack, answer.result())};
@@ -76,7 +86,7 @@ decided cancel(const delivery& d) {
 }
 
 std::optional<decided> over_cap(const delivery& d) {
-  const auto cap = d.of().settings.max_attempts;
+  const auto cap = attempt_limit(d);
   if (!cap || !d.attempt() || *d.attempt() <= *cap)
     return std::nullopt;
   decided ends{ended_by(d, event::dead_letter), settle_note::capped};

@@ -52,4 +52,8 @@ inline constexpr std::size_t longest_history = 8000;
 /// A reason as the column `last_error` takes it.
 std::string error_text(std::string_view reason);
 
+/// The job's own limit or, where that is NULL or allows no attempt, its
+/// queue's.
+std::optional<std::uint64_t> attempt_limit(const delivery& job) noexcept;
+
 } // namespace inbox

@@ -17,7 +17,7 @@ inline bool is_prime_suspect(const delivery& job) {
       || jobs.has_custom(event::retry) || jobs.has_custom(event::retry_after))
     return false;
   const auto attempt = job.attempt().value_or(1);
-  const auto limit = queue.settings.max_attempts;
+  const auto limit = attempt_limit(job);
   return attempt > 2 || (attempt == 2 && limit && *limit <= 3);
 }
 

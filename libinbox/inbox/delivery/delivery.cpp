@@ -66,6 +66,8 @@ bool fits(column_role role, value_kind kind) noexcept {
     case column_role::locked_until:
     case column_role::processed_at:
     case column_role::created_at: return kind == time;
+    case column_role::max_attempts:
+    case column_role::max_retries:
     case column_role::attempt: return kind == integer;
     case column_role::run_id:
     case column_role::parent: return kind == text;

@@ -142,6 +142,18 @@ consteval auto progress(Flags...) {
   return detail::play<column_role::progress, Column, Name, Flags...>();
 }
 
+/// The job's own attempt limit. Where it is NULL, the queue's applies.
+template <detail::field_or_name Column, detail::text Name = "", class... Flags>
+consteval auto max_attempts(Flags...) {
+  return detail::play<column_role::max_attempts, Column, Name, Flags...>();
+}
+
+/// The job's own limit of attempts after its first one.
+template <detail::field_or_name Column, detail::text Name = "", class... Flags>
+consteval auto max_retries(Flags...) {
+  return detail::play<column_role::max_retries, Column, Name, Flags...>();
+}
+
 /// Names a workflow run. The library writes it; NULL in any other job.
 template <detail::field_or_name Column, detail::text Name = "", class... Flags>
 consteval auto run_id(Flags...) {

@@ -14,6 +14,7 @@ expected<configured_ingest> read_ingest(section& in, configuration& config) {
   in.read("batch", made.settings.batch, 1);
   in.read("keep_ids", made.settings.keep_ids, std::chrono::seconds{1});
   in.read("skip_rejected", made.settings.skip_rejected);
+  in.read("id_header", made.settings.id_header);
   if (auto read = in.finish(); !read)
     return tl::make_unexpected(std::move(read.error()));
   if (made.from.empty())

@@ -36,7 +36,13 @@ std::optional<table_spec> read_outbox_preset(section& in) {
     std::string sequence;
     in.read("sequence", sequence);
     const auto name = read_preset_table(in, "outbox");
-    return name ? debezium_outbox_spec(*name, sequence) : table_spec{};
+    auto spec = name ? debezium_outbox_spec(*name, sequence) : table_spec{};
+    // Debezium needs no such column, and only these settings read it.
+    if (!in.has("type_header") && !in.has("cloudevents"))
+      std::erase_if(spec.columns, [](const table_column& column) {
+        return column.name == "type";
+      });
+    return spec;
   }
   if (in.has("columns"))
     in.refuse("columns", "the standard outbox has fixed columns; remove preset "

@@ -54,6 +54,15 @@ struct returning_promise<void> : promise_base {
   void take() const noexcept {}
 };
 
+/// A value that JSON cannot hold must not fail a workflow that has finished.
+inline outcome ack_with_json(const nlohmann::json& result) {
+  try {
+    return ack_with(result.dump());
+  } catch (const nlohmann::json::exception& error) {
+    return ack_without_result(error.what());
+  }
+}
+
 template <class Input, class T>
 class typed_workflow_call;
 
@@ -131,7 +140,7 @@ public:
     else if constexpr (std::is_same_v<T, std::string>)
       return ack_with(running_.await_resume());
     else
-      return ack_with(nlohmann::json(running_.await_resume()).dump());
+      return ack_with_json(nlohmann::json(running_.await_resume()));
   }
 
 private:

@@ -129,13 +129,20 @@ expected<void> step_runner::call_untraced(detail::operation& step,
                                           lent_client* writes_by) {
   const auto subject = "step \"" + record.name + "\"";
   running_ = &step;
+  bool has_run = false;
   try {
-    record.result = step.run(writes_by).dump();
+    const auto returned = step.run(writes_by);
     running_ = nullptr;
+    has_run = true;
+    record.result = returned.dump();
   } catch (...) {
     running_ = nullptr;
+    // A retry would run the step again, and fail again.
     return tl::make_unexpected(
-      detail::exception_failure(errc::handler_failed, subject + " threw: "));
+      has_run ? detail::exception_failure(
+        errc::wrong_type, subject + " returned a value that is not JSON: ")
+              : detail::exception_failure(errc::handler_failed,
+                                          subject + " threw: "));
   }
   record.state = step_state::done;
   record.ended_at = environment_.clock();

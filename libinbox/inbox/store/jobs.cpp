@@ -143,6 +143,39 @@ expected<void> cancel_unclaimed(write_batch& batch,
     });
 }
 
+expected<std::uint64_t> count_newest(const executor& tables,
+                                     const std::string& column,
+                                     const std::string& key, std::size_t rows,
+                                     const std::string& condition) {
+  const auto order = key.empty() ? "" : "ORDER BY " + key + " DESC";
+  return tables
+    .rows(
+      "SELECT count(*) FROM (SELECT ? FROM {jobs} ? LIMIT ?) AS newest WHERE ?",
+      {sql::literal(column), sql::literal(order),
+       sql::literal(std::to_string(rows)), sql::literal(condition)})
+    .map([](const std::vector<row>& found) {
+      return static_cast<std::uint64_t>(
+        found.front().at(0).as_integer().value_or(0));
+    });
+}
+
+expected<bool> delay_first_due(const executor& tables, time_point now,
+                               time_point until) {
+  const auto found = tables.rows(
+    "SELECT {id} FROM {jobs} WHERE {in_queue} AND {unfinished} "
+    "AND ({retry_after} IS NULL OR {retry_after} <= ?) "
+    "AND ((COALESCE({locked_until}, {retry_after}) > ?) IS NOT TRUE) ORDER BY "
+    "?{retry_after}, {id} LIMIT 1",
+    {now, now,
+     sql::expression(tables.of.jobs->find(column_role::priority), "$, ")});
+  if (!found || found->empty())
+    return found.map([](const auto&) { return false; });
+  return tables.any(
+    "UPDATE {jobs} SET {retry_after} = ? WHERE {id} = ? AND {unfinished} "
+    "AND ({retry_after} IS NULL OR {retry_after} <= ?)",
+    {until, value::copy_of(found->front().at(0)), now});
+}
+
 expected<std::size_t> delete_older(const executor& tables, time_point before) {
   return tables
     .run("SELECT {id} FROM {jobs} WHERE {created_at} < ? LIMIT 1000", {before})

@@ -61,6 +61,18 @@ expected<bool> lock_if_held(const executor& tables, const value& id,
 /// their parents. @pre they lie in a standard table.
 expected<void> cancel_unclaimed(write_batch& batch, std::span<const value> ids);
 
+/// How many of the newest `rows` meet a condition on one column. The names are
+/// quoted; without a `key` any rows are read.
+expected<std::uint64_t> count_newest(const executor& tables,
+                                     const std::string& column,
+                                     const std::string& key, std::size_t rows,
+                                     const std::string& condition);
+
+/// Delays the job that a claim would take first, until that time.
+/// @returns whether there was one. @pre the table has due times.
+expected<bool> delay_first_due(const executor& tables, time_point now,
+                               time_point until);
+
 /// Deletes up to 1,000 rows of a table whose created_at lies before that time.
 /// @returns how many it found.
 expected<std::size_t> delete_older(const executor& tables, time_point before);

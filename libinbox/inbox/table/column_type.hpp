@@ -51,6 +51,8 @@ constexpr bool can_play(column_type type, column_role role) noexcept {
       return type == text || type == integer || type == bytes;
     case column_role::priority:
       return type == integer || type == real || type == text || type == time;
+    case column_role::max_attempts:
+    case column_role::max_retries:
     case column_role::attempt: return type == integer;
     case column_role::status: return type == text || type == integer;
     case column_role::retry_after:
@@ -80,6 +82,8 @@ constexpr std::string_view types_of(column_role role) noexcept {
     case column_role::partition_key: return "text or bytes";
     case column_role::unique_key: return "text, an integer or bytes";
     case column_role::priority: return "a number, text or a time";
+    case column_role::max_attempts:
+    case column_role::max_retries:
     case column_role::attempt: return "an integer";
     case column_role::status: return "text, an enum or an integer";
     case column_role::retry_after:

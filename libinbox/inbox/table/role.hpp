@@ -30,6 +30,8 @@ enum class column_role : std::uint8_t {
   parent,        ///< The wait that counts this job's end, if it is a child.
   headers,       ///< A JSON object of strings.
   payload,       ///< The message.
+  max_attempts,  ///< The job's own limit, in place of the queue's; may be NULL.
+  max_retries,   ///< That limit without the first attempt.
   data,          ///< A column of the service's own.
   fetched,       ///< The same, read by a fetch alone and never inserted.
 };
@@ -60,6 +62,8 @@ inline constexpr std::array named_roles{
   column_role::parent,
   column_role::headers,
   column_role::payload,
+  column_role::max_attempts,
+  column_role::max_retries,
 };
 
 /// The role as descriptions and files name it.
@@ -82,6 +86,8 @@ constexpr std::string_view to_string(column_role role) noexcept {
     case column_role::progress: return "progress";
     case column_role::run_id: return "run_id";
     case column_role::parent: return "parent";
+    case column_role::max_attempts: return "max_attempts";
+    case column_role::max_retries: return "max_retries";
     case column_role::headers: return "headers";
     case column_role::payload: return "payload";
     case column_role::data: return "data";

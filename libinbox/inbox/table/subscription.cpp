@@ -282,6 +282,11 @@ result check_cap(const subscription& s) {
   const auto& cap = s.settings.max_attempts;
   if (cap == 0U)
     return refuse_setting("max_attempts is 0; at least 1 is needed");
+  if (!cap
+      && (s.description.has(column_role::max_attempts)
+          || s.description.has(column_role::max_retries)))
+    return refuse_declaration("a column holds each job's own attempt limit; "
+                              "also set max_attempts, for jobs without one");
   if (cap && !s.description.has(column_role::attempt))
     return refuse_declaration("max_attempts is set and no column of the table "
                               "has the role attempt; name the column that "

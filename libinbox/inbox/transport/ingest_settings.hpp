@@ -26,6 +26,9 @@ struct ingest_settings {
   /// Log and drop a message that the table refuses, such as binary data for a
   /// text column. By default it stays in the broker, and copying waits.
   bool skip_rejected = false;
+  /// The header that holds a message's id, where a message has it: "id" for
+  /// Debezium's events.
+  std::string id_header{};
 };
 
 } // namespace inbox

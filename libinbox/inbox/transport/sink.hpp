@@ -52,6 +52,17 @@ public:
     return {};
   }
 
+  /// The broker's settings that can drop confirmed messages of these topics, a
+  /// sentence each, as far as the broker reveals them.
+  virtual std::vector<std::string>
+  find_risks([[maybe_unused]] std::span<const std::string> topics) {
+    return {};
+  }
+
+  /// The time-out of `send`. A relay keeps so few messages in flight that the
+  /// destination answers well within it. With zero it sends whole batches.
+  virtual duration timeout() const { return {}; }
+
   /// For logs: "nats at broker:4222". Never a credential.
   virtual std::string description() const = 0;
 };

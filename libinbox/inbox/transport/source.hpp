@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "inbox/values/error.hpp"
+#include "inbox/values/log.hpp"
 #include "inbox/values/outgoing.hpp"
 
 namespace inbox {
@@ -31,6 +32,14 @@ public:
 
   /// Tells the broker that the whole last batch is stored.
   virtual expected<void> acknowledge() = 0;
+
+  /// Asked before a batch is stored again after an error.
+  /// @returns false if the broker has taken it back, and will deliver it again.
+  virtual bool holds_batch() { return true; }
+
+  /// What calls have found out since this was last called. A warning means that
+  /// the broker has dropped messages, or may do so.
+  virtual std::vector<log_entry> take_notices() { return {}; }
 
   /// Connects, logs in and looks for the topic. Consumes nothing.
   /// @returns `errc::connect`, `errc::login_refused` or `errc::no_route`.

@@ -69,6 +69,14 @@ inline outcome ack() noexcept {
 inline outcome ack_with(std::string result) noexcept {
   return outcome{outcome::kind::ack, {}, std::move(result)};
 }
+namespace detail {
+/// No result that can be stored begins with a NUL.
+inline constexpr std::string_view lost_result_mark{"\0lost: ", 7};
+} // namespace detail
+/// The job is done, and its result cannot be passed on. Its error says why.
+inline outcome ack_without_result(std::string_view why) {
+  return ack_with(std::string{detail::lost_result_mark}.append(why));
+}
 /// The row is not done, and comes back at once.
 inline outcome retry(std::string reason = {}) noexcept {
   return outcome{outcome::kind::retry, {}, std::move(reason)};

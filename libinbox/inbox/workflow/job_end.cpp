@@ -84,11 +84,14 @@ private:
 
 /// Why a result cannot be stored; empty if it can.
 std::string result_problem(std::string_view result) {
+  if (result.starts_with(detail::lost_result_mark))
+    return std::string{result_not_stored}
+           + to_printable(result.substr(detail::lost_result_mark.size()),
+                          max_refusal_text);
   if (result.size() > max_result_size)
-    return std::string{result_not_stored} + "it has "
-           + std::to_string(result.size()) + " bytes, and the limit is "
+    return std::string{result_not_stored} + "it is too long: the limit is "
            + std::to_string(max_result_size)
-           + "; store large data elsewhere and return its location";
+           + " bytes; store large data elsewhere and return its location";
   if (!is_utf8(result) || result.find('\0') != std::string_view::npos)
     return std::string{result_not_stored}
            + "it is not UTF-8 text without NUL characters; encode binary data, "

@@ -1,7 +1,8 @@
 """An HTTP server for `url = "..."`. A job's payload says how to answer.
 
 Usage: endpoint.py PORT. It appends to the file "events", as scripted_worker.py
-does. A payload is "work", "hang", "hangup", or "STATUS [RETRY_AFTER [BODY]]".
+does. A payload is "work", "hang", "hangup", "break", "stall", "queue", or
+"STATUS [RETRY_AFTER [BODY]]".
 """
 
 import http.server
@@ -10,6 +11,8 @@ import os
 import sys
 import threading
 import time
+
+ONLY_WORKER = threading.Lock()
 
 
 def record(kind, detail):
@@ -31,6 +34,14 @@ class Handler(http.server.BaseHTTPRequestHandler):
             threading.Event().wait()
         elif payload == "hangup":
             self.close_connection = True
+        elif payload in ("break", "stall"):  # after the status
+            self.wfile.write(b"HTTP/1.1 200 \r\ncontent-length: 9\r\n\r\nhalf")
+            self.close_connection = True
+            time.sleep(600 if payload == "stall" else 0)
+        elif payload == "queue":  # for the only worker
+            with ONLY_WORKER:
+                time.sleep(0.05)
+            self.answer("200")
         elif payload == "work":
             time.sleep(0.01)
             self.answer("200")

@@ -84,6 +84,12 @@ class HttpHandler(unittest.TestCase):
         self.serve_all()
         self.assertEqual(self.project.jobs("status"), [("failed",)])
 
+    def test_incomplete_response_is_no_success(self):
+        self.configure('timeout = "1s"', "max_attempts = 1")
+        self.project.enqueue("break", "stall")
+        self.serve_all()
+        self.assertEqual(self.project.jobs("status"), [("failed",)] * 2)
+
     def test_unreachable_server_costs_no_attempt(self):
         self.configure("max_attempts = 1")
         self.endpoint.kill()

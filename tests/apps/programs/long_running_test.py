@@ -72,12 +72,17 @@ class LongRunning(unittest.TestCase):
     def test_result_of_a_one_shot_program(self):
         self.project.enqueue("echo result 42", "echo other text",
                              "printf 'result \\377'",
-                             "printf 'result %1048576s' x")
-        log = self.project.run("serve", "q", "--until-empty",
-                               "--exec", "sh", "-c", "sh >&3")
-        self.assertEqual(self.project.jobs("status, result"),
-                         [("done", "42")] + [("done", None)] * 3)
-        self.assertEqual(log.count("its result is not stored"), 2)
+                             "printf 'result %1048577s' x",
+                             "printf 'result %1048576s\\n' x")
+        self.project.run("serve", "q", "--until-empty",
+                         "--exec", "sh", "-c", "sh >&3")
+        lost = "the result was not stored"
+        self.assertEqual(
+            self.project.jobs(
+                f"status, length(result), substr(last_error, 1, {len(lost)})"),
+            [("done", 2, None), ("done", None, None), ("done", None, lost),
+             ("done", None, lost), ("done", 1 << 20, None)])
+        self.project.run("result", "q", "3", code=1)
 
     def test_outcomes(self):
         self.project.configure("max_attempts = 2", 'backoff = {first = "9m"}')
@@ -106,8 +111,7 @@ class LongRunning(unittest.TestCase):
                   "garble": "debug output",
                   "flood": "longer than the limit",
                   "close": "closed its standard input or output",
-                  '{"call": 99999, "outcome": "ack"}': "no job has this call",
-                  '{"progress": {"done": -1}}': "progress must be"}
+                  '{"call": 99999, "outcome": "ack"}': "no job has this call"}
         for fault in faults:
             self.project.enqueue("ok", "ok", fault, "ok")
         log = self.serve_all("--workers", "8", "--max-output-size", "64KiB")

@@ -236,6 +236,21 @@ class Node(unittest.TestCase):
                 (self.project.folder / "inboxctl.toml").write_text(text)
                 self.assertIn(message, self.project.run(*node.split(), code=2))
 
+    def test_job_with_its_own_attempt_limit(self):
+        self.project.database.executescript(
+            "CREATE TABLE work (id INTEGER PRIMARY KEY, body TEXT, tries INTEGER"
+            " DEFAULT 0, most INTEGER, lease TEXT);"
+            "INSERT INTO work (body, most) VALUES ('echo', 3), ('echo', NULL)")
+        self.project.configure(
+            "[queue.q]", 'table = "work"', "max_attempts = 5",
+            'columns = {id = "id", payload = "body", attempt = "tries",'
+            ' max_attempts = "most", locked_until = "lease"}')
+        _, address = self.project.start_service()
+        self.project.start("node", "q", "--join", address, *LONG_RUNNING)
+        self.project.wait_until(lambda: len(self.project.events("line")) == 2)
+        for line in self.project.events("line"):
+            self.assertIn('"payload": "echo"', line)
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -48,6 +48,9 @@ def handle(job):
         send(job, outcome="ack")
         while held:
             send(held.pop(), outcome="ack")
+    elif action.startswith('"'):  # the members of lines, as they are written
+        for members in action.split("\n"):
+            print(f'{{"call":{job["call"]},{members}}}', flush=True)
     elif action.startswith("{"):
         send(job, **json.loads(action))
     else:

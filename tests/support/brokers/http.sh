@@ -11,24 +11,7 @@ source "$here/process.sh"
 # shellcheck source=tests/support/free_port.sh
 source "$here/../free_port.sh"
 
-# Installs the locked npm packages once, and prints their directory.
-node_modules() {
-  local hash cache
-  # Not in config/packages/test, since npm may come with another Node.js.
-  command -v npm >/dev/null \
-    || "$here/../../../config/packages/install" lint-javascript >&2
-  hash=$(sha256sum <"$here/webhooks/package-lock.json")
-  cache=${XDG_CACHE_HOME:-$HOME/.cache}/inbox-test/npm-${hash:0:16}
-  mkdir -p "$cache"
-  (
-    flock 9
-    [[ ! -e $cache/installed ]] || exit 0
-    cp "$here"/webhooks/package*.json "$cache"
-    cd "$cache" && npm ci --ignore-scripts --no-audit --no-fund >&2 \
-      && touch installed
-  ) 9>"$cache/lock" || fail "npm could not install standardwebhooks"
-  echo "$cache/node_modules"
-}
+node_modules() { "$here/../npm_packages.sh" "$here/webhooks"; }
 
 start() {
   local modules mode='' address options

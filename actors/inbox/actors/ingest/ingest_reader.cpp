@@ -32,6 +32,7 @@ ingest_reader::ingest_reader(shared_source from, ingest_store store,
 
 duration ingest_reader::step(const std::stop_token& stop) {
   const auto done = advance(stop);
+  report_notices();
   if (!done)
     return stop.stop_requested() ? duration{} : report_failure(done.error());
   if (batch_.empty() && !stop.stop_requested())
@@ -48,6 +49,12 @@ expected<void> ingest_reader::advance(const std::stop_token& stop) {
   try {
     if (batch_.empty())
       return receive(stop);
+    // A message without an id would become a job now, and again when it
+    // returns.
+    if (failures_ > 0 && !owes_acknowledgement() && !source_->holds_batch()) {
+      batch_.clear();
+      return {};
+    }
     return owes_acknowledgement() ? acknowledge() : store_next();
   } catch (...) {
     return tl::make_unexpected(inbox::detail::exception_failure(
@@ -59,6 +66,11 @@ expected<void> ingest_reader::receive(const std::stop_token& stop) {
   return source_->receive(settings_.batch, longest_ingest_wait, stop)
     .map([this](std::vector<outgoing> received) {
       batch_ = std::move(received);
+      for (auto& message : batch_)
+        if (const auto id = message.headers.find(settings_.id_header);
+            id != message.headers.end() && !id->first.empty()
+            && !id->second.empty())
+          message.message_id = id->second;
       stored_ = 0;
       one_by_one_ = false;
     });
@@ -129,6 +141,15 @@ duration ingest_reader::report_failure(const failure& why) {
                      {"broker", source_->description()},
                      {"error", why.to_string()}}});
   return wait;
+}
+
+void ingest_reader::report_notices() {
+  for (auto& notice : source_->take_notices()) {
+    notice.fields.emplace_back("ingest", settings_.name);
+    log_(notice);
+    const std::lock_guard lock{mutex_};
+    metrics_.warnings += notice.level == log_level::warning ? 1 : 0;
+  }
 }
 
 void ingest_reader::report_success() {

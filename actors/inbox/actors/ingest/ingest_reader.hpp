@@ -35,6 +35,7 @@ private:
   expected<void> reject(const failure& why);
   expected<void> acknowledge();
   duration report_failure(const failure& why);
+  void report_notices();
   void report_success();
 
   shared_source source_;

@@ -21,7 +21,7 @@ struct wire_role {
 
 /// A column's role travels to a node as its index here, because the values of
 /// `column_role` change when a role is added. Only append to this list.
-inline constexpr std::array<wire_role, role_count + 4> wire_roles{{
+inline constexpr std::array<wire_role, role_count + 2> wire_roles{{
   {.role = column_role::id},
   {.role = column_role::group},
   {.role = column_role::partition_key},
@@ -55,6 +55,9 @@ static_assert(wire_roles.back() != wire_role{},
 inline std::uint8_t wire_number(const table& description,
                                 const table_column& column) {
   wire_role wanted{.role = column.role};
+  if (column.role == column_role::max_attempts
+      || column.role == column_role::max_retries)
+    wanted.role = column_role::data; // which follows them in a row
   if (column.role == column_role::attempt)
     wanted.counts_from_zero = description.attempts_from() == 0;
   if (column.role == column_role::data && column.is_header) {

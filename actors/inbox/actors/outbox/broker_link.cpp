@@ -19,20 +19,33 @@ constexpr duration retry_warning_interval = 1min;
 
 std::vector<send_result> broker_link::send(std::span<const outgoing> batch,
                                            const std::stop_token& stop) {
-  const auto ticket = wait_for_turn(batch, stop);
-  if (!ticket)
-    return {};
-  auto results = call_sink(batch, stop);
-  const std::scoped_lock lock{mutex_};
-  const bool is_at_fault = failing_.are_at_fault(batch);
-  const auto change = gate_.leave(*ticket, results, clock_(), is_at_fault);
-  if (tracks_failures_)
-    failing_.record(batch, results);
-  if (!stop.stop_requested()) {
-    report(change, results);
-    warn_of_retry(batch, results, is_at_fault && !gate_.is_outage());
+  const auto until = instant::clock::now() + longest_turn_wait;
+  std::vector<send_result> all;
+  while (all.size() < batch.size()) {
+    const auto mine = wait_for_turn(batch.subspan(all.size()), until, stop);
+    if (!mine)
+      break;
+    const auto part = batch.subspan(all.size(), mine->part.count);
+    const auto begun = instant::clock::now();
+    const auto results = call_sink(part, stop);
+    all.insert(all.end(), results.begin(), results.end());
+    const std::scoped_lock lock{mutex_};
+    window_.on_answered(
+      mine->part, results,
+      std::chrono::ceil<duration>(instant::clock::now() - begun));
+    const bool is_at_fault = failing_.are_at_fault(part);
+    const auto change = gate_.leave(mine->ticket, results, clock_(),
+                                    is_at_fault);
+    if (tracks_failures_)
+      failing_.record(part, results);
+    if (!stop.stop_requested()) {
+      report(change, results);
+      warn_of_retry(part, results, is_at_fault && !gate_.is_outage());
+    }
+    if (gate_.is_outage())
+      break;
   }
-  return results;
+  return all;
 }
 
 bool broker_link::is_available() const {
@@ -41,25 +54,31 @@ bool broker_link::is_available() const {
 }
 
 /// A message that has not failed yet is the better probe, so it goes first.
-std::optional<outage_gate::ticket>
-broker_link::wait_for_turn(std::span<const outgoing> batch,
+std::optional<broker_link::turn>
+broker_link::wait_for_turn(std::span<const outgoing> batch, instant until,
                            const std::stop_token& stop) {
-  std::optional<outage_gate::ticket> ticket;
+  std::optional<turn> mine;
   std::unique_lock lock{mutex_};
   const std::size_t untried = failing_.have_failed(batch) ? 0 : 1;
   untried_waiting_ += untried;
-  for (duration waited{}; waited < longest_turn_wait && !stop.stop_requested();
-       waited += turn_poll_interval) {
-    if (untried > 0 || untried_waiting_ == 0)
-      ticket = gate_.enter(clock_());
-    if (ticket)
-      break;
+  while (instant::clock::now() < until && !stop.stop_requested()) {
+    const auto part = window_.fit(batch);
+    if (!first_in_line_ || first_in_line_ == &mine)
+      first_in_line_ = part.count == 0 ? &mine : nullptr;
+    if (!first_in_line_ && (untried > 0 || untried_waiting_ == 0))
+      if (const auto ticket = gate_.enter(clock_())) {
+        window_.on_sent(part);
+        mine = turn{.ticket = *ticket, .part = part};
+        break;
+      }
     lock.unlock();
     pass_time(turn_poll_interval, stop);
     lock.lock();
   }
   untried_waiting_ -= untried;
-  return ticket;
+  if (first_in_line_ == &mine)
+    first_in_line_ = nullptr;
+  return mine;
 }
 
 /// A custom sink may throw, or return too few results.

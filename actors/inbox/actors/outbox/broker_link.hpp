@@ -5,6 +5,7 @@
 #include "inbox/actors/outbox.hpp"
 #include "inbox/actors/outbox/failing_messages.hpp"
 #include "inbox/actors/outbox/outage_gate.hpp"
+#include "inbox/actors/outbox/send_window.hpp"
 
 namespace inbox::actors {
 
@@ -18,18 +19,25 @@ public:
       log_{settings.log},
       clock_{settings.clock},
       tracks_failures_{policy == outage_gate::partial_failure::no_outage},
-      gate_{policy} {}
+      gate_{policy},
+      window_{sink_->timeout()} {}
 
-  /// During an outage, first waits a few seconds at most for its turn.
-  /// @returns a result for each message, or none if the batch was not sent.
+  /// Sends the batch in as many parts as the window asks for, and begins none
+  /// after a few seconds or after an outage.
+  /// @returns a result for each of the first messages; the rest was not sent.
   std::vector<send_result> send(std::span<const outgoing> batch,
                                 const std::stop_token& stop);
 
   bool is_available() const;
 
 private:
-  std::optional<outage_gate::ticket>
-  wait_for_turn(std::span<const outgoing> batch, const std::stop_token& stop);
+  struct turn {
+    outage_gate::ticket ticket;
+    send_window::part part;
+  };
+
+  std::optional<turn> wait_for_turn(std::span<const outgoing> batch,
+                                    instant until, const std::stop_token& stop);
   std::vector<send_result> call_sink(std::span<const outgoing> batch,
                                      const std::stop_token& stop) const;
   void report(outage_gate::change change, std::span<const send_result> results);
@@ -43,6 +51,9 @@ private:
   bool tracks_failures_;
   mutable std::mutex mutex_; ///< guards the members below
   outage_gate gate_;
+  send_window window_;
+  /// The call that waits for room. Otherwise a large message might never fit.
+  const void* first_in_line_ = nullptr;
   failing_messages failing_;
   std::size_t untried_waiting_ = 0; ///< batches with a message that is new
   time_point next_retry_warning_;

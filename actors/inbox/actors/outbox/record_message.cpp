@@ -11,6 +11,7 @@
 #include "inbox/transport/ingest_settings.hpp"
 #include "inbox/transport/settings.hpp"
 #include "inbox/values/detail/json_depth.hpp"
+#include "inbox/values/hex.hpp"
 #include "inbox/values/stable_hash.hpp"
 
 namespace inbox::actors {
@@ -114,6 +115,8 @@ value_view read_debezium_event(outgoing& message, const row& columns) {
 void add_cloudevents(outgoing& message, const table& records,
                      const row& columns, const relay_settings& settings) {
   const auto add = [&](const char* attribute, std::string text) {
+    if (settings.cloudevents_prefix == "ce-") // the bindings of HTTP and NATS
+      text = percent_encode(text, "\"");
     message.headers.try_emplace(settings.cloudevents_prefix + attribute,
                                 std::move(text));
   };
@@ -121,7 +124,7 @@ void add_cloudevents(outgoing& message, const table& records,
   add("id", message.message_id);
   add("source", settings.source.empty() ? "/" + records.name().qualified()
                                         : settings.source);
-  add("type", is_debezium_outbox(records)
+  add("type", is_debezium_outbox(records) && columns.find("type")
                 ? cell_text(cell_named(columns, "type"))
                 : message.name);
   if (const auto created = creation_time(columns, records))

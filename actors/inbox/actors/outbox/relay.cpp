@@ -98,7 +98,7 @@ relay::send(std::span<const std::shared_ptr<const delivery>> records,
   for (std::size_t at = 0; at < places.size(); ++at) {
     const auto& record = *records[places[at]];
     auto& answer = answers[places[at]];
-    if (results.empty()) {
+    if (at >= results.size()) {
       answer = not_sent();
     } else if (may_postpone && lacks_verdict(results[at])) {
       retried_ += is_sink_up ? 1 : 0;

@@ -2,6 +2,7 @@
 
 #include <array>
 #include <cerrno>
+#include <chrono>
 #include <csignal>
 
 #include <unistd.h>
@@ -28,6 +29,7 @@ void on_signal(int) {
 
 void listen(const std::function<void(int)>& call) {
   int count = 0;
+  std::chrono::steady_clock::time_point quiet_until;
   char what = 0;
   while (true) {
     const auto got = ::read(pipe_ends[0], &what, 1);
@@ -35,6 +37,11 @@ void listen(const std::function<void(int)>& call) {
       continue;
     if (got != 1 || what != 's')
       return;
+    // A wrapper such as timeout(1) signals its child and then the whole group.
+    const auto now = std::chrono::steady_clock::now();
+    if (now < quiet_until)
+      continue;
+    quiet_until = now + std::chrono::milliseconds{100};
     call(++count);
   }
 }

@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <list>
 
+#include "inbox/delivery/seen.hpp"
+#include "inbox/store/jobs.hpp"
+
 namespace inbox::actors {
 
 namespace {
@@ -59,7 +62,36 @@ trip_result watched_connection::run(const trip& request, time_point now) {
                   : run_watched(*watch, request, now);
   if (has_schema_error(result))
     watch->distrust();
+  if (request.claim)
+    pass_over_conflicts(watch->statements(), *request.claim, now, result);
   return result;
+}
+
+/// A unique index may allow one running job of each key. One such pair fails
+/// the claim of all jobs, so jobs are claimed singly, and one that fails is
+/// delayed.
+void watched_connection::pass_over_conflicts(const shared_statements& queue,
+                                             claim_order order, time_point now,
+                                             trip_result& result) {
+  constexpr int most_delayed = 100;
+  const auto has_conflict = [&result] {
+    return result.claim && !*result.claim && !result.session_lost
+           && inbox::detail::is_repeated(result.claim->error());
+  };
+  trip single;
+  single.statements = queue;
+  single.claim = claim_order{.number = order.number, .limit = 1};
+  for (int delayed = 0; has_conflict() && delayed < most_delayed; ++delayed) {
+    if (delayed > 0
+        && (!queue->description().has(column_role::retry_after)
+            || store::delay_first_due({*inner_, watches_->sql(), queue->of()},
+                                      now, now + 1s)
+                 != true))
+      return;
+    auto again = inner_->run(single, now);
+    result.claim = std::move(again.claim);
+    result.session_lost = std::move(again.session_lost);
+  }
 }
 
 /// A queue whose tables have changed runs alone, so that its examination

@@ -22,6 +22,8 @@ public:
   /// Null for a queue that is not watched. Valid for as long as this is.
   schema_watch* find(const shared_statements& queue) const;
 
+  const dialect& sql() const noexcept { return source_->speaks(); }
+
 private:
   shared_database source_;
   const schema_versions& versions_;
@@ -74,6 +76,8 @@ public:
   }
 
 private:
+  void pass_over_conflicts(const shared_statements& queue, claim_order order,
+                           time_point now, trip_result& result);
   trip_result run_with(const shared_statements& statements, const trip& request,
                        time_point now);
   trip_result check_before_claim(schema_watch& watch, trip request,

@@ -106,6 +106,9 @@ expected<plan> planner::run() && {
       add_missing_columns();
       choose_attempts();
       find_markers();
+      choose_own_limit();
+      review_future_times();
+      review_unique_indexes();
       review_finished_jobs();
       review_end_times();
       review_referring_tables();
@@ -124,9 +127,13 @@ expected<void> planner::check_choices() const {
     if (given.what == role || given.what == add)
       if (auto named = check_role_name(given); !named)
         return named;
-    const bool is_table = std::ranges::count(survey_.referring_tables,
-                                             given.name)
-                          > 0;
+    const bool is_table = given.name == all_unique_indexes
+                          || std::ranges::count(survey_.referring_tables,
+                                                given.name)
+                               > 0
+                          || std::ranges::count(survey_.unique_indexes,
+                                                given.name, &unique_index::name)
+                               > 0;
     if ((given.what == exclude || (given.what == ignore && !is_table))
         && !column(given.name))
       return no_such_column(survey_, given.name);

@@ -6,8 +6,12 @@
 #include "inbox/admin/adopt/plan.hpp"
 #include "inbox/admin/adopt/vocabulary.hpp"
 #include "inbox/admin/adopt/wording.hpp"
+#include "inbox/admin/table_risks.hpp"
 
 namespace inbox::adopt {
+
+/// What `--ignore` takes for all of them, since their names may be generated.
+inline constexpr const char* all_unique_indexes = "unique-indexes";
 
 /// Builds one plan. The user's choices come first; the remaining roles are
 /// guessed, and a guess that could run or delete the wrong rows becomes a
@@ -47,6 +51,9 @@ private:
   void guess_plain_roles();
   void choose_due_time();
   void choose_attempts();
+  void choose_own_limit();
+  void review_future_times();
+  void review_unique_indexes();
   void add_missing_columns();
   void review_end_times();
   void check_indexable();

@@ -60,12 +60,6 @@ std::optional<std::int64_t> usual_limit(const column_survey& column) {
   return highest;
 }
 
-bool has_limit_below(const column_survey& column, std::int64_t limit) {
-  return std::ranges::any_of(column.values, [limit](const sampled_value& v) {
-    return to_attempt_limit(v.text).value_or(limit) < limit;
-  });
-}
-
 } // namespace
 
 column_type type_for(const column_survey& column, column_role role) {
@@ -200,29 +194,76 @@ void planner::choose_attempts() {
     return;
   }
   auto limit = default_max_attempts;
-  for (const auto& c : survey_.columns) {
-    if (!is_one_of(c.name(), vocabulary::attempt_limit))
-      continue;
-    limit = usual_limit(c).value_or(limit);
-    const bool may_be_compared = attempt && attempt->is_checked && c.is_checked;
-    if (may_be_compared && is_free(c) && has_limit_below(c, limit))
-      ask(concat({"Some jobs have a lower ", shown(c.name()),
-                  " than the queue's limit of ", std::to_string(limit),
-                  ". If a CHECK constraint compares that column with ",
-                  shown(attempt->name()),
-                  ", such a job makes claims fail. Drop the constraint, or:"}),
-          {offer(choice::kind::ignore, c.name(), "",
-                 "no constraint compares the two columns")});
-    plan_.notes.push_back(concat(
-      {"libinbox does not read column ", shown(c.name()),
-       ". The queue's max_attempts is ", std::to_string(limit),
-       " for all jobs.",
-       may_be_compared
-         ? " If a CHECK constraint compares the two columns, a job with a "
-           "lower limit makes claims fail: drop that constraint."
-         : ""}));
-  }
+  for (const auto& c : survey_.columns)
+    if (is_one_of(c.name(), vocabulary::attempt_limit))
+      limit = usual_limit(c).value_or(limit);
   plan_.max_attempts = static_cast<std::uint32_t>(limit);
+}
+
+/// After the markers, which find the jobs that have reached their limit.
+void planner::choose_own_limit() {
+  using enum column_role;
+  const auto* attempts = column(attempt);
+  for (const auto& c : survey_.columns) {
+    const bool counts_retries = is_one_of(c.name(), vocabulary::retry_limit);
+    const auto role = counts_retries ? max_retries : max_attempts;
+    if (!plan_.max_attempts
+        || !(counts_retries || is_one_of(c.name(), vocabulary::attempt_limit)))
+      continue;
+    if (is_open(role) && suits(c, role)
+        && (is_free(c) || chosen(choice::kind::exclude, c.name())))
+      assign(c, role);
+    plan_.notes.push_back(
+      concat({column(role) == &c ? "Each job has the limit in its column "
+                                 : "libinbox does not read column ",
+              shown(c.name()), ".",
+              attempts && attempts->is_checked && c.is_checked
+                ? " If a CHECK constraint compares it with the attempts, drop "
+                  "that constraint: it can make claims fail."
+                : ""}));
+  }
+}
+
+/// A column that delays jobs may have any name.
+void planner::review_future_times() {
+  if (const auto* due = plan_.find(column_role::retry_after);
+      due && !due->is_new)
+    return;
+  for (const auto& c : survey_.columns)
+    if (c.future_rows > 0 && is_free(c) && may_delay_jobs(c.name())
+        && !is_one_of(c.name(), vocabulary::due))
+      ask(concat({"Column ", shown(c.name()), " lies in the future for ",
+                  counted(c.future_rows, "job"),
+                  ". If it is their due time, they would run early."}),
+          {offer(choice::kind::role, "retry_after", c.name(),
+                 "jobs wait until that time"),
+           offer(choice::kind::ignore, c.name(), "",
+                 "run jobs without regard to that column")});
+}
+
+void planner::review_unique_indexes() {
+  std::vector<table_column> described;
+  for (const auto& planned : plan_.columns)
+    described.push_back(planned.described);
+  const auto is_kept_already = [this](column_role role) {
+    return column(role) != nullptr;
+  };
+  for (const auto& index : survey_.unique_indexes) {
+    const auto risk = find_index_risk(index, described);
+    const bool is_new = risk == index_risk::blocks_claims
+                        || (risk == index_risk::keeps_keys
+                            && !is_kept_already(column_role::status)
+                            && !is_kept_already(column_role::processed_at));
+    if (is_new && !chosen(choice::kind::ignore, index.name)
+        && !chosen(choice::kind::ignore, all_unique_indexes))
+      ask(
+        concat({"The unique index ", shown(index.name), " ",
+                describe_risk(risk), ". To prevent that, ", advice_for(risk),
+                ". Or:"}),
+        {offer(choice::kind::ignore, index.name, "", "keep the index as it is"),
+         offer(choice::kind::ignore, all_unique_indexes, "",
+               "keep all unique indexes as they are")});
+  }
 }
 
 void planner::review_end_times() {

@@ -38,9 +38,17 @@ struct column_survey {
   bool is_checked = false;      ///< A CHECK constraint refers to it.
   bool leads_index = false;     ///< It is the first column of an index.
   bool is_indexable = true;     ///< An index can hold its whole values.
+  std::uint64_t future_rows
+    = 0; ///< The sampled rows with a later time than now.
 
   /// The column's name.
   const std::string& name() const noexcept { return stored.name; }
+};
+
+/// A unique index other than the primary key.
+struct unique_index {
+  std::string name;       ///< As the catalog has it.
+  std::string definition; ///< SQL that names its columns, and its condition.
 };
 
 /// An existing table: its catalog entries and a sample of its values.
@@ -51,6 +59,7 @@ struct table_survey {
   std::vector<std::string> index_names{};      ///< Of this table's indexes.
   std::vector<std::string> referring_tables{}; ///< With foreign keys to it.
   bool has_row_locks = true; ///< The database supports the row lock form.
+  std::vector<unique_index> unique_indexes{}; ///< Also those of its partitions.
 };
 
 } // namespace inbox::adopt

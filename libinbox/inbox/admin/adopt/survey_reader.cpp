@@ -85,6 +85,10 @@ private:
       for (std::size_t at = 0; at < result->rows->size(); ++at)
         texts->emplace_back(result->rows->at(at, 0).as_octets().value_or(""));
     }
+    auto indexes = read_unique_indexes(link_, queries);
+    if (!indexes)
+      return tl::make_unexpected(std::move(indexes.error()));
+    survey_.unique_indexes = std::move(*indexes);
     for (const auto& text : checks)
       read_checks(text, survey_.columns);
     for (auto& column : survey_.columns)
@@ -124,6 +128,10 @@ private:
           column.has_more_values = true;
       }
       infer_missing_type(column);
+      if (type_for(column, column_role::retry_after) == column_type::time)
+        column.future_rows = count_future_rows(
+          {link_, sql_, survey_.name}, surveyor_, column.name(),
+          survey_.primary_key.empty() ? "" : survey_.primary_key.front());
     });
   }
 

@@ -19,6 +19,7 @@ struct catalog_queries {
   std::string index_names;
   std::string leading_columns; ///< The first column of each complete index.
   std::string referring_tables;
+  std::string unique_indexes; ///< Has two columns: see `unique_index`.
 };
 
 /// The SQL that differs between databases when a table is adopted. A `database`

@@ -97,6 +97,7 @@ inline constexpr list locked
   = "locked_at reserved_at claimed_at locked_by locked_by_id reserved_by "
     "claimed_by locked is_locked picked in_flight in_progress processing "
     "worker_id started_at dequeued_at";
+inline constexpr list retry_limit = "retry_limit max_retries";
 inline constexpr list attempt_limit = "max_attempts max_tries attempt_limit";
 
 /// The values of a flag that is stored as text.

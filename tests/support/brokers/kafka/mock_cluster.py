@@ -6,6 +6,7 @@ loopback port in DIRECTORY/control carries one command, and gets "ok" back:
     down | up              disconnects or restores all brokers
     topic NAME PARTITIONS  creates a topic
     topic_error NAME CODE  sets the topic's error in metadata; 0 clears it
+    leaderless NAME NUMBER takes the leader from that partition
     fail API CODE...       fails the next requests with that API key
 """
 
@@ -36,6 +37,9 @@ def execute(cluster, verb, *words):
     if verb == b"topic_error":
         kafka.rd_kafka_mock_topic_set_error(cluster, words[0], int(words[1]))
         return 0
+    if verb == b"leaderless":
+        return kafka.rd_kafka_mock_partition_set_leader(
+            cluster, words[0], int(words[1]), -1)
     if verb == b"fail":
         codes = [int(word) for word in words[1:]]
         kafka.rd_kafka_mock_push_request_errors_array(

@@ -4,6 +4,7 @@
 #include <condition_variable>
 #include <csignal>
 #include <mutex>
+#include <thread>
 
 #include "inbox/actors/service/signal_watch.hpp"
 #include "inbox/values/time.hpp"
@@ -42,9 +43,20 @@ CAF_TEST(each signal is counted whichever of the two it is) {
   const signal_watch watch{[&](int n) { heard.add(n); }};
   std::raise(SIGTERM);
   CAF_REQUIRE(heard.wait_for(1));
+  std::this_thread::sleep_for(150ms);
   std::raise(SIGINT);
   CAF_REQUIRE(heard.wait_for(2));
   CAF_CHECK_EQUAL(heard.seen, (std::vector<int>{1, 2}));
+}
+
+CAF_TEST(the echo of a signal is not counted) {
+  counts heard;
+  {
+    const signal_watch watch{[&](int n) { heard.add(n); }};
+    std::raise(SIGTERM);
+    std::raise(SIGTERM);
+  }
+  CAF_CHECK_EQUAL(heard.seen, std::vector<int>{1});
 }
 
 CAF_TEST(the handlers from before are back when the watch ends) {

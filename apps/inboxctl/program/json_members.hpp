@@ -1,0 +1,55 @@
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace inboxctl {
+
+/// The text of each member's value, by the member's name as it is written.
+using json_members = std::map<std::string_view, std::string_view>;
+
+/// Splits a JSON object without parsing its values, so that a flaw in one, such
+/// as NaN or half a surrogate pair, leaves the others readable.
+/// @returns nothing unless its quotes and brackets are those of one object.
+inline std::optional<json_members> split_json_object(std::string_view text) {
+  constexpr auto blanks = " \t\r";
+  const auto trimmed = [](std::string_view part) {
+    part.remove_prefix(std::min(part.find_first_not_of(blanks), part.size()));
+    return part.substr(0, part.find_last_not_of(blanks) + 1);
+  };
+  text = trimmed(text.starts_with("\xef\xbb\xbf") ? text.substr(3) : text);
+  if (!text.starts_with('{'))
+    return std::nullopt;
+  json_members members;
+  std::size_t depth = 0;
+  std::size_t start = 1;
+  std::size_t colon = 0;
+  bool is_quoted = false;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const char c = text[at];
+    if (is_quoted || c == '"') {
+      is_quoted = is_quoted != (c == '"');
+      at += c == '\\' ? 1 : 0;
+      continue;
+    }
+    if (depth == 1 && c == ':' && colon < start)
+      colon = at;
+    if (depth == 1 && (c == ',' || c == '}') && colon > start) {
+      const auto name = trimmed(text.substr(start, colon - start));
+      if (name.size() < 2 || name.front() != '"' || name.back() != '"')
+        return std::nullopt;
+      members[name.substr(1, name.size() - 2)] = trimmed(
+        text.substr(colon + 1, at - colon - 1));
+      start = at + 1;
+    }
+    depth += c == '{' || c == '[' ? 1 : 0;
+    if ((c == '}' || c == ']') && --depth == 0)
+      return c == '}' && at + 1 == text.size() ? std::optional{members}
+                                               : std::nullopt;
+  }
+  return std::nullopt;
+}
+
+} // namespace inboxctl

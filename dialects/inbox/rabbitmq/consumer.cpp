@@ -1,0 +1,139 @@
+#include "inbox/rabbitmq/consumer.hpp"
+
+#include <condition_variable>
+
+#include "inbox/rabbitmq/properties.hpp"
+#include "inbox/transport/detail/message_ids.hpp"
+
+namespace inbox::rabbitmq {
+
+expected<void> consumer::open(const address& broker, const std::string& queue,
+                              std::size_t batch_size, const time_limit& limit) {
+  queue_ = queue;
+  // One batch only: the client library frees no memory while it has a frame
+  // queued, and a second batch would keep frames queued until a backlog ends.
+  batch_size_ = static_cast<std::uint16_t>(
+    std::clamp<std::size_t>(batch_size, 1, 32'000));
+  return connection_.open(broker, limit)
+    .and_then([&] { return subscribe(limit); })
+    .map([this] {
+      if (const auto seconds = amqp_get_heartbeat(connection_.handle());
+          seconds > 0)
+        heartbeats_ = std::jthread{
+          [this, seconds](const std::stop_token& stop) {
+            send_heartbeats(stop, seconds * 500ms);
+          }};
+    });
+}
+
+expected<std::vector<outgoing>> consumer::receive(std::size_t most,
+                                                  time_limit limit) {
+  constexpr duration linger = 1ms; // the wait for one more message
+  const std::lock_guard lock{mutex_};
+  std::vector<outgoing> batch;
+  while (batch.size() < most) {
+    const auto frame = connection_.next_frame(limit);
+    if (!frame)
+      return tl::unexpected{frame.error()};
+    if (!*frame)
+      break;
+    if (method_in<amqp_basic_cancel_t>(**frame, AMQP_BASIC_CANCEL_METHOD))
+      return refuse(errc::no_route, "RabbitMQ ended the subscription; the "
+                                    "queue was deleted or its node is down");
+    if (completes_message(**frame)) {
+      // Software that copies headers gives the new message an id of its own.
+      auto id = detail::take_header_id(arriving_);
+      if (arriving_.message_id.empty())
+        arriving_.message_id = std::move(id);
+      batch.push_back(std::move(arriving_));
+      batch_tag_ = arriving_tag_;
+      limit = time_limit::after(std::min(linger, limit.left()));
+    }
+  }
+  return batch;
+}
+
+/// An ack has no reply. The reply to a later method shows that it arrived.
+expected<void> consumer::acknowledge(const time_limit& limit) {
+  const auto tag = std::exchange(batch_tag_, 0);
+  if (tag == 0)
+    return {};
+  const std::lock_guard lock{mutex_};
+  amqp_maybe_release_buffers(connection_.handle());
+  const bool widens = prefetch_ < batch_size_ && !is_redelivery_;
+  return (widens ? widen(limit) : expected<void>{})
+    .and_then([&] {
+      return connection_.outcome_of(
+        amqp_basic_ack(connection_.handle(), the_channel, tag, /*multiple=*/1));
+    })
+    .and_then([&] { return set_prefetch(limit); });
+}
+
+/// A new prefetch applies only to a new subscription. The old one ends last,
+/// since an auto-delete queue would end with it.
+expected<void> consumer::widen(const time_limit& limit) {
+  const auto narrow = tag_;
+  prefetch_ = batch_size_;
+  return subscribe(limit).and_then([&] {
+    return connection_.call(limit, [&narrow](auto state) {
+      amqp_basic_cancel(state, the_channel, bytes_of(narrow));
+    });
+  });
+}
+
+expected<void> consumer::ping(const time_limit& limit) {
+  const std::lock_guard lock{mutex_};
+  return set_prefetch(limit);
+}
+
+expected<void> consumer::subscribe(const time_limit& limit) {
+  const auto consume = [this](auto state) {
+    if (const auto* reply = amqp_basic_consume(
+          state, the_channel, bytes_of(queue_), amqp_empty_bytes, 0,
+          /*no_ack=*/0, 0, amqp_empty_table))
+      tag_ = text_of(reply->consumer_tag);
+  };
+  return set_prefetch(limit).and_then(
+    [&] { return connection_.call(limit, consume); });
+}
+
+expected<void> consumer::set_prefetch(const time_limit& limit) {
+  return connection_.call(limit, [this](auto state) {
+    amqp_basic_qos(state, the_channel, 0, prefetch_, /*global=*/0);
+  });
+}
+
+bool consumer::completes_message(const amqp_frame_t& frame) {
+  if (auto* deliver = method_in<amqp_basic_deliver_t>(
+        frame, AMQP_BASIC_DELIVER_METHOD)) {
+    arriving_ = {.name = queue_};
+    arriving_tag_ = deliver->delivery_tag;
+    is_redelivery_ = deliver->redelivered != 0;
+    if (const auto key = text_of(deliver->routing_key); key != queue_)
+      arriving_.headers.emplace("x-routing-key", key);
+    return false;
+  }
+  if (auto* properties = properties_in(frame)) {
+    read_properties(*properties, arriving_);
+    arriving_size_ = frame.payload.properties.body_size;
+  } else if (frame.frame_type == AMQP_FRAME_BODY) {
+    arriving_.payload += text_of(frame.payload.body_fragment);
+  } else {
+    return false;
+  }
+  return arriving_.payload.size() == arriving_size_;
+}
+
+/// The next call reports an error of the connection.
+void consumer::send_heartbeats(const std::stop_token& stop, duration interval) {
+  amqp_frame_t frame{};
+  frame.frame_type = AMQP_FRAME_HEARTBEAT;
+  std::condition_variable_any never;
+  std::unique_lock lock{mutex_};
+  while (!never.wait_for(lock, stop, interval,
+                         [&] { return stop.stop_requested(); }))
+    if (connection_.wait_for_room(time_limit::after(0s)))
+      amqp_send_frame(connection_.handle(), &frame);
+}
+
+} // namespace inbox::rabbitmq
