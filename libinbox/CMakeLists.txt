@@ -257,6 +257,7 @@ inbox_library(core
     inbox/values/progress.hpp
     inbox/values/row.hpp
     inbox/values/time.hpp
+    inbox/values/trace.hpp
     inbox/values/type_name.hpp
     inbox/values/utf8.hpp
     inbox/values/value.hpp

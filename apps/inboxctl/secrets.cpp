@@ -11,7 +11,6 @@ namespace inboxctl {
 namespace {
 
 constexpr auto no_place = std::string_view::npos;
-constexpr std::string_view scheme_end = "://";
 
 /// Finds the ends of words from left to right, in one pass over the text.
 /// Double quotes hold a word together.
@@ -49,16 +48,19 @@ class secret_finder {
 public:
   explicit secret_finder(std::string_view text) : text_{text} {}
 
-  /// @param has_spaces a password may hold spaces although nothing quotes it.
-  void find_in_urls(bool has_spaces) {
+  /// On a command line, a password may hold spaces although nothing quotes it,
+  /// and a URL that was taken for a path has lost a slash.
+  void find_in_urls(bool is_command_line) {
+    const std::string_view scheme_end = is_command_line ? ":/" : "://";
     word_ends words{text_};
     for (auto at = text_.find(scheme_end); at != no_place;) {
-      const auto begin = at + scheme_end.size();
+      const auto begin = at + (text_.substr(at).starts_with("://") ? 3 : 2);
       const auto next = text_.find(scheme_end, begin);
       const auto word_end = std::min(words.after(at), next);
-      find_login(text_.substr(0, at),
-                 text_.substr(begin, (has_spaces ? next : word_end) - begin),
-                 word_end);
+      find_login(
+        text_.substr(0, at),
+        text_.substr(begin, (is_command_line ? next : word_end) - begin),
+        word_end);
       at = next;
     }
   }

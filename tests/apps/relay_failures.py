@@ -126,6 +126,15 @@ class RelayFailures(unittest.TestCase):
         insert(len(statuses), [200])
         self.expect_confirmed(statuses.count(200) + 1)
 
+    def test_debezium_table_without_type(self) -> None:
+        postgres(f"CREATE TABLE {TABLE} AS SELECT gen_random_uuid() AS id,"
+                 " 'order' AS aggregatetype, '7' AS aggregateid,"
+                 f" '200' AS payload; ALTER TABLE {TABLE} ADD PRIMARY KEY (id)")
+        self.addCleanup(postgres, f"DROP TABLE {TABLE}")
+        self.start_relay(os.environ["INBOX_TEST_POSTGRES_URL"],
+                         f'preset = "debezium"\ntable = "{TABLE}"')
+        self.expect_confirmed(1)
+
     def test_rejected_records_on_postgres(self) -> None:
         self.relay_debezium(postgres, "INBOX_TEST_POSTGRES_URL", "uuid",
                             [422] * 5000 + [200] * 100)

@@ -125,7 +125,8 @@ CAF_TEST(at a drain a workflow stops after its step and keeps its attempt) {
       co_return calls.load();
     };
     at.start(body);
-    CAF_REQUIRE(at.server->wait(1min));
+    CAF_REQUIRE(at.server->wait(1min)); // until the drain begins
+    unbox(at.server->stop());
     CAF_CHECK_EQUAL(at.steps_of(id), "first:done");
     CAF_CHECK_EQUAL(at.column(id, "attempts"), "0");
     at.restart();

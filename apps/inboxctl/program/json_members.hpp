@@ -52,4 +52,18 @@ inline std::optional<json_members> split_json_object(std::string_view text) {
   return std::nullopt;
 }
 
+/// Valid JSON without the blanks between its tokens.
+inline std::string compact_json(std::string_view text) {
+  std::string compact;
+  bool is_quoted = false;
+  bool is_escaped = false;
+  for (const char c : text) {
+    if (is_quoted || (c != ' ' && c != '\t' && c != '\r'))
+      compact += c;
+    is_quoted = is_quoted != (c == '"' && !is_escaped);
+    is_escaped = c == '\\' && !is_escaped;
+  }
+  return compact;
+}
+
 } // namespace inboxctl

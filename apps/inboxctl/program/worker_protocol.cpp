@@ -59,7 +59,7 @@ std::string safe_text(std::string text, std::size_t max_size) {
   return inbox::to_printable(without_passwords(std::move(text)), max_size);
 }
 
-/// The result is stored as it was written.
+/// The result keeps its members' order and its numbers' digits.
 inbox::outcome read_call_result(const json_members& line) {
   const auto result = line.find("result");
   if (result == line.end() || result->second == "null")
@@ -67,7 +67,7 @@ inbox::outcome read_call_result(const json_members& line) {
   if (inbox::detail::is_json_too_deep(result->second))
     return inbox::ack_without_result(inbox::detail::too_deep_message("it"));
   return worker_json::accept(result->second)
-           ? inbox::ack_with(std::string{result->second})
+           ? inbox::ack_with(compact_json(result->second))
            : inbox::ack_without_result(
              "it is not JSON; look for NaN, Infinity, a huge number, or half a "
              "surrogate pair");

@@ -239,12 +239,13 @@ class Node(unittest.TestCase):
     def test_job_with_its_own_attempt_limit(self):
         self.project.database.executescript(
             "CREATE TABLE work (id INTEGER PRIMARY KEY, body TEXT, tries INTEGER"
-            " DEFAULT 0, most INTEGER, lease TEXT);"
+            " DEFAULT 0, most INTEGER, lease TEXT, queue TEXT DEFAULT 'q');"
             "INSERT INTO work (body, most) VALUES ('echo', 3), ('echo', NULL)")
         self.project.configure(
             "[queue.q]", 'table = "work"', "max_attempts = 5",
+            'dead_letter = "dead"',
             'columns = {id = "id", payload = "body", attempt = "tries",'
-            ' max_attempts = "most", locked_until = "lease"}')
+            ' max_attempts = "most", locked_until = "lease", group = "queue"}')
         _, address = self.project.start_service()
         self.project.start("node", "q", "--join", address, *LONG_RUNNING)
         self.project.wait_until(lambda: len(self.project.events("line")) == 2)

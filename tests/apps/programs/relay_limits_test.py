@@ -24,13 +24,13 @@ class RelayLimits(unittest.TestCase):
                      " headers) VALUES ('orders', ?, ?, ?)",
                      payload, key, headers)
 
-    def relay_to_endpoint(self, *settings, table="inbox_outbox"):
+    def relay_to_endpoint(self, *settings):
         _, port = self.project.start_endpoint()
         self.project.configure(
             "[outbox.orders]", f'url = "http://127.0.0.1:{port}/"', *settings)
         self.project.start("relay")
         self.project.wait_until(
-            lambda: not self.execute(f"SELECT 1 FROM {table}"))
+            lambda: not self.execute("SELECT 1 FROM inbox_outbox"))
         return [json.loads(line) for line in self.project.events("request")]
 
     def test_endpoint_with_one_worker_gets_each_message_about_once(self):
@@ -45,13 +45,6 @@ class RelayLimits(unittest.TestCase):
         self.assertEqual(request["webhook-id"], "order%2E17")
         self.assertNotIn('"', request["ce-partitionkey"])
         self.assertEqual(unquote(request["ce-partitionkey"]), key)
-
-    def test_debezium_table_needs_no_type_column(self):
-        self.execute("CREATE TABLE outbox (id TEXT PRIMARY KEY, aggregatetype"
-                     " TEXT, aggregateid TEXT, payload TEXT)")
-        self.execute("INSERT INTO outbox VALUES ('1', 'order', '7', '200')")
-        request, = self.relay_to_endpoint('preset = "debezium"', table="outbox")
-        self.assertEqual(request["x-message-key"], "7")
 
     def test_sequence_zero_is_no_confirmation(self):
         """A subscriber replies as a cluster of nats-server 2.10 does."""

@@ -32,9 +32,10 @@ class Values(unittest.TestCase):
         self.assertEqual(log.count("a progress report was ignored"), 1)
 
     def test_result_is_stored_as_it_was_sent(self):
-        result = '{"b": 1.10, "a": 123456789012345678901234567890, "s": "}"}'
+        result = '{"b": 1.10, "a": 123456789012345678901234567890, "s": "\\"} "}'
         self.answer_with(f'"result":{result},"outcome":"ack"')
-        self.assertEqual(self.project.jobs("result"), [(result,)])
+        self.assertEqual(self.project.jobs("result"), [
+            ('{"b":1.10,"a":123456789012345678901234567890,"s":"\\"} "}',)])
 
     def test_job_line_has_no_unicode_line_end(self):
         self.project.run("enqueue", "q", "--payload", "a\u2028b\x85",

@@ -25,9 +25,10 @@ std::vector<send_result> broker_link::send(std::span<const outgoing> batch,
     const auto mine = wait_for_turn(batch.subspan(all.size()), until, stop);
     if (!mine)
       break;
-    const auto part = batch.subspan(all.size(), mine->part.count);
+    const auto rest = batch.subspan(all.size());
     const auto begun = instant::clock::now();
-    const auto results = call_sink(part, stop);
+    const auto results = send_first(mine->part.count, rest, until, stop);
+    const auto part = rest.first(results.size());
     all.insert(all.end(), results.begin(), results.end());
     const std::scoped_lock lock{mutex_};
     window_.on_answered(
@@ -46,6 +47,22 @@ std::vector<send_result> broker_link::send(std::span<const outgoing> batch,
       break;
   }
   return all;
+}
+
+/// If those are refused quickly, the rest follows. It may have healthy
+/// messages, and a probe must get past a whole batch of failing ones.
+std::vector<send_result>
+broker_link::send_first(std::size_t count, std::span<const outgoing> batch,
+                        instant until, const std::stop_token& stop) const {
+  auto results = call_sink(batch.first(count), stop);
+  const auto is_refused = [](const send_result& result) {
+    return result.status == send_status::unavailable;
+  };
+  if (count < batch.size() && instant::clock::now() < until
+      && std::ranges::all_of(results, is_refused))
+    std::ranges::move(call_sink(batch.subspan(count), stop),
+                      std::back_inserter(results));
+  return results;
 }
 
 bool broker_link::is_available() const {

@@ -38,6 +38,10 @@ private:
 
   std::optional<turn> wait_for_turn(std::span<const outgoing> batch,
                                     instant until, const std::stop_token& stop);
+  std::vector<send_result> send_first(std::size_t count,
+                                      std::span<const outgoing> batch,
+                                      instant until,
+                                      const std::stop_token& stop) const;
   std::vector<send_result> call_sink(std::span<const outgoing> batch,
                                      const std::stop_token& stop) const;
   void report(outage_gate::change change, std::span<const send_result> results);

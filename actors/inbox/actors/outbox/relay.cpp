@@ -99,7 +99,11 @@ relay::send(std::span<const std::shared_ptr<const delivery>> records,
     const auto& record = *records[places[at]];
     auto& answer = answers[places[at]];
     if (at >= results.size()) {
-      answer = not_sent();
+      // Without due times, claims get past only a whole batch.
+      answer = may_postpone && !is_sink_up && !results.empty()
+                   && !record.of().description.has(column_role::retry_after)
+                 ? postpone(record, results.back(), false)
+                 : not_sent();
     } else if (may_postpone && lacks_verdict(results[at])) {
       retried_ += is_sink_up ? 1 : 0;
       answer = postpone(record, results[at], is_sink_up);

@@ -143,8 +143,11 @@ CAF_TEST(one job with a low limit does not set the limit of the queue) {
   attempt.default_value = "0";
   attempt.is_checked = true;
   limit.is_checked = true;
-  CAF_CHECK_EQUAL(subjects_of(plan_for({status, attempt, limit})),
-                  texts{"max_attempts"});
+  const auto checked = plan_for({status, attempt, limit});
+  CAF_CHECK(checked.find(column_role::max_attempts) != nullptr);
+  CAF_CHECK(std::ranges::any_of(checked.notes, [](const std::string& note) {
+    return note.find("drop that constraint") != std::string::npos;
+  }));
 }
 
 CAF_TEST(a new status differs from a status that is left in more than case) {

@@ -29,7 +29,8 @@ CAF_TEST(each refusal names file and line and what to do) {
   const auto roles = std::string{
     "id, group, partition_key, unique_key, priority, retry_after, attempt, "
     "locked_until, status, processed_at, created_at, last_error, history, "
-    "result, progress, run_id, parent, headers, payload, fifo, replaces, "
+    "result, progress, run_id, parent, headers, payload, max_attempts, "
+    "max_retries, fifo, replaces, "
     "generated, status_values, attempts_from"};
   const refused cases[] = {
     {"[queue.q\n", errc::invalid_config, "jobs.toml:1: not readable as TOML: "},
