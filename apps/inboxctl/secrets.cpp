@@ -82,7 +82,13 @@ public:
                                [&](auto end) { return name.ends_with(end); }))
         continue;
       const auto rest = text_.substr(at + 1, words.after(at) - at - 1);
-      at += hide(rest.substr(0, rest.find('&')));
+      const bool is_quoted = rest.starts_with('\'')
+                             || text_.substr(at + 1).starts_with('"');
+      const auto quote_end = is_quoted ? text_.find(text_[at + 1], at + 2)
+                                       : no_place;
+      at += hide(quote_end != no_place && !rest.empty()
+                   ? text_.substr(at + 1, quote_end - at)
+                   : rest.substr(0, rest.find('&')));
     }
   }
 

@@ -233,6 +233,7 @@ CAF_TEST(a password is taken out and the rest stays) {
     {"postgres://ada:12?ab@h/d", "postgres://ada:***@h/d"},
     {"postgres://ada:p@ss/word@h", "postgres://ada:***@h"},
     {"pass=x secretkey=y bypass=z", "pass=*** secretkey=*** bypass=z"},
+    {R"(password='a b' token="c d" now)", "password=*** token=*** now"},
     {"postgres://ada:secret/d now", "postgres://ada:*** now"},
     {R"(["a://b:c d@h", "e://f:g@h"])", R"(["a://b:***@h", "e://f:***@h"])"},
     {"a://h/d?password=secret&tls=on", "a://h/d?password=***&tls=on"},

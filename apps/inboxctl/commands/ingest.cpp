@@ -124,9 +124,12 @@ inbox::findings check_ingests(const workspace& work, const std::string& queue) {
                  ? fmt::format("{} can be read from {}", ingest.source.topic,
                                (*from)->description())
                  : reached.error().message(),
-       .fix = reached ? ""
-                      : fmt::format("check from and topic in [ingest.{}]",
-                                    ingest.settings.name)});
+       .fix
+       = reached
+           ? ""
+           : fmt::format(
+             "check that the broker runs, and from and topic in [ingest.{}]",
+             ingest.settings.name)});
     if (from)
       for (auto& notice : (*from)->take_notices())
         if (notice.level == inbox::log_level::warning)

@@ -64,10 +64,11 @@ expected<void> stream_connection::check_stream(const std::string& key,
   const std::string type{bytes_of(**answer)};
   if (type == "stream" || (type == "none" && may_be_missing))
     return {};
-  return refuse(errc::no_route,
-                type == "none"
-                  ? "Redis has no stream " + key + "; create it first"
-                  : "the Redis key " + key + " is a " + type + ", no stream");
+  return refuse(
+    errc::no_route,
+    type == "none"
+      ? "Redis has no stream " + key + "; create it first"
+      : "the Redis key " + key + " is a " + type + ", not a stream");
 }
 
 } // namespace inbox::redis

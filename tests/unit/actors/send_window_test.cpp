@@ -39,7 +39,7 @@ struct serial_destination {
 } // namespace
 
 CAF_TEST(a slow destination answers every message in time) {
-  for (const duration each : {100ms, 300ms, 1000ms, 3000ms}) {
+  for (const duration each : {100ms, 300ms, 1000ms, 3000ms, 5000ms}) {
     serial_destination slow;
     CAF_CHECK(each * static_cast<int>(slow.settle(each)) >= 3s);
     CAF_CHECK_EQUAL(slow.late, 0U);

@@ -130,11 +130,11 @@ void broker_link::report(outage_gate::change change,
 void broker_link::warn_of_retry(std::span<const outgoing> batch,
                                 std::span<const send_result> results,
                                 bool is_at_fault) {
+  const bool is_outage = gate_.is_outage();
   const auto failed = std::ranges::find_if(results, [=](const auto& result) {
     return result.status == send_status::retry_later
-           || (is_at_fault
-               && (result.status == send_status::unavailable
-                   || result.status == send_status::unknown));
+           || (is_at_fault && result.status == send_status::unavailable)
+           || (result.status == send_status::unknown && !is_outage);
   });
   if (!log_ || failed == results.end() || clock_() < next_retry_warning_)
     return;

@@ -87,7 +87,7 @@ public:
 private:
   duration timeout_;
   duration quickest_ = duration::max();
-  amount limit_{.messages = 4, .bytes = 1 << 20};
+  amount limit_{.messages = 2, .bytes = 1 << 20};
   amount in_flight_;
   int next_try_in_ = 0; ///< answers
 };

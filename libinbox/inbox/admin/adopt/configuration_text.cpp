@@ -50,6 +50,8 @@ std::string_view comment_for(column_role role) {
     case column_role::last_error: return "why the last attempt failed";
     case column_role::history: return "a line for each failed attempt";
     case column_role::headers: return "a JSON object of strings";
+    case column_role::max_attempts:
+    case column_role::max_retries: return "each job's own limit";
     default: return "the handler's input";
   }
 }

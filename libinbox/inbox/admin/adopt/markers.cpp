@@ -93,10 +93,13 @@ question about_marker(const plan& proposed, const marker& found) {
                       ? concat(
                         {counted(found.jobs, "marked job"), " would run."})
                       : "such jobs would run. No waiting job is marked now.";
+  const bool is_limit = found.when == marker::test::is_reached
+                        && proposed.max_attempts;
   question asked{
     .text = concat({"Column ", shown(found.column), " seems to mark jobs that ",
-                    describe_jobs(found), ". libinbox does not read it, so ",
-                    jobs})};
+                    describe_jobs(found),
+                    is_limit ? ", and still wait."
+                             : ". libinbox does not read it, so " + jobs})};
   if (found.can_be_processed_at)
     asked.answers.push_back(
       offer(choice::kind::role, "processed_at", found.column,
@@ -107,7 +110,9 @@ question about_marker(const plan& proposed, const marker& found) {
     concat({"the migration ", status ? "" : "adds a status column and ",
             "sets these jobs to ", shown(excluded_status(proposed, found))})));
   asked.answers.push_back(
-    offer(choice::kind::ignore, found.column, "", "run these jobs, too"));
+    offer(choice::kind::ignore, found.column, "",
+          is_limit ? "give every job the queue's limit instead of its own"
+                   : "run these jobs, too"));
   return asked;
 }
 
@@ -228,11 +233,11 @@ void planner::review_referring_tables() {
 
 void review_markers(plan& proposed) {
   for (const auto& found : proposed.markers)
-    if (found.is_excluded)
+    if (found.is_excluded && found.when != marker::test::is_reached)
       proposed.notes.push_back(
         concat({"Only the migration reads column ", shown(found.column),
                 ". Afterwards the status alone decides which jobs run."}));
-    else if (found.always_ask || found.jobs > 0)
+    else if (!found.is_excluded && (found.always_ask || found.jobs > 0))
       proposed.questions.push_back(about_marker(proposed, found));
   // An answer about a marker can settle what becomes of finished jobs.
   std::ranges::stable_partition(proposed.questions, [](const question& asked) {
