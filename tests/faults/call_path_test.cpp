@@ -258,7 +258,7 @@ CAF_TEST(the outcome decides what becomes of the job) {
                              which,
                              {.poll_interval = 10ms,
                               .max_attempts = 2,
-                              .on_failure = retry_by(fixed{0s})},
+                              .on_failure = retry_by(fixed{.wait = 0s})},
                              [](const call& job) -> handled {
                                if (job.payload == "failed")
                                  return refuse(errc::handler_failed, "broken");

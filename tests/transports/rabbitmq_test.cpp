@@ -24,10 +24,12 @@ struct rabbitmq_fixture : transport_fixture {
     using namespace rabbitmq;
     topic += "-" + type;
     std::array<amqp_table_entry_t, 2> arguments{
-      {{amqp_cstring_bytes("x-queue-type"),
-        {AMQP_FIELD_KIND_UTF8, {.bytes = bytes_of(type)}}},
-       {amqp_cstring_bytes("x-delivery-limit"),
-        {AMQP_FIELD_KIND_I32, {.i32 = delivery_limit}}}}};
+      {{.key = amqp_cstring_bytes("x-queue-type"),
+        .value = {.kind = AMQP_FIELD_KIND_UTF8,
+                  .value = {.bytes = bytes_of(type)}}},
+       {.key = amqp_cstring_bytes("x-delivery-limit"),
+        .value = {.kind = AMQP_FIELD_KIND_I32,
+                  .value = {.i32 = delivery_limit}}}}};
     const auto limit = time_limit::after(1min);
     rabbitmq::connection client;
     unbox(client.open(unbox(address::parse(broker.url())), limit));

@@ -157,10 +157,12 @@ private:
     writing_jobs batch;
     for (std::size_t at = 0; at < ends.size(); ++at)
       if (const auto& job = request_.settlements[at]; is_mine(job))
-        batch.jobs.push_back({&job, nullptr, &(ends[at] = {job.delivery})});
+        batch.jobs.push_back(
+          {&job, nullptr, &(ends[at] = {.delivery = job.delivery})});
     for (std::size_t at = 0; at < steps.size(); ++at) {
       const auto& job = request_.checkpoints[at];
-      batch.jobs.push_back({nullptr, &job, &(steps[at] = {job.delivery})});
+      batch.jobs.push_back(
+        {nullptr, &job, &(steps[at] = {.delivery = job.delivery})});
     }
     write_batch(*this, batch);
     auto result = run_usual(rest);

@@ -22,7 +22,8 @@ cancel_in_bulk(const family_cancel::context& shared, const subscription& queue,
     return children;
   std::vector<value> ids;
   // Workers begin at the first child, and would lock the rows of every batch.
-  for (auto child = children.rbegin(); child != children.rend(); ++child) {
+  for (std::size_t left = children.size(); left > 0; --left) {
+    const auto* child = &children[left - 1];
     std::int64_t id = 0;
     const auto* end = child->id.data() + child->id.size();
     if (child->table == queue.description.name().qualified()

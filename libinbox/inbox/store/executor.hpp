@@ -65,6 +65,9 @@ bound_sql write(const dialect& sql, subject of, std::string_view text,
 
 /// Runs statements on a connection. What it refers to outlives it.
 struct executor {
+  executor(connection& link, const dialect& speaks, subject about)
+    : database{link}, sql{speaks}, of{about} {}
+
   connection& database;
   const dialect& sql;
   subject of;

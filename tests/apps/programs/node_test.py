@@ -238,8 +238,9 @@ class Node(unittest.TestCase):
 
     def test_job_with_its_own_attempt_limit(self):
         self.project.database.executescript(
-            "CREATE TABLE work (id INTEGER PRIMARY KEY, body TEXT, tries INTEGER"
-            " DEFAULT 0, most INTEGER, lease TEXT, queue TEXT DEFAULT 'q');"
+            "CREATE TABLE work (id INTEGER PRIMARY KEY, body TEXT, tries"
+            " INTEGER DEFAULT 0,"
+            " most INTEGER, lease TEXT, queue TEXT DEFAULT 'q');"
             "INSERT INTO work (body, most) VALUES ('echo', 3), ('echo', NULL)")
         self.project.configure(
             "[queue.q]", 'table = "work"', "max_attempts = 5",

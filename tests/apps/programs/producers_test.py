@@ -1,4 +1,4 @@
-"""Adopts the tables of pg-boss and graphile-worker, which stay the producers."""
+"""Adopts the tables of pg-boss and graphile-worker, which keep producing."""
 
 import os
 import subprocess
@@ -47,7 +47,8 @@ class Producers(unittest.TestCase):
         return self.project.start(*arguments, INBOX_DATABASE_URL=URL)
 
     def test_pg_boss(self):
-        produce(PG_BOSS, """await boss.createQueue('sync', {policy: 'singleton'});
+        produce(PG_BOSS, """
+          await boss.createQueue('sync', {policy: 'singleton'});
           await boss.createQueue('charge');
           for (const n of [1, 2, 3]) await boss.send('sync', {n});
           await boss.send('charge', {}, {retryLimit: 0})""")

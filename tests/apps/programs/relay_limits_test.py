@@ -50,7 +50,8 @@ class RelayLimits(unittest.TestCase):
         """A subscriber replies as a cluster of nats-server 2.10 does."""
         folder = self.project.folder / "nats"
         self.addCleanup(subprocess.run, [NATS, "stop", folder], check=True)
-        url = subprocess.check_output([NATS, "start", folder], text=True).strip()
+        url = subprocess.check_output(
+            [NATS, "start", folder]).decode().strip()
         nats = self.enterContext(
             socket.create_connection(("127.0.0.1", urlsplit(url).port), 60))
         nats.sendall(b'CONNECT {"verbose":false,"headers":true}\r\n'

@@ -32,7 +32,7 @@ class Values(unittest.TestCase):
         self.assertEqual(log.count("a progress report was ignored"), 1)
 
     def test_result_is_stored_as_it_was_sent(self):
-        result = '{"b": 1.10, "a": 123456789012345678901234567890, "s": "\\"} "}'
+        result = '{"b": 1.10, "a": 123456789012345678901234567890, "s":"\\"} "}'
         self.answer_with(f'"result":{result},"outcome":"ack"')
         self.assertEqual(self.project.jobs("result"), [
             ('{"b":1.10,"a":123456789012345678901234567890,"s":"\\"} "}',)])

@@ -39,7 +39,8 @@ public:
         break;
       ++taken.count;
       taken.bytes += bytes;
-      taken.load = {taken.load.messages + 1, taken.load.bytes + bytes};
+      taken.load = {.messages = taken.load.messages + 1,
+                    .bytes = taken.load.bytes + bytes};
     }
     return taken;
   }
