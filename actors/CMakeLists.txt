@@ -29,6 +29,7 @@ inbox_library(actors
     inbox/actors/outbox/tracker.cpp
     inbox/actors/workers/call_timeouts.cpp
     inbox/actors/queue/claimer.cpp
+    inbox/actors/queue/mark_keeper.cpp
     inbox/actors/queue/queue_runtime.cpp
     inbox/actors/queue/supervisor.cpp
     inbox/actors/queue/worker_factory.cpp

@@ -142,6 +142,14 @@ inbox_library(core
     inbox/checks/key_order.cpp
     inbox/admin/workflow_status.cpp
     inbox/admin/record_names.cpp
+    inbox/statements/claim_start.cpp
+    inbox/statements/queue_marks.cpp
+    inbox/store/waiting_jobs.cpp
+    inbox/store/floor_survey.cpp
+    inbox/decisions/mark_plan.cpp
+    inbox/store/finished_counts.cpp
+    inbox/admin/old_snapshot.cpp
+    inbox/store/old_snapshot.cpp
   HEADERS
     inbox/admin.hpp
     inbox/admin/admin.hpp
@@ -153,6 +161,7 @@ inbox_library(core
     inbox/admin/adopt/plan.hpp
     inbox/admin/adopt/survey.hpp
     inbox/admin/options.hpp
+    inbox/admin/snapshot_holder.hpp
     inbox/admin/record_counts.hpp
     inbox/admin/results.hpp
     inbox/admin/search.hpp

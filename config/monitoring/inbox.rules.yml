@@ -42,6 +42,13 @@ groups:
         annotations:
           summary: "No job of {{ $labels.queue }} has finished for 15 minutes, and some are running"
           description: "They are stuck or slow. inboxctl list {{ $labels.queue }} --state in-work lists them."
+      - alert: InboxVacuumHeldBack
+        expr: max by (kind, holder, client) (inbox_vacuum_lag_transactions) > 10000
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The {{ $labels.kind }} {{ $labels.holder }} ({{ $labels.client }}) has held vacuum back for 15 minutes"
+          description: "The queue's tables grow until it ends. inboxctl doctor shows how to end it."
       - alert: InboxFiguresOld
         expr: time() - node_textfile_mtime_seconds{file=~".*inbox.prom"} > 900
         labels: {severity: page}

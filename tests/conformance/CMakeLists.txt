@@ -1,6 +1,7 @@
 # One body for each promise, in each cell of database and form. The last entry
 # prints the matrix of them.
 if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
+  find_package(fmt REQUIRED)
   inbox_suites(conformance
     SOURCES
       admin_test.cpp
@@ -26,6 +27,8 @@ if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
       limits_test.cpp
       listen_test.cpp
       matrix_test.cpp
+      marks_test.cpp
+      history_test.cpp
       mend_test.cpp
       migrations_test.cpp
       ingest_test.cpp
@@ -60,7 +63,7 @@ if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
       results_test.cpp
       ordered_by_key_test.cpp
     LINK inbox::stand inbox::any inbox::memory inbox::mysql MySQLConnector::MySQLConnector
-         SQLiteCpp
+         SQLiteCpp fmt::fmt
     LABELS conformance
     TIMEOUT 600)
   set_tests_properties(${conformance_SUITES} PROPERTIES

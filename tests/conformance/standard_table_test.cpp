@@ -279,7 +279,7 @@ CONFORMANCE("T-22", "an invalid queue name or job is refused") {
 
 CONFORMANCE("T-22", "jobs are deleted a day after they finished, if not dead") {
   standard_stand s{where};
-  unbox(s.mails.enqueue_many(s.producer, std::vector<mail>(454)));
+  unbox(s.mails.enqueue_many(s.producer, std::vector<mail>(2054)));
   const auto finish = [&](const std::string& ids, duration ago,
                           const std::string& more) {
     s.db().run("UPDATE " + s.table + " SET finished_at = "
@@ -322,12 +322,12 @@ CONFORMANCE("T-23", "pruning reports a refused job and goes on") {
 
 CONFORMANCE("T-23", "pruning gets past more than a page of refused jobs") {
   standard_stand s{where};
-  unbox(s.mails.enqueue_many(s.producer, std::vector<mail>(230)));
+  unbox(s.mails.enqueue_many(s.producer, std::vector<mail>(1030)));
   s.db().run("UPDATE " + s.table + " SET status = 'done', finished_at = "
              + s.db().instant(host_now() - 25h));
   if (s.is_sqlite()) { // Foreign keys are off by default.
     s.db().run(
-      "CREATE TRIGGER kept BEFORE DELETE ON inbox_jobs WHEN old.id <= 210"
+      "CREATE TRIGGER kept BEFORE DELETE ON inbox_jobs WHEN old.id <= 1010"
       " BEGIN SELECT RAISE(ABORT, 'kept'); END");
   } else {
     const auto receipts = s.name("receipts");
@@ -336,12 +336,12 @@ CONFORMANCE("T-23", "pruning gets past more than a page of refused jobs") {
                  " FOREIGN KEY (job_id) REFERENCES "
                + s.table + " (id))");
     s.db().run("INSERT INTO " + receipts + " SELECT id FROM " + s.table
-               + " WHERE id <= 210");
+               + " WHERE id <= 1010");
   }
   auto& server = s.start(s.mails, [](const mail&) {});
-  INBOX_UNTIL(s, s.jobs_where("id > 210") == 0);
+  INBOX_UNTIL(s, s.jobs_where("id > 1010") == 0);
   s.stop(server);
-  CAF_CHECK_EQUAL(s.jobs_where("id <= 210"), 210);
+  CAF_CHECK_EQUAL(s.jobs_where("id <= 1010"), 1010);
 }
 
 CONFORMANCE("T-24", "the table of a described struct is created once") {

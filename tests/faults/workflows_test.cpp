@@ -1,4 +1,6 @@
 #define CAF_SUITE workflows
+#include <future>
+
 #include "inbox/mysql/transaction.hpp"
 #include "inbox/postgres/transaction.hpp"
 #include "inbox/sqlite/transaction.hpp"
@@ -183,6 +185,38 @@ CAF_TEST(a table that deletes finished jobs deletes their steps) {
       count_rows(at,
                  "inbox_steps JOIN flows ON flows.run_id = inbox_steps.run_id"),
       0);
+  });
+}
+
+CAF_TEST(delete_when_done deletes children and steps with their workflow) {
+  on_each_database([](shop& at) {
+    auto settings = shop::settings();
+    settings.delete_when_done = true;
+    at.server->serve(
+      at.helpers, [](const text& job) { return ack_with(job + "!"); },
+      settings);
+    std::promise<text> seen;
+    const stops_first guard{at};
+    const auto body = [&](text payload, steps& s) -> workflow<> {
+      co_await s.step("a", [] {});
+      if (payload == "dies")
+        throw std::runtime_error{"no"};
+      const std::vector<text> one{"child"};
+      const auto children = co_await s.all<text>("children", at.helpers, one);
+      seen.set_value(children.at(0).value_or("failed"));
+    };
+    unbox(at.server->serve(at.jobs, body, settings).start());
+    const auto dead = at.add("dies");
+    at.add();
+    CAF_CHECK(eventually([&] {
+      return at.db->count("SELECT count(*) FROM inbox_jobs WHERE status <> "
+                          "'failed'")
+             == 0;
+    }));
+    CAF_CHECK_EQUAL(seen.get_future().get(), "child!");
+    CAF_CHECK_EQUAL(at.steps_of(dead), "a:done");
+    CAF_CHECK_EQUAL(count_rows(at, "inbox_steps"), 1);
+    CAF_CHECK_EQUAL(count_rows(at, "inbox_children"), 0);
   });
 }
 

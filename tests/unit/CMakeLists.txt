@@ -20,6 +20,7 @@ inbox_suites(unit_core
     core/decisions/lock_book_test.cpp
     core/decisions/look_pace_test.cpp
     core/decisions/low_water_mark_test.cpp
+    core/decisions/mark_plan_test.cpp
     core/decisions/return_times_test.cpp
     core/decisions/session_book_invariants_test.cpp
     core/decisions/session_book_outages_test.cpp

@@ -2,6 +2,8 @@
 
 #include <charconv>
 
+#include "inbox/values/utf8.hpp"
+
 namespace inbox {
 
 namespace {
@@ -224,6 +226,28 @@ std::string to_metrics(const std::vector<queue_rows>& queues,
     add_rows(to, queues);
   if (!outboxes.empty())
     add_records(to, outboxes);
+  return std::move(to).take();
+}
+
+std::string vacuum_metrics(const std::optional<snapshot_holder>& holder) {
+  const auto label = [](std::string_view name, const std::string& text) {
+    constexpr std::size_t longest = 200;
+    return metrics_text::label(name, to_printable(text, longest));
+  };
+  const auto labels = holder ? label("kind", holder->kind) + ","
+                                 + label("holder", holder->id) + ","
+                                 + label("client", holder->client)
+                             : "";
+  metrics_text to;
+  to.begin("inbox_vacuum_lag_transactions",
+           "Transactions since the oldest snapshot, which holds vacuum back",
+           kind::gauge);
+  to.add(labels, holder ? static_cast<double>(holder->transactions) : 0);
+  if (!holder || holder->seconds) {
+    to.begin("inbox_vacuum_lag_seconds", "Age of the oldest snapshot",
+             kind::gauge);
+    to.add(labels, holder ? *holder->seconds : 0);
+  }
   return std::move(to).take();
 }
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "inbox/actors/service.hpp"
+#include "inbox/admin/snapshot_holder.hpp"
 
 namespace inbox {
 
@@ -63,5 +64,8 @@ struct outbox_records {
 /// What tables hold, in that form.
 std::string to_metrics(const std::vector<queue_rows>& queues,
                        const std::vector<outbox_records>& outboxes);
+
+/// How far vacuum is held back, and by what; zero without a holder.
+std::string vacuum_metrics(const std::optional<snapshot_holder>& holder);
 
 } // namespace inbox

@@ -1,4 +1,5 @@
 #include <iostream>
+#include <list>
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
@@ -7,6 +8,7 @@
 #include "commands/outbox_broker.hpp"
 #include "commands/relay_checks.hpp"
 #include "commands/served_queues.hpp"
+#include "inbox/table/standard_table.hpp"
 #include "json_text.hpp"
 #include "program/find.hpp"
 #include "program/http_handler.hpp"
@@ -66,7 +68,7 @@ public:
 
   expected<void> add(const inbox::queue_settings& of) {
     return check_description(of.queue, false)
-      .and_then([&] { return admin_.doctor(of.queue, options_); })
+      .and_then([&] { return admin_.doctor(of.queue, options_for(of.queue)); })
       .map([&](findings found) {
         if (!is_locked(found)) {
           const auto more = check_exec(work_, of);
@@ -123,6 +125,30 @@ public:
   std::vector<examined> all;
 
 private:
+  /// What the checks of a standard table have found for one kind of queue.
+  struct checked_table {
+    inbox::shared_statements statements;
+    findings found{};
+  };
+
+  /// A standard table may hold thousands of queues, mostly of one kind.
+  inbox::doctor_options options_for(const inbox::subscription& queue) {
+    auto options = options_;
+    const auto built = work_.database().speaks().build(queue);
+    if (!built || !inbox::is_standard_table(queue.description))
+      return options;
+    auto known = std::ranges::find_if(checked_, [&](const checked_table& one) {
+      const auto& settings = one.statements->of().settings;
+      return *one.statements == **built
+             && settings.lease == queue.settings.lease
+             && settings.keep_finished == queue.settings.keep_finished;
+    });
+    if (known == checked_.end())
+      known = checked_.insert(known, {.statements = *built});
+    options.table_findings = &known->found;
+    return options;
+  }
+
   /// An outbox without a destination may be delivered by a C++ service.
   std::optional<finding>
   check_destination(const inbox::record_settings& of) const {
@@ -169,6 +195,7 @@ private:
   const reporter& tell_;
   inbox::admin admin_ = admin_of(work_);
   inbox::doctor_options options_;
+  std::list<checked_table> checked_;
 };
 
 expected<std::vector<examined>> examine_all(const workspace& work,

@@ -37,11 +37,21 @@ void print_pauses(const std::vector<counted>& all) {
   std::cout << std::move(to).take();
 }
 
+/// Left out if the server does not report it, which is no error of a table.
+void print_vacuum_lag(const workspace& work) {
+  if (work.queues.empty() && work.outboxes.empty())
+    return;
+  if (const auto holder = admin_of(work).oldest_snapshot(
+        work.queues.empty() ? work.outboxes.front().records.queue
+                            : work.queues.front().queue))
+    std::cout << inbox::vacuum_metrics(*holder);
+}
+
 inbox::expected<exit_code> metrics(const std::vector<std::string>& names,
                                    const surroundings& with) {
-  const auto all = open_workspace(with, names, sections::both,
-                                  unnamed_queues::stored)
-                     .and_then(count_all);
+  const auto work = open_workspace(with, names, sections::both,
+                                   unnamed_queues::stored);
+  const auto all = work.and_then(count_all);
   if (!all)
     return tl::unexpected{all.error()};
   std::vector<inbox::queue_rows> queues;
@@ -52,6 +62,7 @@ inbox::expected<exit_code> metrics(const std::vector<std::string>& names,
     outboxes.push_back({name, counts.waiting, counts.oldest_seconds});
   std::cout << inbox::to_metrics(queues, outboxes);
   print_pauses(all->queues);
+  print_vacuum_lag(*work);
   return all->complain(with.tell);
 }
 

@@ -77,6 +77,8 @@ std::string explained(const inbox::placeholder& p, const inbox::table& t) {
     case key: return name + ", the lock's key as rendered";
     case error: return name + ", why the delivery failed, or NULL";
     case destination: return name + ", the dead letters' group";
+    case mark: return name + ", where claims begin";
+    case due_horizon: return name + ", jobs that are due later are not read";
     case only_row: // of a row that is cancelled
     case value: break;
   }

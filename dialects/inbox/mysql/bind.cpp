@@ -37,7 +37,7 @@ std::vector<value_view> bind(const statement& s, const sql::bindings& with) {
   std::vector<value_view> values;
   for (const auto& p : s.params) {
     if (p.what != placeholder::meaning::ids) {
-      values.push_back(sql::value_of(p.what, with).value_or(value_view{}));
+      values.push_back(sql::value_of(p, with).value_or(value_view{}));
       continue;
     }
     values.insert(values.end(), with.ids.begin(), with.ids.end());

@@ -17,10 +17,20 @@ statement claim(const inbox::dialect& speaks, const table& t,
                 const fragment& is_ready) {
   writer w{speaks};
   w.text("SELECT ").list(before_claim(t)).put(from_index(t, index));
-  w.where({of_group(t), is_ready, not_processed(t), not_leased(t)});
+  w.where(
+    {of_group(t), is_from_marks(t), is_ready, not_processed(t), not_leased(t)});
   w.order_by(due_order(t));
   return w.text(" LIMIT " + std::to_string(limit) + " FOR UPDATE SKIP LOCKED")
     .finish();
+}
+
+/// Without the upper bound, MariaDB merges an open range with its neighbours.
+void put_mark_range(writer& w, const table& t, std::size_t mark) {
+  using enum claim_start::part;
+  const auto due = bound_mark(due_time, "", mark);
+  w.text("(").put(due).text(" IS NULL OR run_at > ").put(due);
+  w.text(" OR (run_at = ").put(due).text(" AND id >= ");
+  w.put(bound_mark(id, ")) AND run_at <= ", mark)).put(now(t));
 }
 
 /// Writes the lease into the rows that a claim has locked. The second statement
@@ -75,6 +85,28 @@ fragment next_attempt(const table& t) {
 
 fragment is_due(const table& t) {
   return sql::is_due(t, now(t));
+}
+
+/// One index range for each mark, and one for each gap between their
+/// priorities. The due time ends a mark's range, so delayed jobs are not read.
+/// InnoDB notices the end of a range only at a live entry, so a claim that
+/// comes back short also walks the dead entries that follow.
+fragment is_from_marks(const table& t) {
+  if (!has_claim_start(t))
+    return {};
+  if (!t.has(column_role::priority))
+    return [&t](writer& w) { put_mark_range(w, t, 0); };
+  return [&t](writer& w) {
+    w.text("((").put(bound_mark(claim_start::part::reads_first_gap, " = 1"));
+    for (std::size_t mark = 0; mark < claim_start::max_marks; ++mark) {
+      const auto priority = bound_mark(claim_start::part::priority, "", mark);
+      w.text(" AND priority < ").put(priority);
+      w.text(") OR (priority = ").put(priority).text(" AND ");
+      put_mark_range(w, t, mark);
+      w.text(") OR (priority > ").put(priority);
+    }
+    w.text("))");
+  };
 }
 
 statement resumed_claim(const inbox::dialect& speaks, const table& t,

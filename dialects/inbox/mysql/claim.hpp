@@ -15,6 +15,10 @@ sql::fragment next_attempt(const table& t);
 /// The row has no due time, or it has come. Empty where every row is due.
 sql::fragment is_due(const table& t);
 
+/// In a standard table, the job is not before the mark of its priority. Empty
+/// for other tables.
+sql::fragment is_from_marks(const table& t);
+
 /// The columns that a claim reads, of a row that was free or whose lease had
 /// ended.
 std::vector<sql::fragment> before_claim(const table& t);

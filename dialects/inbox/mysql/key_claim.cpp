@@ -46,8 +46,8 @@ fragment select_due(const key_terms& terms) {
   return [&terms](writer& out) {
     const auto& jobs = *terms.jobs;
     out.text("SELECT ").list(id_and_key(jobs)).put(terms.from_due);
-    out.where(
-      {of_group(jobs), terms.is_due, not_processed(jobs), terms.is_free});
+    out.where({of_group(jobs), is_from_marks(jobs), terms.is_due,
+               not_processed(jobs), terms.is_free});
     out.order_by(due_order(jobs));
   };
 }

@@ -7,6 +7,7 @@
 #include "inbox/sql/fetch.hpp"
 #include "inbox/sql/lent_trip.hpp"
 #include "inbox/sql/lists.hpp"
+#include "inbox/statements/queue_marks.hpp"
 
 namespace inbox::mysql {
 
@@ -189,13 +190,15 @@ expected<claimed_rows> claim_rows(session& on, prepared_queue& with,
                                   const claim_order& order, time_point now) {
   const auto& set = with.set();
   const auto& text = with.claim(order.limit);
+  const auto start = queue_marks::start_of(set.of());
   const sql::bindings values{
     .of = set.of(),
     .now = now,
     .lease_end = lease_end(now, set.of().settings.lease),
     .limit = order.limit,
     .since = order.since,
-    .bounds = with.bounds()};
+    .bounds = with.bounds(),
+    .start = start.get()};
   const auto has_turn = take_turn(on, set);
   if (!has_turn)
     return tl::make_unexpected(has_turn.error());

@@ -76,8 +76,7 @@ expected<arguments> bind(const statement& s, const prepared& how,
   for (std::size_t i = 0; i < s.params.size(); ++i) {
     const auto type = how.parameters[i];
     const bool is_list = s.params[i].what == meaning::ids;
-    const auto one = is_list ? std::nullopt
-                             : sql::value_of(s.params[i].what, what);
+    const auto one = is_list ? std::nullopt : sql::value_of(s.params[i], what);
     if (!is_list && !one)
       return refuse(errc::statement,
                     "nothing to bind as \""

@@ -29,27 +29,50 @@ void one_pass(writer& w, const table& t, const std::vector<fragment>& what,
   w.order_by(due_order(t)).text(end);
 }
 
-/// The lowest priority of the unfinished jobs that meet `condition`.
-void first_priority(writer& w, const table& t, const fragment& condition) {
-  const auto priority = named(t.find(column_role::priority));
-  w.text("(SELECT ").put(priority).text(" FROM ").name(t.name());
-  w.where({of_group(t), condition, not_processed(t)});
-  w.order_by({priority}).text(" LIMIT 1)");
+fragment marked_priorities() {
+  return bound_mark(claim_start::part::priorities, "::integer[]");
 }
 
-/// Selects the priorities in use, lazily and from the lowest. The default, 0,
-/// is always among them: a lookup would walk past the index's dead entries,
-/// and the claim would then do that again.
-void put_priorities(writer& w, const table& t) {
+/// The lowest priority in use that meets `above`. A priority with a mark counts
+/// as in use, because a lookup would walk past its dead index entries. So only
+/// the gap below the next such priority is searched.
+/// @param passed how many marks do not meet `above`.
+void next_priority(writer& w, const table& t, const fragment& above,
+                   const fragment& passed) {
   const auto* priority = t.find(column_role::priority);
-  w.text(
-    "WITH RECURSIVE inbox_priorities (inbox_priority) AS (SELECT COALESCE(");
-  first_priority(w, t, expression(priority, "$ < 0"));
-  w.text(", 0) UNION ALL SELECT CASE WHEN inbox_priority < 0 THEN COALESCE(");
-  first_priority(w, t, expression(priority, "$ > inbox_priority AND $ < 0"));
-  w.text(", 0) ELSE ");
-  first_priority(w, t, expression(priority, "$ > inbox_priority"));
-  w.text(" END FROM inbox_priorities WHERE inbox_priority IS NOT NULL)");
+  const fragment marked = [&](writer& to) {
+    to.text("(").put(marked_priorities()).text(")[").put(passed).text(" + 1]");
+  };
+  w.text("COALESCE((SELECT ").name(*priority).text(" FROM ").name(t.name());
+  w.where({of_group(t), above,
+           expression(priority, "$ < COALESCE(?, 2147483648)", marked),
+           not_processed(t)});
+  w.order_by({named(priority)}).text(" LIMIT 1), ").put(marked).text(")");
+}
+
+/// Selects the priorities in use, lazily and from the lowest.
+void put_priorities(writer& w, const table& t) {
+  w.text("WITH RECURSIVE inbox_priorities (inbox_priority) AS (SELECT ");
+  next_priority(w, t, {}, literal("0"));
+  w.text(" UNION ALL SELECT ");
+  next_priority(w, t,
+                expression(t.find(column_role::priority), "$ > inbox_priority"),
+                expression(&t.id(), "width_bucket(inbox_priority, ?)",
+                           marked_priorities()));
+  w.text(" FROM inbox_priorities WHERE inbox_priority IS NOT NULL)");
+}
+
+/// The job is due, and not before the mark with that number, if there is one.
+fragment is_due_from_mark(const table& t, fragment mark) {
+  return [&t, mark = std::move(mark)](writer& w) {
+    using enum claim_start::part;
+    w.text("(run_at, id) >= (COALESCE((");
+    w.put(bound_mark(due_times, "::timestamptz[])[")).put(mark);
+    w.text("], '-infinity'), COALESCE((");
+    w.put(bound_mark(ids, "::bigint[])[")).put(mark);
+    w.text("], '" + std::to_string(lowest_id) + "')) AND ");
+    w.put(has_come(t, now(t), from::start));
+  };
 }
 
 /// One pass for each priority, from the lowest, until the limit is reached.
@@ -60,12 +83,14 @@ void pass_by_priority(writer& w, const table& t,
                       const std::vector<fragment>& names,
                       const pass_ends& ends) {
   const auto* priority = t.find(column_role::priority);
+  const auto mark = expression(priority, "array_position(?, inbox_priority)",
+                               marked_priorities());
   put_priorities(w, t);
   w.text(" SELECT ").list(names).text(" FROM inbox_priorities, LATERAL (");
-  one_pass(w, t, what,
-           expression(priority, "$ = inbox_priority AND ?",
-                      has_come(t, now(t), from::start)),
-           ends.each);
+  one_pass(
+    w, t, what,
+    expression(priority, "$ = inbox_priority AND ?", is_due_from_mark(t, mark)),
+    ends.each);
   w.text(") AS due").text(ends.all);
 }
 
@@ -130,6 +155,8 @@ void due_rows(writer& w, const table& t, const std::vector<fragment>& what,
     return due_head(w, t, what, ends.each);
   if (is_standard_table(t))
     return pass_by_priority(w, t, what, names, ends);
+  if (has_claim_start(t))
+    return one_pass(w, t, what, is_due_from_mark(t, literal("1")), ends.each);
   const auto* due = t.find(column_role::retry_after);
   if (!due || t.has(column_role::priority))
     return one_pass(w, t, what, is_due(t), ends.each);

@@ -46,36 +46,127 @@ key_terms terms_of(const table& jobs) {
           .running_keys = running_keys(jobs)};
 }
 
-/// Each step reads one entry of the key index: the head of the next key.
-void put_heads(writer& out, const key_terms& terms) {
+fragment bound_old_keys() {
+  return bound_mark(claim_start::part::old_keys, "::text[]");
+}
+
+fragment bound_old_heads() {
+  return bound_mark(claim_start::part::old_heads, "::bigint[]");
+}
+
+fragment bound_floor() {
+  return bound_mark(claim_start::part::floor, "::bigint");
+}
+
+/// The jobs of `inbox_key` from an id on. An equality would let the planner
+/// walk the primary key.
+constexpr std::string_view key_from_id
+  = "($, id) >= (inbox_key, ?) AND $ <= inbox_key";
+
+/// A job below the floor is no head until its key is known as an old one.
+fragment is_head_in_window(const key_terms& terms) {
+  if (!has_claim_start(*terms.jobs))
+    return is_claimable_in_window(terms, "$ >= inbox_key");
+  return is_claimable_in_window(terms, key_from_id, [](writer& out) {
+    out.text("COALESCE((").put(bound_old_heads()).text(")[array_position(");
+    out.put(bound_old_keys()).text(", inbox_key)], ");
+    out.put(bound_floor()).text(")");
+  });
+}
+
+std::vector<fragment> head_columns(const key_terms& terms) {
   auto columns = due_order(*terms.jobs);
-  columns.insert(columns.end(),
-                 {named(terms.jobs->find(column_role::locked_until)),
-                  named(terms.key), expression(terms.key, "$ AS inbox_key")});
+  columns.insert(
+    columns.end(),
+    {named(terms.jobs->find(column_role::locked_until)), named(terms.key)});
+  return columns;
+}
+
+/// Each step reads one entry of the key index: the head of the next key. The
+/// index passes over ids below the floor without reading their rows.
+void put_heads(writer& out, const key_terms& terms) {
+  auto columns = head_columns(terms);
+  columns.push_back(expression(terms.key, "$ AS inbox_key"));
+  const auto above_floor = has_claim_start(*terms.jobs) ? expression(
+                             &terms.jobs->id(), " AND $ >= ?", bound_floor())
+                                                        : fragment{};
   out.text("inbox_heads AS ((");
-  out.put(select_head(terms, columns, "$ IS NOT NULL"));
+  out.put(select_head(terms, columns, "$ IS NOT NULL?", above_floor));
   out.text(") UNION ALL SELECT inbox_next.* FROM inbox_heads, LATERAL (");
-  out.put(select_head(terms, columns, "$ > inbox_heads.inbox_key"));
+  out.put(
+    select_head(terms, columns, "$ > inbox_heads.inbox_key?", above_floor));
   out.text(") AS inbox_next)");
 }
 
-/// The server runs the second part of the union only if the first one leaves
-/// the claim short.
+/// The marks pass over the jobs of old keys, so that a blocked key cannot hold
+/// them back. Their heads are looked up, and go ahead of the window if they
+/// sort before it.
+void put_old_heads(writer& out, const key_terms& terms) {
+  const auto order = due_order(*terms.jobs);
+  out.text(", inbox_old AS MATERIALIZED (SELECT id AS inbox_id, ((")
+    .list(order);
+  out.text(") < (SELECT ").list(order);
+  out.text(" FROM inbox_window LIMIT 1)) IS NOT FALSE AS inbox_is_first");
+  out.text(" FROM unnest(").put(bound_old_keys()).text(", ");
+  out.put(bound_old_heads()).text(") AS inbox_known (inbox_key, inbox_head), ");
+  out.text("LATERAL (")
+    .put(select_head(terms, head_columns(terms), key_from_id,
+                     literal("inbox_head")));
+  out.text(") AS inbox_next");
+  out.where({terms.is_due, terms.is_free,
+             terms.running_keys
+               ? expression(terms.key, "$ NOT IN (?)", terms.running_keys)
+               : fragment{}});
+  out.order_by(order).text(")");
+}
+
+void put_window(writer& out, const table& jobs, std::uint32_t size) {
+  auto columns = id_and_key(jobs);
+  std::vector names{literal("inbox_id"), literal("inbox_key")};
+  if (has_claim_start(jobs))
+    for (const auto& column : due_order(jobs)) {
+      columns.push_back(column);
+      names.push_back(column);
+    }
+  const auto most = " LIMIT " + std::to_string(size);
+  out.text("inbox_window AS MATERIALIZED (");
+  due_rows(out, jobs, columns, names, {.each = most, .all = most}, from::start);
+  out.text("), ");
+}
+
+/// The server runs a part of the union only if those before it leave the claim
+/// short.
 void put_candidates(writer& out, const subscription& queue, std::uint32_t limit,
                     keyless others) {
-  const auto terms = terms_of(queue.description);
+  auto terms = terms_of(queue.description);
   const auto window = window_size(queue, limit);
-  const auto most = " LIMIT " + std::to_string(window);
-  out.text("WITH RECURSIVE inbox_window AS MATERIALIZED (");
-  due_rows(out, queue.description, id_and_key(queue.description),
-           {literal("inbox_id"), literal("inbox_key")},
-           {.each = most, .all = most}, from::start);
-  put_heads(out.text("), "), terms);
+  const bool has_floor = has_claim_start(queue.description);
+  out.text("WITH RECURSIVE ");
+  if (terms.running_keys) {
+    out.text("inbox_running AS MATERIALIZED (").put(terms.running_keys);
+    out.text("), ");
+    terms.running_keys = literal("SELECT * FROM inbox_running");
+  }
+  put_window(out, queue.description, window);
+  put_heads(out, terms);
+  if (has_floor) {
+    put_old_heads(out, terms);
+    out.text(" SELECT inbox_id FROM inbox_old WHERE inbox_is_first UNION ALL");
+  }
   out.text(" SELECT inbox_id FROM inbox_window WHERE ");
-  out.put(is_claimable_in_window(terms, "$ >= inbox_key"));
+  out.put(is_head_in_window(terms));
+  if (has_floor)
+    out.text(" UNION ALL SELECT inbox_id FROM inbox_old WHERE NOT "
+             "inbox_is_first AND inbox_id NOT IN (SELECT inbox_id FROM "
+             "inbox_window)");
+  const auto heads = has_floor
+                       ? expression(terms.key,
+                                    " FROM (SELECT * FROM inbox_heads WHERE $ "
+                                    "<> ALL (?)) AS inbox_new",
+                                    bound_old_keys())
+                       : literal(" FROM inbox_heads");
   out.text(" UNION ALL SELECT inbox_id FROM (");
-  out.put(
-    select_all_claimable(terms, literal(" FROM inbox_heads"), window, others));
+  out.put(select_all_claimable(terms, heads, window, others));
   out.text(") AS inbox_rest WHERE (SELECT count(*) FROM inbox_window) = ");
   out.text(std::to_string(window));
   out.text(" AND inbox_id NOT IN (SELECT inbox_id FROM inbox_window)");
@@ -161,7 +252,8 @@ void select_by_key(writer& out, const subscription& queue,
 
 void put_key_claims(statement_set& set, const inbox::dialect& speaks) {
   const bool has_leases = set.description().kind() == form::lease;
-  if (waits_for_leases(set.description()))
+  // The outbox takes turns too: two relays would check the same records.
+  if (has_leases)
     set.put(event::guard, {wait_for_other_claims(speaks, set.description())});
   const auto claim = has_leases ? lease_claim_by_key : row_lock_claim_by_key;
   sql::put_key_claims(set, [&](std::uint32_t limit, keyless others) {

@@ -24,6 +24,7 @@ constexpr auto outbox_version_1_columns = R"( (
   created_at timestamptz NOT NULL DEFAULT now(),
   last_error text
 ) WITH (fillfactor = 45, autovacuum_vacuum_scale_factor = 0.01,
+        autovacuum_vacuum_cost_limit = 10000,
         vacuum_index_cleanup = on, vacuum_truncate = off))";
 
 /// The condition on `name` keeps statements that look for an id from scanning

@@ -6,6 +6,7 @@
 #include "inbox/sql/answers.hpp"
 #include "inbox/sql/fetch.hpp"
 #include "inbox/sql/lists.hpp"
+#include "inbox/statements/queue_marks.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox::postgres {
@@ -193,12 +194,14 @@ expected<segment> claim_steps(session& on, const trip& request, time_point now,
   if (!opened_by.empty() && !on.statements.is_named())
     steps.push_back({.text = lift_transaction_limits});
   const auto after = on.claim_after ? on.claim_after->view() : value_view{};
+  const auto start = queue_marks::start_of(set.of());
   const sql::bindings with{.of = set.of(),
                            .now = now,
                            .lease_end = lease_end(now, set.of().settings.lease),
                            .limit = limit,
                            .since = since,
-                           .ids = {&after, on.claim_after ? 1U : 0U}};
+                           .ids = {&after, on.claim_after ? 1U : 0U},
+                           .start = start.get()};
   if (auto added = add_steps(steps, on, set.at(event::guard), with); !added)
     return tl::make_unexpected(added.error());
   return add_step(steps, on, claim_text(on, set, *request.claim), with)

@@ -34,6 +34,7 @@ constexpr auto version_1_columns = R"( (
   run_id text,
   parent text
 ) WITH (fillfactor = 45, autovacuum_vacuum_scale_factor = 0.01,
+        autovacuum_vacuum_cost_limit = 10000,
         vacuum_index_cleanup = on, vacuum_truncate = off))";
 
 std::vector<std::string> create_version_1(const inbox::dialect& speaks,

@@ -2,11 +2,25 @@
 
 #include <algorithm>
 
+#include "inbox/table/outbox_tables.hpp"
+#include "inbox/table/standard_table.hpp"
+
 namespace inbox::sql {
 
 bool can_begin_at_mark(const table& t) {
   return t.has(column_role::retry_after) && !t.has(column_role::priority)
          && !t.has(column_role::partition_key) && !t.is_fifo();
+}
+
+bool has_claim_start(const table& t) {
+  return is_standard_table(t) || is_standard_outbox(t);
+}
+
+fragment bound_mark(claim_start::part what, std::string_view cast,
+                    std::size_t mark) {
+  return [=](writer& w) {
+    w.bind(claim_start::placeholder_for(what, mark)).text(cast);
+  };
 }
 
 void put_claims(statement_set& to, const claim_writer& write) {

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "inbox/statements/claim_start.hpp"
 #include "inbox/statements/conditions.hpp"
 
 namespace inbox::sql {
@@ -23,6 +24,13 @@ using claim_writer = std::function<statement(std::uint32_t limit, from begin)>;
 /// Whether claims may begin at a mark. It is a due time, and so it is of use
 /// only where the claim order begins with the due time.
 bool can_begin_at_mark(const table& t);
+
+/// Whether all claims begin at a `claim_start`, as in the standard tables.
+bool has_claim_start(const table& t);
+
+/// The placeholder for a part of the `claim_start`, and what follows it.
+fragment bound_mark(claim_start::part what, std::string_view cast = "",
+                    std::size_t mark = 0);
 
 /// Puts a claim for each of `claim_limits`. Where the claim order begins with
 /// the due time there is a second text, which begins at a mark: it passes over

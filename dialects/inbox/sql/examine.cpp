@@ -36,7 +36,7 @@ std::vector<value> sample_values(const statement& claim,
   std::vector<value> values;
   for (const auto& p : claim.params)
     values.push_back(value::copy_of(
-      value_of(p.what, with).value_or(value_view::of(std::int64_t{1}))));
+      value_of(p, with).value_or(value_view::of(std::int64_t{1}))));
   return values;
 }
 

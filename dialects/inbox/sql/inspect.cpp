@@ -1,9 +1,12 @@
 #include "inbox/sql/inspect.hpp"
 
+#include <utility>
+
 #include "inbox/sql/claims.hpp"
 #include "inbox/sql/key_order.hpp"
 #include "inbox/sql/search.hpp"
 #include "inbox/table/detail/status_values.hpp"
+#include "inbox/table/standard_table.hpp"
 
 namespace inbox::sql {
 
@@ -142,16 +145,43 @@ writer& from_dead(writer& w, const inspection& how) {
      t.has(column_role::status) ? fragment{} : not_processed(t), how.after});
 }
 
+/// Conditions that together cover a table. The standard table's indexes on the
+/// queue hold either unfinished or finished jobs, so a count reads both in turn
+/// instead of the jobs of all queues.
+std::vector<fragment> indexed_parts(const table& t) {
+  if (!is_standard_table(t))
+    return {fragment{}};
+  const auto* finished = t.find(column_role::processed_at);
+  return {expression(finished, "$ IS NULL"),
+          expression(finished, "$ IS NOT NULL")};
+}
+
+statement count_in_parts(const inspection& how, const fragment& which) {
+  const auto& t = table_of(how);
+  writer w{how.speaks};
+  std::string_view before = "SELECT ";
+  for (const auto& part : indexed_parts(t)) {
+    w.text(std::exchange(before, " + ")).text("(SELECT count(*) FROM ");
+    w.name(t.name()).where({of_group(t), which, part}).text(")");
+  }
+  return w.finish();
+}
+
 /// Counts the rows that meet a condition.
-statement count_where(const inspection& how, const fragment& which) {
+statement count_where(const inspection& how, const fragment& which,
+                      const std::vector<fragment>& parts = {fragment{}}) {
   const auto& t = table_of(how);
   writer w{how.speaks};
   free_rows(w, how);
-  w.text("SELECT state, attempt, count(*), max(age) FROM (SELECT ");
-  w.put(state(how)).text(" AS state, ");
-  w.put(attempt(t)).text(" AS attempt, ");
-  w.put(or_null(how.age)).text(" AS age FROM ");
-  w.name(t.name()).where({of_group(t), which});
+  w.text("SELECT state, attempt, count(*), max(age) FROM (");
+  std::string_view before = "SELECT ";
+  for (const auto& part : parts) {
+    w.text(std::exchange(before, " UNION ALL SELECT "));
+    w.put(state(how)).text(" AS state, ");
+    w.put(attempt(t)).text(" AS attempt, ");
+    w.put(or_null(how.age)).text(" AS age FROM ");
+    w.name(t.name()).where({of_group(t), which, part});
+  }
   return w.text(") AS seen GROUP BY state, attempt").finish();
 }
 
@@ -188,6 +218,8 @@ statement count_locked(const inspection& how, std::uint32_t first) {
 
 statement count_processed(const inspection& how) {
   const auto& t = table_of(how);
+  if (is_standard_table(t))
+    return count_in_parts(how, was_processed(t));
   writer w{how.speaks};
   w.text("SELECT count(*) FROM ").name(t.name());
   return w.where({of_group(t), was_processed(t)}).finish();
@@ -211,6 +243,8 @@ statement find_one(const inspection& how, bool is_dead) {
 std::optional<statement> count_dead(const inspection& how) {
   if (!how.of.has_dead_letters())
     return std::nullopt;
+  if (is_standard_table(table_of(how)))
+    return count_in_parts(how, has_dead_status(table_of(how)));
   writer w{how.speaks};
   return from_dead(w.text("SELECT count(*)"), how).finish();
 }
@@ -346,7 +380,9 @@ expected<statement> administer(inspection how, const admin_query& what,
     how.after = expression(&table_of(how).id(), "$ > ?",
                            bound(placeholder::meaning::id));
   switch (what.what) {
-    case count_jobs: return count_where(how, has_listed_status(table_of(how)));
+    case count_jobs:
+      return count_where(how, has_listed_status(table_of(how)),
+                         indexed_parts(table_of(how)));
     case list_jobs: return sql::list_jobs(how, what);
     case find_work: return sql::find_work(how);
     case next_group: return sql::next_group(how);

@@ -152,26 +152,27 @@ fragment select_running_keys(const table& jobs, fragment is_leased) {
 }
 
 fragment select_head(const key_terms& terms, std::vector<fragment> columns,
-                     std::string_view condition) {
-  return [terms, columns = std::move(columns), condition](writer& out) {
+                     std::string_view condition, fragment operand) {
+  return [terms, columns = std::move(columns), condition,
+          operand = std::move(operand)](writer& out) {
     const auto& jobs = *terms.jobs;
     out.text("SELECT ").list(columns).put(terms.from_keys);
-    out.where(
-      {of_group(jobs), expression(terms.key, condition), not_processed(jobs)});
+    out.where({of_group(jobs), expression(terms.key, condition, operand),
+               not_processed(jobs)});
     out.order_by(key_index_order(terms)).text(" LIMIT 1");
   };
 }
 
 fragment is_claimable_in_window(const key_terms& terms,
-                                std::string_view same_key) {
-  return [terms, same_key](writer& out) {
+                                std::string_view same_key, fragment operand) {
+  return [terms, same_key, operand = std::move(operand)](writer& out) {
     out.text("CASE WHEN inbox_key IS NULL THEN TRUE ");
     if (terms.running_keys)
       out.text("WHEN inbox_key IN (")
         .put(terms.running_keys)
         .text(") THEN FALSE ");
     out.text("ELSE inbox_id = (");
-    out.put(select_head(terms, {named(&terms.jobs->id())}, same_key));
+    out.put(select_head(terms, {named(&terms.jobs->id())}, same_key, operand));
     out.text(") END");
   };
 }

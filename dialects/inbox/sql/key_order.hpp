@@ -72,15 +72,16 @@ std::vector<fragment> id_and_key(const table& jobs);
 fragment select_running_keys(const table& jobs, fragment is_leased);
 
 /// Selects `columns` of the first unfinished job, by key and age, whose key
-/// meets `condition`, in which `$` is the key.
+/// meets `condition`, in which `$` is the key and `?` is `operand`.
 /// @param condition a string literal; it is not copied.
 fragment select_head(const key_terms& terms, std::vector<fragment> columns,
-                     std::string_view condition);
+                     std::string_view condition, fragment operand = {});
 
 /// A row of the window, with the columns of `id_and_key`, may be claimed.
 /// @param same_key compares `$` with `inbox_key`, as for `select_head`.
 fragment is_claimable_in_window(const key_terms& terms,
-                                std::string_view same_key);
+                                std::string_view same_key,
+                                fragment operand = {});
 
 /// Selects `id_and_key` of the jobs that may be claimed, in claim order,
 /// wherever they are in the queue.

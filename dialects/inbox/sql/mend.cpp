@@ -1,7 +1,9 @@
 #include "inbox/sql/mend.hpp"
 
 #include "inbox/sql/settlements.hpp"
+#include "inbox/statements/exact_text.hpp"
 #include "inbox/table/detail/status_values.hpp"
+#include "inbox/table/standard_table.hpp"
 
 namespace inbox::sql {
 
@@ -11,6 +13,14 @@ using meaning = placeholder::meaning;
 using rows = mending::rows;
 
 constexpr std::size_t page = 200;
+constexpr std::size_t scan_size = 100'000;
+
+/// Pruning has to delete as fast as all workers of a queue finish jobs.
+std::size_t page_for(const mending& what) {
+  return what.which == rows::finished && is_standard_table(what.of.description)
+           ? 5 * page
+           : page;
+}
 
 /// Where the rows lie, and what is so of each of them.
 struct source {
@@ -116,13 +126,23 @@ source find_rows(const inspection& state, const mending& what,
 
 /// Selects the first of the rows.
 /// @param among says more of them.
-statement find(const source& in, fragment among, const mending_style& how) {
+statement find(const source& in, fragment among, std::string_view locking,
+               std::size_t most) {
   auto conditions = in.which;
   conditions.push_back(std::move(among));
   writer w{in.state.speaks};
   w.text("SELECT ").name(in.id()).text(" FROM ").name(in.from);
   w.where(conditions).order_by({named(&in.id())});
-  return w.text(" LIMIT " + std::to_string(page)).text(how.locking).finish();
+  return w.text(" LIMIT " + std::to_string(most)).text(locking).finish();
+}
+
+/// For a statement that names its rows. IS TRUE keeps a planner from reading an
+/// index of the whole queue instead of the primary key.
+source by_ids_only(source in) {
+  for (auto& condition : in.which)
+    if (condition)
+      condition = expression(&in.id(), "(?) IS TRUE", condition);
+  return in;
 }
 
 /// Selects old rows in any order, so that an index of their age can find them.
@@ -132,10 +152,18 @@ statement find_unordered(const source& in, const mending& what,
   // No index serves SQLite's comparison of instants; one serves that of texts.
   if (how.has_come != is_past)
     conditions.push_back(is_past(*age(what)));
+  const auto& t = what.of.description;
+  std::vector<fragment> order;
+  if (is_standard_table(t)) {
+    conditions.front() = of_group_for_range(t);
+    conditions.push_back(expression(age(what), "$ >= ?", bound(meaning::id)));
+    order = {named(t.find(column_role::group)), named(age(what))};
+  }
   writer w{in.state.speaks};
-  w.text("SELECT ").name(in.id()).text(" FROM ").name(in.from).where(
-    conditions);
-  return w.text(" LIMIT " + std::to_string(page)).text(how.locking).finish();
+  w.text("SELECT ").name(in.id()).text(" FROM ").name(in.from);
+  w.where(conditions).order_by(order);
+  w.text(" LIMIT " + std::to_string(page_for(what)));
+  return w.text(how.locking).finish();
 }
 
 /// In the row lock form, only a lock tells a row in work from those that wait.
@@ -237,15 +265,22 @@ expected<mending_statements> mend(const inspection& state, const mending& what,
   return check(what, how).map([&] {
     const auto in = find_rows(state, what, how);
     const auto* id = &in.id();
+    const auto after_id = expression(id, "$ > ?", bound(meaning::id));
+    const auto named_rows = by_ids_only(in);
+    const auto size = page_for(what);
     mending_statements all{
       .count = count(in, what),
-      .first = find(in, {}, how),
-      .next = find(in, expression(id, "$ > ?", bound(meaning::id)), how),
-      .one = find(in, has_id(what.of.description), how),
-      .page = page,
-      .change = {}};
+      .first = find(in, {}, how.locking, size),
+      .next = find(in, after_id, how.locking, size),
+      .one = find(in, has_id(what.of.description), how.locking, size),
+      .page = size,
+      .change = {},
+      .scan_first = find(in, {}, "", scan_size),
+      .scan_next = find(in, after_id, "", scan_size),
+      .some = find(named_rows, has_one_of(what.of.description, size),
+                   how.locking, size)};
     for (const auto ids : many_ids)
-      all.change.push_back({ids, change(in, what, how, ids)});
+      all.change.push_back({ids, change(named_rows, what, how, ids)});
     if (what.deletes())
       all.unordered = find_unordered(in, what, how);
     return all;

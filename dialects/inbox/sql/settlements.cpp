@@ -56,6 +56,12 @@ fragment set_ready(const table& t) {
   return set_status(t, t.status_values().ready);
 }
 
+statement deletion(const spelling& how) {
+  writer w{how.speaks};
+  w.text("DELETE FROM ").name(how.of.name());
+  return finish(w, how, returning::deletes);
+}
+
 /// Marks the row as finished where the table has a column for it, and deletes
 /// it otherwise (C-039).
 /// @param why what is written of a failure.
@@ -69,9 +75,7 @@ statement finished(const spelling& how, const value& status,
     changes.push_back(count_last(how));
     return settle(how, changes);
   }
-  writer w{how.speaks};
-  w.text("DELETE FROM ").name(how.of.name());
-  return finish(w, how, returning::deletes);
+  return deletion(how);
 }
 
 /// Takes back what the claim has counted.
@@ -160,7 +164,9 @@ void put_settlements(statement_set& to, const spelling& any_status) {
   const auto& statuses = t.status_values();
   const auto& discarded = statuses.discarded.is_null() ? statuses.dead
                                                        : statuses.discarded;
-  to.put(event::ack, {finished(how, statuses.done)});
+  to.put(event::ack,
+         {to.of().settings.delete_when_done ? deletion(how)
+                                            : finished(how, statuses.done)});
   to.put(event::discard,
          {finished(how, discarded, {history(how), last_error(t)})});
   // Where nothing has to be written, the row returns when its transaction ends

@@ -68,6 +68,7 @@ table_use use_of(const subscription& of, const table_name& which) {
                    || t.has(column_role::status)),
     .deletes = (!t.has(column_role::processed_at) && !t.has(column_role::status)
                 && !t.has_custom(event::ack))
+               || of.settings.delete_when_done
                || (of.dead_letter_table()
                    && !t.has_custom(event::dead_letter))};
 }

@@ -11,6 +11,7 @@
 #include "inbox/sqlite/due_times.hpp"
 #include "inbox/sqlite/examine.hpp"
 #include "inbox/sqlite/key_claim.hpp"
+#include "inbox/table/standard_table.hpp"
 
 namespace inbox::sqlite {
 
@@ -132,9 +133,12 @@ statement claim(const inbox::dialect& speaks, const table& t, from begin) {
   if (has_times && !t.has(column_role::priority))
     return merged_claim(speaks, t, begin);
   writer w{speaks};
-  select_waiting(w, t, has_times ? is_due(t) : fragment{});
-  w.order_by(sql::due_order(t)).text(" LIMIT ");
-  return w.bind(placeholder::meaning::limit).finish();
+  if (is_standard_table(t))
+    w.text("SELECT ").list(selected(t, {})).put(from_due_by_priority(t));
+  else
+    select_waiting(w, t, has_times ? is_due(t) : fragment{})
+      .order_by(sql::due_order(t));
+  return w.text(" LIMIT ").bind(placeholder::meaning::limit).finish();
 }
 
 /// The row was free when this transaction selected it, and the transaction

@@ -52,6 +52,25 @@ void ids_among_delayed(writer& w, const table& t) {
     .where({has_come(c), around(c, "substr($, 11, 1) <> 'T'")});
 }
 
+/// The stretches of one priority that a claim reads, in index order.
+void put_stretches_from_horizon(writer& w, const table& t) {
+  const auto horizon = bound(placeholder::meaning::due_horizon);
+  w.text("(SELECT '' AS inbox_low, ").put(horizon).text(" AS inbox_high");
+  for (const auto* stretch :
+       {"date(?) || 'T'), date(?) || 'U'",
+        "date(?, '+1 day') || 'T'), date(?, '+1 day') || 'U'", "'24'), '25'"}) {
+    w.text(" UNION ALL SELECT max(").put(horizon).text(", ");
+    w.put(around(due(t), stretch));
+  }
+  w.text(")");
+}
+
+void put_lowest_priority(writer& w, const table& t, const fragment& above) {
+  w.text("(SELECT priority FROM ").name(t.name());
+  w.where({of_group(t), above, indexed_as_unfinished(t)});
+  w.text(" ORDER BY priority LIMIT 1)");
+}
+
 /// The date functions also read the word "now", and octets.
 fragment unreadable(const table& t, std::string_view within) {
   return [&t, within](writer& w) {
@@ -116,6 +135,24 @@ fragment due_apart(const table& t) {
     ids_among_delayed(w, t);
     w.text(") CROSS JOIN ").name(t.name());
     w.text(" ON ").name(t.id()).text(" = inbox_id");
+  };
+}
+
+/// CROSS JOIN fixes the order of the loops.
+fragment from_due_by_priority(const table& t) {
+  return [&t](writer& w) {
+    w.text(
+      " FROM (WITH RECURSIVE inbox_priorities (inbox_priority) AS (SELECT ");
+    put_lowest_priority(w, t, {});
+    w.text(" UNION ALL SELECT ");
+    put_lowest_priority(w, t, literal("priority > inbox_priority"));
+    w.text(" FROM inbox_priorities WHERE inbox_priority IS NOT NULL) SELECT * "
+           "FROM inbox_priorities) CROSS JOIN ");
+    put_stretches_from_horizon(w, t);
+    w.text(" CROSS JOIN ").name(t.name());
+    w.where({of_group(t), literal("priority = inbox_priority"),
+             around(due(t), "$ > inbox_low AND $ <= inbox_high"),
+             has_come(due(t)), not_processed(t), is_free(t)});
   };
 }
 

@@ -34,6 +34,11 @@ sql::fragment is_due_by_text(const table& t, sql::from begin);
 /// a lease.
 sql::fragment due_apart(const table& t);
 
+/// ` FROM` and ` WHERE` for the standard table's due jobs without a lease. They
+/// come in claim order, without an ORDER BY. Delayed jobs after the bound
+/// horizon are not read, unless their text does not sort by their instant.
+sql::fragment from_due_by_priority(const table& t);
+
 /// The due time as SQLite writes it, so that it sorts among the others.
 sql::fragment plain_due_time(const table& t);
 

@@ -1,6 +1,7 @@
 #include "inbox/sqlite/key_claim.hpp"
 
 #include "inbox/sqlite/due_times.hpp"
+#include "inbox/table/standard_table.hpp"
 
 namespace inbox::sqlite {
 
@@ -35,9 +36,12 @@ fragment join_jobs(const table& jobs) {
 void put_window(writer& out, const key_terms& terms, std::uint32_t size) {
   const auto& jobs = *terms.jobs;
   out.text("inbox_window AS MATERIALIZED (SELECT ").list(id_and_key(jobs));
-  out.put(terms.from_due);
-  out.where({of_group(jobs), terms.is_due, not_processed(jobs), terms.is_free});
-  out.order_by(sql::due_order(jobs));
+  if (is_standard_table(jobs))
+    out.put(from_due_by_priority(jobs));
+  else
+    out.put(terms.from_due)
+      .where({of_group(jobs), terms.is_due, not_processed(jobs), terms.is_free})
+      .order_by(sql::due_order(jobs));
   out.text(" LIMIT " + std::to_string(size) + ")");
 }
 

@@ -7,6 +7,8 @@
 
 #include "inbox/sqlite/unreadable_times.hpp"
 #include "inbox/statements/driver.hpp"
+#include "inbox/table/standard_table.hpp"
+#include "inbox/values/cost_pace.hpp"
 
 namespace inbox::sqlite {
 
@@ -55,13 +57,25 @@ public:
   /// A claim has taken all rows it asked for, up to this due time.
   void reach(std::optional<time_point> due) noexcept { reached_ = due; }
 
+  /// Whether a claim leaves the standard table's delayed jobs unread. A due
+  /// time with an offset east of Greenwich sorts among them, so a sweep reads
+  /// them: in every claim while that is cheap, else a fiftieth of the time.
+  bool skips_delayed(instant now) const noexcept {
+    return is_standard_ && sweeps_.cost() >= 1ms && !sweeps_.is_due(now);
+  }
+  void on_sweep(instant::duration cost, instant now) noexcept {
+    sweeps_.on_run(cost, now);
+  }
+
   /// Tells the log of rows whose due time cannot be read. To be called when a
   /// claim found no row.
   void look(open_file& in, time_point now) { unreadable_.look(in, now); }
 
 private:
   prepared_queue(const shared_statements& from, log_sink log)
-    : set_{from}, unreadable_{from, std::move(log)} {}
+    : set_{from},
+      unreadable_{from, std::move(log)},
+      is_standard_{is_standard_table(from->description())} {}
   expected<void> prepare(open_file& in);
   expected<void> add(open_file& in, event e, const statement& s,
                      std::size_t rows, std::vector<ready_statement>& to);
@@ -73,6 +87,8 @@ private:
   std::vector<ready_statement> marked_claims_; ///< the same, or none
   std::optional<time_point> reached_;
   unreadable_times unreadable_;
+  bool is_standard_;
+  cost_pace sweeps_{50};
 };
 
 /// The queues that a connection has served, each prepared when it is needed.

@@ -80,7 +80,29 @@ struct trip_port {
 
 sql::bindings trip_run::bound() const {
   const auto& s = set().of();
-  return {.of = s, .now = now_, .lease_end = lease_end(now_, s.settings.lease)};
+  return {.of = s,
+          .now = now_,
+          .lease_end = lease_end(now_, s.settings.lease),
+          .due_horizon = skips_delayed_ ? std::optional{now_} : std::nullopt};
+}
+
+template <class Select>
+auto trip_run::timed(Select select) {
+  const auto begun = std::chrono::steady_clock::now();
+  auto found = select();
+  read_time_ += std::chrono::steady_clock::now() - begun;
+  return found;
+}
+
+void trip_run::end_claim() {
+  if (!result_.claim || !*result_.claim || skips_delayed_)
+    return;
+  if ((*result_.claim)->rows->size() == 0)
+    timed([this] {
+      with_.look(in_, now_);
+      return true;
+    });
+  with_.on_sweep(read_time_, std::chrono::steady_clock::now());
 }
 
 trip_result trip_run::run() {
@@ -95,16 +117,16 @@ expected<trip_result> trip_run::commit() {
   // the lock.
   if (request_.claim && sql::parts_in(request_) == 1
       && set().claims_by(event::acquire)) {
-    auto due = probe();
+    auto due = timed([this] { return probe(); });
     if (!due)
       return tl::make_unexpected(due.error());
     if (!*due) {
-      with_.look(in_, now_);
       result_.claim = claimed_rows{request_.claim->number,
                                    request_.claim->limit,
                                    std::make_shared<row_set>(),
                                    now_,
                                    {}};
+      end_claim();
       return std::move(result_);
     }
   }
@@ -121,8 +143,7 @@ expected<trip_result> trip_run::commit() {
 
 trip_result trip_run::written() {
   keys_.written();
-  if (result_.claim && *result_.claim && (*result_.claim)->rows->size() == 0)
-    with_.look(in_, now_);
+  end_claim();
   return std::move(result_);
 }
 
@@ -236,7 +257,8 @@ expected<void> trip_run::claim(const claim_order& order) {
 expected<void> trip_run::acquire(const claim_order& order) {
   auto values = bound();
   values.since = with_.begin_at(order.since);
-  auto found = select_rows(with_, values, order.limit, keys_);
+  auto found = timed(
+    [&] { return select_rows(with_, values, order.limit, keys_); });
   if (!found) {
     if (!in_.in_transaction() || !is_of_one_row(found.error()))
       return tl::make_unexpected(found.error());

@@ -25,7 +25,8 @@ public:
       keys_{keys},
       events_{in, with},
       request_{request},
-      now_{now} {}
+      now_{now},
+      skips_delayed_{with.skips_delayed(std::chrono::steady_clock::now())} {}
 
   trip_result run();
 
@@ -49,6 +50,11 @@ public:
 private:
   /// Finds out whether a row is due, without taking a lock.
   expected<bool> probe();
+
+  /// Runs a select of the claim, and adds up its time.
+  template <class Select>
+  auto timed(Select select);
+  void end_claim();
 
   expected<void> in_transaction();
   expected<void> write(const sql::statement_batch& alike);
@@ -75,6 +81,8 @@ private:
   row_events events_;
   const trip& request_;
   time_point now_;
+  bool skips_delayed_;
+  instant::duration read_time_{}; ///< of the claim's selects
   trip_result result_;
 };
 

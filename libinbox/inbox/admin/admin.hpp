@@ -6,6 +6,7 @@
 #include "inbox/admin/options.hpp"
 #include "inbox/admin/results.hpp"
 #include "inbox/admin/search.hpp"
+#include "inbox/admin/snapshot_holder.hpp"
 #include "inbox/statements/driver.hpp"
 #include "inbox/table/new_rows.hpp"
 #include "inbox/table/standard_table.hpp"
@@ -183,6 +184,11 @@ public:
   /// Makes records due again at their first attempt, in one transaction.
   expected<change_result> resend_records(const subscription& outbox,
                                          const std::vector<value>& ids);
+
+  /// What holds vacuum back in the queue's database. Nothing if no snapshot is
+  /// older than a few seconds, and on other databases than Postgres.
+  expected<std::optional<snapshot_holder>>
+  oldest_snapshot(const subscription& queue);
 
   /// Checks the server, table, statements, index and clocks, and why the queue
   /// may be stalled. Changes nothing. Opens a second connection meanwhile.

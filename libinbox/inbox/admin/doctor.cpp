@@ -6,9 +6,11 @@
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/control_check.hpp"
 #include "inbox/admin/diagnosis.hpp"
+#include "inbox/admin/old_snapshot.hpp"
 #include "inbox/admin/stuck_waits.hpp"
 #include "inbox/admin/table_risks.hpp"
 #include "inbox/checks/idle_workers.hpp"
+#include "inbox/checks/status_column.hpp"
 #include "inbox/store/dead_letters.hpp"
 #include "inbox/store/jobs.hpp"
 #include "inbox/store/migrations.hpp"
@@ -169,6 +171,8 @@ void find_unknown_names(const admin_call& call, findings& into) {
 /// for its time-out then.
 std::optional<finding> find_table_lock(const admin_call& call,
                                        const doctor_options& options) {
+  if (options.table_findings && !options.table_findings->empty())
+    return std::nullopt;
   const auto probe = options.lock_probe ? options.lock_probe->connect()
                                         : nullptr;
   if (probe && !probe->open())
@@ -190,8 +194,26 @@ std::optional<finding> find_table_lock(const admin_call& call,
     .fix = "let that connection finish, or close it; then check again"};
 }
 
-expected<void> add_diagnosis(const admin_call& call, findings& into) {
+expected<findings> diagnose_table(const admin_call& call, findings* shared) {
+  if (shared && !shared->empty()) {
+    auto found = *shared;
+    std::ranges::move(find_unclaimable_jobs(call.link, call.sql, call.queue),
+                      std::back_inserter(found));
+    return found;
+  }
   return run_diagnosis(**call.database.to, call.queue).map([&](findings found) {
+    check_vacuum(call, found);
+    if (shared) // without what is about this queue's jobs
+      std::ranges::copy_if(
+        found, std::back_inserter(*shared),
+        [](const finding& f) { return f.check != "status"; });
+    return found;
+  });
+}
+
+expected<void> add_diagnosis(const admin_call& call,
+                             const doctor_options& options, findings& into) {
+  return diagnose_table(call, options.table_findings).map([&](findings found) {
     std::ranges::move(found, std::back_inserter(into));
     if (auto note = find_idle_workers(call.queue, call.database))
       advise(into, "sessions", std::move(*note));
@@ -236,7 +258,7 @@ expected<findings> admin::doctor(const subscription& queue,
       find_unknown_groups(call, all);
     find_stuck_waits(call, all);
     adopt::find_table_risks(call.link, **pool_.to, queue, all);
-    return add_diagnosis(call, all).map([&] {
+    return add_diagnosis(call, options, all).map([&] {
       if (const auto others = others_among_dead(queue, settings_.queues))
         advise(all, "shared",
                "its dead letters are mixed with " + *others
@@ -256,7 +278,7 @@ expected<findings> admin::doctor_outbox(const subscription& outbox,
     // Only a relay serves records as a queue, so their form may be unsupported.
     const auto built = call.sql.build(outbox);
     if (built || built.error().code() != errc::unsupported_form)
-      if (auto added = add_diagnosis(call, all); !added)
+      if (auto added = add_diagnosis(call, options, all); !added)
         return tl::make_unexpected(added.error());
     const auto& records = outbox.description;
     advise_column(records, column_role::last_error, "why a record waits", all);

@@ -4,6 +4,8 @@
 
 #include "inbox/admin/call.hpp"
 #include "inbox/statements/bindings.hpp"
+#include "inbox/store/finished_counts.hpp"
+#include "inbox/table/standard_table.hpp"
 
 namespace inbox {
 
@@ -35,8 +37,12 @@ job_counter::job_counter(subscription queue, look_statements statements)
 
 expected<job_counter> job_counter::make(const database& target,
                                         subscription queue) {
-  return target.speaks().look(queue).map([&queue](look_statements statements) {
-    return job_counter{std::move(queue), std::move(statements)};
+  return target.speaks().look(queue).map([&](look_statements statements) {
+    job_counter counter{std::move(queue), std::move(statements)};
+    if (is_standard_table(counter.queue_.description))
+      counter.finished_ = std::make_shared<store::finished_counts>(
+        target.speaks(), counter.queue_);
+    return counter;
   });
 }
 
@@ -70,6 +76,15 @@ expected<queue_stats> job_counter::count(connection& link,
     return refuse(errc::invalid_setting,
                   "this count does not apply to the table of queue \""
                     + queue_.name + "\"; use one of job_counter::scopes()");
+  if (finished_ && scope != count_scope::unfinished)
+    return finished_->refresh(link).map([scope](auto jobs) {
+      queue_stats stats;
+      if (scope == count_scope::dead)
+        jobs_in_state(stats, job_state::dead) = jobs.dead;
+      else
+        jobs_in_state(stats, job_state::processed) = jobs.processed;
+      return stats;
+    });
   return execute(link, *query(scope), queue_)
     .map(
       [scope](const execution& result) { return read(scope, *result.rows); });

@@ -7,6 +7,10 @@
 
 namespace inbox {
 
+namespace store {
+class finished_counts;
+}
+
 /// One query of a `job_counter`, and the fields of `queue_stats` that it fills.
 enum class count_scope : std::uint8_t {
   /// Ready, delayed and running jobs, and the age of the oldest ready job. Jobs
@@ -21,7 +25,9 @@ enum class count_scope : std::uint8_t {
 
 /// Counts a queue's jobs periodically, for dashboards and metrics. Unlike
 /// `admin::stats` it runs one query at a time, so that a caller can run a slow
-/// one less often. Immutable.
+/// one less often. In the standard table it remembers the numbers of old
+/// finished jobs, so a change by hand among them may show only some counts
+/// later. Thread-safe.
 class job_counter {
 public:
   /// Does not connect.
@@ -48,6 +54,7 @@ private:
 
   subscription queue_;
   look_statements statements_;
+  std::shared_ptr<store::finished_counts> finished_; ///< standard table only
 };
 
 } // namespace inbox

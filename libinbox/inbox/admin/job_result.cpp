@@ -112,7 +112,10 @@ expected<job_result> admin::result(const subscription& queue, const value& id) {
   return tl::make_unexpected(naming(queue)(
     {errc::no_such_job,
      "there is no job with the id " + to_printable(id_text(id), 100)
-       + "; it may have been moved, or pruned after it finished"}));
+       + "; it may have been moved, or pruned after it finished"
+       + (queue.settings.delete_when_done
+            ? ", and delete_when_done keeps no results"
+            : "")}));
 }
 
 expected<job_result> admin::wait_for_result(const subscription& queue,

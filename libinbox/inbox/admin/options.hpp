@@ -4,6 +4,7 @@
 #include <stop_token>
 
 #include "inbox/checks/redrive.hpp"
+#include "inbox/statements/finding.hpp"
 #include "inbox/statements/pool.hpp"
 #include "inbox/table/subscription.hpp"
 #include "inbox/values/job_state.hpp"
@@ -85,6 +86,10 @@ struct doctor_options {
   /// The same database with short time-outs, to detect a locked table quickly.
   /// Without it, detection takes the pool's statement time-out.
   shared_database lock_probe{};
+  /// Saves the checks of the server and the table, for queues that differ in
+  /// their names alone. If empty it receives their findings; otherwise they are
+  /// taken from it.
+  findings* table_findings = nullptr;
 };
 
 } // namespace inbox

@@ -7,6 +7,7 @@
 #include "inbox/statements/conditions.hpp"
 #include "inbox/store/executor.hpp"
 #include "inbox/table/detail/status_values.hpp"
+#include "inbox/table/standard_table.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -85,10 +86,15 @@ expected<status_counts> count_by_status(connection& link, const dialect& sql,
 /// @pre the table has a status and a processed_at column.
 expected<execution> count_unclaimable(connection& link, const dialect& sql,
                                       const subscription& queue) {
+  // The standard table has an index of each queue's finished jobs.
   return store::executor{link, sql, queue}.run(
-    "SELECT count(*) FROM (SELECT {status}, {processed_at}, {group} "
-    "FROM {jobs} ORDER BY {id} DESC LIMIT ?) AS jobs "
-    "WHERE {processed_at} IS NOT NULL AND ? AND {in_queue}",
+    is_standard_table(queue.description)
+      ? "SELECT count(*) FROM (SELECT {status} FROM {jobs} WHERE {in_queue} "
+        "AND {processed_at} IS NOT NULL ORDER BY {processed_at} DESC LIMIT ?) "
+        "AS jobs WHERE ?"
+      : "SELECT count(*) FROM (SELECT {status}, {processed_at}, {group} "
+        "FROM {jobs} ORDER BY {id} DESC LIMIT ?) AS jobs "
+        "WHERE {processed_at} IS NOT NULL AND ? AND {in_queue}",
     {sql::literal(std::to_string(most_status_rows)),
      sql::has_unfinished_status(queue.description)});
 }

@@ -87,6 +87,7 @@ subscription_settings read_settings(section& in, subscription_settings how) {
   read_policies(in, how);
   in.read("drain_timeout", how.drain_timeout, 0s);
   in.read("keep_finished", how.keep_finished, 0s);
+  in.read("delete_when_done", how.delete_when_done);
   return how;
 }
 

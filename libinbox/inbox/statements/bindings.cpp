@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "inbox/statements/claim_start.hpp"
+
 namespace inbox {
 
 namespace {
@@ -70,10 +72,21 @@ std::optional<value_view> value_of(placeholder::meaning what,
       if (const auto& row = with.of.description.only_row())
         return row->view();
       break;
+    case due_horizon:
+      return value_view::of(with.due_horizon.value_or(with.now + 48h));
     case ids:
+    case mark:
     case value: break;
   }
   return std::nullopt;
+}
+
+std::optional<value_view> value_of(placeholder what,
+                                   const bindings& with) noexcept {
+  static const claim_start whole_table;
+  if (what.what != placeholder::meaning::mark)
+    return value_of(what.what, with);
+  return (with.start ? *with.start : whole_table).at(what);
 }
 
 expected<execution> execute(connection& link, const statement& what,
@@ -89,7 +102,7 @@ expected<execution> execute(connection& link, const statement& what,
       values.push_back(*next++);
     else
       values.push_back(
-        value::copy_of(value_of(p.what, with).value_or(value_view{})));
+        value::copy_of(value_of(p, with).value_or(value_view{})));
   return link.execute(what.text, values);
 }
 

@@ -7,6 +7,8 @@
 
 namespace inbox {
 
+class claim_start;
+
 /// What the types of a table's own columns can hold.
 struct column_bounds {
   /// Due times are rounded up to a multiple of this. A time column keeps so
@@ -36,12 +38,16 @@ struct bindings {
   std::string_view error{}; ///< why the delivery failed; empty becomes NULL
   std::string_view key{};   ///< the key to lock or to unlock
   column_bounds bounds{};
+  const claim_start* start = nullptr;      ///< null is the start of the table
+  std::optional<time_point> due_horizon{}; ///< by default beyond any time zone
 };
 
 /// The value of a placeholder, which means the same on every database. Ids are
 /// not answered here, since each database binds many of them in its own way.
 /// @returns nothing when `with` has no such value.
 std::optional<value_view> value_of(placeholder::meaning what,
+                                   const bindings& with) noexcept;
+std::optional<value_view> value_of(placeholder what,
                                    const bindings& with) noexcept;
 
 /// Runs a statement about a queue outside its claims and settlements.

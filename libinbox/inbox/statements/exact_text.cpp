@@ -29,4 +29,12 @@ fragment equals_exactly(const table_column* column, placeholder::meaning text) {
   };
 }
 
+fragment of_group_for_range(const table& jobs) {
+  return [&jobs](writer& out) {
+    out.put(expression(jobs.find(column_role::group),
+                       collation_rules(out) ? "$ >= ? AND $ <= ?" : "$ = ?",
+                       bound(placeholder::meaning::group)));
+  };
+}
+
 } // namespace inbox::sql

@@ -25,4 +25,9 @@ fragment exact_text(const table_column* column, std::string_view prefix);
 /// plain comparison as well, because only that one can use an index.
 fragment equals_exactly(const table_column* column, placeholder::meaning text);
 
+/// `of_group` for a standard table, in a select that orders by the group and
+/// begins in the middle of an index. MariaDB would follow an equality from the
+/// group's first entry, and ignore the range behind it.
+fragment of_group_for_range(const table& jobs);
+
 } // namespace inbox::sql

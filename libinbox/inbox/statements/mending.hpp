@@ -61,7 +61,14 @@ struct mending_statements {
   statement one;        ///< The same for the row of one id.
   std::size_t page = 0; ///< Ids that `first` and `next` answer at most.
   std::vector<mending_write> change; ///< by falling number of ids
-  statement unordered{}; ///< As `first`, in any order; set for deletions.
+  /// As `first`, in any order; set for deletions. In the standard table it
+  /// returns the oldest jobs from the finish time that is bound as the id.
+  statement unordered{};
+  /// Read many ids without a lock, so that a planner which sorts all remaining
+  /// rows for each call does so rarely. `some` then locks a page of them.
+  statement scan_first{};
+  statement scan_next{};
+  statement some{};
 };
 
 } // namespace inbox

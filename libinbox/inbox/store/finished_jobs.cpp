@@ -2,6 +2,9 @@
 
 #include <algorithm>
 
+#include "inbox/statements/conditions.hpp"
+#include "inbox/statements/exact_text.hpp"
+#include "inbox/store/executor.hpp"
 #include "inbox/store/mender.hpp"
 
 namespace inbox {
@@ -10,26 +13,27 @@ namespace {
 
 /// Limits of a batch that pages past refused jobs. A stopping service waits for
 /// the batch, and each refused job costs a transaction.
-constexpr std::size_t max_pages_read = 50;
-constexpr std::size_t max_pages_deleted = 10;
+constexpr std::size_t max_jobs_read = 10'000;
+constexpr std::size_t max_jobs_deleted = 2000;
 
 /// Deletes jobs from at most `pages` pages.
-expected<pruned_batch> prune_pages(connection& link, const dialect& sql,
-                                   const subscription& queue,
-                                   const mending_statements& statements,
-                                   time_point cutoff, std::size_t pages) {
+expected<pruned_batch>
+prune_pages(connection& link, const dialect& sql, const subscription& queue,
+            const mending_statements& statements, time_point cutoff,
+            std::size_t pages, const statement& first, const value& from = {}) {
   bool is_full = false;
   // The callback runs only after a full page.
   const auto continues = [&](std::uint64_t deleted) {
-    if (--pages > 0 && deleted < max_pages_deleted * statements.page)
+    if (--pages > 0 && deleted < max_jobs_deleted)
       return true;
     is_full = deleted > 0;
     return false;
   };
   const mending_options options{.now = cutoff, .goes_on = continues};
   const mending what{.of = queue, .which = mending::rows::finished};
-  return mender{link, sql, statements, what, options}.all().map(
-    [&is_full](change_result deleted) {
+  return mender{link, sql, statements, what, options}
+    .pages(first, from)
+    .map([&is_full](change_result deleted) {
       return pruned_batch{.deleted = std::move(deleted), .is_full = is_full};
     });
 }
@@ -45,13 +49,37 @@ expected<finished_jobs> finished_jobs::make(const dialect& sql,
   return finished_jobs{sql, std::move(queue), std::move(*statements)};
 }
 
+/// @returns whether a job is old enough.
+expected<bool> finished_jobs::move_position(connection& link,
+                                            time_point cutoff) {
+  const auto begun = std::chrono::steady_clock::now();
+  const bool sweeps = position_.is_null() || sweeps_.is_due(begun);
+  const sql::fragment from_position = [&](sql::writer& out) {
+    if (!sweeps)
+      out.text(" AND finished_at >= ").bind_value(position_);
+  };
+  const auto oldest = store::executor{link, *sql_, queue_}.rows(
+    "SELECT finished_at FROM {jobs} WHERE ? AND ? AND "
+    "finished_at <= ?? ORDER BY queue, finished_at LIMIT 1",
+    {sql::of_group_for_range(queue_.description),
+     sql::has_finished_status(queue_.description), cutoff, from_position});
+  if (const auto now = std::chrono::steady_clock::now(); sweeps)
+    sweeps_.on_run(now - begun, now);
+  return oldest.map([&](const std::vector<row>& found) {
+    position_ = found.empty() ? cutoff : value::copy_of(found.front().at(0));
+    return !found.empty();
+  });
+}
+
 expected<pruned_batch> finished_jobs::prune_batch(connection& link,
-                                                  time_point now) const {
+                                                  time_point now) {
   const auto cutoff = now - std::min(*queue_.settings.keep_finished, max_delay);
+  if (has_position_)
+    if (const auto has_old = move_position(link, cutoff); has_old != true)
+      return has_old.map([](bool) { return pruned_batch{}; });
   // In id order, the database would read every finished job to find none.
-  auto unordered = statements_;
-  unordered.first = statements_.unordered;
-  auto first = prune_pages(link, *sql_, queue_, unordered, cutoff, 1);
+  auto first = prune_pages(link, *sql_, queue_, statements_, cutoff, 1,
+                           statements_.unordered, position_);
   if (!first || first->deleted.kept <= statements_.page / 2)
     return first;
   // Other errors, such as a missing privilege, would refuse every job.
@@ -60,7 +88,8 @@ expected<pruned_batch> finished_jobs::prune_batch(connection& link,
     return first;
   // Refused jobs, such as those that a foreign key refers to, would fill the
   // same page again. Only in id order can the query continue after them.
-  return prune_pages(link, *sql_, queue_, statements_, cutoff, max_pages_read)
+  return prune_pages(link, *sql_, queue_, statements_, cutoff,
+                     max_jobs_read / statements_.page, statements_.first)
     .map([&first](pruned_batch rest) {
       rest.deleted.rows += first->deleted.rows;
       return rest;
@@ -70,7 +99,7 @@ expected<pruned_batch> finished_jobs::prune_batch(connection& link,
 duration finished_jobs::pause_after(bool is_full,
                                     duration elapsed) const noexcept {
   if (is_full)
-    return elapsed;
+    return elapsed / 4;
   const auto interval = std::clamp<duration>(*queue_.settings.keep_finished, 1s,
                                              1min);
   return std::max(interval, 100 * elapsed);

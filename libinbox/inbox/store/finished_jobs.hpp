@@ -2,6 +2,8 @@
 
 #include "inbox/statements/driver.hpp"
 #include "inbox/store/mend.hpp"
+#include "inbox/table/standard_table.hpp"
+#include "inbox/values/cost_pace.hpp"
 
 namespace inbox {
 
@@ -21,9 +23,9 @@ public:
 
   const subscription& queue() const noexcept { return queue_; }
 
-  expected<pruned_batch> prune_batch(connection& link, time_point now) const;
+  expected<pruned_batch> prune_batch(connection& link, time_point now);
 
-  /// How long to wait before the next batch. Pruning uses at most half of one
+  /// How long to wait before the next batch. Pruning uses most of one
   /// connection's time while there is a backlog, and otherwise a hundredth.
   /// @param elapsed how long the last batch took.
   duration pause_after(bool is_full, duration elapsed) const noexcept;
@@ -35,9 +37,16 @@ private:
       queue_{std::move(queue)},
       statements_{std::move(statements)} {}
 
+  expected<bool> move_position(connection& link, time_point cutoff);
+
   const dialect* sql_;
   subscription queue_;
   mending_statements statements_;
+  bool has_position_ = is_standard_table(queue_.description);
+  /// The finish time at which batches begin, past dead letters and the index
+  /// entries of deleted jobs. A sweep finds what was skipped.
+  value position_;
+  cost_pace sweeps_{100};
 };
 
 } // namespace inbox

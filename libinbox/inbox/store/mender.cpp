@@ -34,17 +34,45 @@ expected<mended> mender::count() {
 
 expected<mended> mender::all() {
   value last;
-  for (const auto* find = &by_.first;; find = &by_.next) {
+  for (const auto* scan = &by_.scan_first;; scan = &by_.scan_next) {
+    const auto read = run(*scan, {&last, 1});
+    if (!read)
+      return ended(read.error());
+    auto rest = first_values(*read->rows);
+    const bool is_last_scan = rest.size() < by_.page;
+    if (!rest.empty())
+      last = rest.back();
+    const auto count = rest.size();
+    rest.resize((count + by_.page - 1) / by_.page * by_.page, last);
+    for (std::size_t at = 0; at < count; at += by_.page) {
+      std::vector<value> found;
+      if (auto done = change_page(by_.some, {&rest[at], by_.page}, found);
+          !done)
+        return ended(std::move(done.error()));
+      if (at + by_.page <= count && how_.goes_on && !how_.goes_on(sum_.rows))
+        return std::move(sum_);
+    }
+    if (is_last_scan)
+      return std::move(sum_);
+  }
+}
+
+expected<mended> mender::pages(const statement& first, const value& from) {
+  value last = from;
+  for (const auto* find = &first;; find = &by_.next) {
     std::vector<value> found;
-    auto done = change_found(*find, last, found);
-    if (!done)
-      done = each_alone(found, done.error());
-    if (!done)
+    if (auto done = change_page(*find, {&last, 1}, found); !done)
       return ended(std::move(done.error()));
-    if (found.size() < by_.page || (how_.goes_on && !how_.goes_on(sum_.rows)))
+    if (found.size() < by_.page || !how_.goes_on(sum_.rows))
       return std::move(sum_);
     last = std::move(found.back());
   }
+}
+
+expected<void> mender::change_page(const statement& find, ids by,
+                                   std::vector<value>& found) {
+  const auto done = change_found(find, by, found);
+  return done ? done : each_alone(found, done.error());
 }
 
 expected<mended> mender::named(ids rows) {
@@ -69,7 +97,7 @@ expected<void> mender::each_alone(ids rows, const failure& why) {
 
 expected<bool> mender::alone(const value& id) {
   std::vector<value> found;
-  auto done = change_found(by_.one, id, found);
+  auto done = change_found(by_.one, {&id, 1}, found);
   if (!done && (found.empty() || done.error().is_session_lost()))
     return tl::make_unexpected(std::move(done.error()));
   if (!done) {
@@ -80,10 +108,10 @@ expected<bool> mender::alone(const value& id) {
   return !found.empty();
 }
 
-expected<void> mender::change_found(const statement& find, const value& by,
+expected<void> mender::change_found(const statement& find, ids by,
                                     std::vector<value>& found) {
   const auto change = [&] {
-    return run(find, {&by, 1}).and_then([&](const execution& answer) {
+    return run(find, by).and_then([&](const execution& answer) {
       found = first_values(*answer.rows);
       return how_.dry_run ? expected<std::uint64_t>{found.size()}
                           : change_with_links(found);

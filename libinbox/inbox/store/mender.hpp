@@ -18,18 +18,24 @@ public:
   expected<mended> count();
   /// All that there are.
   expected<mended> all();
+  /// Page by page: `first` with `from` as its id, then `next` after the last id
+  /// of each page, for as long as the options go on.
+  expected<mended> pages(const statement& first, const value& from = {});
   expected<mended> named(std::span<const value> rows);
 
 private:
   using ids = std::span<const value>;
 
+  /// Changes what `find` returns; singly if the database refuses them together.
+  expected<void> change_page(const statement& find, ids by,
+                             std::vector<value>& found);
   /// After a refusal; a session that is lost has no second try.
   expected<void> each_alone(ids rows, const failure& why);
   /// @returns whether it is one of them.
   expected<bool> alone(const value& id);
   /// Finds rows, changes them while they are locked, and counts them once that
   /// is written.
-  expected<void> change_found(const statement& find, const value& by,
+  expected<void> change_found(const statement& find, ids by,
                               std::vector<value>& found);
   /// Also tells the parents of these jobs, and deletes their runs.
   expected<std::uint64_t> change_with_links(ids rows);

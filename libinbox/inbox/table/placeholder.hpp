@@ -26,12 +26,15 @@ struct placeholder {
     key,            ///< The rendered lock key of a row, advisory form.
     value,          ///< A column's value in an insert; `column` says which.
     only_row,       ///< The id of the one row that the description is about.
+    mark,        ///< A part of a standard table's marks; `column` says which.
+    due_horizon, ///< Jobs with a later due time need not be read.
 
     low_mark = low_water_mark, ///< @deprecated Use `low_water_mark`.
   };
 
   meaning what = meaning::id;
-  std::uint16_t column = 0; ///< Position in `table::columns()`; `value` alone.
+  /// For `value`, the position in `table::columns()`.
+  std::uint16_t column = 0;
 
   friend bool operator==(const placeholder&, const placeholder&) = default;
 };
@@ -55,6 +58,8 @@ constexpr std::string_view to_string(placeholder::meaning what) noexcept {
     case placeholder::meaning::key: return "key";
     case placeholder::meaning::value: return "value";
     case placeholder::meaning::only_row: return "the only row";
+    case placeholder::meaning::mark: return "marks";
+    case placeholder::meaning::due_horizon: return "due horizon";
   }
   return "unknown";
 }

@@ -13,6 +13,7 @@
 namespace inbox {
 
 class job_channel;
+class queue_marks;
 class delivery; // "inbox/delivery/delivery.hpp"
 
 /// How one queue is served. Plain data; `check` holds the rules.
@@ -42,9 +43,9 @@ struct subscription_settings {
   std::uint32_t commit_every = 1;
   /// Lease form: ceiling of rows claimed ahead, the workers' own included.
   std::uint32_t prefetch = 100;
-  /// Claims begin at the first row of the last one, so that they pass over the
-  /// dead ones before it; in tables that are claimed by time alone. Every so
-  /// often, and wherever rows come back, they look at all rows.
+  /// Claims skip the index entries that finished jobs leave behind, and a sweep
+  /// finds the jobs that appear among them. This applies to the standard
+  /// tables, and to tables that are claimed by due time alone.
   bool low_water_mark = true;
   /// How long a short claim waits before the next one.
   duration poll_interval = 1s;
@@ -84,6 +85,9 @@ struct subscription_settings {
   /// all processes together. A job that waits for a retry holds back the later
   /// jobs of its key, and no others.
   bool ordered_by_key = false;
+  /// A job that succeeds is deleted by its settlement, with its result and its
+  /// steps. Dead letters and dropped jobs stay.
+  bool delete_when_done = false;
 };
 
 /// What a row takes along to the dead-letter table. `examine` finds it before a
@@ -111,6 +115,8 @@ struct subscription {
   std::function<void(const delivery&, job_progress)> on_progress{};
   /// Takes the checkpoints of running jobs. Set by whoever serves the queue.
   std::shared_ptr<job_channel> channel{};
+  /// Where its claims begin. Set by whoever serves the queue; may be null.
+  std::shared_ptr<queue_marks> marks{};
 
   /// Whether a row keeps its session from the claim to the commit.
   bool keeps_session() const noexcept {

@@ -162,13 +162,11 @@ public:
 
   expected<void> apply(write_batch& batch,
                        std::span<const pending_write> writes) const override {
-    if (keeps_finished_jobs(batch.queue.description))
-      return {};
     std::vector<value> done;
     std::vector<value> dropped;
     for (const auto& write : writes) {
       const auto what = write.end ? write.end->what : event::extend;
-      if (what == event::ack || what == event::discard)
+      if (deletes_job(batch.queue, what))
         (what == event::ack ? done : dropped)
           .emplace_back(write.as<run_end_write>().run_id_);
     }
@@ -203,8 +201,12 @@ void add_result(settlement& end, const table& jobs, std::string_view result,
 
 } // namespace
 
-bool keeps_finished_jobs(const table& jobs) noexcept {
-  return jobs.has(column_role::status) || jobs.has(column_role::processed_at);
+bool deletes_job(const subscription& queue, event settled_by) noexcept {
+  const auto& jobs = queue.description;
+  if (jobs.has(column_role::status) || jobs.has(column_role::processed_at))
+    return settled_by == event::ack && queue.settings.delete_when_done
+           && !jobs.has_custom(event::ack);
+  return settled_by == event::ack || settled_by == event::discard;
 }
 
 void add_end_writes(settlement& end, const delivery& job,
@@ -227,7 +229,7 @@ void add_end_writes(settlement& end, const delivery& job,
                                                      std::move(for_parent)));
   const auto run_id = text_of_role(job, column_role::run_id);
   if (!run_id.empty() && end.what != event::dead_letter
-      && !keeps_finished_jobs(job.of().description))
+      && deletes_job(job.of(), event::ack))
     add_write(end, end_of_run(std::string{run_id}));
 }
 

@@ -14,8 +14,9 @@ namespace inbox {
 void add_end_writes(settlement& end, const delivery& job,
                     std::string_view result = {});
 
-/// Whether finished jobs stay in the table until they are pruned.
-bool keeps_finished_jobs(const table& jobs) noexcept;
+/// Whether a settlement deletes its job. Otherwise the job stays until it is
+/// pruned. Dropped jobs are only deleted where done jobs are.
+bool deletes_job(const subscription& queue, event settled_by) noexcept;
 
 /// Deletes the run's records if the settlement deletes the job. Otherwise they
 /// stay until the job is pruned.

@@ -85,6 +85,49 @@ is invalid|CREATE UNIQUE INDEX k ON jobs (task); UPDATE pg_index SET indisvalid 
 CASES
 }
 
-start_postgres
+# names_holder WORDS LABELS: after much work, doctor and the metrics name what
+# holds vacuum back.
+names_holder() {
+  sql "INSERT INTO jobs (name, body) SELECT '', '' FROM generate_series(1, 2000);
+       DELETE FROM jobs"
+  sql 'DO $$ BEGIN FOR n IN 1..10001 LOOP PERFORM txid_current(); COMMIT;
+       END LOOP; END $$'
+  eventually is_vacuum_held
+  said "$1 has held vacuum back"
+  exits 0 metrics
+  said "^inbox_vacuum_lag_transactions\{$2.*\} [1-9][0-9]{4}"
+}
+
+is_vacuum_held() { exits 0 doctor && grep -q 'dead rows' said; }
+
+# The fix that doctor prints must be the one that helps.
+run_printed_fix() {
+  exits 0 doctor
+  sql "$(grep -oE "$1" said)" >/dev/null
+  eventually is_vacuum_free
+}
+
+is_vacuum_free() {
+  exits 0 metrics && grep -q '^inbox_vacuum_lag_transactions 0' said
+}
+
+held_vacuum() {
+  make_keyed_queue
+  is_vacuum_free || die "$(<said)"
+  PGAPPNAME=report sql 'BEGIN ISOLATION LEVEL REPEATABLE READ;
+                        SELECT pg_sleep(100)' 2>/dev/null &
+  eventually returns 1 "SELECT count(*) FROM pg_stat_activity
+    WHERE application_name = 'report' AND backend_xmin IS NOT NULL"
+  names_holder 'the transaction with pid [0-9]+ \(report, user inbox\)' \
+    'kind="transaction",holder="[0-9]+",client="report'
+  run_printed_fix 'SELECT pg_terminate_backend[^;]*'
+  wait $! || true
+  sql "BEGIN; SELECT txid_current(); PREPARE TRANSACTION 'lost'" >/dev/null
+  names_holder 'the prepared transaction lost \(user inbox\)' \
+    'kind="prepared transaction",holder="lost"'
+  run_printed_fix "ROLLBACK PREPARED '[a-z]*'"
+}
+
+start_postgres max_prepared_transactions=1
 run_cases unlogged_tables inexact_names unusable_claim_indexes \
-  unusable_key_indexes
+  unusable_key_indexes held_vacuum

@@ -5,6 +5,7 @@
 #include "inbox/actors/lease/leaseholder.hpp"
 #include "inbox/actors/lease/settler.hpp"
 #include "inbox/actors/locks/lock_registry.hpp"
+#include "inbox/actors/queue/mark_keeper.hpp"
 #include "inbox/actors/queue/worker_factory.hpp"
 #include "inbox/workflow/job_channel.hpp"
 
@@ -110,6 +111,15 @@ queue_runtime::queue_runtime(caf::actor_system& sys, queue_settings settings,
   else
     serve_by_lease(sys, settings, pool, workers);
   remote_ = workers.remote();
+  if (of().marks)
+    mark_keeper_ = std::make_unique<mark_keeper>(
+      sys, mark_keeper::settings{.database = settings.database,
+                                 .statements = statements_,
+                                 .pool = settings.connections,
+                                 .clock = settings.clock,
+                                 .log = settings.log,
+                                 .wake_claimer = [this] { wake(); },
+                                 .on_death = on_death_});
 }
 
 void queue_runtime::begin() {
@@ -183,6 +193,7 @@ void queue_runtime::serve_by_sessions(caf::actor_system& sys,
 }
 
 queue_runtime::~queue_runtime() {
+  mark_keeper_.reset();
   if (parts_.ends)
     parts_.ends->close();
   if (const auto channel = of().channel)
@@ -210,6 +221,10 @@ std::optional<post> queue_runtime::awaited() const {
   if (!statements_->probe())
     return std::nullopt;
   auto probe = [set = statements_] {
+    // A probe reads from the start, so a claim from the marks is cheaper.
+    if (const auto start = queue_marks::start_of(set->of());
+        start && start->skips_jobs())
+      return probe_order{};
     return probe_order{&*set->probe(), &set->of()};
   };
   return post{of().settings.poll_interval, std::move(probe),

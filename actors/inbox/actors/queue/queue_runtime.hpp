@@ -16,6 +16,7 @@
 namespace inbox::actors {
 
 class connection_pool;
+class mark_keeper;
 class session_threads;
 class worker_factory;
 
@@ -53,7 +54,8 @@ struct queue_settings {
   shared_session shared;  ///< null where the database has no use for it
   bool announces = false; ///< what handlers add to queues, to other services
   std::function<void(const added_rows&)> on_added;
-  std::shared_ptr<const connection_pool> connections; ///< for workflows
+  std::shared_ptr<const connection_pool>
+    connections; ///< for workflows and marks
   std::function<bool()>
     is_draining; ///< whether the service stops; may be empty
 };
@@ -117,6 +119,7 @@ private:
   supervisor supervisor_;
   actors::begin parts_;            ///< what the supervisor begins with
   std::vector<caf::actor> actors_; ///< ended with the queue
+  std::unique_ptr<mark_keeper> mark_keeper_; ///< null without marks
 };
 
 } // namespace inbox::actors

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "inbox/actors/service/startup.hpp"
+#include "inbox/statements/queue_marks.hpp"
 #include "inbox/workflow/job_channel.hpp"
 
 namespace inbox::actors {
@@ -64,6 +65,8 @@ void declared_queues::add(expected<subscription> queue, handler_target target) {
   if (!asked_by(target).empty())
     settings.handler_pool = settings.handler_pool.value_or(settings.workers);
   job_channel::install(*queue);
+  if (pool_.to)
+    queue_marks::install(*queue, (*pool_.to)->speaks().name());
   queues_.push_back({std::move(*queue), std::move(target)});
 }
 

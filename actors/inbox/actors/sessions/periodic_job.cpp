@@ -11,7 +11,14 @@ public:
   void start(job_timer timer) {
     monitor_actor(timer, settings_.name, settings_.on_death);
     timer_.reset(std::move(timer));
-    timer_.send_after(settings_.first_delay, tick{});
+    const std::lock_guard lock{mutex_};
+    run_after(settings_.first_delay);
+  }
+
+  void wake() {
+    const std::lock_guard lock{mutex_};
+    if (std::exchange(is_resting_, false))
+      run_after(duration::zero());
   }
 
   void submit() {
@@ -26,7 +33,8 @@ public:
     };
     const failure closed{errc::closed, "the service is not running"};
     if (pool)
-      pool->submit({.job = job, .is_paced = true});
+      pool->submit(
+        {.job = job, .purpose = settings_.purpose, .is_paced = true});
     else
       run(nullptr, &closed);
   }
@@ -54,8 +62,14 @@ private:
     is_running_ = false;
     in_use_ = nullptr;
     if (delay)
-      timer_.send_after(std::max(*delay, duration::zero()), tick{});
+      run_after(*delay);
     ended_.notify_all();
+  }
+
+  void run_after(duration delay) {
+    is_resting_ = delay == until_woken;
+    if (!is_resting_)
+      timer_.send_after(std::max(delay, duration::zero()), tick{});
   }
 
   std::optional<duration> call_job(connection* database,
@@ -78,6 +92,7 @@ private:
   std::condition_variable ended_;
   connection* in_use_ = nullptr;
   bool is_running_ = false;
+  bool is_resting_ = false;
   bool is_stopped_ = false;
 };
 
@@ -86,6 +101,10 @@ periodic_job::periodic_job(caf::actor_system& system, settings options)
   state_->start(system.spawn([shared = state_]() -> job_timer::behavior_type {
     return {[shared](tick) { shared->submit(); }};
   }));
+}
+
+void periodic_job::wake() {
+  state_->wake();
 }
 
 periodic_job::~periodic_job() {

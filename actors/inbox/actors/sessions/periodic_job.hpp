@@ -8,6 +8,9 @@ namespace inbox::actors {
 /// the job blocks on the connection's thread. Runs never overlap.
 class periodic_job {
 public:
+  /// A delay that only `wake` ends.
+  static constexpr duration until_woken = duration::max();
+
   struct settings {
     std::string name; ///< of the actor, for the report of its death
     /// Called before each run. Null counts as a closed pool.
@@ -17,6 +20,7 @@ public:
     std::function<duration(connection*, const failure*)> job;
     duration first_delay{};
     failure_sink on_death; ///< also receives an exception of the job
+    loan_purpose purpose = loan_purpose::other;
   };
 
   /// @param system outlives this.
@@ -25,6 +29,9 @@ public:
   ~periodic_job();
   periodic_job(const periodic_job&) = delete;
   periodic_job& operator=(const periodic_job&) = delete;
+
+  /// Runs the job now if it waits `until_woken`. Any thread.
+  void wake();
 
 private:
   class state;

@@ -4,6 +4,7 @@
 #include <list>
 
 #include "inbox/delivery/seen.hpp"
+#include "inbox/statements/queue_marks.hpp"
 #include "inbox/store/jobs.hpp"
 
 namespace inbox::actors {
@@ -57,6 +58,7 @@ trip_result watched_connection::run(const trip& request, time_point now) {
   auto* watch = watches_->find(request.statements);
   if (!watch)
     return inner_->run(request, now);
+  const auto begun = std::chrono::steady_clock::now();
   auto result = request.claim && watch->is_due()
                   ? check_before_claim(*watch, request, now)
                   : run_watched(*watch, request, now);
@@ -64,6 +66,8 @@ trip_result watched_connection::run(const trip& request, time_point now) {
     watch->distrust();
   if (request.claim)
     pass_over_conflicts(watch->statements(), *request.claim, now, result);
+  const auto ended = std::chrono::steady_clock::now();
+  queue_marks::record(request, result, ended - begun, ended);
   return result;
 }
 
@@ -117,7 +121,12 @@ watched_connection::run_as_one(std::span<const trip* const> requests,
       rebuilt.back().statements = std::move(statements);
     }
   }
-  return inner_->run_as_one(current, now);
+  const auto begun = std::chrono::steady_clock::now();
+  auto results = inner_->run_as_one(current, now);
+  const auto ended = std::chrono::steady_clock::now();
+  for (std::size_t at = 0; results && at < results->size(); ++at)
+    queue_marks::record(*requests[at], (*results)[at], ended - begun, ended);
+  return results;
 }
 
 trip_result watched_connection::run_with(const shared_statements& statements,

@@ -61,7 +61,7 @@ handled end_attempt(const delivery& job, const workflow_run& run,
   if (last.write)
     channel->attach(job, std::move(last.write));
   if (const auto started = run.started_run();
-      !started.empty() && !keeps_finished_jobs(job.of().description))
+      !started.empty() && deletes_job(job.of(), event::ack))
     channel->attach(job, end_of_run(std::string{started}));
   return std::move(*last.answer);
 }

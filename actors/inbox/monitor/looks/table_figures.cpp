@@ -18,11 +18,13 @@ table_figures::table_figures(const std::vector<service_table>& tables,
     t.has_records ? add_records(t, looks[t.in]) : add_queue(t, looks[t.in]);
   // The first table of a database decides whose pool is used.
   for (const auto& t : tables)
-    if (auto all = std::exchange(looks[t.in], {}); !all.empty())
+    if (auto all = std::exchange(looks[t.in], {}); !all.empty()) {
+      add_vacuum(t, all);
       loops_.emplace_back(
         connection_source{t.in, t.pool}, std::move(all),
         [this, gone = t.in.get()](const failure& why) { forget(gone, why); },
         after);
+    }
 }
 
 void table_figures::add_queue(const service_table& table,
@@ -43,8 +45,20 @@ void table_figures::add_records(const service_table& table,
   to.push_back([this, &at](connection& on) { return count(on, at); });
 }
 
+void table_figures::add_vacuum(const service_table& table,
+                               std::vector<look_loop::look>& to) {
+  to.emplace_back([this, table](connection& on) {
+    const auto holder = admin{{.to = table.in}, on}.oldest_snapshot(table.of);
+    const std::lock_guard lock{mutex_};
+    holders_.erase(table.in.get());
+    return holder.map(
+      [&](const auto& found) { holders_[table.in.get()] = found; });
+  });
+}
+
 void table_figures::forget(const database* in, const failure& why) {
   const std::lock_guard lock{mutex_};
+  holders_.erase(in);
   for (auto& q : queues_)
     if (q.in == in) {
       q.now = {};
@@ -101,7 +115,12 @@ std::string table_figures::to_metrics() const {
       outboxes.push_back({o.of.name, o.now->waiting, o.now->oldest_seconds});
     else if (!o.trouble.empty())
       note(o.of.name, o.trouble);
-  return inbox::to_metrics(queues, outboxes) + notes;
+  const auto oldest = std::ranges::max_element(holders_, {}, [](auto& known) {
+    return known.second ? known.second->transactions : -1;
+  });
+  return inbox::to_metrics(queues, outboxes)
+         + (oldest == holders_.end() ? "" : vacuum_metrics(oldest->second))
+         + notes;
 }
 
 } // namespace inbox::actors

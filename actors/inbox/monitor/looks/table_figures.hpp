@@ -8,6 +8,7 @@
 
 #include "inbox/actors/service/service_table.hpp"
 #include "inbox/admin/record_counts.hpp"
+#include "inbox/admin/snapshot_holder.hpp"
 #include "inbox/monitor/looks/look_loop.hpp"
 #include "inbox/monitor/looks/queue_look.hpp"
 
@@ -43,6 +44,7 @@ private:
   void add_queue(const service_table& table, std::vector<look_loop::look>& to);
   void add_records(const service_table& table,
                    std::vector<look_loop::look>& to);
+  void add_vacuum(const service_table& table, std::vector<look_loop::look>& to);
   void forget(const database* in, const failure& why);
   expected<void> look(connection& on, seen_queue& at, count_scope scope);
   expected<void> count(connection& on, seen_records& at);
@@ -50,6 +52,8 @@ private:
   mutable std::mutex mutex_; ///< guards what was seen
   std::list<seen_queue> queues_;
   std::list<seen_records> outboxes_;
+  /// For each database that could be asked.
+  std::map<const database*, std::optional<snapshot_holder>> holders_;
   std::list<look_loop> loops_; ///< Last: they use the others.
 };
 

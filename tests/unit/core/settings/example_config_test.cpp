@@ -95,7 +95,8 @@ CAF_TEST(what the example shows as a default is the default) {
            "most_a_minute commit_every prefetch handler_pool data "
            "header_columns poll_interval lease "
            "on_decode_failure on_failure backoff drain_timeout "
-           "keep_finished fifo replaces attempts_from status status_values ");
+           "keep_finished delete_when_done fifo replaces attempts_from status "
+           "status_values ");
 }
 
 CAF_TEST(what the example shows of an outbox is its default) {
