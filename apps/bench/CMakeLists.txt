@@ -36,6 +36,7 @@ if(INBOX_POSTGRES)
     postgres_lease.cpp
     postgres_link.cpp
     postgres_listen.cpp
+    postgres_long_run.cpp
     postgres_outbox.cpp
     postgres_queues.cpp
     postgres_records.cpp

@@ -41,6 +41,13 @@ postgres_queues_scenarios(const std::string& url);
 scenario postgres_standard_scenario(std::shared_ptr<stage> server,
                                     const std::string& url);
 
+/// The same with `delete_when_done`.
+scenario postgres_deleting_scenario(std::shared_ptr<stage> table,
+                                    const std::string& url);
+
+/// Runs the options' steady load, and prints its course as CSV.
+inbox::expected<void> postgres_long_run(const options& given);
+
 /// Workflows of three trivial steps, and a plain queue beside sleeping ones.
 std::vector<scenario> postgres_workflow_scenarios(std::shared_ptr<stage> table,
                                                   const std::string& url);

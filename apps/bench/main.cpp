@@ -98,6 +98,12 @@ int main(int argc, char** argv) {
   const auto [given, exit] = parse(argc, argv);
   if (exit)
     return *exit;
+#ifdef BENCH_POSTGRES
+  if (given.long_run_seconds > 0) {
+    const auto done = postgres_long_run(given);
+    return done ? 0 : fail(1, done.error());
+  }
+#endif
   auto all = all_scenarios(given);
   if (!all)
     return fail(1, all.error());

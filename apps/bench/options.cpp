@@ -43,6 +43,19 @@ void add_options(CLI::App& app, options& o) {
   app.add_flag("--check-raw", o.check_raw,
                "compare the raw loops with one another, too, and end with 1 "
                "where one is slower than it should be");
+  app
+    .add_option("--long-run", o.long_run_seconds,
+                "run a steady load on Postgres for so many seconds, instead "
+                "of the scenarios, and print its course as CSV")
+    ->needs("--url");
+  app
+    .add_option("--load", o.load,
+                "of the long run. plain: 2,000 jobs a second, with an old "
+                "snapshot in the middle third; mixed: also priorities, delays, "
+                "retries, workflows and a relay to --redis-url; saturated: as "
+                "many plain jobs as the queue takes, without a snapshot")
+    ->capture_default_str()
+    ->check(CLI::IsMember({"mixed", "plain", "saturated"}));
   app.add_flag("--list", o.list, "name the scenarios and end");
 }
 

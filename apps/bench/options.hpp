@@ -21,6 +21,8 @@ struct options {
   std::filesystem::path json_to; ///< Empty: no file.
   bool check_raw = false;
   bool list = false;
+  std::uint32_t long_run_seconds = 0; ///< Zero: the scenarios run instead.
+  std::string load = "mixed";         ///< of the long run
   // Brokers for the relay. Those without a URL are left out.
   std::string redis_url;
   std::string nats_url;

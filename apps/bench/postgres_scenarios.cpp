@@ -199,6 +199,7 @@ postgres_scenarios(const options& given) {
       all.push_back(std::move(*made));
     }
   all.push_back(postgres_standard_scenario(tables->front().on, given.url));
+  all.push_back(postgres_deleting_scenario(all.back().on, given.url));
   std::ranges::move(postgres_workflow_scenarios(all.back().on, given.url),
                     std::back_inserter(all));
   all.push_back(postgres_fan_in_scenario(tables->front().on, given.url));

@@ -1,4 +1,7 @@
+#include <future>
+
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "inbox/admin.hpp"
 #include "inbox/job_queue.hpp"
@@ -6,7 +9,7 @@
 
 #include "databases.hpp"
 #include "library.hpp"
-#include "postgres_link.hpp"
+#include "postgres_workers.hpp"
 
 namespace bench {
 
@@ -75,17 +78,92 @@ private:
 };
 
 subject standard_service(std::string name, const std::string& url,
-                         std::uint32_t workers) {
+                         std::uint32_t workers, bool deletes = false) {
   return {.name = std::move(name),
           .connections = inbox::postgres::pool_settings{}.size,
-          .drain = [url, workers](stopwatch& watch, tally& rows) {
+          .drain = [url, workers, deletes](stopwatch& watch, tally& rows) {
             inbox::service service{inbox::postgres::pool(url)};
             serve_rows(service,
-                       inbox::standard_queue(std::string{group_name},
-                                             {.workers = workers},
-                                             standard_bench_table),
+                       inbox::standard_queue(
+                         std::string{group_name},
+                         {.workers = workers, .delete_when_done = deletes},
+                         standard_bench_table),
                        rows);
             return drain(service, watch, rows);
+          }};
+}
+
+/// Settles the last hundred jobs and claims the next in one statement. All jobs
+/// of the stage have the same due time, so the last id is a sufficient mark.
+std::string settle_and_claim_text(bool deletes) {
+  return fmt::format(
+    "WITH settled AS ({1} WHERE id = ANY($1::bigint[]) AND attempts = 1) "
+    "UPDATE {0} SET status = 'running', attempts = attempts + 1, locked_until "
+    "= now() + interval '30 s' WHERE ctid = ANY(ARRAY(SELECT ctid FROM {0} "
+    "WHERE queue = '{2}' AND priority = 0 AND finished_at IS NULL AND "
+    "locked_until IS NULL AND (run_at, id) > ($2::timestamptz, $3::bigint) "
+    "ORDER BY run_at, id LIMIT 100 FOR NO KEY UPDATE SKIP LOCKED)) "
+    "RETURNING id, run_at, payload",
+    standard_bench_table,
+    fmt::format(fmt::runtime(deletes ? "DELETE FROM {}"
+                                     : "UPDATE {} SET status = 'done', "
+                                       "finished_at = now(), locked_until = "
+                                       "NULL"),
+                standard_bench_table),
+    group_name);
+}
+
+inbox::expected<void> drain_standard(pg_link& link, tally& rows) {
+  std::string held = "{}";
+  std::string due = "-infinity";
+  std::int64_t last_id = 0;
+  do {
+    const auto mark = std::to_string(last_id);
+    const auto claimed = link.run_prepared(
+      "next", std::array{held.c_str(), due.c_str(), mark.c_str()});
+    if (!claimed)
+      return tl::make_unexpected(claimed.error());
+    const auto ids = handle(*claimed, rows);
+    held = fmt::format("{{{}}}", fmt::join(ids, ","));
+    if (!ids.empty()) {
+      due = inbox::to_rfc3339(time_at(*claimed, 0, 1));
+      last_id = std::ranges::max(ids);
+    }
+  } while (held != "{}");
+  return {};
+}
+
+inbox::expected<pg_link> open_standard_loop(const std::string& url,
+                                            bool deletes) {
+  return pg_link::open(url).and_then([deletes](pg_link link) {
+    return link
+      .run("SET plan_cache_mode = force_generic_plan; SET enable_seqscan = off;"
+           "SET enable_bitmapscan = off; SET jit = off")
+      .and_then([&](const pg_result&) {
+        return link.prepare("next", settle_and_claim_text(deletes));
+      })
+      .map([&link] { return std::move(link); });
+  });
+}
+
+/// Two connections, as a queue of the library uses.
+subject standard_loop(const std::string& url, bool deletes) {
+  return {.name = "fused_mark",
+          .connections = 2,
+          .drain = [url, deletes](stopwatch& watch,
+                                  tally& rows) -> inbox::expected<void> {
+            auto first = open_standard_loop(url, deletes);
+            auto second = open_standard_loop(url, deletes);
+            if (!first || !second)
+              return tl::make_unexpected((first ? second : first).error());
+            watch.start();
+            auto other = std::async(std::launch::async, [&] {
+              return drain_standard(*second, rows);
+            });
+            auto done = drain_standard(*first, rows);
+            done = other.get().and_then([&done] { return done; });
+            watch.stop();
+            return done;
           }};
 }
 
@@ -156,7 +234,16 @@ scenario postgres_standard_scenario(std::shared_ptr<stage> server,
   return {.name = "postgres.standard",
           .on = std::make_shared<standard_stage>(std::move(server), url),
           .subjects = {standard_service("inbox", url, 4),
-                       standard_service("inbox, 1 worker", url, 1)}};
+                       standard_service("inbox, 1 worker", url, 1),
+                       standard_loop(url, false)}};
+}
+
+scenario postgres_deleting_scenario(std::shared_ptr<stage> table,
+                                    const std::string& url) {
+  return {.name = "postgres.standard.deleting",
+          .on = std::move(table),
+          .subjects = {standard_service("inbox", url, 4, true),
+                       standard_loop(url, true)}};
 }
 
 } // namespace bench

@@ -16,7 +16,7 @@ if(DATABASE STREQUAL "postgres")
     --scenario postgres.enqueue. --scenario postgres.latency.
     --scenario postgres.queues24. --scenario postgres.fifo24
     --scenario postgres.backlog. --scenario postgres.standard)
-  set(scenarios 31)
+  set(scenarios 32)
 else()
   list(APPEND arguments --scenario sqlite.)
   set(scenarios 11)
@@ -33,6 +33,11 @@ if(DATABASE STREQUAL "postgres")
   execute_process(COMMAND "${BENCH}" --url "$ENV{INBOX_TEST_POSTGRES_URL}"
     --scenario postgres.idle. --rows 1 --rounds 1
     OUTPUT_QUIET COMMAND_ERROR_IS_FATAL ANY)
+  execute_process(COMMAND "${BENCH}" --url "$ENV{INBOX_TEST_POSTGRES_URL}"
+    --long-run 3 --load plain OUTPUT_VARIABLE csv COMMAND_ERROR_IS_FATAL ANY)
+  if(NOT csv MATCHES "^seconds,.*\n[0-9]+,1,.*\n[0-9]+,0,[1-9]")
+    message(FATAL_ERROR "no jobs ran after the snapshot:\n${csv}")
+  endif()
 endif()
 
 # Ends the test unless the value below these keys is as expected.
