@@ -147,6 +147,10 @@ expect 1 'job 1 is unfinished (1 of 2)' custom result tasks 1
 custom enqueue tasks --payload second --unique k >output
 expect_no_result 1
 
+sed 's/^max_attempts/delete_when_done = true\n&/' custom.toml >deleting.toml
+expect 2 'no job was enqueued' \
+  "$inboxctl" --config deleting.toml enqueue tasks --payload a --wait --timeout 1s
+
 kill "$worker"
 wait
 "$inboxctl" --config custom.toml serve tasks >log 2>&1 &

@@ -33,6 +33,8 @@ struct fixture : test::jobs_fixture {
     switch (p.what) {
       case placeholder::meaning::group: return std::string{"emails"};
       case placeholder::meaning::limit: return 1;
+      case placeholder::meaning::mark:
+        return value::copy_of(claim_start{}.at(p));
       default: return host_now();
     }
   }

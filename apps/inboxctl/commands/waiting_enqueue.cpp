@@ -45,6 +45,11 @@ expected<void> check_waiting(const waiting_options& options,
     return inbox::refuse(inbox::errc::missing_role,
                          "--wait needs a result column, and queue "
                            + awaited.name + " has none; no job was enqueued");
+  if (options.result.waits && awaited.settings.delete_when_done)
+    return inbox::refuse(inbox::errc::invalid_setting,
+                         "--wait needs the finished job, and queue "
+                           + awaited.name
+                           + " has delete_when_done; no job was enqueued");
   return {};
 }
 

@@ -41,7 +41,10 @@ std::string describe_holder(const snapshot_holder& holder) {
     text += in_words(std::chrono::floor<std::chrono::seconds>(
               std::chrono::duration<double>{*holder.seconds}))
             + " and ";
-  return text + std::to_string(holder.transactions) + " transactions";
+  text += std::to_string(holder.transactions) + " transactions";
+  if (holder.kind == "transaction" && !holder.seconds)
+    text += "; its age is hidden from users without the role pg_read_all_stats";
+  return text;
 }
 
 } // namespace

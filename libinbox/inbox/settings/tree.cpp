@@ -8,7 +8,13 @@
 #define TOML_HEADER_ONLY 1
 #define TOML_EXCEPTIONS 0
 #define TOML_ENABLE_FORMATTERS 0
+// Bad input such as "[!" fails an assertion of toml++ before it gets its error.
+// Under NDEBUG, the assertions would become assumptions for the optimizer.
+#define TOML_ASSERT(condition) static_assert(true)
+#pragma push_macro("NDEBUG")
+#undef NDEBUG
 #include <toml++/toml.h>
+#pragma pop_macro("NDEBUG")
 
 #include "inbox/values/detail/text_decoder.hpp"
 

@@ -120,6 +120,10 @@ held_vacuum() {
     WHERE application_name = 'report' AND backend_xmin IS NOT NULL"
   names_holder 'the transaction with pid [0-9]+ \(report, user inbox\)' \
     'kind="transaction",holder="[0-9]+",client="report'
+  sql 'CREATE ROLE plain LOGIN; GRANT ALL ON jobs TO plain;
+       GRANT USAGE ON SCHEMA public TO plain'
+  exits 0 --db "$(url_of plain)" doctor
+  said 'its age is hidden from users without the role pg_read_all_stats'
   run_printed_fix 'SELECT pg_terminate_backend[^;]*'
   wait $! || true
   sql "BEGIN; SELECT txid_current(); PREPARE TRANSACTION 'lost'" >/dev/null

@@ -46,8 +46,8 @@ CAF_TEST(a lease is taken off while there is one) {
   check(
     in_postgres, {leased, rows::in_work},
     R"(UPDATE "jobs" SET "locked_until" = DEFAULT WHERE "id" IN ($1) AND )"
-    R"("group" = $2 AND "processed_at" IS NULL AND ("locked_until" IS NULL )"
-    R"(OR "locked_until" <= $3) IS NOT TRUE)",
+    R"(("group" = $2) IS TRUE AND ("processed_at" IS NULL) IS TRUE AND )"
+    R"((("locked_until" IS NULL OR "locked_until" <= $3) IS NOT TRUE) IS TRUE)",
     "ids, group, now");
   const auto all = unbox(in_postgres.mend({leased, rows::in_work}));
   CAF_CHECK_EQUAL(
@@ -59,9 +59,10 @@ CAF_TEST(a lease is taken off while there is one) {
 
 CAF_TEST(only what is finished and old is deleted) {
   check(in_mysql, {leased, rows::finished},
-        "DELETE FROM `jobs` WHERE `id` IN (?) AND `group` = ? AND "
-        "CAST(CONVERT(`group` USING utf8mb4) AS BINARY) = ? AND "
-        "`processed_at` IS NOT NULL AND `processed_at` <= ?",
+        "DELETE FROM `jobs` WHERE `id` IN (?) AND (`group` = ? AND "
+        "CAST(CONVERT(`group` USING utf8mb4) AS BINARY) = ?) IS TRUE AND "
+        "(`processed_at` IS NOT NULL) IS TRUE AND "
+        "(`processed_at` <= ?) IS TRUE",
         "ids, group, group, now");
 }
 
@@ -70,11 +71,11 @@ CAF_TEST(a row that nobody holds goes to another group as it was due) {
   others.name = "others";
   check(in_sqlite, {leased, rows::waiting, &others},
         "UPDATE `jobs` SET `group` = ?, `attempt` = 1, `locked_until` = NULL "
-        "WHERE `id` IN (?) AND `group` = ? AND "
-        "`group` COLLATE BINARY = ? AND `processed_at` IS NULL AND "
-        "(`locked_until` IS NULL OR (coalesce(julianday(`locked_until`), "
+        "WHERE `id` IN (?) AND (`group` = ? AND `group` COLLATE BINARY = ?) "
+        "IS TRUE AND (`processed_at` IS NULL) IS TRUE AND "
+        "((`locked_until` IS NULL OR (coalesce(julianday(`locked_until`), "
         "julianday(substr(`locked_until`, 1, 10) + 1, 'unixepoch'), 0), "
-        "`locked_until`) <= (julianday(?), ?))",
+        "`locked_until`) <= (julianday(?), ?))) IS TRUE",
         "destination, ids, group, group, now, now");
 }
 

@@ -41,6 +41,7 @@ CAF_TEST(each refusal names file and line and what to do) {
     {"[database]\nulr = \"x\"\n", errc::invalid_config,
      "jobs.toml:2: [database] unknown key \"ulr\"; legal keys: url, pool, "
      "listen_notify, prepared_statements, wal"},
+    {"[!]\n", errc::invalid_config, "jobs.toml:1: not readable as TOML"},
     {"queue = 3\n", errc::invalid_config,
      "jobs.toml:1: queue must be a table; write [queue] and its keys below"},
     {"[queue]\nq = 3\n", errc::invalid_config,
@@ -67,7 +68,7 @@ CAF_TEST(each refusal names file and line and what to do) {
      "prefetch, handler_pool, timeout, "
      "poll_interval, lease, max_attempts, max_age, dead_letter, "
      "on_decode_failure, on_failure, backoff, drain_timeout, keep_finished, "
-     "exec, long_running"},
+     "delete_when_done, exec, long_running"},
     {queue("workers = 0"), errc::invalid_setting,
      "jobs.toml:3: [queue.q] workers must be a whole number, 1 or more; it is "
      "0"},
