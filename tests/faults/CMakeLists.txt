@@ -58,6 +58,11 @@ if(TARGET inboxctl AND INBOX_POSTGRES AND INBOX_SQLITE)
   add_subdirectory(kill)
 endif()
 
+if(TARGET inboxctl AND TARGET inbox::nodes AND INBOX_POSTGRES AND INBOX_MYSQL
+    AND INBOX_SQLITE AND INBOX_REDIS)
+  add_subdirectory(mixed)
+endif()
+
 if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
   add_subdirectory(server)
 endif()

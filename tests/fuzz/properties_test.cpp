@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <random>
 
+#include "inbox/rabbitmq/properties.hpp"
 #include "inbox/values/detail/shell_quote.hpp"
 #include "inbox/values/detail/text_decoder.hpp"
 #include "inbox/values/escape.hpp"
@@ -64,6 +65,19 @@ CAF_TEST(the properties hold for mutated seeds) {
   }
 }
 
+CAF_TEST(deep nesting in place of any string exhausts no stack) {
+  constexpr std::size_t depth = 100'000;
+  const auto nested = std::string(depth, '[') + std::string(depth, ']');
+  for (const auto& target : fuzz::all_targets())
+    for (const auto& seed : target.seeds)
+      for (auto at = seed.find(":\""); at != std::string::npos;
+           at = seed.find(":\"", at + 1)) {
+        auto input = seed;
+        input.replace(at + 1, seed.find('"', at + 2) - at, nested);
+        CAF_CHECK_EQUAL(violation(target, input).substr(0, 200), "");
+      }
+}
+
 CAF_TEST(every encoding decodes to the same text) {
   for (const auto& bytes :
        {"\xef\xbb\xbfx\u00e9\r\n\u20ac\U0001f600\r"s,
@@ -86,4 +100,20 @@ CAF_TEST(logs and printed commands escape direction marks but not joiners) {
                            .fields = {{"queue", "\x1b"}}}),
                   "info: \\u200f\u200d queue=\\x1b");
   CAF_CHECK_EQUAL(detail::shell_word("x\u200f"), R"($'x\342\200\217')");
+}
+
+CAF_TEST(deeply nested AMQP arrays exhaust no stack) {
+  std::vector<amqp_field_value_t> arrays(
+    100'000, {.kind = AMQP_FIELD_KIND_ARRAY, .value = {}});
+  for (std::size_t at = 0; at < arrays.size(); ++at)
+    arrays[at].value.array = {.num_entries = at + 1 < arrays.size() ? 1 : 0,
+                              .entries = arrays.data() + at + 1};
+  amqp_table_entry_t header{.key = amqp_cstring_bytes("a"), .value = arrays[0]};
+  amqp_basic_properties_t properties{};
+  properties._flags = AMQP_BASIC_HEADERS_FLAG;
+  properties.headers = {.num_entries = 1, .entries = &header};
+  outgoing message;
+  rabbitmq::read_properties(properties, message);
+  CAF_CHECK_EQUAL(message.headers["a"],
+                  std::string(1000, '[') + "null" + std::string(1000, ']'));
 }

@@ -23,15 +23,30 @@ inline void require(bool holds, const char* property) {
     throw std::logic_error{property};
 }
 
+/// Splits the input at each "|". There is at least one field.
+inline std::vector<std::string_view> split_fields(std::string_view input) {
+  std::vector<std::string_view> fields;
+  for (auto end = input.find('|'); end != input.npos; end = input.find('|')) {
+    fields.push_back(input.substr(0, end));
+    input.remove_prefix(end + 1);
+  }
+  fields.push_back(input);
+  return fields;
+}
+
+targets broker_targets();
 targets input_targets();
 targets node_targets();
+targets program_targets();
+targets table_targets();
 targets time_targets();
 targets url_targets();
 
 inline targets all_targets() {
   targets all;
   for (const auto& some :
-       {input_targets(), node_targets(), time_targets(), url_targets()})
+       {broker_targets(), input_targets(), node_targets(), program_targets(),
+        table_targets(), time_targets(), url_targets()})
     all.insert(all.end(), some.begin(), some.end());
   return all;
 }

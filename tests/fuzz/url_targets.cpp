@@ -1,5 +1,9 @@
+#include "inbox/http/endpoint.hpp"
+#include "inbox/kafka/configuration.hpp"
 #include "inbox/mysql/address.hpp"
+#include "inbox/nats/address.hpp"
 #include "inbox/postgres/address.hpp"
+#include "inbox/rabbitmq/address.hpp"
 #include "inbox/redis/address.hpp"
 #include "inbox/redis/stream_url.hpp"
 #include "inbox/sqlite/location.hpp"
@@ -56,6 +60,38 @@ bool run_stream_url(std::string_view input) {
   });
 }
 
+struct shown_address {
+  std::string description;
+};
+
+bool run_nats_url(std::string_view input) {
+  return run_url("nats", input, nats::read_address);
+}
+
+bool run_amqp_url(std::string_view input) {
+  return run_url("amqp", input, [](const std::string& url) {
+    return rabbitmq::address::parse(url).map([](const auto& parsed) {
+      return shown_address{.description = parsed.description()};
+    });
+  });
+}
+
+bool run_kafka_url(std::string_view input) {
+  return run_url("kafka", input, [](const std::string& url) {
+    return kafka::configuration::parse(url).map([](const auto& parsed) {
+      return shown_address{.description = parsed.description()};
+    });
+  });
+}
+
+bool run_http_url(std::string_view input) {
+  return run_url("https", input, [](const std::string& url) {
+    return http::endpoint::parse(url, {}).map([](const auto& parsed) {
+      return shown_address{.description = parsed.origin};
+    });
+  });
+}
+
 bool run_sqlite_url(std::string_view input) {
   const auto parsed = sqlite::parse_location(input);
   require(!parsed || (!parsed->name.empty() && input.ends_with(parsed->name)),
@@ -66,24 +102,39 @@ bool run_sqlite_url(std::string_view input) {
 } // namespace
 
 targets url_targets() {
-  return {{.name = "postgres_url",
-           .run = run_postgres_url,
-           .seeds = {"postgres://u:p%40@a:5432,[::1]:5433/db?sslmode=require",
-                     "postgresql:///db?host=/tmp"}},
-          {.name = "mysql_url",
-           .run = run_mysql_url,
-           .seeds = {"mysql://u:p%40@[::1]:3306/db?tls=true",
-                     "mariadb://u@/db?socket=/tmp/s"}},
-          {.name = "redis_url",
-           .run = run_redis_url,
-           .seeds = {"redis://u:p%40@[::1]:6379/0", "redis:?socket=/tmp/s"}},
-          {.name = "stream_url",
-           .run = run_stream_url,
-           .seeds = {"redis://u:p%40@[::1]:6379/2?max_length=9",
-                     "redis:?socket=/tmp/s&create_streams=false"}},
-          {.name = "sqlite_url",
-           .run = run_sqlite_url,
-           .seeds = {"sqlite:///a/b.db", "file:a?mode=memory", ":memory:"}}};
+  return {
+    {.name = "postgres_url",
+     .run = run_postgres_url,
+     .seeds = {"postgres://u:p%40@a:5432,[::1]:5433/db?sslmode=require",
+               "postgresql:///db?host=/tmp"}},
+    {.name = "mysql_url",
+     .run = run_mysql_url,
+     .seeds = {"mysql://u:p%40@[::1]:3306/db?tls=true",
+               "mariadb://u@/db?socket=/tmp/s"}},
+    {.name = "redis_url",
+     .run = run_redis_url,
+     .seeds = {"redis://u:p%40@[::1]:6379/0", "redis:?socket=/tmp/s"}},
+    {.name = "stream_url",
+     .run = run_stream_url,
+     .seeds = {"redis://u:p%40@[::1]:6379/2?max_length=9",
+               "redis:?socket=/tmp/s&create_streams=false"}},
+    {.name = "nats_url",
+     .run = run_nats_url,
+     .seeds = {"natss://u:p%40@a:4222,[::1]:4223?ca_file=c"}},
+    {.name = "amqp_url",
+     .run = run_amqp_url,
+     .seeds = {"amqp://u:p%40@[::1]:5672/%2f?exchange=e&heartbeat=5"}},
+    {.name = "kafka_url",
+     .run = run_kafka_url,
+     .seeds = {"kafka://a:9092,b:9092?client.id=c"}},
+    {.name = "http_url",
+     .run = run_http_url,
+     .seeds
+     = {"https://u:p%40@[::1]:8443/a?b=c",
+        "https://a/b#token=t&secret=whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"}},
+    {.name = "sqlite_url",
+     .run = run_sqlite_url,
+     .seeds = {"sqlite:///a/b.db", "file:a?mode=memory", ":memory:"}}};
 }
 
 } // namespace inbox::fuzz

@@ -13,7 +13,7 @@ start_mariadb() {
   [[ -n $(type -P mariadbd) ]] || die "mariadbd is not installed"
   # Not in TMPDIR: a socket's path holds 107 bytes at most, and the
   # unprivileged user has to reach it.
-  mariadb_directory=$(mktemp -d /tmp/inbox-mariadb.XXXXXX)
+  mariadb_directory=$(mktemp -d "${INBOX_TEST_DISK:-/tmp}/inbox-mariadb.XXXXXX")
   [[ $EUID -ne 0 ]] || chown nobody "$mariadb_directory"
   say "starting MariaDB in $mariadb_directory"
   as_nobody mariadb-install-db --no-defaults --skip-test-db \

@@ -20,7 +20,7 @@ start_postgres() {
   [[ -x $bin/postgres ]] || die "PostgreSQL is not installed"
   # Not in TMPDIR: a socket's path holds 107 bytes at most, and the
   # unprivileged user has to reach it.
-  postgres_directory=$(mktemp -d /tmp/inbox-postgres.XXXXXX)
+  postgres_directory=$(mktemp -d "${INBOX_TEST_DISK:-/tmp}/inbox-postgres.XXXXXX")
   [[ $EUID -ne 0 ]] || chown postgres "$postgres_directory"
   say "starting PostgreSQL in $postgres_directory"
   as_postgres "$bin/initdb" -D "$postgres_directory/data" -U inbox -A trust \

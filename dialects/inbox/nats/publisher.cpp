@@ -29,12 +29,19 @@ std::optional<send_result> read_refusal(std::string_view reply) {
                       : code == store_failed || code == stream_sealed
                         ? send_status::retry_later
                         : send_status::unavailable;
-  return failed(status, "JetStream reports " + error["description"].dump());
+  const auto& text = error["description"];
+  return failed(status, "JetStream reports "
+                          + (text.is_string() ? text.dump() : "an error"));
 }
+
+bool is_awaited(const send_result& result) {
+  return result.status == send_status::unknown && result.reason.empty();
+}
+
+} // namespace
 
 /// A stream replies `{"stream":"orders","seq":7}`, also to a duplicate, and
 /// puts "error" first otherwise. The usual case needs no JSON parser.
-/// @returns nothing for the reply of an ordinary subscriber.
 std::optional<send_result> read_acknowledgement(std::string_view reply) {
   if (reply.starts_with(R"({"stream":)")
       && reply.find(R"("seq":)") != std::string_view::npos
@@ -48,12 +55,6 @@ std::optional<send_result> read_acknowledgement(std::string_view reply) {
                       "id again only after the stream's duplicate window");
   return read_refusal(reply);
 }
-
-bool is_awaited(const send_result& result) {
-  return result.status == send_status::unknown && result.reason.empty();
-}
-
-} // namespace
 
 struct batch_publisher::progress {
   std::span<const outgoing> messages;

@@ -8,6 +8,10 @@
 
 namespace inbox::nats {
 
+/// Reads the reply to a published message.
+/// @returns nothing for the reply of an ordinary subscriber.
+std::optional<send_result> read_acknowledgement(std::string_view reply);
+
 /// Publishes one batch at a time on its own connection. It sends the whole
 /// batch, each message with its position in the reply subject, and then reads
 /// the streams' acknowledgements. `js_PublishMsgAsync` uses the same protocol,

@@ -8,6 +8,7 @@
 
 #include "inbox/rabbitmq/address.hpp"
 #include "inbox/transport/detail/message_ids.hpp"
+#include "inbox/values/detail/json_depth.hpp"
 
 namespace inbox::rabbitmq {
 
@@ -63,7 +64,9 @@ std::span<const amqp_table_entry_t> entries_of(const amqp_table_t& table) {
   return {table.entries, static_cast<std::size_t>(table.num_entries)};
 }
 
-nlohmann::json json_of(const amqp_field_value_t& field) {
+nlohmann::json json_of(const amqp_field_value_t& field, std::size_t depth = 0) {
+  if (depth == detail::max_json_depth)
+    return nullptr;
   const auto& value = field.value;
   switch (field.kind) {
     case AMQP_FIELD_KIND_BOOLEAN: return value.boolean != 0;
@@ -85,13 +88,14 @@ nlohmann::json json_of(const amqp_field_value_t& field) {
     case AMQP_FIELD_KIND_ARRAY: {
       auto list = nlohmann::json::array();
       for (int i = 0; i < value.array.num_entries; ++i)
-        list.push_back(json_of(value.array.entries[i]));
+        list.push_back(json_of(value.array.entries[i], depth + 1));
       return list;
     }
     case AMQP_FIELD_KIND_TABLE: {
       auto object = nlohmann::json::object();
       for (const auto& entry : entries_of(value.table))
-        object[std::string{text_of(entry.key)}] = json_of(entry.value);
+        object[std::string{text_of(entry.key)}] = json_of(entry.value,
+                                                          depth + 1);
       return object;
     }
     default: return nullptr;

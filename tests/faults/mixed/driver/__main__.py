@@ -1,0 +1,187 @@
+"""Runs a workload of all features under random faults, and checks the history.
+
+The history, the tables and the processes' logs stay in the work folder.
+"""
+
+import argparse
+import collections
+import itertools
+import os
+import random
+import shutil
+import signal
+import sys
+import time
+from pathlib import Path
+
+from . import configuration, faults, processes, rules
+from .history import History, Tables, read_events, record
+from .mistakes import unnoticed_mistakes
+from .servers import (DATABASES, Broker, Failure, pause, run, save_server_logs,
+                      wait_until)
+
+MISSED_MINUTES = 10
+SECONDS_WITHOUT_PROGRESS = 60
+
+
+def read_options():
+    def path(text):
+        return Path(text).resolve()
+
+    parser = argparse.ArgumentParser("tests/faults/mixed/run",
+                                     description=__doc__)
+    parser.add_argument("database", choices=DATABASES)
+    parser.add_argument("--workload", type=path, default=(
+        "build/debug/tests/faults/mixed/workload/fault_workload"))
+    parser.add_argument("--inboxctl", type=path,
+                        default="build/debug/apps/inboxctl/inboxctl")
+    parser.add_argument("--release", type=path, help=(
+        "the folder with a release's programs, which then run beside today's"))
+    parser.add_argument("--work", type=path, default="build/fault_run",
+                        help="its subfolder 'last' is replaced")
+    parser.add_argument("--seconds", type=int, default=1,
+                        help="no round of faults begins after this time")
+    parser.add_argument("--seed", type=int, help="chooses the faults",
+                        default=os.environ.get("INBOX_TEST_SEED")
+                        or random.randrange(10**6))
+    return parser.parse_args()
+
+
+def create_tables(database, build, has_release):
+    """Returns the time at which the schedules begin."""
+    Path("inboxctl.toml").write_text(
+        configuration.configuration(database, has_release), encoding="utf-8")
+    variables = {**os.environ, "FAULT_URL": database.url(database.ports),
+                 "FAULT_BROKER": "redis://127.0.0.1", "FAULT_PROCESS": "setup"}
+    run(build["inboxctl"], "migrate", env=variables)
+    for form in database.forms:
+        database.sql(run(build["inboxctl"], "ddl", form, env=variables))
+    database.sql("CREATE TABLE offers (name varchar(60) PRIMARY KEY);"
+                 "CREATE TABLE ledger (queue text, job text, detail text);")
+    processes.set_clock("setup", -60 * MISSED_MINUTES)
+    run(build["workload"], "start-schedules", env=variables)
+    return time.time() - 60 * MISSED_MINUTES
+
+
+def read_unfinished(database):
+    return database.sql(
+        "SELECT 'inbox_jobs', id, queue, status FROM inbox_jobs "
+        "WHERE status <> 'done';"
+        "SELECT 'inbox_outbox', id, name, 'unsent' FROM inbox_outbox;"
+        + "".join(f"SELECT '{form}', id, queue, 'waiting' FROM {form}_jobs;"
+                  for form in database.forms))
+
+
+def read_record(database):
+    tables = Tables(
+        unfinished=read_unfinished(database),
+        offers={name for name, in database.sql("SELECT name FROM offers;")},
+        ledger=list(map(tuple, database.sql("SELECT * FROM ledger;"))))
+    return History(read_events()), tables
+
+
+def is_complete(database):
+    """A message in the broker, or a due slot, is in no table yet."""
+    if read_unfinished(database):
+        return False
+    history, tables = read_record(database)
+    return not any(any(rule(history, tables)) for rule in (
+        rules.nothing_lost, rules.exactly_once, rules.one_job_per_slot))
+
+
+def finish(database, running):
+    """Ends the load, lets the work end, and drains the services."""
+    record("load_end", wall_time=time.time())
+    for name in processes.PRODUCERS:
+        running[name].is_wanted, running[name].expected_exit = False, 0
+    Path("enough").touch()
+    for name in processes.PRODUCERS:
+        running[name].watcher.join(SECONDS_WITHOUT_PROGRESS)
+    fewest, deadline = float("inf"), 0
+    while not is_complete(database):
+        if (count := len(read_unfinished(database))) < fewest:
+            fewest = count
+            deadline = time.monotonic() + SECONDS_WITHOUT_PROGRESS
+        if time.monotonic() > deadline:
+            break
+        pause(1)
+    result = read_record(database)[1]
+    for process in running.values():
+        process.is_wanted = False
+        process.end(signal.SIGTERM, 0)
+        process.watcher.join(SECONDS_WITHOUT_PROGRESS)
+    return History(read_events()), result
+
+
+def cause_faults(options, database, builds):
+    chance = random.Random(options.seed)
+    plans = (faults.plan_round(chance, database) for _ in itertools.count())
+    first = next(plans)
+    queues = [*configuration.STANDARD_QUEUES, "reserve", "charge", "close",
+              *configuration.described_queues(database.forms)]
+    record("setup", database=options.database,
+           schedules_begin=create_tables(database, builds[-1], len(builds) > 1),
+           faults=[fault.kind for series in first for fault in series],
+           queues=[queue for queue in queues if queue != "orders"])
+    broker = Broker("broker")
+    running = processes.start_all(builds, database, broker, options.seed)
+    wait_until("all processes to start", lambda: set(processes.ALL) == {
+        e["process"] for e in read_events() if e["event"] == "ready"})
+    injector = faults.Injector(database, broker, running)
+    deadline = time.monotonic() + options.seconds
+    injector.run_round(first)
+    while time.monotonic() < deadline:
+        injector.run_round(next(plans))
+    return running
+
+
+def print_summary(history, tables):
+    def counts(items):
+        counted = collections.Counter(items)
+        return f"{counted.total()} (" + ", ".join(
+            f"{count} {name}" for name, count in counted.most_common()) + ")"
+
+    excuses = rules.Excuses(history)
+    print("jobs and steps:", len(rules.committed(history, tables)))
+    print("transactions:", counts(history.result_of(event["offer"])
+                                  for event in history.events["offer"]))
+    print("faults:", counts(f["kind"] for f in history.events["fault"]))
+    print("duplicates:", counts(excuses.find(*runs) or "unexplained"
+                                for _, *runs in rules.duplicates(history)))
+    print("runs that no fault came near: "
+          f"{rules.share_without_excuse(history):.0%}")
+
+
+def main():
+    options = read_options()
+    print(f"{options.database}, seed {options.seed}", flush=True)
+    builds = [{"workload": options.workload, "inboxctl": options.inboxctl}]
+    if options.release:
+        builds.append({"workload": options.release / "fault_workload",
+                       "inboxctl": options.release / "inboxctl"})
+    work = options.work / "last"
+    shutil.rmtree(work, ignore_errors=True)
+    work.mkdir(parents=True)
+    os.chdir(work)
+    database = DATABASES[options.database]()
+    try:
+        running = cause_faults(options, database, builds)
+        history, tables = finish(database, running)
+    finally:
+        save_server_logs()
+    Path("tables").write_text(repr(tables), encoding="utf-8")
+    print_summary(history, tables)
+    problems = [f"{rule.__name__}: {text}" for rule in rules.RULES
+                for text in itertools.islice(rule(history, tables), 5)]
+    problems = problems or list(unnoticed_mistakes(history, tables))
+    print(*problems or ["every rule holds, and notices its planted mistakes"],
+          sep="\n")
+    if problems:
+        raise Failure(f"see {work}; INBOX_TEST_SEED={options.seed} repeats "
+                      "the faults")
+
+
+try:
+    main()
+except Failure as failure:
+    sys.exit(f"failed: {failure}")

@@ -1,0 +1,69 @@
+"""The queues of the workload, as the text of inboxctl.toml."""
+
+import json
+import sys
+from pathlib import Path
+
+LEASE = 4
+MOST_AT_ONCE = 2
+STARTS_A_SECOND = 10
+SCHEDULES = [f"every-minute-{n}" for n in range(5)]
+
+PROGRAM = json.dumps(
+    [sys.executable, "-S", str(Path(__file__).parents[1] / "program.py")])
+COMMON = """workers = 3
+poll_interval = "200ms"
+backoff = { first = "100ms", cap = "1s" }
+"""
+STANDARD_QUEUES = {
+    "plain": 'keep_finished = "5s"',
+    "booked": "",
+    "ordered": 'ordered_by_key = true\nkeep_finished = "5s"',
+    "limited": f"most_at_once = {MOST_AT_ONCE}",
+    "paced": f"most_a_minute = {60 * STARTS_A_SECOND}",
+    "unique": "",
+    "orders": "",
+    "parts": "",
+    "signals": "",
+    "ticks": "",
+    "received": "ordered_by_key = true",
+    "program": f"exec = {PROGRAM}\nlong_running = true",
+    "remote": f"exec = {PROGRAM}\nlong_running = true",
+}
+FORMS = {"row_lock": "", "advisory": 'lock_key = "advisory-{account}"'}
+
+
+def described_queues(forms):
+    return {name: form for form in forms for name in (form, form + "_booked")}
+
+
+def described_section(name, form):
+    return f"""[queue.{name}]
+table = "{form}_jobs"
+{FORMS[form]}
+{COMMON}
+[queue.{name}.columns]
+id = "id"
+group = "queue"
+partition_key = "account"
+payload = "payload"
+retry_after = "due"
+attempt = "attempt"
+generated = ["id", "due", "attempt"]
+"""
+
+
+def configuration(database, has_release):
+    """Beside processes of a release, it has no setting that is newer."""
+    queues = dict(STANDARD_QUEUES)
+    if not has_release:
+        queues["booked"] = queues["parts"] = "delete_when_done = true"
+    return "\n".join([
+        '[database]\nurl = "${FAULT_URL}"', database.settings,
+        f'[standard_table]\nlease = "{LEASE}s"\nmax_attempts = 1000', COMMON,
+        *(f"[queue.{name}]\n{text}" for name, text in queues.items()),
+        *(described_section(*queue)
+          for queue in described_queues(database.forms).items()),
+        '[outbox.received]\nurl = "${FAULT_BROKER}"',
+        *(f'[schedule.{name}]\nat = "* * * * *"\nqueue = "ticks"\n'
+          f'payload = "{name}"\nmissed = "run_all"' for name in SCHEDULES)])

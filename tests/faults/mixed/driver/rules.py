@@ -1,0 +1,235 @@
+"""The checker. Each rule yields its violations, from history and tables."""
+
+import bisect
+import collections
+import datetime
+import itertools
+import math
+
+from .configuration import MOST_AT_ONCE, SCHEDULES, STARTS_A_SECOND
+from .processes import NODE_SERVICES, NODES
+
+TRANSACTIONAL = {"booked", "row_lock_booked", "advisory_booked", "received",
+                 "signals", "charge", "close"}
+ORDERED = {"ordered", "received"}
+AT_ONCE = {"limited": MOST_AT_ONCE, "ordered": 1, "advisory": 1}
+
+# A drain, a broker's restart and an old snapshot explain no duplicate.
+OF_ONE_PROCESS = {"kill", "kill_program", "freeze", "cut", "silence"}
+OF_ALL_PROCESSES = {"crash", "promote", "fill_disk", "lock_rows", "shift_clock",
+                    "stall"}
+SECONDS_TO_SETTLE = 1.5
+SECONDS_TO_RECOVER = 3
+
+
+class Excuses:
+    """Finds a fault that may have cost a run its lease, lock or outcome."""
+
+    def __init__(self, history):
+        self.has_one_writer = history.events["setup"][0]["database"] == "sqlite"
+        self.faults = sorted(history.events["fault"], key=lambda f: f["time"])
+        self.ends = [fault["time"] for fault in self.faults]
+        self.longest = max((f["time"] - f["begun"] for f in self.faults),
+                           default=0)
+
+    def reaches(self, fault, process):
+        if fault["kind"] == "freeze" and self.has_one_writer:
+            return True
+        holders = [process, *(NODE_SERVICES if process in NODES else [])]
+        return fault["kind"] in OF_ALL_PROCESSES or (
+            fault["kind"] in OF_ONE_PROCESS and fault["target"] in holders)
+
+    def find(self, *runs):
+        """Returns the kind of such a fault, or None."""
+        for run in runs:
+            settled = run.end + SECONDS_TO_SETTLE
+            first = bisect.bisect(self.ends, run.start - SECONDS_TO_RECOVER)
+            last = bisect.bisect(self.ends, settled + self.longest)
+            for fault in self.faults[first:last]:
+                if (fault["begun"] < settled
+                        and self.reaches(fault, run.process)):
+                    return fault["kind"]
+        return None
+
+
+def committed(history, tables, queues=None):
+    return [job for job in history.jobs if job.offer in tables.offers
+            and (queues is None or job.queue in queues)]
+
+
+def by_key(jobs):
+    keys = collections.defaultdict(list)
+    for job in jobs:
+        keys[job.queue, job.key].append(job)
+    return keys
+
+
+def duplicates(history):
+    """Yields a job and two runs, if the first succeeded or had not ended."""
+    for job, runs in history.runs.items():
+        for earlier, later in itertools.pairwise(runs):
+            if earlier.succeeded or later.start < earlier.end:
+                yield job, earlier, later
+
+
+def nothing_lost(history, tables):
+    for offer in history.results.keys() - tables.offers:
+        if history.result_of(offer) == "confirmed":
+            yield f"the confirmed transaction {offer} is gone"
+    for job in committed(history, tables):
+        if history.first_success(job) == math.inf:
+            yield f"{job} never succeeded"
+
+
+def nothing_invented(history, tables):
+    for offer in tables.offers:
+        if history.result_of(offer) == "rolled_back":
+            yield f"{offer} was rolled back, and has committed"
+    known = {(job.queue, job.name) for job in committed(history, tables)}
+    for job in history.runs:
+        if job not in known and job[0] != "ticks":
+            yield f"{job} ran, and no transaction has committed it"
+
+
+def exactly_once(history, tables):
+    rows = collections.Counter(row[:2] for row in tables.ledger)
+    for job in committed(history, tables, TRANSACTIONAL):
+        if rows[job.queue, job.name] != 1:
+            yield f"{job} has {rows[job.queue, job.name]} rows in the ledger"
+
+
+def key_order(history, tables):
+    """A commit whose result is unknown may come late, and has no place."""
+    confirmed = [job for job in committed(history, tables, ORDERED)
+                 if history.result_of(job.offer) == "confirmed"]
+    for jobs in by_key(confirmed).values():
+        for earlier, later in itertools.pairwise(jobs):
+            if any(run.start < history.first_success(earlier)
+                   for run in history.runs_of(later)):
+                yield f"{later} started before {earlier} had succeeded"
+
+
+def runs_by_key(history, tables, queues):
+    for key, jobs in by_key(committed(history, tables, queues)).items():
+        yield key, sorted((run for job in jobs for run in history.runs_of(job)),
+                          key=lambda run: run.start)
+
+
+def concurrency_limit(history, tables):
+    excuses = Excuses(history)
+    for key, runs in runs_by_key(history, tables, AT_ONCE):
+        running = []
+        for run in runs:
+            running = [other for other in running if other.end > run.start]
+            running.append(run)
+            if len(running) > AT_ONCE[key[0]] and not excuses.find(*running):
+                yield f"{key} had these at once: {running}"
+
+
+def rate_limit(history, tables):
+    """Three seconds' starts take two at least: a handler may start late."""
+    excuses = Excuses(history)
+    drains = [f for f in history.events["fault"] if f["kind"] == "drain"]
+    count = 3 * STARTS_A_SECOND
+    for key, runs in runs_by_key(history, tables, {"paced"}):
+        for at, (first, last) in enumerate(zip(runs, runs[count:])):
+            # A process that stops takes its recent starts with it.
+            if (last.start - first.start < 2
+                    and not excuses.find(*runs[at:at + count + 1])
+                    and not any(f["begun"] < last.start
+                                and first.start < f["time"] for f in drains)):
+                yield f"{key} had {count} starts from {first} to {last}"
+
+
+def unique_keys(history, tables):
+    """A job holds its key at least from its commit to its first success."""
+    for jobs in by_key(committed(history, tables, {"unique"})).values():
+        spans = sorted((history.results[job.offer]["time"],
+                        history.first_success(job), job.name) for job in jobs
+                       if history.result_of(job.offer) == "confirmed")
+        spans = [span for span in spans if span[0] < span[1]]
+        for earlier, later in itertools.pairwise(spans):
+            if later[0] < earlier[1]:
+                yield f"{later[2]} was added while {earlier[2]} had its key"
+
+
+def one_job_per_slot(history, tables):
+    def minute(slot):
+        return round(datetime.datetime.fromisoformat(slot).timestamp() / 60)
+
+    rows = collections.Counter(
+        (job.split()[0], minute(job.split()[1]))
+        for queue, job, _ in tables.ledger if queue == "ticks")
+    first = history.events["setup"][0]["schedules_begin"] // 60 + 1
+    last = history.events["load_end"][0]["wall_time"] // 60
+    due = itertools.product(SCHEDULES, range(int(first), int(last) + 1))
+    for slot in sorted({*due, *rows}):
+        if rows[slot] != 1:
+            yield f"the slot {slot} has {rows[slot]} jobs"
+
+
+def every_wait_ends(_history, tables):
+    for row in tables.unfinished:
+        yield f"{row} has not finished"
+
+
+def workflow_results(_history, tables):
+    signals = {job: detail for queue, job, detail in tables.ledger
+               if queue == "signals"}
+    for queue, job, detail in tables.ledger:
+        if queue == "close" and job in signals:
+            approval = "timed_out" if signals[job] == "too_late" else job
+            if detail != f"{approval} {job}a {job}b":
+                yield f"{job} saw '{detail}'; its signal was {signals[job]}"
+
+
+def duplicates_explained(history, _tables):
+    excuses = Excuses(history)
+    for job, *runs in duplicates(history):
+        if not excuses.find(*runs):
+            yield f"{job} ran twice without a fault: {runs}"
+
+
+def services_survive(history, _tables):
+    """Only a start may fail: with the usual code, and during a fault."""
+    yield from (f"{e['process']} did not stop" for e in history.events["hang"])
+    for event in history.events["exit"]:
+        if event["code"] == event["expected"]:
+            continue
+        launched = max(e["time"] for e in history.events["launch"]
+                       if e["process"] == event["process"]
+                       and e["time"] < event["time"])
+        was_ready = any(e["process"] == event["process"]
+                        and launched < e["time"] < event["time"]
+                        for e in history.events["ready"])
+        had_fault = any(f["begun"] < event["time"] and launched < f["time"]
+                        for f in history.events["fault"])
+        if was_ready or not had_fault or event["code"] not in (1, -15):
+            yield f"a process ended by itself: {event}"
+
+
+def enough_happened(history, _tables):
+    setup = history.events["setup"][0]
+    kinds = {fault["kind"] for fault in history.events["fault"]}
+    yield from (f"no fault {kind}" for kind in set(setup["faults"]) - kinds)
+    done = collections.Counter(queue for queue, _ in history.runs)
+    for queue in setup["queues"]:
+        if done[queue] < 10:
+            yield f"only {done[queue]} jobs ran in {queue}"
+    if not any(history.result_of(e["offer"]) == "rolled_back"
+               for e in history.events["offer"]):
+        yield "no transaction was rolled back"
+    if share_without_excuse(history) < 0.1:
+        yield "a fault could explain a duplicate of nearly every run"
+
+
+def share_without_excuse(history):
+    excuses = Excuses(history)
+    runs = [run for runs in history.runs.values() for run in runs]
+    return sum(not excuses.find(run) for run in runs) / max(1, len(runs))
+
+
+RULES = [nothing_lost, nothing_invented, exactly_once, key_order,
+         concurrency_limit, rate_limit, unique_keys, one_job_per_slot,
+         every_wait_ends, workflow_results, duplicates_explained,
+         services_survive, enough_happened]

@@ -1,0 +1,92 @@
+#pragma once
+
+// What the parts of the workload share. They use only what a966f43b offered, so
+// that the same sources also build against that release.
+
+#include <condition_variable>
+#include <cstdlib>
+#include <memory>
+#include <mutex>
+#include <stdexcept>
+#include <string>
+
+#include <SQLiteCpp/Database.h>
+#include <cppconn/connection.h>
+#include <cppconn/statement.h>
+#include <fcntl.h>
+#include <unistd.h>
+
+#include "inbox/inbox.hpp"
+#include "inbox/mysql/jobs.hpp"
+#include "inbox/postgres/jobs.hpp"
+#include "inbox/settings.hpp"
+#include "inbox/sqlite/jobs.hpp"
+
+namespace workload {
+
+using namespace std::chrono_literals;
+using nlohmann::json;
+using text_queue = inbox::job_queue<std::string>;
+
+inline std::string variable(const char* name) {
+  return inbox::process_environment(name).value_or("");
+}
+
+/// The same clock as Python's `time.monotonic`.
+inline double monotonic_seconds() {
+  const auto now = std::chrono::steady_clock::now().time_since_epoch();
+  return std::chrono::duration<double>{now}.count();
+}
+
+/// Appends to the file "history". One write keeps the line whole, also among
+/// processes and through SIGKILL.
+inline void record(const char* event, json line = json::object()) {
+  static const int file = open("history", O_WRONLY | O_APPEND | O_CLOEXEC);
+  line.update({{"event", event},
+               {"process", variable("FAULT_PROCESS")},
+               {"pid", getpid()},
+               {"time", monotonic_seconds()}});
+  const auto text = line.dump() + "\n";
+  if (write(file, text.data(), text.size()) != std::ssize(text))
+    std::abort();
+}
+
+/// Stands for work that takes so long.
+inline void spend(inbox::duration time) {
+  std::mutex mutex;
+  std::unique_lock lock{mutex};
+  std::condition_variable{}.wait_for(lock, time, [] { return false; });
+}
+
+template <class T>
+T or_throw(inbox::expected<T> result) {
+  if (!result)
+    throw std::runtime_error{result.error().to_string()};
+  return std::move(*result);
+}
+
+inline void execute(pqxx::transaction_base& in, const std::string& text) {
+  in.exec(text);
+}
+
+inline void execute(SQLite::Database& in, const std::string& text) {
+  in.exec(text);
+}
+
+inline void execute(sql::Connection& in, const std::string& text) {
+  std::unique_ptr<sql::Statement> {
+    in.createStatement()
+    } -> execute(text);
+}
+
+/// Adds jobs until the file "enough" exists.
+void produce(const inbox::configuration& config);
+
+/// Serves the queues in FAULT_QUEUES, the schedules and the relay, until
+/// SIGTERM.
+inbox::expected<void> serve(const inbox::configuration& config);
+
+/// Starts the schedules at the time of this process's clock, and returns.
+inbox::expected<void> start_schedules(const inbox::configuration& config);
+
+} // namespace workload

@@ -1,0 +1,18 @@
+// One process of the fault run: fault_workload produce|serve|start-schedules.
+// It reads inboxctl.toml and the variables that processes.py sets.
+
+#include "history.hpp"
+
+int main(int argc, char** argv) {
+  const std::string_view role = argc == 2 ? argv[1] : "";
+  const auto config = inbox::or_exit(
+    inbox::read_configuration("inboxctl.toml"));
+  if (role == "produce")
+    workload::produce(config);
+  else if (role == "serve")
+    inbox::or_exit(workload::serve(config));
+  else if (role == "start-schedules")
+    inbox::or_exit(workload::start_schedules(config));
+  else
+    return 2;
+}

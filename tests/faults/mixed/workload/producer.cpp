@@ -1,0 +1,205 @@
+// Adds jobs and messages in transactions of the application's own connection.
+// The history gets what each transaction offered, and how it ended.
+
+#include <filesystem>
+#include <iostream>
+#include <random>
+
+#include <mysql_driver.h>
+
+#include "inbox/actors/outbox.hpp"
+
+#include "history.hpp"
+
+namespace workload {
+
+namespace {
+
+/// Enough jobs at once that a queue's claims begin to use low-water marks.
+constexpr int burst_size = 1200;
+
+// Each client closes its connection, and so rolls back, when it is destroyed.
+
+struct postgres_client {
+  explicit postgres_client(const std::string& url) : connection{url} {}
+  pqxx::work& begin() { return work.emplace(connection); }
+  void end(bool commits) { commits ? work->commit() : work->abort(); }
+
+  pqxx::connection connection;
+  std::optional<pqxx::work> work;
+};
+
+struct mysql_client {
+  explicit mysql_client(const std::string& url)
+    : connection{sql::mysql::get_mysql_driver_instance()->connect(
+      "tcp://" + url.substr(url.find('@') + 1), "inbox", "")} {
+    connection->setAutoCommit(false);
+  }
+  sql::Connection& begin() const { return *connection; }
+  void end(bool commits) const {
+    commits ? connection->commit() : connection->rollback();
+  }
+
+  std::unique_ptr<sql::Connection> connection;
+};
+
+struct sqlite_client {
+  explicit sqlite_client(const std::string& url)
+    : file{url.substr(url.find(':') + 1), SQLite::OPEN_READWRITE, 5000} {}
+  SQLite::Database& begin() {
+    file.exec("BEGIN IMMEDIATE");
+    return file;
+  }
+  void end(bool commits) { file.exec(commits ? "COMMIT" : "ROLLBACK"); }
+
+  SQLite::Database file;
+};
+
+/// Fills one transaction, and lists the work that must follow from it.
+template <class Transaction>
+class offer {
+public:
+  offer(Transaction& transaction, std::string name, std::mt19937& random)
+    : transaction_{transaction}, name_{std::move(name)}, random_{random} {}
+
+  /// @param owner makes keys that no other process uses.
+  json fill(const inbox::configuration& config, const std::string& owner,
+            int number) {
+    execute(transaction_, "INSERT INTO offers VALUES ('" + name_ + "')");
+    const auto key = [&](int keys) { return owner + "-" + below_text(keys); };
+    add("plain", {.delay = below(4) == 0 ? 1s : 0s, .priority = below(3)});
+    add("booked");
+    add("ordered", {.partition_key = key(5)});
+    add(below(2) == 0 ? "program" : "remote");
+    add("unique", {.unique_key = below_text(3)});
+    add_message(key(5));
+    for (const auto& described : config.queues)
+      if (described.queue.description.name().qualified() != "inbox_jobs"
+          && below(2) == 0)
+        insert(described.queue);
+    if (below(3) == 0)
+      add_workflow();
+    if (below(10) == 0)
+      for (int n = 0; n < 8; ++n)
+        add("limited", {.partition_key = "one"});
+    if (number % 100 == 5 || number == 30)
+      for (int n = 0; n < 40; ++n)
+        add("paced", {.partition_key = "one"});
+    return std::move(expected_);
+  }
+
+  json fill_burst(const std::string& owner) {
+    execute(transaction_, "INSERT INTO offers VALUES ('" + name_ + "')");
+    const bool has_keys = below(2) == 0;
+    for (int n = 0; n < burst_size; ++n)
+      if (has_keys)
+        add("ordered", {.partition_key = owner + "-" + below_text(200)});
+      else
+        add("plain", {.priority = below(3)});
+    return std::move(expected_);
+  }
+
+private:
+  int below(int end) {
+    return std::uniform_int_distribution{0, end - 1}(random_);
+  }
+  std::string below_text(int end) { return std::to_string(below(end)); }
+
+  std::string next_name() const {
+    return name_ + "." + std::to_string(expected_.size());
+  }
+
+  void expect(const std::string& queue, const std::string& job,
+              const std::string& key = "") {
+    expected_.push_back(json::array({queue, job, key}));
+  }
+
+  void add(const std::string& queue, const inbox::job_options& options = {}) {
+    const auto job = next_name();
+    const auto key = options.partition_key.value_or(
+      options.unique_key.value_or(""));
+    if (or_throw(text_queue{queue}.enqueue(transaction_, job, options))
+          .is_new())
+      expect(queue, job, key);
+  }
+
+  /// As a producer in another language would.
+  void insert(const inbox::subscription& queue) {
+    const auto job = next_name();
+    const auto key = queue.name + below_text(4);
+    execute(transaction_, "INSERT INTO " + queue.description.name().qualified()
+                            + " (queue, account, payload) VALUES ('"
+                            + queue.name + "', '" + key + "', '" + job + "')");
+    expect(queue.name, job, key);
+  }
+
+  void add_message(const std::string& key) {
+    inbox::outbox records;
+    const inbox::outgoing message{
+      .name = "received", .payload = next_name(), .partition_key = key};
+    or_throw(records.track(message.name).record(transaction_, message));
+    expect(message.name, message.payload, key);
+  }
+
+  /// A job sends the signal, so that it outlives this process.
+  void add_workflow() {
+    const auto job = next_name();
+    const auto id = or_throw(text_queue{"orders"}.enqueue(transaction_, job));
+    or_throw(text_queue{"signals"}.enqueue(transaction_,
+                                           job + " " + id.view().to_display(),
+                                           {.delay = below(1500) * 1ms}));
+    for (const auto* part : {"reserve", "charge", "signals", "close"})
+      expect(part, job);
+    expect("parts", job + "a");
+    expect("parts", job + "b");
+  }
+
+  Transaction& transaction_;
+  std::string name_;
+  std::mt19937& random_;
+  json expected_ = json::array();
+};
+
+template <class Client>
+void produce_with(const inbox::configuration& config) {
+  const auto owner = std::to_string(std::llround(monotonic_seconds() * 1000))
+                     + variable("FAULT_PROCESS").back();
+  std::mt19937 random{
+    static_cast<std::uint32_t>(std::stoul(variable("FAULT_SEED")))};
+  std::optional<Client> client;
+  record("ready");
+  for (int number = 1; !std::filesystem::exists("enough"); ++number) {
+    const auto name = owner + "." + std::to_string(number);
+    const bool commits = random() % 10 != 0;
+    const char* result = "rolled_back";
+    try {
+      if (!client)
+        client.emplace(config.database.url);
+      offer next{client->begin(), name, random};
+      const auto jobs = number % 800 == 60 ? next.fill_burst(owner)
+                                           : next.fill(config, owner, number);
+      record("offer", {{"offer", name}, {"jobs", jobs}});
+      result = commits ? "unknown" : result;
+      client->end(commits);
+      result = commits ? "confirmed" : result;
+    } catch (const std::exception& error) {
+      std::cerr << name << ": " << error.what() << '\n';
+      client.reset();
+    }
+    record("result", {{"offer", name}, {"result", result}});
+    spend(150ms);
+  }
+}
+
+} // namespace
+
+void produce(const inbox::configuration& config) {
+  if (config.database.url.starts_with("postgres"))
+    produce_with<postgres_client>(config);
+  else if (config.database.url.starts_with("mysql"))
+    produce_with<mysql_client>(config);
+  else
+    produce_with<sqlite_client>(config);
+}
+
+} // namespace workload
