@@ -7,8 +7,9 @@ function(inbox_fault_run name database seconds labels)
     --workload $<TARGET_FILE:fault_workload> --inboxctl $<TARGET_FILE:inboxctl>
     --work "${CMAKE_CURRENT_BINARY_DIR}/${name}" --seconds ${seconds} ${ARGN})
   math(EXPR timeout "${seconds} + 900")
+  # Other tests could starve it until leases expire, which no fault explains.
   set_tests_properties(${name} PROPERTIES
-    TIMEOUT ${timeout} LABELS "faults;${labels}" PROCESSORS 2 COST 300)
+    TIMEOUT ${timeout} LABELS "faults;${labels}" RUN_SERIAL ON)
 endfunction()
 
 set(release "${CMAKE_CURRENT_BINARY_DIR}/a966f43b")

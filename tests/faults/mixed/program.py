@@ -2,6 +2,7 @@
 
 import json
 import os
+import signal
 import sys
 import time
 
@@ -14,6 +15,17 @@ def record(event, **fields):
     os.write(HISTORY, json.dumps(line).encode() + b"\n")
 
 
+def die_if_asked():
+    """The first program that removes the file is killed, within its job."""
+    try:
+        os.unlink("kill_program")
+    except FileNotFoundError:
+        return
+    record("fault", kind="kill_program", target=os.environ["FAULT_PROCESS"],
+           begun=time.monotonic())
+    os.kill(os.getpid(), signal.SIGKILL)
+
+
 record("ready")
 print('{"ready":true}', flush=True)
 for call in map(json.loads, sys.stdin):
@@ -22,6 +34,7 @@ for call in map(json.loads, sys.stdin):
     job = {"queue": call["queue"], "job": call["payload"]}
     succeeds = call["attempt"] > 1 or call["id"] % 20 != 0
     record("start", **job)
+    die_if_asked()
     record("end", **job, succeeded=succeeds)
     answer = {"call": call["call"], "outcome": "ack" if succeeds else "retry"}
     print(json.dumps(answer), flush=True)

@@ -21,6 +21,7 @@ from .servers import (DATABASES, Broker, Failure, pause, run, save_server_logs,
                       wait_until)
 
 MISSED_MINUTES = 10
+ROUNDS_PER_BURST = 4
 SECONDS_WITHOUT_PROGRESS = 60
 
 
@@ -72,19 +73,18 @@ def read_unfinished(database):
                   for form in database.forms))
 
 
-def read_record(database):
-    tables = Tables(
+def read_tables(database):
+    return Tables(
         unfinished=read_unfinished(database),
         offers={name for name, in database.sql("SELECT name FROM offers;")},
         ledger=list(map(tuple, database.sql("SELECT * FROM ledger;"))))
-    return History(read_events()), tables
 
 
-def is_complete(database):
+def is_complete(tables):
     """A message in the broker, or a due slot, is in no table yet."""
-    if read_unfinished(database):
+    if tables.unfinished:
         return False
-    history, tables = read_record(database)
+    history = History(read_events())
     return not any(any(rule(history, tables)) for rule in (
         rules.nothing_lost, rules.exactly_once, rules.one_job_per_slot))
 
@@ -98,19 +98,18 @@ def finish(database, running):
     for name in processes.PRODUCERS:
         running[name].watcher.join(SECONDS_WITHOUT_PROGRESS)
     fewest, deadline = float("inf"), 0
-    while not is_complete(database):
-        if (count := len(read_unfinished(database))) < fewest:
-            fewest = count
+    while not is_complete(tables := read_tables(database)):
+        if len(tables.unfinished) < fewest:
+            fewest = len(tables.unfinished)
             deadline = time.monotonic() + SECONDS_WITHOUT_PROGRESS
         if time.monotonic() > deadline:
             break
         pause(1)
-    result = read_record(database)[1]
     for process in running.values():
         process.is_wanted = False
         process.end(signal.SIGTERM, 0)
         process.watcher.join(SECONDS_WITHOUT_PROGRESS)
-    return History(read_events()), result
+    return History(read_events()), tables
 
 
 def cause_faults(options, database, builds):
@@ -129,9 +128,12 @@ def cause_faults(options, database, builds):
         e["process"] for e in read_events() if e["event"] == "ready"})
     injector = faults.Injector(database, broker, running)
     deadline = time.monotonic() + options.seconds
-    injector.run_round(first)
-    while time.monotonic() < deadline:
-        injector.run_round(next(plans))
+    for number, plan in enumerate(itertools.chain([first], plans)):
+        if number % ROUNDS_PER_BURST == 0:
+            Path("burst").touch()  # for one of the producers
+        injector.run_round(plan)
+        if time.monotonic() > deadline:
+            break
     return running
 
 
@@ -146,7 +148,7 @@ def print_summary(history, tables):
     print("transactions:", counts(history.result_of(event["offer"])
                                   for event in history.events["offer"]))
     print("faults:", counts(f["kind"] for f in history.events["fault"]))
-    print("duplicates:", counts(excuses.find(*runs) or "unexplained"
+    print("duplicates:", counts(excuses.for_duplicate(*runs) or "unexplained"
                                 for _, *runs in rules.duplicates(history)))
     print("runs that no fault came near: "
           f"{rules.share_without_excuse(history):.0%}")

@@ -1,7 +1,6 @@
 """Plans faults from a seed, and causes them."""
 
 import concurrent.futures
-import contextlib
 import dataclasses
 import errno
 import os
@@ -9,6 +8,7 @@ import shutil
 import signal
 import threading
 import time
+from pathlib import Path
 
 from . import processes
 from .configuration import LEASE
@@ -32,7 +32,7 @@ def plan_round(chance, database):
     """Three series that run at the same time, with each kind at least once.
 
     Faults of the whole database begin late. They could explain any duplicate,
-    so each round has a part without them.
+    so each round has a part without them, and begins without any fault.
     """
     connected = [name for name in processes.ALL if database.ports
                  or name in processes.WORKERS + processes.NODES]
@@ -47,12 +47,12 @@ def plan_round(chance, database):
         return faults
 
     return [
-        series(0, ("kill", processes.WORKERS, 0), ("kill", processes.ALL, 0),
+        series(4, ("kill", processes.WORKERS, 0), ("kill", processes.ALL, 0),
                ("kill", processes.ALL, 0), ("drain", SERVICES, 0),
-               ("kill_program", processes.PROGRAM_HOSTS, 0),
+               ("kill_program", None, 0),
                ("freeze", SERVICES, 1.5 * LEASE), ("cut", connected, 1),
                ("silence", connected, 1.5 * LEASE)),
-        series(15, *((kind, None, 0) for kind in database.faults),
+        series(17, *((kind, None, 0) for kind in database.faults),
                ("fill_disk", None, 2), ("lock_rows", None, LEASE),
                ("shift_clock", processes.WORKERS, 2)),
         series(3, ("restart_broker", None, 2), ("hold_snapshot", None, 15))]
@@ -93,12 +93,8 @@ class Injector:
         self.running[fault.target].end(signal.SIGTERM, 0)
 
     def kill_program(self, fault):
-        """Returns False if no program has started within ten seconds."""
-        for _ in range(100):
-            for pid in self.running[fault.target].programs():
-                with contextlib.suppress(ProcessLookupError):
-                    return os.kill(pid, signal.SIGKILL)
-            pause(0.1)
+        """The program records the fault; see program.py."""
+        Path("kill_program").touch()
         return False
 
     def freeze(self, fault):
@@ -150,7 +146,11 @@ class Injector:
         self.database.recover()
 
     def lock_rows(self, fault):
-        with self.database.transaction(self.database.lock_rows):
+        """Most jobs are short, so it looks for running ones many times."""
+        with self.database.transaction(self.database.begin_locking) as send:
+            for _ in range(20):
+                send(self.database.lock_rows)
+                pause(0.05)
             pause(fault.seconds)
 
     def hold_snapshot(self, fault):

@@ -26,6 +26,7 @@ def read_events():
 class Run:
     """One call of a handler. Without an end, its process was killed."""
 
+    queue: str
     process: str
     start: float
     end: float = math.inf
@@ -66,8 +67,9 @@ class History:
                 continue
             job = event["queue"], event["job"]
             if event["event"] == "start":
-                self.runs[job].append(Run(event["process"], event["time"]))
-                running[job, event["pid"]].append(self.runs[job][-1])
+                run = Run(event["queue"], event["process"], event["time"])
+                self.runs[job].append(run)
+                running[job, event["pid"]].append(run)
             else:
                 run = running[job, event["pid"]].pop(0)
                 run.end, run.succeeded = event["time"], event["succeeded"]

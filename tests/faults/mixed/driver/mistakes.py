@@ -22,7 +22,7 @@ def jobs_of_busiest_key(history, queue):
 
 def quiet_run(history, offset=0):
     start = history.events["load_end"][0]["time"] + 1000 + offset
-    return Run("worker-0", start, start + 1, succeeded=True)
+    return Run("plain", "worker-0", start, start + 1, succeeded=True)
 
 
 def crowd(history, queue, count):
@@ -69,6 +69,12 @@ def swap_two_jobs(history, _tables):
     return rules.key_order
 
 
+def commit_out_of_order(history, tables):
+    job = jobs_of_busiest_key(history, "received")[1]
+    tables.ledger.append((job.queue, job.name, "0"))
+    return rules.key_order
+
+
 def exceed_the_concurrency(history, _tables):
     crowd(history, "limited", MOST_AT_ONCE + 1)
     return rules.concurrency_limit
@@ -84,6 +90,12 @@ def keep_a_unique_job_waiting(history, _tables):
     for job in jobs[:2]:
         history.runs[job.queue, job.name] = [quiet_run(history)]
     return rules.unique_keys
+
+
+def keep_a_unique_key_taken(history, _tables):
+    time = quiet_run(history).start
+    history.events["refusal"].append({"key": "0", "begun": time, "time": time})
+    return rules.refusals_explained
 
 
 def repeat_a_slot(_history, tables):
@@ -119,6 +131,15 @@ def repeat_a_job_during_a_drain(history, _tables):
     return rules.duplicates_explained
 
 
+def repeat_a_finished_job_after_a_kill(history, _tables):
+    runs = [quiet_run(history), quiet_run(history, 10)]
+    history.runs["plain", confirmed_jobs(history, "plain")[0].name] = runs
+    time = runs[1].start - 1
+    history.events["fault"].append(
+        {"kind": "kill", "target": "worker-0", "begun": time, "time": time})
+    return rules.duplicates_explained
+
+
 def crash_a_service(history, _tables):
     history.events["exit"][-1] = {**history.events["exit"][-1], "code": -11}
     return rules.services_survive
@@ -137,9 +158,10 @@ def run_no_workflow(history, _tables):
 
 MISTAKES = [
     lose_a_job, lose_a_commit, run_a_rolled_back_job, book_twice,
-    skip_a_booking, swap_two_jobs, exceed_the_concurrency, exceed_the_rate,
-    keep_a_unique_job_waiting, repeat_a_slot, skip_a_slot,
-    leave_a_workflow_waiting, fail_a_child, repeat_a_job_during_a_drain,
+    skip_a_booking, swap_two_jobs, commit_out_of_order, exceed_the_concurrency,
+    exceed_the_rate, keep_a_unique_job_waiting, keep_a_unique_key_taken,
+    repeat_a_slot, skip_a_slot, leave_a_workflow_waiting, fail_a_child,
+    repeat_a_job_during_a_drain, repeat_a_finished_job_after_a_kill,
     crash_a_service, cause_no_fault, run_no_workflow]
 
 

@@ -6,7 +6,6 @@ import signal
 import struct
 import subprocess
 import threading
-from pathlib import Path
 
 from .configuration import STANDARD_QUEUES, described_queues
 from .history import record
@@ -94,18 +93,6 @@ class Process:
         except subprocess.TimeoutExpired:
             record("hang", process=self.name)
             child.kill()
-
-    def programs(self):
-        """The pids of its long-running programs."""
-        mark = f"FAULT_PROCESS={self.name}\0".encode()
-        for process in Path("/proc").glob("[0-9]*"):
-            try:
-                words = (process / "cmdline").read_bytes().split(b"\0")
-                if (words[1:2] == [b"-S"]
-                        and mark in (process / "environ").read_bytes()):
-                    yield int(process.name)
-            except OSError:
-                continue
 
 
 def queues_of(worker, database):

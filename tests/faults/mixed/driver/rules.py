@@ -11,45 +11,60 @@ from .processes import NODE_SERVICES, NODES
 
 TRANSACTIONAL = {"booked", "row_lock_booked", "advisory_booked", "received",
                  "signals", "charge", "close"}
+WORKFLOW = {"reserve", "charge", "parts", "signals", "close"}
 ORDERED = {"ordered", "received"}
 AT_ONCE = {"limited": MOST_AT_ONCE, "ordered": 1, "advisory": 1}
 
 # A drain, a broker's restart and an old snapshot explain no duplicate.
-OF_ONE_PROCESS = {"kill", "kill_program", "freeze", "cut", "silence"}
+KILLS = {"kill", "kill_program"}
+OF_ONE_PROCESS = {*KILLS, "freeze", "cut", "silence"}
 OF_ALL_PROCESSES = {"crash", "promote", "fill_disk", "lock_rows", "shift_clock",
                     "stall"}
 SECONDS_TO_SETTLE = 1.5
 SECONDS_TO_RECOVER = 3
+SECONDS_TO_FREE_A_KEY = 15
 
 
 class Excuses:
     """Finds a fault that may have cost a run its lease, lock or outcome."""
 
     def __init__(self, history):
-        self.has_one_writer = history.events["setup"][0]["database"] == "sqlite"
+        self.database = history.events["setup"][0]["database"]
         self.faults = sorted(history.events["fault"], key=lambda f: f["time"])
         self.ends = [fault["time"] for fault in self.faults]
         self.longest = max((f["time"] - f["begun"] for f in self.faults),
                            default=0)
 
-    def reaches(self, fault, process):
-        if fault["kind"] == "freeze" and self.has_one_writer:
+    def reaches(self, fault, run):
+        kind, target = fault["kind"], fault["target"]
+        if kind in KILLS and target == run.process:
+            return run.start <= fault["time"]
+        if self.database == "sqlite" and kind in ("cut", "silence"):
+            return target == run.process and target in NODES
+        # Its open transaction can block others. Postgres locks only the rows
+        # that it uses, and only the parts of a workflow share one.
+        if (kind in ("freeze", "silence") and target not in NODES
+                and (self.database != "postgres" or run.queue in WORKFLOW)):
             return True
-        holders = [process, *(NODE_SERVICES if process in NODES else [])]
-        return fault["kind"] in OF_ALL_PROCESSES or (
-            fault["kind"] in OF_ONE_PROCESS and fault["target"] in holders)
+        feeders = NODE_SERVICES if run.process in NODES else []
+        return kind in OF_ALL_PROCESSES or (
+            kind in OF_ONE_PROCESS and target in (run.process, *feeders))
 
-    def find(self, *runs):
+    def find(self, *runs, without=()):
         """Returns the kind of such a fault, or None."""
         for run in runs:
             settled = run.end + SECONDS_TO_SETTLE
             first = bisect.bisect(self.ends, run.start - SECONDS_TO_RECOVER)
             last = bisect.bisect(self.ends, settled + self.longest)
             for fault in self.faults[first:last]:
-                if (fault["begun"] < settled
-                        and self.reaches(fault, run.process)):
+                if (fault["begun"] < settled and fault["kind"] not in without
+                        and self.reaches(fault, run)):
                     return fault["kind"]
         return None
+
+    def for_duplicate(self, earlier, later):
+        """A fault can delay a start past its lease, but a kill cannot."""
+        return self.find(earlier) or self.find(later, without=KILLS)
 
 
 def committed(history, tables, queues=None):
@@ -102,8 +117,12 @@ def key_order(history, tables):
     """A commit whose result is unknown may come late, and has no place."""
     confirmed = [job for job in committed(history, tables, ORDERED)
                  if history.result_of(job.offer) == "confirmed"]
+    booked = {job: float(time) for queue, job, time in tables.ledger
+              if queue == "received"}
     for jobs in by_key(confirmed).values():
         for earlier, later in itertools.pairwise(jobs):
+            if booked.get(later.name, math.inf) < booked.get(earlier.name, 0):
+                yield f"{later} was committed before {earlier}"
             if any(run.start < history.first_success(earlier)
                    for run in history.runs_of(later)):
                 yield f"{later} started before {earlier} had succeeded"
@@ -153,6 +172,18 @@ def unique_keys(history, tables):
                 yield f"{later[2]} was added while {earlier[2]} had its key"
 
 
+def refusals_explained(history, tables):
+    """Only an unfinished job with the same unique key keeps a new one out."""
+    offered = {e["offer"]: e["time"] for e in history.events["offer"]}
+    holders = by_key(committed(history, tables, {"unique"}))
+    for refusal in history.events["refusal"]:
+        since = refusal["begun"] - SECONDS_TO_FREE_A_KEY
+        if not any(since < run.end for job in holders["unique", refusal["key"]]
+                   if offered[job.offer] < refusal["time"]
+                   for run in history.runs_of(job)):
+            yield f"no job had the key of {refusal}"
+
+
 def one_job_per_slot(history, tables):
     def minute(slot):
         return round(datetime.datetime.fromisoformat(slot).timestamp() / 60)
@@ -186,7 +217,7 @@ def workflow_results(_history, tables):
 def duplicates_explained(history, _tables):
     excuses = Excuses(history)
     for job, *runs in duplicates(history):
-        if not excuses.find(*runs):
+        if not excuses.for_duplicate(*runs):
             yield f"{job} ran twice without a fault: {runs}"
 
 
@@ -219,7 +250,7 @@ def enough_happened(history, _tables):
     if not any(history.result_of(e["offer"]) == "rolled_back"
                for e in history.events["offer"]):
         yield "no transaction was rolled back"
-    if share_without_excuse(history) < 0.1:
+    if share_without_excuse(history) < 0.05:
         yield "a fault could explain a duplicate of nearly every run"
 
 
@@ -230,6 +261,6 @@ def share_without_excuse(history):
 
 
 RULES = [nothing_lost, nothing_invented, exactly_once, key_order,
-         concurrency_limit, rate_limit, unique_keys, one_job_per_slot,
-         every_wait_ends, workflow_results, duplicates_explained,
-         services_survive, enough_happened]
+         concurrency_limit, rate_limit, unique_keys, refusals_explained,
+         one_job_per_slot, every_wait_ends, workflow_results,
+         duplicates_explained, services_survive, enough_happened]

@@ -1,6 +1,7 @@
 """The databases and the broker, started by the scripts in tests/support."""
 
 import contextlib
+import itertools
 import os
 import shutil
 import signal
@@ -11,6 +12,7 @@ from pathlib import Path
 
 SUPPORT = Path(__file__).resolve().parents[3] / "support"
 DISK = Path(os.environ["INBOX_TEST_DISK"])
+PORTS = itertools.count(2000)  # below those that the scripts choose
 
 
 class Failure(Exception):
@@ -51,7 +53,7 @@ def save_server_logs():
 
 
 def free_port():
-    return int(shell("free_port.sh", "free_port")[0])
+    return next(PORTS)
 
 
 class Database:
@@ -70,14 +72,28 @@ class Database:
     @contextlib.contextmanager
     def transaction(self, text):
         """Keeps a transaction open, unless another fault ends it."""
-        with subprocess.Popen(self.client(), stdin=subprocess.PIPE, text=True,
+        with subprocess.Popen(self.client(), stdin=subprocess.PIPE,
                               stdout=subprocess.DEVNULL,
                               stderr=subprocess.DEVNULL) as client:
-            print(text, file=client.stdin, flush=True)
-            yield
+            def send(statements):
+                with contextlib.suppress(BrokenPipeError):
+                    os.write(client.stdin.fileno(), f"{statements}\n".encode())
+
+            send(text)
+            yield send
 
     def recover(self):
-        """Starts the server again if a full disk has stopped it."""
+        """A full disk can stop a server, also a moment after it has ended."""
+        def is_back():
+            with contextlib.suppress(Failure):
+                return self.revive()
+            return False
+
+        wait_until("the database", is_back)
+
+    def revive(self):
+        """Starts the servers that are down. Returns whether all are ready."""
+        return True
 
 
 class Sqlite(Database):
@@ -85,7 +101,7 @@ class Sqlite(Database):
     settings = "wal = true"
     faults = ()
     begin_snapshot = "BEGIN; SELECT count(*) FROM offers;"
-    lock_rows = "BEGIN IMMEDIATE;"
+    begin_locking, lock_rows = "BEGIN IMMEDIATE;", ""
 
     def __init__(self):
         self.file = DISK / "jobs.db"
@@ -101,8 +117,7 @@ class Sqlite(Database):
 
 class Mariadb(Database):
     faults = ("crash",)
-    lock_rows = ("SET TRANSACTION ISOLATION LEVEL READ COMMITTED; BEGIN;"
-                 + Database.lock_rows)
+    begin_locking = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; BEGIN;"
 
     def __init__(self):
         self.folder, port = shell("mariadb.sh", (
@@ -121,7 +136,9 @@ class Mariadb(Database):
 
     def server(self):
         """The server's process in /proc."""
-        return Path("/proc", Path(self.folder, "pid").read_text().strip())
+        with contextlib.suppress(FileNotFoundError):
+            return Path("/proc", Path(self.folder, "pid").read_text().strip())
+        return Path("/proc/none")
 
     def crash(self):
         server = self.server()
@@ -129,10 +146,11 @@ class Mariadb(Database):
         wait_until("MariaDB to end", lambda: not server.exists())
         self.recover()
 
-    def recover(self):
+    def revive(self):
         if not self.server().exists():
             shell("mariadb.sh", f"mariadb_directory={self.folder}; "
                   f"mariadb_port={self.ports[0]}; run_mariadb")
+        return self.sql("SELECT 1") == [["1"]]
 
 
 class Postgres(Database):
@@ -142,7 +160,7 @@ class Postgres(Database):
     faults = ("crash", "promote")
     begin_snapshot = ("BEGIN ISOLATION LEVEL REPEATABLE READ;"
                       "SELECT count(*) FROM offers;")
-    lock_rows = "BEGIN;" + Database.lock_rows
+    begin_locking = "BEGIN;"
 
     def __init__(self):
         folder, url = shell("postgres.sh", (
@@ -178,17 +196,12 @@ class Postgres(Database):
             "-D $postgres_directory/data"))
         self.recover()
 
-    def is_synchronous(self):
-        with contextlib.suppress(Failure):
-            return self.sql("SELECT state, sync_state FROM pg_stat_replication"
-                            ) == [["streaming", "sync"]]
-        return False
-
-    def recover(self):
+    def revive(self):
         for port in self.ports:
             self.on(port, "control_postgres status || "
                     f"control_postgres -o '-p {port}' start")
-        wait_until("the synchronous standby", self.is_synchronous)
+        return self.sql("SELECT state, sync_state FROM pg_stat_replication"
+                        ) == [["streaming", "sync"]]
 
     def crash(self):
         self.on(self.primary, "control_postgres -m immediate stop")

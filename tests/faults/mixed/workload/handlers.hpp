@@ -60,7 +60,9 @@ auto booking_handler(const std::string& queue) {
                  inbox::transaction<Db>& transaction) {
     if (queue == "ticks")
       job += " " + or_throw(context.headers()).at("x-schedule-slot");
-    return run_job(queue, job, context, [&] { book(transaction, queue, job); });
+    return run_job(queue, job, context, [&] {
+      book(transaction, queue, job, std::to_string(monotonic_seconds()));
+    });
   };
 }
 

@@ -79,7 +79,7 @@ public:
         insert(described.queue);
     if (below(3) == 0)
       add_workflow();
-    if (below(10) == 0)
+    if (number % 20 == 3)
       for (int n = 0; n < 8; ++n)
         add("limited", {.partition_key = "one"});
     if (number % 100 == 5 || number == 30)
@@ -118,9 +118,12 @@ private:
     const auto job = next_name();
     const auto key = options.partition_key.value_or(
       options.unique_key.value_or(""));
+    const auto begun = monotonic_seconds();
     if (or_throw(text_queue{queue}.enqueue(transaction_, job, options))
           .is_new())
       expect(queue, job, key);
+    else
+      record("refusal", {{"key", key}, {"begun", begun}});
   }
 
   /// As a producer in another language would.
@@ -176,8 +179,9 @@ void produce_with(const inbox::configuration& config) {
       if (!client)
         client.emplace(config.database.url);
       offer next{client->begin(), name, random};
-      const auto jobs = number % 800 == 60 ? next.fill_burst(owner)
-                                           : next.fill(config, owner, number);
+      const auto jobs = std::filesystem::remove("burst")
+                          ? next.fill_burst(owner)
+                          : next.fill(config, owner, number);
       record("offer", {{"offer", name}, {"jobs", jobs}});
       result = commits ? "unknown" : result;
       client->end(commits);
