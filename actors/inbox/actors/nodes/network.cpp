@@ -1,5 +1,7 @@
 #include "inbox/actors/nodes/network.hpp"
 
+#include <mutex>
+
 #include <caf/io/middleman.hpp>
 #include <caf/openssl/manager.hpp>
 #include <caf/openssl/publish.hpp>
@@ -13,6 +15,9 @@ namespace {
 
 caf::actor_system_config& prepare(caf::actor_system_config& config,
                                   const std::optional<tls_files>& tls) {
+  // In CAF 1.x, loading a module writes to a global table of types.
+  static std::mutex types;
+  const std::lock_guard lock{types};
   share_one_thread(config);
   add_wire_types(config);
   load<caf::io::middleman>(config);

@@ -166,6 +166,8 @@ def main():
     work.mkdir(parents=True)
     os.chdir(work)
     database = DATABASES[options.database]()
+    if options.database == "mariadb" and options.seconds < 60:
+        database.reserve_space()
     try:
         running = cause_faults(options, database, builds)
         history, tables = finish(database, running)

@@ -134,6 +134,15 @@ class Mariadb(Database):
                 "--skip-column-names", f"--socket={self.folder}/socket",
                 "--user=inbox", "inbox"]
 
+    def reserve_space(self):
+        """Keeps the tables from growing their files while the disk is full.
+
+        MariaDB 10.11 can then abort, and in rare cases damages an index.
+        """
+        self.sql("SET GLOBAL innodb_file_per_table = OFF;"
+                 "CREATE TABLE filler SELECT repeat('x', 200) AS x "
+                 "FROM seq_1_to_80000; DROP TABLE filler;")
+
     def server(self):
         """The server's process in /proc."""
         with contextlib.suppress(FileNotFoundError):
