@@ -213,6 +213,7 @@ CONFORMANCE("H-1", "a key's floor waits for an open transaction") {
   CAF_CHECK_LESS_OR_EQUAL(queue.floor(), id);
   late->run("COMMIT");
   queue.feed_until([&] { return queue.floor() > id; });
+  queue.await(1); // The floor may list the key as an exception, and pass it.
   CAF_CHECK_EQUAL(queue.handled(), "a");
 }
 
