@@ -240,6 +240,7 @@ void review_markers(plan& proposed) {
     else if (!found.is_excluded && (found.always_ask || found.jobs > 0))
       proposed.questions.push_back(about_marker(proposed, found));
   // An answer about a marker can settle what becomes of finished jobs.
+  // NOLINTNEXTLINE(modernize-use-ranges): clang 14 builds the fuzzer
   std::stable_partition(proposed.questions.begin(), proposed.questions.end(),
                         [](const question& asked) {
                           return asked.answers.empty()
