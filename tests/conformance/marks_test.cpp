@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "inbox/migrate.hpp"
 #include "inbox/statements/queue_marks.hpp"
 #include "inbox/store/executor.hpp"
 #include "inbox/table/outbox_tables.hpp"
