@@ -69,7 +69,7 @@ std::string move_advice(const std::string& queue, const std::string& group) {
 
 duration time_since_due(const job_summary& job) {
   const auto due = job.retry_after.view().as_time();
-  return due ? host_now() - *due : duration{};
+  return due ? host_now() - std::max(*due, time_point{}) : duration{};
 }
 
 /// Finds jobs that are still running long after they were due.
