@@ -165,7 +165,8 @@ CAF_TEST(a server refuses a binary payload and a name that is too long) {
     check_refusal(at.run({"enqueue", "mails"}, "\xff"), 1, "base64");
     const auto name = std::string(70, 'n');
     check_refusal(
-      at.run({"init", at.url(), "--force", "--name", at.table(name)}), 2, "70");
+      at.run({"init", at.url(), "--force", "--name", at.table(name)}), 2,
+      "has 70");
   });
 }
 
