@@ -2,8 +2,6 @@
 if(INBOX_POSTGRES AND INBOX_MYSQL AND INBOX_SQLITE)
   inbox_program(statements_document SOURCES statements_document.cpp
     LINK inbox::mysql inbox::postgres inbox::sqlite)
-  target_compile_definitions(statements_document PRIVATE
-    INBOX_STORE_SOURCES="${PROJECT_SOURCE_DIR}/libinbox/inbox/store")
   add_test(NAME statements_document COMMAND ${CMAKE_COMMAND}
     -DPROGRAM=$<TARGET_FILE:statements_document>
     -DDOCUMENT=${PROJECT_SOURCE_DIR}/dialects/STATEMENTS.md
@@ -61,7 +59,7 @@ endif()
 find_program(INBOX_CLANG_TIDY NAMES clang-tidy-19 DOC "For the test of tests/lint")
 if(INBOX_CLANG_TIDY AND NOT INBOX_SANITIZE)
   add_test(NAME lint_faults COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint_faults.sh)
-  set_tests_properties(lint_faults PROPERTIES LABELS checks TIMEOUT 600)
+  set_tests_properties(lint_faults PROPERTIES LABELS "checks;long" TIMEOUT 600)
 endif()
 
 if(TARGET inboxctl AND TARGET inbox::monitor)

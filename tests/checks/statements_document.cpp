@@ -2,10 +2,7 @@
 // sample tables, for each database and form. A test compares the two.
 
 #include <array>
-#include <filesystem>
-#include <fstream>
 #include <iostream>
-#include <set>
 #include <string_view>
 
 #include "inbox/mysql/dialect.hpp"
@@ -22,8 +19,8 @@ using role = column_role;
 constexpr std::string_view introduction = R"(# Statements
 
 The statements of queues and outboxes for sample tables, for each database and
-form, and then [those of the store](#the-store). Queries of catalogs, and the
-read-only queries of `inboxctl` and the web UI, are left out.
+form. Those of the library's own tables are in `libinbox/inbox/store`. Queries
+of catalogs, and the read-only queries of `inboxctl` and the web UI, are left out.
 Written by `tests/checks/statements_document.cpp`; a test compares. White space
 is added here; `inboxctl statements` prints the texts of your own tables. The
 list under a statement says what its placeholders stand for, in order.
@@ -310,75 +307,6 @@ void print_records(std::string_view title, const dialect& speaks) {
   print("reads one", all.read);
 }
 
-constexpr std::string_view store_introduction = R"(
-## The store
-
-Every statement in `libinbox/inbox/store`, under the function that has it. Each
-is one text for all databases; `executor.hpp` explains `?` and the braces.
-)";
-
-/// The contents of the string literals in a line of source, joined.
-std::string literals_in(std::string_view line) {
-  std::string text;
-  bool is_inside = false;
-  for (std::size_t at = 0; at < line.size(); ++at)
-    if (line[at] == '"')
-      is_inside = !is_inside;
-    else if (is_inside && line[at] == '\\')
-      text += line[++at] == 'n' ? '\n' : line[at];
-    else if (is_inside)
-      text += line[at];
-  return text;
-}
-
-/// The name that a line of formatted source defines; empty if it defines none.
-std::string defined_name(std::string_view line) {
-  const bool is_member = line.starts_with("  expected<")
-                         || line.starts_with("  std::string ");
-  const auto end = line.find_first_of("({");
-  if ((line.starts_with(' ') && !is_member) || line.starts_with('/')
-      || end == std::string_view::npos)
-    return {};
-  const auto start = line.find_last_of(" :", end) + 1;
-  return std::string{line.substr(start, end - start)};
-}
-
-/// Where a literal begins that is a statement.
-std::size_t find_statement(std::string_view line) {
-  for (const std::string_view verb :
-       {"\"SELECT ", "\"INSERT INTO ", "\"UPDATE ", "\"DELETE FROM ",
-        "\"CREATE TABLE ", "\"LOCK TABLE "})
-    if (const auto at = line.find(verb); at != std::string_view::npos)
-      return at;
-  return std::string_view::npos;
-}
-
-/// Reads the source, so that no statement can be missing from a list.
-void print_store_file(const std::filesystem::path& file) {
-  std::ifstream source{file};
-  std::string name;
-  for (std::string line; std::getline(source, line);) {
-    if (auto defined = defined_name(line); !defined.empty())
-      name = std::move(defined);
-    const auto start = find_statement(line);
-    if (start == std::string::npos)
-      continue;
-    auto text = literals_in(std::string_view{line}.substr(start));
-    while (line.ends_with('"') && std::getline(source, line))
-      text += literals_in(line);
-    if (text.find_first_of("{?") != std::string::npos)
-      print(file.stem().string() + ": " + name, {.text = text, .params = {}});
-  }
-}
-
-void print_store() {
-  std::cout << store_introduction;
-  for (const auto& file : std::set<std::filesystem::path>{
-         std::filesystem::directory_iterator{INBOX_STORE_SOURCES}, {}})
-    if (file.extension() == ".cpp")
-      print_store_file(file);
-}
-
 subscription on_database_clock(table_spec spec) {
   spec.clock = clock_kind::database;
   return serving("reports", std::move(spec), "main.dead_reports");
@@ -435,5 +363,4 @@ int main() {
   print_records("Postgres", postgres);
   print_records("MySQL and MariaDB", mysql);
   print_records("SQLite", sqlite);
-  print_store();
 }
