@@ -49,6 +49,13 @@ if(TARGET inboxctl AND TARGET inbox::monitor)
   set_tests_properties(link_only_what_serves PROPERTIES LABELS package TIMEOUT 120)
 endif()
 
+if(NOT INBOX_SANITIZE)
+  add_test(NAME host_names COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/host_names.sh"
+    "${CMAKE_CXX_COMPILER}" "${INBOX_TEST_PREFIX}")
+  set_tests_properties(host_names PROPERTIES
+    FIXTURES_REQUIRED installed LABELS package TIMEOUT 300)
+endif()
+
 # These two compile for minutes, so only `tests/run --long` runs them.
 if(NOT INBOX_SANITIZE)
   add_test(NAME fetch_content COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/fetch_content.sh"

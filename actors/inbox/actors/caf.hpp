@@ -8,6 +8,8 @@
 #include <string>
 #include <utility>
 
+#pragma push_macro("slots") // a macro in Qt, and a name in CAF
+#undef slots
 #include <caf/actor_cast.hpp>
 #include <caf/actor_system.hpp>
 #include <caf/config.hpp>
@@ -22,6 +24,7 @@
 #elif CAF_VERSION >= 1800
 #error "libinbox supports CAF 0.17 and 1.x, but not 0.18 or 0.19"
 #endif
+#pragma pop_macro("slots")
 
 #include "inbox/actors/caf_config.hpp"
 #include "inbox/actors/caf_messages.hpp"

@@ -5,12 +5,15 @@
 
 #include <string>
 
+#pragma push_macro("slots") // a macro in Qt, and a name in CAF
+#undef slots
 #include <caf/actor_system_config.hpp>
 #include <caf/config.hpp>
 
 #if CAF_MAJOR_VERSION == 0
 #include <caf/atom.hpp>
 #endif
+#pragma pop_macro("slots")
 
 namespace inbox::actors {
 

@@ -13,6 +13,8 @@
 #include <type_traits>
 #include <vector>
 
+#pragma push_macro("slots") // a macro in Qt, and a name in CAF
+#undef slots
 #include <caf/actor_system_config.hpp>
 #include <caf/allowed_unsafe_message_type.hpp>
 #include <caf/binary_deserializer.hpp>
@@ -24,6 +26,7 @@
 #else
 #include <caf/meta/type_name.hpp>
 #endif
+#pragma pop_macro("slots")
 
 #include "inbox/values/type_name.hpp"
 
@@ -53,6 +56,86 @@ struct wake_queue;
 
 namespace actors {
 
+// Inside a list, `struct tick` would refer to a program's global `tick`.
+struct admission;
+struct alive;
+struct announced;
+struct answer_batch;
+struct arrived;
+struct begin;
+struct begin_work;
+struct borrow;
+struct call_answer;
+struct call_order;
+struct calls_ended;
+struct challenge;
+struct check_record;
+struct check_schedules;
+struct claim_failed;
+struct claimed;
+struct close_outbox;
+struct close_pool;
+struct close_session;
+struct controls_read;
+struct credit;
+struct do_job;
+struct drain;
+struct drain_work;
+struct end_loan;
+struct finish;
+struct greeting;
+struct hold;
+struct leases_lost;
+struct leave;
+struct leave_service;
+struct lent;
+struct link_ended;
+struct link_opened;
+struct mark_records;
+struct marks_written;
+struct not_lent;
+struct open_session;
+struct order_batch;
+struct poll;
+struct pool_tick;
+struct prune_records;
+struct read_controls;
+struct recall;
+struct record_checked;
+struct record_message;
+struct release_record;
+struct repaid;
+struct resend_later;
+struct resend_step_ended;
+struct retreat;
+struct row_cancelled;
+struct run_job;
+struct run_trip;
+struct run_trips;
+struct schedule_ran;
+struct serve_by;
+struct served_rows;
+struct session_news;
+struct session_opened;
+struct session_over;
+struct set_paused;
+struct settle_now;
+struct settled_rows;
+struct share_polls;
+struct shared_poll_ended;
+struct slot_offer;
+struct stop_order;
+struct stop_work;
+struct supervise;
+struct tick;
+struct trip_done;
+struct wake;
+struct want;
+struct withdraw;
+struct work;
+struct work_ended;
+struct worker_free;
+
 /// Messages and their numbers, which begin with `First`.
 template <std::uint16_t First, class... Each>
 struct message_list {
@@ -81,14 +164,12 @@ struct message_list {
 /// Messages that cross nodes are first, and stay where they are: both sides
 /// have to number them alike.
 using node_messages = message_list<
-  INBOX_FIRST_TYPE_ID, struct greeting, struct challenge, struct slot_offer,
-  struct admission, struct call_order, struct stop_order, struct call_answer,
-  struct alive, struct retreat,
+  INBOX_FIRST_TYPE_ID, greeting, challenge, slot_offer, admission, call_order,
+  stop_order, call_answer, alive, retreat,
   // none of these leaves its process
-  struct begin_work, struct leave_service, struct work_ended,
-  struct link_opened, struct link_ended,
+  begin_work, leave_service, work_ended, link_opened, link_ended,
   // these cross nodes; they are last so that the numbers above stay
-  struct order_batch, struct answer_batch>;
+  order_batch, answer_batch>;
 
 /// What the actors of a service take and answer. These numbers are the higher
 /// ones: CAF's table grows for them when the program is loaded, and has room
@@ -97,24 +178,17 @@ using service_messages = message_list<
   INBOX_FIRST_TYPE_ID + 100, message, outcome, stop_request,
   // none of these leaves its process
   add_row, added_row, drain_service, service_figures, take_snapshot, wake_queue,
-  struct announced, struct arrived, struct begin, struct borrow,
-  struct calls_ended, struct claim_failed, struct claimed, struct close_pool,
-  struct close_session, struct credit, struct do_job, struct drain,
-  struct drain_work, struct end_loan, struct finish, struct hold, struct leave,
-  struct leases_lost, struct lent, struct not_lent, struct open_session,
-  struct poll, struct pool_tick, struct recall, struct repaid,
-  struct row_cancelled, struct run_job, struct run_trip, struct run_trips,
-  struct serve_by, struct served_rows, struct session_news,
-  struct session_opened, struct session_over, struct settle_now,
-  struct settled_rows, struct supervise, struct tick, struct trip_done,
-  struct wake, struct want, struct withdraw, struct work, struct worker_free,
-  publish_message, publish_result, struct check_record, struct check_schedules,
-  struct close_outbox, struct controls_read, struct mark_records,
-  struct marks_written, struct prune_records, struct read_controls,
-  struct record_checked, struct record_message, struct release_record,
-  struct resend_later, struct resend_step_ended, struct schedule_ran,
-  struct set_paused, struct share_polls, struct shared_poll_ended,
-  struct stop_work, await_result, result_reply, signal_workflow, signal_reply>;
+  announced, arrived, begin, borrow, calls_ended, claim_failed, claimed,
+  close_pool, close_session, credit, do_job, drain, drain_work, end_loan,
+  finish, hold, leave, leases_lost, lent, not_lent, open_session, poll,
+  pool_tick, recall, repaid, row_cancelled, run_job, run_trip, run_trips,
+  serve_by, served_rows, session_news, session_opened, session_over, settle_now,
+  settled_rows, supervise, tick, trip_done, wake, want, withdraw, work,
+  worker_free, publish_message, publish_result, check_record, check_schedules,
+  close_outbox, controls_read, mark_records, marks_written, prune_records,
+  read_controls, record_checked, record_message, release_record, resend_later,
+  resend_step_ended, schedule_ran, set_paused, share_polls, shared_poll_ended,
+  stop_work, await_result, result_reply, signal_workflow, signal_reply>;
 
 /// A message that never leaves its process carries `using local = void;`.
 template <class T>

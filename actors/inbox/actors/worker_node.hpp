@@ -14,6 +14,9 @@
 
 namespace inbox {
 
+#pragma push_macro("slots") // a macro in Qt
+#undef slots
+
 /// How a worker node works. Plain data.
 struct worker_node_settings {
   /// Addresses of services that have a `node_port`, as "host:port".
@@ -36,7 +39,12 @@ struct worker_node_settings {
   log_sink log{};
   /// Begins a span for each row, as `service_settings::trace` does.
   tracer trace{};
+
+  /// Sets `slots` in a Qt program, where that word is a macro.
+  void set_slots(std::uint32_t count) noexcept { slots = count; }
 };
+
+#pragma pop_macro("slots")
 
 /// A process that works on the rows of other processes' queues, and needs no
 /// database:

@@ -85,10 +85,10 @@ public:
   /// Waits for the first of several signals, and yields a `first_signal`. The
   /// others stay unread, for a later wait.
   template <std::convertible_to<std::string>... Names>
-  [[nodiscard]] auto any(std::string name, const Names&... signals) {
+  [[nodiscard]] auto any(std::string name, const Names&... signal_names) {
     detail::race_operation<first_signal> race{*this, step_kind::any,
                                               std::move(name)};
-    race.signals = {std::string{signals}...};
+    race.signal_names = {std::string{signal_names}...};
     return race;
   }
 
@@ -96,10 +96,10 @@ public:
   /// `std::optional<first_signal>`.
   template <std::convertible_to<std::string>... Names>
   [[nodiscard]] auto any(std::string name, duration timeout,
-                         const Names&... signals) {
+                         const Names&... signal_names) {
     detail::race_operation<std::optional<first_signal>> race{
       *this, step_kind::any, std::move(name), timeout};
-    race.signals = {std::string{signals}...};
+    race.signal_names = {std::string{signal_names}...};
     return race;
   }
 

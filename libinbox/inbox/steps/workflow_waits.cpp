@@ -126,7 +126,7 @@ wait_move workflow_waits::signal(detail::operation& wait,
 wait_move workflow_waits::race(detail::operation& wait, step_record record,
                                bool is_due) {
   std::vector<std::string> open;
-  for (const auto& name : wait.signals) {
+  for (const auto& name : wait.signal_names) {
     if (auto valid = detail::check_step_name(name); !valid)
       return refuse(errc::handler_failed, valid.error().message());
     const auto* stored = records_.find_signal(name);
@@ -135,7 +135,7 @@ wait_move workflow_waits::race(detail::operation& wait, step_record record,
         && std::ranges::count(open, name) == 0)
       open.push_back(name);
   }
-  if (const auto* first = records_.first_signal_of(wait.signals)) {
+  if (const auto* first = records_.first_signal_of(wait.signal_names)) {
     record.result = json_text_of(first->name);
     close_race(wait);
     return decide(wait, std::move(record), step_state::done);
@@ -158,7 +158,7 @@ wait_move workflow_waits::race(detail::operation& wait, step_record record,
 /// Without their waiting records, the losers no longer wake the job, and a
 /// later wait begins its own time-out.
 void workflow_waits::close_race(const detail::operation& wait) {
-  for (const auto& name : wait.signals)
+  for (const auto& name : wait.signal_names)
     if (const auto* stored = records_.find_signal(name);
         stored && stored->state == step_state::waiting) {
       journal_.pending().closed.push_back(*stored);

@@ -49,7 +49,7 @@ public:
     until; ///< the end of a sleep, in place of `timeout`
   std::optional<step_policy> policy;
   std::optional<failure> returned_error; ///< by the last try of such a step
-  std::vector<std::string> signals;      ///< of a race
+  std::vector<std::string> signal_names; ///< of a race
   std::string text; ///< the topic of a message, or the payload of a restart
   bool is_cancelled = false;
 
