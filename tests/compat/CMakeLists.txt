@@ -1,5 +1,5 @@
 # What each release offered still works with the installed package.
-set(releases 1eba503 3c8a5c5 a966f43b)
+set(releases 1eba503 3c8a5c5 a966f43b c38fb624)
 list(GET releases -1 newest)
 
 inbox_suites(compat_aliases SOURCES aliases_test.cpp LINK inbox::actors
@@ -45,7 +45,12 @@ foreach(release IN LISTS releases)
     "--cmake=-DCAF_DIR=${CAF_DIR}")
   set_tests_properties(compat_${release}_programs PROPERTIES TIMEOUT 1800)
   if(NOT release STREQUAL newest)
-    set_property(TEST compat_${release}_programs APPEND PROPERTY LABELS long)
+    # The newest release passed these, so its own tests cover nearly the same.
+    foreach(test IN ITEMS compat_${release}_api compat_${release}_programs)
+      if(TEST ${test})
+        set_property(TEST ${test} APPEND PROPERTY LABELS long)
+      endif()
+    endforeach()
   endif()
   inbox_long_tests(200 compat_${release}_programs)
   inbox_long_tests(50 compat_${release}_api compat_${release}_command_line)

@@ -1,15 +1,18 @@
 // Writes and reads what only the library can in the standard tables: workflows,
-// and outbox records with a stored id. It uses only what a966f43b offered, so
+// and outbox records with a stored id. It uses only what releases offered, so
 // the same source writes the dumps and checks them.
 //
 //   standard CONFIG serve    runs the due workflows, and prints each step
+//   standard CONFIG durable  runs those of durable.hpp, and inbox.signals
 //   standard CONFIG record   adds a record to the outbox "shipments"
 
+#include <algorithm>
 #include <iostream>
 #include <stdexcept>
 #include <string>
 #include <vector>
 
+#include "durable.hpp"
 #include "inbox/any/by_url.hpp"
 #include "inbox/inbox.hpp"
 #include "inbox/settings.hpp"
@@ -51,19 +54,37 @@ inbox::workflow<std::string> fulfil(std::string order, inbox::steps& s) {
   co_return order == "failed" ? key : result;
 }
 
-void serve(const inbox::pool& pool, const inbox::subscription& orders) {
+/// Runs the service until each of these queues in turn has nothing to do.
+void run_until_idle(inbox::service& service, const inbox::pool& pool,
+                    const std::vector<inbox::subscription>& queues) {
   inbox::admin admin{pool};
-  const auto is_busy = [&] {
-    const auto stats = inbox::or_exit(admin.stats(orders));
+  const auto is_busy = [&](const inbox::subscription& queue) {
+    const auto stats = inbox::or_exit(admin.stats(queue));
     return stats.count(inbox::job_state::ready) > 0
            || stats.count(inbox::job_state::in_work) > 0;
   };
-  inbox::service service{pool};
-  service.serve(orders, inbox::workflow_handler{fulfil});
   inbox::or_exit(service.start());
-  while (is_busy() && !service.wait(20ms)) {
+  while (std::ranges::any_of(queues, is_busy) && !service.wait(20ms)) {
   }
   inbox::or_exit(service.stop());
+}
+
+void serve(const inbox::pool& pool, const inbox::subscription& orders) {
+  inbox::service service{pool};
+  service.serve(orders, inbox::workflow_handler{fulfil});
+  run_until_idle(service, pool, {orders});
+}
+
+void serve_durable(const inbox::pool& pool,
+                   const inbox::configuration& config) {
+  const auto& sagas = config.find("sagas")->queue;
+  const auto& carts = config.find("carts")->queue;
+  const inbox::subscription requests{"inbox.signals", carts.description, {}};
+  inbox::service service{pool};
+  service.serve(sagas, inbox::workflow_handler{durable::saga});
+  service.serve(carts, inbox::workflow_handler{durable::cart});
+  // Requests come first, because they make workflows due.
+  run_until_idle(service, pool, {requests, sagas, carts});
 }
 
 void record(const inbox::pool& pool) {
@@ -81,13 +102,15 @@ void record(const inbox::pool& pool) {
 
 int main(int argc, char** argv) {
   if (argc != 3) {
-    std::cerr << "usage: standard CONFIG serve|record\n";
+    std::cerr << "usage: standard CONFIG serve|durable|record\n";
     return 2;
   }
   const auto config = inbox::or_exit(inbox::read_configuration(argv[1]));
   const auto pool = inbox::any::pool(config.database.url);
   if (std::string_view{argv[2]} == "record")
     record(pool);
+  else if (std::string_view{argv[2]} == "durable")
+    serve_durable(pool, config);
   else
     serve(pool, config.find("orders")->queue);
 }

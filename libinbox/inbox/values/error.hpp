@@ -14,6 +14,9 @@ namespace inbox {
 
 /// What went wrong. Each code has one cause; callers branch on the code or on
 /// the questions `failure` answers, never on message text.
+///
+/// Workflows store these codes as numbers, so a number never changes. New codes
+/// go at the end.
 enum class errc : std::uint8_t {
   // -- a description or a setting is wrong (found before any row is touched) --
   invalid_description, ///< The table's description breaks a rule.

@@ -26,20 +26,33 @@ endif()
 # longer includes another one; the api tests find that.
 # Sources must have the same definitions as the header.
 add_compile_definitions($<TARGET_PROPERTY:SQLiteCpp,INTERFACE_COMPILE_DEFINITIONS>)
-file(CONFIGURE OUTPUT empty.cpp CONTENT "")
-add_library(precompiled OBJECT "${CMAKE_CURRENT_BINARY_DIR}/empty.cpp")
-target_link_libraries(precompiled PRIVATE inbox::actors)
-target_precompile_headers(precompiled PRIVATE
-  <iostream> <syncstream> <inbox/actors/service.hpp> <inbox/describe.hpp>
-  ${PRECOMPILED})
+file(STRINGS "${RELEASE}/apps/demos/CMakeLists.txt" release_precompiles
+  REGEX "^inbox_precompile")
+if(NOT release_precompiles)
+  file(CONFIGURE OUTPUT empty.cpp CONTENT "")
+  add_library(precompiled OBJECT "${CMAKE_CURRENT_BINARY_DIR}/empty.cpp")
+  target_link_libraries(precompiled PRIVATE inbox::actors)
+  target_precompile_headers(precompiled PRIVATE
+    <iostream> <syncstream> <inbox/actors/service.hpp> <inbox/describe.hpp>
+    ${PRECOMPILED})
+endif()
+
+# The demos use these parts of the release's build, which are not installed.
+add_library(inbox::warnings INTERFACE IMPORTED)
+
+function(inbox_in_batches name)
+  set_target_properties(${name} PROPERTIES UNITY_BUILD ON)
+endfunction()
 
 function(inbox_program name)
   cmake_parse_arguments(ARG "" "" "SOURCES;LINK" ${ARGN})
   add_executable(${name} ${ARG_SOURCES})
   target_link_libraries(${name} PRIVATE ${ARG_LINK})
-  target_precompile_headers(${name} REUSE_FROM precompiled)
+  if(TARGET precompiled)
+    target_precompile_headers(${name} REUSE_FROM precompiled)
+  endif()
   if(ARG_SOURCES MATCHES ";")
-    set_target_properties(${name} PROPERTIES UNITY_BUILD ON)
+    inbox_in_batches(${name})
   endif()
 endfunction()
 

@@ -42,6 +42,26 @@ def unusable_names(options, flags, public, released, promised):
     return errors or [result.stderr] if result.returncode else []
 
 
+def error_numbers(found):
+    """Returns the number of each enumerator of errc."""
+    numbers, number = {}, -1
+    for one in found:
+        if one.scope == "inbox::errc":
+            given = declarations.constant_in(one.node)
+            number = number + 1 if given is None else given
+            numbers[one.full_name] = number
+    if not numbers:
+        raise Failure("inbox::errc was not found in clang's syntax tree")
+    return numbers
+
+
+def renumbered_errors(promised, current):
+    now = error_numbers(current)
+    return [f"{name} is stored as {number}, but is now {now.get(name)}"
+            for name, number in error_numbers(promised).items()
+            if now.get(name) != number]
+
+
 def lost_template_members(promised, current):
     names = {declaration.full_name for declaration in current}
     return [f"{one.full_name} no longer exists" for one in promised
@@ -90,6 +110,8 @@ def check(release, options):
     problems = [*unusable_names(options, flags, public, released, promised),
                 *lost_template_members(promised, current),
                 *lost_includes(public, released, promised, installed, current)]
+    if release.has("stored_errors"):
+        problems += renumbered_errors(promised, current)
     if problems:
         raise Failure("\n  ".join(["the C++ interface changed:", *problems]))
     print(f"{len(public)} headers, {len(promised)} declarations")

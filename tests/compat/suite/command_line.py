@@ -37,6 +37,9 @@ def observe_command(system, line):
 
 
 def observe_standard(release, system, source):
+    if release.has("durable"):
+        # A killed process has left its heartbeat, which now stays current.
+        system.database.sql("UPDATE inbox_processes SET seen_at = 2 * seen_at")
     yield from http_routes.observe_requests(system,
                                             release.manifest["requests"])
     yield from workers.observe(system)

@@ -66,6 +66,14 @@ def body_of(node):
     return node if node["kind"] in ("CXXRecordDecl", "EnumDecl") else None
 
 
+def constant_in(node):
+    """Returns the number that an enumerator is set to, or None."""
+    if node.get("kind") == "ConstantExpr":
+        return int(node["value"])
+    found = map(constant_in, node.get("inner", []))
+    return next((number for number in found if number is not None), None)
+
+
 def walk(node, namespace, owners=(), in_template=False):
     kind, name = node.get("kind"), node.get("name")
     if kind == "NamespaceDecl" and name not in (None, "detail"):

@@ -64,19 +64,34 @@ def run_cluster(demos, database):
                  "NULL, due timestamptz NOT NULL DEFAULT now(), attempt int "
                  "NOT NULL DEFAULT 1, locked_until timestamptz, done "
                  "timestamptz); INSERT INTO jobs (body) VALUES ('1'), ('2')")
+    run_nodes(demos, database, "SELECT id FROM jobs WHERE done IS NULL")
+
+
+def run_standard_cluster(demos, database):
+    with background([demos / "cluster", "serve", database.url, free_port()]):
+        wait_until("the demo to create its tables", lambda: database.sql(
+            "SELECT 1 FROM pg_tables WHERE tablename = 'inbox_processes'"))
+    database.sql("INSERT INTO inbox_jobs (queue, payload) "
+                 """VALUES ('jobs', '{"number": 1}')""")
+    run_nodes(demos, database,
+              "SELECT id FROM inbox_jobs WHERE status <> 'done'")
+
+
+def run_nodes(demos, database, unfinished):
     port = free_port()
     with (background([demos / "cluster", "serve", database.url, port]),
           background([demos / "cluster", "work", "node", port])):
-        wait_until("the worker node to finish its jobs", lambda: not
-                   database.sql("SELECT id FROM jobs WHERE done IS NULL"))
+        wait_until("the worker node to finish its jobs",
+                   lambda: not database.sql(unfinished))
 
 
-# The demos that a release's tests/demos/run.sh leaves out.
-OTHER_DEMOS = [
-    ("orders", "sqlite", run_orders),
-    ("13_own_dialect", "postgres", run_own_dialect),
-    ("cluster", "postgres", run_cluster),
-]
+def other_demos(release):
+    """Returns the demos that a release's tests/demos/run.sh leaves out."""
+    is_standard = release.has("standard_cluster")
+    return [("orders", "sqlite", run_orders),
+            ("13_own_dialect", "postgres", run_own_dialect),
+            ("cluster", "postgres",
+             run_standard_cluster if is_standard else run_cluster)]
 
 
 def check(release, options):
@@ -88,7 +103,7 @@ def check(release, options):
     demos = build(SUITE / "programs", options.work / "build", options,
                   f"-DRELEASE={source}", f"-DPRECOMPILED={headers}") / "demos"
     run_demos(release, source, demos)
-    for name, kind, run_demo in OTHER_DEMOS:
+    for name, kind, run_demo in other_demos(release):
         if (source / f"apps/demos/{name}.cpp").exists():
             with databases.scratch(kind, options.work) as database:
                 run_demo(demos, database)

@@ -1,9 +1,10 @@
 """Has a release's own programs write the data that stored.py checks."""
 
 import getpass
+import re
 import socket
 
-from . import deployment, record_standard
+from . import deployment, record_durable, record_standard
 from .deployment import READY
 
 SEEN_MESSAGES = """CREATE TABLE seen_messages (
@@ -57,9 +58,13 @@ def write_dump(release, options):
         if release.has("standard"):
             with system.standard_tables() as standard:
                 record_standard.write(standard)
+                if release.has("durable"):
+                    record_durable.write(standard)
         # A pause names the user and the host that asked for it.
         dump = system.database.dump().replace(
             f"{getpass.getuser()}@{socket.gethostname()}", "user@host")
+        # A heartbeat names its host.
+        dump = re.sub(r'(host\\?":\\?")[^"\\]*', r"\1host", dump)
         (folder / f"{options.database}.sql").write_text(
             f"-- Recorded {deployment.utc_today()} by {release.commit}.\n"
             + dump, encoding="utf-8")
