@@ -25,7 +25,9 @@ def request(port, method, path, body=None, token=None):
     kind = response.getheader("Content-Type", "").partition(";")[0]
     content = (facts.of_json(json.loads(text)) if kind == "application/json"
                else facts.of_metrics(text))
-    return {f"status {response.status}", f"type {kind}"} | content
+    if kind:
+        content.add(f"type {kind}")
+    return {f"status {response.status}"} | content
 
 
 def wait_for(port, path, fact, token=None):
