@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <unistd.h>
 
+#include "inbox/any/detect_pooler.hpp"
 #include "inbox/values/escape.hpp"
 
 #include "json_text.hpp"
@@ -46,7 +47,24 @@ bool is_storable_url(const std::string& url) {
          && inbox::escape_controls(url) == url;
 }
 
-std::string database_section(const std::string& url, bool wal) {
+inbox::environment_lookup variables_for(const std::string& url) {
+  return [url](const std::string& name) -> std::optional<std::string> {
+    return inbox::process_environment(name).value_or(
+      name == url_variable ? url : name);
+  };
+}
+
+inbox::expected<inbox::any::pool_settings>
+find_pool_settings(const std::string& url, const std::string& file) {
+  const auto config = inbox::read_configuration(file, variables_for(url));
+  if (config && config->database.url == url && url.starts_with("postgres")
+      && !config->database.prepared_statements)
+    return inbox::any::pool_settings{.prepared_statements = false};
+  return inbox::any::detect_pooler(url);
+}
+
+std::string database_section(const std::string& url,
+                             const inbox::any::pool_settings& settings) {
   std::string text = "[database]\n";
   if (is_storable_url(url)) // a JSON string is a TOML string too
     text += fmt::format("url = {}\n", json_string(url));
@@ -54,7 +72,9 @@ std::string database_section(const std::string& url, bool wal) {
     text += fmt::format("# The URL is read from the environment, so that no "
                         "password is in this file.\nurl = \"${{{}}}\"\n",
                         url_variable);
-  if (wal)
+  if (!settings.prepared_statements)
+    text += "prepared_statements = false  # for a transaction pooler\n";
+  if (settings.wal)
     text += "wal = true  # readers and writers do not block each other\n";
   return text;
 }

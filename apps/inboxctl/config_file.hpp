@@ -2,7 +2,8 @@
 
 #include <string>
 
-#include "inbox/values/error.hpp"
+#include "inbox/any/by_url.hpp"
+#include "inbox/settings.hpp"
 
 namespace inboxctl {
 
@@ -14,8 +15,18 @@ inline constexpr auto url_variable = "INBOX_DATABASE_URL";
 /// password, or text that a configuration cannot represent.
 bool is_storable_url(const std::string& url);
 
+/// Reads the variables of a configuration for `url`. One that is not set stands
+/// for itself, except that `url_variable` stands for the URL.
+inbox::environment_lookup variables_for(const std::string& url);
+
+/// The settings that `url` needs: no prepared statements if `file` says so for
+/// this URL, or if a connection finds a transaction pooler.
+inbox::expected<inbox::any::pool_settings>
+find_pool_settings(const std::string& url, const std::string& file);
+
 /// The section [database] of a new configuration, with comments.
-std::string database_section(const std::string& url, bool wal);
+std::string database_section(const std::string& url,
+                             const inbox::any::pool_settings& settings);
 
 /// Creates `file` with `text`, so that nobody ever reads a part of it.
 /// @param replace whether an existing file is replaced.

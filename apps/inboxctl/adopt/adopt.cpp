@@ -32,6 +32,10 @@ public:
     const auto choices = choices_of(options_);
     if (!choices)
       return tl::unexpected{choices.error()};
+    const auto found = find_pool_settings(url_, file());
+    if (!found)
+      return tl::unexpected{found.error()};
+    settings_ = *found;
     return open_table({}).and_then([&](adoption table) {
       return plan_with_user(table, *choices, with_)
         .and_then([&](inbox::adopt::plan proposed) -> expected<exit_code> {
@@ -47,8 +51,10 @@ private:
   using file_state = adoption_report::file_state;
 
   expected<adoption> open_table(inbox::session_settings bounds) const {
+    auto settings = settings_;
+    settings.sessions = bounds;
     return inbox::table_name::parse(*options_.table).and_then([&](auto name) {
-      return adoption::open(inbox::any::pool(url_, {.sessions = bounds}), name);
+      return adoption::open(inbox::any::pool(url_, settings), name);
     });
   }
 
@@ -71,7 +77,7 @@ private:
     const auto sections = to_configuration(report.proposed);
     if (!sections)
       return tl::unexpected{sections.error()};
-    text_ = database_section(url_, false) + *sections;
+    text_ = database_section(url_, settings_) + *sections;
     const auto wanted = inbox::parse_configuration(text_, file(), variables());
     if (!wanted)
       return tl::unexpected{wanted.error()};
@@ -147,6 +153,7 @@ private:
   const adopt_options& options_;
   bool force_;
   const surroundings& with_;
+  inbox::any::pool_settings settings_;
   std::string text_; ///< Of the configuration file.
 };
 

@@ -63,12 +63,8 @@ std::string outbox_table_lines(const std::string& table) {
 
 /// Whether the existing configuration already names this database and table.
 bool is_configured(const std::string& file, const init_options& options) {
-  const auto config = inbox::read_configuration(
-    file, [&options](const std::string& name) -> std::optional<std::string> {
-      if (auto value = inbox::process_environment(name))
-        return value;
-      return name == url_variable ? options.url : name;
-    });
+  const auto config = inbox::read_configuration(file,
+                                                variables_for(options.url));
   return config && config->database.url == options.url && config->standard
          && config->standard->queue.description.name().qualified()
               == options.name;
@@ -85,13 +81,14 @@ tl::unexpected<inbox::failure> refuse_to_overwrite(const std::string& file) {
 
 /// @returns whether the file was written.
 expected<bool> configure_standard_table(const std::string& file,
-                                        const init_options& options) {
+                                        const init_options& options,
+                                        inbox::any::pool_settings settings) {
   // Only a database that has the setting, on a file system that supports it,
   // accepts this connection.
-  const bool wal = inbox::admin{inbox::any::pool(options.url, {.wal = true})}
-                     .connect()
-                     .has_value();
-  const auto text = database_section(options.url, wal)
+  settings.wal = inbox::admin{inbox::any::pool(options.url, {.wal = true})}
+                   .connect()
+                   .has_value();
+  const auto text = database_section(options.url, settings)
                     + fmt::format(
                       standard_section, json_string(options.name),
                       outbox_table_lines(outbox_beside(options.name)));
@@ -135,16 +132,19 @@ expected<exit_code> init_standard_table(const init_options& options,
                           && std::filesystem::exists(file, unreadable);
   if (keeps_file && !is_configured(file, options))
     return refuse_to_overwrite(file);
-  const auto result = inbox::admin{inbox::any::pool(options.url)}.migrate(
-    options.name);
+  const auto settings = find_pool_settings(options.url, file);
+  if (!settings)
+    return tl::unexpected{settings.error()};
+  const auto pool = inbox::any::pool(options.url, *settings);
+  const auto result = inbox::admin{pool}.migrate(options.name);
   if (!result)
     return tl::unexpected{result.error()};
-  if (auto created = inbox::create_outbox(inbox::any::pool(options.url),
-                                          outbox_beside(options.name));
+  if (auto created = inbox::create_outbox(pool, outbox_beside(options.name));
       !created)
     return tl::unexpected{created.error()};
-  const auto written = keeps_file ? expected<bool>{false}
-                                  : configure_standard_table(file, options);
+  const auto written = keeps_file
+                         ? expected<bool>{false}
+                         : configure_standard_table(file, options, *settings);
   return written.map([&](bool is_new) {
     print_init(options, with.options, *result, is_new);
     return exit_code::success;

@@ -3,7 +3,7 @@
 #include <cstdlib>
 #include <iostream>
 
-#include "inbox/any/by_url.hpp"
+#include "inbox/any/detect_pooler.hpp"
 #include "inbox/any/saved_tables.hpp"
 #include "inbox/checks/examine.hpp"
 
@@ -53,7 +53,10 @@ expected<void> look(connection& on, const dialect& speaks,
 
 expected<lines> check_there(std::span<const described_table> tables,
                             const check_source& from) {
-  const auto over = pool(from.url);
+  const auto settings = detect_pooler(from.url);
+  if (!settings)
+    return tl::make_unexpected(settings.error());
+  const auto over = pool(from.url, *settings);
   if (!over.to)
     return tl::make_unexpected(over.to.error());
   const auto& speaks = (*over.to)->speaks();

@@ -23,7 +23,9 @@ expected<int> process_of(link& on, deadline until) {
 /// While the other session is in a transaction, nobody else has its process. If
 /// that process was ours before, or if ours has changed now, sessions are lent
 /// by transaction.
-expected<bool> is_shared(link& on, link& other, deadline until) {
+/// @param first the process of an earlier statement. A pooler that rotates two
+///        processes would otherwise give each session the same one every time.
+expected<bool> is_shared(link& on, link& other, int first, deadline until) {
   const auto before = process_of(on, until);
   if (!before)
     return tl::make_unexpected(before.error());
@@ -34,8 +36,9 @@ expected<bool> is_shared(link& on, link& other, deadline until) {
   const auto after = process_of(on, until);
   if (auto ended = other.run("COMMIT", until); !ended)
     return tl::make_unexpected(ended.error());
-  return after.map(
-    [&](int now) { return *theirs == *before || now != *before; });
+  return after.map([&](int now) {
+    return *theirs == first || *before != first || now != first;
+  });
 }
 
 expected<pooler> find_pooler(link& on, const address& where, duration timeout) {
@@ -51,7 +54,7 @@ expected<pooler> find_pooler(link& on, const address& where, duration timeout) {
     return tl::make_unexpected(in.error());
   const auto until = within(timeout);
   for (int look = 0; look < looks; ++look) {
-    const auto shared = is_shared(on, other, until);
+    const auto shared = is_shared(on, other, *process, until);
     if (!shared)
       return tl::make_unexpected(shared.error());
     if (*shared)
