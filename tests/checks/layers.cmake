@@ -68,7 +68,7 @@ layer(dialects/inbox/sql "${core};sql" "${core_foreign}")
 layer(dialects/inbox/postgres "${core};sql;postgres"
   "${core_foreign}|${posix}|^pqxx/|^libpq-fe\\.h$|^libpq/")
 layer(dialects/inbox/mysql "${core};sql;mysql"
-  "${core_foreign}|${posix}|^cppconn/|^mysql_(connection|driver)\\.h$")
+  "${core_foreign}|${posix}|^(boost|cppconn)/|^mysql_(connection|driver)\\.h$")
 layer(dialects/inbox/sqlite "${core};sql;sqlite"
   "${core_foreign}|${posix}|^SQLiteCpp/|^sqlite3\\.h$")
 layer(dialects/inbox/memory "${core};memory" "${core_foreign}")

@@ -1,8 +1,12 @@
 #include "inbox/mysql/pool.hpp"
 
+#include <boost/algorithm/hex.hpp>
+#include <boost/uuid/detail/md5.hpp>
+
 #include "inbox/mysql/address.hpp"
 #include "inbox/mysql/connection.hpp"
 #include "inbox/mysql/dialect.hpp"
+#include "inbox/mysql/online_changes.hpp"
 #include "inbox/mysql/standard_schema.hpp"
 #include "inbox/mysql/surveyor.hpp"
 #include "inbox/sql/detail/spoken_dialect.hpp"
@@ -14,11 +18,32 @@ namespace inbox::mysql {
 
 namespace {
 
+/// The same as the server's MD5(), which MySQL 9.6 and later lack.
+std::string md5_in_hex(std::string_view text) {
+  boost::uuids::detail::md5 hash;
+  hash.process_bytes(text.data(), text.size());
+  boost::uuids::detail::md5::digest_type digest{};
+  hash.get_digest(digest);
+  std::string hex;
+  boost::algorithm::hex_lower(std::begin(digest), std::end(digest),
+                              std::back_inserter(hex));
+  return hex;
+}
+
 /// Locks have names, which belong to the whole server; so the database's is a
 /// part of them, as a hash, since they have 64 characters at most.
+/// Processes of all releases share a limit only while the names stay the same.
+expected<void> set_permit_prefix(inbox::connection& link) {
+  const auto found = link.execute("SELECT LOWER(DATABASE())", {});
+  if (!found)
+    return tl::make_unexpected(found.error());
+  const auto hash = md5_in_hex(found->rows->at(0, 0).as_octets().value_or(""));
+  return link.execute("SET @inbox_permits = 'inbox." + hash + ".'", {})
+    .map([](const execution&) {});
+}
+
 std::string permit_name(std::int64_t number) {
-  return "CONCAT('inbox.', MD5(LOWER(DATABASE())), '." + std::to_string(number)
-         + "')";
+  return "CONCAT(@inbox_permits, '" + std::to_string(number) + "')";
 }
 
 /// The server stops at the first lock that it gets.
@@ -36,6 +61,7 @@ std::string unlock(std::int64_t number) {
 
 class database final : public inbox::database,
                        public standard_schemas,
+                       public online_changes,
                        public schema_locks,
                        public surveyor,
                        public schema_versions {
@@ -58,9 +84,14 @@ public:
     return std::make_unique<connection>(where_, settings_, found_, rules_);
   }
 
+  std::unique_ptr<inbox::connection> connect_for_changes() const override {
+    return std::make_unique<connection>(where_, without_time_limit(settings_),
+                                        found_, rules_);
+  }
+
   expected<std::unique_ptr<number_locks>> locks() const override {
     return std::make_unique<sql::session_locks>(
-      connect(), sql::lock_words{lock_one, unlock});
+      connect(), sql::lock_words{lock_one, unlock, set_permit_prefix});
   }
 
   shared_database connecting_to(const std::string& schema) const override {

@@ -49,10 +49,12 @@ adopt::catalog_queries surveyor::catalog(const inbox::dialect&,
                         " WHERE unique_constraint_schema = "
                         + schema + " AND referenced_table_name = " + name
                         + " AND table_name <> referenced_table_name",
-    // A generated column stands for the condition of a partial index.
+    // A generated column or an expression stands for the condition of a partial
+    // index. MariaDB indexes no expressions, and skips the versioned comments.
     .unique_indexes
     = "SELECT k.index_name, GROUP_CONCAT(CONCAT_WS(' ', k.column_name, "
-      "c.generation_expression)) FROM (SELECT index_name, column_name"
+      "c.generation_expression /*!80013 , k.expression */)) FROM "
+      "(SELECT index_name, column_name /*!80013 , expression */"
       + from_indexes
       + " AND non_unique = 0 AND index_name <> 'PRIMARY') AS k LEFT JOIN "
         "(SELECT column_name, generation_expression FROM "

@@ -3,7 +3,9 @@
 namespace inbox::sql {
 
 expected<void> session_locks::open() {
-  return on_->open().map([](const server_facts&) {});
+  return on_->open().and_then([this](const server_facts&) {
+    return words_.set_up ? words_.set_up(*on_) : expected<void>{};
+  });
 }
 
 expected<std::optional<std::int64_t>>

@@ -13,6 +13,8 @@ struct lock_words {
   /// Answers with the number that it locked, or with nothing or NULL.
   std::string (*lock_one)(std::span<const std::int64_t> of);
   std::string (*unlock)(std::int64_t number);
+  /// Runs once on the open connection, if it is set.
+  expected<void> (*set_up)(connection& link) = nullptr;
 };
 
 /// Locks of a server's session, which has nothing else to do.
