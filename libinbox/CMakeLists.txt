@@ -9,6 +9,7 @@ inbox_library(core
     inbox/store/copied_columns.cpp
     inbox/store/dead_letters.cpp
     inbox/admin/diagnosis.cpp
+    inbox/admin/service_needs.cpp
     inbox/admin/doctor.cpp
     inbox/admin/ids.cpp
     inbox/admin/jobs.cpp
@@ -91,6 +92,11 @@ inbox_library(core
     inbox/table/detail/status_values.cpp
     inbox/store/finished_jobs.cpp
     inbox/store/migrations.cpp
+    inbox/statements/needed_index.cpp
+    inbox/store/index_builder.cpp
+    inbox/store/index_step_run.cpp
+    inbox/admin/needed_indexes.cpp
+    inbox/admin/schema_completion.cpp
     inbox/admin/schema.cpp
     inbox/table/standard_table.cpp
     inbox/checks/status_column.cpp
@@ -128,6 +134,7 @@ inbox_library(core
     inbox/store/signals.cpp
     inbox/store/keyed_jobs.cpp
     inbox/store/mailbox.cpp
+    inbox/store/privileges.cpp
     inbox/store/processes.cpp
     inbox/workflow/signal_request.cpp
     inbox/steps/workflow_waits.cpp
@@ -154,6 +161,7 @@ inbox_library(core
     inbox/admin/record_names.cpp
     inbox/statements/claim_start.cpp
     inbox/statements/key_turn.cpp
+    inbox/statements/plan_hints.cpp
     inbox/statements/queue_marks.cpp
     inbox/store/waiting_jobs.cpp
     inbox/store/floor_survey.cpp

@@ -75,6 +75,7 @@ add_library(inboxctl_parts STATIC
   workspace.cpp
   commands/init.cpp
   commands/migrate.cpp
+  commands/migrate_queues.cpp
   commands/shared_tables.cpp
   config_file.cpp
   adopt/adopt.cpp
@@ -100,6 +101,7 @@ add_library(inboxctl_parts STATIC
   program/worker_supervisor.cpp
   commands/outbox_broker.cpp
   commands/job_status.cpp
+  commands/start_checks.cpp
   undeclared_outboxes.cpp)
 target_include_directories(inboxctl_parts PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}")
 target_include_directories(inboxctl_parts SYSTEM PUBLIC "${CLI11_INCLUDE_DIR}")

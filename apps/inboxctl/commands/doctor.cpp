@@ -1,5 +1,6 @@
 #include <iostream>
 #include <list>
+#include <tuple>
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
@@ -9,6 +10,7 @@
 #include "commands/process_report.hpp"
 #include "commands/relay_checks.hpp"
 #include "commands/served_queues.hpp"
+#include "commands/start_checks.hpp"
 #include "inbox/table/standard_table.hpp"
 #include "json_text.hpp"
 #include "program/find.hpp"
@@ -56,6 +58,16 @@ findings check_exec(const workspace& work, const inbox::queue_settings& of) {
   return all;
 }
 
+/// The settings that the checks of a table depend on, besides the statements.
+auto checked_settings(const inbox::subscription_settings& settings) {
+  return std::tuple{settings.lease,
+                    settings.keep_finished,
+                    settings.ordered_by_key,
+                    settings.fair_by_key,
+                    settings.most_at_once.has_value(),
+                    settings.most_a_minute.has_value()};
+}
+
 /// Adds what the configuration gets wrong to the library's findings.
 class examiner {
 public:
@@ -71,6 +83,8 @@ public:
     return check_description(of.queue, false)
       .and_then([&] { return admin_.doctor(of.queue, options_for(of.queue)); })
       .map([&](findings found) {
+        if (inbox::is_healthy(found)) // or they would repeat its errors
+          std::ranges::move(start_checks_.check(of), std::back_inserter(found));
         if (!is_locked(found)) {
           const auto more = check_exec(work_, of);
           found.insert(std::ranges::find(found, "shared", &finding::check),
@@ -139,10 +153,9 @@ private:
     if (!built || !inbox::is_standard_table(queue.description))
       return options;
     auto known = std::ranges::find_if(checked_, [&](const checked_table& one) {
-      const auto& settings = one.statements->of().settings;
       return *one.statements == **built
-             && settings.lease == queue.settings.lease
-             && settings.keep_finished == queue.settings.keep_finished;
+             && checked_settings(one.statements->of().settings)
+                  == checked_settings(queue.settings);
     });
     if (known == checked_.end())
       known = checked_.insert(known, {.statements = *built});
@@ -195,6 +208,7 @@ private:
   const workspace& work_;
   const reporter& tell_;
   inbox::admin admin_ = admin_of(work_);
+  start_checks start_checks_{work_};
   inbox::doctor_options options_;
   std::list<checked_table> checked_;
 };

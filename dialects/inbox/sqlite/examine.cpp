@@ -1,5 +1,9 @@
 #include "inbox/sqlite/examine.hpp"
 
+#include <filesystem>
+
+#include <unistd.h>
+
 #include "inbox/sql/key_order.hpp"
 #include "inbox/sql/similar_groups.hpp"
 #include "inbox/sqlite/dialect.hpp"
@@ -60,6 +64,24 @@ finding check_unreadable(const check_context& p, const statement& find) {
           "write it as strftime('%Y-%m-%d %H:%M:%f', 'now') does"};
 }
 
+/// In this journal mode, each transaction creates a file beside the database.
+std::optional<finding> check_folder(inbox::connection& link) {
+  const auto file = sql::ask(
+    link, "SELECT file FROM pragma_database_list, pragma_journal_mode "
+          "WHERE name = 'main' AND file <> '' AND journal_mode = 'delete'");
+  if (!file || !*file)
+    return std::nullopt;
+  const auto folder = std::filesystem::path{**file}.parent_path();
+  if (::access(folder.c_str(), W_OK) == 0)
+    return std::nullopt;
+  return finding{
+    .check = "writes",
+    .how = finding::level::fault,
+    .text
+    = "the file's folder is read-only for this user, so no job can be claimed",
+    .fix = "change the folder's owner or its mode"};
+}
+
 } // namespace
 
 findings dialect::diagnose(inbox::connection& link,
@@ -68,7 +90,8 @@ findings dialect::diagnose(inbox::connection& link,
   findings all{check_claim(p)};
   if (const auto find = find_unreadable_time(s.description))
     all.push_back(check_unreadable(p, *find));
-  for (const auto& found : {check_unique_index(p), check_wal(link)})
+  for (const auto& found :
+       {check_unique_index(p), check_wal(link), check_folder(link)})
     if (found)
       all.push_back(*found);
   std::ranges::move(check_similar_groups(p), std::back_inserter(all));

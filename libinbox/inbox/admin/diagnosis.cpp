@@ -1,5 +1,7 @@
 #include "inbox/admin/diagnosis.hpp"
 
+#include "inbox/admin/needed_indexes.hpp"
+#include "inbox/admin/service_needs.hpp"
 #include "inbox/checks/claim_index.hpp"
 #include "inbox/checks/clock_skew.hpp"
 #include "inbox/checks/examine.hpp"
@@ -92,12 +94,19 @@ expected<findings> run_diagnosis(const database& where,
                      : not_told("clock", skew.error()));
   if (!is_healthy(seen->found))
     return all; // the other checks would find the same faults again
+  if (auto read_only = find_read_only({*on, speaks, queue})) {
+    all.push_back(std::move(*read_only));
+    return all;
+  }
   std::ranges::move(find_unmapped_status(*on, speaks, queue, seen->columns),
                     std::back_inserter(all));
   std::ranges::move(find_unclaimable_jobs(*on, speaks, queue),
                     std::back_inserter(all));
   std::ranges::move(check_pruning(*on, speaks, queue), std::back_inserter(all));
   all.push_back(check_statements(*on, speaks, seen->of));
+  if (is_healthy({all.back()}))
+    std::ranges::move(check_service_needs(*on, where, seen->of),
+                      std::back_inserter(all));
   const auto index = check_index(*on, speaks, queue.description);
   all.push_back(index ? *index : not_told("index", index.error()));
   const bool has_index = is_healthy({all.back()});
@@ -114,6 +123,7 @@ expected<findings> run_diagnosis(const database& where,
   }
   if (!has_index) // the plan is a consequence of it
     std::erase_if(all, [](const finding& f) { return f.check == "plan"; });
+  adapt_fixes(where, *on, *facts, seen->of, all);
   return all;
 }
 

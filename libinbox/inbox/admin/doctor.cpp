@@ -7,6 +7,7 @@
 #include "inbox/admin/control_check.hpp"
 #include "inbox/admin/diagnosis.hpp"
 #include "inbox/admin/old_snapshot.hpp"
+#include "inbox/admin/service_needs.hpp"
 #include "inbox/admin/stuck_waits.hpp"
 #include "inbox/admin/table_risks.hpp"
 #include "inbox/checks/idle_workers.hpp"
@@ -249,10 +250,12 @@ expected<findings> admin::doctor(const subscription& queue,
       advise(all, "paused",
              "no jobs have been claimed since " + escape_controls(**since),
              command_for("resume", queue.name));
-    else if (const auto first = same.list(
-               queue,
-               {.limit = look_statements::first, .order = job_order::preview}))
+    else if (const auto first = same.list(queue,
+                                          {.limit = look_statements::first,
+                                           .order = job_order::preview})) {
       find_waiting(*first, all);
+      check_child_needs(call.tables(), *first, all);
+    }
     if (queue.description.has(column_role::group)
         && !is_standard_table(queue.description))
       find_unknown_groups(call, all);

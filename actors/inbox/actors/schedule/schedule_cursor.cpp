@@ -26,6 +26,19 @@ failure in_schedule(const std::string& name, const failure& why) {
   return {why.code(), "the schedule \"" + name + "\": " + why.to_string()};
 }
 
+expected<void> check_schedule(connection& database, const dialect& sql,
+                              const declared_schedule& schedule,
+                              const subscription& queue) {
+  const auto now = host_now();
+  const slot_line cursor{sql, queue, schedule.settings.name, schedule.times};
+  row_values unused;
+  return put_values(queue, job_for_message(schedule.message), now, unused)
+    .and_then([&] { return cursor.read(database); })
+    .and_then([now](const std::optional<slot_line::last>& previous) {
+      return check_clock(previous ? previous->slot : now, now);
+    });
+}
+
 expected<void> schedule_cursor::check() const {
   const auto now = writer_->now();
   row_values unused;

@@ -53,4 +53,10 @@ private:
   std::shared_ptr<const job_writer> writer_;
 };
 
+/// Checks a schedule's job and stored position as a start does, without
+/// writing.
+expected<void> check_schedule(connection& database, const dialect& sql,
+                              const declared_schedule& schedule,
+                              const subscription& queue);
+
 } // namespace inbox::actors

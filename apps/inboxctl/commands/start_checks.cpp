@@ -1,0 +1,109 @@
+#include "commands/start_checks.hpp"
+
+#include <algorithm>
+
+#include "inbox/actors/schedule/schedule_cursor.hpp"
+#include "inbox/actors/service/declared_queues.hpp"
+#include "inbox/actors/service/startup.hpp"
+#include "inbox/admin/service_needs.hpp"
+
+#include "commands/new_row.hpp"
+#include "commands/served_queues.hpp"
+
+namespace inboxctl {
+
+using inbox::expected;
+
+namespace {
+
+inbox::finding start_refusal(const char* check, const inbox::failure& why) {
+  return {.check = check,
+          .how = inbox::finding::level::fault,
+          .text = "a service cannot start: " + why.message()};
+}
+
+/// An empty handler of the kind that `serve` gives the queue.
+inbox::actors::handler_target handler_kind(const inbox::queue_settings& queue) {
+  if (!queue.endpoint.url.empty())
+    return inbox::handler{};
+  if (queue.long_running && !queue.exec.empty())
+    return inbox::actors::own_workers{};
+  if (queue.queue.settings.batch > 1)
+    return inbox::batch_handler{};
+  return inbox::handler{};
+}
+
+} // namespace
+
+inbox::findings start_checks::check(const inbox::queue_settings& queue) {
+  auto found = check_schedules(queue);
+  if (const auto valid = check_settings(queue); !valid)
+    found.push_back(start_refusal("settings", valid.error()));
+  return found;
+}
+
+expected<void>
+start_checks::check_settings(const inbox::queue_settings& queue) {
+  const bool has_handler = !queue.exec.empty() || !queue.endpoint.url.empty();
+  auto subscription = queue.queue;
+  if (!has_handler) // a C++ handler may use it
+    subscription.settings.handler_pool.reset();
+  inbox::actors::declared_queues declared{work_.pool};
+  declared.add(std::move(subscription), handler_kind(queue));
+  const auto built = declared.check().and_then(
+    [&] { return declared.build(); });
+  if (!built)
+    return tl::unexpected{built.error()};
+  if (work_.pool.listen_notify)
+    if (auto channel = work_.database().speaks().channel(
+          queue.queue.description);
+        !channel)
+      return tl::unexpected{channel.error()};
+  if (!has_handler)
+    return {};
+  serve_overrides without_program; // the doctor reports a missing one itself
+  without_program.runs_on_nodes = true;
+  return prepare_queues({queue}, work_.config.folder(), without_program)
+    .and_then([&](const auto&) {
+      return inbox::actors::check_unique(served_, queue.queue);
+    })
+    .map([&] { served_.push_back(built->front()); });
+}
+
+inbox::findings
+start_checks::check_schedules(const inbox::queue_settings& queue) const {
+  auto schedules = work_.schedules;
+  std::erase_if(schedules, [&queue](const auto& schedule) {
+    return schedule.message.name != queue.queue.name;
+  });
+  if (schedules.empty())
+    return {};
+  const auto link = work_.database().connect();
+  inbox::admin admin{work_.pool, *link};
+  const auto typed = link->open().and_then(
+    [&](const auto&) { return with_payload_type(admin, queue); });
+  if (!typed)
+    return {start_refusal("schedule", typed.error())};
+  const auto& sql = work_.database().speaks();
+  auto found = inbox::check_schedule_needs(*link, sql, *typed);
+  if (!found.empty())
+    return found;
+  for (const auto& schedule : schedules) {
+    const auto valid = inbox::cron_expression::parse(schedule.at)
+                         .and_then([&](const inbox::cron_expression& times) {
+                           return inbox::actors::check_schedule(
+                             *link, sql,
+                             {.settings = schedule.how,
+                              .times = times,
+                              .message = schedule.message},
+                             *typed);
+                         });
+    if (!valid)
+      found.push_back(start_refusal(
+        "schedule",
+        inbox::actors::in_schedule(schedule.how.name, valid.error())));
+  }
+  return found;
+}
+
+} // namespace inboxctl

@@ -1,0 +1,120 @@
+#include "inbox/admin/service_needs.hpp"
+
+#include <algorithm>
+
+#include "inbox/statements/dialect.hpp"
+#include "inbox/store/control_scope.hpp"
+#include "inbox/store/limit_scope.hpp"
+#include "inbox/store/privileges.hpp"
+
+namespace inbox {
+
+namespace {
+
+/// Any number will do, because a lock that is taken is no error.
+constexpr std::int64_t probed_lock = 0x1b0c'd0c7'0b5e'55ed;
+
+/// Takes and releases a lock as the queue's limits do.
+expected<void> probe_locks(connection& link, const database& source,
+                           const subscription& queue) {
+  const shared_database borrowed{shared_database{}, &source};
+  return find_limit_scope(link, borrowed, queue.description.name())
+    .and_then([](const limit_scope& scope) { return scope.database->locks(); })
+    .and_then([](const std::unique_ptr<number_locks>& locks) {
+      return locks->open()
+        .and_then([&] {
+          return locks->lock_one({&probed_lock, 1});
+        })
+        .and_then([&](std::optional<std::int64_t> taken) {
+          return taken ? locks->unlock(*taken) : expected<void>{};
+        });
+    });
+}
+
+void check_session_locks(connection& link, const database& source,
+                         const subscription& queue, findings& into) {
+  const bool has_limits = queue.settings.most_at_once
+                          || queue.settings.most_a_minute;
+  // Only on Postgres can the functions of the advisory form be revoked.
+  const bool locks_keys = queue.description.kind() == form::advisory
+                          && !queue.description.has_custom(event::lock)
+                          && source.speaks().name() == "postgres";
+  if (!has_limits && !locks_keys)
+    return;
+  if (const auto probed = probe_locks(link, source, queue); !probed)
+    into.push_back(
+      {.check = "locks",
+       .how = finding::level::fault,
+       .text = (has_limits
+                  ? "most_at_once and most_a_minute cannot be enforced: "
+                  : "the advisory form cannot lock its keys: ")
+               + probed.error().message()});
+}
+
+void report_privileges(const store::privileges& missing, finding::level level,
+                       const char* effect, findings& into) {
+  for (const auto& privilege : missing)
+    into.push_back({.check = "rights",
+                    .how = level,
+                    .text = "this user lacks " + privilege + ", so " + effect,
+                    .fix = "GRANT " + privilege + " TO ...;"});
+}
+
+} // namespace
+
+std::optional<finding> find_read_only(const store::executor& tables) {
+  if (!store::refuses_writes(tables))
+    return std::nullopt;
+  return finding{
+    .check = "writes",
+    .how = finding::level::fault,
+    .text = "the database is read-only for this user, so no job can be claimed",
+    .fix = "connect to the primary, or turn the read-only setting off"};
+}
+
+void check_child_needs(const store::executor& tables, const job_page& next,
+                       findings& into) {
+  std::vector<value> ids;
+  std::ranges::transform(next.jobs, std::back_inserter(ids), &job_summary::id);
+  report_privileges(store::missing_to_settle_children(tables, ids),
+                    finding::level::fault, "its workers cannot settle children",
+                    into);
+}
+
+findings check_service_needs(connection& link, const database& source,
+                             const subscription& queue) {
+  const store::executor tables{link, source.speaks(), queue};
+  findings all;
+  check_session_locks(link, source, queue, all);
+  report_privileges(store::missing_to_settle(tables), finding::level::fault,
+                    "its workers cannot settle jobs", all);
+  if (queue.settings.ordered_by_key)
+    report_privileges(store::missing_to_read_locks(tables),
+                      finding::level::advice,
+                      "claims with ordered_by_key may be slow", all);
+  return all;
+}
+
+findings check_schedule_needs(connection& link, const dialect& sql,
+                              const subscription& queue) {
+  constexpr auto effect = "it cannot run the queue's schedules";
+  findings all;
+  report_privileges(store::missing_to_enqueue({link, sql, queue}),
+                    finding::level::fault, effect, all);
+  const auto scope = control_scope::find(link, sql, queue.description.name());
+  if (!scope || (scope->legacy() && !scope->has_home()))
+    return all;
+  const store::executor home{link, sql, scope->queue_table().name};
+  report_privileges(store::missing_to_schedule(home), finding::level::fault,
+                    effect, all);
+  if (!scope->has_home() && !scope->blind_spot()
+      && store::cannot_create_control_table(home))
+    all.push_back({.check = "control",
+                   .how = finding::level::fault,
+                   .text = "schedules need inbox_control, which is missing, "
+                           "and this user may not create it",
+                   .fix = "run inboxctl migrate as the table's owner"});
+  return all;
+}
+
+} // namespace inbox
