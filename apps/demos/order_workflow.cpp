@@ -2,10 +2,10 @@
 // approval, and refund if none comes. Kill it at any moment and start it again:
 // the ledger gets each entry exactly once.
 //
-//   order_workflow URL COUNT
+//   order_workflow URL COUNT [--pooler]
 //
 // Places COUNT orders, approves those with odd ids, and works until no order is
-// left.
+// left. --pooler is for PgBouncer in transaction mode.
 #include <iostream>
 
 #include "inbox/any/by_url.hpp"
@@ -87,12 +87,13 @@ bool has_open_orders(inbox::admin& shop) {
 } // namespace
 
 int main(int argc, char** argv) {
-  if (argc != 3) {
-    std::cerr << "usage: order_workflow URL COUNT\n";
+  const bool has_pooler = argc == 4 && std::string_view{argv[3]} == "--pooler";
+  if (argc != 3 && !has_pooler) {
+    std::cerr << "usage: order_workflow URL COUNT [--pooler]\n";
     return 2;
   }
   const std::string url = argv[1];
-  const auto pool = inbox::any::pool(url, {.wal = url.starts_with("sqlite:")});
+  const auto pool = inbox::any::pool(url, {.prepared_statements = !has_pooler, .wal = url.starts_with("sqlite:")});
   inbox::admin shop{pool};
   inbox::or_exit(shop.migrate());
   place_orders(shop, std::stoi(argv[2]));

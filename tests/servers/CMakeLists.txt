@@ -1,0 +1,20 @@
+# Every feature, with the manual's least privileges, on the oldest and the
+# newest servers and through PgBouncer.
+if(NOT TARGET inboxctl OR NOT TARGET shopping_cart OR NOT TARGET inbox::redis
+   OR NOT TARGET inbox::monitor)
+  return()
+endif()
+
+set(servers pgbouncer mariadb)
+find_program(micromamba micromamba NO_CACHE)
+if(micromamba)
+  list(APPEND servers postgres-12 postgres-18 mysql-8.0 mysql-9.6)
+endif()
+
+foreach(server IN LISTS servers)
+  add_test(NAME servers_${server} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/run"
+    ${server} $<TARGET_FILE:inboxctl> $<TARGET_FILE:order_workflow>
+    $<TARGET_FILE:shopping_cart>)
+  set_tests_properties(servers_${server} PROPERTIES LABELS servers TIMEOUT 1200)
+  inbox_long_tests(60 servers_${server})
+endforeach()
