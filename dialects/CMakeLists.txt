@@ -71,6 +71,8 @@ if(INBOX_POSTGRES)
       inbox/postgres/shared_commit.cpp
       inbox/postgres/tables.cpp
       inbox/postgres/standard_schema.cpp
+      inbox/postgres/online_changes.cpp
+      inbox/postgres/index_activity.cpp
       inbox/postgres/surveyor.cpp
       inbox/postgres/endpoints.cpp
       inbox/postgres/hazards.cpp
@@ -123,6 +125,7 @@ if(INBOX_MYSQL)
       inbox/mysql/set_up.cpp
       inbox/mysql/tables.cpp
       inbox/mysql/standard_schema.cpp
+      inbox/mysql/online_changes.cpp
       inbox/mysql/cluster.cpp
       inbox/mysql/insert_text.cpp
       inbox/mysql/keepalive_check.cpp
@@ -132,6 +135,7 @@ if(INBOX_MYSQL)
       inbox/mysql/outbox_schema.cpp
       inbox/mysql/key_claim.cpp
       inbox/mysql/turns.cpp
+      inbox/mysql/unique_keys.cpp
     HEADERS
       inbox/mysql/enqueue.hpp
       inbox/mysql/jobs.hpp
@@ -177,6 +181,7 @@ if(INBOX_SQLITE)
       inbox/sqlite/unreadable_times.cpp
       inbox/sqlite/write_queue.cpp
       inbox/sqlite/standard_schema.cpp
+      inbox/sqlite/online_changes.cpp
       inbox/sqlite/index_checks.cpp
       inbox/sqlite/wal_check.cpp
       inbox/sqlite/surveyor.cpp

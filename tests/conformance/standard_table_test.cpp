@@ -10,6 +10,7 @@
 #include "inbox/mysql/jobs.hpp"
 #include "inbox/postgres/jobs.hpp"
 #include "inbox/sqlite/jobs.hpp"
+#include "inbox/store/migration_waits.hpp"
 #include "inbox/store/migrations.hpp"
 
 using namespace inbox;
@@ -78,7 +79,9 @@ expected<migration_result> migrate_further(const pool& database,
   schema.migrations.push_back(std::move(step));
   const auto link = (*database.to)->connect();
   return link->open().and_then([&](const auto&) {
-    return apply_migrations(*link, source.lock_for_changes(), schema);
+    return migration_waits{{}, table}.repeat_while_busy([&] {
+      return apply_migrations(*link, source.lock_for_changes(), schema);
+    });
   });
 }
 
@@ -354,4 +357,14 @@ CONFORMANCE("T-24", "the table of a described struct is created once") {
   unbox(server.start());
   unbox(server.enqueue("reports", report{.id = 0, .body = "weekly"}));
   INBOX_UNTIL(s, stand::figures(server).acked == 1);
+}
+
+CAF_TEST(creating tables that exist waits for no writer) {
+  stand s{cell::postgres_lease};
+  admin api{s.make_pool()};
+  unbox(api.create_tables(s.queue()));
+  const auto writer = s.client();
+  writer->run("BEGIN; DELETE FROM jobs");
+  CAF_CHECK(api.create_tables(s.queue()).has_value());
+  writer->run("COMMIT");
 }

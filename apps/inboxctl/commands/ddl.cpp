@@ -2,6 +2,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include "inbox/store/ingested_ids.hpp"
 #include "inbox/table/outbox_tables.hpp"
 
 #include "commands/relay_checks.hpp"
@@ -36,9 +37,13 @@ expected<written> write_ddl(const workspace& work,
   const auto is_into = [&](const auto& s) { return s.message.name == of.name; };
   const bool has_schedule = !is_outbox
                             && std::ranges::any_of(work.schedules, is_into);
+  const auto ingests = std::ranges::count(work.config.ingests, of.name,
+                                          &inbox::configured_ingest::queue);
   return inbox::admin{work.pool}
-    .ddl(of, has_schedule)
+    .ddl(of, has_schedule || inbox::is_standard_table(of.description))
     .map([&](std::string text) {
+      if (!is_outbox && ingests > 0)
+        text += inbox::ingested_ids{work.database().speaks(), of}.ddl() + ";\n";
       return written{of.name, std::move(text), is_outbox};
     });
 }

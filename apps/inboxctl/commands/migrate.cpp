@@ -1,15 +1,15 @@
 #include "commands/migrate.hpp"
 
 #include <iostream>
-#include <set>
+#include <map>
 
 #include <CLI/CLI.hpp>
-#include <algorithm>
 #include <fmt/format.h>
 
 #include "inbox/migrate.hpp"
-#include "inbox/statements/key_turn.hpp"
+#include "inbox/statements/schema_source.hpp"
 
+#include "commands/migrate_queues.hpp"
 #include "workspace.hpp"
 
 namespace inboxctl {
@@ -19,51 +19,58 @@ namespace {
 constexpr auto migrate_example
   = "Run it after an upgrade of libinbox, for each new database, and after you "
     "set\nfair_by_key or a limit. It is safe to run again, and from several "
-    "hosts at once.\n"
+    "hosts at once.\nIt has no time limit, and logs what it waits for.\n"
     "Example:\n"
     "  inboxctl migrate";
 
-std::set<std::string> standard_outboxes(const inbox::configuration& config) {
-  std::set<std::string> tables;
+/// One outbox for each standard outbox table, by the table's name.
+auto standard_outboxes(const inbox::configuration& config) {
+  std::map<std::string, inbox::subscription> tables;
   for (const auto& outbox : config.outboxes)
-    if (const auto& records = outbox.records.queue.description;
-        inbox::is_standard_outbox(records))
-      tables.insert(records.name().qualified());
+    if (const auto& records = outbox.records.queue;
+        inbox::is_standard_outbox(records.description))
+      tables.emplace(records.description.name().qualified(), records);
   return tables;
+}
+
+void report_index(const added_index& index, json& report, std::string& lines) {
+  if (index.name.empty())
+    report["indexed_tables"].push_back(index.table);
+  else
+    report["indexes"].push_back({{"table", index.table}, {"name", index.name}});
+  lines += fmt::format(
+    "added the index {} to {}\n",
+    index.name.empty() ? "for fair turns and limits" : index.name, index.table);
 }
 
 inbox::expected<exit_code> migrate_tables(const inbox::configuration& config,
                                           const inbox::pool& database,
-                                          bool as_json) {
+                                          const surroundings& with) {
   auto report = json::object();
   std::string lines;
+  const auto admin = [&] {
+    return inbox::admin{database, {.log = with.tell.sink()}};
+  };
   if (config.standard) {
     const auto table = config.standard->queue.description.name().qualified();
-    const auto result = inbox::migrate(database, table);
+    const auto result = admin().migrate(table);
     if (!result)
       return tl::unexpected{result.error()};
     report = migration_json(table, *result);
     lines = migration_line(table, *result);
   }
-  for (const auto& table : standard_outboxes(config)) {
-    if (const auto created = inbox::create_outbox(database, table); !created)
+  for (const auto& [table, outbox] : standard_outboxes(config)) {
+    if (const auto created = admin().create_tables(outbox); !created)
       return tl::unexpected{created.error()};
     report["outbox_tables"].push_back(table);
     lines += outbox_table_line(table);
   }
-  inbox::admin admin{database};
-  for (const auto& configured : config.queues) {
-    const auto added = admin.add_turn_index(configured.queue);
-    if (!added)
-      return tl::unexpected{added.error()};
-    if (!*added)
-      continue;
-    const auto table = configured.queue.description.name().qualified();
-    report["indexed_tables"].push_back(table);
-    lines += fmt::format("added the index for fair turns and limits to {}\n",
-                         table);
-  }
-  std::cout << (as_json ? document(report) : lines);
+  const auto indexes = migrate_queues(config, **database.to, with.tell);
+  if (!indexes)
+    return tl::unexpected{indexes.error()};
+  for (const auto& index : *indexes)
+    report_index(index, report, lines);
+  std::cout << (with.options.json ? document(report) : lines);
   return exit_code::success;
 }
 
@@ -71,19 +78,19 @@ inbox::expected<exit_code> migrate_standard_table(const surroundings& with) {
   const auto config = read_config(with);
   if (!config)
     return tl::unexpected{config.error()};
-  const bool needs_index = std::ranges::any_of(
-    config->queues,
-    [](const auto& one) { return inbox::takes_turns(one.queue); });
-  if (!config->standard && standard_outboxes(*config).empty() && !needs_index)
+  const auto database = find_database(*config, with);
+  if (!database)
+    return tl::unexpected{database.error()};
+  const bool has_tables = inbox::schema_source::of(**database->to)
+                          && (!config->queues.empty()
+                              || !config->outboxes.empty());
+  if (!config->standard && !has_tables)
     return inbox::refuse(
       inbox::errc::invalid_config,
       fmt::format("{}: has no section [standard_table]; add one to use the "
                   "standard table. For your own tables, see inboxctl ddl",
                   config->file));
-  return find_database(*config, with)
-    .and_then([&](const inbox::pool& database) {
-      return migrate_tables(*config, database, with.options.json);
-    });
+  return migrate_tables(*config, *database, with);
 }
 
 } // namespace

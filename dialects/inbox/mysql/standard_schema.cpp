@@ -17,6 +17,10 @@ constexpr auto exact_name_type = "varchar(255) /*M! COLLATE utf8mb4_nopad_bin "
 /// its second column, and so it also serves pruning. `active_key` is NULL once
 /// a job has finished, which frees its unique key. `key_locked_until` serves
 /// `ordered_by_key`, and never changes for a job without a key.
+///
+/// InnoDB's check for a duplicate locks the gaps beside the key. The unique
+/// index descends, so that new jobs without a key go to its end, and not into
+/// the gap before the lowest key.
 std::string create_version_1(const inbox::dialect& speaks,
                              const table_name& table) {
   const std::string name_type = exact_name_type;
@@ -54,8 +58,8 @@ std::string create_version_1(const inbox::dialect& speaks,
          + key("_leased") + " (queue, key_locked_until),\n  " + key("_claim")
          + " (queue, finished_at, priority, run_at, id),\n  " + key("_keys")
          + " (unique_key, finished_at),\n  UNIQUE " + key("_unique")
-         + " (active_key)\n) ENGINE = InnoDB DEFAULT CHARSET = utf8mb4 COLLATE "
-           "= utf8mb4_bin\n  COMMENT = "
+         + " (active_key DESC)\n) ENGINE = InnoDB DEFAULT CHARSET = utf8mb4 "
+           "COLLATE = utf8mb4_bin\n  COMMENT = "
          + sql::version_literal(1);
 }
 
@@ -64,7 +68,7 @@ std::string create_version_1(const inbox::dialect& speaks,
 /// Each change of a table commits by itself, so the lock is the connection's.
 migration_lock standard_schemas::lock_for_changes() const {
   return {.is_transactional = false,
-          .acquire = "SELECT GET_LOCK('libinbox.migrate', 20)",
+          .acquire = "SELECT GET_LOCK('libinbox.migrate', 1)",
           .release = "SELECT RELEASE_LOCK('libinbox.migrate')"};
 }
 

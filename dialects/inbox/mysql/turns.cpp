@@ -2,6 +2,7 @@
 
 #include "inbox/mysql/claim.hpp"
 #include "inbox/mysql/key_claim.hpp"
+#include "inbox/mysql/portable_sql.hpp"
 #include "inbox/mysql/surveyor.hpp"
 
 namespace inbox::mysql {
@@ -25,7 +26,8 @@ index_advice turn_index(const inbox::dialect& speaks, const table& jobs) {
                   + (schema.empty() ? "DATABASE()" : texts.text_literal(schema))
                   + " AND table_name = "
                   + texts.text_literal(jobs.name().name())
-                  + " AND index_name = " + texts.text_literal(name),
+                  + " AND index_name = " + texts.text_literal(name) + " AND "
+                  + is_visible_index,
           .create = "CREATE INDEX " + speaks.quote(name) + " ON "
                     + speaks.quote_table(jobs.name()) + " (" + list
                     + ") LOCK = NONE;"};

@@ -5,6 +5,7 @@
 #include "inbox/postgres/dialect.hpp"
 #include "inbox/postgres/examine.hpp"
 #include "inbox/postgres/listener.hpp"
+#include "inbox/postgres/online_changes.hpp"
 #include "inbox/postgres/standard_schema.hpp"
 #include "inbox/postgres/surveyor.hpp"
 #include "inbox/sql/detail/spoken_dialect.hpp"
@@ -30,6 +31,7 @@ std::string unlock(std::int64_t number) {
 
 class database final : public inbox::database,
                        public standard_schemas,
+                       public online_changes,
                        public surveyor,
                        public schema_versions {
 public:
@@ -50,6 +52,18 @@ public:
 
   std::unique_ptr<inbox::listener> listen() const override {
     return std::make_unique<listener>(where_, settings_);
+  }
+
+  std::unique_ptr<inbox::connection> connect_for_changes() const override {
+    return std::make_unique<connection>(where_, without_time_limit(settings_),
+                                        through_, rules_);
+  }
+
+  /// Behind a pooler, the setting would be left to other clients.
+  std::vector<std::string> set_up_for_changes() const override {
+    if (through_->is_expected)
+      return {};
+    return {"SET statement_timeout = 0"};
   }
 
   expected<std::unique_ptr<number_locks>> locks() const override {

@@ -76,7 +76,9 @@ std::vector<std::string> create_version_1(const inbox::dialect& speaks,
 /// A lock on two 32-bit keys never collides with the 64-bit keys of the
 /// advisory form. The first key spells "inbx".
 migration_lock standard_schemas::lock_for_changes() const {
-  return {.acquire = "SELECT 1 FROM pg_advisory_xact_lock(1768841848, 1)"};
+  return {.acquire = "SET LOCAL lock_timeout = 500; "
+                     "SET LOCAL statement_timeout = 0; "
+                     "SELECT pg_try_advisory_xact_lock(1768841848, 1)::int"};
 }
 
 standard_schema standard_schemas::schema_of(const inbox::dialect& speaks,

@@ -21,7 +21,7 @@ fragment indexed_key(const table& jobs) {
                       : "(COALESCE('k' || rtrim($::text), ''))");
 }
 
-/// With the key in the order, the planner cannot prefer the claim index.
+/// With the key in it, only the index of turns has this order.
 std::vector<fragment> turn_order(const table& jobs) {
   auto order = key_and_due_order(jobs);
   order[0] = indexed_key(jobs);
@@ -111,34 +111,24 @@ statement scan_by_key(const inbox::dialect& speaks, const table& jobs,
   return out.put(bound_turn(turn_part::jobs, "::bigint")).finish();
 }
 
-/// A build waits for all older transactions. So it would deadlock with a
-/// process that waits for its lock, and the lock is only tried.
+/// The index has a spare name on a partition, or if its own was taken.
 void put_turn_index(turn_statements& turns, const inbox::dialect& speaks,
                     const table& jobs) {
   auto columns = turn_order(jobs);
   columns.insert(columns.begin(), named(jobs.find(column_role::group)));
   const auto name = turn_index_name(jobs);
   const auto table = speaks.quote_table(jobs.name());
-  const auto& schema = jobs.name().schema();
   turns.index.columns = column_list(speaks, columns);
   turns.index.find = "SELECT 1 FROM pg_index JOIN pg_class AS i ON i.oid = "
                      "indexrelid WHERE indisvalid AND indrelid = to_regclass("
                      + quoted_text(table)
-                     + ") AND relname = " + quoted_text(name);
+                     + ") AND (relname = " + quoted_text(name)
+                     + " OR relname ~ '^inbox_[0-9]+_turns$')";
   writer create{speaks};
   create.text("CREATE INDEX CONCURRENTLY IF NOT EXISTS ").name(name);
   create.text(" ON " + table + " (" + turns.index.columns + ")");
   turns.index.create
     = create.where({indexed_as_unfinished(jobs)}).text(";").finish().text;
-  turns.drop_invalid_index = "DROP INDEX CONCURRENTLY IF EXISTS "
-                             + (schema.empty() ? ""
-                                               : speaks.quote(schema) + ".")
-                             + speaks.quote(name);
-  const auto lock = "(1768841849, " + quoted_text(table) + "::regclass::int)";
-  turns.index_lock = migration_lock{
-    .is_transactional = false,
-    .acquire = "SELECT pg_try_advisory_lock" + lock + "::int",
-    .release = "SELECT pg_advisory_unlock" + lock};
 }
 
 } // namespace

@@ -87,6 +87,16 @@ std::string unique_index(const table& t, const schema_style& style) {
     t, style, {"_unique", unique_columns(t), indexed_as_unfinished(t), true});
 }
 
+/// Finds a key's finished workflows, which the unique index leaves out.
+std::string past_unique_index(const table& t, const schema_style& style) {
+  if (!t.has(column_role::run_id) || !indexed_as_unfinished(t))
+    return {};
+  return create_index(
+    t, style,
+    {"_past_unique", unique_columns(t),
+     expression(t.find(column_role::unique_key), "$ IS NOT NULL")});
+}
+
 } // namespace
 
 std::string ddl(const subscription& s, const schema_style& style) {
@@ -95,7 +105,8 @@ std::string ddl(const subscription& s, const schema_style& style) {
   create_table(w, s, t.name(), style, place::queue);
   if (style.index_within.empty())
     for (const auto& index :
-         {claim_index(t, style), lease_index(t, style), unique_index(t, style)})
+         {claim_index(t, style), lease_index(t, style), unique_index(t, style),
+          past_unique_index(t, style)})
       if (!index.empty())
         w.text(index).text("\n");
   if (style.index_within.empty())

@@ -95,8 +95,11 @@ index_advice turn_index(const inbox::dialect& speaks, const table& jobs) {
   create.name(jobs.name().name()).text(" (" + list + ")");
   create.where({indexed_as_unfinished(jobs)}).text(";");
   return {.columns = list,
-          .find = "SELECT 1 FROM " + prefix + "sqlite_schema WHERE name = "
-                  + quoted_text(name) + " COLLATE NOCASE",
+          .find = "SELECT 1 FROM " + prefix
+                  + "sqlite_schema WHERE type = 'index' AND tbl_name = "
+                  + quoted_text(jobs.name().name())
+                  + " COLLATE NOCASE AND (name = " + quoted_text(name)
+                  + " COLLATE NOCASE OR name GLOB 'inbox_[0-9]*_turns')",
           .create = create.finish().text};
 }
 

@@ -4,6 +4,7 @@
 #include "inbox/sqlite/connection.hpp"
 #include "inbox/sqlite/dialect.hpp"
 #include "inbox/sqlite/file_locks.hpp"
+#include "inbox/sqlite/online_changes.hpp"
 #include "inbox/sqlite/standard_schema.hpp"
 #include "inbox/sqlite/surveyor.hpp"
 #include "inbox/statements/schema_versions.hpp"
@@ -14,6 +15,7 @@ namespace {
 
 class file_database final : public database,
                             public standard_schemas,
+                            public online_changes,
                             public surveyor,
                             public schema_versions {
 public:
@@ -27,6 +29,13 @@ public:
   const inbox::dialect& speaks() const noexcept override { return *dialect_; }
   std::unique_ptr<inbox::connection> connect() const override {
     return std::make_unique<connection>(settings_);
+  }
+  std::unique_ptr<inbox::connection> connect_for_changes() const override {
+    if (settings_.where.in_memory)
+      return nullptr;
+    auto patient = settings_;
+    patient.bounds = without_time_limit(patient.bounds);
+    return std::make_unique<connection>(std::move(patient));
   }
   expected<std::unique_ptr<number_locks>> locks() const override {
     return std::make_unique<file_locks>(connect());

@@ -53,6 +53,10 @@ std::vector<std::string> create_version_1(const inbox::dialect& speaks,
             + " (queue, priority, run_at, id) WHERE finished_at IS NULL",
           "CREATE " + index("_finished")
             + " (queue, finished_at) WHERE finished_at IS NOT NULL",
+          // An older table of this version gets it as a missing index.
+          "CREATE " + index("_past_unique")
+            + " (unique_key) WHERE finished_at IS NOT NULL AND unique_key IS "
+              "NOT NULL",
           "CREATE UNIQUE " + index("_unique")
             + " (unique_key) WHERE unique_key IS NOT NULL AND finished_at IS "
               "NULL",

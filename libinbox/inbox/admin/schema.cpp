@@ -3,10 +3,12 @@
 #include <algorithm>
 
 #include "inbox/admin/call.hpp"
+#include "inbox/admin/needed_indexes.hpp"
+#include "inbox/admin/schema_completion.hpp"
 #include "inbox/statements/key_turn.hpp"
 #include "inbox/store/migrations.hpp"
 #include "inbox/store/processes.hpp"
-#include "inbox/store/workflow_tables.hpp"
+#include "inbox/store/resolved_table.hpp"
 #include "inbox/table/outbox_tables.hpp"
 
 namespace inbox {
@@ -47,79 +49,88 @@ auto naming_table(std::string_view table) {
   };
 }
 
-/// The length of the first statement of a script, without its semicolon.
-std::size_t first_statement_length(std::string_view script) {
-  for (std::size_t at = 0; at < script.size(); ++at) {
-    const char c = script[at];
-    if (c == ';')
-      return at;
-    if (c == '\'' || c == '"' || c == '`')
-      at = std::min(script.find(c, at + 1), script.size());
-    else if (script.substr(at).starts_with("--"))
-      at = std::min(script.find('\n', at), script.size());
-  }
-  return script.size();
+schema_completion completion_of(const admin_call& call,
+                                migration_waits& waits) {
+  return {**call.database.to, call.link, call.queue, waits};
 }
 
-/// MySQL takes one statement at a time.
-expected<void> run_script(connection& link, std::string_view script) {
-  while (script.find_first_not_of(" \n") != std::string_view::npos) {
-    const auto length = first_statement_length(script);
-    if (const auto done = link.execute(script.substr(0, length), {}); !done)
-      return tl::make_unexpected(done.error());
-    script.remove_prefix(std::min(length + 1, script.size()));
-  }
-  return {};
-}
-
-/// Most calls find the tables, and need no lock for that.
-expected<void> add_workflow_tables(const admin_call& call,
-                                   const schema_source& source) {
-  const auto& jobs = call.queue.description;
-  if (!uses_workflow_tables(jobs))
+/// Programs migrate at every start, also as a user who may not change tables.
+/// So a refusal of what a service can run without is only logged.
+expected<void> add_optional_parts(const admin_call& call,
+                                  migration_waits& waits) {
+  const auto log_refusal = [&waits](const failure& why) -> expected<void> {
+    if (why.code() != errc::statement && why.code() != errc::schema)
+      return tl::make_unexpected(why);
+    waits.log(log_level::warning,
+              "the migration is incomplete: " + why.message());
     return {};
-  auto exist = has_workflow_tables(call.tables());
-  for (const auto* later : {"inbox_messages", "inbox_processes"})
-    if (exist == true)
-      exist = call.tables().exists(later);
-  if (!exist || *exist)
-    return exist.map([](bool) {});
-  return with_migration_lock(call.link, source.lock_for_changes(), [&] {
-    return store::execute_all(call.link, workflow_ddl(call.sql, jobs.name()));
+  };
+  const auto schema = completion_of(call, waits);
+  if (!is_standard_outbox(call.queue.description))
+    if (auto added = schema.add_shared_tables().or_else(log_refusal); !added)
+      return added;
+  return schema.add_indexes(needed_indexes(**call.database.to, call.queue))
+    .map([](const auto&) {})
+    .or_else(log_refusal);
+}
+
+expected<migration_result> migrate_versioned(const admin_call& call,
+                                             const schema_source& source) {
+  const auto& table = call.queue.description;
+  // Refuses a name that the database would cut short.
+  return call.sql.build(call.queue).and_then([&](const auto&) {
+    return apply_migrations(call.link, source.lock_for_changes(),
+                            is_standard_outbox(table)
+                              ? source.outbox_schema_of(call.sql, table.name())
+                              : source.schema_of(call.sql, table.name()));
   });
 }
 
-expected<void> migrate_outbox(const admin_call& call,
-                              const schema_source& source) {
+/// A plain CREATE INDEX holds the writers of an existing table, even if the
+/// index exists. So such a table gets its indexes afterwards.
+expected<void> create_described(const admin_call& call,
+                                const schema_source& source,
+                                migration_waits& waits) {
+  const auto ddl = call.sql.ddl(call.queue);
+  if (!ddl)
+    return tl::make_unexpected(ddl.error());
   const auto& name = call.queue.description.name();
-  // Refuses a name that the database would cut short.
-  return call.sql.build(call.queue)
-    .and_then([&](const auto&) {
-      return apply_migrations(call.link, source.lock_for_changes(),
-                              source.outbox_schema_of(call.sql, name));
-    })
-    .map([](const migration_result&) {});
+  const auto all = split_sql(*ddl, ';');
+  std::vector<std::string> tables;
+  std::vector<needed_index> indexes;
+  for (const auto& text : all) {
+    if (auto index = parse_index(text, name))
+      indexes.push_back(std::move(*index));
+    else
+      tables.push_back(text);
+  }
+  const auto create = [&] {
+    return resolve_table(call.link, call.sql, name)
+      .and_then([&](const auto& found) {
+        return store::execute_all(call.link, found ? tables : all);
+      });
+  };
+  return with_migration_lock(call.link, source.lock_for_changes(), create)
+    .and_then([&] { return completion_of(call, waits).add_indexes(indexes); })
+    .map([](const auto&) {});
 }
 
-expected<bool> build_turn_index(connection& link, const schema_source& source,
-                                const turn_statements& turns) {
-  auto exists = has_turn_index(link, turns);
-  if (exists != false)
-    return exists.map([](bool) { return false; });
-  bool has_lock = false;
-  const auto done = with_migration_lock(
-    link, turns.index_lock.value_or(source.lock_for_changes()), [&] {
-      has_lock = true;
-      exists = has_turn_index(link, turns);
-      if (exists != false)
-        return exists.map([](bool) {});
-      return run_script(link, turns.drop_invalid_index).and_then([&] {
-        return run_script(link, turns.index.create);
-      });
-    });
-  if (!done && !has_lock && done.error().code() == errc::busy)
-    return false;
-  return done.map([&] { return exists == false; });
+/// @param versions keeps the first result if the call is repeated.
+expected<void> create_all(const admin_call& call, const schema_source& source,
+                          migration_waits& waits,
+                          std::optional<migration_result>& versions) {
+  const auto& table = call.queue.description;
+  const auto schema = completion_of(call, waits);
+  const auto keep = [&](migration_result now) {
+    versions = versions.value_or(now);
+  };
+  const auto created = is_standard_table(table) || is_standard_outbox(table)
+                         ? migrate_versioned(call, source).map(keep)
+                         : create_described(call, source, waits);
+  return created.and_then([&] { return schema.add_workflow_tables(); })
+    .and_then([&] { return add_optional_parts(call, waits); })
+    .and_then([&] { return schema.add_turn_index(); })
+    .map([](bool) {});
 }
 
 std::vector<std::string> sorted_first_column(const execution& found) {
@@ -134,23 +145,18 @@ std::vector<std::string> sorted_first_column(const execution& found) {
 
 expected<migration_result> admin::migrate(std::string_view table) {
   const auto queue = any_standard_queue(table);
+  migration_waits waits{settings_.log, std::string{table}};
+  std::optional<migration_result> versions;
   return queue
     .and_then([this](const auto&) { return prepare_to_create(pool_); })
     .and_then([&](const schema_source* source) {
-      return run(*queue, [source](const admin_call& call) {
-        // Refuses a name that the database would cut short.
-        return call.sql.build(call.queue).and_then([&](const auto&) {
-          return apply_migrations(
-                   call.link, source->lock_for_changes(),
-                   source->schema_of(call.sql, call.queue.description.name()))
-            .and_then([&](migration_result versions) {
-              return add_workflow_tables(call, *source).map([&] {
-                return versions;
-              });
-            });
+      return waits.repeat_while_busy([&] {
+        return run(*queue, [&](const admin_call& call) {
+          return create_all(call, *source, waits, versions);
         });
       });
     })
+    .map([&versions] { return *versions; })
     .map_error(naming_table(table));
 }
 
@@ -176,37 +182,26 @@ expected<process_list> admin::processes(const subscription& queue) {
 }
 
 expected<void> admin::create_tables(const subscription& queue) {
-  const auto add_index = [&] { return add_turn_index(queue).map([](bool) {}); };
-  if (is_standard_table(queue.description))
-    return migrate(queue.description.name().qualified()).and_then([&](auto) {
-      return add_index();
-    });
+  migration_waits waits{settings_.log, queue.description.name().qualified()};
+  std::optional<migration_result> versions;
   return check(queue)
     .and_then([this] { return prepare_to_create(pool_); })
     .and_then([&](const schema_source* source) {
-      return run(queue, [source](const admin_call& call) {
-        if (is_standard_outbox(call.queue.description))
-          return migrate_outbox(call, *source);
-        return call.sql.ddl(call.queue).and_then([&](const std::string& ddl) {
-          return with_migration_lock(call.link, source->lock_for_changes(),
-                                     [&] { return run_script(call.link, ddl); })
-            .and_then([&] { return add_workflow_tables(call, *source); });
+      return waits.repeat_while_busy([&] {
+        return run(queue, [&](const admin_call& call) {
+          return create_all(call, *source, waits, versions);
         });
       });
-    })
-    .and_then(add_index);
+    });
 }
 
 expected<bool> admin::add_turn_index(const subscription& queue) {
   if (!takes_turns(queue))
     return false;
-  return schema_source_of(pool_).and_then([&](const schema_source* source) {
-    return run(queue, [source](const admin_call& call) {
-      return call.sql.build(call.queue).and_then([&](const auto& built) {
-        return built->turns()
-                 ? build_turn_index(call.link, *source, *built->turns())
-                 : expected<bool>{false};
-      });
+  migration_waits waits{settings_.log, queue.description.name().qualified()};
+  return schema_source_of(pool_).and_then([&](const schema_source*) {
+    return run(queue, [&waits](const admin_call& call) {
+      return completion_of(call, waits).add_turn_index(on_rival::leave);
     });
   });
 }

@@ -60,9 +60,9 @@ struct turn_statements {
 
   /// The index that both need, which is built without blocking writers.
   index_advice index{};
-  /// Removes what an interrupted build has left. May be empty.
+  /// @deprecated Empty; a migration finds an invalid index by itself.
   std::string drop_invalid_index{};
-  /// Replaces the lock for migrations while the index is built.
+  /// @deprecated Empty; a migration chooses its own lock.
   std::optional<migration_lock> index_lock{};
 };
 

@@ -81,8 +81,7 @@ expected<void> acquire_migration_lock(connection& link,
     return tl::make_unexpected(held.error());
   if (held->rows->size() == 1 && held->rows->at(0, 0).as_integer() == 1)
     return {};
-  return refuse(errc::busy, "another process is creating or migrating tables; "
-                            "try again when it has finished");
+  return refuse(errc::busy, "another process is creating or migrating tables");
 }
 
 /// Nothing unless the table is the standard job table or the standard outbox.

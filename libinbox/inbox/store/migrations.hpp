@@ -11,6 +11,7 @@ inline constexpr auto create_standard_advice
     "inbox::migrate";
 
 /// Runs `change` while no other process creates or migrates tables.
+/// @returns `errc::busy` if one does.
 expected<void>
 with_migration_lock(connection& link, const migration_lock& lock,
                     const std::function<expected<void>()>& change);

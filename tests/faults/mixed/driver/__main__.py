@@ -58,10 +58,10 @@ def create_tables(database, builds):
         configuration.configuration(database, has_release), encoding="utf-8")
     variables = {**os.environ, "FAULT_URL": database.url(database.ports),
                  "FAULT_BROKER": "redis://127.0.0.1", "FAULT_PROCESS": "setup"}
-    for each in reversed(builds):
-        run(each["inboxctl"], "migrate", env=variables)
     for form in database.forms:
         database.sql(run(build["inboxctl"], "ddl", form, env=variables))
+    for each in reversed(builds):
+        run(each["inboxctl"], "migrate", env=variables)
     database.sql("CREATE TABLE offers (name varchar(60) PRIMARY KEY);"
                  "CREATE TABLE ledger (queue text, job text, detail text);")
     processes.set_clock("setup", -60 * MISSED_MINUTES)
