@@ -3,6 +3,7 @@
 #include "inbox/mysql/claim.hpp"
 #include "inbox/mysql/examine.hpp"
 #include "inbox/mysql/key_claim.hpp"
+#include "inbox/mysql/unique_keys.hpp"
 #include "inbox/sql/build.hpp"
 #include "inbox/sql/mend.hpp"
 #include "inbox/sql/records.hpp"
@@ -160,8 +161,10 @@ expected<unique_row_statements>
 dialect::insert_unique(const table& t,
                        std::span<const std::uint16_t> columns) const {
   return insert(t, columns, 1).map([&](statement s) {
-    return sql::insert_unique(*this, t, std::move(s), {.now = now(t)},
-                              not_leased(t), " LOCK IN SHARE MODE");
+    auto made = sql::insert_unique(*this, t, std::move(s), {.now = now(t)},
+                                   not_leased(t), " LOCK IN SHARE MODE");
+    avoid_gap_locks(made, *this, of_, t);
+    return made;
   });
 }
 

@@ -94,6 +94,15 @@ expected<ids> add(::sql::Connection& in, const table& to, const new_rows& rows,
     [&to](failure why) { return of_insert(std::move(why), to); });
 }
 
+/// MariaDB has MySQL's name for it since 11.1.
+std::string_view isolation_variable(const server& peer) {
+  const auto& version = peer.facts.version;
+  const bool has_old_name = peer.which == product::mariadb
+                            && (version.starts_with("10.")
+                                || version.starts_with("11.0."));
+  return has_old_name ? "@@tx_isolation" : "@@transaction_isolation";
+}
+
 } // namespace
 
 namespace detail {
@@ -138,9 +147,11 @@ expected<signal_result> send_signal(::sql::Connection& transaction,
   };
   const auto write_it = [&] {
     const dialect speaks{on.peer().which};
-    return write_signal(
-             {.sql = speaks, .run = run_one, .locking_clause = " FOR UPDATE"},
-             queue, signal, now)
+    return write_signal({.sql = speaks,
+                         .run = run_one,
+                         .locking_clause = " FOR UPDATE",
+                         .isolation = isolation_variable(on.peer())},
+                        queue, signal, now)
       .map_error([&on](failure why) { return take_back(on, std::move(why)); });
   };
   auto sent = on.enter()

@@ -119,9 +119,9 @@ lent_session::run_plain(const std::string& text,
     return prepare(with_long_texts(text, values).value_or(text))
       .and_then([&] { return bind(values); })
       .map([&] {
-        if (!text.starts_with("SELECT"))
-          return prepared_->executeUpdate(), std::vector<value>{};
-        const result_ptr rows{prepared_->executeQuery()};
+        if (!prepared_->execute())
+          return std::vector<value>{};
+        const result_ptr rows{prepared_->getResultSet()};
         return first_values(*read_rows(*rows));
       });
   });

@@ -34,8 +34,8 @@ public:
                                    std::span<const value> values,
                                    const table& of);
 
-  /// Runs a statement that makes no ids.
-  /// @returns the first value of each row, if it is a SELECT.
+  /// Runs any statement.
+  /// @returns the first value of each row that the server returns.
   expected<std::vector<value>> run_plain(const std::string& text,
                                          std::span<const value> values);
 

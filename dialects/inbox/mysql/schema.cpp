@@ -129,7 +129,8 @@ std::string keys(const inbox::dialect& speaks, const subscription& s) {
       return {};
     return [&t, kind, ending, of = std::move(columns)](sql::writer& w) {
       w.text(kind).name(sql::index_name(t.name(), ending));
-      w.text(" (").names(of).text(")");
+      // Descending order keeps new NULLs out of the gaps that duplicates lock.
+      w.text(" (").names(of).text(ending == "_unique" ? " DESC)" : ")");
     };
   };
   std::string all;

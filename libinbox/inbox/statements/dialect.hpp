@@ -85,6 +85,10 @@ struct unique_row_statements {
     statement throttle;
     statement free_key;
   } debounce{};
+
+  /// Queries for a database whose refused insert would lock other keys. If each
+  /// returns a row, the key is taken, and the last one returns its job's id.
+  std::vector<statement> before_insert{};
 };
 
 /// Changes many records at once.

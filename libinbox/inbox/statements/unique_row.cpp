@@ -107,6 +107,12 @@ private:
   /// Nothing if the row was not added, and no row has its key.
   std::optional<expected<row_id>>
   add_or_find(std::optional<failure>& refused) const {
+    const auto holder = find_before_insert();
+    if (holder && *holder)
+      return meet(**holder);
+    // A producer that may not read the table can still add a free key.
+    if (!holder && holder.error().code() != errc::statement)
+      return tl::make_unexpected(holder.error());
     for (int tries = 0; tries < most_tries; ++tries) {
       if (auto added = add(refused))
         return added;
@@ -118,6 +124,16 @@ private:
         return tl::make_unexpected(refused.value_or(there.error()));
     }
     return find_finished(refused);
+  }
+
+  found_id find_before_insert() const {
+    found_id holder;
+    for (const auto& query : row_.unique->before_insert) {
+      holder = ask(query);
+      if (!holder || !*holder)
+        break;
+    }
+    return holder;
   }
 
   /// A finished row keeps its key unless the index has the others alone.

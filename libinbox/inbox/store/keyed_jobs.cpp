@@ -2,6 +2,8 @@
 
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/insertion.hpp"
+#include "inbox/statements/plan_hints.hpp"
+#include "inbox/table/standard_table.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox::store {
@@ -25,39 +27,65 @@ expected<void> start_keyed_job(const signal_statements& tables,
   return tl::make_unexpected(added.error());
 }
 
-} // namespace
+using found_job = expected<std::optional<value>>;
 
-expected<keyed_job> find_keyed_job(const signal_statements& tables,
-                                   const job_signal& signal, time_point now) {
+/// The column with the unique index. On MySQL, a locking read of the standard
+/// table's other index on the key would block jobs that have no key.
+sql::fragment unique_column(const signal_statements& tables) {
+  const auto& jobs = tables.queue.description;
+  return tables.sql().name() == "mysql" && is_standard_table(jobs)
+           ? sql::literal("active_key")
+           : sql::named(jobs.find(column_role::unique_key));
+}
+
+/// @param has_finish_time chooses an index of the standard table. A dead job
+/// lacks that time only if the application's SQL has set its status.
+found_job find_dead_actor(const signal_statements& tables,
+                          const std::string& key, bool has_finish_time = true) {
+  const auto& jobs = tables.queue.description;
+  const auto* part = has_finish_time ? " AND finished_at IS NOT NULL"
+                                     : " AND finished_at IS NULL";
+  return tables.first_value(
+    "SELECT {id} FROM {jobs} WHERE {unique_key} = ?? AND {filter:in_queue} AND "
+    "{dead} "
+    "AND {run_id} IS NOT NULL ORDER BY 1 DESC LIMIT 1",
+    {key, sql::literal(is_standard_table(jobs) ? part : "")});
+}
+
+/// @param history reads the finished jobs.
+expected<keyed_job> search_by_key(const signal_statements& tables,
+                                  const signal_statements& history,
+                                  const job_signal& signal, time_point now) {
   const auto key = signal.key.value_or("");
   const auto find_unfinished = [&] {
-    return tables.first_value("SELECT {id} FROM {jobs} WHERE {unique_key} = ? "
-                              "AND {in_queue} AND {unfinished}",
-                              {key});
+    return tables.first_value(
+      "SELECT {id} FROM {jobs} WHERE {filter:in_queue} AND {unfinished} AND ?",
+      {sql::by_unique_key(tables.queue.description, argument{key}.write,
+                          unique_column(tables))});
   };
   auto found = find_unfinished();
   // A new job would have none of the dead one's state, and keep it from a
   // redrive.
   if (found && !*found && signal.start)
-    found = tables.first_value(
-      "SELECT {id} FROM {jobs} WHERE {unique_key} = ? AND {in_queue} AND "
-      "{dead} "
-      "AND {run_id} IS NOT NULL ORDER BY 1 DESC LIMIT 1",
-      {key});
+    found = find_dead_actor(tables, key);
   const bool starts = found && !*found && signal.start;
   if (starts)
     found = start_keyed_job(tables, signal, now).and_then(find_unfinished);
   else if (found && !*found)
-    found = tables.first_value(
-      "SELECT {id} FROM {jobs} WHERE {unique_key} = ? AND {in_queue}? ORDER BY "
+    found = history.first_value(
+      "SELECT {id} FROM {jobs} WHERE {unique_key} = ? AND {filter:in_queue}? "
+      "ORDER BY "
       "1 DESC LIMIT 1",
       {key,
        sql::expression(tables.queue.description.find(column_role::processed_at),
                        " AND $ IS NOT NULL")});
+  const bool is_taken = starts && found && !*found;
+  if (is_taken)
+    found = find_dead_actor(tables, key, false);
   if (!found)
     return tl::make_unexpected(found.error());
   if (*found)
-    return keyed_job{.id = **found, .is_new = starts};
+    return keyed_job{.id = **found, .is_new = starts && !is_taken};
   return refuse(
     errc::no_such_job,
     starts ? "no job can start with the unique key \"" + to_printable(key, 100)
@@ -65,6 +93,51 @@ expected<keyed_job> find_keyed_job(const signal_statements& tables,
                  "the table keeps; cancel that job"
            : "there is no job with the unique key \"" + to_printable(key, 100)
                + "\"");
+}
+
+/// A locking search also locks gaps, and so blocks the jobs of other keys. This
+/// one reads the snapshot, and checks the job by its id, which locks no gap.
+expected<keyed_job> search_snapshot_first(const signal_statements& tables,
+                                          const job_signal& signal,
+                                          time_point now) {
+  const auto key = signal.key.value_or("");
+  const auto snapshot = tables.snapshot();
+  const auto find_holder = [&] {
+    return snapshot.first_value("SELECT {id} FROM {jobs} WHERE ? = ?",
+                                {unique_column(tables), key});
+  };
+  auto seen = find_holder();
+  if (seen && !*seen && signal.start)
+    seen = find_dead_actor(snapshot, key);
+  const bool starts = seen && !*seen && signal.start;
+  if (starts)
+    seen = start_keyed_job(tables, signal, now).and_then(find_holder);
+  if (!seen)
+    return tl::make_unexpected(seen.error());
+  if (!*seen) {
+    auto job = search_by_key(tables, snapshot, signal, now);
+    if (job || job.error().code() != errc::no_such_job || starts)
+      return job;
+    return search_by_key(tables, tables, signal, now);
+  }
+  const auto current = tables.first_value(
+    "SELECT {id} FROM {jobs} "
+    "WHERE {id} = ? AND {unique_key} = ? AND {in_queue} AND {unfinished}",
+    {**seen, key});
+  if (!current)
+    return tl::make_unexpected(current.error());
+  if (!*current)
+    return search_by_key(tables, tables, signal, now);
+  return keyed_job{.id = **current, .is_new = starts};
+}
+
+} // namespace
+
+expected<keyed_job> find_keyed_job(const signal_statements& tables,
+                                   const job_signal& signal, time_point now) {
+  return tables.transaction.locking_clause.empty()
+           ? search_by_key(tables, tables, signal, now)
+           : search_snapshot_first(tables, signal, now);
 }
 
 } // namespace inbox::store

@@ -56,17 +56,33 @@ expected<void> insert_message(const signal_statements& tables,
     .map_error(with_mailbox_advice);
 }
 
-/// Whether the message that was just counted is the one that has this key.
+/// On MySQL, inserting a duplicate would lock a gap that the messages of other
+/// jobs need. At SERIALIZABLE this query would do so for each new key.
+expected<bool> is_known_duplicate(const signal_statements& tables,
+                                  const std::string& run_id,
+                                  const job_signal& message) {
+  const auto isolation = tables.transaction.isolation;
+  if (!message.message_key || isolation.empty())
+    return false;
+  return tables.snapshot()
+    .first("SELECT 1 FROM {inbox_messages} "
+           "WHERE run_id = ? AND message_key = ? AND ? <> 'SERIALIZABLE'",
+           {run_id, *message.message_key, sql::literal(std::string{isolation})})
+    .map([](const auto& found) { return found.has_value(); })
+    .map_error(with_mailbox_advice);
+}
+
+/// Whether the message that was just counted was also stored.
 expected<bool> is_new_message(const signal_statements& tables,
                               const std::string& run_id,
-                              const std::optional<std::string>& key) {
-  if (!key)
+                              const job_signal& message) {
+  if (!message.message_key)
     return true;
-  return tables
-    .first("SELECT 1 FROM {inbox_messages} AS m JOIN {inbox_steps} AS box "
-           "ON box.run_id = m.run_id AND kind = 'mailbox' AND name = 'mailbox' "
-           "WHERE m.run_id = ? AND message_key = ? AND ordinal = position",
-           {run_id, *key})
+  return tables.snapshot()
+    .first("SELECT 1 FROM {inbox_messages} WHERE run_id = ? AND topic = ? "
+           "AND ordinal = (SELECT position FROM {inbox_steps} "
+           "WHERE run_id = ? AND kind = 'mailbox' AND name = 'mailbox')",
+           {run_id, message.name, run_id})
     .map([](const auto& found) { return found.has_value(); });
 }
 
@@ -142,9 +158,14 @@ expected<void> hand_over_mailbox(write_batch& batch, const row& job) {
 expected<signal_result> add_message(const signal_statements& tables,
                                     const std::string& run_id,
                                     const job_signal& message, time_point now) {
+  const auto is_known = is_known_duplicate(tables, run_id, message);
+  if (!is_known)
+    return tl::make_unexpected(is_known.error());
+  if (*is_known)
+    return signal_result::duplicate;
   const auto is_new
     = insert_message(tables, run_id, message, now).and_then([&] {
-        return is_new_message(tables, run_id, message.message_key);
+        return is_new_message(tables, run_id, message);
       });
   if (is_new != true)
     return is_new.map([](bool) { return signal_result::duplicate; });

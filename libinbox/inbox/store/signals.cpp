@@ -228,7 +228,9 @@ expected<std::optional<value>>
 signal_statements::first_value(std::string_view text,
                                store::arguments values) const {
   auto bound = store::write(sql(), queue, text, values);
-  return transaction.run(bound.text += transaction.locking_clause, bound.values)
+  if (locks)
+    bound.text += transaction.locking_clause;
+  return transaction.run(bound.text, bound.values)
     .map([](const std::vector<value>& found) {
       return found.empty() ? std::nullopt : std::optional{found.front()};
     });

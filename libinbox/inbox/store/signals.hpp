@@ -17,12 +17,21 @@ struct signal_transaction {
     run;
   /// Ends each query, where a plain one may read an old snapshot.
   std::string_view locking_clause{};
+  /// With a locking clause: the variable with the connection's isolation level.
+  std::string_view isolation{};
 };
 
 /// Runs statements of the store in a sender's transaction.
 struct signal_statements {
   const signal_transaction& transaction;
   const subscription& queue;
+  bool locks = true;
+
+  /// Queries that lock no gap. They see the transaction's own writes, but maybe
+  /// not those that others have committed since it began.
+  signal_statements snapshot() const {
+    return {.transaction = transaction, .queue = queue, .locks = false};
+  }
 
   const dialect& sql() const noexcept { return transaction.sql; }
   expected<void> run(std::string_view text, store::arguments values) const;

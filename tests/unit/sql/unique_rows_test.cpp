@@ -184,8 +184,9 @@ CAF_TEST(a new table has the index and frees the keys of finished rows) {
   CAF_CHECK(has(sqlite::dialect{},
                 "CREATE UNIQUE INDEX IF NOT EXISTS `jobs_unique` ON `jobs` "
                 "(`unique_key`) WHERE `processed_at` IS NULL;"));
-  CAF_CHECK(has(mysql::dialect{mysql::product::mariadb},
-                "datetime(6),\n  UNIQUE KEY `jobs_unique` (`unique_key`)\n)"));
+  CAF_CHECK(
+    has(mysql::dialect{mysql::product::mariadb},
+        "datetime(6),\n  UNIQUE KEY `jobs_unique` (`unique_key` DESC)\n)"));
 }
 
 CAF_TEST(a row that ends before it is found is added after all) {
