@@ -1,0 +1,86 @@
+// Every write, through every target, on each database.
+#define CAF_SUITE every_write
+#include "targets.hpp"
+#include "writes.hpp"
+
+using namespace inbox;
+using namespace inbox::test;
+
+namespace {
+
+std::int64_t rows_with(write_shop& shop, const std::string& table,
+                       const std::string& column, const std::string& text) {
+  return shop.db->count("SELECT count(*) FROM " + table + " WHERE " + column
+                        + " LIKE '%" + text + "%'");
+}
+
+std::int64_t stored_copies(write_shop& shop, const std::string& text) {
+  return rows_with(shop, "inbox_jobs", "payload", text)
+         + rows_with(shop, "inbox_steps", "result", text)
+         + rows_with(shop, "inbox_messages", "body", text)
+         + rows_with(shop, "inbox_outbox", "payload", text);
+}
+
+/// The write reaches one job, which returns the text as its result.
+void check_arrival(write_shop& shop, const write_input& input) {
+  const value id = shop.db->count(
+    "SELECT max(id) FROM inbox_jobs WHERE unique_key = '" + input.key
+    + "' OR payload = '" + input.text + "'");
+  shop.db->run("UPDATE inbox_jobs SET run_at = created_at WHERE id = "
+               + id_text(id));
+  shop.server->wake("jobs");
+  CAF_CHECK_EQUAL(shop.await_end(id), input.text);
+  CAF_CHECK_EQUAL(rows_with(shop, "inbox_jobs", "result", input.text), 1);
+}
+
+void check_cell(write_shop& shop, const write_target& target,
+                const write_case& row) {
+  CAF_MESSAGE(target.name << ": " << row.name);
+  const auto input = prepare(shop, row);
+  const auto write = [&](bool commits) {
+    std::string answer;
+    target.run([&](const writer& calls) { answer = row.write(calls, input); },
+               commits);
+    CAF_REQUIRE_EQUAL(answer, row.answer);
+  };
+  if (target.can_roll_back) {
+    write(false);
+    CAF_CHECK_EQUAL(stored_copies(shop, input.text), 0);
+  }
+  write(true);
+  if (!row.is_stored())
+    CAF_CHECK_EQUAL(stored_copies(shop, input.text), 0);
+  else if (row.answer == "recorded")
+    CAF_CHECK_EQUAL(rows_with(shop, "inbox_outbox", "payload", input.text), 1);
+  else
+    check_arrival(shop, input);
+}
+
+template <class Db>
+void check_table(cell where) {
+  if (!has_server(where))
+    return;
+  write_shop shop{where};
+  serve_writers<Db>(shop);
+  // No handler processes the events, so their records stay.
+  shop.server->route("events", shop.queue.description).use(shop.records);
+  shop.server->serve(shop.jobs, echo_workflow, shop.settings());
+  unbox(shop.server->start());
+  for (const auto& target : all_targets(shop))
+    for (const auto& row : all_writes())
+      check_cell(shop, target, row);
+}
+
+} // namespace
+
+CAF_TEST(every write works through every target on SQLite) {
+  check_table<sqlite_db>(cell::sqlite_lease);
+}
+
+CAF_TEST(every write works through every target on Postgres) {
+  check_table<postgres_db>(cell::postgres_lease);
+}
+
+CAF_TEST(every write works through every target on MySQL) {
+  check_table<mysql_db>(cell::mariadb_lease);
+}

@@ -1,0 +1,132 @@
+#pragma once
+
+// The columns of the table. A new target is one more entry in `all_targets`.
+
+#include "inbox/delivery/seen.hpp"
+#include "inbox/mysql/client.hpp"
+#include "writer.hpp"
+
+namespace inbox::test {
+
+struct write_target {
+  std::string name;
+  /// Calls the body, and then commits or rolls back.
+  std::function<void(const write_body&, bool commits)> run;
+  bool can_roll_back = true;
+};
+
+template <class Db, class Client>
+writer caller_writer(write_shop& shop, Client& client) {
+  auto calls = writer_for(shop, client);
+  calls.remember = [&client](const std::string& id) {
+    return result_text(seen_before<Db>(client, id));
+  };
+  return calls;
+}
+
+inline write_target postgres_caller(write_shop& shop,
+                                    const std::string& level) {
+  const auto link = std::make_shared<pqxx::connection>(shop.url());
+  return {
+    .name = level, .run = [=, &shop](const write_body& body, bool commits) {
+      pqxx::work work{*link};
+      work.exec("SET TRANSACTION ISOLATION LEVEL " + level);
+      work.exec("SET search_path = " + shop.queue.description.name().schema());
+      body(caller_writer<postgres_db>(shop, work));
+      if (commits)
+        work.commit();
+    }};
+}
+
+/// The transaction has its snapshot before the body runs.
+inline write_target mysql_caller(write_shop& shop, const std::string& level) {
+  const std::shared_ptr link = mysql::open_client(
+    unbox(mysql::read_address(shop.url())), {});
+  return {
+    .name = level, .run = [=, &shop](const write_body& body, bool commits) {
+      const mysql::statement_ptr text{link->createStatement()};
+      // Newer MariaDBs report a conflict when the snapshot is outdated.
+      text->execute(
+        "SET autocommit = 1/*M!110602 , innodb_snapshot_isolation = OFF*/");
+      text->execute("SET SESSION TRANSACTION ISOLATION LEVEL " + level);
+      text->execute("START TRANSACTION WITH CONSISTENT SNAPSHOT");
+      body(caller_writer<mysql_db>(shop, *link));
+      text->execute(commits ? "COMMIT" : "ROLLBACK");
+    }};
+}
+
+inline write_target sqlite_caller(write_shop& shop) {
+  return {.name = "IMMEDIATE",
+          .run = [&shop](const write_body& body, bool commits) {
+            const auto url = shop.url();
+            SQLite::Database link{url.substr(url.find(':') + 1),
+                                  SQLite::OPEN_READWRITE, 60'000};
+            link.exec("BEGIN IMMEDIATE");
+            body(caller_writer<sqlite_db>(shop, link));
+            link.exec(commits ? "COMMIT" : "ROLLBACK");
+          }};
+}
+
+/// The caller's transaction at each isolation level, which is its name.
+inline std::vector<write_target> caller_targets(write_shop& shop) {
+  if (is_sqlite(shop.where))
+    return {sqlite_caller(shop)};
+  const auto caller = is_postgres(shop.where) ? postgres_caller : mysql_caller;
+  std::vector targets{caller(shop, "READ COMMITTED"),
+                      caller(shop, "REPEATABLE READ"),
+                      caller(shop, "SERIALIZABLE")};
+  if (is_mariadb(shop.where))
+    targets.push_back(caller(shop, "READ UNCOMMITTED"));
+  return targets;
+}
+
+/// Serves the queues whose handler and step run `shop.body`.
+template <class Db>
+void serve_writers(write_shop& shop) {
+  const auto write = [&shop](const std::string& end, transaction<Db>& lent) {
+    (*shop.body)(writer_for(shop, lent));
+    if (end != "commit")
+      throw std::runtime_error{end};
+  };
+  shop.server->serve(shop.helpers, write, shop.settings());
+  shop.server->serve(
+    shop.steppers,
+    [write](std::string end, steps& flow) -> workflow<int> {
+      co_await flow.step("write",
+                         [&](transaction<Db>& lent) { write(end, lent); });
+      co_return 0;
+    },
+    shop.settings());
+}
+
+inline write_target job_of(write_shop& shop, std::string name,
+                           const job_queue<std::string>& queue) {
+  return {
+    .name = std::move(name), .run = [&](const write_body& body, bool commits) {
+      shop.body = &body;
+      const auto id = unbox(
+        queue.enqueue(*shop.server, commits ? "commit" : "roll back"));
+      shop.await_end(id);
+      CAF_CHECK_EQUAL(shop.column(id, "status"), commits ? "done" : "failed");
+    }};
+}
+
+template <class Target>
+write_target committing(write_shop& shop, std::string name, Target& target) {
+  return {.name = std::move(name),
+          .run = [&](const write_body& body,
+                     bool) { body(writer_for(shop, target)); },
+          .can_roll_back = false};
+}
+
+/// @pre the service has started, after `serve_writers`.
+inline std::vector<write_target> all_targets(write_shop& shop) {
+  auto targets = caller_targets(shop);
+  targets.push_back(job_of(shop, "handler", shop.helpers));
+  targets.push_back(job_of(shop, "step", shop.steppers));
+  targets.push_back(committing(shop, "admin", shop.operators));
+  targets.push_back(committing(shop, "service", *shop.server));
+  return targets;
+}
+
+} // namespace inbox::test

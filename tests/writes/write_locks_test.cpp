@@ -1,0 +1,156 @@
+// What waits for a write while the caller's transaction stays open.
+#define CAF_SUITE write_locks
+#include "other_writers.hpp"
+#include "targets.hpp"
+#include "writes.hpp"
+
+using namespace inbox;
+using namespace inbox::test;
+
+namespace {
+
+/// Checks a write's answer. @returns what waits for its transaction.
+std::string blocked_by(write_shop& shop, other_writers& others,
+                       const write_target& target, const write_case& row,
+                       lock_reach allowed = lock_reach::own_job) {
+  CAF_MESSAGE(target.name << ": " << row.name);
+  const auto input = prepare(shop, row);
+  others.prepare(input.key);
+  std::string blocked;
+  target.run(
+    [&](const writer& calls) {
+      CAF_CHECK_EQUAL(row.write(calls, input), row.answer);
+      blocked = others.blocked(input.key, allowed);
+    },
+    true);
+  return blocked;
+}
+
+write_case write_named(const std::string& name) {
+  const auto all = all_writes();
+  return *std::ranges::find(all, name, &write_case::name);
+}
+
+/// The locks that InnoDB takes beyond the write's own job.
+lock_reach innodb_reach(const std::string& level, const write_case& row,
+                        bool is_mariadb_server) {
+  // At this level the search among finished jobs locks the range that it reads.
+  // A duplicate is inserted, and MySQL then locks the end of the table.
+  if (level == "SERIALIZABLE"
+      && (row.answer == "delivered" || row.answer == "too_late"
+          || (row.answer == "kept" && !is_mariadb_server)))
+    return lock_reach::any_job;
+  // The key's old index entry is still there, and the insert locks around it.
+  if (!row.job_state.empty() && row.is_stored())
+    return lock_reach::next_keys;
+  if (level.starts_with("READ"))
+    return lock_reach::own_job;
+  // Only a locking read sees past the snapshot. It locks a gap if it finds no
+  // row, and on MariaDB also if it finds one.
+  if (level == "SERIALIZABLE" || row.answer == "too_late"
+      || (row.answer == "kept" && is_mariadb_server))
+    return lock_reach::next_keys;
+  return lock_reach::own_job;
+}
+
+void on_each_server(void (*body)(write_shop&)) {
+  for (const auto where : {cell::postgres_lease, cell::mariadb_lease})
+    if (has_server(where)) {
+      write_shop shop{where};
+      body(shop);
+    }
+}
+
+void on_mysql(void (*body)(write_shop&)) {
+  if (!has_server(cell::mariadb_lease))
+    return;
+  write_shop shop{cell::mariadb_lease};
+  body(shop);
+}
+
+} // namespace
+
+CAF_TEST(a duplicate blocks nothing in the index of an older release) {
+  on_mysql([](write_shop& shop) {
+    other_writers others{shop};
+    const auto target = mysql_caller(shop, "READ COMMITTED");
+    const std::string rebuild
+      = "ALTER TABLE inbox_jobs DROP KEY inbox_jobs_unique, ADD UNIQUE KEY "
+        "inbox_jobs_unique ";
+    shop.db->run(rebuild + "(active_key)");
+    CAF_CHECK_EQUAL(blocked_by(shop, others, target, write_named("taken key")),
+                    "");
+    shop.db->run(rebuild
+                 + "(active_key DESC), LOCK = NONE"); // as in the manual
+    CAF_CHECK_EQUAL(blocked_by(shop, others, target,
+                               write_named("debounce, running"),
+                               lock_reach::next_keys),
+                    "");
+  });
+}
+
+CAF_TEST(a message that was seen before blocks no other message) {
+  on_each_server([](write_shop& shop) {
+    other_writers others{shop};
+    const auto remember = [&shop](const writer& calls,
+                                  const write_input& input) {
+      shop.db->run("INSERT INTO seen_messages (message_id) VALUES ('"
+                   + input.key + "')");
+      return calls.remember(input.key);
+    };
+    const write_case row{.name = "seen", .write = remember, .answer = "seen"};
+    for (const auto& target : caller_targets(shop))
+      CAF_CHECK_EQUAL(blocked_by(shop, others, target, row), "");
+  });
+}
+
+CAF_TEST(an open transaction blocks no unrelated write) {
+  on_each_server([](write_shop& shop) {
+    other_writers others{shop};
+    for (const auto& target : caller_targets(shop))
+      for (const auto& row : all_writes()) {
+        const auto allowed = is_postgres(shop.where)
+                               ? lock_reach::own_job
+                               : innodb_reach(
+                                 target.name, row,
+                                 shop.url().starts_with("mariadb"));
+        CAF_CHECK_EQUAL(blocked_by(shop, others, target, row, allowed), "");
+      }
+  });
+}
+
+CAF_TEST(a write finds a job that is newer than its snapshot) {
+  on_mysql([](write_shop& shop) {
+    const auto target = mysql_caller(shop, "REPEATABLE READ");
+    for (const auto& row : all_writes())
+      target.run(
+        [&](const writer& calls) {
+          CAF_MESSAGE(row.name);
+          CAF_CHECK_EQUAL(row.write(calls, prepare(shop, row)), row.answer);
+        },
+        true);
+  });
+}
+
+CAF_TEST(a write sees that its job has changed since the snapshot) {
+  on_mysql([](write_shop& shop) {
+    const auto target = mysql_caller(shop, "REPEATABLE READ");
+    auto rows = all_writes();
+    std::erase_if(rows, [](const auto& row) { return row.job_state.empty(); });
+    rows.push_back(write_named("start, has a job"));
+    rows.back().job_state
+      = "status = 'failed', finished_at = created_at, run_id = 'dead'";
+    for (auto& row : rows) {
+      CAF_MESSAGE(row.name);
+      const auto change = std::exchange(row.job_state, "");
+      const auto input = prepare(shop, row);
+      target.run(
+        [&](const writer& calls) {
+          shop.db->run("UPDATE inbox_jobs SET " + change
+                       + " WHERE id = " + id_text(input.id));
+          CAF_CHECK_EQUAL(row.write(calls, input), row.answer);
+        },
+        true);
+    }
+  });
+}
