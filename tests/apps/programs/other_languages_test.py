@@ -86,7 +86,7 @@ class Producer:
 
     def enqueue_unique(self, payload, key, delay=0):
         return self.until_id(
-            lambda: self.enqueue(payload, key, delay) or self.find(key))
+            lambda: self.find(key) or self.enqueue(payload, key, delay))
 
     def debounce(self, payload, key, delay=0, longest_wait=9 * HOUR):
         def steps():
@@ -391,6 +391,16 @@ class Postgres(Contract, unittest.TestCase):
         return cls.create_on_server("INBOX_TEST_POSTGRES_URL",
                                     lambda url: {"url": url}, "WITH (FORCE)")
 
+    def test_strings_may_be_declared_as_varchar(self):
+        """JDBC declares them so."""
+        statements = self.producers[0].statements
+        for name, sql in statements.items():
+            sql = re.sub(r":(delay|longest_wait|id)\b", "$2", sql)
+            sql = re.sub(r":[a-z_]+", "$1", sql)
+            self.query(f"PREPARE {name} (varchar, bigint) AS {sql}")
+        prepared = self.query("SELECT name FROM pg_prepared_statements")
+        self.assertCountEqual([row["name"] for row in prepared], statements)
+
 
 class MySQL(Contract, unittest.TestCase):
     database = "MySQL"
@@ -400,6 +410,20 @@ class MySQL(Contract, unittest.TestCase):
     @classmethod
     def create_database(cls):
         return cls.create_on_server("INBOX_TEST_MYSQL_URL", cls.options_of)
+
+    def test_an_open_transaction_blocks_no_other_job(self):
+        """The key is the lowest, which has NULL beside it in the index."""
+        producer, other = self.producers
+        self.wait_for(other, other.enqueue("before"), "done")
+        running = self.hold(producer, "0-b")
+        with producer.transaction():
+            self.assertEqual(producer.enqueue_unique("again", "0-b"), running)
+            for key in (None, "0-c"):
+                self.wait_for(other, other.enqueue("beside", key), "done")
+            self.assertNotEqual(producer.debounce("new", "0-b"), running)
+            self.release("0-b")
+            self.wait_for(other, other.enqueue("plain"), "done")
+        self.wait_for(other, running, "done")
 
     @staticmethod
     def options_of(url):
