@@ -79,7 +79,8 @@ void serve_durable(const inbox::pool& pool,
                    const inbox::configuration& config) {
   const auto& sagas = config.find("sagas")->queue;
   const auto& carts = config.find("carts")->queue;
-  const inbox::subscription requests{"inbox.signals", carts.description, {}};
+  const inbox::subscription requests{
+    .name = "inbox.signals", .description = carts.description, .settings = {}};
   inbox::service service{pool};
   service.serve(sagas, inbox::workflow_handler{durable::saga});
   service.serve(carts, inbox::workflow_handler{durable::cart});
