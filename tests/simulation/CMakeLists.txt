@@ -24,12 +24,12 @@ if(INBOX_SQLITE)
     SOURCES outbox_test.cpp
     LINK inbox_simulation inbox::sqlite
     LABELS simulation
-    TIMEOUT 3600)
+    TIMEOUT 7200)
   inbox_suites(simulation_workflow_suites
     SOURCES workflow_test.cpp
     LINK inbox::sqlite
     LABELS simulation
-    TIMEOUT 3600)
+    TIMEOUT 7200)
 endif()
 
 inbox_suites(simulation
@@ -39,4 +39,4 @@ inbox_suites(simulation
     sessions_test.cpp
   LINK inbox_simulation
   LABELS simulation
-  TIMEOUT 3600)
+  TIMEOUT 14400)

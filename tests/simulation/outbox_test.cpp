@@ -195,12 +195,11 @@ private:
 } // namespace
 
 CAF_TEST(whatever fails every record is handled and no copy runs beside it) {
-  const auto only = number_from("INBOX_TEST_SEED", 0);
   // A run writes to a real file, which takes ten times as long as a queue's.
-  const auto last = only ? only : number_from("INBOX_TEST_SEEDS", 1000) / 10;
-  for (auto seed = only ? only : 1; seed <= last; ++seed)
+  const auto seeds = seeds_to_run(100);
+  for (const auto seed : seeds)
     random_run{seed}.go();
-  CAF_CHECK(last > 0);
+  CAF_CHECK(!seeds.empty());
 }
 
 CAF_TEST(an outage of an hour is logged once and keeps the order) {

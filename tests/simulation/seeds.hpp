@@ -1,34 +1,25 @@
 #pragma once
 
 // Runs of many seeds. Included after a test's CAF_SUITE.
-//
-// INBOX_TEST_SEED runs one seed alone, INBOX_TEST_SEEDS sets how many run.
-
-#include <cstdlib>
 
 #include "inbox/test/unit.hpp"
 #include "run.hpp"
+#include "seed_range.hpp"
 
 namespace inbox::simulation {
-
-inline std::uint64_t number_from(const char* variable,
-                                 std::uint64_t otherwise) {
-  const auto* given = std::getenv(variable);
-  return given ? std::strtoull(given, nullptr, 10) : otherwise;
-}
 
 /// No seed finds anything.
 inline void check_seeds(form kind) {
   const auto only = number_from("INBOX_TEST_SEED", 0);
-  const auto last = only ? only : number_from("INBOX_TEST_SEEDS", 1000);
-  for (auto seed = only ? only : 1; seed <= last; ++seed) {
+  const auto seeds = seeds_to_run(1000);
+  for (const auto seed : seeds) {
     if (only)
       CAF_MESSAGE(trace_seed(seed, kind));
     if (const auto broken = run_seed(seed, kind))
       CAF_FAIL("INBOX_TEST_SEED=" << seed << ", " << to_string(kind) << ", "
                                   << *broken);
   }
-  CAF_CHECK(last > 0);
+  CAF_CHECK(!seeds.empty());
 }
 
 /// Some seed finds the mistake.

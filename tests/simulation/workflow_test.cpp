@@ -1,10 +1,8 @@
-// INBOX_TEST_SEED runs one seed alone, INBOX_TEST_SEEDS sets how many run.
-
 #define CAF_SUITE simulation_workflows
 #include <array>
-#include <cstdlib>
 
 #include "inbox/sqlite/transaction.hpp"
+#include "seed_range.hpp"
 #include "workflow_world.hpp"
 
 using namespace inbox;
@@ -159,19 +157,13 @@ void play_messages(workflow_world& world) {
   CAF_FAIL("a message or a signal is lost");
 }
 
-std::uint64_t number_from(const char* variable, std::uint64_t otherwise) {
-  const auto* given = std::getenv(variable);
-  return given ? std::strtoull(given, nullptr, 10) : otherwise;
-}
-
 } // namespace
 
 CAF_TEST(checkpoints and signals and children hold under crashes and stalls) {
   const auto only = number_from("INBOX_TEST_SEED", 0);
-  const auto last = only ? only : number_from("INBOX_TEST_SEEDS", 60);
   std::set<signal_result> approvals;
   int refused_checkpoints = 0;
-  for (auto seed = only ? only : 1; seed <= last; ++seed) {
+  for (const auto seed : seeds_to_run(60)) {
     CAF_MESSAGE("INBOX_TEST_SEED=" << seed);
     histories all;
     workflow_world world{
@@ -190,9 +182,7 @@ CAF_TEST(checkpoints and signals and children hold under crashes and stalls) {
 }
 
 CAF_TEST(messages are read once and in order through restarts and ends) {
-  const auto only = number_from("INBOX_TEST_SEED", 0);
-  const auto last = only ? only : number_from("INBOX_TEST_SEEDS", 60) / 4;
-  for (auto seed = only ? only : 1; seed <= last; ++seed) {
+  for (const auto seed : seeds_to_run(15)) {
     CAF_MESSAGE("INBOX_TEST_SEED=" << seed);
     int outside = 0;
     decisions seen;
