@@ -58,8 +58,9 @@ std::string state_named(std::string& word) {
 /// A list without a state leaves dead letters out, which would hide them.
 void mention_dead_letters(inbox::admin& admin, const inbox::subscription& queue,
                           const reporter& output) {
-  const auto dead = admin.list(queue,
-                               {.state = inbox::job_state::dead, .limit = 1});
+  const auto dead = admin.list(queue, {.state = inbox::job_state::dead,
+                                       .limit = 1,
+                                       .order = inbox::job_order::claim});
   if (dead && !dead->jobs.empty())
     output.log({inbox::log_level::info,
                 "dead letters are not listed; add --state dead to see them",

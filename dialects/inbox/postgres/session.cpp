@@ -169,6 +169,11 @@ expected<claimed_rows> fetch_rows(session& on, const statement_set& set,
 
 namespace {
 
+/// Behind a transaction pooler, keeps the server from compiling each claim.
+/// Other connections turn that off when they open.
+constexpr std::string_view turn_jit_off
+  = "SELECT set_config('jit', 'off', true)";
+
 const statement& claim_text(session& on, const statement_set& set,
                             const claim_order& order) {
   if (!on.claim_after)
@@ -193,6 +198,8 @@ expected<segment> claim_steps(session& on, const trip& request, time_point now,
     steps.push_back(on.command(opened_by));
   if (!opened_by.empty() && !on.statements.is_named())
     steps.push_back({.text = lift_transaction_limits});
+  if (!on.statements.is_named())
+    steps.push_back({.text = turn_jit_off});
   const auto after = on.claim_after ? on.claim_after->view() : value_view{};
   const auto start = queue_marks::start_of(set.of());
   const auto arrays = turns ? arrays_of_turns(*turns) : std::vector<value>{};

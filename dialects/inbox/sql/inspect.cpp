@@ -5,6 +5,7 @@
 #include "inbox/sql/claims.hpp"
 #include "inbox/sql/key_order.hpp"
 #include "inbox/sql/search.hpp"
+#include "inbox/statements/plan_hints.hpp"
 #include "inbox/table/detail/status_values.hpp"
 #include "inbox/table/standard_table.hpp"
 
@@ -140,9 +141,10 @@ writer& from_dead(writer& w, const inspection& how) {
   w.text(" FROM ");
   if (const auto target = how.of.dead_letter_table())
     return w.name(*target).where({how.after});
-  return w.name(t.name()).where(
-    {is_dead_here(t),
-     t.has(column_role::status) ? fragment{} : not_processed(t), how.after});
+  return w.put(finished_and_unfinished(t))
+    .where({is_dead_here(t),
+            t.has(column_role::status) ? fragment{} : not_processed(t),
+            how.after});
 }
 
 /// Conditions that together cover a table. The standard table's indexes on the
@@ -189,7 +191,8 @@ statement count_where(const inspection& how, const fragment& which,
 /// @param free how many free rows there may be among them; any number without.
 statement list_where(const inspection& how, const std::vector<fragment>& which,
                      const std::vector<fragment>& order, std::uint32_t limit,
-                     std::optional<std::uint32_t> free) {
+                     std::optional<std::uint32_t> free,
+                     const fragment& from = {}) {
   const auto& t = table_of(how);
   const fragment its_state = [&](writer& w) {
     w.put(state(how)).text(" AS inbox_state");
@@ -199,7 +202,8 @@ statement list_where(const inspection& how, const std::vector<fragment>& which,
   writer w{how.speaks};
   free_rows(w, how, free);
   w.text("SELECT ").list(listed(how, its_state, lease(how)));
-  w.text(" FROM ").name(t.name()).where(conditions);
+  from ? w.text(" FROM ").put(from) : w.put(from_table(t));
+  w.where(conditions);
   w.order_by(order).text(" LIMIT " + std::to_string(limit));
   return w.finish();
 }
@@ -265,7 +269,7 @@ std::optional<statement> list_dead(const inspection& how, std::uint32_t limit,
 }
 
 statement list_rows(const inspection& how, std::optional<job_state> only,
-                    std::uint32_t limit) {
+                    std::uint32_t limit, const fragment& from = {}) {
   std::vector<fragment> which;
   // Its state says so, too, but not to a planner that looks for an index.
   if (only && only != job_state::processed)
@@ -279,7 +283,7 @@ statement list_rows(const inspection& how, std::optional<job_state> only,
   // As many rows as are listed are enough, unless the free ones are left out.
   const bool lists_free = !only || only == job_state::ready;
   return list_where(how, which, how.order, limit,
-                    lists_free ? std::optional{limit} : std::nullopt);
+                    lists_free ? std::optional{limit} : std::nullopt, from);
 }
 
 /// The job is due and, in a FIFO group or with `ordered_by_key`, the first: the
@@ -328,8 +332,13 @@ statement next_group(const inspection& how) {
 expected<statement> list_jobs(inspection how, const admin_query& what) {
   if (what.by_id)
     how.order = {named(&table_of(how).id())};
+  const bool sorts_finished = !what.by_id
+                              && (!what.state
+                                  || what.state == job_state::processed);
   if (what.state != job_state::dead)
-    return list_rows(how, what.state, what.limit);
+    return list_rows(how, what.state, what.limit,
+                     sorts_finished ? finished_and_unfinished(table_of(how))
+                                    : fragment{});
   if (auto dead = list_dead(how, what.limit, what.by_id))
     return *dead;
   return refuse(

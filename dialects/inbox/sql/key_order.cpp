@@ -1,5 +1,6 @@
 #include "inbox/sql/key_order.hpp"
 
+#include "inbox/statements/plan_hints.hpp"
 #include "inbox/table/standard_table.hpp"
 
 namespace inbox::sql {
@@ -47,6 +48,7 @@ void put_keyless_jobs(writer& out, const key_terms& terms, std::uint32_t limit,
   out.put(is_indexed ? terms.from_keys : terms.from_due);
   out.where({only_if, of_group(jobs), expression(key_column(jobs), "$ IS NULL"),
              terms.is_due, not_processed(jobs), terms.is_free});
+  out.put(prefer_ordered_index(jobs));
   out.order_by(is_indexed ? key_index_order(terms) : due_order(jobs));
   out.text(" LIMIT " + std::to_string(limit) + ") AS inbox_keyless");
 }
@@ -124,7 +126,7 @@ fragment is_first_of_key(const table& jobs) {
     out.text(" AS inbox_other");
     out.where({of_group(jobs), expression(key, "$ = ?", outer_key),
                not_processed(jobs)});
-    out.order_by(order).text(" LIMIT 1))");
+    out.put(prefer_ordered_index(jobs)).order_by(order).text(" LIMIT 1))");
   };
 }
 
@@ -159,6 +161,7 @@ fragment select_head(const key_terms& terms, std::vector<fragment> columns,
     out.text("SELECT ").list(columns).put(terms.from_keys);
     out.where({of_group(jobs), expression(terms.key, condition, operand),
                not_processed(jobs)});
+    out.put(prefer_ordered_index(jobs));
     out.order_by(key_index_order(terms)).text(" LIMIT 1");
   };
 }

@@ -2,6 +2,7 @@
 
 #include "inbox/sql/settlements.hpp"
 #include "inbox/statements/exact_text.hpp"
+#include "inbox/statements/plan_hints.hpp"
 #include "inbox/table/detail/status_values.hpp"
 #include "inbox/table/standard_table.hpp"
 
@@ -13,7 +14,7 @@ using meaning = placeholder::meaning;
 using rows = mending::rows;
 
 constexpr std::size_t page = 200;
-constexpr std::size_t scan_size = 100'000;
+constexpr auto scan_size = mending_statements::scan_size;
 
 /// Pruning has to delete as fast as all workers of a queue finish jobs.
 std::size_t page_for(const mending& what) {
@@ -95,6 +96,10 @@ fragment is_old(const mending& what, const mending_style& how) {
   const auto* since = age(what);
   const auto* born = what.of.description.find(column_role::created_at);
   auto has_come = how.has_come(*since);
+  // No index serves SQLite's comparison of instants; one serves that of texts.
+  if (how.has_come != is_past && is_standard_table(what.of.description))
+    return
+      [=](writer& w) { w.put(is_past(*since)).text(" AND ").put(has_come); };
   if (since->role == column_role::processed_at || !born || born == since)
     return has_come;
   return [=, born_then = how.has_come(*born)](writer& w) {
@@ -149,8 +154,7 @@ source by_ids_only(source in) {
 statement find_unordered(const source& in, const mending& what,
                          const mending_style& how) {
   auto conditions = in.which;
-  // No index serves SQLite's comparison of instants; one serves that of texts.
-  if (how.has_come != is_past)
+  if (how.has_come != is_past && !is_standard_table(what.of.description))
     conditions.push_back(is_past(*age(what)));
   const auto& t = what.of.description;
   std::vector<fragment> order;
@@ -166,14 +170,27 @@ statement find_unordered(const source& in, const mending& what,
   return w.text(how.locking).finish();
 }
 
+/// Writes FROM and WHERE of a select that locks nothing.
+writer& from_rows(writer& w, const source& in, const mending& what) {
+  const auto& t = what.of.description;
+  w.text(" FROM ");
+  if (what.which == rows::dead && !what.deletes() && in.from == t.name())
+    return w.put(finished_and_unfinished(t)).where(in.which);
+  return w.name(in.from).where(in.which);
+}
+
+statement find_by_any_index(const source& in, const mending& what) {
+  writer w{in.state.speaks};
+  from_rows(w.text("SELECT * FROM (SELECT ").name(in.id()), in, what);
+  w.text(" LIMIT " + std::to_string(scan_size));
+  return w.text(") AS inbox_found ORDER BY 1").finish();
+}
+
 /// In the row lock form, only a lock tells a row in work from those that wait.
 statement count(const source& in, const mending& what) {
   writer w{in.state.speaks};
   if (!looks_at_locks(in.state) || what.deletes())
-    return w.text("SELECT count(*) FROM ")
-      .name(in.from)
-      .where(in.which)
-      .finish();
+    return from_rows(w.text("SELECT count(*)"), in, what).finish();
   w.text(in.state.begin_free).text("SELECT ").name(in.id()).text(" FROM ");
   w.name(in.from).where(in.which).text(in.state.end_free);
   return w.text("SELECT count(*) FROM free").finish();
@@ -281,7 +298,7 @@ expected<mending_statements> mend(const inspection& state, const mending& what,
     mending_statements all{.count = count(in, what),
                            .first = find(in, {}, how.locking, size),
                            .next = find(in, after_id, how.locking, size),
-                           .one = find(in, has_id(what.of.description),
+                           .one = find(named_rows, has_id(what.of.description),
                                        locking_of_named(what, how), size),
                            .page = size,
                            .change = {},
@@ -289,7 +306,8 @@ expected<mending_statements> mend(const inspection& state, const mending& what,
                            .scan_next = find(in, after_id, "", scan_size),
                            .some = find(named_rows,
                                         has_one_of(what.of.description, size),
-                                        how.locking, size)};
+                                        how.locking, size),
+                           .scan_any = find_by_any_index(in, what)};
     for (const auto ids : many_ids)
       all.change.push_back({ids, change(named_rows, what, how, ids)});
     if (what.deletes())

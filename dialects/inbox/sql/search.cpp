@@ -2,6 +2,7 @@
 
 #include "inbox/sql/search_passes.hpp"
 #include "inbox/statements/admin_query.hpp"
+#include "inbox/statements/plan_hints.hpp"
 #include "inbox/table/standard_table.hpp"
 
 namespace inbox::sql {
@@ -163,8 +164,8 @@ expected<statement> make_due_statement(const inspection& queue) {
                   "the table has no retry_after column, so no job is delayed");
   writer out{queue.speaks};
   out.text("UPDATE ").name(jobs.name()).set({assign(due, queue.now)});
-  out.where({has_id(jobs), of_group(jobs), not_processed(jobs), queue.free,
-             expression(due, "(?) IS NOT TRUE", queue.due)});
+  out.where({has_id(jobs), of_group(jobs), as_filter(not_processed(jobs)),
+             queue.free, expression(due, "(?) IS NOT TRUE", queue.due)});
   return out.finish();
 }
 

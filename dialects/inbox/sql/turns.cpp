@@ -1,6 +1,7 @@
 #include "inbox/sql/turns.hpp"
 
 #include "inbox/sql/schema.hpp"
+#include "inbox/statements/plan_hints.hpp"
 
 namespace inbox::sql {
 
@@ -24,7 +25,7 @@ fragment select_free_jobs(const key_terms& terms, std::vector<fragment> columns,
     out.text("SELECT ").list(columns).put(terms.from_due);
     out.where({of_group(*terms.jobs), of_keys, terms.is_due,
                not_processed(*terms.jobs), terms.is_free});
-    out.order_by(order);
+    out.put(prefer_ordered_index(*terms.jobs)).order_by(order);
   };
 }
 

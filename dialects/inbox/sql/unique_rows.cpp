@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "inbox/statements/conditions.hpp"
+#include "inbox/statements/plan_hints.hpp"
 #include "inbox/store/executor.hpp"
 #include "inbox/table/standard_table.hpp"
 
@@ -22,6 +23,11 @@ statement select_id(const dialect& speaks, const table& t,
   writer w{speaks};
   w.text("SELECT ").name(t.id()).text(" FROM ").name(t.name());
   return w.where(which).text(end).finish();
+}
+
+fragment new_key(const table& t) {
+  return new_value(
+    static_cast<std::uint16_t>(*t.position(column_role::unique_key)));
 }
 
 /// The value of a column that the new row leaves to the database. Empty for one
@@ -126,11 +132,12 @@ debouncing(const dialect& speaks, const table& t, const statement& insert,
     t.find(retry_after), "$ < ?",
     sets_due ? new_value(static_cast<std::uint16_t>(*due)) : how.now);
   return {
-    .peek = select({has_key, not_processed(t)}),
-    .lock = select({has_id(t), has_key,
-                    is_standard_table(t) ? not_processed(t) : fragment{}},
-                   waiting_lock),
-    .is_waiting = select({has_id(t), not_processed(t), free,
+    .peek = select({not_processed(t), by_unique_key(t, new_key(t))}),
+    .lock = select(
+      {has_id(t), has_key,
+       is_standard_table(t) ? as_filter(not_processed(t)) : fragment{}},
+      waiting_lock),
+    .is_waiting = select({has_id(t), as_filter(not_processed(t)), free,
                           expression(t.find(run_id), "$ IS NULL")},
                          waiting_lock),
     .is_overdue = select(
@@ -148,20 +155,22 @@ unique_row_statements insert_unique(const dialect& speaks, const table& t,
                                     const fragment& free,
                                     std::string_view reading) {
   const auto* key = t.find(column_role::unique_key);
-  const auto has_key = assign(key, new_value(static_cast<std::uint16_t>(
-                                     *t.position(column_role::unique_key))));
+  const auto has_key = assign(key, new_key(t));
   const auto waits = reading.empty() || is_standard_table(t) ? not_processed(t)
                                                              : fragment{};
-  unique_row_statements made{std::move(insert),
-                             select_id(speaks, t, {has_key, waits}, reading),
-                             select_id(speaks, t, {has_key}, reading),
-                             std::nullopt,
-                             {}};
+  unique_row_statements made{
+    std::move(insert),
+    select_id(speaks, t, {waits, by_unique_key(t, new_key(t))}, reading),
+    select_id(speaks, t, {has_key}, reading),
+    std::nullopt,
+    {}};
   made.debounce = debouncing(speaks, t, made.insert, how, has_key, free);
   if (!key->replaces)
     return made;
   made.hold = with_time_columns(
-    select_id(speaks, t, {has_id(t), not_processed(t), free}, how.locking), t);
+    select_id(speaks, t, {has_id(t), as_filter(not_processed(t)), free},
+              how.locking),
+    t);
   writer w{speaks};
   w.text("UPDATE ").name(t.name()).set(assignments(t, made.insert, how));
   made.rewrite = with_time_columns(w.where({has_id(t)}).finish(), t);

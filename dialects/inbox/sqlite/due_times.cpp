@@ -1,5 +1,7 @@
 #include "inbox/sqlite/due_times.hpp"
 
+#include "inbox/table/standard_table.hpp"
+
 namespace inbox::sqlite {
 
 using namespace sql;
@@ -71,6 +73,16 @@ void put_lowest_priority(writer& w, const table& t, const fragment& above) {
   w.text(" ORDER BY priority LIMIT 1)");
 }
 
+/// Selects the priorities in use, from the lowest.
+void put_priorities(writer& w, const table& t) {
+  w.text("(WITH RECURSIVE inbox_priorities (inbox_priority) AS (SELECT ");
+  put_lowest_priority(w, t, {});
+  w.text(" UNION ALL SELECT ");
+  put_lowest_priority(w, t, literal("priority > inbox_priority"));
+  w.text(" FROM inbox_priorities WHERE inbox_priority IS NOT NULL) SELECT * "
+         "FROM inbox_priorities)");
+}
+
 /// The date functions also read the word "now", and octets.
 fragment unreadable(const table& t, std::string_view within) {
   return [&t, within](writer& w) {
@@ -80,6 +92,8 @@ fragment unreadable(const table& t, std::string_view within) {
     w.where({of_group(t), not_processed(t), around(c, within),
              around(c, "(julianday($) IS NULL OR $ NOT GLOB '[0-9]*' OR "
                        "typeof($) = 'blob')")});
+    if (is_standard_table(t)) // so that the due time bounds the index
+      put_priorities(w.text(" AND priority IN "), t);
   };
 }
 
@@ -141,14 +155,8 @@ fragment due_apart(const table& t) {
 /// CROSS JOIN fixes the order of the loops.
 fragment from_due_by_priority(const table& t) {
   return [&t](writer& w) {
-    w.text(
-      " FROM (WITH RECURSIVE inbox_priorities (inbox_priority) AS (SELECT ");
-    put_lowest_priority(w, t, {});
-    w.text(" UNION ALL SELECT ");
-    put_lowest_priority(w, t, literal("priority > inbox_priority"));
-    w.text(" FROM inbox_priorities WHERE inbox_priority IS NOT NULL) SELECT * "
-           "FROM inbox_priorities) CROSS JOIN ");
-    put_stretches_from_horizon(w, t);
+    put_priorities(w.text(" FROM "), t);
+    put_stretches_from_horizon(w.text(" CROSS JOIN "), t);
     w.text(" CROSS JOIN ").name(t.name());
     w.where({of_group(t), literal("priority = inbox_priority"),
              around(due(t), "$ > inbox_low AND $ <= inbox_high"),

@@ -50,6 +50,16 @@ failure on_opening(const failure& f, const location& where) {
     .with_native(f.native());
 }
 
+/// After ANALYZE, these versions read the whole table into a Bloom filter for
+/// each claim, because they expect billions of rows from a recursive query. No
+/// pragma turns that off, and the flag's value is known only for past versions.
+void turn_bloom_filters_off(sqlite3* database) {
+  constexpr unsigned bloom_filter = 0x80000;
+  const auto version = sqlite3_libversion_number();
+  if (version >= 3'038'000 && version < 3'043'000)
+    sqlite3_test_control(SQLITE_TESTCTRL_OPTIMIZATIONS, database, bloom_filter);
+}
+
 } // namespace
 
 open_file::open_file(SQLite::Database db, const session_settings& bounds,
@@ -61,6 +71,7 @@ open_file::open_file(SQLite::Database db, const session_settings& bounds,
   sqlite3_extended_result_codes(raw(), 1);
   // Foreign keys count, as they do on every other database.
   sqlite3_db_config(raw(), SQLITE_DBCONFIG_ENABLE_FKEY, 1, nullptr);
+  turn_bloom_filters_off(raw());
   sqlite3_wal_autocheckpoint(raw(), pages_of_log);
   sqlite3_busy_handler(raw(), &open_file::on_busy, this);
   sqlite3_progress_handler(raw(), instructions_between_looks,

@@ -89,10 +89,13 @@ void look_at_rows(const check_context& p, stored_column& c) {
   if (!described || (!is_open && c.type != column_type::integer))
     return;
   writer w{p.speaks};
-  w.text("SELECT typeof(it), count(*) FROM (SELECT ").name(*described);
-  w.text(" AS it FROM ").name(t.name()).where({of_group(t), not_processed(t)});
-  w.text(" ORDER BY ").name(t.id());
-  w.text(" DESC LIMIT 20) WHERE it IS NOT NULL GROUP BY 1");
+  // An index would find all of the queue's rows, which would then be sorted.
+  w.text("SELECT typeof(it), count(*) FROM (SELECT it FROM (SELECT ")
+    .name(*described);
+  w.text(" AS it, (SELECT 1").where({of_group(t), not_processed(t)});
+  w.text(") AS waits FROM ").name(t.name()).text(" ORDER BY ").name(t.id());
+  w.text(" DESC LIMIT 500) WHERE waits LIMIT 20)");
+  w.text(" WHERE it IS NOT NULL GROUP BY 1");
   const auto query = w.finish();
   const auto seen = p.on.execute(query.text, sample_values(query, p.of));
   if (!seen)

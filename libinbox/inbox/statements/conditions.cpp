@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "inbox/statements/exact_text.hpp"
+#include "inbox/statements/plan_hints.hpp"
 
 namespace inbox::sql {
 
@@ -57,9 +58,11 @@ fragment of_destination(const table& t) {
 
 fragment not_processed(const table& t) {
   const auto* mark = t.find(column_role::processed_at);
-  if (mark && t.has(column_role::status))
-    return expression(mark, "$ IS NULL AND ?", has_unfinished_status(t));
-  return indexed_as_unfinished(t);
+  const auto unfinished = mark && t.has(column_role::status)
+                            ? expression(mark, "$ IS NULL AND ?",
+                                         has_unfinished_status(t))
+                            : indexed_as_unfinished(t);
+  return t.only_row() ? as_filter(unfinished) : unfinished;
 }
 
 fragment indexed_as_unfinished(const table& t) {

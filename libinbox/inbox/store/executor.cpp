@@ -5,6 +5,7 @@
 
 #include "inbox/statements/bindings.hpp"
 #include "inbox/statements/conditions.hpp"
+#include "inbox/statements/plan_hints.hpp"
 
 namespace inbox::store {
 
@@ -42,6 +43,10 @@ sql::writer& write_word(sql::writer& out, subject of, std::string_view word) {
   if (word == "spare_room")
     return out.text(
       out.speaks().name() == "postgres" ? " WITH (fillfactor = 45)" : "");
+  if (word == "filter:in_queue")
+    return put_or(sql::as_filter(sql::of_group(*of.jobs)), "1 = 1");
+  if (word == "filter:unfinished")
+    return put_or(sql::as_filter(sql::not_processed(*of.jobs)), "1 = 1");
   if (word == "in_queue")
     return put_or(sql::of_group(*of.jobs), "1 = 1");
   if (word == "unfinished")

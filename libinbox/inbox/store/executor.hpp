@@ -8,6 +8,7 @@
 //   {ROLE}         the jobs' column with that role; NULL if there is none
 //   {in_queue}     the job belongs to the queue
 //   {unfinished}   the job waits or runs
+//   {filter:...}   one of those two, as `sql::as_filter` writes it
 //   {dead}         the job is a dead letter in the queue's own table
 //   {text:N}       the type of a case-sensitive text of N characters
 //   {options}      ends a CREATE TABLE; MySQL's default may lack transactions

@@ -4,6 +4,7 @@
 
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/insertion.hpp"
+#include "inbox/statements/plan_hints.hpp"
 #include "inbox/store/children.hpp"
 
 namespace inbox::store {
@@ -13,22 +14,22 @@ expected<void> probe_table(const executor& tables) {
 }
 
 expected<bool> is_unfinished(const executor& tables, const value& id) {
-  return tables.any(
-    "SELECT 1 FROM {jobs} WHERE {id} = ? AND {in_queue} AND {unfinished}",
-    {id});
+  return tables.any("SELECT 1 FROM {jobs} WHERE {id} = ? AND {in_queue} AND "
+                    "{filter:unfinished}",
+                    {id});
 }
 
 expected<std::vector<row>> read_key_holder(const executor& tables,
                                            const value& unique_key) {
-  return tables.rows("SELECT {id} FROM {jobs} WHERE {unique_key} = ? AND "
-                     "{in_queue} AND {unfinished}",
-                     {unique_key});
+  return tables.rows(
+    "SELECT {id} FROM {jobs} WHERE {filter:in_queue} AND {unfinished} AND ?",
+    {sql::by_unique_key(*tables.of.jobs, argument{unique_key}.write)});
 }
 
 expected<std::vector<row>> read_unfinished_ids(const executor& tables,
                                                std::span<const value> ids) {
   return tables.rows(
-    "SELECT {id} FROM {jobs} WHERE {id} IN (?) AND {unfinished}", {ids});
+    "SELECT {id} FROM {jobs} WHERE {id} IN (?) AND {filter:unfinished}", {ids});
 }
 
 expected<std::vector<row>> read_job(const executor& tables, const value& id) {
@@ -53,8 +54,8 @@ expected<std::vector<row>> read_ids_of_key(const executor& tables,
                                            const std::string& key) {
   return tables.rows(
     "SELECT {id} FROM {jobs} WHERE {in_queue} AND {unfinished} "
-    "AND {partition_key} = ? ORDER BY 1 LIMIT 1000",
-    {key});
+    "AND {partition_key} = ? ORDER BY ? LIMIT 1000",
+    {key, sql::unindexed_id(*tables.of.jobs)});
 }
 
 expected<std::vector<row>> read_parked(const executor& tables,
@@ -65,8 +66,9 @@ expected<std::vector<row>> read_parked(const executor& tables,
   };
   return tables.rows(
     "SELECT {id}, {run_id} FROM {jobs} WHERE {in_queue} AND {unfinished} "
-    "AND {run_id} IS NOT NULL AND {retry_after} > ?? ORDER BY 1 LIMIT 200",
-    {host_now() + (max_delay / 2), and_only});
+    "AND {run_id} IS NOT NULL AND {retry_after} > ?? ORDER BY ? LIMIT 200",
+    {host_now() + (max_delay / 2), and_only,
+     sql::unindexed_id(*tables.of.jobs)});
 }
 
 expected<std::vector<row>> read_states(const executor& tables,
@@ -132,7 +134,8 @@ expected<std::optional<time_point>> read_last_death(const executor& tables) {
   if (!jobs.has(column_role::status) || !jobs.has(column_role::processed_at))
     return std::nullopt;
   return tables
-    .rows("SELECT max({processed_at}) FROM {jobs} WHERE {in_queue} AND {dead}")
+    .rows("SELECT max({processed_at}) FROM {jobs} WHERE {in_queue} AND {dead} "
+          "AND {processed_at} IS NOT NULL")
     .map([](const std::vector<row>& found) {
       const auto last = found.front().at(0);
       const auto text = last.as_text(); // on SQLite
@@ -176,8 +179,9 @@ expected<bool> lock_unfinished(const executor& tables, const value& id) {
   const auto& jobs = *tables.of.jobs;
   const auto column = sql::named(jobs.find(
     jobs.has(column_role::run_id) ? column_role::run_id : column_role::parent));
-  return tables.any("UPDATE {jobs} SET ? = ? WHERE {id} = ? AND {unfinished}",
-                    {column, column, id});
+  return tables.any(
+    "UPDATE {jobs} SET ? = ? WHERE {id} = ? AND {filter:unfinished}",
+    {column, column, id});
 }
 
 expected<void> set_due_time(const executor& tables, const value& id,
@@ -243,10 +247,10 @@ expected<bool> delay_first_due(const executor& tables, time_point now,
      sql::expression(tables.of.jobs->find(column_role::priority), "$, ")});
   if (!found || found->empty())
     return found.map([](const auto&) { return false; });
-  return tables.any(
-    "UPDATE {jobs} SET {retry_after} = ? WHERE {id} = ? AND {unfinished} "
-    "AND ({retry_after} IS NULL OR {retry_after} <= ?)",
-    {until, value::copy_of(found->front().at(0)), now});
+  return tables.any("UPDATE {jobs} SET {retry_after} = ? WHERE {id} = ? AND "
+                    "{filter:unfinished} "
+                    "AND ({retry_after} IS NULL OR {retry_after} <= ?)",
+                    {until, value::copy_of(found->front().at(0)), now});
 }
 
 expected<std::size_t> delete_older(const executor& tables, time_point before) {
@@ -281,10 +285,10 @@ expected<std::vector<row>> sample_jobs(const executor& tables,
   if (!next || next->size() < size)
     return next;
   return tables
-    .rows(columns + " FROM (SELECT {id} AS inbox_id FROM {jobs} ORDER BY 1 DESC"
-          + limit
-          + ") AS inbox_newest CROSS JOIN {jobs} WHERE {id} = inbox_id AND "
-            "({in_queue} AND {unfinished}) IS TRUE")
+    .rows("WITH inbox_newest (id, job_key, due, created, lease, waits) AS ("
+          + columns
+          + ", {in_queue} AND {unfinished} FROM {jobs} ORDER BY 1 DESC" + limit
+          + ") SELECT * FROM inbox_newest WHERE waits")
     .map([&next](const std::vector<row>& newest) {
       next->insert(next->end(), newest.begin(), newest.end());
       return std::move(*next);

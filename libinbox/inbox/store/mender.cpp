@@ -34,12 +34,19 @@ expected<mended> mender::count() {
 
 expected<mended> mender::all() {
   value last;
-  for (const auto* scan = &by_.scan_first;; scan = &by_.scan_next) {
-    const auto read = run(*scan, {&last, 1});
+  for (const auto* scan = by_.scan_any.text.empty() ? &by_.scan_first
+                                                    : &by_.scan_any;
+       ; scan = &by_.scan_next) {
+    auto read = run(*scan, {&last, 1});
+    if (scan == &by_.scan_any && read
+        && read->rows->size() == mending_statements::scan_size) {
+      scan = &by_.scan_first;
+      read = run(*scan, {});
+    }
     if (!read)
       return ended(read.error());
     auto rest = first_values(*read->rows);
-    const bool is_last_scan = rest.size() < by_.page;
+    const bool is_last_scan = scan == &by_.scan_any || rest.size() < by_.page;
     if (!rest.empty())
       last = rest.back();
     const auto count = rest.size();

@@ -4,6 +4,7 @@
 
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/exact_text.hpp"
+#include "inbox/statements/plan_hints.hpp"
 
 namespace inbox::store {
 
@@ -163,10 +164,11 @@ expected<key_floor> raise_floor(const executor& tables, const key_floor& from,
           "unnest(?::text[], ?::bigint[]) AS known (old_key, old_head), "
           "LATERAL (SELECT partition_key, id FROM {jobs} WHERE {in_queue} AND "
           "{unfinished} AND (partition_key, id) >= (old_key, old_head) AND "
-          "partition_key <= old_key ORDER BY partition_key, id LIMIT 1) AS "
+          "partition_key <= old_key? ORDER BY partition_key, id LIMIT 1) AS "
           "head WHERE head.id < ?) AS jobs ?",
           {from.id, target, value::copy_of(old.at(old_keys)),
-           value::copy_of(old.at(old_heads)), target, lowest_heads()})
+           value::copy_of(old.at(old_heads)),
+           sql::prefer_ordered_index(*tables.of.jobs), target, lowest_heads()})
     .map([target](const auto& heads) { return floor_from(heads, target); });
 }
 
