@@ -37,8 +37,10 @@ lock_reach innodb_reach(const std::string& level, const write_case& row,
   // At this level the search among finished jobs locks the range that it reads.
   // A duplicate is inserted, and MySQL then locks the end of the table.
   if (level == "SERIALIZABLE"
-      && (row.answer == "delivered" || row.answer == "too_late"
+      && (row.answer == "delivered"
           || (row.answer == "kept" && !is_mariadb_server)))
+    return lock_reach::any_job;
+  if (!level.starts_with("READ") && row.answer == "too_late")
     return lock_reach::any_job;
   // The key's old index entry is still there, and the insert locks around it.
   if (!row.job_state.empty() && row.is_stored())
@@ -47,7 +49,7 @@ lock_reach innodb_reach(const std::string& level, const write_case& row,
     return lock_reach::own_job;
   // Only a locking read sees past the snapshot. It locks a gap if it finds no
   // row, and on MariaDB also if it finds one.
-  if (level == "SERIALIZABLE" || row.answer == "too_late"
+  if (level == "SERIALIZABLE" || row.answer == "delivered"
       || (row.answer == "kept" && is_mariadb_server))
     return lock_reach::next_keys;
   return lock_reach::own_job;
@@ -129,6 +131,26 @@ CAF_TEST(a write finds a job that is newer than its snapshot) {
           CAF_CHECK_EQUAL(row.write(calls, prepare(shop, row)), row.answer);
         },
         true);
+  });
+}
+
+CAF_TEST(no actor starts beside a dead one that is newer than the snapshot) {
+  on_mysql([](write_shop& shop) {
+    auto row = write_named("start, has a job");
+    row.job_state
+      = "status = 'failed', finished_at = created_at, run_id = 'dead'";
+    mysql_caller(shop, "REPEATABLE READ")
+      .run(
+        [&](const writer& calls) {
+          const auto answer = row.write(calls, prepare(shop, row));
+          CAF_CHECK_NOT_EQUAL(answer.find("run the transaction again"),
+                              answer.npos);
+        },
+        true);
+    CAF_CHECK_EQUAL(
+      shop.db->count(
+        "SELECT count(*) FROM inbox_jobs WHERE active_key IS NOT NULL"),
+      0);
   });
 }
 

@@ -52,9 +52,7 @@ found_job find_dead_actor(const signal_statements& tables,
     {key, sql::literal(is_standard_table(jobs) ? part : "")});
 }
 
-/// @param history reads the finished jobs.
 expected<keyed_job> search_by_key(const signal_statements& tables,
-                                  const signal_statements& history,
                                   const job_signal& signal, time_point now) {
   const auto key = signal.key.value_or("");
   const auto find_unfinished = [&] {
@@ -72,7 +70,7 @@ expected<keyed_job> search_by_key(const signal_statements& tables,
   if (starts)
     found = start_keyed_job(tables, signal, now).and_then(find_unfinished);
   else if (found && !*found)
-    found = history.first_value(
+    found = tables.first_value(
       "SELECT {id} FROM {jobs} WHERE {unique_key} = ? AND {filter:in_queue}? "
       "ORDER BY "
       "1 DESC LIMIT 1",
@@ -95,6 +93,20 @@ expected<keyed_job> search_by_key(const signal_statements& tables,
                + "\"");
 }
 
+/// The snapshot lacks an actor that has begun and died since. After the insert,
+/// this read locks only the gap behind the new job. An error undoes the insert.
+expected<void> check_none_died(const signal_statements& tables,
+                               const std::string& key) {
+  const auto dead = find_dead_actor(tables, key);
+  if (!dead)
+    return tl::make_unexpected(dead.error());
+  if (!*dead)
+    return {};
+  return refuse(errc::conflict,
+                "the workflow with this unique key has died since the "
+                "transaction began; run the transaction again");
+}
+
 /// A locking search also locks gaps, and so blocks the jobs of other keys. This
 /// one reads the snapshot, and checks the job by its id, which locks no gap.
 expected<keyed_job> search_snapshot_first(const signal_statements& tables,
@@ -114,12 +126,11 @@ expected<keyed_job> search_snapshot_first(const signal_statements& tables,
     seen = start_keyed_job(tables, signal, now).and_then(find_holder);
   if (!seen)
     return tl::make_unexpected(seen.error());
-  if (!*seen) {
-    auto job = search_by_key(tables, snapshot, signal, now);
-    if (job || job.error().code() != errc::no_such_job || starts)
-      return job;
-    return search_by_key(tables, tables, signal, now);
-  }
+  if (!*seen)
+    return search_by_key(tables, signal, now);
+  if (starts)
+    if (const auto checked = check_none_died(tables, key); !checked)
+      return tl::make_unexpected(checked.error());
   const auto current = tables.first_value(
     "SELECT {id} FROM {jobs} "
     "WHERE {id} = ? AND {unique_key} = ? AND {in_queue} AND {unfinished}",
@@ -127,7 +138,7 @@ expected<keyed_job> search_snapshot_first(const signal_statements& tables,
   if (!current)
     return tl::make_unexpected(current.error());
   if (!*current)
-    return search_by_key(tables, tables, signal, now);
+    return search_by_key(tables, signal, now);
   return keyed_job{.id = **current, .is_new = starts};
 }
 
@@ -136,7 +147,7 @@ expected<keyed_job> search_snapshot_first(const signal_statements& tables,
 expected<keyed_job> find_keyed_job(const signal_statements& tables,
                                    const job_signal& signal, time_point now) {
   return tables.transaction.locking_clause.empty()
-           ? search_by_key(tables, tables, signal, now)
+           ? search_by_key(tables, signal, now)
            : search_snapshot_first(tables, signal, now);
 }
 
