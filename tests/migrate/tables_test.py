@@ -158,6 +158,19 @@ class Postgres(ServerTables, PartialIndexes, databases.Postgres):
                  "(9) PARTITION BY RANGE (id)",
                  "CREATE TABLE lowest PARTITION OF low DEFAULT")
 
+    def test_users_of_the_job_table_can_use_a_new_control_table(self):
+        self.create_jobs()
+        worker, creator = "pg_signal_backend", "pg_read_all_stats"  # any roles
+        self.sql(f"GRANT ALL ON jobs TO {worker}, {creator}",
+                 "REVOKE CREATE ON SCHEMA public FROM PUBLIC",
+                 f"GRANT CREATE ON SCHEMA public TO {creator}")
+        self.migrate(described())
+        self.assertEqual([
+            self.sql(f"SELECT has_table_privilege('{role}', 'inbox_control', "
+                     "unnest(ARRAY['SELECT', 'INSERT']))")
+            for role in (worker, creator, "public")],
+            [[True, False], [True, True], [False, False]])
+
     def test_partitions_on_two_levels_from_several_hosts(self):
         self.create_partitions()
         self.configure(described(), FAIR)

@@ -55,17 +55,19 @@ schema_completion completion_of(const admin_call& call,
 }
 
 /// Programs migrate at every start, also as a user who may not change tables.
-/// So a refusal of what a service can run without is only logged.
+/// So a refusal of what a service can run without is only logged, and so is a
+/// lock that the caller itself may hold.
 expected<void> add_optional_parts(const admin_call& call,
                                   migration_waits& waits) {
   const auto log_refusal = [&waits](const failure& why) -> expected<void> {
-    if (why.code() != errc::statement && why.code() != errc::schema)
+    if (why.is_session_lost())
       return tl::make_unexpected(why);
     waits.log(log_level::warning,
               "the migration is incomplete: " + why.message());
     return {};
   };
-  const auto schema = completion_of(call, waits);
+  auto short_waits = waits.at_most(10s);
+  const auto schema = completion_of(call, short_waits);
   if (!is_standard_outbox(call.queue.description))
     if (auto added = schema.add_shared_tables().or_else(log_refusal); !added)
       return added;

@@ -2,6 +2,7 @@
 
 #include "inbox/admin/needed_indexes.hpp"
 #include "inbox/checks/examine.hpp"
+#include "inbox/store/control_migration.hpp"
 #include "inbox/store/control_scope.hpp"
 #include "inbox/store/ingested_ids.hpp"
 #include "inbox/store/migrations.hpp"
@@ -49,7 +50,13 @@ expected<void> schema_completion::add_workflow_tables() const {
 expected<void> schema_completion::add_shared_tables() const {
   auto& link = tables_.database;
   return control_scope::find(link, tables_.sql, queue_.description.name())
-    .and_then([&link](control_scope scope) { return scope.create_home(link); })
+    .and_then([&](control_scope scope) {
+      const bool is_first = scope.tables().empty();
+      return scope.create_home(link).map([&] {
+        if (is_first)
+          share_control_table(link, tables_.sql, scope.queue_table().name);
+      });
+    })
     .and_then([this] {
       return add_workflow_tables_unless({"inbox_steps", "inbox_fan_outs",
                                          "inbox_children", "inbox_messages",

@@ -18,6 +18,17 @@ WHERE c.oid = to_regclass($1)
   AND a.privilege_type IN ('SELECT', 'INSERT', 'UPDATE', 'DELETE')
 GROUP BY a.grantee ORDER BY 2)";
 
+/// Lists the GRANTs on the table $2 for the users of the job table $1.
+constexpr auto first_grants_query = R"(
+SELECT format('GRANT %s ON %s TO %s', a.privilege_type, $2::text,
+  CASE a.grantee WHEN 0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END)
+FROM pg_class AS c,
+  aclexplode(coalesce(c.relacl, acldefault('r', c.relowner))) AS a
+WHERE c.oid = to_regclass($1) AND pg_get_userbyid(a.grantee) <> current_user
+  AND (a.privilege_type = 'SELECT'
+       OR a.privilege_type IN ('INSERT', 'UPDATE', 'DELETE')
+          AND has_schema_privilege(a.grantee, c.relnamespace, 'CREATE')))";
+
 /// Returns a row if the schema $1 comes before the schema $2 in the path.
 constexpr auto precedes_query = R"(
 SELECT 1 FROM CAST(current_schemas(true) AS text[]) AS path
@@ -134,6 +145,19 @@ private:
 };
 
 } // namespace
+
+void share_control_table(connection& database, const dialect& sql,
+                         const table_name& queue_table) {
+  if (sql.name() != "postgres")
+    return;
+  const auto grants = database.execute(
+    first_grants_query,
+    std::vector<value>{sql.quote_table(queue_table),
+                       sql.quote_table(control_table_name(queue_table))});
+  for (std::size_t at = 0; grants && at < grants->rows->size(); ++at)
+    (void)database.execute(grants->rows->at(at, 0).as_octets().value_or(""),
+                           {});
+}
 
 expected<void> migrate_control_table(connection& database, const dialect& sql,
                                      const table_name& legacy,

@@ -14,6 +14,13 @@ inline bool is_control_refusal(const failure& why) {
   return why.code() == errc::statement || why.code() == errc::schema;
 }
 
+/// On Postgres, lets the readers of `queue_table` read its new control table.
+/// Its writers may write there if they could have created that table
+/// themselves. Errors are left to `doctor`, since another process may be
+/// granting the same.
+void share_control_table(connection& database, const dialect& sql,
+                         const table_name& queue_table);
+
 /// Creates the control table beside `queue_table` on a database with a search
 /// path, where the unqualified name has so far led to the table `legacy`.
 ///

@@ -33,11 +33,19 @@ public:
     log(log_level::warning, "the migration is waiting: " + reason);
   }
 
+  /// A copy that stops repeating after `limit`.
+  migration_waits at_most(duration limit) const {
+    auto copy = *this;
+    copy.deadline_ = std::chrono::steady_clock::now() + limit;
+    return copy;
+  }
+
   /// Calls `work` until it returns something other than `errc::busy`.
   template <class Work>
   auto repeat_while_busy(Work work) {
     auto done = work();
-    for (duration pause = 10ms; !done && done.error().code() == errc::busy;
+    for (duration pause = 10ms; !done && done.error().code() == errc::busy
+                                && std::chrono::steady_clock::now() < deadline_;
          pause = std::min<duration>(pause * 2, 500ms)) {
       report(done.error().message());
       std::this_thread::sleep_for(pause);
@@ -50,6 +58,8 @@ private:
   log_sink log_;
   std::string table_;
   std::string reason_;
+  std::chrono::steady_clock::time_point deadline_
+    = std::chrono::steady_clock::time_point::max();
   std::chrono::steady_clock::time_point logged_at_
     = std::chrono::steady_clock::now();
 };
