@@ -8,3 +8,20 @@ if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE AND NOT INBOX_SANITIZE)
     LABELS costs
     TIMEOUT 300)
 endif()
+
+# What each statement reads beside a long history.
+if(TARGET inboxctl AND INBOX_POSTGRES AND INBOX_MYSQL AND INBOX_SQLITE AND INBOX_REDIS
+   AND INBOX_MONITOR AND NOT INBOX_SANITIZE)
+  inbox_program(history_workflows SOURCES history/workflows.cpp
+    LINK inbox::actors inbox::any)
+  add_library(history_sqlite_meter MODULE history/sqlite_meter.cpp)
+  target_compile_features(history_sqlite_meter PRIVATE cxx_std_20)
+  target_link_libraries(history_sqlite_meter PRIVATE sqlite3 inbox::warnings)
+  foreach(database IN ITEMS mysql pgbouncer postgres sqlite)
+    add_test(NAME history_costs_${database}
+      COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/history/run" ${database} $<TARGET_FILE:inboxctl>
+        $<TARGET_FILE:history_workflows> $<TARGET_FILE:history_sqlite_meter>)
+    set_tests_properties(history_costs_${database} PROPERTIES LABELS costs TIMEOUT 900)
+    inbox_long_tests(120 history_costs_${database})
+  endforeach()
+endif()

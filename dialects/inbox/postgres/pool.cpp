@@ -71,7 +71,8 @@ public:
       return refuse(
         errc::unsupported_form,
         "a transaction pooler (prepared_statements = false) cannot keep locks; "
-        "connect directly, or through a session pooler");
+        "connect directly, or through a session pooler, and remove that "
+        "setting");
     return std::make_unique<sql::session_locks>(
       connect(), sql::lock_words{lock_one, unlock});
   }

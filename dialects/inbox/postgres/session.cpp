@@ -174,6 +174,12 @@ namespace {
 constexpr std::string_view turn_jit_off
   = "SELECT set_config('jit', 'off', true)";
 
+/// Other connections also have these. Behind a pooler they are set only where
+/// no handler shares the transaction.
+constexpr std::string_view plan_by_index
+  = "SELECT set_config('jit', 'off', true), set_config('enable_bitmapscan', "
+    "'off', true), set_config('enable_seqscan', 'off', true)";
+
 const statement& claim_text(session& on, const statement_set& set,
                             const claim_order& order) {
   if (!on.claim_after)
@@ -199,7 +205,9 @@ expected<segment> claim_steps(session& on, const trip& request, time_point now,
   if (!opened_by.empty() && !on.statements.is_named())
     steps.push_back({.text = lift_transaction_limits});
   if (!on.statements.is_named())
-    steps.push_back({.text = turn_jit_off});
+    steps.push_back({.text = set.description().kind() == form::lease
+                               ? plan_by_index
+                               : turn_jit_off});
   const auto after = on.claim_after ? on.claim_after->view() : value_view{};
   const auto start = queue_marks::start_of(set.of());
   const auto arrays = turns ? arrays_of_turns(*turns) : std::vector<value>{};

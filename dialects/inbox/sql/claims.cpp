@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "inbox/statements/plan_hints.hpp"
 #include "inbox/table/outbox_tables.hpp"
 #include "inbox/table/standard_table.hpp"
 
@@ -83,7 +84,8 @@ fragment next_attempt(const table& t, fragment has_room) {
 }
 
 std::vector<fragment> claimable(const table& t, fragment is_due) {
-  return {has_id(t), of_group(t), std::move(is_due), not_processed(t)};
+  return {has_id(t), of_group(t), std::move(is_due),
+          as_filter(not_processed(t))};
 }
 
 } // namespace inbox::sql

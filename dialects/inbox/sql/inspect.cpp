@@ -314,6 +314,8 @@ statement find_work(const inspection& how) {
   writer w{how.speaks};
   w.text("SELECT 1 FROM ").name(t.name());
   w.where({of_group(t), wanted, not_processed(t)});
+  if (is_standard_table(t)) // or Postgres may hope to find one in the history
+    w.order_by(due_order(t));
   return w.text(" LIMIT 1").finish();
 }
 

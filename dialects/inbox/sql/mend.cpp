@@ -183,7 +183,9 @@ statement find_by_any_index(const source& in, const mending& what) {
   writer w{in.state.speaks};
   from_rows(w.text("SELECT * FROM (SELECT ").name(in.id()), in, what);
   w.text(" LIMIT " + std::to_string(scan_size));
-  return w.text(") AS inbox_found ORDER BY 1").finish();
+  return w.text(") AS inbox_found")
+    .order_by({unindexed_id(what.of.description)})
+    .finish();
 }
 
 /// In the row lock form, only a lock tells a row in work from those that wait.

@@ -1,6 +1,7 @@
 #include "inbox/sql/turns.hpp"
 
 #include "inbox/sql/schema.hpp"
+#include "inbox/statements/exact_text.hpp"
 #include "inbox/statements/plan_hints.hpp"
 
 namespace inbox::sql {
@@ -37,10 +38,21 @@ std::vector<fragment> key_and_due_order(const table& jobs) {
 
 std::array<statement, 3> scans_by_job(const dialect& speaks,
                                       const key_terms& terms) {
-  const auto order = key_and_due_order(*terms.jobs);
+  const auto& jobs = *terms.jobs;
+  const auto* group = jobs.find(column_role::group);
+  const auto columns = key_and_due_order(jobs);
+  auto order = columns;
+  order.insert(order.begin(), named(group));
+  const fragment in_group = [&](writer& out) {
+    out.put(of_group_for_range(jobs))
+      .put(expression(group, " AND (?) IS TRUE", of_group(jobs)));
+  };
   const auto scan = [&](const fragment& of_keys) {
     writer out{speaks};
-    out.put(select_free_jobs(terms, order, of_keys, order));
+    out.text("SELECT ").list(columns).put(terms.from_due);
+    out.where({group ? in_group : fragment{}, of_keys, terms.is_due,
+               not_processed(jobs), terms.is_free});
+    out.order_by(order);
     return out.text(" LIMIT " + std::to_string(turn_statements::scanned_jobs))
       .finish();
   };

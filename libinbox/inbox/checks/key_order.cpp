@@ -62,7 +62,8 @@ void check_turn_index(connection& link, const dialect& speaks,
      .text = "the table " + queue.description.name().qualified()
              + " lacks the index for fair turns and limits, so with a large "
                "backlog one key delays the others; inboxctl migrate and "
-               "admin::create_tables add it",
+               "admin::create_tables add it; on MySQL, prefer them to this "
+               "SQL, which can block writers",
      .fix = turns->index.create});
 }
 

@@ -26,14 +26,14 @@ sql::fragment finished_between(bool has_from, bool has_until) {
 
 /// A ready or running row that has a finish time counts as processed.
 statement count_finished(const dialect& speaks, const table& jobs,
-                         const std::vector<sql::fragment>& which) {
+                         const sql::fragment& which) {
   sql::writer out{speaks};
   out.text("SELECT count(CASE WHEN ").put(sql::has_finished_status(jobs));
   out.text(" OR (finished_at IS NOT NULL AND ");
   out.put(sql::has_unfinished_status(jobs)).text(") THEN 1 END), ");
   out.text("count(CASE WHEN ").put(sql::has_dead_status(jobs));
   out.text(" THEN 1 END) FROM ").name(jobs.name());
-  return out.where(which).finish();
+  return out.where({sql::of_group(jobs), which}).finish();
 }
 
 finished_counts::totals totals_in(const execution& found) {
@@ -55,8 +55,7 @@ finished_counts::finished_counts(const dialect& sql, subscription queue,
                                  std::size_t jobs_per_span)
   : queue_{std::move(queue)},
     count_undated_{count_finished(sql, queue_.description,
-                                  {sql::of_group(queue_.description),
-                                   sql::literal("finished_at IS NULL")})} {
+                                  sql::literal("finished_at IS NULL"))} {
   const auto& jobs = queue_.description;
   for (const std::size_t from : {0, 1}) {
     sql::writer out{sql};
@@ -67,9 +66,7 @@ finished_counts::finished_counts(const dialect& sql, subscription queue,
     find_span_end_[from] = out.text(std::to_string(jobs_per_span)).finish();
     for (const std::size_t until : {0, 1})
       count_span_[from][until] = count_finished(
-        sql, jobs,
-        {sql::of_group_for_range(jobs),
-         finished_between(from == 1, until == 1)});
+        sql, jobs, finished_between(from == 1, until == 1));
   }
 }
 

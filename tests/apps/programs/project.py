@@ -50,10 +50,10 @@ def is_running(pid):
 class Process(subprocess.Popen):
     """inboxctl, with its output in a file."""
 
-    def __init__(self, folder, arguments, environment):
+    def __init__(self, folder, arguments, environment, program=INBOXCTL):
         with tempfile.NamedTemporaryFile(dir=folder, delete=False) as output:
             self.output = pathlib.Path(output.name)
-            super().__init__([INBOXCTL, *arguments], cwd=folder,
+            super().__init__([program, *arguments], cwd=folder,
                              env={**os.environ, **environment},
                              stdin=subprocess.DEVNULL, stdout=output,
                              stderr=output)

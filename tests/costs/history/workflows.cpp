@@ -1,0 +1,58 @@
+// Serves the queue "flows" of inboxctl.toml. A payload names what its workflow
+// does.
+
+#include "inbox/any/by_url.hpp"
+#include "inbox/inbox.hpp"
+#include "inbox/settings.hpp"
+#include "inbox/workflow.hpp"
+
+using namespace std::chrono_literals;
+
+namespace {
+
+inbox::workflow<> run_saga(inbox::steps& s) {
+  co_await s.handle_cancel();
+  const inbox::step_policy policy{.max_attempts = 2, .wait = {.first = 1ms}};
+  const auto paid = co_await s.attempt("pay", policy, [] {
+    return inbox::expected<int>{
+      inbox::refuse(inbox::errc::handler_failed, "declined")};
+  });
+  co_await s.sleep("rest", 1ms);
+  bool is_cancelled = false;
+  try {
+    co_await s.any("decision", "go", "stop");
+  } catch (const inbox::workflow_cancelled&) {
+    is_cancelled = true;
+  }
+  co_await s.step("settle", [&] { return paid && !is_cancelled; });
+}
+
+inbox::workflow<> run_flow(std::string kind, inbox::steps& s) {
+  if (kind == "actor") {
+    const auto message = co_await s.receive<int>("next", "events");
+    if (message != 0)
+      co_await s.restart(kind);
+  } else if (kind.starts_with("parent of ")) {
+    const inbox::job_queue<std::string> flows{"flows"};
+    const std::vector<std::string> jobs(3, kind.substr(10));
+    const auto children = co_await s.all<void>("children", flows, jobs);
+    if (!children.front())
+      throw std::runtime_error{"a child failed"};
+  } else if (kind == "saga") {
+    co_await run_saga(s);
+  } else if (kind == "failure") {
+    throw std::runtime_error{"as planned"};
+  }
+}
+
+} // namespace
+
+int main() {
+  const auto config = inbox::or_exit(
+    inbox::read_configuration("inboxctl.toml"));
+  inbox::service service{inbox::any::pool(
+    config.database.url,
+    {.prepared_statements = config.database.prepared_statements})};
+  service.serve(config.find("flows")->queue, inbox::workflow_handler{run_flow});
+  inbox::or_exit(service.run());
+}
