@@ -4,6 +4,7 @@ inbox_library(actors
     inbox/actors/control/control_actor.cpp
     inbox/actors/control/control_tables.cpp
     inbox/actors/delivery_log.cpp
+    inbox/actors/detail/start_checks.cpp
     inbox/actors/lease/endings.cpp
     inbox/actors/lease/lease_flow.cpp
     inbox/actors/lease/leaseholder.cpp
@@ -98,6 +99,7 @@ inbox_library(actors
     inbox/actors/outbox/relay.hpp
     inbox/actors/relay_factory.hpp
     inbox/actors/remote_workers.hpp
+    inbox/actors/detail/start_checks.hpp
     inbox/actors/service.hpp
     inbox/actors/service/signal_watch.hpp
     inbox/actors/result_reader.hpp

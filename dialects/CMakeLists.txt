@@ -330,6 +330,7 @@ inbox_library(any
   HEADERS
     inbox/any/by_url.hpp
     inbox/any/check_statements.hpp
+    inbox/any/detail/detect_pooler.hpp
     inbox/any/doctor.hpp
   PUBLIC inbox::core inbox::sql)
 if(INBOX_POSTGRES)

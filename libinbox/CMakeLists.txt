@@ -1,6 +1,7 @@
 inbox_library(core
   SOURCES
     inbox/admin/admin.cpp
+    inbox/admin/detail/queue_migration.cpp
     inbox/admin/cancel.cpp
     inbox/admin/changes.cpp
     inbox/admin/control.cpp
@@ -172,6 +173,8 @@ inbox_library(core
   HEADERS
     inbox/admin.hpp
     inbox/admin/admin.hpp
+    inbox/admin/detail/queue_migration.hpp
+    inbox/admin/detail/schedule_needs.hpp
     inbox/admin/job_steps.hpp
     inbox/admin/migration_result.hpp
     inbox/admin/job_counter.hpp

@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <unistd.h>
 
-#include "inbox/any/detect_pooler.hpp"
+#include "inbox/any/detail/detect_pooler.hpp"
 #include "inbox/values/escape.hpp"
 
 #include "json_text.hpp"

@@ -2,7 +2,7 @@
 
 #include <CLI/CLI.hpp>
 
-#include "inbox/store/ingested_ids.hpp"
+#include "inbox/admin/detail/queue_migration.hpp"
 #include "inbox/table/outbox_tables.hpp"
 
 #include "commands/relay_checks.hpp"
@@ -43,7 +43,7 @@ expected<written> write_ddl(const workspace& work,
     .ddl(of, has_schedule || inbox::is_standard_table(of.description))
     .map([&](std::string text) {
       if (!is_outbox && ingests > 0)
-        text += inbox::ingested_ids{work.database().speaks(), of}.ddl() + ";\n";
+        text += inbox::detail::ingest_ddl(work.database().speaks(), of);
       return written{of.name, std::move(text), is_outbox};
     });
 }

@@ -2,27 +2,14 @@
 
 #include <algorithm>
 
-#include "inbox/admin/needed_indexes.hpp"
-#include "inbox/admin/schema_completion.hpp"
-#include "inbox/table/outbox_tables.hpp"
-
 #include "commands/relay_checks.hpp"
 
 namespace inboxctl {
 
-using inbox::expected;
-
-namespace {
-
-struct migrated_queue {
-  inbox::subscription queue;
-  bool is_outbox = false;
-  bool has_ingest = false;
-};
-
-std::vector<migrated_queue>
-queues_to_migrate(const inbox::configuration& config, const reporter& tell) {
-  std::vector<migrated_queue> all;
+inbox::expected<std::vector<added_index>>
+migrate_queues(const inbox::configuration& config,
+               const inbox::database& database, const reporter& tell) {
+  std::vector<inbox::detail::migrated_queue> all;
   if (config.standard) // stands for the queues that are not declared
     all.push_back({.queue = config.standard->queue});
   for (const auto& one : config.queues)
@@ -33,93 +20,7 @@ queues_to_migrate(const inbox::configuration& config, const reporter& tell) {
                      > 0});
   for (const auto& one : config.outboxes)
     all.push_back({.queue = with_relay_order(one, tell), .is_outbox = true});
-  return all;
-}
-
-class queue_migration {
-public:
-  explicit queue_migration(const inbox::database& database)
-    : database_{database} {}
-
-  expected<void> run(const migrated_queue& one, inbox::migration_waits& waits) {
-    if (auto open = connect(); !open)
-      return open;
-    const inbox::schema_completion schema{database_, *link_, one.queue, waits};
-    const auto& table = one.queue.description;
-    // The check would refuse a standard table without its unique index.
-    if (inbox::is_standard_table(table))
-      if (auto added = add_indexes(schema, one.queue); !added)
-        return added;
-    const auto served = schema.check_tables();
-    if (!served)
-      return tl::unexpected{served.error()};
-    if (auto added = add_tables(schema, one); !added)
-      return added;
-    // Only a relay claims records, so their form may be unsupported.
-    if (inbox::is_standard_table(table)
-        || (one.is_outbox && !database_.speaks().build(*served)))
-      return {};
-    return add_indexes(schema, *served);
-  }
-
-  const std::vector<added_index>& added() const { return added_; }
-
-private:
-  expected<void> connect() {
-    if (link_ && !link_->has_ended())
-      return {};
-    auto fresh = database_.connect();
-    return fresh->open().map([&](const auto&) { link_ = std::move(fresh); });
-  }
-
-  static expected<void> add_tables(const inbox::schema_completion& schema,
-                                   const migrated_queue& one) {
-    if (one.is_outbox)
-      return {};
-    return schema.add_shared_tables().and_then([&] {
-      return one.has_ingest ? schema.add_ingest_table() : expected<void>{};
-    });
-  }
-
-  expected<void> add_indexes(const inbox::schema_completion& schema,
-                             const inbox::subscription& queue) {
-    const auto table = queue.description.name().qualified();
-    const auto names = schema.add_indexes(
-      inbox::needed_indexes(database_, queue));
-    if (!names)
-      return tl::unexpected{names.error()};
-    for (const auto& name : *names)
-      added_.push_back({.table = table, .name = name});
-    return schema.add_turn_index().map([&](bool is_new) {
-      if (is_new)
-        added_.push_back({.table = table, .name = {}});
-    });
-  }
-
-  const inbox::database& database_;
-  std::unique_ptr<inbox::connection> link_;
-  std::vector<added_index> added_;
-};
-
-} // namespace
-
-expected<std::vector<added_index>>
-migrate_queues(const inbox::configuration& config,
-               const inbox::database& database, const reporter& tell) {
-  queue_migration migration{database};
-  expected<void> all;
-  for (const auto& one : queues_to_migrate(config, tell)) {
-    inbox::migration_waits waits{tell.sink(),
-                                 one.queue.description.name().qualified()};
-    auto done = waits.repeat_while_busy(
-      [&] { return migration.run(one, waits); });
-    // The next queue of the table would start a cancelled build again.
-    if (!done && done.error().code() != inbox::errc::schema)
-      return tl::unexpected{done.error()};
-    if (all)
-      all = std::move(done);
-  }
-  return all.map([&] { return migration.added(); });
+  return inbox::detail::migrate_queues(all, database, tell.sink());
 }
 
 } // namespace inboxctl

@@ -2,10 +2,8 @@
 
 #include <algorithm>
 
-#include "inbox/actors/schedule/schedule_cursor.hpp"
-#include "inbox/actors/service/declared_queues.hpp"
-#include "inbox/actors/service/startup.hpp"
-#include "inbox/admin/service_needs.hpp"
+#include "inbox/actors/detail/start_checks.hpp"
+#include "inbox/admin/detail/schedule_needs.hpp"
 
 #include "commands/new_row.hpp"
 #include "commands/served_queues.hpp"
@@ -22,15 +20,16 @@ inbox::finding start_refusal(const char* check, const inbox::failure& why) {
           .text = "a service cannot start: " + why.message()};
 }
 
-/// An empty handler of the kind that `serve` gives the queue.
-inbox::actors::handler_target handler_kind(const inbox::queue_settings& queue) {
+/// The kind of handler that `serve` gives the queue.
+inbox::detail::handler_kind handler_kind(const inbox::queue_settings& queue) {
+  using enum inbox::detail::handler_kind;
   if (!queue.endpoint.url.empty())
-    return inbox::handler{};
+    return single;
   if (queue.long_running && !queue.exec.empty())
-    return inbox::actors::own_workers{};
+    return long_running;
   if (queue.queue.settings.batch > 1)
-    return inbox::batch_handler{};
-  return inbox::handler{};
+    return batch;
+  return single;
 }
 
 } // namespace
@@ -48,12 +47,12 @@ start_checks::check_settings(const inbox::queue_settings& queue) {
   auto subscription = queue.queue;
   if (!has_handler) // a C++ handler may use it
     subscription.settings.handler_pool.reset();
-  inbox::actors::declared_queues declared{work_.pool};
-  declared.add(std::move(subscription), handler_kind(queue));
-  const auto built = declared.check().and_then(
-    [&] { return declared.build(); });
-  if (!built)
-    return tl::unexpected{built.error()};
+  std::vector<inbox::shared_statements> alone;
+  if (auto valid = inbox::detail::check_queue_start(
+        work_.pool, subscription, handler_kind(queue),
+        has_handler ? served_ : alone);
+      !valid)
+    return valid;
   if (work_.pool.listen_notify)
     if (auto channel = work_.database().speaks().channel(
           queue.queue.description);
@@ -64,10 +63,7 @@ start_checks::check_settings(const inbox::queue_settings& queue) {
   serve_overrides without_program; // the doctor reports a missing one itself
   without_program.runs_on_nodes = true;
   return prepare_queues({queue}, work_.config.folder(), without_program)
-    .and_then([&](const auto&) {
-      return inbox::actors::check_unique(served_, queue.queue);
-    })
-    .map([&] { served_.push_back(built->front()); });
+    .map([](const auto&) {});
 }
 
 inbox::findings
@@ -85,23 +81,14 @@ start_checks::check_schedules(const inbox::queue_settings& queue) const {
   if (!typed)
     return {start_refusal("schedule", typed.error())};
   const auto& sql = work_.database().speaks();
-  auto found = inbox::check_schedule_needs(*link, sql, *typed);
+  auto found = inbox::detail::check_schedule_needs(*link, sql, *typed);
   if (!found.empty())
     return found;
   for (const auto& schedule : schedules) {
-    const auto valid = inbox::cron_expression::parse(schedule.at)
-                         .and_then([&](const inbox::cron_expression& times) {
-                           return inbox::actors::check_schedule(
-                             *link, sql,
-                             {.settings = schedule.how,
-                              .times = times,
-                              .message = schedule.message},
-                             *typed);
-                         });
+    const auto valid = inbox::detail::check_schedule_start(*link, sql, schedule,
+                                                           *typed);
     if (!valid)
-      found.push_back(start_refusal(
-        "schedule",
-        inbox::actors::in_schedule(schedule.how.name, valid.error())));
+      found.push_back(start_refusal("schedule", valid.error()));
   }
   return found;
 }

@@ -3,7 +3,7 @@
 #include <cstdlib>
 #include <iostream>
 
-#include "inbox/any/detect_pooler.hpp"
+#include "inbox/any/detail/detect_pooler.hpp"
 #include "inbox/any/saved_tables.hpp"
 #include "inbox/checks/examine.hpp"
 

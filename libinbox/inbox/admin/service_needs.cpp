@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "inbox/admin/detail/schedule_needs.hpp"
 #include "inbox/statements/dialect.hpp"
 #include "inbox/store/control_scope.hpp"
 #include "inbox/store/limit_scope.hpp"
@@ -95,8 +96,8 @@ findings check_service_needs(connection& link, const database& source,
   return all;
 }
 
-findings check_schedule_needs(connection& link, const dialect& sql,
-                              const subscription& queue) {
+findings detail::check_schedule_needs(connection& link, const dialect& sql,
+                                      const subscription& queue) {
   constexpr auto effect = "it cannot run the queue's schedules";
   findings all;
   report_privileges(store::missing_to_enqueue({link, sql, queue}),

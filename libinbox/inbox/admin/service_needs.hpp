@@ -20,8 +20,4 @@ void check_child_needs(const store::executor& tables, const job_page& next,
 findings check_service_needs(connection& link, const database& source,
                              const subscription& queue);
 
-/// Checks that the user may run schedules that add jobs to the queue.
-findings check_schedule_needs(connection& link, const dialect& sql,
-                              const subscription& queue);
-
 } // namespace inbox

@@ -37,9 +37,6 @@ def observe_command(system, line):
 
 
 def observe_standard(release, system, source):
-    if release.has("durable"):
-        # A killed process has left its heartbeat, which now stays current.
-        system.database.sql("UPDATE inbox_processes SET seen_at = 2 * seen_at")
     yield from http_routes.observe_requests(system,
                                             release.manifest["requests"])
     yield from workers.observe(system)
@@ -53,6 +50,11 @@ def observe_standard(release, system, source):
 def observe(release, options):
     with deployment.restored(release, options) as system:
         source = release.extract(options.work / "source")
+        if release.has("durable"):
+            # A killed process has left its heartbeat. Any service would delete
+            # it, unless it stays current.
+            system.database.sql(
+                "UPDATE inbox_processes SET seen_at = 2 * seen_at")
         found = dict(observe_help(system))
         if release.has("http"):
             found.update(http_routes.observe_page(system))

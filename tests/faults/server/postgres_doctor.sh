@@ -145,6 +145,7 @@ heartbeats() {
   wait $!
   ! grep 'no process' said || die "a served queue counts as not served"
   sql 'CREATE ROLE worker LOGIN; GRANT ALL ON jobs TO worker;
+       GRANT SELECT ON inbox_control TO worker;
        GRANT USAGE ON SCHEMA public TO worker'
   exits 0 --db "$(url_of worker)" doctor jobs
   said 'let the user select.* in inbox_processes'

@@ -144,7 +144,7 @@ CAF_TEST(a keyed row is locked and then taken while it is claimable) {
                  event::acquire,
                  R"(SELECT "id", "group", "processed_at" FROM "jobs" )"
                  R"(WHERE "id" = $1 AND "group" = $2 AND )"
-                 R"("processed_at" IS NULL)",
+                 R"(("processed_at" IS NULL) IS TRUE)",
                  "id, group"});
 }
 
