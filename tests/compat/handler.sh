@@ -3,9 +3,9 @@
 # While a dump is recorded, the payload says how the job ends.
 set -euo pipefail
 payload=$(base64 -w 0)
-printf '%s\t' "${INBOX_QUEUE:-}" "$payload" "${INBOX_ATTEMPT:-}" \
-  "${INBOX_KEY:-}${INBOX_LOCK:-}" >>"$DELIVERIES"
-printf '%s\n' "${INBOX_HEADERS:-}" >>"$DELIVERIES"
+# One write, because handlers run at once and may be killed.
+printf '%s\t%s\t%s\t%s\t%s\n' "${INBOX_QUEUE:-}" "$payload" "${INBOX_ATTEMPT:-}" \
+  "${INBOX_KEY:-}${INBOX_LOCK:-}" "${INBOX_HEADERS:-}" >>"$DELIVERIES"
 compgen -e INBOX_ >>"$DELIVERIES.variables"
 
 text=$(base64 -d <<<"$payload" | tr -d '\0')
