@@ -1,5 +1,7 @@
 #include "inbox/job_queue.hpp"
 
+#include "inbox/workflow/follow_ups.hpp"
+
 namespace inbox::detail {
 
 expected<subscription> with_settings(const expected<subscription>& queue,
@@ -32,6 +34,16 @@ expected<row_id> only_id(expected<std::vector<row_id>>&& ids) {
   if (!ids)
     return tl::make_unexpected(std::move(ids).error());
   return std::move(ids->front());
+}
+
+void add_follow_up(outcome& answer, const expected<subscription>& queue,
+                   expected<new_row>&& job) {
+  if (!job)
+    return follow_up_codec::fail(answer, job.error().message());
+  job->group = queue->name;
+  follow_up_codec::add(
+    answer, follow_up_job{.table = queue->description.name().qualified(),
+                          .row = std::move(*job)});
 }
 
 } // namespace inbox::detail

@@ -49,6 +49,11 @@ expected<new_row> to_job_row(const expected<subscription>& queue,
                              expected<std::string>&& payload,
                              const job_options& options);
 expected<row_id> only_id(expected<std::vector<row_id>>&& ids);
+void add_follow_up(outcome& answer, const expected<subscription>& queue,
+                   expected<new_row>&& job);
+
+/// Gives the typed handles access to a queue's encoding of jobs and results.
+struct queue_access;
 
 } // namespace detail
 
@@ -162,6 +167,14 @@ public:
   }
 
 private:
+  friend class outcome;
+  friend struct detail::queue_access;
+
+  void add_follow_up(outcome& answer, const Job& job,
+                     const job_options& options) const {
+    detail::add_follow_up(answer, queue_, to_row(job, options));
+  }
+
   template <class Result>
   static expected<Result> from_result(const job_result& job) {
     if (job.state != result_state::done || !job.error.empty())

@@ -36,6 +36,13 @@ bool is_done(const settled& answer) {
   return answer.went == settled::how::done;
 }
 
+bool has_follow_ups(const settlement& job) {
+  return job.writes
+         && std::ranges::any_of(job.writes->all, [](const auto& write) {
+              return write->stage() == write_stage::follow_ups;
+            });
+}
+
 /// Its public functions beside `run` are the port of `write_batch`.
 class writing_trip {
 public:
@@ -243,7 +250,17 @@ private:
         built_in.push_back(std::move(job));
       }
     }
-    return write_all(built_in).map([](const flags&) {});
+    // The advisory form locks no row, so only the settlement finds it gone.
+    return write_all(built_in).and_then(
+      [&](const flags& held) -> expected<void> {
+        for (std::size_t at = 0; at < held.size(); ++at)
+          if (!held[at] && kind_ == form::advisory
+              && has_follow_ups(built_in[at]))
+            return refuse(errc::interrupted,
+                          "the job was deleted or finished while it ran, so "
+                          "its follow-ups are not written");
+        return {};
+      });
   }
 
   /// A custom statement or function leaves the lease in the row.

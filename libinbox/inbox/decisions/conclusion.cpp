@@ -5,6 +5,7 @@
 
 #include "inbox/decisions/expiry.hpp"
 #include "inbox/decisions/postponed.hpp"
+#include "inbox/workflow/follow_up_write.hpp"
 
 namespace inbox {
 
@@ -69,6 +70,18 @@ bool does_not_count(errc fault, stop_reason asked) noexcept {
          || asked == stop_reason::draining || asked == stop_reason::lease_lost;
 }
 
+/// The job is never acked without its follow-ups.
+conclusion with_follow_ups(const delivery& job, const outcome& answer,
+                           const circumstances& with) {
+  auto write = follow_up_write_for(job, answer);
+  if (!write)
+    return conclude(job, tl::make_unexpected(std::move(write).error()), with);
+  conclusion done;
+  done.decision = settle(job, answer);
+  add_write(done.decision.end, std::move(*write));
+  return done;
+}
+
 } // namespace
 
 /// One step of SplitMix64 (Steele, Lea, Flood 2014): each row that ends asks.
@@ -87,6 +100,8 @@ double jitter_of(const delivery& d) {
 
 conclusion conclude(const delivery& d, const handled& answer,
                     const circumstances& with) {
+  if (answer && answer->has_follow_ups())
+    return with_follow_ups(d, *answer, with);
   conclusion c;
   const bool is_done = answer && answer->what() == outcome::kind::ack;
   if (with.asked == stop_reason::cancelled && !is_done)

@@ -3,11 +3,24 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <utility>
 
 #include "inbox/values/time.hpp"
 
 namespace inbox {
+
+template <class Job>
+class job_queue;    // "inbox/job_queue.hpp"
+struct job_options; // "inbox/job_queue.hpp"
+struct outgoing;    // "inbox/values/outgoing.hpp"
+template <class T>
+struct output_of;                   // "inbox/json.hpp"
+enum class encoding : std::uint8_t; // "inbox/delivery/publisher.hpp"
+
+namespace detail {
+struct follow_up_codec;
+} // namespace detail
 
 /// What a handler says of a delivery; it decides the row's fate.
 class outcome {
@@ -30,19 +43,69 @@ public:
     : what_{what}, delay_{delay}, reason_{std::move(reason)} {}
 
   /// What becomes of the row.
-  kind what() const noexcept { return what_; }
+  kind what() const noexcept { return is_packed() ? packed_kind() : what_; }
   /// How long the row waits; of `retry_after` and `snooze`.
-  duration delay() const noexcept { return delay_; }
+  duration delay() const noexcept { return is_packed() ? duration{} : delay_; }
 
   /// Why the row is not done, for the table's `last_error` and `history`; may
   /// be empty.
-  const std::string& reason() const noexcept { return reason_; }
+  const std::string& reason() const noexcept {
+    return is_packed() ? packed_reason() : reason_;
+  }
 
   /// What the job returned, for the table's `result` column. Empty unless
   /// `ack_with` made this outcome.
   std::string_view result() const noexcept {
+    if (is_packed())
+      return packed_result();
     return what_ == kind::ack ? std::string_view{reason_} : std::string_view{};
   }
+
+  /// Adds a follow-up job, which commits with this ack or not at all:
+  ///
+  ///   return inbox::ack().then(labels, label{7}, {.delay = 5min});
+  ///
+  /// The attempt fails, as after an exception, if this outcome is not an ack,
+  /// or if a follow-up cannot be encoded or has no route.
+  /// @param queue is in the database of the job that ends.
+  template <class Job, class Options = job_options>
+  outcome& then(const job_queue<Job>& queue,
+                const std::type_identity_t<Job>& job,
+                const Options& options = {}) & {
+    queue.add_follow_up(*this, job, options);
+    return *this;
+  }
+  /// Adds a follow-up job to a temporary.
+  template <class Job, class Options = job_options>
+  [[nodiscard]] outcome then(const job_queue<Job>& queue,
+                             const std::type_identity_t<Job>& job,
+                             const Options& options = {}) && {
+    return std::move(then(queue, job, options));
+  }
+
+  /// Adds a message, which commits with this ack or not at all. After the
+  /// service's publish layers, it becomes a record of the outbox that tracks
+  /// its name, or else a job in the table that its route leads to.
+  outcome& then(const outgoing& message) &;
+  /// Adds a message to a temporary.
+  [[nodiscard]] outcome then(const outgoing& message) && {
+    return std::move(then(message));
+  }
+
+  /// Adds a value of a `published` type as a message, in JSON by default.
+  template <class T, class = decltype(inbox_message(std::type_identity<T>{}))>
+  outcome& then(const T& message, encoding format = {}) & {
+    const auto written = output_of<T>::write(message, format);
+    return written ? then(*written) : fail(written.error().message());
+  }
+  /// Adds a value of a `published` type to a temporary.
+  template <class T, class = decltype(inbox_message(std::type_identity<T>{}))>
+  [[nodiscard]] outcome then(const T& message, encoding format = {}) && {
+    return std::move(then(message, format));
+  }
+
+  /// Whether `then` was called on this outcome.
+  bool has_follow_ups() const noexcept { return is_packed(); }
 
   friend bool operator==(const outcome&, const outcome&) = default;
 
@@ -53,6 +116,23 @@ public:
   }
 
 private:
+  friend struct detail::follow_up_codec;
+
+  // An outcome with follow-ups is stored and sent as a delayed retry, with its
+  // content in the reason. A service of an older release therefore retries the
+  // job, and never acks it alone. The odd delay marks it, because the text of a
+  // reason may come from outside. See "inbox/workflow/follow_ups.cpp".
+  static constexpr duration packed_delay{10'000'019};
+
+  bool is_packed() const noexcept {
+    return delay_ == packed_delay && has_packed_reason();
+  }
+  bool has_packed_reason() const noexcept;
+  kind packed_kind() const noexcept;
+  const std::string& packed_reason() const noexcept;
+  std::string_view packed_result() const noexcept;
+  outcome& fail(std::string_view why);
+
   kind what_;
   duration delay_;
   /// An ack has no reason and keeps its result here, so that outcomes have the

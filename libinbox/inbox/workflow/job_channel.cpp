@@ -15,10 +15,10 @@ failure lease_lost_error() {
 }
 
 void job_channel::install(subscription& queue) {
+  queue.channel = std::make_shared<job_channel>();
   const auto& jobs = queue.description;
   if (!jobs.has(column_role::progress) && !uses_workflow_tables(jobs))
     return;
-  queue.channel = std::make_shared<job_channel>();
   queue.on_progress = std::bind_front(&job_channel::report, queue.channel);
 }
 
@@ -88,6 +88,19 @@ void job_channel::wake_by(std::function<void(const added_rows&)> waker) {
   waker_ = std::move(waker);
 }
 
+void job_channel::route_by(std::shared_ptr<const message_routes> routes) {
+  const std::lock_guard lock{mutex_};
+  routes_ = std::move(routes);
+}
+
+std::shared_ptr<const message_routes>
+job_channel::routes_of(const subscription& queue) {
+  if (!queue.channel)
+    return nullptr;
+  const std::lock_guard lock{queue.channel->mutex_};
+  return queue.channel->routes_;
+}
+
 void job_channel::open(std::function<void()> notify) {
   const std::lock_guard lock{mutex_};
   notify_ = std::move(notify);
@@ -97,6 +110,7 @@ void job_channel::close() {
   std::unique_lock lock{mutex_};
   const auto notify = std::exchange(notify_, nullptr);
   const auto waiting = std::exchange(writes_, {});
+  const auto routes = std::exchange(routes_, nullptr);
   waker_ = nullptr;
   jobs_.clear();
   has_progress_ = false;

@@ -6,6 +6,7 @@
 
 #include "inbox/delivery/delivery.hpp"
 #include "inbox/workflow/job_writes.hpp"
+#include "inbox/workflow/message_routes.hpp"
 
 namespace inbox {
 
@@ -26,8 +27,7 @@ failure lease_lost_error();
 /// Carries writes from a queue's handlers to its leaseholder. Any thread.
 class job_channel {
 public:
-  /// Gives the queue a channel, before its statements are built. A table
-  /// without the roles progress, run_id and parent gets none.
+  /// Gives the queue a channel, before its statements are built.
   static void install(subscription& queue);
 
   /// Commits the writes if the job still holds its lease. `done` is called
@@ -53,6 +53,14 @@ public:
 
   /// Sets what `wake` calls, before the queue starts.
   void wake_by(std::function<void(const added_rows&)> waker);
+
+  /// Sets where follow-ups go, before the queue starts.
+  void route_by(std::shared_ptr<const message_routes> routes);
+
+  /// Null over a broker, which has no transactions, and once the queue has
+  /// stopped.
+  static std::shared_ptr<const message_routes>
+  routes_of(const subscription& queue);
 
   /// Starts to accept writes. Only the lease form has a leaseholder that calls
   /// this, and only for handlers that do not run in the job's transaction.
@@ -86,6 +94,7 @@ private:
   };
 
   mutable std::mutex mutex_;
+  std::shared_ptr<const message_routes> routes_;
   std::function<void()> notify_; ///< empty while closed
   std::function<void(const added_rows&)> waker_;
   std::vector<fenced_write> writes_;

@@ -34,10 +34,11 @@ struct pending_write {
 
 /// When a kind of write runs within the transaction.
 enum class write_stage : std::uint8_t {
-  job_row,   ///< columns of the job itself, and the count of its parent
-  steps,     ///< checkpoints, new children, and the decision to wait
-  hand_over, ///< what a successor takes over
-  clean_up,  ///< what goes with the job
+  job_row,    ///< columns of the job itself, and the count of its parent
+  steps,      ///< checkpoints, new children, and the decision to wait
+  hand_over,  ///< what a successor takes over
+  clean_up,   ///< what goes with the job
+  follow_ups, ///< new jobs and outbox records
 };
 
 /// A kind of write. Immutable, since a batch that fails is applied again.

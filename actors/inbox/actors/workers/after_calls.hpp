@@ -25,12 +25,13 @@ public:
   /// dropped.
   void on_settled(const settlement& end, const settled& went);
 
+  /// Runs user code on the thread, after what is due already.
+  void run(std::function<void()> call);
+
   /// Waits for what is due, but not for ever.
   void close();
 
 private:
-  void run(std::function<void()> call);
-
   log_sink log_;
   std::mutex mutex_;
   std::unordered_multimap<delivery_number, after_call> kept_;

@@ -1,5 +1,6 @@
 #include "inbox/actors/workers/call_path.hpp"
 
+#include "inbox/actors/workers/follow_up_layers.hpp"
 #include "inbox/values/trace.hpp"
 
 namespace inbox::actors {
@@ -39,8 +40,8 @@ handler_call call_path::around(handler_call inner) const {
 
 handler call_path::around_one(const handler& inner) const {
   return [self = shared_from_this(),
-          call = traced(wrap(parts_.layers, inner), parts_.trace)](
-           const delivery& job, context& about) {
+          call = traced(with_publish_layers(wrap(parts_.layers, inner)),
+                        parts_.trace)](const delivery& job, context& about) {
     const auto started = self->on_start(job);
     auto answer = self->with_service(about.client(),
                                      [&] { return call(job, about); });
@@ -50,17 +51,23 @@ handler call_path::around_one(const handler& inner) const {
 }
 
 batch_handler call_path::around_batch(const batch_handler& inner) const {
-  return {.call = [self = shared_from_this(),
-                   call = traced(wrap(parts_.layers, inner), parts_.trace)](
-                    auto jobs, const auto& signal) {
-    for (const auto now = self->parts_.clock(); const auto& job : jobs)
-      self->record_wait(*job, now);
-    const auto started = std::chrono::steady_clock::now();
-    auto answers = self->with_service(nullptr,
-                                      [&] { return call(jobs, signal); });
-    self->on_end(started);
-    return answers;
-  }};
+  return {
+    .call = [self = shared_from_this(),
+             call = traced(with_publish_layers(wrap(parts_.layers, inner)),
+                           parts_.trace)](auto jobs, const auto& signal) {
+      for (const auto now = self->parts_.clock(); const auto& job : jobs)
+        self->record_wait(*job, now);
+      const auto started = std::chrono::steady_clock::now();
+      auto answers = self->with_service(nullptr,
+                                        [&] { return call(jobs, signal); });
+      self->on_end(started);
+      return answers;
+    }};
+}
+
+std::shared_ptr<call_ends> call_path::before(std::shared_ptr<call_ends> ends,
+                                             const subscription& queue) const {
+  return with_publish_layers(std::move(ends), queue, parts_.after);
 }
 
 instant call_path::on_start(const delivery& job) const {

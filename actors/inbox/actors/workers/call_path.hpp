@@ -2,6 +2,7 @@
 
 #include "inbox/actors/counters.hpp"
 #include "inbox/actors/workers/after_calls.hpp"
+#include "inbox/actors/workers/call_ends.hpp"
 #include "inbox/actors/workers/key_limits.hpp"
 #include "inbox/actors/workers/thread_team.hpp"
 #include "inbox/delivery/client.hpp"
@@ -42,6 +43,11 @@ public:
 
   /// The handler within the whole path.
   handler_call around(handler_call inner) const;
+
+  /// Where workers that do not use `around` report the ends of their calls.
+  /// Follow-ups pass the publish layers on their way to `ends`.
+  std::shared_ptr<call_ends> before(std::shared_ptr<call_ends> ends,
+                                    const subscription& queue) const;
 
   /// Records how long the job has waited.
   /// @returns the start of its call.

@@ -1,0 +1,134 @@
+#include "inbox/workflow/follow_up_write.hpp"
+
+#include <algorithm>
+
+#include "inbox/statements/announcement.hpp"
+#include "inbox/statements/insertion.hpp"
+#include "inbox/store/jobs.hpp"
+#include "inbox/table/standard_table.hpp"
+#include "inbox/values/trace.hpp"
+#include "inbox/workflow/follow_ups.hpp"
+#include "inbox/workflow/job_channel.hpp"
+
+namespace inbox {
+
+namespace {
+
+/// Describing a table costs more than the rest of a follow-up, so each thread
+/// keeps the last description.
+expected<routed_row> route_job(follow_up_job job) {
+  thread_local std::shared_ptr<const subscription> last;
+  if (!last || last->description.name().qualified() != job.table) {
+    auto queue = standard_queue("follow-ups", {}, job.table);
+    if (!queue)
+      return tl::make_unexpected(std::move(queue).error());
+    last = std::make_shared<const subscription>(std::move(*queue));
+  }
+  return routed_row{.queue = last, .row = std::move(job.row)};
+}
+
+/// Checks the row here, so that a mistake fails no shared transaction.
+expected<routed_row>
+route_follow_up(follow_up item, const message_routes& routes, time_point now) {
+  auto* job = std::get_if<follow_up_job>(&item);
+  auto routed = job ? route_job(std::move(*job))
+                    : routes.find_row(std::get<outgoing>(item));
+  if (!routed)
+    return routed;
+  row_values unused;
+  if (auto valid = put_values(*routed->queue, routed->row, now, unused); !valid)
+    return refuse(valid.error().code(),
+                  "\"" + routed->row.group.value_or(routed->queue->name)
+                    + "\": " + valid.error().message());
+  return routed;
+}
+
+/// The standard table frees a key when its job ends. The insert runs before the
+/// ack, and would take such a row for a duplicate.
+bool has_key_of(const routed_row& next, const delivery& job) {
+  const auto& jobs = job.of().description;
+  const auto key = jobs.position(column_role::unique_key);
+  return next.row.unique_key && key && *key < job.columns().size()
+         && job.columns().at(*key).as_octets() == *next.row.unique_key
+         && next.queue->description.name().name() == jobs.name().name()
+         && is_standard_table(jobs);
+}
+
+/// @param rows are all for one table.
+expected<void> insert_follow_ups(write_batch& batch,
+                                 std::span<const routed_row* const> rows,
+                                 bool announces) {
+  const auto& target = rows.front()->queue->description;
+  const auto put = [&](std::size_t at, row_values& values) {
+    return put_values(*rows[at]->queue, rows[at]->row, batch.now, values);
+  };
+  insertions inserts{batch.sql, target, [&batch](const insertion& some) {
+                       return run(batch.database, some).map([](const auto&) {});
+                     }};
+  written_groups groups{target};
+  if (auto done = inserts.add(
+        groups.noting({.count = rows.size(), .at = put, .now = batch.now}));
+      !done)
+    return refuse(done.error().code(), "cannot insert a follow-up into "
+                                         + target.name().qualified() + ": "
+                                         + done.error().message());
+  batch.due.push_back({.to = target.name(), .groups = groups.all()});
+  if (!announces || !batch.sql.channel(target))
+    return {};
+  return announce(batch.database, batch.sql, target, groups.all());
+}
+
+} // namespace
+
+expected<void>
+follow_up_write::apply(write_batch& batch,
+                       std::span<const pending_write> writes) const {
+  std::vector<const routed_row*> all;
+  std::vector<value> key_holders;
+  for (const auto& job : writes) {
+    const auto& write = job.as<follow_up_write>();
+    for (const auto& next : write.rows)
+      all.push_back(&next);
+    if (write.takes_unique_key)
+      key_holders.push_back(*job.id);
+  }
+  auto done = store::set_column(batch.tables(), column_role::unique_key,
+                                key_holders,
+                                std::vector<value>(key_holders.size()));
+  for (auto first = all.begin(); done && first != all.end();) {
+    const auto& queue = (*first)->queue;
+    const auto last = std::stable_partition(
+      first, all.end(), [&queue](const routed_row* next) {
+        return next->queue == queue
+               || next->queue->description == queue->description;
+      });
+    done = insert_follow_ups(batch, {first, last}, announces);
+    first = last;
+  }
+  return done;
+}
+
+expected<shared_write> follow_up_write_for(const delivery& job,
+                                           const outcome& answer) {
+  auto items = detail::follow_up_codec::read(answer);
+  if (!items)
+    return tl::make_unexpected(std::move(items).error());
+  const auto routes = job_channel::routes_of(job.of());
+  if (!routes)
+    return tl::make_unexpected(follow_up_error(
+      "they need a queue in a database; over a broker, use a publisher"));
+  const auto trace = find_trace(job.headers().value_or(header_map{}));
+  auto write = std::make_shared<follow_up_write>();
+  write->announces = routes->announces;
+  for (auto& item : *items) {
+    continue_trace(item, trace);
+    auto next = route_follow_up(std::move(item), *routes, job.claimed_at());
+    if (!next)
+      return tl::make_unexpected(follow_up_error(next.error().message()));
+    write->takes_unique_key |= has_key_of(*next, job);
+    write->rows.push_back(std::move(*next));
+  }
+  return write;
+}
+
+} // namespace inbox

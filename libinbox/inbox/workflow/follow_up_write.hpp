@@ -1,0 +1,33 @@
+#pragma once
+
+#include "inbox/delivery/delivery.hpp"
+#include "inbox/workflow/job_writes.hpp"
+#include "inbox/workflow/message_routes.hpp"
+
+namespace inbox {
+
+/// Inserts jobs and outbox records with a settlement or a checkpoint, and wakes
+/// their queues. The rows of all jobs in a transaction share statements, and
+/// keep their order within each table.
+class follow_up_write final : public job_write {
+public:
+  write_stage stage() const noexcept override {
+    return write_stage::follow_ups;
+  }
+  expected<void> apply(write_batch& batch,
+                       std::span<const pending_write> writes) const override;
+
+  std::vector<routed_row> rows;
+  /// One of the rows takes over the unique key of the job that ends.
+  bool takes_unique_key = false;
+  /// Notifies other processes. It is the same for all writes of a queue.
+  bool announces = false;
+};
+
+/// The write for an outcome's follow-ups. It runs no user code and does no I/O.
+/// @pre `answer.has_follow_ups()`, and they have passed the publish layers.
+/// @returns `errc::handler_failed` if one of them cannot become a row.
+expected<shared_write> follow_up_write_for(const delivery& job,
+                                           const outcome& answer);
+
+} // namespace inbox
