@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <ranges>
 
+#include "inbox/actors/service/follow_up_routes.hpp"
+
 namespace inbox {
 
 namespace {
@@ -76,6 +78,8 @@ expected<void> service::body::start_parts() {
   done = done.and_then([this] { return check_connection_limit(); })
            .and_then([this] { return queues.connect(); });
   has_started_ = done.has_value(); // until here a start may be tried again
+  if (done)
+    actors::route_follow_ups(queues.declared(), router);
   for (auto* part : parts())
     done = done.and_then([part] { return part->start(); });
   return done;
@@ -91,7 +95,16 @@ expected<void> service::body::stop() {
   return {};
 }
 
-void service::body::stop_parts() {
+std::shared_ptr<const actors::batch_writer> service::body::open_writer() {
+  writer_ = std::make_shared<actors::batch_writer>(
+    context.system, queues.writer(), context.on_death,
+    actors::write_budget::unlimited());
+  return writer_;
+}
+
+void service::body::finish_handlers() {
+  if (std::exchange(has_drained_, true))
+    return;
   const auto all = parts();
   context.end->drain(false);
   for (auto* part : all | std::views::reverse)
@@ -104,6 +117,13 @@ void service::body::stop_parts() {
        "expires or the transaction rolls back",
        {}});
   context.end->forget();
+}
+
+void service::body::stop_parts() {
+  finish_handlers();
+  if (writer_)
+    writer_->close();
+  const auto all = parts();
   for (auto* part : all | std::views::reverse)
     part->stop();
   call_hooks_and_log(stage::stopped);

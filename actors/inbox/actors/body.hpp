@@ -4,6 +4,7 @@
 #include "inbox/actors/outbox/outbox_part.hpp"
 #include "inbox/actors/schedule/scheduler.hpp"
 #include "inbox/actors/service.hpp"
+#include "inbox/actors/service/batch_writer.hpp"
 #include "inbox/actors/service/heartbeat.hpp"
 #include "inbox/actors/service/pruner.hpp"
 #include "inbox/actors/workers/log_queue.hpp"
@@ -24,7 +25,12 @@ public:
   }
 
   expected<void> start();
+  /// The first half of `stop`: drains, and waits for the handlers. Idempotent.
+  void finish_handlers();
   expected<void> stop();
+
+  /// Spawns the writer for the service's actor; `stop` closes it.
+  std::shared_ptr<const actors::batch_writer> open_writer();
 
   // In this order, because each may use those above it until it is destroyed.
   actors::log_queue log;
@@ -49,7 +55,9 @@ private:
   void call_hooks_and_log(stage now) const;
 
   std::vector<std::pair<stage, std::function<expected<void>()>>> hooks_;
+  std::shared_ptr<const actors::batch_writer> writer_;
   bool has_started_ = false;
+  bool has_drained_ = false;
   bool has_stopped_ = false;
 };
 

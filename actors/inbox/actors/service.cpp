@@ -6,7 +6,6 @@
 #include "inbox/actors/service/signal_watch.hpp"
 #include "inbox/actors/workers/async_line.hpp"
 #include "inbox/asyncapi.hpp"
-#include "inbox/store/signals.hpp"
 #include "inbox/store/workflow_tables.hpp"
 
 namespace inbox {
@@ -109,17 +108,9 @@ expected<signal_result> service::signal(std::string_view queue,
   if (!served)
     return tl::make_unexpected(served.error());
   const auto send = [&](connection& database) {
-    auto result = commit_signal(database, writer->sql(), **served, signal,
-                                writer->now());
-    if (result == signal_result::delivered)
-      writer->announce(database, **served, {(*served)->group()});
-    return result;
+    return writer->signal_on(database, **served, signal);
   };
-  auto sent = writer->may_write().and_then(
-    [&] { return queues.pool().run(send); });
-  if (sent == signal_result::delivered)
-    queues.wake(queue);
-  return sent;
+  return writer->may_write().and_then([&] { return queues.pool().run(send); });
 }
 
 std::string service::asyncapi(const service_title& title) const {

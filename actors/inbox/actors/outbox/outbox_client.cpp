@@ -21,6 +21,30 @@ bool knows_record_age(const records& table) {
          || columns.has(column_role::created_at);
 }
 
+std::shared_ptr<outgoing> prepare_for_record(const records& table,
+                                             const outgoing& message) {
+  auto sent = std::make_shared<outgoing>(message);
+  sent->message_id = chosen_message_id(message);
+  sent->headers.erase(std::string{message_id_header});
+  const bool had_record = sent->headers.erase(std::string{outbox_id_header})
+                          > 0;
+  const bool stores_id = stores_message_id(table.of().description);
+  if (had_record && !stores_id) // another outbox has set the id
+    sent->message_id.clear();
+  if (stores_id && sent->message_id.empty())
+    sent->message_id = random_message_id();
+  return sent;
+}
+
+expected<value> check_recorded(expected<value> id) {
+  if (!id)
+    return refuse(errc::not_recorded, "the message was not recorded, and so it "
+                                      "was not sent: "
+                                        + id.error().to_string());
+  fault_point("recorded");
+  return id;
+}
+
 } // namespace
 
 tl::unexpected<failure> no_outbox_database(std::string_view name) {
@@ -33,13 +57,13 @@ outbox_client::outbox_client(caf::actor_system& system, settings options)
   : settings_{std::move(options)} {
   const auto& outbox = settings_.outbox;
   // Publishers fail while the pool backs off, so it does that only briefly.
-  pool_.open(system,
-             {.database = settings_.database,
-              .book = {.size = outbox.connections, .backoff_cap = 500ms},
-              .clock = outbox.clock,
-              .log = outbox.log,
-              .on_death = settings_.on_death,
-              .parks = true});
+  pool_->open(system,
+              {.database = settings_.database,
+               .book = {.size = outbox.connections, .backoff_cap = 500ms},
+               .clock = outbox.clock,
+               .log = outbox.log,
+               .on_death = settings_.on_death,
+               .parks = true});
   auto run_sender = [sender = sender_, actor = actor_,
                      on_death = settings_.on_death](auto step) {
     if (auto posted = sender->post([actor, step] { actor->send(step()); });
@@ -51,12 +75,18 @@ outbox_client::outbox_client(caf::actor_system& system, settings options)
     return prune_outbox(database, source->speaks(), names->tables(), before);
   };
   actor_->reset(spawn_outbox(system, {.outbox = outbox,
-                                      .pool = pool_.actor(),
+                                      .pool = pool_->actor(),
                                       .run_sender = run_sender,
                                       .stopping = stopping_.get_token(),
                                       .prune = prune,
                                       .on_rejection = settings_.on_rejection}));
   monitor_actor(actor_->get(), "outbox", settings_.on_death);
+  if (settings_.added)
+    writer_ = std::make_shared<batch_writer>(
+      system,
+      std::make_shared<job_writer>(settings_.database, pool_, outbox.clock,
+                                   settings_.added),
+      settings_.on_death, write_budget::unlimited());
 }
 
 template <class T, class MakeRequest>
@@ -85,7 +115,7 @@ outbox_client::record(const shared_records& table,
            *settings_.database,
            "record the message in that transaction with outbox::record")
     .and_then([&] {
-      auto id = pool_.try_run([&](connection& database) {
+      auto id = pool_->try_run([&](connection& database) {
         return table->add(database, *message, settings_.outbox.clock());
       });
       if (!id)
@@ -107,8 +137,8 @@ std::string outbox_client::derived_id(const records& table,
   const auto read = [&](connection& database) {
     return table.read_one(database, id, settings_.outbox.clock());
   };
-  auto found = pool_.try_run(read);
-  const auto page = found ? std::move(*found) : pool_.run(read);
+  auto found = pool_->try_run(read);
+  const auto page = found ? std::move(*found) : pool_->run(read);
   if (page && !page->records.empty() && page->records.front().message)
     return page->records.front().message->message_id;
   return message.message_id.empty() ? table.derive_id(message, id)
@@ -118,43 +148,67 @@ std::string outbox_client::derived_id(const records& table,
 expected<void> outbox_client::publish(const shared_records& table,
                                       const outgoing& message,
                                       const publisher& destination) const {
-  const auto sent = std::make_shared<outgoing>(message);
-  sent->message_id = chosen_message_id(message);
-  sent->headers.erase(std::string{message_id_header});
-  const bool had_record = sent->headers.erase(std::string{outbox_id_header})
-                          > 0;
-  const bool stores_id = stores_message_id(table->of().description);
-  if (had_record && !stores_id) // another outbox has set the id
-    sent->message_id.clear();
-  if (stores_id && sent->message_id.empty())
-    sent->message_id = random_message_id();
-  auto id = record(table, sent);
-  if (!id)
-    return refuse(errc::not_recorded, "the message was not recorded, and so it "
-                                      "was not sent: "
-                                        + id.error().to_string());
-  sent->headers.emplace(outbox_id_header, records::write_id(*id));
-  fault_point("recorded");
-  if (settings_.outbox.sink)
-    return {}; // the relay sends it, in its turn
-  set_message_id(*sent,
-                 stores_id ? sent->message_id : derived_id(*table, *sent, *id));
-  table->add_check(*sent);
-  auto result = destination(*sent);
+  const auto sent = prepare_for_record(*table, message);
+  auto id = check_recorded(record(table, sent));
+  if (!id || settings_.outbox.sink) // the relay sends it, in its turn
+    return id.map([](const value&) {});
+  link_to_record(*table, *sent, *id);
+  return conclude(table, std::move(*id), destination, destination(*sent));
+}
+
+staged_message
+outbox_client::stage(const shared_records& table, const outgoing& message,
+                     const std::shared_ptr<const message_path>& next) const {
+  const auto sent = prepare_for_record(*table, message);
+  staged_message staged{
+    .queue = {table, &table->of()},
+    .row = table->row_for(*sent, settings_.outbox.clock()),
+    .database = settings_.database,
+    .record_writer = writer_,
+    .record_id = [table](expected<std::vector<row_id>> ids) {
+      if (!ids && ids.error().is_outcome_unknown())
+        return expected<value>{tl::make_unexpected(ids.error())};
+      return check_recorded(
+        std::move(ids).and_then(std::bind_front(&records::id_from, table)));
+    }};
+  if (!settings_.outbox.sink)
+    staged.forward = [self = shared_from_this(), table, sent,
+                      next](const value& id) {
+      self->link_to_record(*table, *sent, id);
+      return recorded_message{
+        .next = next->stage(*sent),
+        .conclude = std::bind_front(&outbox_client::conclude, self, table, id,
+                                    next->send)};
+    };
+  return staged;
+}
+
+void outbox_client::link_to_record(const records& table, outgoing& message,
+                                   const value& id) const {
+  message.headers.emplace(outbox_id_header, records::write_id(id));
+  set_message_id(message, stores_message_id(table.of().description)
+                            ? message.message_id
+                            : derived_id(table, message, id));
+  table.add_check(message);
+}
+
+expected<void> outbox_client::conclude(const shared_records& table, value id,
+                                       const publisher& destination,
+                                       expected<void> result) const {
   fault_point("sent");
   switch (resend_policy{settings_.outbox}.verdict(result)) {
     case send_verdict::sent:
       if (resend_policy{settings_.outbox}.marks_when_sent())
         actor_->send(mark_records{
-          {.table = table, .kind = event::ack, .ids = {std::move(*id)}}});
+          {.table = table, .kind = event::ack, .ids = {std::move(id)}}});
       return {};
     case send_verdict::rejected:
       actor_->send(mark_records{
-        {.table = table, .kind = event::discard, .ids = {std::move(*id)}}});
+        {.table = table, .kind = event::discard, .ids = {std::move(id)}}});
       return result;
     default:
       resend_in_background(
-        resend_task::for_record(table, std::move(*id), destination),
+        resend_task::for_record(table, std::move(id), destination),
         result.error());
       return {};
   }
@@ -177,8 +231,8 @@ expected<records::state> outbox_client::check(const shared_records& table,
   const auto look_up = [&](connection& database) {
     return table->look(database, id, job.payload(), settings_.outbox.clock());
   };
-  auto found = pool_.try_run(look_up);
-  auto state = found ? std::move(*found) : pool_.run(look_up, time_limit);
+  auto found = pool_->try_run(look_up);
+  auto state = found ? std::move(*found) : pool_->run(look_up, time_limit);
   const auto is_copy = pending.wait(time_limit);
   if (!is_copy || !*is_copy)
     return is_copy ? tl::make_unexpected(is_copy->error())
@@ -223,7 +277,7 @@ expected<std::uint64_t> outbox_client::run_task(resend_task task,
   const resend_policy policy{outbox};
   std::uint64_t sent = 0;
   for (resend_report report; !report.is_finished;) {
-    const auto page = pool_.run([&](connection& database) {
+    const auto page = pool_->run([&](connection& database) {
       return task.read(database, outbox.clock());
     });
     if (!page)
@@ -280,11 +334,13 @@ expected<std::uint64_t> outbox_client::prune(time_point before) const {
 void outbox_client::close() {
   if (!stopping_.request_stop())
     return;
+  if (writer_)
+    writer_->close();
   (void)request<void>(close_limit,
                       [](auto done) { return close_outbox{std::move(done)}; });
   stop_actor(actor_->get());
   actor_->reset();
-  pool_.close();
+  pool_->close();
   sender_->close(close_limit);
 }
 

@@ -2,6 +2,8 @@
 
 #include "inbox/actors/outbox/outbox_actor.hpp"
 #include "inbox/actors/outbox/tracked_names.hpp"
+#include "inbox/actors/service/batch_writer.hpp"
+#include "inbox/actors/service/router.hpp"
 #include "inbox/actors/sessions/connection_pool.hpp"
 #include "inbox/actors/workers/task_thread.hpp"
 
@@ -10,7 +12,7 @@ namespace inbox::actors {
 /// Runs an outbox actor with its pool and its sender thread, and lets other
 /// threads use it. Thread-safe. It may outlive the actor system once it is
 /// closed, and then refuses with `errc::closed`.
-class outbox_client {
+class outbox_client : public std::enable_shared_from_this<outbox_client> {
 public:
   using link = guarded_handle<outbox_actor>;
 
@@ -20,6 +22,8 @@ public:
     std::shared_ptr<const tracked_names> names;
     failure_sink on_rejection; ///< of a resent record, under `unsent::fail`
     failure_sink on_death;
+    /// Wakes the relay for staged records. Null outside a service.
+    std::shared_ptr<const added_signal> added{};
   };
 
   outbox_client(caf::actor_system& system, settings options);
@@ -32,6 +36,11 @@ public:
   /// returned to the caller, and its record discarded.
   expected<void> publish(const shared_records& table, const outgoing& message,
                          const publisher& destination) const;
+
+  /// The steps of `publish`, for a caller that does not block.
+  /// @pre the client belongs to a service.
+  staged_message stage(const shared_records& table, const outgoing& message,
+                       const std::shared_ptr<const message_path>& next) const;
 
   /// Whether the message of a job has been processed. Unless it has, the
   /// delivery holds the record until `release_record` or a mark.
@@ -52,7 +61,7 @@ public:
   /// For messages that need no reply.
   std::shared_ptr<const link> actor() const { return actor_; }
 
-  const connection_pool& connections() const noexcept { return pool_; }
+  const connection_pool& connections() const noexcept { return *pool_; }
 
   bool is_open() const noexcept { return !stopping_.stop_requested(); }
 
@@ -64,6 +73,11 @@ private:
                          const std::shared_ptr<const outgoing>& message) const;
   std::string derived_id(const records& table, const outgoing& message,
                          const value& id) const;
+  void link_to_record(const records& table, outgoing& message,
+                      const value& id) const;
+  expected<void> conclude(const shared_records& table, value id,
+                          const publisher& destination,
+                          expected<void> result) const;
   expected<std::uint64_t> run_task(resend_task task, bool keeps_trying) const;
   void continue_in_background(resend_task task,
                               const resend_report& report) const;
@@ -73,7 +87,8 @@ private:
   expected<T> request(duration at_most, const MakeRequest& make) const;
 
   settings settings_;
-  connection_pool pool_;
+  std::shared_ptr<connection_pool> pool_ = std::make_shared<connection_pool>();
+  std::shared_ptr<const batch_writer> writer_; ///< null outside a service
   std::shared_ptr<link> actor_ = std::make_shared<link>();
   std::shared_ptr<task_thread> sender_ = std::make_shared<task_thread>();
   std::stop_source stopping_;

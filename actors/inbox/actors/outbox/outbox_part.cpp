@@ -96,17 +96,20 @@ std::vector<connection_use> outbox_part::connections() const {
   return uses;
 }
 
-/// Its layer is added last, so that it records what the other layers have put
-/// into a message.
 expected<void> outbox_part::start() {
   if (!settings_.enabled)
     return {};
+  std::vector<publish_layer> layers;
   if (settings_.sink)
-    router_.add_layer(waking_layer(core_->names(), context_));
-  router_.add_layer(
-    [tracking = tracker_](const outgoing& message, const publisher& next) {
-      return tracking->publish(message, next);
-    });
+    layers.push_back(waking_layer(core_->names(), context_));
+  layers.emplace_back(std::bind_front(&tracker::publish, tracker_));
+  router_.add_outbox([layers, tracking = tracker_](message_path inner) {
+    const auto next = std::make_shared<const message_path>(std::move(inner));
+    return message_path{.send = wrap(layers, next->send),
+                        .stage = [tracking, next](const outgoing& message) {
+                          return tracking->stage(message, next);
+                        }};
+  });
   for (auto& declared : queues_.all())
     if (const auto* name = core_->names()->find(declared.queue.group());
         name && marks_when_handled())
@@ -132,7 +135,9 @@ expected<void> outbox_part::start_client() {
       .names = core_->names(),
       .on_rejection =
         [end = context_.end](const failure& why) { end->stop_by(why); },
-      .on_death = context_.on_death});
+      .on_death = context_.on_death,
+      .added = settings_.sink ? context_.added
+                              : std::make_shared<added_signal>()});
   tracker_->connect(client_);
   core_->share_client(client_);
   return {};

@@ -111,23 +111,30 @@ expected<execution> records::run(connection& on, const statement& s,
   });
 }
 
-expected<value> records::add(connection& on, const outgoing& message,
-                             time_point now) const {
+new_row records::row_for(const outgoing& message, time_point now) const {
   auto row = record_for(message, of_.description, now);
   if (of_.description.has(column_role::retry_after))
     row.delay = resend_after_;
+  return row;
+}
+
+expected<value> records::id_from(std::vector<row_id> ids) const {
+  if (ids.front().is_null() && of_.description.has_custom(event::insert))
+    return refuse(errc::statement,
+                  "the custom insert returned no id for the record; make "
+                  "it add one row and return its id");
+  return value{std::move(ids.front())};
+}
+
+expected<value> records::add(connection& on, const outgoing& message,
+                             time_point now) const {
+  const auto row = row_for(message, now);
   return insertions_of(in_->speaks(), of_.description,
                        rows_of(of_, {&row, 1}, now))
     .and_then([&](const std::vector<insertion>& made) {
       return inbox::run(on, made.front());
     })
-    .and_then([this](std::vector<row_id> ids) -> expected<value> {
-      if (ids.front().is_null() && of_.description.has_custom(event::insert))
-        return refuse(errc::statement,
-                      "the custom insert returned no id for the record; make "
-                      "it add one row and return its id");
-      return value{std::move(ids.front())};
-    })
+    .and_then(std::bind_front(&records::id_from, this))
     .map_error([this](failure why) {
       return of_insert(std::move(why), of_.description);
     });

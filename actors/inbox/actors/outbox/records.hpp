@@ -53,6 +53,10 @@ public:
   /// Writes a message's record, which nobody else sends for a while.
   expected<value> add(connection& on, const outgoing& message,
                       time_point now) const;
+  /// The row that `add` inserts.
+  new_row row_for(const outgoing& message, time_point now) const;
+  /// The record's id, from what its insert returned.
+  expected<value> id_from(std::vector<row_id> ids) const;
   /// @param payload the delivery's.
   expected<state> look(connection& on, const value& id,
                        std::string_view payload, time_point now) const;

@@ -59,6 +59,19 @@ void mark_when_settled(const delivery& job, const records& table,
 
 } // namespace
 
+expected<staged_message>
+tracker::stage(const outgoing& message,
+               const std::shared_ptr<const message_path>& next) const {
+  const auto* tracked = names_->find(message.name);
+  if (!tracked)
+    return next->stage(message);
+  const auto table = tracked->table.load();
+  const auto client = client_.load();
+  if (!table || !client)
+    return no_outbox_database(message.name);
+  return client->stage(table, message, next);
+}
+
 handler_call tracker::wrap(const tracked_name& name, handler_call inner) const {
   const auto self = shared_from_this();
   if (auto* batch = std::get_if<batch_handler>(&inner)) {

@@ -39,6 +39,12 @@ public:
       *names_, [this] { return client_.load(); }, message, next);
   }
 
+  /// The message's record if its name is tracked, or else what `next` makes of
+  /// it.
+  expected<staged_message>
+  stage(const outgoing& message,
+        const std::shared_ptr<const message_path>& next) const;
+
   /// @param name is one of the tracked names.
   handler_call wrap(const tracked_name& name, handler_call inner) const;
 

@@ -8,6 +8,7 @@
 #include "inbox/statements/insertion.hpp"
 
 #include "inbox/store/executor.hpp"
+#include "inbox/store/signals.hpp"
 
 namespace inbox::actors {
 
@@ -63,6 +64,21 @@ void job_writer::announce(connection& database, const subscription& queue,
                           const announcer::groups& groups) const {
   if (const auto sender = announcer_.load())
     sender->announce(database, queue, groups, pool_->actor());
+}
+
+void job_writer::wake(connection& database, const subscription& queue,
+                      const announcer::groups& groups) const {
+  announce(database, queue, groups);
+  added_->notify({.to = queue.description.name(), .groups = groups});
+}
+
+expected<signal_result> job_writer::signal_on(connection& database,
+                                              const subscription& queue,
+                                              const job_signal& signal) const {
+  auto result = commit_signal(database, sql(), queue, signal, now());
+  if (result == signal_result::delivered)
+    wake(database, queue, {queue.group()});
+  return result;
 }
 
 template <class Run>

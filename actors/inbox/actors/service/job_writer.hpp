@@ -5,6 +5,7 @@
 #include "inbox/actors/sessions/connection_pool.hpp"
 #include "inbox/actors/shared_slot.hpp"
 #include "inbox/table/new_rows.hpp"
+#include "inbox/workflow/job_signal.hpp"
 
 namespace inbox::actors {
 
@@ -21,10 +22,17 @@ public:
   job_writer(shared_database database,
              std::shared_ptr<const connection_pool> pool,
              const service_context& context)
+    : job_writer{std::move(database), std::move(pool), context.settings.clock,
+                 context.added} {}
+
+  /// For use without a service.
+  job_writer(shared_database database,
+             std::shared_ptr<const connection_pool> pool, clock_source clock,
+             std::shared_ptr<const added_signal> added)
     : database_{std::move(database)},
       pool_{std::move(pool)},
-      clock_{context.settings.clock},
-      added_{context.added} {}
+      clock_{std::move(clock)},
+      added_{std::move(added)} {}
 
   /// From now on, new jobs are announced to other processes.
   void announce_by(std::shared_ptr<announcer> sender) {
@@ -33,6 +41,8 @@ public:
 
   time_point now() const { return clock_(); }
   const dialect& sql() const noexcept { return database_->speaks(); }
+  const connection_pool& pool() const noexcept { return *pool_; }
+  duration statement_timeout() const { return database_->statement_timeout(); }
 
   /// Refuses a write that would wait for the handler that asks for it.
   expected<void> may_write() const;
@@ -48,6 +58,15 @@ public:
                                          const subscription& queue,
                                          const new_rows& rows,
                                          const precondition& first) const;
+
+  /// Commits a signal, and wakes the queue if a workflow was waiting for it.
+  expected<signal_result> signal_on(connection& database,
+                                    const subscription& queue,
+                                    const job_signal& signal) const;
+
+  /// Announces committed jobs, and wakes their queues in this process.
+  void wake(connection& database, const subscription& queue,
+            const announcer::groups& groups) const;
 
   /// Announces jobs that became due in another way.
   void announce(connection& database, const subscription& queue,

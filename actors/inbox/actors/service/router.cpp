@@ -1,5 +1,7 @@
 #include "inbox/actors/service/router.hpp"
 
+#include <ranges>
+
 #include "inbox/actors/outbox.hpp"
 #include "inbox/actors/service/send_by.hpp"
 #include "inbox/delivery/argument.hpp"
@@ -20,7 +22,7 @@ tl::unexpected<failure> no_route(std::string_view name) {
 } // namespace
 
 /// The innermost publisher, which messages that are being sent keep alive.
-class router::destinations {
+class router::destinations : public std::enable_shared_from_this<destinations> {
 public:
   struct destination {
     std::optional<subscription> queue;
@@ -35,6 +37,19 @@ public:
                          : send_by(target->send, message);
   }
 
+  expected<staged_message> stage(const outgoing& message) const {
+    const auto* target = by_name.find(message.name);
+    if (!target && !broker)
+      return no_route(message.name);
+    if (!target || !target->queue)
+      return staged_message{.send = [self = shared_from_this(), message] {
+        return self->send(message);
+      }};
+    return staged_message{.queue = {shared_from_this(), &*target->queue},
+                          .row = job_in(target->queue->description, message),
+                          .database = source};
+  }
+
   routes<destination> by_name;
   shared_database source;
   const database* broker = nullptr; ///< the source, where that is one
@@ -42,9 +57,7 @@ public:
 
 private:
   /// The message's name becomes the job's group, where the table has groups.
-  expected<void> insert(const subscription& queue,
-                        const outgoing& message) const {
-    const auto& target = queue.description;
+  static new_row job_in(const table& target, const outgoing& message) {
     auto job = job_for_message(message);
     if (target.has(column_role::group))
       job.group = message.name;
@@ -57,6 +70,13 @@ private:
       for (const auto header :
            {outbox_id_header, message_id_header, record_check_header})
         job.headers.erase(std::string{header});
+    return job;
+  }
+
+  expected<void> insert(const subscription& queue,
+                        const outgoing& message) const {
+    const auto& target = queue.description;
+    const auto job = job_in(target, message);
     if (const auto* reply = inbox::detail::reply_scope::within(source.get()))
       return reply->insert(queue, job, writer->now());
     return writer
@@ -69,8 +89,8 @@ router::router(shared_database database,
                std::shared_ptr<const job_writer> writer)
   : destinations_{std::make_shared<destinations>()},
     publisher_{[active = active_](const outgoing& message) -> expected<void> {
-      if (const auto send = active->load())
-        return (*send)(message);
+      if (const auto path = active->load())
+        return path->send(message);
       return refuse(errc::closed, "the service is not running");
     }} {
   if (database && database->messages())
@@ -129,12 +149,23 @@ expected<void> router::check() {
   return {};
 }
 
+message_stager router::row_stager() const {
+  return
+    [active = active_](const outgoing& message) -> expected<staged_message> {
+      if (const auto path = active->load())
+        return path->stage(message);
+      return refuse(errc::closed, "the service is not running");
+    };
+}
+
 expected<void> router::start() {
-  publisher innermost{[target = destinations_](const outgoing& message) {
-    return target->send(message);
-  }};
-  active_->store(std::make_shared<const publisher>(
-    traced(wrap(layers_, std::move(innermost)))));
+  message_path path{
+    .send = publisher{std::bind_front(&destinations::send, destinations_)},
+    .stage = std::bind_front(&destinations::stage, destinations_)};
+  for (const auto& outbox : outboxes_ | std::views::reverse)
+    path = outbox(std::move(path));
+  path.send = traced(wrap(layers_, std::move(path.send)));
+  active_->store(std::make_shared<const message_path>(std::move(path)));
   return {};
 }
 

@@ -1,0 +1,110 @@
+#pragma once
+
+#include <mutex>
+
+#include <caf/response_promise.hpp>
+
+#include "inbox/actors/reply.hpp"
+#include "inbox/actors/service/path_order.hpp"
+#include "inbox/actors/service/write_budget.hpp"
+
+namespace inbox::actors {
+
+/// The write requests that the service actor has accepted and not answered.
+/// Only that actor may touch their promises, so results from other threads are
+/// collected, and one wake-up delivers many of them.
+class pending_replies {
+public:
+  struct request {
+    std::string queue;
+    std::size_t bytes = 0;
+    bool is_direct = true; ///< see `path_order`
+  };
+
+  /// @param wake makes the actor call `deliver`. Called on any thread.
+  pending_replies(write_budget budget, std::function<void()> wake)
+    : budget_{budget} {
+    results_->wake = std::move(wake);
+  }
+
+  /// Accepts the actor's current message, unless that exceeds the budget.
+  /// @param start takes a callback for the `expected` that `Reply` holds.
+  template <class Reply, class Self, class Start>
+  caf::result<Reply> accept(Self* self, request accepted, Start start) {
+    if (auto room = budget_.acquire(accepted.bytes); !room)
+      return Reply{tl::make_unexpected(std::move(room.error()))};
+    const auto fail = [](const failure& why) {
+      return caf::make_message(Reply{tl::make_unexpected(why)});
+    };
+    const auto at = entries_.insert(
+      entries_.end(), entry{.about = std::move(accepted),
+                            .promise = self->make_response_promise(),
+                            .fail = fail});
+    order_.enter(at->about.queue, at->about.is_direct,
+                 [this, at, start = std::move(start)]() mutable {
+                   start([results = results_, at](auto result) {
+                     results->add(at,
+                                  caf::make_message(Reply{std::move(result)}));
+                   });
+                 });
+    return caf::delegated<Reply>{};
+  }
+
+  /// @returns whether there was a result to deliver.
+  bool deliver() {
+    auto ready = results_->take();
+    for (auto& [at, message] : ready) {
+      at->promise.deliver(std::move(message));
+      budget_.release(at->about.bytes);
+      order_.leave(at->about.queue);
+      entries_.erase(at);
+    }
+    return !ready.empty();
+  }
+
+  /// Answers all requests, with `why` if they have no result. The last call.
+  void close(const failure& why) {
+    while (deliver()) {
+    }
+    for (auto& left : std::exchange(entries_, {}))
+      left.promise.deliver(left.fail(why));
+  }
+
+  bool empty() const noexcept { return entries_.empty(); }
+
+private:
+  struct entry {
+    request about;
+    caf::response_promise promise;
+    caf::message (*fail)(const failure&);
+  };
+  using position = std::list<entry>::iterator;
+  using result_list = std::vector<std::pair<position, caf::message>>;
+
+  struct shared_results {
+    void add(position at, caf::message message) {
+      std::unique_lock lock{mutex};
+      const bool is_first = ready.empty();
+      ready.emplace_back(at, std::move(message));
+      lock.unlock();
+      if (is_first)
+        wake();
+    }
+
+    result_list take() {
+      const std::lock_guard lock{mutex};
+      return std::exchange(ready, {});
+    }
+
+    std::function<void()> wake;
+    std::mutex mutex;
+    result_list ready;
+  };
+
+  write_budget budget_;
+  path_order order_;
+  std::list<entry> entries_;
+  std::shared_ptr<shared_results> results_ = std::make_shared<shared_results>();
+};
+
+} // namespace inbox::actors

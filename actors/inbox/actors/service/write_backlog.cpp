@@ -1,0 +1,214 @@
+#include "inbox/actors/service/write_backlog.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace inbox::actors {
+
+namespace {
+
+constexpr std::size_t max_shared_bytes = std::size_t{4} << 20;
+
+/// A signal takes several round trips, and locks its workflow until the commit.
+constexpr std::size_t rows_per_signal = 50;
+
+std::size_t scoped_hash(std::size_t scope, std::string_view text) {
+  return scope * 31 + std::hash<std::string_view>{}(text);
+}
+
+std::size_t table_hash(const write_request& request) {
+  return scoped_hash(0, request.queue->description.name().qualified());
+}
+
+std::size_t queue_hash(const write_request& request) {
+  const auto& rows = request.rows;
+  return scoped_hash(table_hash(request) + 1, !rows.empty() && rows[0].group
+                                                ? *rows[0].group
+                                                : request.queue->group());
+}
+
+/// Unique keys and ids belong to a table, and partition keys to a queue.
+std::vector<std::size_t> key_hashes(const write_request& request) {
+  const auto table = table_hash(request);
+  if (request.signal) {
+    const auto& signal = request.signal->signal;
+    return {signal.key
+              ? scoped_hash(table, *signal.key)
+              : scoped_hash(table + 2, signal.job.view().to_display())};
+  }
+  std::vector<std::size_t> keys;
+  for (const auto& row : request.rows) {
+    if (row.unique_key)
+      keys.push_back(scoped_hash(table, *row.unique_key));
+    if (row.partition_key)
+      keys.push_back(scoped_hash(queue_hash(request), *row.partition_key));
+  }
+  return keys;
+}
+
+bool locks_a_key(const write_request& request) {
+  return request.signal
+         || std::ranges::any_of(request.rows, [](const new_row& row) {
+              return row.unique_key.has_value();
+            });
+}
+
+bool met_a_lock(const write_failure& error) {
+  const auto code = error.cause.code();
+  return error.suspects > 0 && (code == errc::busy || code == errc::conflict);
+}
+
+bool arrived_before(const write_request& left, const write_request& right) {
+  return left.number < right.number;
+}
+
+} // namespace
+
+void write_backlog::add(write_request request) {
+  request.number = ++last_number_;
+  ready_.push_back(std::move(request));
+}
+
+std::optional<write_backlog::batch> write_backlog::next(instant now) {
+  if (auto retry = next_retry(now))
+    return retry;
+  auto requests = has_new_work() ? take_ready() : write_requests{};
+  if (requests.empty())
+    return std::nullopt;
+  if (requests.size() > 1 || !ready_.empty() || is_running(kind::waiting)
+      || locks_a_key(requests.front()))
+    return start(kind::shared, std::move(requests));
+  // A lock would make this request hold back its queue in any case.
+  add_hold(requests.front(), true, now);
+  return start(kind::waiting, std::move(requests));
+}
+
+write_backlog::batch write_backlog::start(kind mode, write_requests requests) {
+  running_[static_cast<std::size_t>(mode)] = true;
+  return {.mode = mode, .requests = std::move(requests)};
+}
+
+std::optional<instant> write_backlog::next_due() const {
+  if (holds_.empty() || (is_running(kind::waiting) && is_running(kind::retry)))
+    return std::nullopt;
+  const auto due = std::ranges::min_element(holds_, {}, &hold::due)->due;
+  return due == instant::max() ? std::nullopt : std::optional{due};
+}
+
+/// Waiting is preferred: a row that is always contended is won no other way.
+std::optional<write_backlog::batch> write_backlog::next_retry(instant now) {
+  if (next_due().value_or(instant::max()) > now)
+    return std::nullopt;
+  auto& first = *std::ranges::min_element(holds_, {}, &hold::due);
+  first.due = instant::max();
+  return start(is_running(kind::waiting) ? kind::retry : kind::waiting,
+               std::exchange(first.request, {}));
+}
+
+write_requests write_backlog::take_ready() {
+  write_requests taken;
+  std::size_t rows = 0;
+  std::size_t bytes = 0;
+  while (!ready_.empty() && taken.size() < batch_size_ && rows < max_rows
+         && bytes < max_shared_bytes) {
+    const auto request = ready_.begin();
+    if (hold_back(*request)) {
+      held_back_.splice(held_back_.end(), ready_, request);
+      continue;
+    }
+    rows += request->signal ? rows_per_signal : request->rows.size();
+    bytes += request->bytes;
+    taken.splice(taken.end(), ready_, request);
+  }
+  return taken;
+}
+
+/// @returns whether the request must wait. It then holds its own keys too.
+bool write_backlog::hold_back(const write_request& request) {
+  if (held_keys_.empty())
+    return false;
+  const auto is_held = [this](auto key) { return held_keys_.contains(key); };
+  const auto keys = key_hashes(request);
+  if (!is_held(queue_hash(request)) && std::ranges::none_of(keys, is_held))
+    return false;
+  held_keys_.insert(keys.begin(), keys.end());
+  return true;
+}
+
+write_backlog::hold& write_backlog::add_hold(const write_request& request,
+                                             bool holds_queue, instant now) {
+  auto keys = key_hashes(request);
+  if (holds_queue)
+    keys.push_back(queue_hash(request));
+  held_keys_.insert(keys.begin(), keys.end());
+  return holds_.emplace_back(hold{.number = request.number,
+                                  .keys = std::move(keys),
+                                  .request = {},
+                                  .since = now,
+                                  .due = instant::max()});
+}
+
+void write_backlog::review_held_back() {
+  ready_.merge(held_back_, arrived_before);
+  held_keys_.clear();
+  for (const auto& held : holds_)
+    held_keys_.insert(held.keys.begin(), held.keys.end());
+}
+
+write_requests write_backlog::finish(batch ended,
+                                     const std::optional<write_failure>& error,
+                                     instant now) {
+  running_[static_cast<std::size_t>(ended.mode)] = false;
+  if (ended.mode == kind::shared) {
+    if (error && error->suspects > 0)
+      return isolate(std::move(ended.requests), *error, now);
+    batch_size_ = std::min(batch_size_ * 2, max_rows);
+    return std::move(ended.requests);
+  }
+  const auto held = std::ranges::find(holds_, ended.requests.front().number,
+                                      &hold::number);
+  const auto waited = now - held->since;
+  if (error && met_a_lock(*error) && waited < lock_timeout_) {
+    held->request = std::move(ended.requests);
+    held->due = now + std::clamp<instant::duration>(waited / 2, 5ms, 250ms);
+    return {};
+  }
+  holds_.erase(held);
+  review_held_back();
+  return std::move(ended.requests);
+}
+
+/// Only the first request is ever blamed, because the error of a later one may
+/// depend on rows that were rolled back.
+write_requests write_backlog::isolate(write_requests requests,
+                                      const write_failure& error, instant now) {
+  const auto earlier = static_cast<std::size_t>(
+    std::ranges::count_if(requests, [&error](const write_request& request) {
+      return request.number < error.first_suspect;
+    }));
+  write_requests blamed;
+  if (earlier == 0 && (error.suspects == 1 || error.is_table_locked))
+    blamed.splice(blamed.end(), requests, requests.begin());
+  else
+    batch_size_ = earlier > 0 ? earlier : error.suspects / 2;
+  ready_.merge(requests, arrived_before);
+  review_held_back();
+  if (blamed.empty() || !met_a_lock(error))
+    return blamed;
+  auto& held = add_hold(
+    blamed.front(), error.is_table_locked || !locks_a_key(blamed.front()), now);
+  held.request = std::move(blamed);
+  held.due = now;
+  return {};
+}
+
+write_requests write_backlog::take_all() {
+  review_held_back();
+  for (auto& held : holds_) {
+    ready_.merge(held.request, arrived_before);
+    held.due = instant::max();
+  }
+  return std::exchange(ready_, {});
+}
+
+} // namespace inbox::actors

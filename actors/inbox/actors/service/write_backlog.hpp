@@ -1,0 +1,90 @@
+#pragma once
+
+#include <array>
+#include <set>
+
+#include "inbox/actors/service/write_request.hpp"
+
+namespace inbox::actors {
+
+/// Decides which requests share a transaction, and what follows a failure. No
+/// I/O; not thread-safe.
+///
+/// Requests are written in order of arrival. After an error, batches shrink
+/// until it is known which request caused it. A refused request fails alone. A
+/// locked one is set aside and tried again. Meanwhile it holds back the
+/// requests that share a key with it, or its whole queue unless the lock is on
+/// a key.
+class write_backlog {
+public:
+  /// At most one transaction of each kind runs at a time.
+  enum class kind : std::uint8_t {
+    shared,  ///< Many requests. It does not wait for locks.
+    waiting, ///< One request, which waits for locks and needs fewer statements.
+    retry,   ///< One request that was set aside. It does not wait for locks.
+  };
+
+  struct batch {
+    kind mode = kind::shared;
+    write_requests requests{};
+  };
+
+  /// @param lock_timeout how long a locked request is tried again.
+  explicit write_backlog(duration lock_timeout) : lock_timeout_{lock_timeout} {}
+
+  void add(write_request request);
+
+  /// A transaction to start now. Call it until it returns nothing.
+  std::optional<batch> next(instant now);
+
+  /// @returns the requests for which this result is final.
+  write_requests finish(batch ended, const std::optional<write_failure>& error,
+                        instant now);
+
+  /// When a request that was set aside can be tried again.
+  std::optional<instant> next_due() const;
+
+  /// Whether `next` would look at a new request.
+  bool has_new_work() const {
+    return !ready_.empty() && !is_running(kind::shared);
+  }
+
+  /// Removes every request that is not in a transaction.
+  write_requests take_all();
+
+private:
+  /// A request outside the shared transactions, which later ones may wait for.
+  struct hold {
+    std::uint64_t number = 0;
+    std::vector<std::size_t> keys;
+    write_requests request; ///< empty while it is being written
+    instant since;
+    instant due;
+  };
+
+  bool is_running(kind mode) const {
+    return running_[static_cast<std::size_t>(mode)];
+  }
+  batch start(kind mode, write_requests requests);
+  std::optional<batch> next_retry(instant now);
+  write_requests take_ready();
+  bool hold_back(const write_request& request);
+  hold& add_hold(const write_request& request, bool holds_queue, instant now);
+  void review_held_back();
+  write_requests isolate(write_requests requests, const write_failure& error,
+                         instant now);
+
+  static constexpr std::size_t max_rows = 1000;
+
+  duration lock_timeout_;
+  write_requests ready_;
+  write_requests held_back_;
+  std::list<hold> holds_;
+  /// Hashes of the keys of `holds_` and `held_back_`. A collision only delays.
+  std::set<std::size_t> held_keys_;
+  std::array<bool, 3> running_{};
+  std::size_t batch_size_ = max_rows; ///< in requests
+  std::uint64_t last_number_ = 0;
+};
+
+} // namespace inbox::actors

@@ -1,0 +1,45 @@
+#pragma once
+
+#include <functional>
+#include <list>
+#include <memory>
+#include <vector>
+
+#include "inbox/table/new_row.hpp"
+#include "inbox/table/subscription.hpp"
+#include "inbox/workflow/job_signal.hpp"
+
+namespace inbox::actors {
+
+/// A signal for a workflow, with the place for its result.
+struct signal_write {
+  job_signal signal;
+  signal_result result{};
+};
+
+/// Rows that are added all or none, or one signal.
+struct write_request {
+  std::shared_ptr<const subscription> queue;
+  std::vector<new_row> rows{};
+  std::shared_ptr<signal_write> signal{};
+  std::function<void(expected<std::vector<row_id>>)> done{};
+  std::size_t bytes = 0;
+  std::uint64_t number = 0;  ///< in order of arrival
+  std::vector<row_id> ids{}; ///< valid after the commit
+};
+
+/// In order of arrival.
+using write_requests = std::list<write_request>;
+
+/// Why a transaction failed, and at which statement.
+struct write_failure {
+  failure cause;
+  /// The number of that statement's first request.
+  std::uint64_t first_suspect = 0;
+  /// How many requests the statement had. Zero if the error is final for every
+  /// request of the transaction.
+  std::size_t suspects = 0;
+  bool is_table_locked = false;
+};
+
+} // namespace inbox::actors

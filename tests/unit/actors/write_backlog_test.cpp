@@ -1,0 +1,112 @@
+#define CAF_SUITE write_backlog
+#include "inbox/test/unit.hpp"
+
+#include <map>
+#include <random>
+
+#include "inbox/actors/service/write_backlog.hpp"
+#include "inbox/table/standard_table.hpp"
+
+using namespace inbox;
+using inbox::actors::write_backlog;
+using inbox::actors::write_failure;
+using inbox::actors::write_request;
+
+namespace {
+
+/// A database in which the key "locked" is locked and "bad" payloads fail.
+struct model {
+  void add(new_row row) {
+    backlog.add({.queue = queue, .rows = {std::move(row)}});
+  }
+
+  [[nodiscard]] std::optional<write_failure>
+  result_of(const write_backlog::batch& batch) const {
+    for (const auto& request : batch.requests) {
+      const auto& row = request.rows.front();
+      if (is_locked && row.unique_key.value_or("").starts_with("locked"))
+        return write_failure{.cause = {errc::busy, ""},
+                             .first_suspect = request.number,
+                             .suspects = 1};
+      if (row.payload == "bad")
+        return write_failure{.cause = {errc::constraint, ""},
+                             .first_suspect = batch.requests.front().number,
+                             .suspects = batch.requests.size()};
+    }
+    return std::nullopt;
+  }
+
+  /// Starts what can start, and ends one transaction.
+  void step() {
+    now += 1ms;
+    while (auto batch = backlog.next(now))
+      running.push_back(std::move(*batch));
+    most_running = std::max(most_running, running.size());
+    if (running.empty())
+      return;
+    std::swap(running[random() % running.size()], running.back());
+    const auto error = result_of(running.back());
+    auto ended = backlog.finish(std::move(running.back()), error, now);
+    running.pop_back();
+    auto& results = error ? failed : written;
+    results.splice(results.end(), ended);
+  }
+
+  void run(int steps) {
+    while (steps-- > 0)
+      step();
+  }
+
+  std::shared_ptr<const subscription> queue = std::make_shared<subscription>(
+    *standard_queue("q", {}));
+  write_backlog backlog{30s};
+  std::vector<write_backlog::batch> running;
+  std::size_t most_running = 0;
+  actors::write_requests written;
+  actors::write_requests failed;
+  std::mt19937 random;
+  instant now;
+  bool is_locked = true;
+};
+
+} // namespace
+
+CAF_TEST(each key keeps its order among bad and locked rows) {
+  for (unsigned seed = 0; seed < 100; ++seed) {
+    model m;
+    m.random.seed(seed);
+    std::size_t bad = 0;
+    for (int i = 0; i < 100; ++i) {
+      new_row row{.payload = m.random() % 10 == 0 ? "bad" : "",
+                  .partition_key = std::to_string(m.random() % 8)};
+      if (m.random() % 4 == 0)
+        row.unique_key = (m.random() % 3 == 0 ? "locked" : "free")
+                         + std::to_string(m.random() % 4);
+      bad += row.payload.empty() ? 0 : 1;
+      m.add(row);
+      m.run(m.random() % 5 == 0 ? 2 : 0);
+    }
+    m.is_locked = false;
+    m.run(1000);
+    CAF_REQUIRE_EQUAL(m.failed.size(), bad);
+    CAF_REQUIRE_EQUAL(m.written.size(), 100 - bad);
+    CAF_REQUIRE(m.most_running <= 3);
+    std::map<std::string, std::uint64_t> last;
+    for (const write_request& request : m.written)
+      for (const auto& key :
+           {request.rows[0].partition_key, request.rows[0].unique_key})
+        if (key && std::exchange(last[*key], request.number) > request.number)
+          CAF_FAIL("out of order with seed " << seed);
+  }
+}
+
+CAF_TEST(a row that stays locked fails and releases its key) {
+  model m;
+  m.add({.partition_key = "a", .unique_key = "locked"});
+  m.add({.partition_key = "a"});
+  m.run(29'000);
+  CAF_CHECK(m.failed.empty() && m.written.empty());
+  m.run(2'000);
+  CAF_CHECK_EQUAL(m.failed.size(), 1U);
+  CAF_CHECK_EQUAL(m.written.size(), 1U);
+}
