@@ -1,6 +1,16 @@
 # The running system over CAF.
 inbox_library(actors
   SOURCES
+    inbox/actors/caf_error.cpp
+    inbox/actors/ended_jobs.cpp
+    inbox/actors/caf_reports.cpp
+    inbox/actors/host_options.cpp
+    inbox/actors/client/client_actor.cpp
+    inbox/actors/client/database_client.cpp
+    inbox/actors/client/queue_messages.cpp
+    inbox/actors/client/queue_requests.cpp
+    inbox/actors/client/result_waits.cpp
+    inbox/actors/client/result_watcher.cpp
     inbox/actors/control/control_actor.cpp
     inbox/actors/control/control_tables.cpp
     inbox/actors/delivery_log.cpp
@@ -29,6 +39,9 @@ inbox_library(actors
     inbox/actors/outbox/resend_task.cpp
     inbox/actors/outbox/tracker.cpp
     inbox/actors/workers/call_timeouts.cpp
+    inbox/actors/workers/follow_up_layers.cpp
+    inbox/actors/workers/actor_call_book.cpp
+    inbox/actors/workers/actor_caller.cpp
     inbox/actors/queue/claimer.cpp
     inbox/actors/queue/mark_keeper.cpp
     inbox/actors/queue/key_scan.cpp
@@ -39,6 +52,10 @@ inbox_library(actors
     inbox/actors/schedule/schedule_cursor.cpp
     inbox/actors/schedule/scheduler.cpp
     inbox/actors/service/scheduler_actor.cpp
+    inbox/actors/service/request_writer.cpp
+    inbox/actors/service/shared_write.cpp
+    inbox/actors/service/write_backlog.cpp
+    inbox/actors/service/batch_writer.cpp
     inbox/actors/service.cpp
     inbox/actors/body.cpp
     inbox/actors/service/declared_queues.cpp
@@ -88,10 +105,21 @@ inbox_library(actors
     inbox/actors/locks/session_cursor.cpp
   HEADERS
     inbox/actors/actor_handler.hpp
+    inbox/actors/queue_messages.hpp
+    inbox/actors/queue_actor.hpp
+    inbox/actors/local_request.hpp
+    inbox/actors/job_info.hpp
+    inbox/actors/caf_reports.hpp
+    inbox/actors/host_options.hpp
     inbox/actors/async_handler.hpp
     inbox/actors/caf.hpp
     inbox/actors/caf_config.hpp
+    inbox/actors/caf_error.hpp
     inbox/actors/caf_messages.hpp
+    inbox/actors/detail/json_inspector.hpp
+    inbox/actors/detail/queue_requests.hpp
+    inbox/actors/detail/typed_jobs.hpp
+    inbox/actors/detail/json_values.hpp
     inbox/actors/counters.hpp
     inbox/actors/inspected.hpp
     inbox/actors/message.hpp
@@ -138,7 +166,7 @@ target_sources(inbox_actors PRIVATE inbox/monitor/metrics.cpp
 
 inbox_in_batches(inbox_actors
   queues "/(control|lease|locks|notify|queue|workers)/"
-  outbox "/(ingest|outbox|schedule)/")
+  outbox "/(client|ingest|outbox|schedule)/")
 
 # Figures, health and a page to look at, over HTTP
 if(INBOX_MONITOR)

@@ -1,11 +1,14 @@
 inbox_library(core
   SOURCES
     inbox/admin/admin.cpp
+    inbox/admin/result_lookup.cpp
     inbox/admin/detail/queue_migration.cpp
     inbox/admin/cancel.cpp
     inbox/admin/changes.cpp
     inbox/admin/control.cpp
     inbox/store/control_reader.cpp
+    inbox/store/job_results.cpp
+    inbox/store/lock_waits.cpp
     inbox/store/control_table.cpp
     inbox/store/copied_columns.cpp
     inbox/store/dead_letters.cpp
@@ -123,6 +126,8 @@ inbox_library(core
     inbox/store/children.cpp
     inbox/store/fan_in.cpp
     inbox/workflow/fan_out.cpp
+    inbox/workflow/follow_up_write.cpp
+    inbox/workflow/follow_ups.cpp
     inbox/workflow/job_channel.cpp
     inbox/workflow/job_end.cpp
     inbox/workflow/job_writes.cpp

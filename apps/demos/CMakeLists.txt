@@ -15,7 +15,7 @@ endfunction()
 if(INBOX_SQLITE)
   foreach(demo IN ITEMS 00_first_job 01_first_queue 02_retries 03_actor_handler 04_batches
           05_enqueue 06_custom_statements 07_transactions 08_publishing 11_row_mode
-          15_schedules 17_typed_actor fair_turns own_table traces unique_tasks)
+          15_schedules fair_turns own_table traces unique_tasks)
     inbox_demo(${demo} SOURCES ${demo}.cpp
       LINK inbox::actors inbox::sqlite SQLiteCpp)
   endforeach()
@@ -55,6 +55,11 @@ endif()
 if(INBOX_SQLITE AND INBOX_POSTGRES AND INBOX_MYSQL)
   inbox_demo(order_workflow SOURCES order_workflow.cpp LINK inbox::actors inbox::any)
   inbox_demo(shopping_cart SOURCES shopping_cart.cpp LINK inbox::actors inbox::any)
+endif()
+
+if(INBOX_NODES AND INBOX_SQLITE)
+  inbox_demo(caf_shop SOURCES caf_shop/main.cpp LINK inbox::nodes inbox::any CAF::io)
+  inbox_demo(caf_shop_test SOURCES caf_shop/test.cpp LINK inbox::testing inbox::sqlite)
 endif()
 
 if(INBOX_NODES AND INBOX_POSTGRES)

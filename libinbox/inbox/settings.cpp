@@ -23,12 +23,7 @@ database_settings read_database(settings::section& root) {
   auto in = root.inner("database");
   if (!in)
     return database;
-  in->read("url", database.url);
-  in->read("pool", database.pool, 2);
-  in->read("listen_notify", database.listen_notify);
-  in->read("prepared_statements", database.prepared_statements);
-  in->read("wal", database.wal);
-  database.where = in->where("url");
+  database = settings::read_database_keys(*in);
   root.take(in->finish());
   return database;
 }
@@ -92,6 +87,17 @@ expected<std::string> contents(const std::filesystem::path& file) {
 }
 
 } // namespace
+
+database_settings settings::read_database_keys(section& in) {
+  database_settings database;
+  in.read("url", database.url);
+  in.read("pool", database.pool, 2);
+  in.read("listen_notify", database.listen_notify);
+  in.read("prepared_statements", database.prepared_statements);
+  in.read("wal", database.wal);
+  database.where = in.where("url");
+  return database;
+}
 
 std::filesystem::path configuration::folder() const {
   return std::filesystem::path{file}.parent_path();

@@ -103,6 +103,8 @@ endforeach()
 foreach(part IN ITEMS outbox ingest schedule nodes)
   layer(actors/inbox/actors/${part} "${floors};${part}/" "${engine_foreign}")
 endforeach()
+# The typed handles are clients of admin/, as the monitor is.
+layer(actors/inbox/actors/client "${floors};admin;client/" "${engine_foreign}")
 file(GLOB files "${SOURCE}/actors/inbox/actors/*.?pp")
 list(FILTER files EXCLUDE REGEX "/result_reader\\.")
 foreach(file IN LISTS files)

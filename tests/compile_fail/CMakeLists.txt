@@ -2,6 +2,7 @@
 # line and nothing else. One file breaks no rule and is accepted.
 foreach(file IN ITEMS
     accepted
+    actors
     columns
     forms
     handlers
@@ -15,7 +16,7 @@ foreach(file IN ITEMS
     words)
   add_test(NAME compile_fail_${file} COMMAND "${CMAKE_COMMAND}"
     "-Dcompiler=${CMAKE_CXX_COMPILER}"
-    "-Dincludes=$<TARGET_PROPERTY:inbox_core,INCLUDE_DIRECTORIES>"
+    "-Dincludes=$<TARGET_PROPERTY:inbox_actors,INCLUDE_DIRECTORIES>"
     "-Dfile=${CMAKE_CURRENT_SOURCE_DIR}/${file}.cpp"
     -P "${CMAKE_CURRENT_SOURCE_DIR}/compile.cmake")
   set_tests_properties(compile_fail_${file} PROPERTIES

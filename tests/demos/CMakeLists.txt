@@ -11,6 +11,12 @@ if(TARGET quickstart)
   set_tests_properties(quickstart PROPERTIES LABELS apps TIMEOUT 120)
 endif()
 
+if(TARGET caf_shop)
+  add_test(NAME caf_shop COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/caf_shop.sh $<TARGET_FILE:caf_shop>)
+  add_test(NAME caf_shop_test COMMAND caf_shop_test)
+  set_tests_properties(caf_shop caf_shop_test PROPERTIES LABELS apps TIMEOUT 180)
+endif()
+
 # Worker nodes are killed, stopped and cut off.
 if(TARGET cluster)
   add_test(NAME cluster COMMAND ${PROJECT_SOURCE_DIR}/apps/demos/cluster/run

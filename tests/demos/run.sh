@@ -211,13 +211,3 @@ until_answer "SELECT value > '2026-01-03', (SELECT count(finished_at) FROM inbox
 drain
 [ "$(grep -c 'a report for the board' "$folder/output")" = 1 ] || fail "no single report"
 echo "15_schedules: passed"
-
-fresh
-# Its input ends, as by Enter, once both jobs have finished.
-{
-  until_migrated
-  ask "INSERT INTO inbox_jobs (queue, payload) VALUES ('mails', '')"
-  until_answer "SELECT count(finished_at) FROM inbox_jobs" 2
-} | "$programs/17_typed_actor" "$db" >"$folder/output" 2>&1 || fail "exit $?"
-[ "$(grep '^sent: ' "$folder/output")" = 'sent: Hello, Ada' ] || fail "other mails were sent"
-echo "17_typed_actor: passed"

@@ -85,7 +85,8 @@ endif()
 if(TARGET inbox::stand AND TARGET inboxctl AND INBOX_MYSQL AND TARGET inbox::nodes
     AND TARGET inbox::monitor AND TARGET inbox::http)
   inbox_suites(faults_call_path
-    SOURCES call_path_test.cpp call_stops_test.cpp
+    SOURCES call_path_test.cpp call_stops_test.cpp follow_ups_test.cpp
+      queue_actor_test.cpp result_waits_test.cpp
     LINK inbox::stand inbox::mysql inbox::nodes inboxctl_parts Httplib::httplib
       MySQLConnector::MySQLConnector SQLiteCpp
     LABELS faults)

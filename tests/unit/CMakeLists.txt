@@ -192,10 +192,13 @@ inbox_suites(unit_threads
   LABELS unit plain)
 inbox_suites(unit_service
   SOURCES
+    actors/host_options_test.cpp
+    actors/inspected_json_test.cpp
     actors/inspected_test.cpp
     actors/notify/listener_test.cpp
     actors/service/service_test.cpp
     actors/workers/handler_pool_test.cpp
+    actors/write_backlog_test.cpp
   LINK inbox::actors inbox_scripted
   LABELS unit)
 

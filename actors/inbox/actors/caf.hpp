@@ -50,14 +50,14 @@ namespace detail {
 template <class Signature>
 struct signature;
 
-template <class A>
-struct signature<caf::result<void>(A)> {
-  using type = caf::reacts_to<A>;
+template <class... A>
+struct signature<caf::result<void>(A...)> {
+  using type = caf::reacts_to<A...>;
 };
 
-template <class R, class A>
-struct signature<caf::result<R>(A)> {
-  using type = typename caf::replies_to<A>::template with<R>;
+template <class R, class... A>
+struct signature<caf::result<R>(A...)> {
+  using type = typename caf::replies_to<A...>::template with<R>;
 };
 
 } // namespace detail
@@ -124,13 +124,13 @@ private:
 };
 
 /// Sends a message; there is no answer.
-template <class Self, class To, class Message>
-void tell(Self* self, const To& to, Message message) {
+template <class Self, class To, class... Message>
+void tell(Self* self, const To& to, Message... message) {
 #if CAF_MAJOR_VERSION > 0
-  self->mail(std::move(message)).send(to);
+  self->mail(std::move(message)...).send(to);
 #else
   if (to)
-    self->send(to, std::move(message));
+    self->send(to, std::move(message)...);
 #endif
 }
 
@@ -146,12 +146,12 @@ void tell_after(Self* self, const To& to,
 }
 
 /// Sends a message from outside any actor.
-template <class To, class Message>
-void tell_anonymously(const To& to, Message message) {
+template <class To, class... Message>
+void tell_anonymously(const To& to, Message... message) {
 #if CAF_MAJOR_VERSION > 0
-  caf::anon_mail(std::move(message)).send(to);
+  caf::anon_mail(std::move(message)...).send(to);
 #else
-  caf::anon_send(to, std::move(message));
+  caf::anon_send(to, std::move(message)...);
 #endif
 }
 
@@ -169,12 +169,12 @@ void tell_anonymously_after(const To& to,
 }
 
 /// Sends a message and waits, without blocking, for the answer.
-template <class Self, class To, class Timeout, class Message>
-auto ask(Self* self, const To& to, Timeout timeout, Message message) {
+template <class Self, class To, class Timeout, class... Message>
+auto ask(Self* self, const To& to, Timeout timeout, Message... message) {
 #if CAF_MAJOR_VERSION > 0
-  return self->mail(std::move(message)).request(to, timeout);
+  return self->mail(std::move(message)...).request(to, timeout);
 #else
-  return self->request(to, timeout, std::move(message));
+  return self->request(to, timeout, std::move(message)...);
 #endif
 }
 
@@ -190,6 +190,24 @@ void on_down(Self* self, const Other& other, F f) {
 #endif
 }
 
+/// A behavior that passes the reason of an exit message to `on_exit`, and does
+/// not end by it. A `kill` still ends the actor.
+template <class Interface, class Self, class OnExit, class... Handlers>
+typename Interface::behavior_type trapping_exit([[maybe_unused]] Self* self,
+                                                OnExit on_exit,
+                                                Handlers... handlers) {
+  auto handler = [on_exit](caf::exit_msg& exit) {
+    if (exit.reason != caf::none)
+      on_exit(exit.reason);
+  };
+#if CAF_MAJOR_VERSION > 0
+  return {std::move(handlers)..., std::move(handler)};
+#else
+  self->set_exit_handler(std::move(handler));
+  return {std::move(handlers)...};
+#endif
+}
+
 /// What went wrong, in CAF's words.
 inline std::string render([[maybe_unused]] const caf::actor_system& in,
                           const caf::error& why) {
@@ -202,7 +220,7 @@ inline std::string render([[maybe_unused]] const caf::actor_system& in,
 
 /// The category and code of an error as text, without its context.
 inline std::string error_kind(const caf::error& why) {
-  if (!why)
+  if (why == caf::none)
     return {};
 #if CAF_MAJOR_VERSION > 0
   const std::string category{caf::query_type_name(why.category())};

@@ -38,8 +38,12 @@
 
 namespace inbox {
 
+enum class caf_errc : std::uint8_t;
 class outcome;
 struct message;
+struct enqueued_job;
+struct job_info;
+struct job_options;
 struct add_row;
 struct await_result;
 struct result_reply;
@@ -98,6 +102,7 @@ struct open_session;
 struct order_batch;
 struct poll;
 struct pool_tick;
+struct progress_report;
 struct prune_records;
 struct read_controls;
 struct recall;
@@ -153,7 +158,7 @@ struct message_list {
       caf::core::init_global_meta_objects();
       const caf::detail::meta_object all[] = {
         caf::detail::make_meta_object<Each>(caf::type_name_v<Each>)...};
-      caf::detail::set_global_meta_objects(First, caf::make_span(all));
+      caf::detail::set_global_meta_objects(caf::type_id_t{First}, all);
       return true;
     }();
 #endif
@@ -188,7 +193,10 @@ using service_messages = message_list<
   close_outbox, controls_read, mark_records, marks_written, prune_records,
   read_controls, record_checked, record_message, release_record, resend_later,
   resend_step_ended, schedule_ran, set_paused, share_polls, shared_poll_ended,
-  stop_work, await_result, result_reply, signal_workflow, signal_reply>;
+  stop_work, await_result, result_reply, signal_workflow, signal_reply,
+  // these cross nodes
+  caf_errc, job_info, progress_report, job_options, enqueued_job,
+  std::vector<enqueued_job>>;
 
 /// A message that never leaves its process carries `using local = void;`.
 template <class T>
@@ -216,7 +224,7 @@ struct caf::allowed_unsafe_message_type<T> : std::true_type {
 
 template <inbox::actors::numbered_message T>
 struct caf::type_id<T> {
-  static constexpr type_id_t value = inbox::actors::message_number<T>;
+  static constexpr type_id_t value{inbox::actors::message_number<T>};
 };
 
 template <inbox::actors::numbered_message T>
@@ -297,7 +305,8 @@ bool from_octets(std::span<const std::byte> octets, T& into) {
 #if CAF_MAJOR_VERSION > 0
   caf::binary_deserializer from{
     caf::const_byte_span{octets.data(), octets.size()}};
-  return from.apply(into) && from.remaining() == 0;
+  std::byte surplus{};
+  return from.apply(into) && !from.value(surplus);
 #else
   caf::binary_deserializer from{
     nullptr, reinterpret_cast<const char*>(octets.data()), octets.size()};
@@ -310,5 +319,16 @@ bool from_octets(std::span<const std::byte> octets, T& into) {
 namespace inbox {
 
 using actors::inspect_fields; // for the core's own types, which know no CAF
+
+/// Registers a block of type ids, with CAF 0.17 or 1.x. Call it before the
+/// actor system exists.
+template <class IdBlock>
+void add_types([[maybe_unused]] caf::actor_system_config& config) {
+#if CAF_MAJOR_VERSION > 0
+  caf::init_global_meta_objects<IdBlock>();
+#else
+  config.add_message_types<IdBlock>();
+#endif
+}
 
 } // namespace inbox

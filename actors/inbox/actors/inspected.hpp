@@ -1,7 +1,22 @@
 #pragma once
 
 #include "inbox/actors/caf.hpp"
+#include "inbox/actors/detail/json_inspector.hpp"
 #include "inbox/delivery/handler_adapt.hpp"
+
+/// Defines `to_json` and `from_json` by a type's `inspect` function, so that it
+/// can be a job, a result or a published message. Use it in the type's
+/// namespace. The types of its fields need only `inspect`.
+#define INBOX_JSON_FROM_INSPECT(Type)                                          \
+  [[maybe_unused]] inline void to_json(nlohmann::json& json,                   \
+                                       const Type& value) {                    \
+    ::inbox::detail::json_inspector{json}.run(                                 \
+      const_cast<std::add_lvalue_reference_t<Type>>(value));                   \
+  }                                                                            \
+  [[maybe_unused]] inline void from_json(                                      \
+    const nlohmann::json& json, std::add_lvalue_reference_t<Type> value) {     \
+    ::inbox::detail::json_inspector{json}.run(value);                          \
+  }
 
 namespace inbox {
 
@@ -13,6 +28,8 @@ namespace inbox {
 ///
 /// The payload is the value in CAF's binary format, as `to_payload` writes it.
 /// Whoever writes it and whoever reads it use the same version of CAF.
+/// It needs a binary column. For the standard table, see
+/// `INBOX_JSON_FROM_INSPECT`.
 template <class T>
 struct inspected {
   T value{}; ///< what the payload holds

@@ -5,9 +5,12 @@
 
 // Whatever defines a message of services.
 #include "inbox/actors/actor_handler.hpp"
+#include "inbox/actors/caf_error.hpp"
 #include "inbox/actors/control/control_actor.hpp"
+#include "inbox/actors/job_info.hpp"
 #include "inbox/actors/locks/lock_registry.hpp"
 #include "inbox/actors/outbox/protocol.hpp"
+#include "inbox/actors/queue_messages.hpp"
 #include "inbox/actors/result_reader.hpp"
 #include "inbox/actors/service/scheduler_actor.hpp"
 #include "inbox/actors/spawn_service.hpp"
@@ -105,6 +108,11 @@ void configure(caf::actor_system_config& host) {
   actors::add_message<message>(host, "inbox::message");
   actors::add_message<outcome>(host, "inbox::outcome");
   actors::add_message<stop_request>(host, "inbox::stop_request");
+  actors::add_message<job_info>(host, "inbox::job_info");
+  actors::add_message<actors::progress_report>(host, "inbox::progress_report");
+  actors::add_message<job_options>(host, "inbox::job_options");
+  actors::add_message<enqueued_job>(host, "inbox::enqueued_job");
+  actors::add_message<std::vector<enqueued_job>>(host, "inbox::enqueued_jobs");
 }
 
 namespace actors {

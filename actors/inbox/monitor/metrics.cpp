@@ -2,6 +2,7 @@
 
 #include <charconv>
 
+#include "inbox/actors/exported_metrics.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -33,15 +34,9 @@ std::string number(double value) {
 /// "inbox_acked_rows_total", "inbox_empty_claims_total", "inbox_held_rows"
 std::string name_of(const queue_figure& figure) {
   auto name = "inbox_" + std::string{figure.name};
-  const bool is_time = figure.unit == "microseconds";
-  if (!name.ends_with(figure.unit))
-    name += "_" + std::string{is_time ? "seconds" : figure.unit};
+  if (const auto unit = exported_unit(figure); !unit.empty())
+    name += "_" + std::string{unit};
   return name + (figure.is == queue_figure::kind::total ? "_total" : "");
-}
-
-double value_of(const queue_figure& figure, const queue_snapshot& queue) {
-  const auto value = static_cast<double>(queue.*figure.value);
-  return figure.unit == "microseconds" ? value / 1e6 : value;
 }
 
 void add_queues(metrics_text& to, const std::vector<queue_snapshot>& all) {
@@ -51,7 +46,7 @@ void add_queues(metrics_text& to, const std::vector<queue_snapshot>& all) {
   };
   for (const auto& figure : queue_figures) {
     to.begin(figure);
-    each([&](const auto& queue) { return value_of(figure, queue); });
+    each([&](const auto& queue) { return exported_value(figure, queue); });
   }
   to.begin("inbox_wait_seconds",
            "Time from a job's due time to the start of its handler",

@@ -1,5 +1,7 @@
 #include "inbox/any/by_url.hpp"
 
+#include "inbox/settings.hpp"
+
 #include <algorithm>
 #include <array>
 
@@ -115,6 +117,14 @@ inbox::pool pool(const std::string& url, const pool_settings& how) {
   if (scheme == "sqlite")
     return sqlite_pool(url, how);
   return {unknown(scheme), how.size};
+}
+
+inbox::pool pool_for(const database_settings& database) {
+  return pool(database.url,
+              {.size = database.pool,
+               .listen_notify = database.listen_notify,
+               .prepared_statements = database.prepared_statements,
+               .wal = database.wal});
 }
 
 } // namespace inbox::any

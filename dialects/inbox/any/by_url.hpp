@@ -7,6 +7,10 @@
 #include "inbox/statements/pool.hpp"
 #include "inbox/values/log.hpp"
 
+namespace inbox {
+struct database_settings; // "inbox/settings.hpp"
+} // namespace inbox
+
 /// Whichever database a URL names when the program runs.
 namespace inbox::any {
 
@@ -28,5 +32,8 @@ struct pool_settings {
 /// @returns in `to`, `errc::unknown_database` for another scheme, naming those
 ///          that are known, and for a database that this build leaves out.
 inbox::pool pool(const std::string& url, const pool_settings& how = {});
+
+/// A pool over the database of a configuration file, or of `host_options`.
+inbox::pool pool_for(const database_settings& database);
 
 } // namespace inbox::any

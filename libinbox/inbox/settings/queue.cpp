@@ -67,32 +67,6 @@ void read_policies(section& in, subscription_settings& how) {
   read_backoff(in, how.on_failure);
 }
 
-subscription_settings read_settings(section& in, subscription_settings how) {
-  in.read("group", how.group);
-  in.read("workers", how.workers, 1);
-  in.read("batch", how.batch, 1);
-  in.read("workers_by_key", how.workers_by_key);
-  in.read("ordered_by_key", how.ordered_by_key);
-  in.read("fair_by_key", how.fair_by_key);
-  in.read("most_at_once", how.most_at_once, std::uint32_t{1});
-  in.read("most_a_minute", how.most_a_minute, std::uint32_t{1});
-  in.read("commit_every", how.commit_every, 1);
-  in.read("prefetch", how.prefetch, 1);
-  in.read("handler_pool", how.handler_pool, std::uint32_t{1});
-  in.read("timeout", how.timeout, 0s);
-  in.read("poll_interval", how.poll_interval, 1ms);
-  in.read("lease", how.lease, 1s);
-  in.read("max_attempts", how.max_attempts, std::uint32_t{1});
-  in.read("max_age", how.max_age, 1ms);
-  in.read("expires_after", how.expires_after, 1ms);
-  in.read("dead_letter", how.dead_letter);
-  read_policies(in, how);
-  in.read("drain_timeout", how.drain_timeout, 0s);
-  in.read("keep_finished", how.keep_finished, 0s);
-  in.read("delete_when_done", how.delete_when_done);
-  return how;
-}
-
 std::vector<std::string> read_exec(section& in) {
   std::vector<std::string> exec;
   in.read("exec", exec);
@@ -167,6 +141,32 @@ void check_records(section& in, const table& t) {
 }
 
 } // namespace
+
+subscription_settings read_settings(section& in, subscription_settings how) {
+  in.read("group", how.group);
+  in.read("workers", how.workers, 1);
+  in.read("batch", how.batch, 1);
+  in.read("workers_by_key", how.workers_by_key);
+  in.read("ordered_by_key", how.ordered_by_key);
+  in.read("fair_by_key", how.fair_by_key);
+  in.read("most_at_once", how.most_at_once, std::uint32_t{1});
+  in.read("most_a_minute", how.most_a_minute, std::uint32_t{1});
+  in.read("commit_every", how.commit_every, 1);
+  in.read("prefetch", how.prefetch, 1);
+  in.read("handler_pool", how.handler_pool, std::uint32_t{1});
+  in.read("timeout", how.timeout, 0s);
+  in.read("poll_interval", how.poll_interval, 1ms);
+  in.read("lease", how.lease, 1s);
+  in.read("max_attempts", how.max_attempts, std::uint32_t{1});
+  in.read("max_age", how.max_age, 1ms);
+  in.read("expires_after", how.expires_after, 1ms);
+  in.read("dead_letter", how.dead_letter);
+  read_policies(in, how);
+  in.read("drain_timeout", how.drain_timeout, 0s);
+  in.read("keep_finished", how.keep_finished, 0s);
+  in.read("delete_when_done", how.delete_when_done);
+  return how;
+}
 
 expected<queue_settings> read_queue(section& in,
                                     const queue_settings* standard) {

@@ -5,6 +5,12 @@
 
 namespace inbox::settings {
 
+/// Reads the keys of [database]. Errors stay in `in`.
+database_settings read_database_keys(section& in);
+
+/// Reads the keys that say how a queue is served. Errors stay in `in`.
+subscription_settings read_settings(section& in, subscription_settings how);
+
 /// Reads one section [queue.NAME] with its [queue.NAME.columns] and checks
 /// everything that needs no database.
 /// @param standard what a queue without a table starts from; may be null.

@@ -194,8 +194,8 @@ expected<node> parse_tree(std::string_view text, const std::string& file,
 
 failure fault_at(const std::string& file, std::uint32_t line, std::string why,
                  errc code) {
-  return failure{code,
-                 file + ":" + std::to_string(line) + ": " + std::move(why)};
+  const auto place = line == 0 ? file : file + ":" + std::to_string(line);
+  return failure{code, place + ": " + std::move(why)};
 }
 
 } // namespace inbox::settings

@@ -52,6 +52,7 @@ std::string_view to_string(errc code) noexcept {
     case errc::no_receiver: return "no_receiver";
     case errc::no_such_job: return "no_such_job";
     case errc::job_failed: return "job_failed";
+    case errc::overloaded: return "overloaded";
   }
   return "unknown";
 }
@@ -112,6 +113,7 @@ bool failure::is_retryable() const noexcept {
     case errc::read_only:
     case errc::timed_out:
     case errc::connection_lost:
+    case errc::overloaded:
     case errc::no_session: return true;
     default: return false;
   }

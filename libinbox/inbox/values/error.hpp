@@ -68,6 +68,7 @@ enum class errc : std::uint8_t {
   no_receiver, ///< A message was published, and nobody was listening.
   no_such_job, ///< The table has no job with that id.
   job_failed,  ///< The job that was waited for ended without success.
+  overloaded,  ///< Too many requests are waiting; this one had no effect.
 };
 
 /// The code as it is written in the source, for logs and tests.

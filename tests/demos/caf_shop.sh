@@ -1,0 +1,48 @@
+#!/bin/bash
+# caf_shop.sh PROGRAM: runs the shop's three nodes as the manual does.
+set -euo pipefail
+program=$(realpath "$1")
+folder=$(mktemp -d)
+cd "$folder"
+trap 'jobs -p | xargs -r kill -9; rm -rf "$folder"' EXIT
+
+fail() {
+  echo "FAILED: $*" >&2
+  tail ./*.log >&2
+  exit 1
+}
+
+# expect NODE PATTERN: waits for a line of that node's output.
+expect() {
+  for _ in $(seq 600); do
+    ! grep -qs "$2" "$1.log" || return 0
+    sleep 0.1
+  done
+  fail "the $1 did not print $2"
+}
+
+! "$program" >usage.log 2>&1 || fail "the shop starts without a database"
+expect usage 'pass --inbox.url'
+
+"$program" --inbox.url=sqlite:shop.db --port=0 --node-port=0 \
+  --inbox.queue.orders.max_attempts=1 >shop.log 2>&1 &
+shop=$!
+expect shop 'ports: '
+read -r _ port node_port < <(grep -o 'ports: .*' shop.log)
+"$program" --printer --node-port="$node_port" >printer.log 2>&1 &
+printer=$!
+
+# The first order ends the clerk, and its replacement takes the second.
+"$program" --port="$port" --buy=nothing --count=0 >customer.log 2>&1
+expect customer 'the job is dead'
+"$program" --port="$port" --buy=book --count=2 >customer.log 2>&1
+expect customer 'paid 500 cents'
+expect printer 'label: 2 x book'
+expect shop 'sold: \[500\]'
+
+for node in "$printer" "$shop"; do
+  kill -TERM "$node"
+  wait "$node" || fail "exit code $? after SIGTERM"
+done
+rows=$(sqlite3 -newline ' ' shop.db 'SELECT queue, status FROM inbox_jobs ORDER BY id')
+[[ $rows == 'orders|failed orders|done labels|done ' ]] || fail "the jobs are $rows"
