@@ -272,3 +272,31 @@ CAF_TEST(the outcome decides what becomes of the job) {
     CAF_CHECK_EQUAL(at.column(ids[2], "attempts"), "2");
   });
 }
+CAF_TEST(follow ups commit with the ack and continue the trace) {
+  constexpr auto no_field = ": its protocol has no follow-ups";
+  constexpr auto no_outcome = ": a step returns no outcome";
+  for_each_kind(
+    {cell::postgres_lease},
+    [](shop& at, kind which, cell) {
+      at.server->route("renamed", at.queue.description);
+      at.server->layer([](outgoing message, const publisher& next) {
+        message.name = "renamed";
+        return next(message);
+      });
+      const auto id = add_traced(at);
+      const served_kind served{
+        at, which, shop::settings(), [&at](const call&) {
+          return ack_with("7").then(at.helpers, "x").then({.name = "sold"});
+        }};
+      CAF_CHECK_EQUAL(at.await_end(id), "7");
+      CAF_CHECK_EQUAL(count_rows(at, "inbox_jobs"), 3);
+      CAF_CHECK_EQUAL(
+        at.db->count("SELECT count(DISTINCT xmin::text) FROM inbox_jobs"), 1);
+      CAF_CHECK_EQUAL(passed_on(at), sender);
+    },
+    {{kind::program, no_field},
+     {kind::long_running, no_field},
+     {kind::http, no_field},
+     {kind::step, no_outcome},
+     {kind::transactional_step, no_outcome}});
+}

@@ -31,7 +31,9 @@ enum class kind : std::uint8_t {
   transactional,
   asynchronous,
   actor,
+  typed_actor,
   node,
+  node_actor,
   program,
   long_running,
   http,
@@ -41,9 +43,13 @@ enum class kind : std::uint8_t {
 };
 
 inline constexpr std::array kind_names{
-  "function", "batch",    "transactional", "asynchronous",
-  "actor",    "node",     "program",       "long-running program",
-  "HTTP",     "workflow", "step",          "transactional step"};
+  "function",      "batch",
+  "transactional", "asynchronous",
+  "actor",         "supervised typed actor",
+  "node",          "actor on a node",
+  "program",       "long-running program",
+  "HTTP",          "workflow",
+  "step",          "transactional step"};
 
 /// What the function gets of a job.
 struct call {
@@ -137,14 +143,18 @@ private:
                   .transaction = transaction});
   }
 
+  static outcome outcome_or_throw(const handled& answer) {
+    if (!answer)
+      throw std::runtime_error{answer.error().message()};
+    return *answer;
+  }
+
   /// As a step reports its end: by a value, or by an exception.
   text call_in_step(const context& job,
                     lent_client* transaction = nullptr) const {
-    const auto answer = call_with(job, transaction);
-    if (!answer)
-      throw std::runtime_error{answer.error().message()};
-    return answer->what() == outcome::kind::drop ? "drop"
-                                                 : text{answer->result()};
+    const auto answer = outcome_or_throw(call_with(job, transaction));
+    return answer.what() == outcome::kind::drop ? "drop"
+                                                : text{answer.result()};
   }
 
   handler function(handler_needs needs = {}) const {
@@ -168,8 +178,10 @@ private:
           return answers;
         }});
       case kind::asynchronous: return use(async_workers(threads_));
-      case kind::actor: return use(stoppable(spawn_actor()));
-      case kind::node: return use(start_node());
+      case kind::actor: return use(stoppable(actor_ = spawn_actor(host())));
+      case kind::typed_actor: return use(typed_actors());
+      case kind::node: return use(start_node(function()));
+      case kind::node_actor: return use(start_node(typed_actors()));
       case kind::program:
       case kind::long_running:
       case kind::http: return serve_as_inboxctl();
@@ -180,10 +192,10 @@ private:
       const auto lent = [&](transaction<Db>& in) {
         return call_in_step(s.job(), &in.lent());
       };
-      text result;
       if (which_ == kind::workflow)
-        result = plain();
-      else if (which_ == kind::step)
+        co_return outcome_or_throw(call_with(s.job()));
+      text result;
+      if (which_ == kind::step)
         result = co_await s.step("work", plain);
       else
         result = co_await s.step("work", lent);
@@ -192,26 +204,40 @@ private:
     at_.server->serve(at_.jobs, flow, at_.queue.settings);
   }
 
-  /// A thread sends the job's id when its answer is ready.
-  caf::actor spawn_actor() {
+  caf::actor_system& host() {
     configure(config_);
+    return system_.emplace(config_);
+  }
+
+  actor_handler typed_actors() {
+    return supervised([this, &system = host()] {
+      return caf::actor_cast<stoppable_job_handler<text>>(spawn_actor(system));
+    });
+  }
+
+  /// A thread sends the job's id when its answer is ready.
+  caf::actor spawn_actor(caf::actor_system& system) {
     using promises = std::map<
       text, std::pair<caf::response_promise, std::shared_ptr<handled>>>;
     const auto behavior =
       [this](caf::event_based_actor* self) -> caf::behavior {
       const auto open = std::make_shared<promises>();
+      const auto run = [this, self, open](const text& payload,
+                                          const job_info& job) {
+        const auto answer = std::make_shared<handled>();
+        (*open)[job.id] = {self->make_response_promise(), answer};
+        threads_->run(
+          job.id, {.payload = payload, .headers = job.headers},
+          [answer, id = job.id, to = caf::actor{self}](handled done) {
+            *answer = std::move(done);
+            actors::tell_anonymously(to, id);
+          });
+        return (*open)[job.id].first;
+      };
       return {
-        [this, self, open](const message& job) {
-          const auto answer = std::make_shared<handled>();
-          (*open)[job.id] = {self->make_response_promise(), answer};
-          threads_->run(
-            job.id,
-            {.payload = job.payload, .headers = *parse_headers(job.headers)},
-            [answer, id = job.id, to = caf::actor{self}](handled done) {
-              *answer = std::move(done);
-              actors::tell_anonymously(to, id);
-            });
-          return (*open)[job.id].first;
+        run,
+        [self, run](const message& job) {
+          return run(job.payload, job_info::of(job, self->current_sender()));
         },
         [this](const stop_request& order) { threads_->request_stop(order.id); },
         [open](const text& id) {
@@ -222,16 +248,17 @@ private:
             promise.deliver(caf::make_error(caf::sec::runtime_error));
         }};
     };
-    return actor_ = system_.emplace(config_).spawn(behavior);
+    return system.spawn(behavior);
   }
 
-  node_port start_node() {
+  template <class Handler>
+  node_port start_node(Handler target) {
     auto port = unbox(node_port::open({.log = silent}));
     node_.emplace(worker_node_settings{
       .services = {"127.0.0.1:" + std::to_string(port.port())},
       .slots = at_.queue.settings.workers,
       .log = silent});
-    unbox(node_->serve("jobs", function()).start());
+    unbox(node_->serve(at_.jobs, std::move(target)).start());
     return port_.emplace(port);
   }
 

@@ -1,8 +1,12 @@
 #pragma once
 
 #include <caf/actor.hpp>
+#include <caf/expected.hpp>
 
+#include "inbox/actors/caf_error.hpp"
+#include "inbox/actors/detail/typed_jobs.hpp"
 #include "inbox/actors/message.hpp"
+#include "inbox/actors/remote_workers.hpp"
 #include "inbox/delivery/context.hpp"
 #include "inbox/table/policy.hpp"
 
@@ -32,27 +36,91 @@ using handler_actor = actors::interface<caf::result<outcome>(message)>;
 using stoppable_handler_actor = actors::interface<
   caf::result<outcome>(message), caf::result<void>(stop_request)>;
 
+/// The interface of an actor that takes decoded jobs. It may take more.
+template <class Job>
+using job_handler = actors::interface<caf::result<outcome>(Job, job_info)>;
+
+/// A `job_handler` that also receives stop requests.
+template <class Job>
+using stoppable_job_handler = actors::interface<
+  caf::result<outcome>(Job, job_info), caf::result<void>(stop_request)>;
+
+/// What `supervised` returns.
+template <class Factory>
+struct supervised_actor {
+  std::shared_ptr<Factory> factory; ///< returns the next actor
+  backoff restart;                  ///< the waits between its calls
+};
+
+/// A handler whose actor is replaced when it ends:
+/// `serve(orders, inbox::supervised([&] { return system.spawn(clerk); }))`.
+/// @param factory returns an actor's handle or a `caf::expected` of one. It
+///        runs on a separate thread, and may block, throw or fail. When the
+///        queue stops, a local actor from the factory gets an exit message.
+/// @param restart the waits before further calls. They start over once an actor
+///        has returned an outcome.
+template <std::invocable Factory>
+supervised_actor<Factory>
+supervised(Factory factory, backoff restart = {.first = 100ms, .cap = 10s}) {
+  return {std::make_shared<Factory>(std::move(factory)), restart};
+}
+
 /// An actor, local or remote, as the handler of a queue. Its actor system
 /// outlives the service.
 struct actor_handler {
   /// Checks the actor's interface at compile time.
-  template <class... Signatures>
-  actor_handler(const caf::typed_actor<Signatures...>& typed)
+  /// @tparam Job the queue's job type; `void` takes it from the interface.
+  template <class... Signatures, class Job = void>
+  actor_handler(const caf::typed_actor<Signatures...>& typed,
+                std::type_identity<Job> = {})
     : actor{caf::actor_cast<caf::actor>(typed)},
-      takes_stop_requests{actors::implements<caf::typed_actor<Signatures...>,
-                                             stoppable_handler_actor>} {
-    static_assert(
-      actors::implements<caf::typed_actor<Signatures...>, handler_actor>,
-      "inbox: a handler actor must respond to inbox::message with "
-      "inbox::outcome; add that to its interface");
+      takes_stop_requests{actors::implements<
+        caf::typed_actor<Signatures...>,
+        actors::interface<caf::result<void>(stop_request)>>} {
+    using handle = caf::typed_actor<Signatures...>;
+    using job = typename detail::chosen_job<
+      Job, typename detail::jobs_in<typename handle::signatures>::type>::type;
+    if constexpr (!detail::takes_job<handle, job>)
+      static_assert(actors::implements<handle, handler_actor>,
+                    "inbox: a handler actor must respond with inbox::outcome "
+                    "to (Job, inbox::job_info), where Job is the queue's job "
+                    "type, or to inbox::message; add that to its interface");
+    else if constexpr (detail::check_input<job>())
+      make_request = detail::make_job_request<job>;
   }
+
+  /// Checks the interface of the factory's actors at compile time.
+  template <class Factory, class Job = void>
+  actor_handler(const supervised_actor<Factory>& source,
+                std::type_identity<Job> = {})
+    : takes_stop_requests{false},
+      factory{[make = source.factory] { return from_result<Job>((*make)()); }},
+      restart{source.restart} {}
 
   /// For a dynamically typed actor; see `stoppable`.
   explicit actor_handler(caf::actor dynamic, bool stoppable = false)
     : actor{std::move(dynamic)}, takes_stop_requests{stoppable} {}
 
-  caf::actor actor;         ///< answers each `message` with an `outcome`
+  caf::actor actor;         ///< answers each job with an `outcome`
   bool takes_stop_requests; ///< whether it is sent a `stop_request`
+  /// Decodes a job for a `job_handler`. If null, the actor gets a `message`.
+  expected<caf::message> (*make_request)(const delivery&, job_info) = nullptr;
+  /// Set by `supervised` instead of `actor`.
+  std::function<expected<actor_handler>()> factory{};
+  backoff restart{}; ///< the waits between calls of `factory`
+
+private:
+  template <class Job, class Handle>
+  static expected<actor_handler> from_result(const Handle& handle) {
+    return actor_handler{detail::for_job<Job>(handle)};
+  }
+  template <class Job, class Handle>
+  static expected<actor_handler>
+  from_result(const caf::expected<Handle>& handle) {
+    if (!handle)
+      return tl::make_unexpected(to_failure(handle.error()));
+    return from_result<Job>(*handle);
+  }
 };
 
 /// Says that a dynamically typed actor also takes `stop_request`:

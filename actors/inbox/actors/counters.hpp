@@ -43,6 +43,8 @@ struct queue_snapshot {
   std::uint64_t given_back = 0;
   /// Jobs that were discarded because they did not start in time.
   std::uint64_t expired = 0;
+  /// Why the queue has no handler actor and claims nothing; otherwise empty.
+  std::string handler_problem{};
 };
 
 /// One figure of a queue, for whoever shows or exports them all.
@@ -107,7 +109,7 @@ inline constexpr std::array queue_figures{
                "Jobs discarded because they did not start in time"},
 };
 static_assert(sizeof(queue_snapshot)
-                == sizeof(std::string)
+                == 2 * sizeof(std::string)
                      + (queue_figures.size() + 1) * sizeof(std::uint64_t)
                      + 2 * sizeof(time_histogram),
               "inbox: a metric of queue_snapshot is missing in queue_figures");

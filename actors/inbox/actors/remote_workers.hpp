@@ -12,6 +12,8 @@ namespace inbox {
 
 struct actor_handler; // "inbox/actors/actor_handler.hpp"
 class async_handler;  // "inbox/actors/async_handler.hpp"
+template <class Factory>
+struct supervised_actor; // "inbox/actors/actor_handler.hpp"
 
 namespace actors {
 class call_ends;
@@ -43,6 +45,27 @@ inline constexpr bool runs_elsewhere
 
 template <class... Signatures>
 inline constexpr bool runs_elsewhere<caf::typed_actor<Signatures...>> = true;
+
+template <class Factory>
+inline constexpr bool runs_elsewhere<supervised_actor<Factory>> = true;
+
+/// Whether a handler's interface is checked against its queue's job type.
+template <class F>
+inline constexpr bool has_actor_interface = false;
+template <class... Signatures>
+inline constexpr bool
+  has_actor_interface<caf::typed_actor<Signatures...>> = true;
+template <class Factory>
+inline constexpr bool has_actor_interface<supervised_actor<Factory>> = true;
+
+/// Binds such a handler to a job type, and copies any other.
+template <class Job, class F, class Bound = actor_handler>
+auto for_job(const F& target) {
+  if constexpr (has_actor_interface<F>)
+    return Bound{target, std::type_identity<Job>{}};
+  else
+    return target;
+}
 
 } // namespace detail
 

@@ -107,12 +107,13 @@ public:
 
   /// Serves a queue of the standard table with any kind of handler:
   /// `serve(mails, send_mail, {.workers = 4})`. A function takes a `Job`, or a
-  /// batch of them.
+  /// batch of them. An actor is a `job_handler<Job>`, or takes a `message`.
   template <class Job, class F>
   service& serve(const job_queue<Job>& queue, F with,
                  subscription_settings settings = {}) {
     if constexpr (detail::runs_elsewhere<F>) {
-      return serve(queue.to_subscription(std::move(settings)), with);
+      return serve(queue.to_subscription(std::move(settings)),
+                   detail::for_job<Job>(with));
     } else {
       using input = typename detail::input_type<F>::type;
       static_assert(std::is_same_v<input, Job> || std::is_void_v<input>,
@@ -129,8 +130,8 @@ public:
   /// The same for a queue that may have been refused already.
   service& serve(expected<subscription> queue, const caf::actor& with);
 
-  /// Serves one queue with a typed actor, or with an actor that takes stop
-  /// requests. Needs "inbox/actors/actor_handler.hpp".
+  /// Serves one queue with a typed, `stoppable` or `supervised` actor.
+  /// Needs "inbox/actors/actor_handler.hpp".
   service& serve(expected<subscription> queue, const actor_handler& with);
 
   /// Serves one queue with a workflow function; see "inbox/workflow.hpp". Up to

@@ -46,7 +46,7 @@ struct service_snapshot {
   /// listen.
   bool listener_connected = false;
   /// It has started, is not draining, has a connection to the database, and no
-  /// queue's last claim failed.
+  /// queue's last claim failed. No queue has a `handler_problem`.
   bool is_ready = false;
   bool has_failed = false; ///< It ended by itself; `stop` says why.
   std::vector<ingest_snapshot> ingests{}; ///< in the order they were declared

@@ -7,12 +7,15 @@
 
 #include "inbox/actors/async_handler.hpp"
 #include "inbox/actors/node_access.hpp"
-#include "inbox/delivery/handler_adapt.hpp"
+#include "inbox/delivery/handler_input.hpp"
 #include "inbox/delivery/tracer.hpp"
 #include "inbox/values/log.hpp"
 #include "inbox/values/time.hpp"
 
 namespace inbox {
+
+template <class Job>
+class job_queue; // "inbox/job_queue.hpp"
 
 #pragma push_macro("slots") // a macro in Qt
 #undef slots
@@ -70,10 +73,30 @@ public:
 
   /// Takes rows of that queue. Refusals are kept for `start`.
   worker_node& serve(std::string queue, handler with);
-  /// The same for a function, as `service::serve` takes it.
+  /// Takes jobs for a function, an actor or a `supervised` actor, as
+  /// `service::serve` does. An actor needs no thread for each job, and its
+  /// system outlives the node.
   template <class F>
   worker_node& serve(std::string queue, F with) {
-    return serve(std::move(queue), handler{adapt(std::move(with))});
+    if constexpr (detail::runs_elsewhere<F>)
+      return serve_actor(std::move(queue), with);
+    else
+      return serve(std::move(queue), handler{adapt(std::move(with))});
+  }
+
+  /// Takes jobs of a queue of the standard table, and checks the handler's job
+  /// type at compile time.
+  template <class Job, class F>
+  worker_node& serve(const job_queue<Job>& queue, F target) {
+    auto name = name_of(queue.to_subscription());
+    if constexpr (detail::runs_elsewhere<F>) {
+      return serve(std::move(name), detail::for_job<Job>(target));
+    } else {
+      using input = typename detail::input_type<F>::type;
+      static_assert(std::is_same_v<input, Job> || std::is_void_v<input>,
+                    "inbox: the handler of a job_queue<Job> takes a Job");
+      return serve(std::move(name), std::move(target));
+    }
   }
 
   /// Takes jobs of that queue for a handler that needs no thread for each. Its
@@ -95,6 +118,11 @@ public:
   void stop();
 
 private:
+  worker_node& serve_actor(std::string queue, const actor_handler& target);
+  worker_node& serve_actor(std::string queue, const caf::actor& target);
+  /// Keeps the error of an invalid queue for `start`.
+  std::string name_of(const expected<subscription>& queue);
+
   class body;
   std::unique_ptr<body> body_;
 };

@@ -27,7 +27,11 @@ public:
       health(answer, !of.snapshot().has_failed);
     });
     answers.Get("/health/ready", [=, &of](const auto&, auto& answer) {
-      health(answer, of.snapshot().is_ready);
+      const auto now = of.snapshot();
+      health(answer, now.is_ready);
+      for (const auto& queue : now.queues)
+        if (!now.is_ready && !queue.handler_problem.empty())
+          answer.body += queue.name + ": " + queue.handler_problem + "\n";
     });
   }
 

@@ -62,12 +62,26 @@ struct drain {
   using local = void;
 };
 
-/// An operator has paused or resumed the queue.
+/// The queue is paused or resumed.
 struct set_paused {
   using local = void;
   bool paused = false;
   /// The sender learns that every receiver has obeyed when this is released.
   std::shared_ptr<void> receipt{};
+  /// The cause is a missing handler actor, and not an operator.
+  bool is_for_handler = false;
+};
+
+/// A queue claims only while neither cause of a pause applies.
+struct pause_causes {
+  bool by_operator = false;
+  bool for_handler = false;
+
+  /// @returns whether the queue is paused now.
+  bool apply(const set_paused& order) noexcept {
+    (order.is_for_handler ? for_handler : by_operator) = order.paused;
+    return by_operator || for_handler;
+  }
 };
 
 /// An actor that claims.

@@ -36,7 +36,9 @@ public:
       [this](calls_ended) { on_calls_ended(); },
       [this](session_news& n) { pass_on(std::move(n)); },
       [this](session_over& o) { on_rest(std::move(o.work)); },
-      [this](const set_paused& order) { of_->book->is_paused = order.paused; },
+      [this](const set_paused& order) {
+        of_->book->is_paused = pauses_.apply(order);
+      },
       [this](tick) {
         ticking_ = false;
         take_up();
@@ -299,6 +301,7 @@ private:
   claimer claimer_;
   std::shared_ptr<session_threads> threads_; ///< or else an actor is asked
   asked_sessions asked_;
+  pause_causes pauses_;
   std::map<std::uint64_t, claim_order> orders_; ///< without a session
   std::map<loan_number, shared_work> trips_;    ///< under way
   std::optional<waiting_sessions> waiting_;

@@ -115,6 +115,18 @@ void node_book::retreat(node_ticket ticket) {
   }
 }
 
+bool node_book::set_offer(node_ticket ticket, const std::string& queue,
+                          bool is_open) {
+  const auto found = nodes_.find(ticket);
+  if (found == nodes_.end())
+    return false;
+  auto& queues = found->second.queues;
+  if (!is_open)
+    return queues.erase(queue) > 0;
+  found->second.returned.clear();
+  return queues.insert(queue).second;
+}
+
 std::vector<node_book::call> node_book::remove(node_ticket ticket) {
   std::vector<call> had;
   for (const auto& [number, c] : calls_)

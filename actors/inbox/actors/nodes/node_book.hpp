@@ -75,6 +75,10 @@ public:
   /// It takes no more rows, and keeps those that it has.
   void retreat(node_ticket ticket);
 
+  /// The node takes jobs of that queue again, or no longer.
+  /// @returns whether that is a change.
+  bool set_offer(node_ticket ticket, const std::string& queue, bool is_open);
+
   /// Takes out a node. @returns the calls that it had.
   std::vector<call> remove(node_ticket ticket);
 

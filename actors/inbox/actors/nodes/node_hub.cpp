@@ -199,9 +199,24 @@ void node_hub::on_answer(const call_answer& a) {
       {ended->row, a.read(), static_cast<stop_reason>(a.asked)});
 }
 
+void node_hub::set_offer(node_ticket ticket, const std::string& queue,
+                         bool is_open) {
+  if (!book_.set_offer(ticket, queue, is_open))
+    return;
+  log_({is_open ? log_level::info : log_level::warning,
+        "worker node " + book_.find(ticket)->name
+          + (is_open ? " has a handler actor again"
+                     : " has no handler actor, and gets no jobs of this queue; "
+                       "see its log"),
+        {{"queue", queue}}});
+  tell_lines({.name = {}, .queues = {queue}});
+}
+
 void node_hub::report_progress(const answer_batch& batch) {
   for (const auto& [call, progress] : batch.progress) {
     std::unique_lock lock{mutex_};
+    if (call == offer_change)
+      set_offer(batch.ticket, progress.message, progress.done != 0);
     const auto job = book_.job_of(batch.ticket, call);
     lock.unlock();
     if (job && job->of().on_progress)

@@ -65,6 +65,7 @@ private:
   void send_orders(node_ticket ticket, std::vector<call_order> orders);
   void check_offers();
   void warn_of_unserved(node_ticket ticket, order_batch notice);
+  void set_offer(node_ticket ticket, const std::string& queue, bool is_open);
   void report_progress(const answer_batch& batch);
   void tell_other_lines(node_ticket ticket, line_number freed_by);
   void tell_lines(const node_book::node& changed);

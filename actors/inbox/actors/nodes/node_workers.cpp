@@ -4,6 +4,7 @@
 #include <deque>
 #include <unordered_set>
 
+#include "inbox/actors/workers/actor_workers.hpp"
 #include "inbox/actors/workers/async_line.hpp"
 #include "inbox/actors/workers/thread_workers.hpp"
 
@@ -74,6 +75,9 @@ public:
     for (const auto& [queue, async] : work->async_handlers)
       async_[queue] = all_.emplace_back(std::make_shared<async_line>(
         std::make_shared<slot_releaser>(async, shared_slots_), slots_, ends));
+    for (const auto& [queue, async] : work->async_handlers)
+      if (auto actor = std::dynamic_pointer_cast<actor_workers>(async))
+        offers_[queue].actor = std::move(actor);
     if (work->handlers.empty())
       return;
     const handler call{[work](const delivery& job, context& about) {
@@ -151,7 +155,20 @@ public:
     return jobs;
   }
 
+  std::map<std::string, bool> take_offer_changes() override {
+    std::map<std::string, bool> changes;
+    for (auto& [queue, offer] : offers_)
+      if (offer.is_open != offer.actor->problem().empty())
+        changes[queue] = offer.is_open = !offer.is_open;
+    return changes;
+  }
+
 private:
+  struct actor_offer {
+    std::shared_ptr<actor_workers> actor;
+    bool is_open = true; ///< as the service knows it
+  };
+
   /// Answers one waiting job, or all of them, without running it.
   void return_waiting(stop_reason why,
                       std::optional<delivery_number> only = {}) {
@@ -173,6 +190,7 @@ private:
   std::deque<shared_delivery> waiting_;
   std::vector<std::shared_ptr<worker_line>> all_;
   std::map<std::string, std::shared_ptr<worker_line>> async_; ///< by queue
+  std::map<std::string, actor_offer> offers_;                 ///< by queue
   std::shared_ptr<worker_line> threads_; ///< null if the node has no function
 };
 

@@ -138,6 +138,11 @@ struct call_progress {
   }
 };
 
+/// No call has this number. A report for it withdraws (`done` is 0) or renews
+/// the node's offer for the queue in its `message`. Services of earlier
+/// releases ignore it.
+inline constexpr call_number offer_change = 0;
+
 /// Several reports and answers in one message.
 struct answer_batch {
   node_ticket ticket = 0;

@@ -9,6 +9,7 @@
 #include "inbox/actors/nodes/tls.hpp"
 #include "inbox/actors/service/signal_watch.hpp"
 #include "inbox/actors/supervision.hpp"
+#include "inbox/actors/workers/actor_workers.hpp"
 #include "inbox/actors/workers/log_queue.hpp"
 
 namespace inbox {
@@ -58,6 +59,8 @@ public:
     work_ = std::make_shared<actors::node_work>(std::move(how));
   }
 
+  ~body() { stop(); }
+
   void declare(std::string queue, handler with) {
     const auto& needs = with.needs();
     if (!refused_ && !(needs.writes_in.empty() && needs.asks.empty()))
@@ -74,6 +77,25 @@ public:
   void declare(std::string queue, std::shared_ptr<async_handler> with) {
     check_unique(queue);
     work_->async_handlers.emplace(std::move(queue), std::move(with));
+  }
+
+  void declare(const std::string& queue, const actor_handler& target) {
+    // A service of an earlier release sends a returned job again at once.
+    actors_.push_back(std::make_shared<actors::actor_workers>(
+      target, actors::actor_workers::settings{
+                .queue = queue,
+                .return_delay = 1s,
+                .log = work_->settings.log,
+                .on_death = [log = work_->settings.log](const failure& why) {
+                  log({log_level::error, why.to_string(), {}});
+                }}));
+    declare(queue, actors_.back());
+  }
+
+  std::string name_of(const expected<subscription>& queue) {
+    if (!queue && !refused_)
+      refused_ = queue.error();
+    return queue ? queue->name : std::string{};
   }
 
   expected<void> start() {
@@ -97,6 +119,8 @@ public:
     if (!system_) {
       actors::make_node_messages_known();
       system_.emplace();
+      for (const auto& workers : actors_)
+        workers->open(system_->get());
     }
     for (auto& at : all)
       seats_.push_back(std::make_unique<actors::service_seat>(
@@ -121,6 +145,8 @@ public:
     drain();
     for (const auto& s : seats_)
       s->join();
+    for (const auto& workers : std::exchange(actors_, {}))
+      workers->close();
     log_.flush();
   }
 
@@ -139,6 +165,7 @@ private:
   std::optional<failure> refused_;               ///< the first
   std::optional<actors::private_system> system_; ///< from the start on
   std::vector<std::unique_ptr<actors::service_seat>> seats_;
+  std::vector<std::shared_ptr<actors::actor_workers>> actors_;
   std::mutex mutex_;
   std::condition_variable changed_;
   bool draining_ = false;
@@ -150,10 +177,7 @@ worker_node::worker_node(worker_node_settings settings)
 worker_node::worker_node(worker_node&&) noexcept = default;
 worker_node& worker_node::operator=(worker_node&&) noexcept = default;
 
-worker_node::~worker_node() {
-  if (body_)
-    body_->stop();
-}
+worker_node::~worker_node() = default;
 
 worker_node& worker_node::serve(std::string queue, handler with) {
   body_->declare(std::move(queue), std::move(with));
@@ -164,6 +188,21 @@ worker_node& worker_node::serve_async(std::string queue,
                                       std::shared_ptr<async_handler> with) {
   body_->declare(std::move(queue), std::move(with));
   return *this;
+}
+
+worker_node& worker_node::serve_actor(std::string queue,
+                                      const actor_handler& target) {
+  body_->declare(queue, target);
+  return *this;
+}
+
+worker_node& worker_node::serve_actor(std::string queue,
+                                      const caf::actor& target) {
+  return serve_actor(std::move(queue), actor_handler{target});
+}
+
+std::string worker_node::name_of(const expected<subscription>& queue) {
+  return body_->name_of(queue);
 }
 
 expected<void> worker_node::start() {

@@ -39,7 +39,7 @@ public:
       [this](const claimed& c) { on_claimed(c); },
       [this](const claim_failed& c) { on_failed(c); },
       [this](const worker_free& f) { on_free(f); },
-      [this](const set_paused& order) { on_pause(order.paused); },
+      [this](const set_paused& order) { on_pause(pauses_.apply(order)); },
     };
   }
 
@@ -64,7 +64,8 @@ private:
   }
 
   void on_pause(bool paused) {
-    settings_.counters->set<&queue_snapshot::paused>(paused ? 1 : 0);
+    settings_.counters->set<&queue_snapshot::paused>(pauses_.by_operator ? 1
+                                                                         : 0);
     if (paused)
       *settings_.is_failing = false;
     loop_->on_pause(paused);
@@ -251,6 +252,7 @@ private:
   claimer::pointer self_;
   claimer_settings settings_;
   creditor creditor_; ///< waits to be repaid
+  pause_causes pauses_;
   later_looks later_;
   wake_delay delay_;
   claim_carrier carrier_;

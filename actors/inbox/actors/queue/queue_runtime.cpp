@@ -8,6 +8,7 @@
 #include "inbox/actors/queue/mark_keeper.hpp"
 #include "inbox/actors/queue/turn_planner.hpp"
 #include "inbox/actors/queue/worker_factory.hpp"
+#include "inbox/actors/workers/actor_workers.hpp"
 #include "inbox/actors/workflow/step_timer.hpp"
 #include "inbox/workflow/job_channel.hpp"
 
@@ -119,6 +120,7 @@ queue_runtime::queue_runtime(caf::actor_system& sys, queue_settings settings,
   else
     serve_by_lease(sys, settings, pool, workers);
   remote_ = workers.remote();
+  actor_ = workers.actor();
   if (of().planner)
     static_cast<turn_planner&>(*of().planner)
       .begin(*statements_, limits_, settings.log);
@@ -139,6 +141,13 @@ queue_runtime::queue_runtime(caf::actor_system& sys, queue_settings settings,
 }
 
 void queue_runtime::begin() {
+  if (actor_)
+    actor_->open(
+      supervisor_.home_system(), [claimers = claimers_](bool is_available) {
+        for (const auto& receiver : claimers)
+          tell_anonymously(receiver, set_paused{.paused = !is_available,
+                                                .is_for_handler = true});
+      });
   tell_anonymously(supervisor_, parts_);
 }
 
@@ -222,6 +231,8 @@ queue_runtime::~queue_runtime() {
   if (limits_)
     limits_->stop();
   parts_.workers->close();
+  if (actor_)
+    actor_->close();
   if (clients_)
     clients_->close();
 }
@@ -257,7 +268,13 @@ queue_snapshot queue_runtime::snapshot() const {
   queue_snapshot s;
   s.name = of().name;
   counters_->copy_to(s);
+  if (actor_)
+    s.handler_problem = actor_->problem();
   return s;
+}
+
+bool queue_runtime::is_failing() const {
+  return *is_failing_ || (actor_ && !actor_->problem().empty());
 }
 
 } // namespace inbox::actors

@@ -15,6 +15,7 @@
 
 namespace inbox::actors {
 
+class actor_workers;
 class connection_pool;
 class mark_keeper;
 class session_threads;
@@ -95,8 +96,8 @@ public:
   const supervisor& supervised_by() const noexcept { return supervisor_; }
   const subscription& of() const noexcept { return statements_->of(); }
   queue_snapshot snapshot() const;
-  /// Whether its last claim failed. Any thread.
-  bool is_failing() const noexcept { return *is_failing_; }
+  /// Whether its last claim failed, or it has no handler actor. Any thread.
+  bool is_failing() const;
 
 private:
   /// Monitors an actor, which ends with the queue.
@@ -118,6 +119,7 @@ private:
   std::shared_ptr<key_limits> limits_;
   std::shared_ptr<remote_calls>
     remote_; ///< where threads call an actor or node
+  std::shared_ptr<actor_workers> actor_; ///< where the handler is an actor
   failure_sink on_death_;
   std::vector<pausable> claimers_;
   supervisor supervisor_;

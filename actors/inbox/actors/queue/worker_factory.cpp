@@ -2,6 +2,7 @@
 
 #include "inbox/actors/locks/session_threads.hpp"
 #include "inbox/actors/workers/actor_workers.hpp"
+#include "inbox/actors/workers/async_line.hpp"
 #include "inbox/actors/workflow/workflow_workers.hpp"
 #include "inbox/table/standard_table.hpp"
 
@@ -44,9 +45,17 @@ void worker_factory::take(const workflow_handler& function) {
 }
 
 void worker_factory::take(const actor_handler& actor) {
-  take_remote([this, &actor](std::shared_ptr<call_ends> ends) {
-    return make_actor_workers(actor, queue_.workers, queue_.timeout,
-                              std::move(ends), on_death_);
+  actor_ = std::make_shared<actor_workers>(
+    actor, actor_workers::settings{.queue = settings_.statements->of().name,
+                                   .timeout = queue_.timeout,
+                                   .log = settings_.log,
+                                   .on_death = on_death_});
+  take_remote([this](std::shared_ptr<call_ends> ends) {
+    auto line = std::make_shared<async_line>(actor_, queue_.workers,
+                                             std::move(ends));
+    if (uses_line())
+      line->queue_ahead();
+    return line;
   });
 }
 
@@ -73,7 +82,7 @@ handler_call worker_factory::function(std::function<void()> on_capacity) {
 std::shared_ptr<worker_line>
 worker_factory::make_line(std::shared_ptr<call_ends> ends) {
   if (uses_line())
-    return line_(std::move(ends));
+    return line_(path_->before(std::move(ends), settings_.statements->of()));
   auto call = function([ends] {
     std::vector<call_end> none;
     ends->put(none, 0);

@@ -23,6 +23,9 @@ public:
   /// none. The queue closes them.
   const std::shared_ptr<remote_calls>& remote() const { return remote_; }
 
+  /// Null unless the handler is an actor. The queue opens and closes them.
+  const std::shared_ptr<actor_workers>& actor() const { return actor_; }
+
 private:
   void take(const handler& function) { function_ = function; }
   void take(const batch_handler& function) { function_ = function; }
@@ -42,6 +45,7 @@ private:
   line_factory line_;                    ///< within `path_`; may be empty
   line_factory remote_line_;             ///< outside of `path_`
   std::shared_ptr<remote_calls> remote_;
+  std::shared_ptr<actor_workers> actor_;
 };
 
 } // namespace inbox::actors

@@ -1,153 +1,176 @@
 #include "inbox/actors/workers/actor_workers.hpp"
 
-#include <map>
-
-#include "inbox/actors/caf.hpp"
-#include "inbox/actors/message.hpp"
-#include "inbox/values/in_words.hpp"
+#include "inbox/actors/random.hpp"
 
 namespace inbox::actors {
 
 namespace {
 
-using worker = interface<caf::result<void>(work), caf::result<void>(stop_work),
-                         caf::result<void>(tick)>;
-
-/// Asks the target about each job. A request's own time-out stays with CAF's
-/// clock until it passes, answered or not; one timer serves every call instead.
-class worker_state {
-public:
-  using interface_type = worker;
-  static inline const char* name = "inbox.actor_worker";
-
-  explicit worker_state(worker::pointer self) : self_{self} {}
-
-  worker::behavior_type start(const actor_handler& target, duration timeout) {
-    target_ = target.actor;
-    takes_stop_requests_ = target.takes_stop_requests;
-    timeout_ = timeout;
-    on_down(self_, target_, [this](const caf::error& why) {
-      while (!calls_.empty())
-        fail(calls_.begin()->first, why);
-    });
-    return {
-      [this](const work& order) {
-        reply_ = order.reply;
-        for (const auto& job : order.jobs)
-          run(*job);
-      },
-      [this](stop_work order) { request_stop(order.delivery, order.why); },
-      [this](tick) { on_silence(); },
-    };
+expected<actor_handler> call_factory(const actor_handler& handler) {
+  try {
+    return handler.factory();
+  } catch (...) {
+    return tl::make_unexpected(
+      inbox::detail::exception_failure(errc::handler_failed, ""));
   }
+}
 
-private:
-  struct call {
-    stop_request stop; ///< sent once it has a reason
-    instant silent_until;
-  };
-
-  void run(const delivery& row) {
-    const auto number = row.number();
-    auto job = message::of(row);
-    calls_[number] = {.stop = {job.queue, job.id},
-                      .silent_until = steady_now(self_) + timeout_};
-    arm(timeout_);
-    ask(self_, target_, caf::infinite, std::move(job))
-      .then([this, number](outcome answer) { finish(number, answer); },
-            [this, number](const caf::error& why) { fail(number, why); });
-  }
-
-  /// The first reason counts.
-  void request_stop(delivery_number number, stop_reason why) {
-    const auto found = calls_.find(number);
-    if (!takes_stop_requests_ || found == calls_.end()
-        || found->second.stop.why != stop_reason::none)
-      return;
-    found->second.stop.why = why;
-    tell_anonymously(target_, found->second.stop);
-  }
-
-  void arm(duration wait) {
-    if (timeout_ != duration::zero() && !std::exchange(armed_, true))
-      tell_after(self_, worker{self_}, wait, tick{});
-  }
-
-  void on_silence() {
-    armed_ = false;
-    const auto now = steady_now(self_);
-    auto next = instant::max();
-    for (const auto& [number, one] : decltype(calls_){calls_}) {
-      if (one.silent_until > now) {
-        next = std::min(next, one.silent_until);
-        continue;
-      }
-      request_stop(number, stop_reason::timed_out);
-      finish(number, tl::make_unexpected(
-                       no_outcome("no response within " + in_words(timeout_))));
-    }
-    if (!calls_.empty())
-      arm(std::chrono::ceil<duration>(next - now));
-  }
-
-  void fail(delivery_number number, const caf::error& why) {
-    finish(
-      number,
-      tl::make_unexpected(
-        no_outcome(render(self_->system(), why)).with_native(error_kind(why))));
-  }
-
-  static failure no_outcome(const std::string& why) {
-    return {errc::handler_failed,
-            "the request to the handler actor failed: " + why};
-  }
-
-  /// The first end of a call counts.
-  void finish(delivery_number number, handled answer) {
-    if (calls_.erase(number) > 0)
-      (*reply_)({{.job = number, .answer = std::move(answer)}});
-  }
-
-  worker::pointer self_;
-  caf::actor target_;
-  bool takes_stop_requests_ = false;
-  duration timeout_{};
-  async_reply reply_;
-  std::map<delivery_number, call> calls_;
-  bool armed_ = false;
-};
-
-class actor_calls final : public async_handler {
-public:
-  explicit actor_calls(worker asker) : asker_{std::move(asker)} {}
-  ~actor_calls() override {
-    caf::anon_send_exit(asker_, caf::exit_reason::user_shutdown);
-  }
-
-  void start(std::vector<shared_delivery> jobs, async_reply reply) override {
-    tell_anonymously(asker_, work{std::move(jobs), std::move(reply)});
-  }
-
-  void stop(const shared_delivery& job, stop_reason why) override {
-    tell_anonymously(asker_, stop_work{job->number(), why});
-  }
-
-private:
-  worker asker_;
-};
+void return_unstarted(const work& order) {
+  std::vector<async_answer> answers;
+  for (const auto& job : order.jobs)
+    answers.push_back({.job = job->number(), .answer = actor_unavailable()});
+  (*order.reply)(std::move(answers));
+}
 
 } // namespace
 
-std::unique_ptr<worker_line> make_actor_workers(const actor_handler& target,
-                                                std::uint32_t count,
-                                                duration timeout,
-                                                std::shared_ptr<call_ends> out,
-                                                const failure_sink& on_death) {
-  auto asker = spawn_state<worker_state>(target.actor.home_system(), target,
-                                         timeout);
-  monitor_actor(asker, "worker", on_death);
-  return std::make_unique<async_line>(
-    std::make_shared<actor_calls>(std::move(asker)), count, std::move(out));
+void actor_workers::open(caf::actor_system& system,
+                         std::function<void(bool)> on_available) {
+  const std::lock_guard lock{mutex_};
+  on_available_ = std::move(on_available);
+  timer_ = system.spawn([owner = weak_from_this()]() -> timer::behavior_type {
+    return {[owner](tick) {
+              if (const auto self = owner.lock())
+                self->run_factory();
+            },
+            [](const work& order) { return_unstarted(order); }};
+  });
+  monitor_actor(timer_, "restart timer", settings_.on_death);
+  if (!handler_.factory)
+    return adopt(handler_);
+  if (on_available_)
+    on_available_(false);
+  is_replacing_ = true;
+  tell_anonymously(timer_, tick{});
+}
+
+void actor_workers::close() {
+  std::unique_lock lock{mutex_};
+  stop_actor(std::exchange(timer_, nullptr));
+  stop_actor(std::exchange(caller_, nullptr));
+  dismiss(std::exchange(actor_, nullptr));
+  on_available_ = nullptr;
+  lock.unlock();
+  if (!factory_thread_.close(3s))
+    log(log_level::warning, "the handler actor's factory is still running; "
+                            "keep what it uses alive until it returns");
+}
+
+std::string actor_workers::problem() const {
+  const std::lock_guard lock{mutex_};
+  return problem_;
+}
+
+void actor_workers::start(std::vector<shared_delivery> jobs,
+                          async_reply reply) {
+  work order{.jobs = std::move(jobs), .reply = std::move(reply)};
+  const std::lock_guard lock{mutex_};
+  if (!timer_)
+    return;
+  if (problem_.empty())
+    tell_anonymously(caller_, std::move(order));
+  else
+    tell_anonymously_after(timer_, settings_.return_delay, std::move(order));
+}
+
+void actor_workers::stop(const shared_delivery& job, stop_reason why) {
+  const std::lock_guard lock{mutex_};
+  if (caller_)
+    tell_anonymously(caller_, stop_work{.job = job, .why = why});
+}
+
+void actor_workers::run_factory() {
+  const std::lock_guard lock{mutex_};
+  is_replacing_ = timer_ && !problem_.empty();
+  if (!is_replacing_)
+    return;
+  const auto posted = factory_thread_.post([self = shared_from_this()] {
+    self->on_made(call_factory(self->handler_));
+  });
+  if (!posted && settings_.on_death)
+    settings_.on_death(posted.error());
+}
+
+void actor_workers::on_made(const expected<actor_handler>& made) {
+  const std::lock_guard lock{mutex_};
+  is_replacing_ = false;
+  // The queue has stopped, or its silent actor responds again.
+  if (!timer_ || problem_.empty())
+    return dismiss(made ? made->actor : caf::actor{});
+  if (!made)
+    return set_problem("the handler actor's factory failed: "
+                       + made.error().message());
+  // While its connection is open, CAF returns the silent actor's proxy again.
+  if (actor_
+      && caf::actor_cast<caf::actor_control_block*>(made->actor)
+           == caf::actor_cast<caf::actor_control_block*>(actor_))
+    return replace_later();
+  adopt(*made);
+}
+
+void actor_workers::adopt(const actor_handler& made) {
+  if (!made.actor)
+    return set_problem("the handler actor's handle is null");
+  retire_caller(caller_);
+  actor_ = made.actor;
+  caller_ = spawn_actor_caller(
+    made, {.timeout = settings_.timeout,
+           .suspects = suspects_,
+           .on_change = [owner = weak_from_this(), generation = ++generation_](
+                          const std::string& problem, bool has_worked) {
+             if (const auto self = owner.lock())
+               self->on_change(generation, problem, has_worked);
+           }});
+  monitor_actor(caller_, "worker", settings_.on_death);
+  set_problem({});
+}
+
+void actor_workers::on_change(std::uint64_t generation,
+                              const std::string& problem, bool has_worked) {
+  const std::lock_guard lock{mutex_};
+  if (!timer_ || generation != generation_)
+    return;
+  if (has_worked)
+    failures_ = 0;
+  set_problem(problem);
+}
+
+/// An outage logs one error, and a warning whenever its cause changes.
+void actor_workers::set_problem(const std::string& problem) {
+  const bool is_new = std::exchange(problem_, problem) != problem;
+  const bool was_logged = std::exchange(has_logged_error_, !problem.empty());
+  if (on_available_)
+    on_available_(problem.empty());
+  if (problem.empty()) {
+    if (was_logged)
+      log(log_level::info, "the queue has a handler actor again");
+    return;
+  }
+  if (is_new)
+    log(was_logged ? log_level::warning : log_level::error,
+        problem
+          + (handler_.factory
+               ? "; jobs wait until the factory returns a new actor"
+               : "; jobs wait in the queue. Restart this process, or use "
+                 "inbox::supervised to replace the actor automatically"));
+  replace_later();
+}
+
+void actor_workers::replace_later() {
+  if (handler_.factory && !std::exchange(is_replacing_, true))
+    tell_anonymously_after(
+      timer_, handler_.restart.delay(++failures_, random_part()), tick{});
+}
+
+void actor_workers::dismiss(const caf::actor& actor) const {
+  if (handler_.factory && actor && !is_remote_actor(actor))
+    stop_actor(actor);
+}
+
+void actor_workers::log(log_level level, const std::string& text) const {
+  if (settings_.log)
+    settings_.log(
+      {.level = level, .text = text, .fields = {{"queue", settings_.queue}}});
 }
 
 } // namespace inbox::actors

@@ -1,6 +1,7 @@
 #include "inbox/actors/workers/async_line.hpp"
 
 #include <algorithm>
+#include <deque>
 #include <mutex>
 #include <unordered_map>
 
@@ -54,56 +55,116 @@ struct async_line::state {
         ended.push_back({.delivery = number,
                          .answer = std::move(answer),
                          .asked = at->second.asked});
-    if (ends && !ended.empty())
-      ends->put(ended);
+    if (!ends || ended.empty())
+      return;
+    if (start_ahead) {
+      in_flight -= ended.size();
+      start_waiting();
+    }
+    ends->put(ended, waiting.empty() ? 1 : gathered);
+  }
+
+  void add(const shared_delivery& job) {
+    running[job->number()] = {.job = job,
+                              .since = path ? path->on_start(*job)
+                                            : std::chrono::steady_clock::now()};
+  }
+
+  /// Runs under the mutex, so that a stop cannot overtake its job.
+  void start_waiting() {
+    std::vector<shared_delivery> jobs;
+    for (; in_flight < concurrency && !waiting.empty(); ++in_flight) {
+      add(jobs.emplace_back(std::move(waiting.front())));
+      waiting.pop_front();
+    }
+    if (!jobs.empty())
+      start_ahead(std::move(jobs));
   }
 
   std::mutex mutex;
   std::unordered_map<delivery_number, call> running;
   std::shared_ptr<call_ends> ends; ///< null once the line is closed
   completion_rate rate;
+  std::uint32_t concurrency = 0;
+  std::shared_ptr<const call_path> path; ///< may be null
+  // The rest is used only after `queue_ahead`.
+  std::function<void(std::vector<shared_delivery>)> start_ahead;
+  std::deque<shared_delivery> waiting;
+  std::size_t in_flight = 0;
+  std::size_t gathered = 1; ///< answers that wake the supervisor
 };
 
 async_line::async_line(std::shared_ptr<async_handler> handler,
                        std::uint32_t concurrency,
                        std::shared_ptr<call_ends> ends)
   : handler_{std::move(handler)},
-    concurrency_{concurrency},
     calls_{std::make_shared<state>()},
     reply_{std::make_shared<async_reply::element_type>(
       std::bind_front(&state::answer, calls_))} {
   calls_->ends = std::move(ends);
+  calls_->concurrency = concurrency;
+}
+
+void async_line::queue_ahead() {
+  calls_->start_ahead = [this](std::vector<shared_delivery> jobs) {
+    handler_->start(std::move(jobs), reply_);
+  };
 }
 
 void async_line::record_in(std::shared_ptr<const call_path> path) {
-  path_ = std::move(path);
+  calls_->path = std::move(path);
 }
 
-std::uint32_t async_line::room(std::uint32_t) const {
-  return concurrency_ - std::min(concurrency_, running());
+std::uint32_t async_line::room(std::uint32_t line) const {
+  const std::lock_guard lock{calls_->mutex};
+  const std::size_t most = calls_->concurrency
+                           + (calls_->start_ahead ? line : 0);
+  const auto taken = calls_->running.size() + calls_->waiting.size();
+  return static_cast<std::uint32_t>(most - std::min(most, taken));
 }
 
 void async_line::run(std::vector<shared_delivery> jobs) {
   std::unique_lock lock{calls_->mutex};
+  if (calls_->start_ahead) {
+    std::ranges::move(jobs, std::back_inserter(calls_->waiting));
+    return calls_->start_waiting();
+  }
   for (const auto& job : jobs)
-    calls_->running[job->number()] = {
-      .job = job,
-      .since = path_ ? path_->on_start(*job)
-                     : std::chrono::steady_clock::now()};
+    calls_->add(job);
   lock.unlock();
   handler_->start(std::move(jobs), reply_);
 }
 
 void async_line::on_end(delivery_number number) {
   const std::lock_guard lock{calls_->mutex};
-  if (const auto call = calls_->running.extract(number); call && path_)
-    path_->on_end(call.mapped().since);
+  if (const auto call = calls_->running.extract(number); call && calls_->path)
+    calls_->path->on_end(call.mapped().since);
   calls_->rate.add(1, std::chrono::steady_clock::now());
 }
 
 std::uint32_t async_line::pace(duration within) const {
   const std::lock_guard lock{calls_->mutex};
   return calls_->rate.within(within, std::chrono::steady_clock::now());
+}
+
+/// Answers are held back only after this has returned true, because the
+/// supervisor then collects them by a timer.
+bool async_line::gathers() const {
+  const std::lock_guard lock{calls_->mutex};
+  if (!calls_->start_ahead || !calls_->ends)
+    return false;
+  const auto quick = calls_->rate.within(500us,
+                                         std::chrono::steady_clock::now());
+  calls_->gathered = calls_->waiting.empty() ? 1 : std::max(quick, 1U);
+  return calls_->gathered > 1 || calls_->ends->has_untold();
+}
+
+std::vector<delivery_number> async_line::take_back() {
+  const std::lock_guard lock{calls_->mutex};
+  std::vector<delivery_number> numbers;
+  for (const auto& job : std::exchange(calls_->waiting, {}))
+    numbers.push_back(job->number());
+  return numbers;
 }
 
 std::uint32_t async_line::running() const {
@@ -157,6 +218,8 @@ std::vector<shared_delivery> async_line::abandon() {
 void async_line::close() {
   const std::lock_guard lock{calls_->mutex};
   calls_->ends.reset();
+  calls_->path.reset();
+  calls_->waiting.clear();
 }
 
 std::vector<shared_delivery>

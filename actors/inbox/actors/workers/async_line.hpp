@@ -14,12 +14,19 @@ public:
              std::shared_ptr<call_ends> ends);
   ~async_line() override { async_line::close(); }
 
+  /// Lets jobs wait here, so that an answer starts the next job without a round
+  /// trip to the supervisor. Call it before `run`.
+  /// @pre the handler never replies from within `start`.
+  void queue_ahead();
+
   /// A run lasts from sending the job until its answer is read.
   void record_in(std::shared_ptr<const call_path> path) override;
   std::uint32_t room(std::uint32_t line) const override;
   void run(std::vector<shared_delivery> jobs) override;
   void on_end(delivery_number number) override;
   std::uint32_t pace(duration within) const override;
+  bool gathers() const override;
+  std::vector<delivery_number> take_back() override;
   std::uint32_t running() const override;
   bool runs(delivery_number number) const override;
   delivery_number find(std::string_view id) const override;
@@ -37,8 +44,6 @@ private:
   struct state;
 
   std::shared_ptr<async_handler> handler_;
-  std::uint32_t concurrency_;
-  std::shared_ptr<const call_path> path_; ///< may be null
   std::shared_ptr<state>
     calls_; ///< shared with replies, which may outlive this
   async_reply reply_;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string_view>
 #include <vector>
@@ -100,6 +101,10 @@ public:
 
   /// Takes back those whose call has not begun.
   virtual std::vector<delivery_number> take_back() { return {}; }
+
+  /// On a worker node: the queues that have lost their handler actor (false) or
+  /// have one again (true) since the last call.
+  virtual std::map<std::string, bool> take_offer_changes() { return {}; }
 
   bool is_busy() const override { return room(0) == 0; }
 };

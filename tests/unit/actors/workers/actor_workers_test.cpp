@@ -3,6 +3,7 @@
 
 #include "inbox/actors/message.hpp"
 #include "inbox/actors/workers/actor_workers.hpp"
+#include "inbox/actors/workers/async_line.hpp"
 
 using namespace inbox;
 using namespace inbox::actors;
@@ -16,8 +17,17 @@ struct fixture : test::actor_fixture {
     host = keep(sys.spawn([f](caf::event_based_actor* self) {
       return caf::behavior{[=](const message& m) { return f(self, m); }};
     }));
-    front = make_actor_workers(actor_handler{host}, 1, timeout, out);
+    open(timeout);
   }
+
+  void open(duration timeout) {
+    calls = std::make_shared<actors::actor_workers>(
+      actor_handler{host}, actors::actor_workers::settings{.timeout = timeout});
+    calls->open(sys);
+    front = std::make_unique<async_line>(calls, 1, out);
+  }
+
+  ~fixture() { calls->close(); }
 
   /// A host's actor that never answers.
   void serve_silently(duration timeout) {
@@ -66,6 +76,7 @@ struct fixture : test::actor_fixture {
   std::shared_ptr<call_ends> out = std::make_shared<call_ends>([] {});
   std::vector<caf::typed_response_promise<outcome>> promises;
   caf::actor host;
+  std::shared_ptr<actors::actor_workers> calls;
   std::unique_ptr<worker_line> front;
   std::vector<call_end> ends;
 };
@@ -116,17 +127,30 @@ CAF_TEST(an error as the answer is a failed call) {
   CAF_CHECK(!ends[0].answer.has_value());
 }
 
-CAF_TEST(an actor that dies in its call fails it once and later ones too) {
+CAF_TEST(an actor that dies in its call fails it and returns later jobs) {
   serve([](caf::event_based_actor* self, const message&) {
     self->quit(caf::exit_reason::kill);
     return self->make_response_promise<outcome>();
   });
   call(1);
+  advance(1s);
   CAF_REQUIRE_EQUAL(ends.size(), 1u);
-  CAF_CHECK(!ends[0].answer.has_value());
+  CAF_CHECK(test::refusal(ends[0].answer).code() == errc::handler_failed);
   call(2);
+  advance(1ms);
   CAF_REQUIRE_EQUAL(ends.size(), 2u);
-  CAF_CHECK_EQUAL(ends[1].delivery, 2u);
+  CAF_CHECK(test::refusal(ends[1].answer).code() == errc::not_started);
+}
+
+CAF_TEST(a running actor that reports the end of another fails its call) {
+  serve([](caf::event_based_actor*, const message&) -> caf::result<outcome> {
+    return caf::make_error(caf::sec::request_receiver_down);
+  });
+  call(1);
+  advance(1s);
+  CAF_REQUIRE_EQUAL(ends.size(), 1u);
+  CAF_CHECK(test::refusal(ends[0].answer).code() == errc::handler_failed);
+  CAF_CHECK_EQUAL(calls->problem(), "");
 }
 
 CAF_TEST(an actor that stays silent fails its call at the time-out) {
@@ -146,7 +170,7 @@ CAF_TEST(an actor that stays silent fails its call at the time-out) {
         open->at(t.timer).deliver(t.timer == 0 ? drop() : ack());
       }};
   }));
-  front = make_actor_workers(actor_handler{host}, 1, 30s, out);
+  open(30s);
   call(1);
   advance(29'999ms);
   CAF_CHECK(ends.empty());
