@@ -6,6 +6,7 @@
 
 #include <caf/scoped_actor.hpp>
 
+#include "inbox/actors/client/result_watcher.hpp"
 #include "inbox/actors/message.hpp"
 #include "inbox/actors/result_reader.hpp"
 #include "inbox/job_queue.hpp"
@@ -209,6 +210,28 @@ CONFORMANCE("R-1", "an actor answers a request for a result") {
   check_refused(refusal(request(20ms)), errc::timed_out);
   s.serve(s.jobs(), handler{obey});
   CAF_CHECK_EQUAL(unbox(request(30s)).result.value_or(""), "hello");
+}
+
+CONFORMANCE("R-1", "the result of a local job needs no poll") {
+  family_stand s{where};
+  actors::private_system system;
+  const actors::result_watcher watcher{
+    system.get(), unbox(s.make_pool().to), {}, 24h};
+  const auto watch = [&](const value& id, duration timeout) {
+    const auto reply = std::make_shared<std::promise<expected<job_result>>>();
+    watcher.add(std::make_shared<subscription>(s.jobs()),
+                {.id = id, .timeout = timeout, .done = [reply](auto job) {
+                   reply->set_value(job);
+                 }});
+    return reply->get_future();
+  };
+  const auto id = s.enqueue("hello");
+  auto done = watch(id, 1h);
+  auto dead = watch(s.enqueue("fail"), 1h);
+  CAF_CHECK(!unbox(watch(id, 0s).get()).has_ended()); // all were read once
+  s.serve(s.jobs(), handler{obey});
+  CAF_CHECK_EQUAL(unbox(done.get()).result.value_or(""), "hello");
+  CAF_CHECK_EQUAL(unbox(dead.get()).error, "boom");
 }
 
 CONFORMANCE("R-2", "progress is visible while the job runs") {

@@ -66,9 +66,11 @@ void check_table(cell where) {
   shop.server->route("events", shop.queue.description).use(shop.records);
   shop.server->serve(shop.jobs, echo_workflow, shop.settings());
   unbox(shop.server->start());
-  for (const auto& target : all_targets(shop))
+  queue_host host;
+  for (const auto& target : all_targets(shop, host))
     for (const auto& row : all_writes())
-      check_cell(shop, target, row);
+      if (row.is_enqueue() || !target.only_enqueues)
+        check_cell(shop, target, row);
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 
 // The columns of the table. A new target is one more entry in `all_targets`.
 
+#include "../faults/queue_host.hpp"
 #include "inbox/delivery/seen.hpp"
 #include "inbox/mysql/client.hpp"
 #include "writer.hpp"
@@ -13,6 +14,7 @@ struct write_target {
   /// Calls the body, and then commits or rolls back.
   std::function<void(const write_body&, bool commits)> run;
   bool can_roll_back = true;
+  bool only_enqueues = false;
 };
 
 template <class Db, class Client>
@@ -119,13 +121,31 @@ write_target committing(write_shop& shop, std::string name, Target& target) {
           .can_roll_back = false};
 }
 
+inline write_target queue_actor_target(write_shop& shop, queue_host<>& host) {
+  const auto out = spawn_queue(host.system, shop.make_pool(), shop.jobs);
+  writer calls;
+  calls.enqueue = [&host, out](const std::string& job,
+                               const job_options& options) {
+    return result_text(
+      host.put<enqueued_job>(out, job, options).map([](enqueued_job added) {
+        return row_id{added.id, added.became};
+      }));
+  };
+  return {.name = "queue actor",
+          .run = [calls](const write_body& body, bool) { body(calls); },
+          .can_roll_back = false,
+          .only_enqueues = true};
+}
+
 /// @pre the service has started, after `serve_writers`.
-inline std::vector<write_target> all_targets(write_shop& shop) {
+inline std::vector<write_target> all_targets(write_shop& shop,
+                                             queue_host<>& host) {
   auto targets = caller_targets(shop);
   targets.push_back(job_of(shop, "handler", shop.helpers));
   targets.push_back(job_of(shop, "step", shop.steppers));
   targets.push_back(committing(shop, "admin", shop.operators));
   targets.push_back(committing(shop, "service", *shop.server));
+  targets.push_back(queue_actor_target(shop, host));
   return targets;
 }
 

@@ -25,6 +25,10 @@ struct write_case {
   std::string job_state{}; ///< assignments to that job's columns
   bool is_repeat = false;  ///< The same write has committed before.
 
+  bool is_enqueue() const {
+    return answer == "added" || answer == "kept" || answer == "replaced";
+  }
+
   bool is_stored() const {
     return answer != "kept" && answer != "duplicate" && answer != "too_late";
   }

@@ -1,5 +1,6 @@
 #include "inbox/actors/delivery_log.hpp"
 
+#include "inbox/actors/ended_jobs.hpp"
 #include "inbox/values/in_words.hpp"
 
 namespace inbox::actors {
@@ -113,6 +114,8 @@ void delivery_log::settled(const settlement& end, const inbox::settled& result,
                            instant now) {
   if (after_)
     after_->on_settled(end, result);
+  if (!comes_back(end.what))
+    ended_jobs::report(of_->of().name, end.id);
   switch (result.went) {
     case inbox::settled::how::done: count(end.what); break;
     case inbox::settled::how::lost:

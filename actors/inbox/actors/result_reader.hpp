@@ -1,6 +1,6 @@
 #pragma once
 
-#include "inbox/actors/caf.hpp"
+#include "inbox/actors/local_request.hpp"
 #include "inbox/admin.hpp"
 
 namespace inbox {
@@ -11,8 +11,9 @@ struct await_result {
   using local = void;
   /// The job's queue, as `job_queue::to_subscription` returns it.
   expected<subscription> queue = refuse(errc::unknown_queue, "no queue is set");
-  value id{};         ///< the job's
-  duration timeout{}; ///< zero returns the job's present state at once
+  value id{};             ///< the job's
+  duration timeout{};     ///< zero returns the job's present state at once
+  bool is_remote = false; ///< Set on arrival from another node, and refused.
 };
 
 /// The answer to `await_result`.
@@ -25,8 +26,9 @@ struct result_reply {
 using result_reader
   = actors::interface<caf::result<result_reply>(await_result)>;
 
-/// Spawns a reader in the host's actor system. It has one thread and one
-/// connection, and ends when the last handle to it is dropped.
+/// Spawns a reader in the host's actor system. It ends when the last handle to
+/// it is dropped. The readers and queue actors on copies of one `pool` share
+/// one connection for results, and one statement for the waits of each queue.
 result_reader spawn_result_reader(caf::actor_system& host, pool database);
 
 } // namespace inbox

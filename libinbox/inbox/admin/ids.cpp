@@ -38,6 +38,8 @@ value read_id(const std::string& text, column_type type) {
   return text;
 }
 
+} // namespace
+
 expected<std::vector<value>> typed_ids(std::span<const value> given,
                                        const expected<table_facts>& there,
                                        const subscription& of) {
@@ -61,8 +63,6 @@ expected<std::vector<value>> typed_ids(std::span<const value> given,
   }
   return ids;
 }
-
-} // namespace
 
 expected<std::vector<value>> read_ids(std::span<const value> given,
                                       connection& from,

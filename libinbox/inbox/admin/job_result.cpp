@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "inbox/admin/call.hpp"
+#include "inbox/admin/result_lookup.hpp"
 #include "inbox/admin/result_polls.hpp"
 #include "inbox/values/utf8.hpp"
 #include "inbox/workflow/job_end.hpp"
@@ -67,7 +68,10 @@ result_state state_of_row(const row& job, const table& jobs) {
            : result_state::dropped;
 }
 
-job_result result_in_row(const row& job, const table& jobs, bool is_dead) {
+} // namespace
+
+job_result detail::result_in_row(const row& job, const table& jobs,
+                                 bool is_dead) {
   const auto text = [&](column_role role) {
     return std::string{cell_of_role(job, jobs, role).as_octets().value_or("")};
   };
@@ -86,7 +90,16 @@ job_result result_in_row(const row& job, const table& jobs, bool is_dead) {
   return found;
 }
 
-} // namespace
+tl::unexpected<failure> detail::missing_job(const subscription& queue,
+                                            const value& id) {
+  return tl::make_unexpected(naming(queue)(
+    {errc::no_such_job,
+     "there is no job with the id " + to_printable(id_text(id), 100)
+       + "; it may have been moved, or pruned after it finished"
+       + (queue.settings.delete_when_done
+            ? ", and delete_when_done keeps no results"
+            : "")}));
+}
 
 std::string_view to_string(result_state state) noexcept {
   constexpr std::array<std::string_view, 5> names{
@@ -106,16 +119,10 @@ expected<job_result> admin::result(const subscription& queue, const value& id) {
     if (!found)
       return tl::make_unexpected(found.error());
     if (*found)
-      return result_in_row(**found, queue.description,
-                           where == job_location::dead_letters);
+      return detail::result_in_row(**found, queue.description,
+                                   where == job_location::dead_letters);
   }
-  return tl::make_unexpected(naming(queue)(
-    {errc::no_such_job,
-     "there is no job with the id " + to_printable(id_text(id), 100)
-       + "; it may have been moved, or pruned after it finished"
-       + (queue.settings.delete_when_done
-            ? ", and delete_when_done keeps no results"
-            : "")}));
+  return detail::missing_job(queue, id);
 }
 
 expected<job_result> admin::wait_for_result(const subscription& queue,

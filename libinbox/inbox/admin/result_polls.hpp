@@ -15,6 +15,8 @@ public:
   result_polls(instant start, duration timeout)
     : start_{start}, timeout_{std::clamp(timeout, duration{}, max_delay)} {}
 
+  instant deadline() const { return start_ + timeout_; }
+
   /// A wait goes on through the loss of a connection.
   bool is_final(const expected<job_result>& found, instant now) const {
     return now - start_ >= timeout_

@@ -1,5 +1,7 @@
 #include "inbox/actors/service/queue_wakeups.hpp"
 
+#include "inbox/actors/service/handle_signal.hpp"
+
 namespace inbox::actors {
 
 namespace {
@@ -44,11 +46,13 @@ void queue_wakeups::wake_on_added_jobs(const queues& running) {
   std::vector<std::pair<shared_statements, waker>> wakers;
   for (const auto& queue : running)
     wakers.emplace_back(queue->statements(), queue->notified());
-  context_.added->add(this, [wakers](const added_rows& rows) {
+  const auto on_added = [wakers](const added_rows& rows) {
     for (const auto& [statements, wake] : wakers)
       if (serves(statements->of(), rows))
         wake(duration::zero());
-  });
+  };
+  context_.added->add(this, on_added);
+  added_by_handles()->add(this, on_added);
 }
 
 void queue_wakeups::start_control(const queues& running,
@@ -134,6 +138,7 @@ bool queue_wakeups::is_listening() const {
 void queue_wakeups::stop() {
   subscription_ = nullptr;
   context_.added->remove(this);
+  added_by_handles()->remove(this);
   stop_actor(control_.get());
   control_.reset();
   control_posts_.clear();

@@ -1,0 +1,119 @@
+#include "inbox/actors/client/client_actor.hpp"
+
+#include <caf/event_based_actor.hpp>
+
+#include "inbox/actors/caf_error.hpp"
+#include "inbox/actors/caf_lifetime.hpp"
+
+namespace inbox::actors {
+
+namespace {
+
+/// A callback for any thread that runs `done` on the actor's.
+template <class T>
+std::function<void(T)> posting(std::shared_ptr<posted_calls> calls,
+                               std::function<void(T)> done) {
+  return [calls = std::move(calls), done = std::move(done)](T result) {
+    calls->post([done, result = std::move(result)]() mutable {
+      done(std::move(result));
+    });
+  };
+}
+
+} // namespace
+
+caf::actor client_actor::spawn(caf::actor_system& host,
+                               caf::message_handler handlers, bool has_thread) {
+  const auto start = [this, handlers = std::move(handlers)](
+                       caf::event_based_actor* self) -> caf::behavior {
+    self_ = self;
+    // A sender that did not expect a reply returns an error for it.
+    return handlers.or_else([this](tick) { calls_->run(); })
+      .or_else(ignore_errors(self));
+  };
+  // A published actor is never unreachable, so the host must not wait for it.
+  const auto sentinel = shutdown_sentinel(host);
+  auto actor = has_thread ? host.spawn<caf::detached>(start)
+               : sentinel ? host.spawn<caf::hidden>(start)
+                          : host.spawn(start);
+  actor->attach_functor(
+    [state = shared_from_this(), &host] { state->on_end(host); });
+  if (sentinel && !has_thread)
+    end_with(sentinel, actor);
+  if (client_)
+    (*client_)->join(this, [this](const failure& why) {
+      calls_->post([this, why] { self_->quit(to_error(why)); });
+    });
+  return actor;
+}
+
+void client_actor::end_with(const caf::strong_actor_ptr& sentinel,
+                            const caf::actor& actor) {
+  address_ = actor.address();
+  sentinel->get()->attach_functor([weak = weak_from_this()] {
+    if (const auto state = weak.lock()) {
+      state->calls_->close(); // the scheduler is about to stop
+      stop_actor(caf::actor_cast<caf::actor>(state->address_));
+    }
+  });
+}
+
+caf::response_promise
+client_actor::accept(const std::function<void(request)>& start) {
+  if (requests_.empty())
+    calls_->send_to(caf::actor{self_});
+  auto promise = self_->make_response_promise();
+  start(requests_.insert(requests_.end(), {.promise = promise}));
+  return promise;
+}
+
+void client_actor::reply(request pending, expected<caf::message> response) {
+  if (response)
+    pending->promise.deliver(std::move(*response));
+  else
+    pending->promise.deliver(to_error(response.error()));
+  requests_.erase(pending);
+  if (requests_.empty())
+    calls_->send_to(nullptr);
+}
+
+void client_actor::write(request pending, shared_queue queue,
+                         std::vector<new_row> rows,
+                         batch_writer::ids_callback done) {
+  if (!client_)
+    return done(tl::make_unexpected(client_.error()));
+  pending->is_writing = true;
+  (*client_)->writer().add(std::move(queue), std::move(rows),
+                           posting(calls_, std::move(done)));
+}
+
+void client_actor::wait(request pending, shared_queue queue,
+                        result_wait wanted) {
+  if (!client_)
+    return wanted.done(tl::make_unexpected(client_.error()));
+  pending->is_writing = false;
+  wanted.owner = this;
+  wanted.done = posting(calls_, std::move(wanted.done));
+  (*client_)->results().add(std::move(queue), std::move(wanted));
+}
+
+void client_actor::on_end(caf::actor_system& host) {
+  const failure unknown{errc::outcome_unknown,
+                        "the actor ended during the write, so the job may "
+                        "exist; repeat the request only with a unique key"};
+  const failure closed{errc::closed, "the actor ended before the result came; "
+                                     "the job stays in its queue"};
+  calls_->close();
+  for (auto& [promise, is_writing] : std::exchange(requests_, {}))
+    promise.deliver(to_error(is_writing ? unknown : closed));
+  if (!client_)
+    return;
+  (*client_)->leave(this);
+  // Releasing the last reference blocks until the connections have closed. CAF
+  // copies the function, so the reference is kept in one shared place.
+  const auto last = std::make_shared<std::shared_ptr<database_client>>(
+    std::move(*client_));
+  host.spawn<caf::detached>([last] { last->reset(); });
+}
+
+} // namespace inbox::actors

@@ -1,0 +1,50 @@
+#pragma once
+
+#include <list>
+
+#include "inbox/actors/client/database_client.hpp"
+#include "inbox/actors/client/posted_calls.hpp"
+
+namespace inbox::actors {
+
+/// An actor in the host's system that passes requests to a `database_client`.
+/// However it ends, it replies to those that are still open. After `spawn`, all
+/// functions and their callbacks run on the actor's thread.
+class client_actor : public std::enable_shared_from_this<client_actor> {
+public:
+  struct open_request {
+    caf::response_promise promise;
+    bool is_writing = false;
+  };
+  using request = std::list<open_request>::iterator;
+  using shared_queue = batch_writer::shared_queue;
+
+  explicit client_actor(const pool& source)
+    : client_{database_client::of(source)} {}
+
+  /// Starts the actor, which keeps this object alive.
+  /// @param has_thread detaches it from the host's scheduler.
+  caf::actor spawn(caf::actor_system& host, caf::message_handler handlers,
+                   bool has_thread = false);
+
+  /// Takes over the request that is being handled, and passes it to `start`.
+  caf::response_promise accept(const std::function<void(request)>& start);
+  /// Replies, which invalidates `pending`.
+  void reply(request pending, expected<caf::message> response);
+
+  void write(request pending, shared_queue queue, std::vector<new_row> rows,
+             batch_writer::ids_callback done);
+  void wait(request pending, shared_queue queue, result_wait wanted);
+
+private:
+  void end_with(const caf::strong_actor_ptr& sentinel, const caf::actor& actor);
+  void on_end(caf::actor_system& host);
+
+  expected<std::shared_ptr<database_client>> client_;
+  const std::shared_ptr<posted_calls> calls_ = std::make_shared<posted_calls>();
+  caf::event_based_actor* self_ = nullptr;
+  std::list<open_request> requests_;
+  caf::actor_addr address_;
+};
+
+} // namespace inbox::actors

@@ -1,0 +1,42 @@
+#pragma once
+
+#include "inbox/actors/client/result_watcher.hpp"
+#include "inbox/actors/service/batch_writer.hpp"
+
+namespace inbox::actors {
+
+/// What the queue actors and result readers on one `pool` share: an actor
+/// system, a writer and a result watcher. Connections open when they are first
+/// needed. Thread-safe; only the destructor blocks.
+class database_client {
+public:
+  /// The client that copies of this pool are using, or a new one.
+  static expected<std::shared_ptr<database_client>> of(const pool& source);
+
+  /// @pre the pool has a database.
+  explicit database_client(const pool& source);
+  ~database_client();
+
+  const batch_writer& writer() const noexcept { return writer_; }
+  const result_watcher& results() const noexcept { return results_; }
+
+  /// `on_death` is called if one of the client's own actors dies.
+  void join(const void* user, failure_sink on_death);
+  /// Also drops the user's waits.
+  void leave(const void* user);
+
+private:
+  std::shared_ptr<const job_writer> open_writer(const pool& source);
+  failure_sink death_sink();
+
+  std::mutex mutex_; ///< guards `users_`
+  std::map<const void*, failure_sink> users_;
+  std::atomic<bool> is_broken_{false};
+  private_system system_;
+  std::shared_ptr<connection_pool> connections_
+    = std::make_shared<connection_pool>();
+  batch_writer writer_;
+  result_watcher results_;
+};
+
+} // namespace inbox::actors

@@ -1,0 +1,33 @@
+#pragma once
+
+#include "inbox/actors/client/result_waits.hpp"
+#include "inbox/actors/supervision.hpp"
+
+namespace inbox::actors {
+
+/// Runs the actor that serves all waits for results in one database, on one
+/// connection. A result always comes from the table, and so never before its
+/// commit. Thread-safe; only the destructor blocks.
+class result_watcher {
+public:
+  /// @param system outlives this.
+  /// @param pause_per_wait see `result_waits`.
+  result_watcher(caf::actor_system& system, shared_database database,
+                 const failure_sink& on_death, duration pause_per_wait = 50us);
+  /// Drops the open waits, and closes the connection.
+  ~result_watcher();
+  result_watcher(const result_watcher&) = delete;
+  result_watcher& operator=(const result_watcher&) = delete;
+
+  /// `wait.done` is called once, on the actor's thread, and must not block.
+  void add(std::shared_ptr<const subscription> queue, result_wait wait) const;
+  /// Drops the waits of an owner.
+  void forget(const void* owner) const;
+
+private:
+  class state;
+  std::shared_ptr<state> state_;
+  caf::actor actor_;
+};
+
+} // namespace inbox::actors
