@@ -20,6 +20,12 @@ inbox_program(bench
   LINK inbox::actors fmt::fmt)
 target_include_directories(bench SYSTEM PRIVATE "${CLI11_INCLUDE_DIR}")
 
+if(INBOX_NODES)
+  target_sources(bench PRIVATE actor_scenarios.cpp)
+  target_compile_definitions(bench PRIVATE BENCH_NODES)
+  target_link_libraries(bench PRIVATE inbox::nodes)
+endif()
+
 if(INBOX_POSTGRES)
   target_sources(bench PRIVATE
     postgres_advisory.cpp

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "inbox/statements/pool.hpp"
 #include "options.hpp"
 #include "scenario.hpp"
 
@@ -8,6 +9,12 @@ namespace bench {
 // Each exists where the component is built.
 
 inbox::expected<std::vector<scenario>> sqlite_scenarios(const options& given);
+
+/// Adds "DATABASE.caf.*": jobs that CAF actors enqueue or handle.
+void add_actor_scenarios(std::vector<scenario>& all,
+                         const std::string& database,
+                         std::shared_ptr<stage> server,
+                         const inbox::pool& pool);
 
 /// Filling the table at `on` instead of draining it.
 std::vector<scenario> sqlite_enqueue_scenarios(std::shared_ptr<stage> on,

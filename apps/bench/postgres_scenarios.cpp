@@ -253,6 +253,10 @@ postgres_scenarios(const options& given) {
   if (!claims)
     return tl::make_unexpected(claims.error());
   std::ranges::move(*claims, std::back_inserter(all));
+#ifdef BENCH_NODES
+  add_actor_scenarios(all, "postgres", tables->back().on,
+                      inbox::postgres::pool(given.url));
+#endif
   return all;
 }
 

@@ -77,6 +77,9 @@ inbox::expected<std::vector<scenario>> sqlite_scenarios(const options& given) {
     return tl::make_unexpected(on.error());
   std::ranges::move(sqlite_enqueue_scenarios(*on, (*on)->file()),
                     std::back_inserter(all));
+#ifdef BENCH_NODES
+  add_actor_scenarios(all, "sqlite", *on, inbox::sqlite::pool((*on)->file()));
+#endif
   return all;
 }
 
