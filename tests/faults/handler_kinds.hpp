@@ -258,7 +258,7 @@ private:
       .services = {"127.0.0.1:" + std::to_string(port.port())},
       .slots = at_.queue.settings.workers,
       .log = silent});
-    unbox(node_->serve(at_.jobs, std::move(target)).start());
+    unbox(node_->serve("jobs", std::move(target)).start());
     return port_.emplace(port);
   }
 
