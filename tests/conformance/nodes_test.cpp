@@ -288,6 +288,24 @@ CAF_TEST(with TLS only who has a certificate gets rows) {
   INBOX_UNTIL(y.s, y.s.count() == 0);
 }
 
+CAF_TEST(a node gives up a silent handshake and joins later) {
+  yard y;
+  proxy between{y.port->port()};
+  between.stall_connections(true);
+  y.s.add();
+  y.serve();
+  const authority own;
+  worker_node_settings settings{.services = {at(between.port())},
+                                .lost_after = 2s};
+  y.join(y.s.seen.answering(ack()), settings);
+  settings.access.tls = own.files();
+  auto& with_tls = y.join(y.s.seen.answering(ack()), settings);
+  INBOX_UNTIL(y.s, y.s.logged("the handshake did not finish") >= 2);
+  with_tls.stop();
+  between.stall_connections(false);
+  INBOX_UNTIL(y.s, y.s.count() == 0);
+}
+
 CAF_TEST(files that TLS cannot use are refused by name) {
   const authority own;
   auto files = own.files();

@@ -2,12 +2,17 @@
 
 #include <mutex>
 
+#include <sys/socket.h>
+
+#include <caf/io/basp_broker.hpp>
 #include <caf/io/middleman.hpp>
 #include <caf/openssl/manager.hpp>
 #include <caf/openssl/publish.hpp>
-#include <caf/openssl/remote_actor.hpp>
+#include <caf/scoped_actor.hpp>
 
+#include "inbox/actors/caf_lifetime.hpp"
 #include "inbox/actors/nodes/reachable.hpp"
+#include "inbox/values/in_words.hpp"
 
 namespace inbox::actors {
 
@@ -26,6 +31,19 @@ caf::actor_system_config& prepare(caf::actor_system_config& config,
   load<caf::openssl::manager>(config);
   set_certificates(config, tls->certificate, tls->key, tls->authority);
   return config;
+}
+
+/// Makes each connection read an end of file. A middleman does not stop while
+/// its output waits for a TLS handshake. Closing the sending side too would
+/// raise SIGPIPE in OpenSSL.
+void stop_reading(caf::io::middleman& middleman) {
+  const auto broker = middleman.named_broker<caf::io::basp_broker>(
+    basp_broker_name());
+  middleman.run_later([broker] {
+    for (const auto& socket :
+         caf::actor_cast<caf::io::basp_broker*>(broker)->connections())
+      ::shutdown(static_cast<int>(socket.id()), SHUT_RD);
+  });
 }
 
 } // namespace
@@ -47,14 +65,46 @@ expected<std::uint16_t> network::publish(const node_gate& gate,
                                  + render(system_, bound.error()));
 }
 
-expected<node_gate> network::find(const std::string& host, std::uint16_t port) {
+/// Does what CAF's `remote_actor` does, which has no timeout.
+tl::expected<node_gate, caf::error> network::handshake(const std::string& host,
+                                                       std::uint16_t port,
+                                                       duration timeout) {
+  const auto middleman = has_tls_ ? system_.openssl_manager().actor_handle()
+                                  : system_.middleman().actor_handle();
+  node_gate gate;
+  caf::error error;
+  const caf::scoped_actor self{system_};
+  ask(self.ptr(), middleman, timeout, caf::connect_atom_v, host, port)
+    .receive(
+      [&](const caf::node_id&, const caf::strong_actor_ptr& actor,
+          const std::set<std::string>& signatures) {
+        if (!actor)
+          error = make_error(caf::sec::no_actor_published_at_port);
+        else if (!system_.assignable(signatures,
+                                     system_.message_types<node_gate>()))
+          error = make_error(caf::sec::unexpected_actor_messaging_interface);
+        else
+          gate = caf::actor_cast<node_gate>(actor);
+      },
+      [&](const caf::error& why) { error = why; });
+  if (!gate)
+    return tl::make_unexpected(std::move(error));
+  return gate;
+}
+
+expected<node_gate> network::find(const std::string& host, std::uint16_t port,
+                                  duration timeout) {
   if (auto there = reach(host, port, 5s); !there)
     return tl::make_unexpected(there.error());
-  auto found = has_tls_
-                 ? caf::openssl::remote_actor<node_gate>(system_, host, port)
-                 : system_.middleman().remote_actor<node_gate>(host, port);
+  auto found = handshake(host, port, timeout);
   if (found)
     return std::move(*found);
+  stop_reading(system_.middleman());
+  if (found.error() == caf::sec::request_timeout)
+    return refuse(errc::connect,
+                  "the handshake did not finish within " + in_words(timeout)
+                    + "; check that the service is not frozen, and that both "
+                      "sides use TLS or neither does");
   return refuse(errc::connect,
                 "the process listening at " + host + ":" + std::to_string(port)
                   + " does not accept worker nodes: "

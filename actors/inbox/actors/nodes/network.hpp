@@ -22,10 +22,15 @@ public:
                                   const std::string& address,
                                   std::uint16_t port);
 
-  /// Finds the gate of a service; waits a few seconds at most.
-  expected<node_gate> find(const std::string& host, std::uint16_t port);
+  /// Finds the gate of a service.
+  /// @param timeout for the handshake. If that fails, all connections end.
+  expected<node_gate> find(const std::string& host, std::uint16_t port,
+                           duration timeout = 10s);
 
 private:
+  tl::expected<node_gate, caf::error>
+  handshake(const std::string& host, std::uint16_t port, duration timeout);
+
   bool has_tls_;
   caf::actor_system_config config_;
   caf::actor_system system_;

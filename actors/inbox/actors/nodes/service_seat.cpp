@@ -28,10 +28,11 @@ struct service_connection {
   ~service_connection() { close(); }
 
   expected<void> open(const std::optional<tls_files>& tls,
-                      const std::string& host, std::uint16_t port) {
-    return peer.emplace(tls).find(host, port).map([this](node_gate found) {
-      gate = std::move(found);
-    });
+                      const std::string& host, std::uint16_t port,
+                      duration timeout) {
+    return peer.emplace(tls)
+      .find(host, port, timeout)
+      .map([this](node_gate found) { gate = std::move(found); });
   }
 
   void close() {
@@ -104,10 +105,13 @@ private:
     const auto report = [me](const failure& why) {
       tell_anonymously(me, link_ended{why});
     };
-    const auto open = [me, report, target = connection_,
+    // A handshake takes several round trips, and a stopping node waits for it.
+    const auto timeout = std::clamp<duration>(work_->settings.lost_after, 2s,
+                                              10s);
+    const auto open = [me, report, timeout, target = connection_,
                        tls = work_->settings.access.tls, host = host_,
                        port = port_] {
-      if (const auto opened = target->open(tls, host, port))
+      if (const auto opened = target->open(tls, host, port, timeout))
         tell_anonymously(me, link_opened{});
       else
         report(opened.error());
