@@ -129,10 +129,17 @@ private:
       batch.answers.push_back(
         call_answer::of(ticket_, e.delivery, e.answer, e.asked));
     }
+    send_offer_changes();
     send(std::move(batch));
     line_->help(); // a slot of the node may have become free
     if (leaving_ && open_ == 0)
       end(std::nullopt);
+  }
+
+  /// The service sends no jobs of a queue while its handler actor is missing.
+  void send_offer_changes() {
+    for (const auto& [queue, is_open] : line_->take_offer_changes())
+      send({ticket_, {{offer_change, {.done = is_open, .message = queue}}}});
   }
 
   /// A service of an earlier release takes single answers, and no progress.
@@ -148,6 +155,7 @@ private:
   void on_timer() {
     if (steady_now(self_) - heard_ > settings_.lost_after)
       return end(no_answer());
+    send_offer_changes();
     tell(self_, gate_, alive{ticket_});
     tell_after(self_, link{self_}, 1s, tick{});
   }
