@@ -151,7 +151,9 @@ expected<table_writers> read_writers(const executor& tables) {
     });
 }
 
-/// IS TRUE leaves the planner only the primary key for the range of ids.
+/// IS TRUE leaves the planner only the primary key for the range of ids. The
+/// subqueries hide the number of old keys, whose estimated cost would make the
+/// server compile the statement behind a pooler.
 expected<key_floor> raise_floor(const executor& tables, const key_floor& from,
                                 std::int64_t target) {
   using enum claim_start::part;
@@ -161,7 +163,8 @@ expected<key_floor> raise_floor(const executor& tables, const key_floor& from,
     .rows("SELECT partition_key, min(id) FROM (SELECT partition_key, id FROM "
           "{jobs} WHERE id >= ? AND id < ? AND ({in_queue} AND {unfinished} "
           "AND partition_key IS NOT NULL) IS TRUE UNION ALL SELECT head.* FROM "
-          "unnest(?::text[], ?::bigint[]) AS known (old_key, old_head), "
+          "unnest((SELECT ?::text[]), (SELECT ?::bigint[])) "
+          "AS known (old_key, old_head), "
           "LATERAL (SELECT partition_key, id FROM {jobs} WHERE {in_queue} AND "
           "{unfinished} AND (partition_key, id) >= (old_key, old_head) AND "
           "partition_key <= old_key? ORDER BY partition_key, id LIMIT 1) AS "

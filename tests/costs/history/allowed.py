@@ -46,6 +46,8 @@ ALLOWED = [
           BACKLOG, "ui", r"^SELECT (count\(CASE|finished_at FROM)"),
     Entry("The busiest keys come from a sample of 10,000 jobs.",
           BACKLOG, "stats (mails|tasks)|ui", "inbox_newest"),
+    Entry("The floor of ordered keys rises by up to 50,000 ids, paced by cost.",
+          55_000, "serve mails.*ordered|relay", r"known \(old_key", "postgres"),
     Entry("Statuses and times are checked in samples of up to 100,000 jobs.",
           250_000, "doctor", r"LIMIT \?\) AS (jobs|newest)"),
 

@@ -28,9 +28,11 @@ def serve_some(app, queue, settings, lease=LEASE):
     ran = app.folder / "ran"
     ran.write_text("")
     form = [] if lease else ["without leases"]
+    # The floor of ordered keys first rises after several surveys.
+    jobs = 220 if (queue, settings) == ("mails", [FAIR, ORDERED]) else 60
     with app.running(f"serve {queue}",
                      ", ".join([f"serve {queue}", *settings, *form])):
-        app.wait_until(lambda: ran.stat().st_size >= 60)
+        app.wait_until(lambda: ran.stat().st_size >= jobs)
 
 
 def serve(app):

@@ -2,6 +2,7 @@
 
 import json
 import sys
+import time
 
 OUTCOMES = {10: {"outcome": "fail"}, 20: {"outcome": "snooze", "delay": "1h"},
             30: {"outcome": "drop"}}
@@ -17,3 +18,5 @@ with open("ran", "ab", buffering=0) as ran:
         print(json.dumps(call | OUTCOMES.get(
             number, {"outcome": "ack", "result": 1})), flush=True)
         ran.write(b".")
+        if number > 100:  # keeps the backlog, however late the stop comes
+            time.sleep(0.02)
