@@ -28,4 +28,13 @@ inline auto ignore_errors([[maybe_unused]] caf::event_based_actor* self) {
   return [](const caf::error&) {};
 }
 
+/// The name of the middleman's broker that owns its connections.
+inline auto basp_broker_name() {
+#if CAF_MAJOR_VERSION > 0
+  return std::string{"BASP"};
+#else
+  return caf::atom("BASP");
+#endif
+}
+
 } // namespace inbox::actors

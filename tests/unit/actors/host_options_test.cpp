@@ -32,6 +32,7 @@ CAF_TEST(flags override the file and the file overrides the program) {
   const config host{R"(inbox {
       url = "sqlite:shop.db"
       pool = 3
+      prepared_statements = false
       queue {
         orders {
           workers = 2
@@ -43,12 +44,11 @@ CAF_TEST(flags override the file and the file overrides the program) {
       }
     })",
                     {"--inbox.queue.orders.workers=6",
-                     "--inbox.queue.mails_eu.timeout=5s",
-                     "--inbox.prepared_statements=false"}};
+                     "--inbox.queue.mails_eu.timeout=5s", "--inbox.wal"}};
   const auto database = unbox(host.options.database());
   CAF_CHECK_EQUAL(database.url, "sqlite:shop.db");
   CAF_CHECK_EQUAL(database.pool, 3U);
-  CAF_CHECK(!database.prepared_statements);
+  CAF_CHECK(!database.prepared_statements && database.wal);
   const auto orders = unbox(
     host.options.queue("orders", {.prefetch = 7, .lease = 1s}));
   CAF_CHECK_EQUAL(orders.workers, 6U);
