@@ -72,7 +72,7 @@ def create_tables(database, builds):
 def read_unfinished(database):
     return database.sql(
         "SELECT 'inbox_jobs', id, queue, status FROM inbox_jobs "
-        "WHERE status <> 'done' AND queue <> 'stock' "
+        "WHERE status <> 'done' AND queue NOT IN ('stock', 'receipts') "
         "AND NOT (queue = 'expiring' AND status = 'discarded');"
         "SELECT 'inbox_outbox', id, name, 'unsent' FROM inbox_outbox;"
         + "".join(f"SELECT '{form}', id, queue, 'waiting' FROM {form}_jobs;"
@@ -80,9 +80,16 @@ def read_unfinished(database):
 
 
 def read_tables(database):
+    unfinished = read_unfinished(database)
+    sales = database.sql(
+        "SELECT queue, status, payload, coalesce(result, '-') FROM inbox_jobs "
+        "WHERE queue IN ('sales', 'receipts');")
     return Tables(
-        unfinished=read_unfinished(database),
-        offers={name for name, in database.sql("SELECT name FROM offers;")},
+        unfinished=unfinished,
+        offers={name for name, in database.sql("SELECT name FROM offers;")}
+        | {job for queue, _, job, _ in sales if queue == "sales"},
+        acks=[result for _, status, _, result in sales if status == "done"],
+        receipts=[job for queue, _, job, _ in sales if queue == "receipts"],
         ledger=list(map(tuple, database.sql("SELECT * FROM ledger;"))),
         stock=[entry.split() for entry, in database.sql(
             "SELECT payload FROM inbox_jobs WHERE queue = 'stock' "

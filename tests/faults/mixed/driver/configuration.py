@@ -38,6 +38,7 @@ NEWER_QUEUES = {
     "fair": "fair_by_key = true",
     "debounced": "",
     "carts": "",
+    "sales": "",
     "expiring": 'expires_after = "1h"',
 }
 FORMS = {"row_lock": "", "advisory": 'lock_key = "advisory-{account}"'}

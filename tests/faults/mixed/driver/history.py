@@ -49,6 +49,8 @@ class Tables:
     ledger: list  # queue, job and detail, from transactional handlers
     unfinished: list  # table, id, queue and state
     stock: list  # customer, state and items, from the shopping carts
+    acks: list  # the results of the sales that are done
+    receipts: list  # the payloads of their follow-up jobs
 
 
 class History:

@@ -186,6 +186,16 @@ def lose_a_message(_history, tables):
     return rules.carts_balance
 
 
+def lose_a_follow_up(_history, tables):
+    tables.receipts = tables.receipts[1:]
+    return rules.follow_ups_match_acks
+
+
+def repeat_a_follow_up(_history, tables):
+    tables.receipts = tables.receipts + tables.receipts[:1]
+    return rules.follow_ups_match_acks
+
+
 MISTAKES = [
     lose_a_job, lose_a_commit, run_a_rolled_back_job, book_twice,
     skip_a_booking, swap_two_jobs, commit_out_of_order, exceed_the_concurrency,
@@ -194,7 +204,7 @@ MISTAKES = [
     repeat_a_job_during_a_drain, repeat_a_finished_job_after_a_kill,
     crash_a_service, cause_no_fault, run_no_workflow]
 NEWER_MISTAKES = [swallow_the_last_request, run_a_stale_job, wait_for_a_backlog,
-                  lose_a_message]
+                  lose_a_message, lose_a_follow_up, repeat_a_follow_up]
 
 
 def unnoticed_mistakes(history, tables):

@@ -103,7 +103,7 @@ class Process:
 
 def queues_of(worker, database, has_release):
     names = [name for name in standard_queues(has_release)
-             if name not in ("program", "remote")]
+             if name not in ("program", "remote", "sales")]
     names += described_queues(database.forms)
     if database.ports or worker == WORKERS[0]:
         return names

@@ -150,6 +150,13 @@ def carts_balance(history, tables):
                     for state in {"sold", "released"} - states)
 
 
+def follow_ups_match_acks(_history, tables):
+    """A receipt names one run. `exactly_once` checks the sales' messages."""
+    acks, receipts = map(collections.Counter, (tables.acks, tables.receipts))
+    yield from (f"{run} was acked alone" for run in acks - receipts)
+    yield from (f"{run} has a receipt too many" for run in receipts - acks)
+
+
 def nothing_invented(history, tables):
     for offer in tables.offers:
         if history.result_of(offer) == "rolled_back":
@@ -318,4 +325,5 @@ RULES = [nothing_lost, nothing_invented, exactly_once, key_order,
          concurrency_limit, rate_limit, unique_keys, refusals_explained,
          one_job_per_slot, every_wait_ends, workflow_results,
          duplicates_explained, services_survive, enough_happened]
-NEWER_RULES = [latest_request_runs, nothing_stale, fair_turns, carts_balance]
+NEWER_RULES = [latest_request_runs, nothing_stale, fair_turns, carts_balance,
+               follow_ups_match_acks]

@@ -16,6 +16,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include "inbox/any/by_url.hpp"
 #include "inbox/inbox.hpp"
 #include "inbox/mysql/jobs.hpp"
 #include "inbox/postgres/jobs.hpp"
@@ -77,6 +78,16 @@ inline void execute(sql::Connection& in, const std::string& text) {
   std::unique_ptr<sql::Statement> {
     in.createStatement()
     } -> execute(text);
+}
+
+/// Calls time out sooner than a silence ends.
+inline inbox::pool pool_of(const inbox::configuration& config) {
+  return inbox::any::pool(
+    config.database.url,
+    {.size = 16,
+     .sessions = {.connect_timeout = 2s, .statement_timeout = 5s},
+     .listen_notify = config.database.listen_notify,
+     .wal = config.database.wal});
 }
 
 /// Adds jobs until the file "enough" exists.

@@ -4,12 +4,14 @@
 #include <filesystem>
 #include <iostream>
 #include <random>
+#include <thread>
 
 #include <mysql_driver.h>
 
 #include "inbox/actors/outbox.hpp"
 
 #include "history.hpp"
+#include "sales.hpp"
 
 namespace workload {
 
@@ -221,6 +223,11 @@ void produce_with(const inbox::configuration& config) {
 } // namespace
 
 void produce(const inbox::configuration& config) {
+#ifdef WORKLOAD_HAS_SALES
+  std::jthread sales;
+  if (config.find("sales"))
+    sales = std::jthread{produce_sales, std::cref(config)};
+#endif
   if (config.database.url.starts_with("postgres"))
     produce_with<postgres_client>(config);
   else if (config.database.url.starts_with("mysql"))

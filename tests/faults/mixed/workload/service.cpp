@@ -6,10 +6,10 @@
 
 #include "inbox/actors/node_port.hpp"
 #include "inbox/actors/outbox.hpp"
-#include "inbox/any/by_url.hpp"
 #include "inbox/transports/by_url.hpp"
 
 #include "handlers.hpp"
+#include "sales.hpp"
 
 #if __has_include("inbox/steps/step_options.hpp") // not in a966f43b
 #include "../../../../apps/demos/shopping_cart.hpp"
@@ -34,16 +34,6 @@ void print_entry(const inbox::log_entry& entry) {
   if (entry.level >= inbox::log_level::info)
     std::cerr << std::to_string(monotonic_seconds()) + " "
                    + inbox::to_line(entry) + "\n";
-}
-
-/// Calls time out sooner than a silence ends.
-inbox::pool pool_of(const inbox::configuration& config) {
-  return inbox::any::pool(
-    config.database.url,
-    {.size = 16,
-     .sessions = {.connect_timeout = 2s, .statement_timeout = 5s},
-     .listen_notify = config.database.listen_notify,
-     .wal = config.database.wal});
 }
 
 inbox::service service_with_schedules(const inbox::configuration& config) {
@@ -81,7 +71,16 @@ inbox::expected<void> serve(const inbox::configuration& config) {
                    : url.starts_with("mysql")  ? serve_queue<inbox::mysql_db>
                                                : serve_queue<inbox::sqlite_db>;
   std::optional<inbox::node_port> nodes;
+#ifdef WORKLOAD_HAS_SALES
+  actor_host host;
+#endif
   auto service = service_with_schedules(config);
+#ifdef WORKLOAD_HAS_SALES
+  if (const auto* sales = config.find("sales"))
+    service.serve(sales->queue, inbox::supervised([&host] {
+                    return host.system.spawn(clerk);
+                  }));
+#endif
   std::istringstream names{variable("FAULT_QUEUES")};
   for (std::string name; names >> name;)
     add(service, config.find(name)->queue);
