@@ -130,12 +130,21 @@ private:
       record("refusal", {{"key", key}, {"begun", begun}});
   }
 
+  /// In one call, because the transaction may hold the lock of a unique job.
+  /// Single inserts can take so long that this job's ack times out.
+  void add_backlog() {
+    std::vector<std::string> jobs;
+    while (jobs.size() < 400)
+      expect("fair", jobs.emplace_back(next_name()), "large");
+    or_throw(text_queue{"fair"}.enqueue_many(transaction_, jobs,
+                                             {.partition_key = "large"}));
+  }
+
   /// What a966f43b does not have. A run beside it has no such queues.
   void add_newer_jobs(const std::string& owner, int number) {
     add("fair", {.partition_key = "small"});
     if (number % 100 == 2)
-      for (int n = 0; n < 400; ++n)
-        add("fair", {.partition_key = "large"});
+      add_backlog();
     add("expiring", {.partition_key = "stale",
                      .headers = {{"inbox-expires", "2020-01-01T00:00:00Z"}}});
 #if __has_include("inbox/admin/key_report.hpp")
