@@ -9,6 +9,7 @@
 
 #include "inbox/actors/message.hpp"
 #include "inbox/actors/outbox.hpp"
+#include "inbox/actors/service/batch_writer.hpp"
 #include "inbox/actors/spawn_service.hpp"
 #include "inbox/table/outbox_tables.hpp"
 #include "inbox/transport/sink.hpp"
@@ -300,6 +301,49 @@ CAF_TEST(a commit with an unknown outcome is reported and not repeated) {
     10, [&](int i) { return s.add({.payload = std::to_string(i)}); });
   CAF_CHECK_EQUAL(replies[5].get(), "outcome_unknown");
   CAF_CHECK_EQUAL(s.db().count("SELECT nextval('commits')"), 2);
+}
+
+CAF_TEST(a write that lost its connection before the commit is repeated) {
+  hosted_stand s{cell::postgres_lease};
+  s.db().run("CREATE SEQUENCE tries");
+  s.db().run("CREATE FUNCTION die() RETURNS trigger LANGUAGE plpgsql AS "
+             "$$BEGIN IF nextval('"
+             + s.name("tries")
+             + "') = 1 THEN PERFORM pg_terminate_backend(pg_backend_pid()); "
+               "PERFORM pg_sleep(30); END IF; RETURN NEW; END$$");
+  s.db().run("CREATE TRIGGER die BEFORE INSERT ON inbox_jobs FOR EACH ROW "
+             "EXECUTE FUNCTION die()");
+  s.start(s.make());
+  CAF_CHECK_EQUAL(s.add({.payload = "x", .unique_key = "a"}).get(), "ok");
+  CAF_CHECK_EQUAL(s.count("inbox_jobs"), 1);
+}
+
+CAF_TEST(a write that gets no connection fails and is not written later) {
+  hosted_stand s{cell::sqlite_lease};
+  s.how_connected.statement_timeout = 1s;
+  const auto target = unbox(s.make_pool().to);
+  const auto connections = std::make_shared<actors::connection_pool>();
+  connections->open(s.system, {.database = target,
+                               .book = {.size = 1},
+                               .clock = host_now,
+                               .log = {},
+                               .on_death = {}});
+  auto loan = unbox(connections->take(1h));
+  const actors::batch_writer writer{
+    s.system,
+    std::make_shared<actors::job_writer>(
+      target, connections, host_now, std::make_shared<actors::added_signal>()),
+    {}};
+  const auto result = std::make_shared<std::promise<std::string>>();
+  auto reply = result->get_future();
+  writer.add(std::make_shared<subscription>(s.standard()), {{.payload = "x"}},
+             [result](const auto& ids) { result->set_value(name_of(ids)); });
+  CAF_CHECK_EQUAL(reply.get(), "no_session");
+  connections->give_back(std::move(loan));
+  connections->give_back(unbox(connections->take(1h)));
+  CAF_CHECK_EQUAL(s.count("inbox_jobs"), 0);
+  writer.close();
+  connections->close();
 }
 
 CAF_TEST(requests past a bound are refused at once) {

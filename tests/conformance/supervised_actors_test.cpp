@@ -48,6 +48,10 @@ struct shop_host {
           return ack_with(info.queue + " " + std::to_string(job.number));
         if (job.item == "throw")
           throw std::runtime_error{"poison"};
+        if (job.item == "pass on") {
+          self->quit(caf::sec::request_receiver_down);
+          return caf::make_error(caf::sec::request_receiver_down);
+        }
         kept->push_back(self->make_response_promise<outcome>());
         if (job.item == "quit")
           self->quit(caf::exit_reason::kill);
@@ -195,9 +199,9 @@ CAF_TEST(only the jobs that end the actor become dead letters) {
   for (const bool has_layer : {false, true}) {
     shop_host host;
     order_stand s;
-    s.add_orders({"", "throw", "", "", "quit", "", "", ""});
+    s.add_orders({"", "throw", "", "", "quit", "", "pass on", "", ""});
     s.start(host.factory(), has_layer);
-    s.check_end(6, 2);
+    s.check_end(6, 3);
   }
 }
 
@@ -209,6 +213,24 @@ CAF_TEST(jobs that wait for a fast actor survive its ends) {
   s.add_orders(items);
   s.start(host.factory());
   s.check_end(1998, 2);
+  CAF_CHECK_EQUAL(host.calls.load(), 2000);
+}
+
+CAF_TEST(an actor gets no further job once a drain has begun) {
+  shop_host host;
+  order_stand s;
+  s.add_orders(std::vector<std::string>(3000));
+  auto& served = s.make_service();
+  const auto actor = host.system.spawn([&]() -> clerk::behavior_type {
+    return {[&](const order&, const job_info&) {
+      if (++host.calls == 2000)
+        served.drain();
+      return ack();
+    }};
+  });
+  unbox(served.serve(s.orders, actor).start());
+  INBOX_UNTIL(s, host.calls >= 2000);
+  unbox(served.stop());
   CAF_CHECK_EQUAL(host.calls.load(), 2000);
 }
 

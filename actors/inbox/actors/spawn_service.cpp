@@ -102,7 +102,8 @@ private:
       return added_row{tl::make_unexpected(queue.error())};
     const auto bytes = content_bytes(request.row);
     return accept<added_row>(
-      {.queue = (*queue)->group(), .bytes = bytes},
+      {.queue = order_key(&(*queue)->description, (*queue)->group()),
+       .bytes = bytes},
       [this, queue = *queue, row = std::move(request.row)](auto done) mutable {
         std::vector<new_row> rows;
         rows.push_back(std::move(row));
@@ -118,7 +119,8 @@ private:
       return signal_reply{tl::make_unexpected(queue.error())};
     const auto bytes = content_bytes(request.signal);
     return accept<signal_reply>(
-      {.queue = (*queue)->group(), .bytes = bytes},
+      {.queue = order_key(&(*queue)->description, (*queue)->group()),
+       .bytes = bytes},
       [this, queue = *queue,
        signal = std::move(request.signal)](auto done) mutable {
         writer_->signal(queue, std::move(signal), done);
@@ -126,9 +128,11 @@ private:
   }
 
   caf::result<publish_result> on(publish_message request) {
-    pending_replies::request about{.queue = request.message.name,
-                                   .bytes = content_bytes(request.message),
-                                   .is_direct = false};
+    const auto& topic = request.message.name;
+    pending_replies::request about{
+      .queue = order_key(parts().router.table_for(topic), topic),
+      .bytes = content_bytes(request.message),
+      .is_direct = false};
     if (messages_->has_layers())
       return accept<publish_result>(
         std::move(about),
@@ -150,6 +154,13 @@ private:
       return Reply{refuse(
         errc::closed, "nothing was written, because the service is stopping")};
     return replies_->accept<Reply>(self_, std::move(about), std::move(begin));
+  }
+
+  /// A table without groups is one queue, under any number of names.
+  static std::string order_key(const table* target, const std::string& group) {
+    return target && !target->has(column_role::group)
+             ? target->name().qualified()
+             : group;
   }
 
   /// A copy, because a write on an abandoned connection outlives the service.

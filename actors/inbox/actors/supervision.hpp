@@ -23,7 +23,7 @@ void monitor_actor(const Actor& actor, std::string name, failure_sink report) {
   caf::actor_cast<caf::abstract_actor*>(actor)->attach_functor(
     [system = &actor.home_system(), name = std::move(name),
      report = std::move(report)](const caf::error& reason) {
-      if (!reason || reason == caf::exit_reason::normal
+      if (reason == caf::none || reason == caf::exit_reason::normal
           || reason == caf::exit_reason::user_shutdown
           || reason == caf::exit_reason::unreachable)
         return;

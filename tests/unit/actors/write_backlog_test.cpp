@@ -100,6 +100,22 @@ CAF_TEST(each key keeps its order among bad and locked rows) {
   }
 }
 
+CAF_TEST(all names that lead into a table without groups are one queue) {
+  model m;
+  auto spec = standard_spec(m.queue->description.name());
+  std::erase_if(spec.columns, [](const auto& column) {
+    return column.role == column_role::group;
+  });
+  for (const std::string name : {"created", "paid"}) {
+    m.queue = std::make_shared<subscription>(
+      subscription{.name = name,
+                   .description = test::unbox(table::make(spec)),
+                   .settings = {}});
+    m.add({});
+    CAF_CHECK_EQUAL(m.backlog.next(m.now).has_value(), name == "created");
+  }
+}
+
 CAF_TEST(a row that stays locked fails and releases its key) {
   model m;
   m.add({.partition_key = "a", .unique_key = "locked"});

@@ -1,5 +1,7 @@
 #include "inbox/actors/service/batch_writer.hpp"
 
+#include <deque>
+
 #include "inbox/actors/service/shared_write.hpp"
 #include "inbox/actors/service/write_backlog.hpp"
 #include "inbox/statements/insertion.hpp"
@@ -70,6 +72,7 @@ private:
 
     std::shared_ptr<core> writer;
     write_backlog::batch batch;
+    std::atomic<bool> is_taken{false}; ///< by a connection, or by its deadline
   };
 
   void wake(std::unique_lock<std::mutex> lock) {
@@ -80,26 +83,62 @@ private:
   }
 
   /// @returns when to call it again.
-  std::optional<instant> start_transactions() {
+  instant start_transactions() {
     std::unique_lock lock{mutex_};
     while (auto batch = backlog_.next(instant::clock::now())) {
       lock.unlock();
-      submit(std::move(*batch));
+      submit(std::move(*batch), loan_purpose::other);
       lock.lock();
     }
     is_woken_ = false;
-    return backlog_.next_due();
+    const auto due = backlog_.next_due().value_or(instant::max());
+    lock.unlock();
+    return std::min(due, fail_overdue());
   }
 
-  void submit(write_backlog::batch batch) {
+  /// Fails the transactions that got no connection in time.
+  /// @returns the next deadline.
+  instant fail_overdue() {
+    std::unique_lock lock{mutex_};
+    while (!submitted_.empty()) {
+      const auto [deadline, weak] = submitted_.front();
+      if (!weak.expired() && deadline > instant::clock::now())
+        return deadline;
+      submitted_.pop_front();
+      lock.unlock();
+      if (const auto late = weak.lock(); late && !late->is_taken.exchange(true))
+        late->finish(write_failure{
+          .cause = no_connection_within(jobs_->statement_timeout()).value()});
+      lock.lock();
+    }
+    return instant::max();
+  }
+
+  void submit(write_backlog::batch batch, loan_purpose purpose) {
     auto running = std::make_shared<transaction>();
     running->writer = shared_from_this();
     running->batch = std::move(batch);
+    std::unique_lock lock{mutex_};
+    submitted_.emplace_back(instant::clock::now() + jobs_->statement_timeout(),
+                            running);
+    wake(std::move(lock));
     jobs_->pool().submit(
-      {.job = [this, running](connection* database, const failure* why) {
-        running->finish(database ? write(*database, running->batch)
-                                 : write_failure{.cause = *why});
-      }});
+      {.job = std::bind_front(&core::run, this, running, purpose),
+       .purpose = purpose});
+  }
+
+  /// A write that lost its connection had no effect. It is repeated once, as a
+  /// loan that waits for the pool to reconnect.
+  void run(const std::shared_ptr<transaction>& running, loan_purpose purpose,
+           connection* database, const failure* why) {
+    if (running->is_taken.exchange(true))
+      return;
+    const auto error = database ? write(*database, running->batch)
+                                : write_failure{.cause = *why};
+    if (error && error->cause.code() == errc::connection_lost
+        && purpose == loan_purpose::other)
+      return submit(std::exchange(running->batch, {}), loan_purpose::settle);
+    running->finish(error);
   }
 
   std::optional<write_failure> write(connection& database,
@@ -144,6 +183,7 @@ private:
   std::mutex mutex_;          ///< guards the members below
   write_budget budget_;
   write_backlog backlog_;
+  std::deque<std::pair<instant, std::weak_ptr<transaction>>> submitted_;
   bool is_woken_ = false;
   std::atomic<bool> is_closed_{false};
 };
@@ -165,11 +205,11 @@ public:
       if (woken.timer == last_timer_)
         timer_due_ = instant::max();
       const auto due = writer_->start_transactions();
-      if (!due || *due >= timer_due_)
+      if (due >= timer_due_)
         return;
-      timer_due_ = *due;
+      timer_due_ = due;
       tell_after(self_, writer_actor{self_},
-                 std::max<instant::duration>(*due - instant::clock::now(), 1ms),
+                 std::max<instant::duration>(due - instant::clock::now(), 1ms),
                  tick{++last_timer_});
     }};
   }

@@ -21,6 +21,8 @@ std::size_t table_hash(const write_request& request) {
 }
 
 std::size_t queue_hash(const write_request& request) {
+  if (!request.queue->description.has(column_role::group))
+    return table_hash(request) + 1;
   const auto& rows = request.rows;
   return scoped_hash(table_hash(request) + 1, !rows.empty() && rows[0].group
                                                 ? *rows[0].group

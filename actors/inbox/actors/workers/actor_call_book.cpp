@@ -36,8 +36,11 @@ actor_call_book::open_calls::value_type* actor_call_book::open_next() {
   if (waiting_.empty())
     return nullptr;
   if (!open_.empty()
-      && (waiting_.front().is_suspect || open_.begin()->second.is_suspect))
+      && (waiting_.front().is_suspect || open_.begin()->second.is_suspect)) {
+    for (auto& call : waiting_)
+      call.has_waited = true;
     return nullptr;
+  }
   const auto opened = open_.emplace_hint(open_.end(), ++last_number_,
                                          std::move(waiting_.front()));
   waiting_.pop_front();

@@ -33,6 +33,7 @@ struct actor_call {
   bool is_bounced = false; ///< CAF reported that the receiver was down
   bool is_suspect = false;
   bool is_stopping = false; ///< a stop request was sent
+  bool has_waited = false;  ///< for a suspect, or as one
 };
 
 /// The jobs of one handler actor. Decides which job is sent next, and which one

@@ -101,16 +101,17 @@ private:
     on_alive();
   }
 
-  /// A running actor may pass on the errors that CAF sends for an ended one, so
-  /// those count only if no down message follows.
+  /// CAF's errors for an ended actor have no sender. They may be about an actor
+  /// that the job was delegated to, so they count if no down message follows.
   void on_error(std::uint64_t number, const caf::error& why) {
     const auto found = calls_.open().find(number);
     if (found == calls_.open().end())
       return;
     auto& call = found->second;
     const auto text = render(self_->system(), why);
-    call.is_bounced = why == caf::sec::request_receiver_down
-                      || why == caf::exit_reason::remote_link_unreachable;
+    call.is_bounced = !self_->current_sender()
+                      && (why == caf::sec::request_receiver_down
+                          || why == caf::exit_reason::remote_link_unreachable);
     if (!call.is_bounced && !text.ends_with("broken_promise")) {
       last_error_ = text;
       calls_.finish(number, tl::make_unexpected(to_call_failure(why)));
@@ -159,7 +160,14 @@ private:
     for (auto& [number, call] : calls_.open()) {
       if (call.job != order.job || call.error)
         continue;
+      // The sender's clock also ran while the call waited for its turn.
+      const bool is_early = order.why == stop_reason::timed_out
+                            && call.has_waited;
+      if (is_early && call.deadline != instant::max())
+        continue;
       request_stop(call, order.why);
+      if (is_early)
+        call.error = actor_unavailable().error();
       if (order.why == stop_reason::timed_out)
         call.deadline = arm(steady_now(self_));
     }

@@ -61,7 +61,7 @@ struct async_line::state {
       in_flight -= ended.size();
       start_waiting();
     }
-    ends->put(ended, waiting.empty() ? 1 : gathered);
+    ends->put(ended, waiting.empty() || is_draining ? 1 : gathered);
   }
 
   void add(const shared_delivery& job) {
@@ -73,7 +73,8 @@ struct async_line::state {
   /// Runs under the mutex, so that a stop cannot overtake its job.
   void start_waiting() {
     std::vector<shared_delivery> jobs;
-    for (; in_flight < concurrency && !waiting.empty(); ++in_flight) {
+    for (; !is_draining && in_flight < concurrency && !waiting.empty();
+         ++in_flight) {
       add(jobs.emplace_back(std::move(waiting.front())));
       waiting.pop_front();
     }
@@ -92,6 +93,7 @@ struct async_line::state {
   std::deque<shared_delivery> waiting;
   std::size_t in_flight = 0;
   std::size_t gathered = 1; ///< answers that wake the supervisor
+  bool is_draining = false;
 };
 
 async_line::async_line(std::shared_ptr<async_handler> handler,
@@ -213,6 +215,11 @@ std::vector<shared_delivery> async_line::abandon() {
       {.job = job->number(), .answer = left_alone(*job).answer});
   calls_->answer(std::move(answers));
   return jobs;
+}
+
+void async_line::drain() {
+  const std::lock_guard lock{calls_->mutex};
+  calls_->is_draining = true;
 }
 
 void async_line::close() {

@@ -33,6 +33,7 @@ public:
   void stop(delivery_number number, stop_reason why) override;
   void stop_all(stop_reason why) override;
   std::vector<shared_delivery> abandon() override;
+  void drain() override;
   void close() override;
 
 protected:

@@ -27,7 +27,10 @@ struct fixture : test::actor_fixture {
     front = std::make_unique<async_line>(calls, 1, out);
   }
 
-  ~fixture() { calls->close(); }
+  ~fixture() {
+    if (calls)
+      calls->close();
+  }
 
   /// A host's actor that never answers.
   void serve_silently(duration timeout) {
@@ -40,7 +43,7 @@ struct fixture : test::actor_fixture {
       timeout);
   }
 
-  void call(delivery_number number) {
+  static shared_delivery job(delivery_number number) {
     const auto of = test::scripted_queue(form::lease);
     std::vector<std::string> names;
     for (const auto& c : of->description().columns())
@@ -52,8 +55,12 @@ struct fixture : test::actor_fixture {
     claimed_rows c{1, 1, std::move(row).finish(), {}, time_point{30s}};
     std::vector<delivery> one;
     one.push_back(test::unbox(delivery::from_row(of, c, 0, number)));
+    return share(std::move(one)).front();
+  }
+
+  void call(delivery_number number) {
     CAF_REQUIRE_EQUAL(front->room(0), 1u);
-    front->run(share(std::move(one)));
+    front->run({job(number)});
     hear();
   }
 
@@ -100,6 +107,35 @@ CAF_TEST(an actor receives the row as owned values and its answer counts) {
   CAF_REQUIRE_EQUAL(ends.size(), 1u);
   CAF_CHECK_EQUAL(ends[0].delivery, 11u);
   CAF_CHECK(ends[0].answer == drop());
+}
+
+CAF_TEST(the wait behind a suspect does not count towards the timeout) {
+  for (const duration timeout : {duration{1h}, duration{}}) { // none on a node
+    host = keep(sys.spawn([this](caf::event_based_actor* self) {
+      return caf::behavior{[this, self](const message&) {
+        return promises.emplace_back(self->make_response_promise<outcome>());
+      }};
+    }));
+    const auto suspects = std::make_shared<actor_suspects>();
+    suspects->add("7");
+    const auto caller = keep(spawn_actor_caller(
+      actor_handler{host},
+      {.timeout = timeout, .suspects = suspects, .on_change = [](auto...) {}}));
+    handled last;
+    const auto second = job(2);
+    tell_anonymously(
+      caller, work{{job(1), second},
+                   std::make_shared<async_reply::element_type>(
+                     [&last](auto answers) { last = answers.back().answer; })});
+    messages();
+    promises.back().deliver(drop());
+    messages();
+    tell_anonymously(caller, stop_work{second, stop_reason::timed_out});
+    advance(1s);
+    promises.back().deliver(ack());
+    messages();
+    CAF_CHECK(last == (timeout == 1h ? handled{ack()} : actor_unavailable()));
+  }
 }
 
 CAF_TEST(a hundred calls that were answered leave one timer) {
