@@ -188,9 +188,8 @@ private:
       .and_then([&](const inbox::service_actor& target) {
         auto done = timed([&] { return produce(target); });
         inbox::actors::tell_anonymously(target, inbox::drain_service{});
-        caf::scoped_actor {
-          host_.system
-          } -> wait_for(target);
+        const caf::scoped_actor waiter{host_.system};
+        waiter->wait_for(target);
         return done;
       });
   }
@@ -205,12 +204,11 @@ private:
           next(self);
         });
     };
-    caf::scoped_actor {
-      node.system
-      } -> wait_for(node.system.spawn([&next](caf::event_based_actor* self) {
-        for (int i = 0; i < 1000; ++i)
-          next(self);
-      }));
+    const caf::scoped_actor waiter{node.system};
+    waiter->wait_for(node.system.spawn([&next](caf::event_based_actor* self) {
+      for (int i = 0; i < 1000; ++i)
+        next(self);
+    }));
     return {};
   }
 

@@ -121,7 +121,7 @@ void convert_json(Json& json, T& value) {
   else if constexpr (is_instance<T, std::chrono::time_point>)
     convert_as(json, value, value.time_since_epoch());
   else if constexpr (requires { std::tuple_size<T>::value; })
-    std::apply(inspector, value);
+    (void)std::apply(inspector, value);
   else if constexpr (
     std::ranges::range<
       T> && !std::is_convertible_v<T, std::string_view> && !std::is_array_v<T>)

@@ -112,9 +112,11 @@ CAF_TEST(an actor receives the row as owned values and its answer counts) {
 CAF_TEST(the wait behind a suspect does not count towards the timeout) {
   for (const duration timeout : {duration{1h}, duration{}}) { // none on a node
     host = keep(sys.spawn([this](caf::event_based_actor* self) {
-      return caf::behavior{[this, self](const message&) {
-        return promises.emplace_back(self->make_response_promise<outcome>());
-      }};
+      return caf::behavior{
+        [this, self](const message&) {
+          return promises.emplace_back(self->make_response_promise<outcome>());
+        },
+        [this](const outcome& result) { promises.back().deliver(result); }};
     }));
     const auto suspects = std::make_shared<actor_suspects>();
     suspects->add("7");
@@ -128,11 +130,11 @@ CAF_TEST(the wait behind a suspect does not count towards the timeout) {
                    std::make_shared<async_reply::element_type>(
                      [&last](auto answers) { last = answers.back().answer; })});
     messages();
-    promises.back().deliver(drop());
+    tell_anonymously(host, drop());
     messages();
     tell_anonymously(caller, stop_work{second, stop_reason::timed_out});
     advance(1s);
-    promises.back().deliver(ack());
+    tell_anonymously(host, ack());
     messages();
     CAF_CHECK(last == (timeout == 1h ? handled{ack()} : actor_unavailable()));
   }
