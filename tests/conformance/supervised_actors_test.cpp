@@ -205,6 +205,15 @@ CAF_TEST(only the jobs that end the actor become dead letters) {
   }
 }
 
+CAF_TEST(poisonous jobs do not lengthen the wait for the next actor) {
+  shop_host host;
+  order_stand s;
+  s.add_orders({"throw", "throw", "throw", "throw", "throw", ""});
+  s.start(supervised([&] { return host.spawn(); },
+                     {.first = 1ms, .factor = 100, .cap = 1h}));
+  s.check_end(1, 5);
+}
+
 CAF_TEST(jobs that wait for a fast actor survive its ends) {
   shop_host host;
   order_stand s;

@@ -12,6 +12,8 @@ fail() {
   exit 1
 }
 
+sql() { sqlite3 -cmd '.timeout 30000' shop.db "$1"; }
+
 # expect NODE PATTERN: waits for a line of that node's output.
 expect() {
   for _ in $(seq 600); do
@@ -40,9 +42,17 @@ expect customer 'paid 500 cents'
 expect printer 'label: 2 x book'
 expect shop 'sold: \[500\]'
 
+# This order is postponed, so its customer still waits at the shutdown.
+sql "CREATE TRIGGER postpone AFTER INSERT ON inbox_jobs BEGIN
+  UPDATE inbox_jobs SET run_at = '2999' || substr(run_at, 5) WHERE id = new.id; END"
+"$program" --port="$port" --buy=pen >customer.log 2>&1 &
+until [[ $(sql 'SELECT count(*) FROM inbox_jobs') == 4 ]]; do sleep 0.1; done
+
 for node in "$printer" "$shop"; do
   kill -TERM "$node"
   wait "$node" || fail "exit code $? after SIGTERM"
 done
-rows=$(sqlite3 -newline ' ' shop.db 'SELECT queue, status FROM inbox_jobs ORDER BY id')
-[[ $rows == 'orders|failed orders|done labels|done ' ]] || fail "the jobs are $rows"
+expect customer 'the actor ended'
+wait
+rows=$(sql 'SELECT queue, status FROM inbox_jobs WHERE id < 4 ORDER BY id' | xargs)
+[[ $rows == 'orders|failed orders|done labels|done' ]] || fail "the jobs are $rows"

@@ -223,7 +223,6 @@ CAF_TEST(messages reach routes and the relay) {
 CAF_TEST(a job hands its unique key on and wakes the queue) {
   on_each_database([](workflow_shop& at) {
     const job_options options{.unique_key = "k"};
-    unbox(at.jobs.enqueue(at.operators, "x", options));
     for (const auto* queue : {&at.jobs, &at.helpers})
       at.server->serve(
         *queue,
@@ -233,6 +232,8 @@ CAF_TEST(a job hands its unique key on and wakes the queue) {
         },
         {.poll_interval = 1h});
     unbox(at.server->start());
+    // On InnoDB, two queues' first claims can hide a job until a wake or poll.
+    unbox(at.jobs.enqueue(*at.server, "x", options));
     CAF_CHECK(eventually([&] {
       return at.db->count(
                "SELECT count(*) FROM inbox_jobs WHERE status = 'done'")

@@ -58,7 +58,7 @@ struct supervised_actor {
 ///        runs on a separate thread, and may block, throw or fail. When the
 ///        queue stops, a local actor from the factory gets an exit message.
 /// @param restart the waits before further calls. They start over once an actor
-///        has returned an outcome.
+///        has returned an outcome, or a job has ended it.
 template <std::invocable Factory>
 supervised_actor<Factory>
 supervised(Factory factory, backoff restart = {.first = 100ms, .cap = 10s}) {

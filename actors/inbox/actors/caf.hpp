@@ -192,10 +192,9 @@ void on_down(Self* self, const Other& other, F f) {
 
 /// A behavior that passes the reason of an exit message to `on_exit`, and does
 /// not end by it. A `kill` still ends the actor.
-template <class Interface, class Self, class OnExit, class... Handlers>
-typename Interface::behavior_type trapping_exit([[maybe_unused]] Self* self,
-                                                OnExit on_exit,
-                                                Handlers... handlers) {
+template <class Behavior, class Self, class OnExit, class... Handlers>
+Behavior trapping_exit([[maybe_unused]] Self* self, OnExit on_exit,
+                       Handlers... handlers) {
   auto handler = [on_exit](caf::exit_msg& exit) {
     if (exit.reason != caf::none)
       on_exit(exit.reason);

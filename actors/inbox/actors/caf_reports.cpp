@@ -19,8 +19,10 @@ bool write_caf_log(caf::logger& logger, unsigned level,
                    const std::string& text) {
 #if CAF_MAJOR_VERSION > 0
   const std::string_view component = "inbox";
-  if (logger.accepts(level, component))
-    logger.legacy_api_log(level, component, text);
+  auto* previous = caf::logger::current_logger();
+  caf::logger::current_logger(&logger);
+  caf::logger::log(level, component, "{}", text);
+  caf::logger::current_logger(previous);
 #else
   const auto component = caf::atom("inbox");
   if (logger.accepts(level, component))

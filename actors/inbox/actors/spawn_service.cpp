@@ -35,7 +35,7 @@ public:
                                     service_actor_settings settings) {
     served_ = std::move(served);
     open(settings);
-    return trapping_exit<service_host>(
+    return trapping_exit<service_host::behavior_type>(
       self_, [this](const caf::error& reason) { on_exit(reason); },
       local<void, drain_service>(), local<void, wake_queue>(),
       local<service_figures, take_snapshot>(), local<added_row, add_row>(),

@@ -43,16 +43,19 @@ namespace {
 
 // [supervise]
 // Drains at SIGTERM or SIGINT, and exits with 1 if the service fails.
-void run_until_stopped(caf::actor_system& system, const inbox::service_actor& running) {
+void run_until_stopped(caf::actor_system& system, const inbox::service_actor& running,
+                       const order_desk& desk) {
   const inbox::actors::signal_watch watch{[&running](int count) {
     inbox::actors::tell_anonymously(running, inbox::drain_service{.at_once = count > 1});
   }};
   const caf::scoped_actor self{system};
+  caf::error reason;
   self->monitor(running);
-  self->receive([](const caf::down_msg& down) {
-    if (down.reason != caf::none)
-      or_exit(caf::expected<void>{down.reason});
-  });
+  self->receive([&reason](const caf::down_msg& down) { reason = down.reason; });
+  self->send_exit(desk, caf::exit_reason::user_shutdown); // it replies to waiting customers
+  self->wait_for(desk);
+  if (reason != caf::none)
+    or_exit(caf::expected<void>{reason});
 }
 // [supervise]
 
@@ -79,7 +82,7 @@ void run_shop(caf::actor_system& system, const config& cfg) {
   const auto desk = inbox::spawn_queue<receipt>(system, pool, orders);
   const auto port = or_exit(system.middleman().publish(desk, cfg.port, "127.0.0.1", true));
   std::cout << "ports: " << port << ' ' << printers.port() << '\n' << std::flush;
-  run_until_stopped(system, running);
+  run_until_stopped(system, running, desk);
 }
 // [serve]
 

@@ -57,7 +57,6 @@ inline inbox::job_handler<order>::behavior_type clerk() {
     return inbox::ack_with_json(paid).then(labels, job).then(paid);
   }};
 }
-// [clerk]
 
 inline inbox::job_handler<order>::behavior_type printer() {
   return {[](const order& job, const inbox::job_info&) {
@@ -65,6 +64,7 @@ inline inbox::job_handler<order>::behavior_type printer() {
     return inbox::ack();
   }};
 }
+// [clerk]
 
 // [customer]
 using order_desk = inbox::queue_actor<order, receipt>;

@@ -27,9 +27,14 @@ caf::actor client_actor::spawn(caf::actor_system& host,
   const auto start = [this, handlers = std::move(handlers)](
                        caf::event_based_actor* self) -> caf::behavior {
     self_ = self;
+    // The replies leave before a monitor hears of the end and stops the host.
+    const auto on_exit = [this](const caf::error& reason) {
+      fail_requests();
+      self_->quit(reason);
+    };
     // A sender that did not expect a reply returns an error for it.
-    return handlers.or_else([this](tick) { calls_->run(); })
-      .or_else(ignore_errors(self));
+    return handlers.or_else(trapping_exit<caf::message_handler>(
+      self, on_exit, [this](tick) { calls_->run(); }, ignore_errors(self)));
   };
   // A published actor is never unreachable, so the host must not wait for it.
   const auto sentinel = shutdown_sentinel(host);
@@ -77,12 +82,10 @@ void client_actor::reply(request pending, expected<caf::message> response) {
     calls_->send_to(nullptr);
 }
 
-void client_actor::write(request pending, shared_queue queue,
-                         std::vector<new_row> rows,
+void client_actor::write(shared_queue queue, std::vector<new_row> rows,
                          batch_writer::ids_callback done) {
   if (!client_)
     return done(tl::make_unexpected(client_.error()));
-  pending->is_writing = true;
   (*client_)->writer().add(std::move(queue), std::move(rows),
                            posting(calls_, std::move(done)));
 }
@@ -91,21 +94,27 @@ void client_actor::wait(request pending, shared_queue queue,
                         result_wait wanted) {
   if (!client_)
     return wanted.done(tl::make_unexpected(client_.error()));
-  pending->is_writing = false;
+  pending->job = wanted.id;
   wanted.owner = this;
   wanted.done = posting(calls_, std::move(wanted.done));
   (*client_)->results().add(std::move(queue), std::move(wanted));
 }
 
-void client_actor::on_end(caf::actor_system& host) {
-  const failure unknown{errc::outcome_unknown,
-                        "the actor ended during the write, so the job may "
-                        "exist; repeat the request only with a unique key"};
-  const failure closed{errc::closed, "the actor ended before the result came; "
-                                     "the job stays in its queue"};
+void client_actor::fail_requests() {
+  const failure unknown{
+    errc::outcome_unknown,
+    "the actor ended during the write, so the job may exist"};
   calls_->close();
-  for (auto& [promise, is_writing] : std::exchange(requests_, {}))
-    promise.deliver(to_error(is_writing ? unknown : closed));
+  for (auto& [promise, job] : std::exchange(requests_, {}))
+    promise.deliver(to_error(
+      job ? failure{errc::closed,
+                    "the actor ended before job " + job->view().to_display()
+                      + " had a result; the job stays in its queue"}
+          : unknown));
+}
+
+void client_actor::on_end(caf::actor_system& host) {
+  fail_requests();
   if (!client_)
     return;
   (*client_)->leave(this);

@@ -14,7 +14,7 @@ class client_actor : public std::enable_shared_from_this<client_actor> {
 public:
   struct open_request {
     caf::response_promise promise;
-    bool is_writing = false;
+    std::optional<value> job{}; ///< empty while it is being written
   };
   using request = std::list<open_request>::iterator;
   using shared_queue = batch_writer::shared_queue;
@@ -32,12 +32,13 @@ public:
   /// Replies, which invalidates `pending`.
   void reply(request pending, expected<caf::message> response);
 
-  void write(request pending, shared_queue queue, std::vector<new_row> rows,
+  void write(shared_queue queue, std::vector<new_row> rows,
              batch_writer::ids_callback done);
   void wait(request pending, shared_queue queue, result_wait wanted);
 
 private:
   void end_with(const caf::strong_actor_ptr& sentinel, const caf::actor& actor);
+  void fail_requests();
   void on_end(caf::actor_system& host);
 
   expected<std::shared_ptr<database_client>> client_;

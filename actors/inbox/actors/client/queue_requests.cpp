@@ -44,7 +44,7 @@ public:
 
   caf::response_promise put(job_rows rows, reply_kind kind) override {
     return actor_.accept([&](request pending) {
-      write(pending, std::move(rows), [this, pending, kind](const auto& ids) {
+      write(std::move(rows), [this, pending, kind](const auto& ids) {
         actor_.reply(pending, ids.map(std::bind_front(enqueue_reply, kind)));
       });
     });
@@ -57,21 +57,19 @@ public:
   caf::response_promise put_and_get(job_rows rows,
                                     caf::timespan timeout) override {
     return accept_wait([&](request pending) {
-      write(pending, std::move(rows),
-            [this, pending, timeout](const auto& ids) {
-              if (!ids)
-                return end_wait(pending, tl::make_unexpected(ids.error()));
-              wait(pending, to_enqueued(ids->front()).id, timeout);
-            });
+      write(std::move(rows), [this, pending, timeout](const auto& ids) {
+        if (!ids)
+          return end_wait(pending, tl::make_unexpected(ids.error()));
+        wait(pending, to_enqueued(ids->front()).id, timeout);
+      });
     });
   }
 
 private:
-  void write(request pending, job_rows rows,
-             actors::batch_writer::ids_callback done) {
+  void write(job_rows rows, actors::batch_writer::ids_callback done) {
     if (!rows)
       return done(tl::make_unexpected(std::move(rows).error()));
-    actor_.write(pending, queue_, std::move(*rows), std::move(done));
+    actor_.write(queue_, std::move(*rows), std::move(done));
   }
 
   caf::response_promise accept_wait(const std::function<void(request)>& start) {

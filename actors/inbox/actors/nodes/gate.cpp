@@ -108,9 +108,7 @@ public:
 
   const char* name() const override { return "inbox.gate"; }
 
-  gate::behavior_type make_behavior() override {
-    return state_.start(settings_);
-  }
+  behavior_type make_behavior() override { return state_.start(settings_); }
 
 private:
   /// The gate stores a greeting's nonce before the peer has proved anything.
@@ -119,7 +117,8 @@ private:
   bool accepts(caf::mailbox_element& mail) const override {
     const auto& content = mail.content();
     if (content.match_elements<caf::exit_msg>()) // a doorkeeper's has no reason
-      return *settings_.is_closing || !content.get_as<caf::exit_msg>(0).reason;
+      return *settings_.is_closing
+             || content.get_as<caf::exit_msg>(0).reason == caf::none;
     if (content.match_elements<greeting>())
       return content.get_as<greeting>(0).nonce.size() <= longest_nonce;
     return content.match_elements<call_answer>()

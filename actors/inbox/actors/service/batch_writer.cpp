@@ -1,6 +1,6 @@
 #include "inbox/actors/service/batch_writer.hpp"
 
-#include <deque>
+#include <map>
 
 #include "inbox/actors/service/shared_write.hpp"
 #include "inbox/actors/service/write_backlog.hpp"
@@ -72,6 +72,7 @@ private:
 
     std::shared_ptr<core> writer;
     write_backlog::batch batch;
+    std::optional<failure> lost;       ///< why the first try failed
     std::atomic<bool> is_taken{false}; ///< by a connection, or by its deadline
   };
 
@@ -87,7 +88,7 @@ private:
     std::unique_lock lock{mutex_};
     while (auto batch = backlog_.next(instant::clock::now())) {
       lock.unlock();
-      submit(std::move(*batch), loan_purpose::other);
+      submit(std::move(*batch));
       lock.lock();
     }
     is_woken_ = false;
@@ -101,44 +102,47 @@ private:
   instant fail_overdue() {
     std::unique_lock lock{mutex_};
     while (!submitted_.empty()) {
-      const auto [deadline, weak] = submitted_.front();
+      const auto [deadline, weak] = *submitted_.begin();
       if (!weak.expired() && deadline > instant::clock::now())
         return deadline;
-      submitted_.pop_front();
+      submitted_.erase(submitted_.begin());
       lock.unlock();
       if (const auto late = weak.lock(); late && !late->is_taken.exchange(true))
         late->finish(write_failure{
-          .cause = no_connection_within(jobs_->statement_timeout()).value()});
+          .cause = late->lost.value_or(
+            no_connection_within(jobs_->statement_timeout()).value())});
       lock.lock();
     }
     return instant::max();
   }
 
-  void submit(write_backlog::batch batch, loan_purpose purpose) {
+  /// A write that lost its connection had no effect. It is repeated once, as a
+  /// loan that waits briefly for the pool to reconnect.
+  void submit(write_backlog::batch batch,
+              const std::optional<failure>& lost = {}) {
     auto running = std::make_shared<transaction>();
     running->writer = shared_from_this();
     running->batch = std::move(batch);
+    running->lost = lost;
+    const duration wait = lost ? 2s : jobs_->statement_timeout();
     std::unique_lock lock{mutex_};
-    submitted_.emplace_back(instant::clock::now() + jobs_->statement_timeout(),
-                            running);
+    submitted_.emplace(instant::clock::now() + wait, running);
     wake(std::move(lock));
     jobs_->pool().submit(
-      {.job = std::bind_front(&core::run, this, running, purpose),
-       .purpose = purpose});
+      {.job = std::bind_front(&core::run, this, running),
+       .purpose = lost ? loan_purpose::settle : loan_purpose::other});
   }
 
-  /// A write that lost its connection had no effect. It is repeated once, as a
-  /// loan that waits for the pool to reconnect.
-  void run(const std::shared_ptr<transaction>& running, loan_purpose purpose,
-           connection* database, const failure* why) {
+  void run(const std::shared_ptr<transaction>& running, connection* database,
+           const failure* why) {
     if (running->is_taken.exchange(true))
       return;
     const auto error = database ? write(*database, running->batch)
                                 : write_failure{.cause = *why};
-    if (error && error->cause.code() == errc::connection_lost
-        && purpose == loan_purpose::other)
-      return submit(std::exchange(running->batch, {}), loan_purpose::settle);
-    running->finish(error);
+    if (error && error->cause.code() == errc::connection_lost && !running->lost)
+      submit(std::exchange(running->batch, {}), error->cause);
+    else
+      running->finish(error);
   }
 
   std::optional<write_failure> write(connection& database,
@@ -183,7 +187,7 @@ private:
   std::mutex mutex_;          ///< guards the members below
   write_budget budget_;
   write_backlog backlog_;
-  std::deque<std::pair<instant, std::weak_ptr<transaction>>> submitted_;
+  std::multimap<instant, std::weak_ptr<transaction>> submitted_;
   bool is_woken_ = false;
   std::atomic<bool> is_closed_{false};
 };

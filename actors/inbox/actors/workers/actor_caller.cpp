@@ -128,11 +128,15 @@ private:
     const auto text = why == caf::none ? "normal exit"
                                        : render(self_->system(), why);
     health_ = health::ended;
-    settings_.on_change("the handler actor has ended: " + text, has_worked_);
+    bool is_caused_by_job = true;
     if (text == last_error_)
       calls_.release_all();
     else if (auto* cause = calls_.blame())
       fail_soon(*cause, why);
+    else
+      is_caused_by_job = false;
+    settings_.on_change("the handler actor has ended: " + text,
+                        has_worked_ || is_caused_by_job);
     advance();
   }
 

@@ -29,7 +29,8 @@ struct actor_caller_settings {
   duration timeout{};                       ///< of a job; zero means none
   std::shared_ptr<actor_suspects> suspects; ///< null without a factory
   /// Receives why the actor takes no jobs, or "" when it responds again. Called
-  /// before the jobs return. `has_worked`: it has returned an outcome before.
+  /// before the jobs return. `has_worked`: it has returned an outcome, or a job
+  /// has ended it. That job has its own backoff.
   std::function<void(const std::string& problem, bool has_worked)> on_change;
 };
 
