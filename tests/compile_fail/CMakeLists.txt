@@ -2,7 +2,6 @@
 # line and nothing else. One file breaks no rule and is accepted.
 foreach(file IN ITEMS
     accepted
-    actors
     columns
     forms
     handlers

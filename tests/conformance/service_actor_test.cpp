@@ -431,7 +431,7 @@ CAF_TEST(a stuck route function delays no job and its request is answered at the
     const auto stuck = s.publish("x", "stuck");
     CAF_CHECK(all_are({s.add({.payload = "x"}), s.publish("x")}, "ok"));
     caf::anon_send_exit(s.actor, reason);
-    CAF_CHECK_EQUAL(stuck.get(), "outcome_unknown");
+    CAF_CHECK(stuck.get() == "outcome_unknown");
     CAF_CHECK(s.exit_reason.get() == reason);
     gate->open();
   }

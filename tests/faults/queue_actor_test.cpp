@@ -73,7 +73,7 @@ CAF_TEST(another node enqueues jobs and gets their results) {
     CAF_CHECK_EQUAL(unbox(sell({.number = 4})).number, 4);
     const auto dead = refusal(sell({.item = "fail"}));
     CAF_CHECK_EQUAL(dead.code(), errc::job_failed);
-    CAF_CHECK_EQUAL(dead.message(), "the job is dead: sold out");
+    CAF_CHECK(dead.message() == "the job is dead: sold out");
     CAF_CHECK_EQUAL(refusal(sell({.item = "text"})).code(), errc::undecodable);
     CAF_CHECK_EQUAL(refusal(node.await(out, 999)()).code(), errc::no_such_job);
     CAF_CHECK(unbox(node.put<job_list>(out, std::vector<order>{})).empty());

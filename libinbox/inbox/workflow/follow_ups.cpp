@@ -49,7 +49,8 @@ struct field_reader {
   std::int64_t number() noexcept {
     std::int64_t read = 0;
     const auto* last = rest.data() + rest.size();
-    const auto [end, error] = std::from_chars(rest.data(), last, read);
+    const auto [end, error] = std::from_chars(rest.data(),
+                                              rest.data() + rest.size(), read);
     is_valid = is_valid && error == std::errc{} && end != last && *end == ',';
     rest = is_valid ? std::string_view{end + 1, last} : "";
     return is_valid ? read : 0;

@@ -1,6 +1,9 @@
 // Serves the queue "flows" of inboxctl.toml. A payload names what its workflow
 // does.
 
+#include <caf/event_based_actor.hpp>
+
+#include "inbox/actors/result_reader.hpp"
 #include "inbox/any/by_url.hpp"
 #include "inbox/inbox.hpp"
 #include "inbox/settings.hpp"
@@ -45,14 +48,28 @@ inbox::workflow<> run_flow(std::string kind, inbox::steps& s) {
   }
 }
 
+/// Waits that share their statements.
+void read_results(const inbox::pool& pool, const inbox::subscription& queue) {
+  caf::actor_system_config config;
+  caf::actor_system system{config};
+  system.spawn([&](caf::event_based_actor* self) {
+    const auto reader = inbox::spawn_result_reader(system, pool);
+    for (std::int64_t id = 1; id < 100'000; id += 1000)
+      inbox::actors::ask(self, reader, caf::infinite,
+                         inbox::await_result{.queue = queue, .id = id})
+        .then([](const inbox::result_reply&) {});
+  });
+  system.await_all_actors_done();
+}
+
 } // namespace
 
 int main() {
   const auto config = inbox::or_exit(
     inbox::read_configuration("inboxctl.toml"));
-  inbox::service service{inbox::any::pool(
-    config.database.url,
-    {.prepared_statements = config.database.prepared_statements})};
+  const auto pool = inbox::any::pool_for(config.database);
+  read_results(pool, config.find("mails")->queue);
+  inbox::service service{pool};
   service.serve(config.find("flows")->queue, inbox::workflow_handler{run_flow});
   inbox::or_exit(service.run());
 }

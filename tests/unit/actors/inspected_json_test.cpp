@@ -82,9 +82,8 @@ CAF_TEST(every kind of field has a fixed form and is read back exactly) {
                          .either = test::receipt{2},
                          .due = caf::timestamp{caf::timespan{5}},
                          .paid = test::receipt{9}};
-  const std::string stored
-    = R"([1.23456789e-07,18446744073709551615,1,[true,false],)"
-      R"([[3,[[7,"a\u000bb"]]]],["x"],[-1,1],[1,[2]],5,[9]])";
+  const auto* stored = R"([1.23456789e-07,18446744073709551615,1,[true,false],)"
+                       R"([[3,[[7,"a\u000bb"]]]],["x"],[-1,1],[1,[2]],5,[9]])";
   CAF_CHECK_EQUAL(json(value).dump(), stored);
   CAF_CHECK(json::parse(stored).get<everything>() == value);
   CAF_CHECK(json(everything{}).get<everything>() == everything{});

@@ -48,7 +48,7 @@ private:
   /// Requests for different tables may overtake each other.
   part& part_for(write_request& request) {
     const auto& target = request.queue->description;
-    const auto last = std::find_if(
+    const auto last = std::ranges::find_if(
       parts_.rbegin(), parts_.rend(), [&](const part& other) {
         return other.first->queue->description.name() == target.name();
       });

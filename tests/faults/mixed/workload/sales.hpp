@@ -22,7 +22,9 @@ namespace workload {
 
 struct host_config : caf::actor_system_config {
   /// The default scheduler polls, which takes time from the other processes.
-  host_config() { inbox::actors::share_one_thread(inbox::test::configure_shop(*this)); }
+  host_config() {
+    inbox::actors::share_one_thread(inbox::test::configure_shop(*this));
+  }
 };
 
 /// The application's actor system.
@@ -57,17 +59,20 @@ inline inbox::job_handler<std::string>::behavior_type clerk() {
 /// the handle must answer it under any fault.
 inline void produce_sales(const inbox::configuration& config) {
   actor_host host;
-  const auto sales = inbox::spawn_queue(host.system, pool_of(config), text_queue{"sales"});
+  const auto sales = inbox::spawn_queue(host.system, pool_of(config),
+                                        text_queue{"sales"});
   const caf::scoped_actor self{host.system};
   while (!std::filesystem::exists("enough")) {
-    const auto job = "sale-" + std::to_string(monotonic_seconds()) + variable("FAULT_PROCESS").back();
+    const auto job = "sale-" + std::to_string(monotonic_seconds())
+                     + variable("FAULT_PROCESS").back();
     auto jobs = json::array({{"sales", job, ""}});
     if (has_message(job))
       jobs.push_back({"received", job, job});
     record("offer", {{"offer", job}, {"jobs", jobs}});
     const char* result = "unknown";
     inbox::actors::ask(self.ptr(), sales, caf::infinite, caf::put_atom{}, job)
-      .receive([&result](std::int64_t) { result = "confirmed"; }, [](const caf::error&) {});
+      .receive([&result](std::int64_t) { result = "confirmed"; },
+               [](const caf::error&) {});
     record("result", {{"offer", job}, {"result", result}});
     spend(500ms);
   }
