@@ -2,6 +2,7 @@
 # line and nothing else. One file breaks no rule and is accepted.
 foreach(file IN ITEMS
     accepted
+    actors
     columns
     forms
     handlers

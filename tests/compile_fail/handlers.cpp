@@ -1,10 +1,6 @@
 #include <type_traits>
 
-#include "inbox/actors/actor_handler.hpp"
-#include "inbox/actors/service.hpp"
-#include "inbox/actors/worker_node.hpp"
 #include "inbox/handler.hpp"
-#include "inbox/job_queue.hpp"
 
 struct mail {
   int number = 0;
@@ -69,14 +65,3 @@ constexpr auto left_out = inbox::describe_headers<origin>(
 // type that inbox::column keeps, or unstored<&T::member>()
 constexpr auto foreign = inbox::describe_headers<origin>(
   inbox::role::header<&mail::number>());
-
-void serve(inbox::service& service, inbox::worker_node& node,
-           const inbox::job_queue<std::string>& mails) {
-  // refused: inbox: a handler actor must respond with inbox::outcome to (Job,
-  service.serve(mails, inbox::job_handler<int>{});
-
-  using silent
-    = inbox::actors::interface<caf::result<void>(std::string, inbox::job_info)>;
-  // refused: inbox: a handler actor must respond with inbox::outcome to (Job,
-  node.serve(mails, inbox::supervised([] { return silent{}; }));
-}

@@ -4,7 +4,7 @@ set -euo pipefail
 program=$(realpath "$1")
 folder=$(mktemp -d)
 cd "$folder"
-trap 'jobs -p | xargs -r kill -9; rm -rf "$folder"' EXIT
+trap 'jobs -p | xargs -r kill -9 || true; rm -rf "$folder"' EXIT
 
 fail() {
   echo "FAILED: $*" >&2
@@ -53,6 +53,6 @@ for node in "$printer" "$shop"; do
   wait "$node" || fail "exit code $? after SIGTERM"
 done
 expect customer 'the actor ended'
-wait
+wait "$!"
 rows=$(sql 'SELECT queue, status FROM inbox_jobs WHERE id < 4 ORDER BY id' | xargs)
 [[ $rows == 'orders|failed orders|done labels|done' ]] || fail "the jobs are $rows"
