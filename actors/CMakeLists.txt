@@ -164,7 +164,9 @@ inbox_in_batches(inbox_testing)
 target_sources(inbox_actors PRIVATE inbox/monitor/metrics.cpp
   PUBLIC FILE_SET HEADERS FILES inbox/monitor/metrics.hpp)
 
+# Only programs that use host_options link the configuration reader.
 inbox_in_batches(inbox_actors
+  options "/host_options"
   queues "/(control|lease|locks|notify|queue|workers)/"
   outbox "/(client|ingest|outbox|schedule)/")
 

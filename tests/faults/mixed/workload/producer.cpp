@@ -233,6 +233,8 @@ void produce_with(const inbox::configuration& config) {
 
 void produce(const inbox::configuration& config) {
 #ifdef WORKLOAD_HAS_SALES
+  // The connector's first call is not thread-safe, and the handle makes one.
+  sql::mysql::get_mysql_driver_instance();
   std::jthread sales;
   if (config.find("sales"))
     sales = std::jthread{produce_sales, std::cref(config)};
