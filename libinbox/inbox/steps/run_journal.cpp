@@ -38,18 +38,6 @@ expected<void> run_journal::start_run() {
     nullptr);
 }
 
-template <class Query>
-auto run_journal::read(Query query) const {
-  std::invoke_result_t<Query, const store::executor&> result;
-  const auto work = [&](connection& database) {
-    result = query(tables(database));
-    return result.map([](const auto&) {});
-  };
-  return environment_.with_connection(work, nullptr).and_then([&result] {
-    return std::move(result);
-  });
-}
-
 expected<std::vector<step_record>> run_journal::load() const {
   if (run_id_.empty())
     return std::vector<step_record>{};
@@ -70,31 +58,85 @@ expected<std::string> run_journal::load_payload() const {
   });
 }
 
-/// A message that comes after the last read is found when the job parks.
-expected<std::optional<std::string>>
-run_journal::take_message(const std::string& topic) {
+void run_journal::begin_with(loaded_run& loaded) {
+  last_ordinal_ = last_ordinal_of(loaded.records);
+  if (auto reader = loaded.mail ? std::move(loaded.mail)
+                                : topic_reader::resume(loaded.records))
+    topics_[reader->topic] = std::move(*reader);
+  const auto is_of_round = [](const step_record& record) {
+    return record.kind != step_kind::mailbox
+           && record.kind != step_kind::restart
+           && record.kind != step_kind::cancel;
+  };
+  const auto first = std::ranges::find_if(loaded.records, is_of_round);
+  if (std::ranges::count_if(loaded.records, is_of_round) == 1
+      && first->kind == step_kind::message)
+    only_wait_ = first->name;
+}
+
+expected<void> run_journal::read_page(const std::string& topic,
+                                      bool takes_requests) {
   constexpr std::size_t page = 50;
   auto& reader = topics_[topic];
-  if (reader.next.empty() && reader.has_more) {
-    auto loaded = read([&](const auto& stored) {
-      return store::read_messages(stored, run_id_, topic, reader.last, page);
-    });
-    if (!loaded)
-      return tl::make_unexpected(std::move(loaded).error());
-    reader.has_more = loaded->size() == page;
-    std::ranges::move(*loaded, std::back_inserter(reader.next));
+  // The messages that were read ahead have not been checked for replies.
+  if (takes_requests && !reader.takes_requests && !reader.next.empty()) {
+    reader.next.clear();
+    reader.has_more = true;
   }
-  if (reader.next.empty())
-    return std::nullopt;
-  auto message = std::move(reader.next.front());
-  reader.next.pop_front();
-  auto& ranges = pending().read_messages;
-  auto range = std::ranges::find(ranges, topic, &store::read_range::topic);
-  if (range == ranges.end())
-    range = ranges.insert(range, {.topic = topic, .first = message.ordinal});
-  reader.last = range->last = message.ordinal;
-  range->has_keys |= message.has_key;
-  return std::move(message.json);
+  reader.takes_requests = takes_requests;
+  if (!reader.next.empty() || !reader.has_more)
+    return {};
+  return read([&](const store::executor& stored) {
+           return store::read_messages(stored, run_id_, topic, reader.last,
+                                       page)
+             .and_then([&](std::vector<store::stored_message> loaded) {
+               reader.has_more = loaded.size() == page;
+               std::ranges::move(loaded, std::back_inserter(reader.next));
+               return find_earlier_replies(
+                 stored, {{unique_key_of(job_.job()), &reader}});
+             })
+             .map([] { return true; });
+         })
+    .map([](bool) {});
+}
+
+/// A message that comes after the last read is found when the job parks.
+expected<std::optional<store::stored_message>>
+run_journal::take_message(const std::string& topic, bool takes_requests) {
+  takes_requests = takes_requests && !unique_key_of(job_.job()).empty();
+  auto& reader = topics_[topic];
+  reader.topic = topic;
+  // A busy actor parks, so that its position in the mailbox is stored.
+  while (taken_ < messages_per_claim || round_ == stored_round_) {
+    if (auto done = read_page(topic, takes_requests); !done)
+      return tl::make_unexpected(std::move(done).error());
+    if (reader.next.empty()) {
+      reader.last = std::max(reader.last, last_ordinal_);
+      break;
+    }
+    auto message = std::move(reader.next.front());
+    reader.next.pop_front();
+    reader.last = message.ordinal;
+    ++taken_;
+    auto& mail = pending().mail;
+    mail.read.push_back({.topic = topic,
+                         .ordinal = message.ordinal,
+                         .kept_key = message.key,
+                         .is_open_request = takes_requests});
+    if (!message.earlier_reply)
+      return message;
+    mail.output.replies.push_back(std::move(*message.earlier_reply));
+  }
+  return std::nullopt;
+}
+
+void run_journal::reply(const std::string& request_key,
+                        expected<std::string> json) {
+  auto actor_key = unique_key_of(job_.job());
+  if (!actor_key.empty() && !request_key.empty())
+    output_.replies.push_back(
+      {.to = {.actor_key = std::move(actor_key), .request_key = request_key},
+       .json = std::move(json)});
 }
 
 step_write& run_journal::pending() {
@@ -106,6 +148,14 @@ step_write& run_journal::pending() {
 std::shared_ptr<step_write> run_journal::take_pending() {
   pending().starts_run = run_id_.empty();
   pending_->run_id = run_id_.empty() ? store::new_run_id() : run_id_;
+  pending_->mail.output.append(std::exchange(output_, {}));
+  const auto only_wait = std::exchange(only_wait_, std::nullopt);
+  if (auto& restart = pending_->restart;
+      restart && restart->ended.read_signals.empty())
+    restart->overwrites_round = std::ranges::any_of(
+      pending_->added, [&](const step_record& record) {
+        return record.kind == step_kind::message && record.name == only_wait;
+      });
   return std::exchange(pending_, nullptr);
 }
 
@@ -123,6 +173,7 @@ void run_journal::restart(step_write::restarted next, std::int64_t round) {
   }
   const auto now = environment_.clock();
   round_ = round;
+  write.mail.output.append(std::exchange(output_, {}));
   write.restart = std::move(next);
   write.changed.clear();
   write.added = {{.name = "restart",

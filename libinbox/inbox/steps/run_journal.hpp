@@ -1,8 +1,6 @@
 #pragma once
 
-#include <deque>
-#include <map>
-
+#include "inbox/steps/run_loader.hpp"
 #include "inbox/steps/workflow_environment.hpp"
 
 namespace inbox {
@@ -21,18 +19,47 @@ public:
   /// cheaper.
   expected<void> start_run();
 
+  /// Runs a query of the store on a borrowed connection.
+  template <class Query>
+  auto read(Query query) const {
+    std::invoke_result_t<Query, const store::executor&> result;
+    const auto work = [&](connection& database) {
+      result = query(tables(database));
+      return result.map([](const auto&) {});
+    };
+    return environment_.with_connection(work, nullptr).and_then([&result] {
+      return std::move(result);
+    });
+  }
+
   expected<std::vector<step_record>> load() const;
   expected<std::vector<child_status>>
   load_children(const std::string& step) const;
 
   expected<std::string> load_payload() const;
 
+  /// The attempt begins with these records, and maybe with their messages.
+  void begin_with(loaded_run& loaded);
+
   /// Takes the oldest message of a topic, which the next write removes.
-  expected<std::optional<std::string>> take_message(const std::string& topic);
+  /// @param takes_requests skips the requests that have a reply.
+  expected<std::optional<store::stored_message>>
+  take_message(const std::string& topic, bool takes_requests);
+  /// @pre `take_message` has been called for the topic.
+  const topic_reader& reader(const std::string& topic) const {
+    return topics_.at(topic);
+  }
+
+  /// What the next restart or write takes along, unless the attempt fails
+  /// first.
+  mail_output& output() noexcept { return output_; }
+  void reply(const std::string& request_key, expected<std::string> json);
 
   /// The next write, which collects what need not commit at once.
   step_write& pending();
-  bool has_pending() const noexcept { return pending_ != nullptr; }
+  bool has_pending() const noexcept {
+    return pending_ || !output_.replies.empty();
+  }
   std::shared_ptr<step_write> take_pending();
   void on_committed(const step_write& write);
 
@@ -51,14 +78,7 @@ public:
   expected<void> write_in(connection& database, step_record record);
 
 private:
-  struct topic_reader {
-    std::deque<store::stored_message> next;
-    std::int64_t last = 0; ///< the highest ordinal that was loaded
-    bool has_more = true;
-  };
-
-  template <class Query>
-  auto read(Query query) const;
+  expected<void> read_page(const std::string& topic, bool takes_requests);
   store::executor tables(connection& database) const;
 
   const workflow_environment& environment_;
@@ -67,6 +87,12 @@ private:
   bool had_run_id_ = false;
   std::shared_ptr<step_write> pending_;
   std::map<std::string, topic_reader> topics_;
+  mail_output output_;
+  std::int64_t last_ordinal_
+    = 0; ///< of the mailbox, before any message was read
+  std::int64_t taken_ = 0;
+  /// The `receive` whose record is the only one of the stored round.
+  std::optional<std::string> only_wait_;
   std::int64_t round_ = 0;
   std::int64_t stored_round_ = 0;
 };

@@ -77,6 +77,17 @@ argument cases(std::span<const value> keys, std::span<const value> values) {
   }};
 }
 
+sql::fragment on_conflict(const dialect& sql, std::string mysql,
+                          std::string others) {
+  return sql::literal(sql.name() == "mysql"
+                        ? " ON DUPLICATE KEY UPDATE " + std::move(mysql)
+                        : " ON CONFLICT " + std::move(others));
+}
+
+value text_or_null(const std::optional<std::string>& text) {
+  return text ? value{*text} : value{};
+}
+
 table_name own_table(const table_name& jobs, std::string_view name) {
   return *table_name::make(jobs.schema(), std::string{name});
 }
@@ -133,17 +144,19 @@ expected<bool> executor::any(std::string_view text, arguments values) const {
 }
 
 expected<void> executor::insert(std::string_view text, std::size_t width,
-                                std::span<const value> values) const {
+                                std::span<const value> values,
+                                const sql::fragment& ending) const {
   expected<void> done;
   while (done && !values.empty()) {
-    const auto count = std::bit_floor(rows_that_fit(values, width)) * width;
+    const auto fit = rows_that_fit(values, width);
+    const auto count = (fit < 4 ? fit : std::bit_floor(fit)) * width;
     const sql::fragment tuples = [&](sql::writer& out) {
       out.text("(").bind_value(values.front());
       for (std::size_t at = 1; at < count; ++at)
         out.text(at % width == 0 ? "), (" : ", ").bind_value(values[at]);
       out.text(")");
     };
-    done = execute(text, {tuples});
+    done = execute(text, {tuples, ending});
     values = values.subspan(count);
   }
   return done;
@@ -199,6 +212,18 @@ expected<void> in_chunks(
   for (std::size_t at = 0, count = 0; done && at < values.size(); at += count) {
     count = rows_that_fit(values.subspan(at), 1);
     done = work(values.subspan(at, count), at);
+  }
+  return done;
+}
+
+expected<void> in_row_chunks(
+  std::span<const value> values, std::size_t width,
+  const std::function<expected<void>(std::span<const value>)>& work) {
+  expected<void> done;
+  while (done && !values.empty()) {
+    const auto count = rows_that_fit(values, width) * width;
+    done = work(values.first(count));
+    values = values.subspan(count);
   }
   return done;
 }

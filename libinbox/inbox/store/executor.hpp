@@ -40,6 +40,12 @@ using arguments = std::initializer_list<argument>;
 /// `WHEN ? THEN ? ...` for each key and its value, padded like a list.
 argument cases(std::span<const value> keys, std::span<const value> values);
 
+/// Ends an INSERT whose row may exist. MySQL would lock a gap to look first.
+sql::fragment on_conflict(const dialect& sql, std::string mysql,
+                          std::string others);
+
+value text_or_null(const std::optional<std::string>& text);
+
 /// What braces refer to. Roles need a table, and `{in_queue}` a queue.
 struct subject {
   subject(const table_name& beside) : name{&beside} {}
@@ -81,9 +87,11 @@ struct executor {
                                   arguments values = {}) const;
   /// @returns whether the statement has returned or changed a row.
   expected<bool> any(std::string_view text, arguments values = {}) const;
-  /// Runs an INSERT that ends in `VALUES ?`, for rows of `width` values each.
+  /// Runs an INSERT with `VALUES ?`, for rows of `width` values each.
+  /// @param ending stands for a second `?`.
   expected<void> insert(std::string_view text, std::size_t width,
-                        std::span<const value> values) const;
+                        std::span<const value> values,
+                        const sql::fragment& ending = {}) const;
 
   /// Whether that table of the library exists.
   expected<bool> exists(std::string_view table) const;
@@ -104,6 +112,11 @@ expected<void> in_chunks(
   std::span<const value> values,
   const std::function<expected<void>(std::span<const value>, std::size_t)>&
     work);
+
+/// Calls `work(part)` for such parts of rows that have `width` values each.
+expected<void> in_row_chunks(
+  std::span<const value> values, std::size_t width,
+  const std::function<expected<void>(std::span<const value>)>& work);
 
 /// Commits the open transaction if `done` has a value, and rolls it back
 /// otherwise.
@@ -135,6 +148,17 @@ auto repeat_after_conflict(Transaction transaction) {
   return done;
 }
 
+struct request_address {
+  std::string actor_key{}; ///< the job's unique key
+  std::string request_key{};
+  auto operator<=>(const request_address&) const = default;
+};
+
+struct stored_reply {
+  request_address to{};
+  expected<std::string> json{}; ///< or why the request has failed
+};
+
 } // namespace inbox::store
 
 namespace inbox {
@@ -150,6 +174,8 @@ struct write_batch {
   bool is_last_try = false;
   /// Queues that have new due jobs; they are woken after the commit.
   std::vector<added_rows> due{};
+  /// Are passed to the callers in this process after the commit.
+  std::vector<store::stored_reply> replies{};
 
   store::executor tables() const { return {database, sql, queue}; }
 };

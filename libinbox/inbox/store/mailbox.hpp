@@ -4,11 +4,12 @@
 // the lock on its job's row.
 //
 // A run that has messages, or waits for one, also has a record of the kind
-// `mailbox` in inbox_steps. Its position counts the messages, and its result is
+// `mailbox` in inbox_steps. It counts the messages, and its result is
 // the topic that the workflow waits for.
 
-#include "inbox/store/executor.hpp"
-#include "inbox/store/signals.hpp"
+#include <map>
+
+#include "inbox/store/replies.hpp"
 
 namespace inbox::store {
 
@@ -18,47 +19,51 @@ inline constexpr std::int64_t message_key_window = 10'000;
 struct stored_message {
   std::int64_t ordinal = 0;
   std::string json{};
-  bool has_key = false;
+  std::string key{};                           ///< empty if it has none
+  std::optional<stored_reply> earlier_reply{}; ///< of a repeated request
 };
 
-/// The messages of a topic that a workflow has read.
-struct read_range {
+/// A message that a workflow has read.
+struct read_message {
+  std::string run_id{};
   std::string topic{};
-  std::int64_t first = 0;
-  std::int64_t last = 0;
-  bool has_keys = false;
+  std::int64_t ordinal = 0;
+  std::string kept_key{}; ///< to recognise a duplicate; may be empty
+  bool is_open_request = false;
 };
 
-/// Adds a message for a job whose row is locked.
-/// @returns `delivered` if the caller has to wake the job.
-expected<signal_result> add_message(const signal_statements& tables,
-                                    const std::string& run_id,
-                                    const job_signal& message, time_point now);
+/// Says how to create the table, if it is missing.
+failure with_mailbox_advice(failure why);
 
 /// Up to `most` messages of a topic with an ordinal above `after`, in order.
 expected<std::vector<stored_message>>
 read_messages(const executor& tables, std::string_view run_id,
               std::string_view topic, std::int64_t after, std::size_t most);
 
-expected<void> remove_messages(const executor& tables, std::string_view run_id,
-                               const read_range& read);
+/// The messages in ranges of ordinals, in order and by run id. Those of more
+/// than 4096 characters come without their JSON.
+/// @param ranges the run id, topic, first and last ordinal of each.
+expected<std::map<std::string, std::vector<stored_message>>>
+read_message_ranges(const executor& tables, std::span<const value> ranges);
 
-/// Has the next message of that topic wake the job.
-/// @returns false if one is there already.
-expected<bool> wait_for_message(const executor& tables, std::string_view run_id,
-                                std::string_view topic, time_point now);
+expected<void> remove_messages(const executor& tables,
+                               std::span<const read_message> read);
+
+/// Forgets the key of a request that was read earlier, and now has its reply.
+expected<void> close_request(const executor& tables, std::string_view run_id,
+                             std::string_view request_key);
+
+/// The ordinal of each mailbox's newest message, by run id.
+expected<std::map<std::string, std::int64_t>>
+read_last_ordinals(const executor& tables, std::span<const value> run_ids);
+
+/// Stores records as `insert_steps` does, over those that exist. Of a mailbox
+/// record it changes only the topic whose next message wakes the job.
+expected<void> overwrite_steps(const executor& tables,
+                               std::span<const value> values);
 
 /// Each topic that has unread messages, and their number.
 expected<std::vector<row>> count_unread(const executor& tables,
                                         std::string_view run_id);
-
-/// For each of these ending jobs that leaves a message with a start payload
-/// unread, adds the next job of its unique key, and gives it the mailbox.
-expected<void> hand_over_mailboxes(write_batch& batch,
-                                   std::span<const value> ids);
-
-/// Deletes the messages of runs whose records still exist.
-expected<void> delete_mailboxes(const executor& tables,
-                                std::span<const value> run_ids);
 
 } // namespace inbox::store

@@ -58,6 +58,21 @@ constexpr auto messages_table
     "  PRIMARY KEY (run_id, topic, ordinal),\n"
     "  UNIQUE (run_id, message_key)\n){options}";
 
+/// It is touched only for a workflow that takes requests. The unique constraint
+/// is the index for pruning, and the nonce exists for its sake.
+constexpr auto replies_table
+  = "CREATE TABLE IF NOT EXISTS {inbox_replies} (\n"
+    "  request_key {text:200} NOT NULL,\n"
+    "  actor_key VARCHAR /*! (1020) CHARACTER SET binary */ NOT NULL,\n"
+    "  job_table {text:255} NOT NULL,\n"
+    "  reply /*! LONG */ VARCHAR /*! CHARACTER SET utf8mb4 */,\n"
+    "  error /*! LONG */ VARCHAR /*! CHARACTER SET utf8mb4 */,\n"
+    "  error_code {text:32},\n"
+    "  expires_at BIGINT NOT NULL,\n"
+    "  nonce BIGINT NOT NULL,\n"
+    "  PRIMARY KEY (request_key, actor_key, job_table),\n"
+    "  UNIQUE (expires_at, nonce)\n){options}";
+
 } // namespace
 
 bool uses_workflow_tables(const table& jobs) noexcept {
@@ -84,6 +99,7 @@ std::vector<std::string> workflow_ddl(const dialect& sql,
   for (const auto* text : workflow_version_1)
     statements.push_back(store::write(sql, jobs, text).text);
   statements.push_back(store::write(sql, jobs, messages_table).text);
+  statements.push_back(store::write(sql, jobs, replies_table).text);
   statements.push_back(store::write(sql, jobs, store::processes_table).text);
   return statements;
 }

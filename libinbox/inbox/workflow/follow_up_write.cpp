@@ -108,8 +108,8 @@ follow_up_write::apply(write_batch& batch,
   return done;
 }
 
-expected<shared_write> follow_up_write_for(const delivery& job,
-                                           const outcome& answer) {
+expected<shared_write>
+follow_up_write_for(const delivery& job, const outcome& answer, bool ends_job) {
   auto items = detail::follow_up_codec::read(answer);
   if (!items)
     return tl::make_unexpected(std::move(items).error());
@@ -125,7 +125,7 @@ expected<shared_write> follow_up_write_for(const delivery& job,
     auto next = route_follow_up(std::move(item), *routes, job.claimed_at());
     if (!next)
       return tl::make_unexpected(follow_up_error(next.error().message()));
-    write->takes_unique_key |= has_key_of(*next, job);
+    write->takes_unique_key |= ends_job && has_key_of(*next, job);
     write->rows.push_back(std::move(*next));
   }
   return write;

@@ -28,6 +28,7 @@ public:
 /// @pre `answer.has_follow_ups()`, and they have passed the publish layers.
 /// @returns `errc::handler_failed` if one of them cannot become a row.
 expected<shared_write> follow_up_write_for(const delivery& job,
-                                           const outcome& answer);
+                                           const outcome& answer,
+                                           bool ends_job = true);
 
 } // namespace inbox

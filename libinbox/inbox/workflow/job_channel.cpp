@@ -88,6 +88,19 @@ void job_channel::wake_by(std::function<void(const added_rows&)> waker) {
   waker_ = std::move(waker);
 }
 
+void job_channel::on_replies(reply_callback callback) {
+  const std::lock_guard lock{mutex_};
+  on_replies_ = std::move(callback);
+}
+
+void job_channel::pass_replies(std::vector<store::stored_reply> replies) const {
+  std::unique_lock lock{mutex_};
+  const auto callback = on_replies_;
+  lock.unlock();
+  if (callback)
+    callback(std::move(replies));
+}
+
 void job_channel::route_by(std::shared_ptr<const message_routes> routes) {
   const std::lock_guard lock{mutex_};
   routes_ = std::move(routes);
@@ -112,6 +125,7 @@ void job_channel::close() {
   const auto waiting = std::exchange(writes_, {});
   const auto routes = std::exchange(routes_, nullptr);
   waker_ = nullptr;
+  on_replies_ = nullptr;
   jobs_.clear();
   has_progress_ = false;
   lock.unlock();

@@ -54,6 +54,12 @@ public:
   /// Sets what `wake` calls, before the queue starts.
   void wake_by(std::function<void(const added_rows&)> waker);
 
+  /// Takes committed replies, on a thread of the engine. It must not block.
+  using reply_callback = std::function<void(std::vector<store::stored_reply>)>;
+  /// Sets what `pass_replies` calls, before the queue starts.
+  void on_replies(reply_callback callback);
+  void pass_replies(std::vector<store::stored_reply> replies) const;
+
   /// Sets where follow-ups go, before the queue starts.
   void route_by(std::shared_ptr<const message_routes> routes);
 
@@ -97,6 +103,7 @@ private:
   std::shared_ptr<const message_routes> routes_;
   std::function<void()> notify_; ///< empty while closed
   std::function<void(const added_rows&)> waker_;
+  reply_callback on_replies_;
   std::vector<fenced_write> writes_;
   std::unordered_map<delivery_number, job_entry> jobs_;
   bool has_progress_ = false;

@@ -2,26 +2,50 @@
 
 #include "inbox/store/jobs.hpp"
 #include "inbox/store/steps.hpp"
+#include "inbox/table/standard_table.hpp"
 #include "inbox/workflow/fan_out.hpp"
 
 namespace inbox {
+
+namespace {
+
+bool is_snoozed(const pending_write& job) {
+  return job.end && job.end->what == event::snooze;
+}
+
+void make_due_now(write_batch& batch, const pending_write& job) {
+  job.end->delay = duration::zero();
+  batch.due.push_back(
+    {.to = batch.queue.description.name(), .groups = {batch.queue.group()}});
+}
+
+} // namespace
 
 expected<void> step_write::apply(write_batch& batch,
                                  std::span<const pending_write> writes) const {
   if (auto started = start_runs(batch, writes); !started)
     return started;
   std::vector<value> inserted;
+  std::vector<value> overwritten;
   std::vector<value> raised;
+  std::vector<pending_mail> mail;
   for (const auto& job : writes) {
     const auto& write = job.as<step_write>();
-    if (auto done = write.apply_one(batch, job, inserted); !done)
+    if (auto done = write.apply_one(batch, job, inserted, overwritten); !done)
       return done;
+    mail.push_back({.write = &write.mail,
+                    .job_id = job.id,
+                    .run_id = write.stored_run_id()});
     if (write.raises_priority)
       raised.push_back(*job.id);
   }
-  return store::insert_steps(batch.tables(), inserted).and_then([&] {
-    return store::raise_priority(batch.tables(), raised);
-  });
+  const auto tables = batch.tables();
+  return store_states(tables, writes)
+    .and_then([&] { return write_mail(batch, mail); })
+    .and_then([&] { return park_for_mail(batch, writes, overwritten); })
+    .and_then([&] { return store::insert_steps(tables, inserted); })
+    .and_then([&] { return store::overwrite_steps(tables, overwritten); })
+    .and_then([&] { return store::raise_priority(tables, raised); });
 }
 
 expected<void> step_write::start_runs(write_batch& batch,
@@ -44,13 +68,12 @@ expected<void> step_write::start_runs(write_batch& batch,
 
 expected<void> step_write::apply_one(write_batch& batch,
                                      const pending_write& job,
-                                     std::vector<value>& inserted) const {
+                                     std::vector<value>& inserted,
+                                     std::vector<value>& overwritten) const {
   const auto tables = batch.tables();
   const auto& run = stored_run_id();
-  auto done = restart ? apply_restart(tables, job) : expected<void>{};
-  for (const auto& read : read_messages)
-    done = done.and_then(
-      [&] { return store::remove_messages(tables, run, read); });
+  const bool overwrites = restart && restart->overwrites_round;
+  auto done = restart && !overwrites ? delete_round(tables) : expected<void>{};
   for (const auto& step : closed)
     done = done.and_then(
       [&] { return store::delete_open_step(tables, run, step); });
@@ -64,34 +87,84 @@ expected<void> step_write::apply_one(write_batch& batch,
     return tl::make_unexpected(is_too_late.error());
   for (const auto& step :
        std::span{added}.first(added.size() - (*is_too_late ? 1 : 0)))
-    store::append_step(run, step, inserted);
+    store::append_step(run, step,
+                       overwrites && step.kind != step_kind::step ? overwritten
+                                                                  : inserted);
   if (!children.empty() && !*is_too_late)
     return add_children(
       batch, {.parent_id = *job.id, .run_id = run, .name = added.back().name},
       children);
-  if (!job.end || job.end->what != event::snooze || (!awaited && !restart))
+  if (!is_snoozed(job) || (!awaited && !restart))
     return {};
   return (awaited ? park(batch, inserted) : false).map([&](bool waits) {
-    if (waits)
-      return;
-    job.end->delay = duration::zero();
-    batch.due.push_back(
-      {.to = batch.queue.description.name(), .groups = {batch.queue.group()}});
+    if (!waits)
+      make_due_now(batch, job);
   });
 }
 
 /// The settlement that follows expects the attempt that the row has then.
-expected<void> step_write::apply_restart(const store::executor& tables,
-                                         const pending_write& job) const {
+/// The payload column of a custom table may have a type that no CASE takes.
+expected<void> step_write::store_states(const store::executor& tables,
+                                        std::span<const pending_write> writes) {
+  std::vector<value> ids;
+  std::vector<value> payloads;
+  std::optional<bool> is_standard;
+  for (const auto& job : writes) {
+    const auto& restart = job.as<step_write>().restart;
+    if (!restart)
+      continue;
+    if (!is_standard)
+      is_standard = writes.size() > 1 && is_standard_table(*tables.of.jobs);
+    std::optional<std::int64_t> attempt;
+    if (restart->resets_attempts && is_snoozed(job))
+      job.end->held->attempt = attempt = tables.of.jobs->attempts_from() + 1;
+    if (*is_standard && !attempt) {
+      ids.push_back(*job.id);
+      payloads.emplace_back(restart->payload);
+    } else if (auto done = store::restart_job(tables, *job.id, restart->payload,
+                                              attempt);
+               !done) {
+      return done;
+    }
+  }
+  return store::set_column(tables, column_role::payload, ids, payloads);
+}
+
+/// The rows are locked, so a sender either has counted its message by now, or
+/// will find the awaited topic and wake the job.
+expected<void> step_write::park_for_mail(write_batch& batch,
+                                         std::span<const pending_write> writes,
+                                         std::vector<value>& overwritten) {
+  std::vector<const pending_write*> parking;
+  std::vector<value> run_ids;
+  for (const auto& job : writes)
+    if (const auto& write = job.as<step_write>();
+        is_snoozed(job) && write.awaited
+        && write.awaited->record.kind == step_kind::message) {
+      parking.push_back(&job);
+      run_ids.emplace_back(write.stored_run_id());
+    }
+  return store::read_last_ordinals(batch.tables(), run_ids)
+    .map([&](std::map<std::string, std::int64_t> last) {
+      for (const auto* job : parking) {
+        const auto& write = job->as<step_write>();
+        if (last[write.stored_run_id()] > write.awaited->last_ordinal)
+          make_due_now(batch, *job);
+        else
+          store::append_step(write.stored_run_id(),
+                             {.name = "mailbox",
+                              .kind = step_kind::mailbox,
+                              .started_at = batch.now,
+                              .result = write.awaited->names.front()},
+                             overwritten);
+      }
+    });
+}
+
+expected<void> step_write::delete_round(const store::executor& tables) const {
   const value run{stored_run_id()};
-  std::optional<std::int64_t> attempt;
-  if (restart->resets_attempts && job.end && job.end->what == event::snooze)
-    job.end->held->attempt = attempt = tables.of.jobs->attempts_from() + 1;
-  return store::restart_job(tables, *job.id, restart->payload, attempt)
-    .and_then([&] {
-      return store::delete_round(tables, stored_run_id(),
-                                 restart->ended.read_signals);
-    })
+  return store::delete_round(tables, stored_run_id(),
+                             restart->ended.read_signals)
     .and_then([&] {
       return store::delete_fan_outs(
         tables, {&run, restart->ended.has_children ? 1U : 0U}, false);
@@ -112,14 +185,13 @@ expected<bool> step_write::is_cancelled(const store::executor& tables) const {
 expected<bool> step_write::park(write_batch& batch,
                                 std::vector<value>& inserted) const {
   const auto tables = batch.tables();
-  const auto& [record, names] = *awaited;
+  const auto& [record, names, last_ordinal] = *awaited;
   if (const auto cancelled = is_cancelled(tables); cancelled != false)
     return cancelled.map([](bool) { return false; });
   if (record.kind == step_kind::children)
     return store::waits_for_children(tables, stored_run_id(), record.name);
   if (record.kind == step_kind::message)
-    return store::wait_for_message(tables, stored_run_id(), names.front(),
-                                   batch.now);
+    return true; // `park_for_mail` decides
   if (record.kind == step_kind::signal)
     return park_for_signal(tables, record, inserted);
   expected<bool> waits = true;

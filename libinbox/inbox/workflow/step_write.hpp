@@ -1,8 +1,8 @@
 #pragma once
 
-#include "inbox/store/mailbox.hpp"
 #include "inbox/workflow/child.hpp"
 #include "inbox/workflow/job_writes.hpp"
+#include "inbox/workflow/mail_write.hpp"
 #include "inbox/workflow/replay.hpp"
 #include "inbox/workflow/step_record.hpp"
 
@@ -31,9 +31,11 @@ public:
     std::string payload{};
     replay::ended_round ended{};
     bool resets_attempts = false; ///< with a snooze only
+    /// `added` overwrites every record of the stored round.
+    bool overwrites_round = false;
   };
   std::optional<restarted> restart;
-  std::vector<store::read_range> read_messages;
+  mail_write mail;
   std::vector<step_record> closed; ///< are deleted if they still wait
   std::vector<step_record> changed;
   std::vector<step_record> added;
@@ -46,6 +48,8 @@ public:
   struct wait {
     step_record record{};
     std::vector<std::string> names{}; ///< the signals of a race, or the topic
+    /// A message with a higher ordinal ends the wait.
+    std::int64_t last_ordinal = 0;
   };
   std::optional<wait> awaited;
   /// A request to clean up ends that wait, and keeps `children` from being
@@ -55,10 +59,15 @@ public:
 private:
   static expected<void> start_runs(write_batch& batch,
                                    std::span<const pending_write> writes);
+  static expected<void> store_states(const store::executor& tables,
+                                     std::span<const pending_write> writes);
+  static expected<void> park_for_mail(write_batch& batch,
+                                      std::span<const pending_write> writes,
+                                      std::vector<value>& overwritten);
   expected<void> apply_one(write_batch& batch, const pending_write& job,
-                           std::vector<value>& inserted) const;
-  expected<void> apply_restart(const store::executor& tables,
-                               const pending_write& job) const;
+                           std::vector<value>& inserted,
+                           std::vector<value>& overwritten) const;
+  expected<void> delete_round(const store::executor& tables) const;
   expected<bool> is_cancelled(const store::executor& tables) const;
   expected<bool> park(write_batch& batch, std::vector<value>& inserted) const;
   expected<bool> park_for_signal(const store::executor& tables,

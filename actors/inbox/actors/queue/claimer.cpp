@@ -113,12 +113,22 @@ private:
     return loop_->is_quiet() && !mark_.wants_look(steady_now(self_));
   }
 
+  /// A caller that has just had its reply is likely to send the next request.
+  duration wait_for_callers() const {
+    const auto idle = std::chrono::ceil<duration>(steady_now(self_)
+                                                  - found_at_);
+    if (!settings_.has_waiting_callers
+        || idle / 2 > settings_.loop.poll_interval)
+      return duration::max();
+    return std::max<duration>(idle / 2, 4ms);
+  }
+
   void sleep() {
     auto wait = loop_->wait_time();
     if (settings_.watch->is_kept && leaves_its_polls())
       wait = std::max(wait, own_look);
     if (loop_->is_quiet())
-      wait = later_.shorten(wait);
+      wait = std::min(later_.shorten(wait), wait_for_callers());
     sleeps_until_ = steady_now(self_) + wait;
     arm();
   }
@@ -143,6 +153,8 @@ private:
   void on_claimed(const claimed& c) {
     *settings_.is_failing = false;
     pace_.end(c.order.number, c.since, steady_now(self_));
+    if (c.rows > 0)
+      found_at_ = steady_now(self_);
     delay_.on_claimed(c.rows > 0);
     later_.on_claimed(c.order.number, c.rows > 0);
     mark_.on_claimed(c.order, c.rows >= c.asked, c.first_due, c.rows);
@@ -259,6 +271,7 @@ private:
   std::optional<claim_loop> loop_;
   low_water_mark mark_;
   look_pace pace_;
+  instant found_at_{};       ///< when a claim last brought jobs
   bool looks_below_ = false; ///< the timer for it is armed
   std::optional<instant> sleeps_until_;
   std::vector<instant> armed_; ///< when its timers fire, the next one last

@@ -18,6 +18,7 @@ struct claimer_settings {
   /// How long after a wake a claim looks again; zero: never. See
   /// `later_looks`.
   duration second_look{};
+  bool has_waiting_callers = false;
   log_sink log;
   std::shared_ptr<queue_counters> counters;
   std::shared_ptr<queue_watch> watch = std::make_shared<queue_watch>();

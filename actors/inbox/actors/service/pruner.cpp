@@ -1,6 +1,9 @@
 #include "inbox/actors/service/pruner.hpp"
 
+#include <set>
+
 #include "inbox/store/finished_jobs.hpp"
+#include "inbox/store/replies.hpp"
 
 namespace inbox::actors {
 
@@ -41,11 +44,44 @@ private:
   bool is_failing_ = false;
 };
 
+/// Prunes the replies beside one table.
+struct reply_prune_task {
+  time_point operator()(connection& database) {
+    const auto has_more = store::prune_replies({database, *sql, table},
+                                               position, clock());
+    if (!std::exchange(is_failing, !has_more) && !has_more)
+      log({.level = log_level::warning,
+           .text = "old replies could not be deleted; the service keeps trying",
+           .fields = {{"error", has_more.error().message()}}});
+    return clock() + (has_more == true ? duration{10ms} : duration{30s});
+  }
+
+  const dialect* sql;
+  table_name table;
+  clock_source clock;
+  log_sink log;
+  time_point position{};
+  bool is_failing = false;
+};
+
 } // namespace
 
 expected<void> pruner::check() {
   tasks_.clear();
+  std::set<std::string> workflow_tables;
   for (const auto& declared : queues_.declared().all()) {
+    const auto& table = declared.queue.description.name();
+    if (declared.queue.runs_workflows
+        && workflow_tables.insert(table.qualified()).second)
+      tasks_.push_back(
+        {.next = context_.settings.clock(),
+         .run = [task = std::make_shared<reply_prune_task>(reply_prune_task{
+                   .sql = &queues_.writer()->sql(),
+                   .table = table,
+                   .clock = context_.settings.clock,
+                   .log = context_.settings.log})](connection& database) {
+           return (*task)(database);
+         }});
     if (!declared.queue.settings.keep_finished)
       continue;
     auto jobs = inbox::check(declared.queue).and_then([&] {

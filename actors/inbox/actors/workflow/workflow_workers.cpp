@@ -37,26 +37,68 @@ void workflow_workers::loop(worker_place& place) {
 
 /// @returns null once the team closes.
 workflow_workers::shared_attempt workflow_workers::take(guard& lock) {
-  while (!ending_ && resumable_.empty() && (draining_ || line_.empty())) {
-    if (std::vector<call_end> none; committing_ > 0 && !draining_)
-      ends_->put(none, 0); // `places` has grown
-    changed_.wait(lock);
-  }
-  if (ending_)
-    return nullptr;
   shared_attempt next;
-  if (resumable_.empty()) {
-    next = std::make_shared<attempt>(settings_.workflows, line_.front());
-    line_.pop_front();
-    running_.emplace(next->job->number(), next);
-    next->since = settings_.path->on_start(*next->job);
-  } else {
-    next = std::move(resumable_.front());
-    resumable_.pop_front();
+  while (!ending_ && !next) {
+    if (!resumable_.empty()) {
+      next = std::move(resumable_.front());
+      resumable_.pop_front();
+    } else if (!draining_ && !is_loading_ && !line_.empty()) {
+      next = start_next(lock);
+    } else {
+      if (std::vector<call_end> none; committing_ > 0 && !draining_)
+        ends_->put(none, 0); // `places` has grown
+      changed_.wait(lock);
+    }
   }
   if (!resumable_.empty() || !line_.empty())
     changed_.notify_one();
   return next;
+}
+
+/// @returns null if the job had to be loaded first, or has expired.
+workflow_workers::shared_attempt workflow_workers::start_next(guard& lock) {
+  // Behind slow handlers, older records would lack new signals and cancels.
+  constexpr auto max_age = 100ms;
+  const auto job = line_.front();
+  auto loaded = loaded_.extract(job->number());
+  if (loaded ? std::chrono::steady_clock::now() - loaded_at_ > max_age
+             : may_be_actor(*job)) {
+    load_line(lock);
+    return nullptr;
+  }
+  line_.pop_front();
+  if (settings_.path->has_expired(*job)) {
+    ends_->put({.delivery = job->number(),
+                .answer = too_late_to_start(),
+                .asked = stop_reason::none});
+    return nullptr;
+  }
+  auto next = std::make_shared<attempt>(settings_.workflows, job);
+  if (loaded)
+    next->run.preloaded = std::move(loaded.mapped());
+  running_.emplace(job->number(), next);
+  next->since = settings_.path->on_start(*job);
+  return next;
+}
+
+/// The jobs stay in the line, so that they can be taken back meanwhile.
+void workflow_workers::load_line(guard& lock) {
+  std::vector<shared_delivery> jobs;
+  for (const auto& job : line_)
+    if (jobs.size() < max_loaded_actors && may_be_actor(*job))
+      jobs.push_back(job);
+  const auto workflows = settings_.workflows;
+  is_loading_ = true;
+  lock.unlock();
+  auto runs = load_actors(*workflows, jobs);
+  lock.lock();
+  is_loading_ = false;
+  loaded_.clear();
+  for (const auto& job : jobs)
+    loaded_[job->number()] = std::nullopt;
+  for (auto& [number, run] : runs)
+    loaded_[number] = std::move(run);
+  loaded_at_ = std::chrono::steady_clock::now();
 }
 
 void workflow_workers::advance(const shared_attempt& current) {

@@ -48,6 +48,8 @@ private:
 
   void loop(worker_place& place) override;
   shared_attempt take(guard& lock);
+  shared_attempt start_next(guard& lock);
+  void load_line(guard& lock);
   void advance(const shared_attempt& current);
   void commit(const attempt& current, shared_write write);
   void on_committed(delivery_number job, expected<void> outcome);
@@ -64,6 +66,10 @@ private:
   std::uint32_t busy_ = 0;       ///< threads in user code
   std::uint32_t committing_ = 0; ///< attempts that wait for a commit
   bool draining_ = false;
+  /// What was read for the first jobs of the line; nothing if that has failed.
+  std::map<delivery_number, std::optional<loaded_run>> loaded_;
+  instant loaded_at_{};
+  bool is_loading_ = false;
 };
 
 } // namespace inbox::actors

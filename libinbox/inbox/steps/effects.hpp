@@ -1,0 +1,81 @@
+#pragma once
+
+#include "inbox/workflow.hpp"
+
+namespace inbox {
+
+namespace detail {
+
+/// `{"NAME": message}`, as a typed actor receives it.
+template <class Message>
+nlohmann::json named_message(const Message& message) {
+  nlohmann::json named;
+  if constexpr (std::is_empty_v<Message>)
+    named[std::string{Message::message_name}] = nlohmann::json::object();
+  else
+    named[std::string{Message::message_name}] = message;
+  return named;
+}
+
+} // namespace detail
+
+/// What a typed actor does beside changing its state. All of it commits with
+/// that state, or not at all. Valid until the handler returns.
+class effects {
+public:
+  effects(const effects&) = delete;
+  effects& operator=(const effects&) = delete;
+
+  /// The key of the actor that is running.
+  [[nodiscard]] std::string key() const;
+  /// The actor's job, with its attempt and its stop token.
+  [[nodiscard]] const context& job() const noexcept { return job_; }
+
+  /// Sends a message to an actor of the same kind, and starts it if need be.
+  /// Messages from one actor to another arrive once, and in order.
+  template <class Message>
+  void send(std::string_view to, const Message& message) {
+    send_to(nullptr, to, detail::named_message(message));
+  }
+
+  /// Sends a message to an actor of another `durable` in the same database.
+  template <class Actors, class Message>
+  void send(const Actors& actors, std::string_view to, const Message& message) {
+    Actors::template check_takes<Message>();
+    send_to(&actors.queue_, to, detail::named_message(message));
+  }
+
+  /// Sends a message to this actor after a delay.
+  template <class Message>
+  void send_later(duration delay, const Message& message) {
+    send_to_self(delay, detail::named_message(message));
+  }
+
+  /// Adds a job to a queue in the same database.
+  template <class Job>
+  void enqueue(const job_queue<Job>& queue,
+               const std::type_identity_t<Job>& job,
+               const job_options& options = {}) {
+    added_.then(queue, job, options);
+  }
+
+  /// Publishes an `outgoing`, or a value of a `published` type, as
+  /// `outcome::then` does.
+  template <class Message = outgoing>
+  void publish(const Message& message) {
+    added_.then(message);
+  }
+
+private:
+  friend struct detail::actor_loop;
+
+  explicit effects(const context& job) : job_(job) {}
+  void send_to(const expected<subscription>* actors, std::string_view to,
+               const nlohmann::json& message);
+  void send_to_self(duration delay, const nlohmann::json& message);
+
+  const context& job_;
+  outcome added_ = ack();
+};
+
+} // namespace inbox

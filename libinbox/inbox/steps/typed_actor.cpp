@@ -1,0 +1,191 @@
+#include "inbox/steps/detail/typed_actor.hpp"
+
+#include "inbox/steps/request.hpp"
+#include "inbox/steps/workflow_run.hpp"
+#include "inbox/values/utf8.hpp"
+#include "inbox/workflow/follow_up_write.hpp"
+#include "inbox/workflow/follow_ups.hpp"
+#include "inbox/workflow/publish_layers.hpp"
+
+namespace inbox {
+
+namespace {
+
+constexpr auto actor_topic = "call";
+constexpr auto initial_state = "{}";
+constexpr std::size_t max_actor_key_size = 255;
+
+/// Further attempts of a message whose process died, or whose commit was
+/// refused.
+constexpr std::uint64_t extra_attempts = 5;
+
+template <class T>
+T value_or_throw(expected<T> result) {
+  if (!result)
+    throw std::runtime_error{result.error().message()};
+  if constexpr (!std::is_void_v<T>)
+    return std::move(*result);
+}
+
+/// A request in `inbox.signals` takes no lock on the actor that it is for.
+void add_signal_request(outcome& added, const subscription& actors,
+                        const nlohmann::json& message, nlohmann::json address,
+                        new_row job) {
+  value_or_throw(detail::check_step_value(message.dump()));
+  address.update(
+    {{"queue", actors.group()}, {"topic", actor_topic}, {"value", message}});
+  job.group = signals_queue;
+  job.payload = address.dump();
+  detail::follow_up_codec::add(
+    added, follow_up_job{.table = actors.description.name().qualified(),
+                         .row = std::move(job)});
+}
+
+expected<std::string> checked_actor_key(const subscription& actors,
+                                        std::string_view key) {
+  auto whole = detail::actor_key(actors, key);
+  if (!key.empty() && whole.size() <= max_actor_key_size && is_utf8(key)
+      && key.find('\0') == std::string_view::npos)
+    return whole;
+  return refuse(
+    errc::invalid_setting,
+    "\"" + to_printable(key, 60)
+      + "\" is not a valid key for an actor; use UTF-8 text that is "
+        "not empty, and has at most 254 bytes with the queue's name");
+}
+
+} // namespace
+
+std::string detail::reply_json(const nlohmann::json& reply) {
+  auto json = reply.dump();
+  value_or_throw(check_step_value(json));
+  return json;
+}
+
+void steps::add_reply(const std::string& request_key,
+                      expected<std::string> json) {
+  run_.journal_.reply(request_key, std::move(json));
+}
+
+std::string effects::key() const {
+  auto key = unique_key_of(job_.job());
+  const auto prefix = detail::actor_key(job_.job().of(), "");
+  return key.starts_with(prefix) ? key.substr(prefix.size()) : key;
+}
+
+void effects::send_to(const expected<subscription>* actors, std::string_view to,
+                      const nlohmann::json& message) {
+  if (actors && !*actors)
+    throw std::runtime_error{actors->error().message()};
+  const auto& queue = actors ? **actors : job_.job().of();
+  const auto receiver = value_or_throw(checked_actor_key(queue, to));
+  add_signal_request(
+    added_, queue, message, {{"key", receiver}, {"start", initial_state}},
+    {.partition_key = id_text(job_.id()) + ">" + to_printable(receiver, 200)});
+}
+
+/// By its id, so that a timer does not start a cancelled actor again.
+void effects::send_to_self(duration delay, const nlohmann::json& message) {
+  add_signal_request(added_, job_.job().of(), message,
+                     {{"id", id_text(job_.id())}}, {.delay = delay});
+}
+
+expected<subscription> detail::actor_queue(const expected<subscription>& actors,
+                                           subscription_settings settings) {
+  if (settings.poll_interval == subscription_settings{}.poll_interval)
+    settings.poll_interval = 100ms;
+  auto queue = with_settings(actors, std::move(settings));
+  if (queue)
+    queue->has_waiting_callers = true;
+  return queue;
+}
+
+std::string detail::actor_key(const subscription& actors,
+                              std::string_view key) {
+  return (actors.group() + "/").append(key);
+}
+
+expected<job_signal>
+detail::actor_message(const expected<subscription>& actors,
+                      std::string_view key,
+                      const std::function<nlohmann::json()>& write) {
+  if (!actors)
+    return tl::make_unexpected(actors.error());
+  try {
+    return checked_actor_key(*actors, key).map([&](std::string whole) {
+      return job_signal{.job = {},
+                        .name = actor_topic,
+                        .json = write().dump(),
+                        .key = std::move(whole),
+                        .is_message = true,
+                        .start = initial_state};
+    });
+  } catch (...) {
+    return tl::make_unexpected(exception_failure(
+      errc::wrong_type, "the message cannot be written as JSON: "));
+  }
+}
+
+detail::actor_turn
+detail::actor_loop::try_message(const actor_behavior& behavior,
+                                const nlohmann::json& message,
+                                steps& recorder) {
+  if (!message.is_object() || message.size() != 1)
+    throw std::runtime_error{
+      R"(the message has no name; write {"NAME": VALUE}, with a type's message_name)"};
+  effects out{recorder.job()};
+  auto turn = behavior(message.begin().key(), message.front(), out);
+  if (!turn)
+    throw std::runtime_error{"the actor takes no message named \""
+                             + to_printable(message.begin().key(), 60) + "\""};
+  if (!turn->reply || !out.added_.has_follow_ups())
+    return std::move(*turn);
+  const auto& job = recorder.job().job();
+  handled added{std::move(out.added_)};
+  pass_publish_layers(added, job.of());
+  if (carries_follow_ups(added))
+    recorder.run_.journal_.output().effects.push_back(
+      value_or_throw(follow_up_write_for(job, *added, false)));
+  return std::move(*turn);
+}
+
+/// A restart resets the job's attempts, so they are those of one message.
+workflow<> detail::actor_loop::run(actor_behavior behavior,
+                                   std::uint32_t max_attempts,
+                                   steps& recorder) {
+  const auto message = co_await recorder.receive<request<nlohmann::json>>(
+    "next", actor_topic);
+  const auto& job = recorder.job();
+  const auto last = std::min(
+    max_attempts, job.job().of().settings.max_attempts.value_or(max_attempts));
+  actor_turn turn;
+  bool has_failed = false;
+  try {
+    if (job.attempt() > last + extra_attempts)
+      throw std::runtime_error{"its process died or its commit was refused, "
+                               "each time; see the job's errors"};
+    turn = try_message(behavior, message.value, recorder);
+  } catch (...) {
+    const bool is_stopped = job.why() != stop_reason::none
+                            && job.why() != stop_reason::timed_out;
+    if (job.attempt() < last || is_stopped)
+      throw;
+    has_failed = true;
+    turn.reply = tl::make_unexpected(
+      exception_failure(errc::handler_failed, "the message was set aside: "));
+  }
+  auto& attempt = recorder.run_;
+  if (!turn.reply)
+    turn.state
+      = (attempt.restarted_ ? *attempt.restarted_ : job.job()).payload();
+  // Without a key, no sender could learn that its message was refused.
+  if (!turn.reply && (has_failed || message.key.empty()))
+    attempt.journal_.output().set_aside.push_back(
+      {.topic = actor_topic,
+       .json = message.value.dump(),
+       .reason = turn.reply.error().message()});
+  attempt.journal_.reply(message.key, std::move(turn.reply));
+  co_await recorder.restart(turn.state);
+}
+
+} // namespace inbox

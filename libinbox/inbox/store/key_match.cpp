@@ -1,0 +1,106 @@
+#include "inbox/store/key_match.hpp"
+
+#include <algorithm>
+#include <bit>
+
+#include "inbox/statements/array_literal.hpp"
+
+namespace inbox::store {
+
+namespace {
+
+std::size_t key_width(const key_match& keys) {
+  return static_cast<std::size_t>(std::ranges::count(keys.condition, '?'));
+}
+
+/// `(condition) OR (condition)`, padded like a list.
+sql::fragment any_key_of(const key_match& keys, std::span<const value> values) {
+  return [&keys, values](sql::writer& out) {
+    const auto count = values.size() / key_width(keys);
+    for (std::size_t key = 0; key < std::bit_ceil(count); ++key) {
+      auto next = std::min(key, count - 1) * key_width(keys);
+      std::string_view rest = keys.condition;
+      out.text(key == 0 ? "(" : " OR (");
+      for (auto at = rest.find('?'); at < rest.size(); at = rest.find('?')) {
+        out.text(rest.substr(0, at)).bind_value(values[next++]);
+        rest.remove_prefix(at + 1);
+      }
+      out.text(rest).text(")");
+    }
+  };
+}
+
+/// A Postgres array for each `?`. The subquery hides its size from the planner.
+sql::fragment key_arrays(const key_match& keys) {
+  return [&keys](sql::writer& out) {
+    const auto width = key_width(keys);
+    for (std::size_t column = 0; column < width; ++column) {
+      std::vector<std::string> texts;
+      for (auto at = column; at < keys.values.size(); at += width)
+        texts.push_back(id_text(keys.values[at]));
+      out.text(column == 0 ? "(SELECT " : ", (SELECT ")
+        .bind_value(array_literal(texts, quoted_element))
+        .text(keys.values[column].view().as_text() ? "::text[])"
+                                                   : "::bigint[])");
+    }
+  };
+}
+
+/// The query for Postgres. OFFSET keeps it from becoming a join over a scan.
+std::string lookup_of_each(const std::string& columns, const key_match& keys) {
+  auto condition = keys.condition;
+  std::string names;
+  for (std::size_t at = 0; at < key_width(keys); ++at) {
+    const auto name = "key_" + std::to_string(at);
+    condition.replace(condition.find('?'), 1, name);
+    names.append(at == 0 ? "" : ", ").append(name);
+  }
+  return "SELECT found.* FROM unnest(?) AS wanted (" + names
+         + "), LATERAL (SELECT " + columns + " FROM " + keys.table + " WHERE "
+         + condition + (keys.order.empty() ? "" : " ORDER BY " + keys.order)
+         + " OFFSET 0) AS found";
+}
+
+/// @param verb precedes FROM on MySQL and SQLite.
+expected<std::vector<row>> run_for_keys(const executor& tables,
+                                        const std::string& verb,
+                                        const key_match& keys) {
+  // MySQL would scan a small table, and wait for the locked rows of others.
+  const auto text = verb + " FROM " + keys.table
+                    + (tables.sql.name() == "mysql"
+                         ? " FORCE INDEX (PRIMARY) WHERE ?"
+                         : " WHERE ?");
+  std::vector<row> all;
+  const auto run = [&](std::span<const value> some) {
+    return tables.rows(text, {any_key_of(keys, some)})
+      .map([&all](const std::vector<row>& found) {
+        all.insert(all.end(), found.begin(), found.end());
+      });
+  };
+  return in_row_chunks(keys.values, key_width(keys), run).map([&all] {
+    return std::move(all);
+  });
+}
+
+} // namespace
+
+expected<std::vector<row>> select_matching(const executor& tables,
+                                           const std::string& columns,
+                                           const key_match& keys) {
+  if (tables.sql.name() == "postgres" && !keys.values.empty())
+    return tables.rows(lookup_of_each(columns, keys), {key_arrays(keys)});
+  return run_for_keys(tables, "SELECT " + columns, keys);
+}
+
+expected<void> delete_matching(const executor& tables, const key_match& keys) {
+  if (tables.sql.name() == "postgres" && !keys.values.empty())
+    return tables.execute("DELETE FROM " + keys.table
+                            + " WHERE ctid = ANY (ARRAY("
+                            + lookup_of_each("ctid", keys) + "))",
+                          {key_arrays(keys)});
+  const auto verb = tables.sql.name() == "mysql" ? "DELETE " + keys.table
+                                                 : "DELETE";
+  return run_for_keys(tables, verb, keys).map([](const auto&) {});
+}
+
+} // namespace inbox::store

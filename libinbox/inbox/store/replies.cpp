@@ -1,0 +1,123 @@
+#include "inbox/store/replies.hpp"
+
+#include <algorithm>
+
+#include "inbox/store/key_match.hpp"
+#include "inbox/store/steps.hpp"
+#include "inbox/values/utf8.hpp"
+
+namespace inbox::store {
+
+namespace {
+
+constexpr std::string_view generated_key_prefix = "inbox-once-";
+
+failure with_replies_advice(failure why) {
+  if (why.code() != errc::schema)
+    return why;
+  return {why.code(), why.message()
+                        + "; requests need the table inbox_replies, which "
+                          "inboxctl migrate or inbox::migrate creates"};
+}
+
+/// A code of a later release reads as `job_failed`.
+errc parse_reply_code(std::string_view name) {
+  for (int code = 0; code <= static_cast<int>(errc::overloaded); ++code)
+    if (to_string(static_cast<errc>(code)) == name)
+      return static_cast<errc>(code);
+  return errc::job_failed;
+}
+
+stored_reply to_stored_reply(const row& found) {
+  stored_reply reply{
+    .to = {.actor_key = text_at(found, 0), .request_key = text_at(found, 1)},
+    .json = text_at(found, 2)};
+  if (found.at(2).is_null())
+    reply.json = refuse(parse_reply_code(text_at(found, 4)), text_at(found, 3));
+  return reply;
+}
+
+} // namespace
+
+/// The time comes first, so that new keys share the pages of the index.
+std::string new_request_key() {
+  return std::string{generated_key_prefix}
+         + std::to_string(host_now().time_since_epoch().count())
+         + new_run_id().substr(0, 16);
+}
+
+bool is_generated_key(std::string_view request_key) noexcept {
+  return request_key.starts_with(generated_key_prefix);
+}
+
+expected<void> insert_replies(const executor& tables,
+                              std::span<const stored_reply> replies,
+                              time_point now) {
+  if (replies.empty())
+    return {};
+  std::int64_t nonce = std::stoll(new_run_id().substr(0, 15), nullptr, 16);
+  std::vector<value> values;
+  for (const auto& [to, json] : replies) {
+    const auto window = is_generated_key(to.request_key) ? short_reply_window
+                                                         : reply_window;
+    values.insert(
+      values.end(),
+      {to.request_key, to.actor_key, tables.of.name->name(),
+       json ? value{*json} : value{},
+       json ? value{} : value{to_printable(json.error().message(), 1000)},
+       json ? value{} : value{to_string(json.error().code())},
+       step_time(now + window), nonce++});
+  }
+  return tables
+    .insert("INSERT INTO {inbox_replies} (request_key, actor_key, job_table, "
+            "reply, error, error_code, expires_at, nonce) VALUES ??",
+            8, values,
+            on_conflict(tables.sql, "nonce = nonce",
+                        "(request_key, actor_key, job_table) DO NOTHING"))
+    .map_error(with_replies_advice);
+}
+
+expected<std::vector<stored_reply>>
+read_replies(const executor& tables,
+             std::span<const request_address> requests) {
+  std::vector<value> keys;
+  for (const auto& request : requests)
+    keys.insert(keys.end(), {request.request_key, request.actor_key,
+                             tables.of.name->name()});
+  return select_matching(
+           tables, "actor_key, request_key, reply, error, error_code",
+           {.table = "{inbox_replies}",
+            .condition = "request_key = ? AND actor_key = ? AND job_table = ?",
+            .values = keys})
+    .map([](const std::vector<row>& found) {
+      std::vector<stored_reply> replies;
+      std::ranges::transform(found, std::back_inserter(replies),
+                             to_stored_reply);
+      return replies;
+    })
+    .map_error(with_replies_advice);
+}
+
+/// A service whose workflows never reply needs neither the table nor a grant.
+expected<bool> prune_replies(const executor& tables, time_point& from,
+                             time_point now) {
+  if (auto found = tables.exists("inbox_replies"); found != true)
+    return found;
+  const auto batch = tables.rows(
+    "SELECT max(expires_at), count(*) FROM (SELECT expires_at FROM "
+    "{inbox_replies} WHERE expires_at BETWEEN ? AND ? ORDER BY expires_at "
+    "LIMIT 2000) AS expired",
+    {step_time(from), step_time(now)});
+  const auto last = batch ? batch->front().at(0).as_integer() : std::nullopt;
+  if (!last)
+    return false;
+  return tables
+    .execute("DELETE FROM {inbox_replies} WHERE expires_at BETWEEN ? AND ?",
+             {step_time(from), *last})
+    .map([&] {
+      from = time_point{duration{*last}};
+      return batch->front().at(1).as_integer() == 2000;
+    });
+}
+
+} // namespace inbox::store

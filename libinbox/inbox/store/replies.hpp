@@ -1,0 +1,34 @@
+#pragma once
+
+// The table inbox_replies. A reply is stored under its actor's unique key, so
+// that it outlives the job, and it never changes.
+
+#include "inbox/store/executor.hpp"
+
+namespace inbox::store {
+
+/// How long a request key gets the same reply.
+inline constexpr duration reply_window = 24h;
+/// The window for a key of `new_request_key`, which no caller repeats.
+inline constexpr duration short_reply_window = 1min;
+
+/// A key that is unique in every database, for a request that has none.
+std::string new_request_key();
+bool is_generated_key(std::string_view request_key) noexcept;
+
+/// A request that has a reply keeps it. @pre the actors' jobs are locked.
+expected<void> insert_replies(const executor& tables,
+                              std::span<const stored_reply> replies,
+                              time_point now);
+
+/// The replies that exist, in any order.
+expected<std::vector<stored_reply>>
+read_replies(const executor& tables, std::span<const request_address> requests);
+
+/// Deletes a batch of replies whose window has ended between `from` and `now`.
+/// @param from is moved past the deleted replies.
+/// @returns whether there may be more.
+expected<bool> prune_replies(const executor& tables, time_point& from,
+                             time_point now);
+
+} // namespace inbox::store
