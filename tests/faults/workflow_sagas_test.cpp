@@ -334,8 +334,8 @@ CAF_TEST(a workflow that is cancelled during a step adds no children) {
     at.start([&at](text part, steps& s) -> workflow<> {
       co_await s.handle_cancel();
       co_await s.step("first", [&] {
-        (void)admin{at.make_pool()}.cancel(at.queue,
-                                           {value::copy_of(s.job().id())});
+        (void)admin{at.make_pool()}.cancel(
+          at.queue, {value::copy_of(s.job().id())}, {.wait = 0s});
       });
       (void)co_await s.child("late", at.helpers, part);
     });

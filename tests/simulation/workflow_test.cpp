@@ -157,6 +157,63 @@ void play_messages(workflow_world& world) {
   CAF_FAIL("a message or a signal is lost");
 }
 
+/// What all attempts of one saga have done.
+struct saga_history {
+  bool has_charged = false;
+  std::set<int> cancelled_after; ///< so many parts of the saga
+  std::set<std::size_t> booked;
+};
+
+/// Waits forever unless it is cancelled.
+workflow<> cancelled_saga(saga_history& seen, cancel_at points, steps& s) {
+  const std::vector<std::string> parts{"a", "b"};
+  co_await s.handle_cancel(points);
+  int passed = 0;
+  try {
+    co_await s.signal("paid");
+    ++passed;
+    co_await s.step("charge", [&] { seen.has_charged = true; });
+    ++passed;
+    (void)co_await s.all("parts", children, parts);
+    ++passed;
+    const bool stops = co_await s.is_cancelled("check");
+    if (!stops) {
+      ++passed;
+      co_await s.signal("never");
+    }
+  } catch (const workflow_cancelled&) {
+  }
+  seen.cancelled_after.insert(passed);
+  const auto booked = co_await s.outcomes("parts");
+  seen.booked.insert(booked.size());
+  co_await s.step("undo", [&](transaction<sqlite_db>& lent) {
+    unbox(ledger.enqueue(lent, "undone"));
+  });
+  co_await s.sleep("rest", 10s);
+}
+
+/// The new code asks twice, and has a further step.
+workflow<> changing_flow(bool is_new_code, std::set<bool>& answers, steps& s) {
+  co_await s.step("first", [] {});
+  for (int asked = 0; is_new_code && asked < 2; ++asked) {
+    const bool is_changed = co_await s.changed("audit");
+    if (is_changed && asked == 0)
+      co_await s.step("audit", [] {});
+    answers.insert(is_changed);
+  }
+  co_await s.sleep("rest", 1min);
+  co_await s.signal("early");
+}
+
+void run_to_end(workflow_world& world) {
+  for (int turn = 0; count_jobs(world, "id = 1 AND finished_at IS NULL") > 0;
+       ++turn) {
+    if (turn == 5000)
+      CAF_FAIL("the workflow has not finished");
+    world.turn(turn < 200);
+  }
+}
+
 } // namespace
 
 CAF_TEST(checkpoints and signals and children hold under crashes and stalls) {
@@ -208,5 +265,61 @@ CAF_TEST(messages are read once and in order through restarts and ends) {
       0);
     for (const auto& [name, outcomes] : seen)
       CAF_REQUIRE_EQUAL(outcomes.size(), 1U);
+  }
+}
+
+CAF_TEST(every attempt receives a cancel at the same place and cleans up once) {
+  for (const auto seed : seeds_to_run(60)) {
+    CAF_MESSAGE("INBOX_TEST_SEED=" << seed);
+    saga_history seen;
+    const auto points = seed % 2 == 0 ? cancel_at::waits
+                                      : cancel_at::waits_and_steps;
+    workflow_world world{seed, [&](std::string_view, steps& s) {
+                           return cancelled_saga(seen, points, s);
+                         }};
+    admin producer{world.file.pool()};
+    unbox(parents.enqueue(producer, "x"));
+    const auto paid_at = world.dice.below(30);
+    const auto cancelled_at = world.dice.below(100);
+    std::uint32_t turn = 0;
+    for (; turn < cancelled_at || !world.cancel(1); ++turn) {
+      if (turn == paid_at)
+        world.send({.job = 1, .name = "paid"});
+      world.turn(true);
+    }
+    world.send({.job = 1, .name = "paid"});
+    run_to_end(world);
+    CAF_REQUIRE_EQUAL(count_jobs(world, "last_error = 'cancelled'"), 1);
+    CAF_REQUIRE_EQUAL(count_jobs(world, "queue = 'ledger'"), 1);
+    CAF_REQUIRE_EQUAL(seen.cancelled_after.size(), 1U);
+    CAF_REQUIRE(!seen.has_charged
+                || (paid_at < turn && !seen.cancelled_after.contains(0)));
+    CAF_REQUIRE(seen.booked
+                == std::set{static_cast<std::size_t>(
+                  count_jobs(world, "queue = 'children'"))});
+  }
+}
+
+CAF_TEST(a change applies only to workflows that have not passed it) {
+  for (const auto seed : seeds_to_run(30)) {
+    CAF_MESSAGE("INBOX_TEST_SEED=" << seed);
+    bool is_new_code = false;
+    std::set<bool> answers;
+    workflow_world world{seed, [&](std::string_view, steps& s) {
+                           return changing_flow(is_new_code, answers, s);
+                         }};
+    admin producer{world.file.pool()};
+    unbox(parents.enqueue(producer, "x"));
+    world.send({.job = 1, .name = "early"});
+    const bool has_passed = seed % 2 == 0;
+    const std::string last = has_passed ? "'rest'" : "'first'";
+    while (
+      world.file.count("SELECT count(*) FROM inbox_steps WHERE name = " + last)
+      == 0)
+      world.turn(true);
+    world.crash_all();
+    is_new_code = true;
+    run_to_end(world);
+    CAF_REQUIRE(answers == std::set{!has_passed});
   }
 }

@@ -10,9 +10,12 @@
 #include "inbox/decisions/conclusion.hpp"
 #include "inbox/sqlite/temporary.hpp"
 #include "inbox/steps/workflow_run.hpp"
+#include "inbox/store/cancel_record.hpp"
+#include "inbox/store/jobs.hpp"
 #include "inbox/store/signals.hpp"
 #include "inbox/test/unit.hpp"
 #include "inbox/workflow.hpp"
+#include "inbox/workflow/job_channel.hpp"
 
 namespace inbox::simulation {
 
@@ -59,9 +62,33 @@ public:
                                parents_->of(), signal, now_));
   }
 
+  /// Records a cancel, or has one reach the worker that holds the job.
+  /// @returns false if the workflow does not handle cancels yet.
+  bool cancel(const value& id) {
+    const store::executor tables{*link, environment_.database->speaks(),
+                                 parents_->of()};
+    const auto run_id = store::text_at(unbox(store::read_job(tables, id)).at(0),
+                                       0);
+    if (unbox(store::read_cancel_stage(tables, run_id))
+        == store::cancel_stage::unhandled)
+      return false;
+    std::erase_if(attempts_, [&](const auto& current) {
+      if (current->job.shared_id() != id || dice.comes(50))
+        return false;
+      auto request = trip_of(parents_);
+      request.settlements = {inbox::cancel(current->job).end};
+      CAF_REQUIRE(!link->run(request, now_).settlements.front().why);
+      return true;
+    });
+    return unbox(store::request_cleanup(tables, id, run_id, now_));
+  }
+
+  void crash_all() { attempts_.clear(); }
+
   chance dice;
   testing::temporary_sqlite file;
   std::unique_ptr<connection> link;
+  std::shared_ptr<job_channel> channel = std::make_shared<job_channel>();
   int refused_checkpoints = 0;
 
 private:
@@ -75,11 +102,14 @@ private:
     context about;
     workflow_run run;
     std::optional<workflow_run::pause> paused;
+    bool has_begun = false;
   };
 
   shared_statements prepare(const job_queue<std::string>& queue) {
     auto served = unbox(queue.to_subscription({.max_attempts = 1000}));
     served.runs_workflows = &queue == &parents;
+    served.channel = channel;
+    channel->route_by(std::make_shared<message_routes>());
     auto built = unbox(environment_.database->speaks().build(served));
     unbox(link->prepare(built));
     return built;
@@ -130,6 +160,12 @@ private:
     const auto chosen = attempts_.begin() + dice.below(attempts_.size());
     auto& current = **chosen;
     if (!crashes && !current.paused) {
+      if (!std::exchange(current.has_begun, true) && may_be_actor(current.job) && dice.comes(70)) {
+        const shared_delivery job{shared_delivery{}, &current.job};
+        for (auto& [number, loaded] : load_actors(environment_, {&job, 1}))
+          current.run.preloaded = std::move(loaded);
+        return;
+      }
       current.paused = current.run.advance();
     } else if (!crashes && !current.paused->answer) {
       current.run.on_committed(commit(current));

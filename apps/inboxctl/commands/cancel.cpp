@@ -25,6 +25,7 @@ constexpr auto cancel_example
     "job is not retried and does not become a dead letter. The job of a dead\n"
     "process counts as running until its lease expires; release frees it at "
     "once.\n"
+    "An actor gets no successor, and its unread messages are not handled.\n"
     "Example:\n"
     "  inboxctl list emails --state running\n"
     "  inboxctl cancel emails 17 --wait 1m";
@@ -42,7 +43,21 @@ struct cancel_options {
 struct row_found {
   inbox::value id;
   std::string state;
+  inbox::cancel_report report{};
+  bool handles_cancel = false; ///< in a dry run
 };
+
+void add_workflow_facts(row_found& job,
+                        const std::vector<inbox::step_summary>& steps) {
+  for (const auto& step : steps) {
+    job.handles_cancel |= step.kind == inbox::step_kind::cancel;
+    if (step.kind != inbox::step_kind::mailbox)
+      continue;
+    const auto mailbox = json::parse(step.result.value_or("{}"));
+    for (const auto& count : mailbox.value("unread", json::object()))
+      job.report.unread_messages += count.get<std::uint64_t>();
+  }
+}
 
 /// Reads the states of the rows and changes nothing.
 expected<std::vector<row_found>>
@@ -61,6 +76,10 @@ find_rows(inbox::admin& admin, const inbox::subscription& queue,
                         : state == ready && page->hides_work
                           ? "due"
                           : std::string{to_string(state)}});
+    if (state == processed)
+      continue;
+    if (const auto steps = admin.steps(queue, id))
+      add_workflow_facts(rows.back(), *steps);
   }
   return rows;
 }
@@ -69,8 +88,10 @@ expected<std::vector<row_found>>
 cancel_rows(inbox::admin& admin, const inbox::subscription& queue,
             const std::vector<inbox::value>& ids, const cancel_options& how,
             const reporter& tell) {
-  constexpr const char* names[] = {"ended", "in-work", "unknown", "untouched",
-                                   "cleaning-up"};
+  constexpr const char* names[] = {"ended",     "in-work",     "unknown",
+                                   "untouched", "cleaning-up", "requested",
+                                   "too-late"};
+  std::vector<inbox::cancel_report> reports(ids.size());
   std::stop_source stop;
   const inbox::actors::signal_watch signals{
     [&stop](int) { stop.request_stop(); }};
@@ -78,11 +99,13 @@ cancel_rows(inbox::admin& admin, const inbox::subscription& queue,
   return admin
     .cancel(queue, ids,
             {how.wait, who_asks(), stop.get_token(),
-             [&bar](std::uint64_t done) { bar.at(done); }, how.force})
+             [&bar](std::uint64_t done) { bar.at(done); }, how.force,
+             [&reports](const auto& job) { reports[job.index] = job; }})
     .map([&](const std::vector<inbox::cancel_state>& states) {
       std::vector<row_found> rows;
       for (std::size_t at = 0; at < ids.size(); ++at)
-        rows.push_back({ids[at], names[static_cast<std::size_t>(states[at])]});
+        rows.push_back(
+          {ids[at], names[static_cast<std::size_t>(states[at])], reports[at]});
       return rows;
     });
 }
@@ -103,8 +126,13 @@ cancel(const cancel_options& how, const workspace& work, const reporter& tell) {
 
 void print_json(const cancel_options& how, const std::vector<row_found>& rows) {
   auto all = json::array();
-  for (const auto& r : rows)
+  for (const auto& r : rows) {
     all.push_back({{"id", id_json(r.id)}, {"state", r.state}});
+    if (r.report.unread_messages > 0)
+      all.back()["unread_messages"] = r.report.unread_messages;
+    if (r.report.has_completed)
+      all.back()["completed"] = true;
+  }
   std::cout << document(
     {{"queue", how.queue}, {"dry_run", how.dry_run}, {"rows", std::move(all)}});
 }
@@ -112,7 +140,11 @@ void print_json(const cancel_options& how, const std::vector<row_found>& rows) {
 void print_text(const cancel_options& how, const std::vector<row_found>& rows) {
   for (const auto& r : rows) {
     const auto id = id_text(r.id);
-    if (r.state == "ended")
+    if (r.report.has_completed)
+      std::cout << id << " ended by itself before it could be cancelled\n";
+    else if (r.handles_cancel && !how.force)
+      std::cout << id << " would be asked to clean up\n";
+    else if (r.state == "ended")
       std::cout << "cancelled " << id << '\n';
     else if (r.state == "cleaning-up")
       std::cout
@@ -128,6 +160,11 @@ void print_text(const cancel_options& how, const std::vector<row_found>& rows) {
                    "running\n";
     else if (how.dry_run && r.state != "unknown")
       std::cout << id << " would be finished at once\n";
+    if (const auto unread = r.report.unread_messages; unread > 0)
+      std::cout << fmt::format("{} has {} unread message{}; a cancelled job "
+                               "has no successor to handle {}\n",
+                               id, unread, unread == 1 ? "" : "s",
+                               unread == 1 ? "it" : "them");
   }
 }
 
@@ -158,6 +195,16 @@ expected<exit_code> run(const cancel_options& how, const surroundings& with) {
                   with.tell)) {
     with.tell.complain("the request ends with this command, so these jobs may "
                        "run again; repeat it with a longer --wait");
+    is_good = false;
+  }
+  is_good &= !complain(*rows, "too-late",
+                       "finished or died without completing a clean-up",
+                       with.tell);
+  if (complain(*rows, "requested", "not known to have received the cancel",
+               with.tell)) {
+    with.tell.complain(
+      "the cancel stays recorded, but a workflow that does not wait again "
+      "finishes as usual; --force ends it without a clean-up");
     is_good = false;
   }
   const auto left = std::ranges::count(*rows, "untouched", &row_found::state);

@@ -70,6 +70,12 @@ expected<row_cancel::state> row_cancel::look() {
     .map([] { return state::in_work; });
 }
 
+expected<void> row_cancel::stop_step() {
+  if (!is_told_)
+    line_.name = name_of(of_, short_id(id_).append(cleanup_suffix));
+  return on_.clock().and_then([this](time_point now) { return tell(now); });
+}
+
 expected<row_cancel::state> row_cancel::end_if_free(time_point now) {
   if (!statements_) {
     auto built = speaks_.build(of_);

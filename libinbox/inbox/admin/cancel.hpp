@@ -24,10 +24,9 @@ class row_cancel {
 public:
   /// What has become of the row.
   enum class state : std::uint8_t {
-    ended,       ///< It is finished.
-    in_work,     ///< Somebody holds it, and its handler is told.
-    unknown,     ///< The queue has no such row, or it was finished before.
-    cleaning_up, ///< Of `family_cancel` only: the workflow ends by itself.
+    ended,   ///< It is finished.
+    in_work, ///< Somebody holds it, and its handler is told.
+    unknown, ///< The queue has no such row, or it was finished before.
   };
 
   /// @param on and `speaks` outlive this.
@@ -41,6 +40,9 @@ public:
 
   /// Ends the row if nobody holds it, and has its handler told otherwise.
   expected<state> look();
+
+  /// In place of `look`: asks a workflow's step to stop for its clean-up.
+  expected<void> stop_step();
 
 private:
   /// Takes the row as a claim does, and ends it.

@@ -25,14 +25,6 @@ bool wait_for_next_poll(const std::stop_token& stop) {
   return !stop.stop_requested();
 }
 
-cancel_state to_cancel_state(row_cancel::state state) {
-  if (state == row_cancel::state::cleaning_up)
-    return cancel_state::cleaning_up;
-  return state == row_cancel::state::ended     ? cancel_state::cancelled
-         : state == row_cancel::state::in_work ? cancel_state::in_work
-                                               : cancel_state::not_found;
-}
-
 expected<std::vector<cancel_state>> cancel_jobs(const admin_call& call,
                                                 const std::vector<value>& ids,
                                                 const cancel_options& options) {
@@ -45,16 +37,21 @@ expected<std::vector<cancel_state>> cancel_jobs(const admin_call& call,
   std::map<std::size_t, family_cancel> open;
   for (std::size_t at = 0; at < ids.size(); ++at)
     open.try_emplace(at, shared, call.queue, ids[at]);
+  const auto report = [&options](const auto& job) {
+    if (options.report)
+      options.report(job.second.report(job.first));
+  };
   do {
     for (auto job = open.begin();
          job != open.end() && !options.stop.stop_requested();) {
       const auto state = job->second.look();
       if (!state)
         return tl::make_unexpected(state.error());
-      states[job->first] = to_cancel_state(*state);
+      states[job->first] = *state;
+      if (!job->second.is_open())
+        report(*job);
       // Erasing withdraws the request, before a new job can get the same id.
-      job = *state == row_cancel::state::in_work ? std::next(job)
-                                                 : open.erase(job);
+      job = job->second.is_open() ? std::next(job) : open.erase(job);
       if (options.progress)
         options.progress(ids.size() - open.size());
     }
@@ -63,6 +60,8 @@ expected<std::vector<cancel_state>> cancel_jobs(const admin_call& call,
     && std::chrono::floor<duration>(std::chrono::steady_clock::now() - begun)
          < options.wait
     && wait_for_next_poll(options.stop));
+  for (const auto& job : open)
+    report(job);
   return states;
 }
 

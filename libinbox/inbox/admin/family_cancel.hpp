@@ -5,6 +5,8 @@
 
 #include "inbox/admin/cancel.hpp"
 #include "inbox/admin/options.hpp"
+#include "inbox/admin/results.hpp"
+#include "inbox/store/cancel_record.hpp"
 #include "inbox/workflow/child.hpp"
 
 namespace inbox {
@@ -12,6 +14,9 @@ namespace inbox {
 /// Cancels a job as `row_cancel` does, and then its unfinished children and
 /// theirs. The parent goes first, so that its last child cannot wake it. For a
 /// job that was cancelled before, it cancels the children that are left.
+///
+/// A workflow that handles cancels gets a record in place of its end, and
+/// cleans up when its last child wakes it.
 class family_cancel {
 public:
   /// What all jobs of one cancellation share. All of it outlives them.
@@ -24,24 +29,46 @@ public:
 
   family_cancel(const context& shared, const subscription& queue, value id);
 
-  /// Reports `in_work` until the job and all of its children have ended.
-  expected<row_cancel::state> look();
+  /// Reports `in_work` while the job or one of its children is still running.
+  expected<cancel_state> look();
+  /// Whether `look` has to be called again.
+  [[nodiscard]] bool is_open() const noexcept {
+    return parent_ || has_open_children();
+  }
+  [[nodiscard]] cancel_report report(std::size_t index) const noexcept;
 
 private:
+  /// How the job has ended, if it has. Its row may be gone, or keep no error.
+  enum class ending : std::uint8_t { unknown, cancelled, other };
+
+  [[nodiscard]] store::executor tables() const {
+    return {context_.database, context_.sql, queue_};
+  }
+  [[nodiscard]] bool has_open_children() const noexcept {
+    return !untried_.empty() || !running_.empty();
+  }
+  void renew_parent();
+  expected<void> read_job();
   expected<void> cancel_parent();
-  /// @returns whether the job is a workflow that cleans up.
-  expected<bool> ask_to_clean_up();
-  /// @returns whether the job's row says that it was cancelled.
-  expected<bool> read_run_id();
+  expected<void> end_parent();
+  expected<void> ask_to_clean_up();
+  expected<cancel_state> record_request();
+  expected<void> follow_cleanup();
+  expected<void> take_children(std::vector<child_status> children);
   expected<void> cancel_children();
   expected<void> start(const child_status& child);
+  expected<void> look_at(std::list<family_cancel>::iterator child);
 
   context context_;
   subscription queue_;
   value id_;
-  std::optional<row_cancel> parent_; ///< empty once it has ended
-  row_cancel::state state_ = row_cancel::state::in_work;
+  std::optional<row_cancel> parent_; ///< empty once its end is known
+  cancel_state state_ = cancel_state::in_work;
+  store::cancel_stage stage_ = store::cancel_stage::unhandled;
+  ending ending_ = ending::unknown;
   std::string run_id_;
+  std::uint64_t unread_ = 0;
+  std::uint64_t unread_by_children_ = 0;
   std::deque<child_status> untried_;
   std::list<family_cancel> running_;
 };

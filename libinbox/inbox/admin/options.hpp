@@ -72,6 +72,15 @@ struct prune_options {
   bool with_others = false; ///< See `redrive_options::with_others`.
 };
 
+/// What a cancel has found out about one job, besides its state.
+struct cancel_report {
+  std::size_t index = 0; ///< The job's place among the ids.
+  /// Messages that the job and its cancelled children have not read.
+  std::uint64_t unread_messages = 0;
+  /// The running job has ended by its own outcome, before the cancel could.
+  bool has_completed = false;
+};
+
 /// How jobs are cancelled.
 struct cancel_options {
   duration wait = std::chrono::seconds{30}; ///< For running handlers to end.
@@ -81,6 +90,8 @@ struct cancel_options {
   std::function<void(std::uint64_t jobs)> progress{};
   /// Also ends a workflow that would clean up; see `steps::handle_cancel`.
   bool force = false;
+  /// Called once for each job.
+  std::function<void(const cancel_report&)> report{};
 };
 
 /// How `admin::doctor` runs.

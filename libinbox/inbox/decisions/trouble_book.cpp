@@ -160,11 +160,15 @@ std::optional<settlement> trouble_book::end_again(const delivery& d) {
     return std::nullopt;
   auto& e = at->second;
   const sighting now{d};
-  if (!e.seen->is_before(now)) {
+  // A workflow that goes on decides again, because its writes may be outdated.
+  // A state that is always refused thus uses up its attempts.
+  const bool replays = d.of().runs_workflows && comes_back(e.refused->what)
+                       && (e.is_away || e.stays);
+  if (replays || !e.seen->is_before(now)) {
     e.refused.reset();
     --refused_;
     e.is_away = false;
-    e.stays = true;
+    e.stays = e.stays || !replays;
     return std::nullopt;
   }
   e.seen = now;

@@ -27,6 +27,8 @@ enum class stop_reason : std::uint8_t {
   lease_lost, ///< Another claim may hold the row; the outcome is ignored.
   timed_out,  ///< The handler's own time-out has passed.
   cancelled,  ///< Somebody wants the row ended: it does not come back.
+  /// A workflow is cancelled, and cleans up next; see `steps::handle_cancel`.
+  cleaning_up,
 };
 
 /// Tells one handler call to end. Shared by the call and by who stops it; any
@@ -39,10 +41,15 @@ public:
   stop_reason why() const noexcept { return why_.load(); }
   /// What a handler waits by.
   std::stop_token token() const noexcept { return source_.get_token(); }
+  /// Sets whether `request` accepts `cleaning_up`, which it ignores at first.
+  void accept_cleanup(bool accepts) const noexcept {
+    accepts_cleanup_ = accepts;
+  }
 
 private:
   std::stop_source source_;
   std::atomic<stop_reason> why_{stop_reason::none};
+  mutable std::atomic<bool> accepts_cleanup_{false};
 };
 
 /// What a handler may ask about its delivery. Lent until the handler returns;

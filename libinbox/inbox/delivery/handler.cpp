@@ -13,6 +13,8 @@ constexpr std::size_t text_limit = 1000;
 } // namespace
 
 void stop_signal::request(stop_reason why) noexcept {
+  if (why == stop_reason::cleaning_up && !accepts_cleanup_)
+    return;
   // The first reason stays: it is the one the handler acts on.
   auto none = stop_reason::none;
   why_.compare_exchange_strong(none, why);

@@ -24,7 +24,13 @@ struct first_signal {
   nlohmann::json value; ///< its value
 };
 
-/// Ends a wait of a workflow that was cancelled; see `steps::handle_cancel`.
+/// Where a workflow receives a cancel; see `steps::handle_cancel`.
+enum class cancel_at : std::uint8_t {
+  waits,           ///< The steps before the next wait still run.
+  waits_and_steps, ///< No step begins, and a running one is asked to stop.
+};
+
+/// Is thrown in a workflow that was cancelled; see `steps::handle_cancel`.
 class workflow_cancelled : public std::exception {
 public:
   /// "cancelled".

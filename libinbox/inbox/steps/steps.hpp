@@ -124,10 +124,22 @@ public:
     return wait;
   }
 
+  /// Answers an `inbox::request` with a value, or with an `expected`. The reply
+  /// commits with the next record, restart or successful end, and is dropped if
+  /// the attempt fails first. A request keeps its first reply.
+  /// @throws std::exception if the value cannot be stored as JSON.
+  template <class Request, class T = std::nullptr_t>
+  void reply(const Request& asked, const T& answer = nullptr) {
+    static_assert(detail::is_request<Request>,
+                  "inbox: reply takes what receive<inbox::request<T>> yields");
+    add_reply(asked.key, detail::to_reply(answer));
+  }
+
   /// Runs the workflow again from its top, with `job` as its payload and
   /// without records, so the `co_await` never returns. The id, the unique key
   /// and unread signals and messages stay. Children that still run go on
-  /// without a parent.
+  /// without a parent. A `job` that cannot be read back is not stored, and
+  /// `on_decode_failure` applies.
   template <class Job>
   [[nodiscard]] auto restart(const Job& job) {
     detail::valued_operation<void> next{*this, step_kind::restart, "restart"};
@@ -135,11 +147,44 @@ public:
     return next;
   }
 
-  /// From here on, a cancel that is not forced lets the workflow clean up: its
-  /// current or next wait throws `workflow_cancelled`, once. When the function
-  /// then returns, the job ends as cancelled.
-  [[nodiscard]] auto handle_cancel() {
-    return detail::valued_operation<void>{*this, step_kind::cancel, "cancel"};
+  /// From here on, a cancel that is not forced lets the workflow clean up:
+  /// after its children have ended, its current or next wait throws
+  /// `workflow_cancelled`, once. When the function then returns, the job ends
+  /// as cancelled. A later call changes `points`.
+  [[nodiscard]] auto handle_cancel(cancel_at points = cancel_at::waits) {
+    detail::valued_operation<void> handled{*this, step_kind::cancel, "cancel"};
+    handled.cancel_points = points;
+    return handled;
+  }
+
+  /// Yields whether a cancel has come since `handle_cancel`, and records that.
+  /// After true, no wait throws, and the job ends as cancelled.
+  [[nodiscard]] auto is_cancelled(std::string name) {
+    detail::valued_operation<bool> asked{*this, step_kind::step,
+                                         std::move(name)};
+    asked.asks = detail::question::is_cancelled;
+    return asked;
+  }
+
+  /// Yields a `std::vector<expected<T>>` for the children of the earlier `all`
+  /// or `child` of that name, once all have ended. It is empty if none were
+  /// added. A clean-up learns from it what it has to undo.
+  template <class T = void>
+  [[nodiscard]] auto outcomes(std::string name) {
+    detail::children_operation<T> asked{
+      *this, std::move(name), refuse(errc::declaration, "it adds no children")};
+    asked.asks = detail::question::outcomes;
+    return asked;
+  }
+
+  /// Marks a change of the code. Yields false in a workflow that had passed
+  /// this place before the change, and true in all others. Until a restart,
+  /// every call with that name yields the same.
+  [[nodiscard]] auto changed(const std::string& name) {
+    detail::valued_operation<bool> asked{*this, step_kind::step,
+                                         "changed: " + name};
+    asked.asks = detail::question::changed;
+    return asked;
   }
 
   /// Adds and awaits children that each have these options; see the next two.
@@ -211,8 +256,10 @@ public:
 private:
   friend class workflow_run;
   friend class detail::operation;
+  friend struct detail::actor_loop;
 
   explicit steps(workflow_run& run) noexcept : run_(run) {}
+  void add_reply(const std::string& request_key, expected<std::string> json);
 
   template <class F>
   static void check_captures() noexcept {

@@ -9,11 +9,6 @@ namespace inbox {
 
 namespace {
 
-/// A workflow that keeps restarting then goes back into its queue, so that
-/// others get their turn, and it learns of new signals and of a cancel.
-constexpr std::uint32_t restarts_per_claim = 100;
-constexpr duration longest_claim = 1s;
-
 /// The value of a step that is `retrying` or has `failed`.
 std::string failed_tries_json(std::uint32_t tries, const failure& why) {
   return nlohmann::json{{"tries", tries},
@@ -63,6 +58,7 @@ workflow_run::workflow_run(const workflow_environment& environment,
     journal_{environment, job},
     runner_{environment, job, journal_},
     waits_{environment, journal_, replay_, runner_},
+    cancel_{environment, job, journal_, replay_, waits_},
     steps_{new steps{*this}},
     begun_at_{environment.clock()},
     is_repeated_{is_repeated} {}
@@ -85,43 +81,23 @@ workflow_run::pause workflow_run::advance() {
   }
 }
 
-workflow_run::turn workflow_run::begin() {
-  auto recorded = (is_repeated_ ? journal_.start_run() : expected<void>{})
-                    .and_then([this] { return journal_.load(); });
-  if (!recorded)
-    return fail_by_database(recorded.error());
-  replay_ = replay{std::move(*recorded)};
-  journal_.on_loaded(replay_.round());
-  // The claim's payload may be that of an earlier round than these records.
-  if (replay_.round() == 0)
-    return call(job_.job());
-  const auto payload = journal_.load_payload();
-  if (!payload)
-    return fail_by_database(payload.error());
-  return call(restarted_.emplace(job_.job().with_payload(*payload)));
-}
-
-workflow_run::turn workflow_run::call(const delivery& job) {
-  auto started = environment_.function.start(job, *steps_);
-  if (!started)
-    return fail(std::move(started).error());
-  call_ = std::move(*started);
-  suspended_ = call_->coroutine();
-  return std::nullopt;
-}
-
 workflow_run::turn workflow_run::carry_out() {
   if (awaited_->kind == step_kind::restart)
     return restart();
   if (awaited_->kind == step_kind::cancel)
-    return follow(waits_.handle_cancel());
+    return follow(
+      cancel_.handle(awaited_->cancel_points == cancel_at::waits_and_steps));
+  if (awaited_->asks == detail::question::outcomes)
+    return follow(cancel_.read_outcomes(*awaited_));
+  if (awaited_->asks == detail::question::changed)
+    return follow(reach_change());
   const auto now = environment_.clock();
   auto next = replay_.reach(
     awaited_->kind, awaited_->name,
     awaited_->until ? *awaited_->until - now : awaited_->timeout, now);
   if (!next)
     return fail({errc::handler_failed, next.error().message()});
-  if (auto ended = waits_.end_by_cancel(*awaited_, next->record))
+  if (auto ended = cancel_.deliver(*awaited_, next->record))
     return follow(std::move(*ended));
   return follow(awaited_->kind == step_kind::step
                   ? reach_step(std::move(*next))
@@ -129,6 +105,8 @@ workflow_run::turn workflow_run::carry_out() {
 }
 
 workflow_run::turn workflow_run::follow(expected<next_move> move) {
+  if (!move && cancel_.has_interrupted_step())
+    return fail({errc::interrupted, "the workflow was cancelled"});
   if (!move)
     return fail(std::move(move).error());
   if (move->what == next_move::kind::resume)
@@ -152,12 +130,29 @@ workflow_run::turn workflow_run::after_commit() {
   return follow(std::exchange(after_commit_, {})());
 }
 
+/// Every attempt would answer the same, so the record can be stored later.
+expected<next_move> workflow_run::reach_change() {
+  const auto next = replay_.reach_change(awaited_->name, environment_.clock());
+  if (!next)
+    return refuse(errc::handler_failed, next.error().message());
+  if (next->what == replay::action::run_step)
+    journal_.pending().added.push_back(next->record);
+  return use_step(*awaited_, next->record);
+}
+
 expected<next_move> workflow_run::reach_step(replay::decision next) {
-  switch (next.what) {
-    case replay::action::use_record: return use_step(*awaited_, next.record);
-    case replay::action::run_step: return run_step(std::move(next.record));
-    default: return waits_.park(std::move(next.record));
-  }
+  if (next.what == replay::action::use_record)
+    return use_step(*awaited_, next.record);
+  if (next.what != replay::action::run_step)
+    return waits_.park(std::move(next.record));
+  if (awaited_->asks == detail::question::is_cancelled)
+    return cancel_.answer(*awaited_, std::move(next.record));
+  if (!replay_.may_be_cancelled() || !journal_.has_pending()
+      || !awaited_->writes_in.empty())
+    return run_step(std::move(next.record));
+  // After a crash, a cancel must not end a wait that this step has acted on.
+  return next_move{.what = next_move::kind::commit,
+                   .then = [this, next] { return run_step(next.record); }};
 }
 
 /// The record of an earlier try is replaced and not changed, so that its
@@ -210,42 +205,10 @@ expected<next_move> workflow_run::fail_try(step_record record,
                    }};
 }
 
-/// The next round is what every attempt would run, so the restart can commit
-/// with that round's first write. After a signal it commits at once, because
-/// the old record would make the next signal of that name a duplicate.
-workflow_run::turn workflow_run::restart() {
-  if (waits_.is_cancelled())
-    return end(drop(std::string{cancelled_reason}));
-  if (!job_.job().of().description.has(column_role::payload))
-    return fail(
-      {errc::handler_failed, "a restart needs a column with the role payload"});
-  const bool has_failed_before = job_.attempt() > 1;
-  const auto payload = std::move(awaited_->text);
-  awaited_ = nullptr;
-  call_.reset();
-  waits_.raise_priority();
-  auto ended = replay_.restart();
-  const bool has_signals = !ended.read_signals.empty();
-  journal_.restart({.payload = payload,
-                    .ended = std::move(ended),
-                    .resets_attempts = has_failed_before},
-                   replay_.round());
-  fault_point("restarting");
-  if (has_failed_before || ++restarts_ == restarts_per_claim
-      || environment_.clock() - begun_at_ > longest_claim
-      || !runner_.may_begin("restart"))
-    return end(snooze(duration::zero()));
-  auto failed = call(restarted_.emplace(job_.job().with_payload(payload)));
-  if (failed || !has_signals)
-    return failed;
-  return follow(next_move{.what = next_move::kind::commit,
-                          .then = [] { return next_move{}; }});
-}
-
 workflow_run::pause workflow_run::finish() {
   try {
     auto answer = call_->finish();
-    if (!waits_.is_cancelled() || answer.what() != outcome::kind::ack)
+    if (!cancel_.is_delivered() || answer.what() != outcome::kind::ack)
       return end(std::move(answer));
   } catch (const workflow_cancelled&) {
     return end(drop(std::string{cancelled_reason}));
@@ -254,8 +217,13 @@ workflow_run::pause workflow_run::finish() {
 }
 
 workflow_run::pause workflow_run::end(handled answer) {
+  cancel_.stop_steps(false);
   awaited_ = nullptr;
   call_.reset();
+  if (!answer
+      || (answer->what() != outcome::kind::ack
+          && answer->what() != outcome::kind::snooze))
+    journal_.output() = {};
   return {.write = journal_.has_pending() ? journal_.take_pending() : nullptr,
           .answer = std::move(answer)};
 }

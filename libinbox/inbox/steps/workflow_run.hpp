@@ -1,8 +1,12 @@
 #pragma once
 
-#include "inbox/steps/workflow_waits.hpp"
+#include "inbox/steps/workflow_cancel.hpp"
 
 namespace inbox {
+
+namespace detail {
+struct actor_loop;
+} // namespace detail
 
 /// One attempt at a workflow. It runs the coroutine from one checkpoint to the
 /// next, and leaves it to its caller how a checkpoint commits. One thread at a
@@ -35,7 +39,11 @@ public:
     return journal_.started_run();
   }
 
+  /// Is used in place of queries, if it is set before the first `advance`.
+  std::optional<loaded_run> preloaded;
+
 private:
+  friend struct detail::actor_loop;
   friend class steps;
   friend class detail::operation;
   /// Nothing where the coroutine goes on at once.
@@ -43,10 +51,13 @@ private:
 
   turn begin();
   turn call(const delivery& job);
+  turn call_first();
+  turn call_with_state(const std::string& state);
   turn after_commit();
   turn carry_out();
   turn follow(expected<next_move> move);
   turn restart();
+  expected<next_move> reach_change();
   expected<next_move> reach_step(replay::decision next);
   expected<next_move> run_step(step_record record);
   expected<next_move> fail_try(step_record record, const failure& why);
@@ -62,6 +73,7 @@ private:
   step_runner runner_;
   replay replay_;
   workflow_waits waits_;
+  workflow_cancel cancel_;
   std::unique_ptr<steps> steps_;
   std::optional<delivery> restarted_; ///< the job with its new payload
   std::unique_ptr<detail::workflow_call> call_;

@@ -1,11 +1,9 @@
 #include "inbox/steps/workflow_waits.hpp"
 
 #include <algorithm>
-#include <sstream>
 
 #include "inbox/steps/detail/operation.hpp"
 #include "inbox/values/fault_point.hpp"
-#include "inbox/values/trace.hpp"
 
 namespace inbox {
 
@@ -13,26 +11,8 @@ namespace {
 
 using wait_move = workflow_waits::move;
 
-/// Children are inserted on another thread, which knows nothing of the trace.
-void continue_trace(child_jobs& children) {
-  const auto* trace = trace_scope::here();
-  if (!trace || !children.queue.description.has(column_role::headers))
-    return;
-  for (auto& child : children.jobs)
-    if (!has_traceparent(child.headers))
-      child.headers.insert(trace->begin(), trace->end());
-}
-
-next_move commit_and(std::function<wait_move()> then) {
-  return {.what = next_move::kind::commit, .then = std::move(then)};
-}
-
 std::string json_text_of(const std::string& name) {
   return nlohmann::json(name).dump();
-}
-
-bool is_unfinished_child(const child_status& child) {
-  return child.state == child_state::unfinished;
 }
 
 } // namespace
@@ -71,13 +51,8 @@ wait_move workflow_waits::park(step_record record,
   if (std::exchange(is_new_, false) && record.kind != step_kind::signal)
     write.added.push_back(record);
   write.awaited = {.record = std::move(record), .names = std::move(names)};
-  write.ends_at_cancel = may_be_cancelled();
+  write.ends_at_cancel = records_.may_be_cancelled();
   return next_move{.what = next_move::kind::park, .due_at = due_at};
-}
-
-bool workflow_waits::may_be_cancelled() const {
-  return records_.cancel && !is_cancelled_
-         && records_.cancel->state == step_state::done;
 }
 
 void workflow_waits::end(step_record& record, step_state state) {
@@ -173,11 +148,19 @@ wait_move workflow_waits::receive(detail::operation& wait, step_record record,
     return refuse(errc::handler_failed, valid.error().message());
   if (auto allowed = runner_.may_begin(wait.name); !allowed)
     return tl::make_unexpected(std::move(allowed).error());
-  auto message = journal_.take_message(wait.text);
+  if (wait.takes_requests() && wait.name.size() > max_step_name_size - 4)
+    return refuse(errc::handler_failed,
+                  "the name of a wait for a request has more than 196 bytes");
+  record.result.reset();
+  auto message = journal_.take_message(wait.text, wait.takes_requests());
   if (!message)
     return tl::make_unexpected(attempt_failure(message.error(), wait.name));
   if (*message) {
-    record.result = std::move(*message);
+    record.result = std::move((*message)->json);
+    wait.request_key = std::move((*message)->key);
+    if (wait.takes_requests() && !wait.request_key.empty())
+      journal_.pending().added.push_back(
+        replay::request_marker(record, wait.request_key));
     const auto decoded = decode_record(wait, record);
     end(record, decoded ? step_state::done : step_state::rejected);
     return decoded.map([] { return next_move{}; });
@@ -186,7 +169,11 @@ wait_move workflow_waits::receive(detail::operation& wait, step_record record,
     return decide(wait, std::move(record), step_state::timed_out);
   if (is_due)
     record.due_at.reset();
-  return park(std::move(record), {wait.text});
+  const auto& reader = journal_.reader(wait.text);
+  record.result = reader.save();
+  auto parked = park(std::move(record), {wait.text});
+  journal_.pending().awaited->last_ordinal = reader.has_more ? -1 : reader.last;
+  return parked;
 }
 
 wait_move workflow_waits::use(detail::operation& wait, step_record record) {
@@ -201,8 +188,13 @@ wait_move workflow_waits::use(detail::operation& wait, step_record record) {
   }
   if (record.kind == step_kind::any)
     return use_winner(wait, record);
+  wait.request_key = records_.request_key(record.name);
   const auto decoded = decode_record(wait, record);
   const auto state = decoded ? step_state::done : step_state::rejected;
+  if (decoded && record.kind == step_kind::signal && records_.may_be_cancelled()
+      && !records_.has_passed_signal(record.name))
+    journal_.pending().added.push_back(
+      replay::signal_marker(record.name, environment_.clock()));
   if (record.state != state) {
     record.state = state;
     journal_.pending().changed.push_back(std::move(record));
@@ -222,104 +214,6 @@ wait_move workflow_waits::use_winner(detail::operation& wait,
   wait.accept(nlohmann::json::array(
     {name, detail::parse_stored(winner->result.value_or("null"))}));
   return next_move{};
-}
-
-/// The record's value is the number of children. With a time-out a colon
-/// follows, and once that has passed, the ordinals of the children that were
-/// late.
-wait_move workflow_waits::start_children(detail::operation& wait,
-                                         step_record record) {
-  if (auto allowed = runner_.may_begin(record.name); !allowed)
-    return tl::make_unexpected(std::move(allowed).error());
-  auto& children = *wait.children;
-  if (!children)
-    return refuse(errc::handler_failed,
-                  "the children of \"" + record.name
-                    + "\" cannot be added: " + children.error().message());
-  continue_trace(*children);
-  auto& write = journal_.pending();
-  record.result = std::to_string(children->jobs.size())
-                  + (wait.timeout ? ":" : "");
-  write.added.push_back(record);
-  is_new_ = false;
-  write.ends_at_cancel = may_be_cancelled();
-  if (!children->jobs.empty())
-    write.children.push_back(std::move(*children));
-  return commit_and([this, record] {
-    fault_point("children_added");
-    return park(record);
-  });
-}
-
-wait_move workflow_waits::collect_children(detail::operation& wait,
-                                           step_record record, bool is_due) {
-  auto children = journal_.load_children(record.name);
-  if (!children)
-    return tl::make_unexpected(attempt_failure(children.error(), wait.name));
-  std::istringstream stored{record.result.value_or("")};
-  if (std::size_t count = 0; !(stored >> count) || count != children->size())
-    return refuse(errc::undecodable,
-                  "records of the children of \"" + record.name
-                    + "\" were deleted; enqueue the job again");
-  auto open = std::ranges::count_if(*children, is_unfinished_child);
-  if (open > 0 && is_due) {
-    for (std::size_t at = 0; at < children->size(); ++at)
-      if (is_unfinished_child((*children)[at]))
-        record.result = record.result.value_or("") + " " + std::to_string(at);
-    end(record, step_state::timed_out);
-    return commit_and([this, &wait, record, ended = std::move(*children)] {
-      return decode_children(wait, record, ended).map([] {
-        return next_move{};
-      });
-    });
-  }
-  stored.ignore();
-  for (std::size_t late = 0; stored >> late && late < children->size();)
-    if (std::exchange((*children)[late].state, child_state::unfinished)
-        == child_state::unfinished)
-      --open;
-  if (open > 0) {
-    if (record.state != step_state::waiting) // a repair has reopened them
-      record.due_at.reset();
-    return park(std::move(record));
-  }
-  return decode_children(wait, record, *children).map([&] {
-    if (record.state == step_state::waiting)
-      end(record, step_state::done);
-    return next_move{};
-  });
-}
-
-/// Whoever cancels must see the record, so it commits at once.
-wait_move workflow_waits::handle_cancel() {
-  if (records_.cancel)
-    return next_move{};
-  records_.cancel = {.name = "cancel",
-                     .kind = step_kind::cancel,
-                     .started_at = environment_.clock()};
-  journal_.pending().added.push_back(*records_.cancel);
-  return commit_and([] { return next_move{}; });
-}
-
-std::optional<wait_move>
-workflow_waits::end_by_cancel(detail::operation& wait,
-                              const step_record& record) {
-  auto& cancel = records_.cancel;
-  if (!cancel || cancel->state != step_state::cancelled)
-    return std::nullopt;
-  const auto name = json_text_of(wait.name);
-  const bool is_open = record.state == step_state::retrying
-                       || (record.state == step_state::waiting
-                           && wait.kind != step_kind::step);
-  if (cancel->result ? cancel->result != name : !is_open)
-    return std::nullopt;
-  wait.is_cancelled = is_cancelled_ = true;
-  if (std::exchange(cancel->result, name))
-    return next_move{};
-  close_race(wait);
-  journal_.pending().closed.push_back(record);
-  journal_.pending().changed.push_back(*cancel);
-  return commit_and([] { return next_move{}; });
 }
 
 } // namespace inbox

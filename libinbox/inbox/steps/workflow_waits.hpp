@@ -16,6 +16,10 @@ struct next_move {
   kind what = kind::resume;
   std::function<expected<next_move>()> then{};
   std::optional<time_point> due_at{};
+
+  static next_move commit_and_resume() {
+    return {.what = kind::commit, .then = [] { return next_move{}; }};
+  }
 };
 
 /// Decides the waits of one attempt, and puts what it decides into the journal.
@@ -37,17 +41,17 @@ public:
   /// Waits for the record's due time, as a step does between its tries.
   move park(step_record record, std::vector<std::string> names = {});
 
-  move handle_cancel();
-  /// Ends the wait if a cancel does, or did in an earlier attempt.
-  std::optional<move> end_by_cancel(detail::operation& wait,
-                                    const step_record& record);
-  /// Whether a wait has thrown `workflow_cancelled`.
-  [[nodiscard]] bool is_cancelled() const noexcept { return is_cancelled_; }
+  /// Deletes the waiting records of the signals of a race.
+  void close_race(const detail::operation& wait);
 
   /// Has the job go ahead of those that have not begun, unless it does already.
   void raise_priority();
 
 private:
+  static next_move commit_and(std::function<move()> then) {
+    return {.what = next_move::kind::commit, .then = std::move(then)};
+  }
+
   move sleep(step_record record, bool is_due);
   move signal(detail::operation& wait, replay::decision next);
   move race(detail::operation& wait, step_record record, bool is_due);
@@ -60,8 +64,6 @@ private:
   /// Commits the end of a wait before the workflow acts on it.
   move decide(detail::operation& wait, step_record record, step_state state);
   void end(step_record& record, step_state state);
-  [[nodiscard]] bool may_be_cancelled() const;
-  void close_race(const detail::operation& wait);
 
   const workflow_environment& environment_;
   run_journal& journal_;
@@ -69,7 +71,6 @@ private:
   const step_runner& runner_;
   bool is_new_ = false; ///< The current wait has no stored record.
   bool is_raised_ = false;
-  bool is_cancelled_ = false;
 };
 
 } // namespace inbox

@@ -38,6 +38,10 @@ std::optional<std::string> paused_since(std::span<const control_line> lines,
 /// heeded: its id may be another row's by now.
 inline constexpr duration cancel_lasts = 5s;
 
+/// Follows the id in a request that only stops a workflow's step for its
+/// clean-up. Older programs find no such job, and so do not end it.
+inline constexpr std::string_view cleanup_suffix = "\tclean-up";
+
 /// The rows of a queue whose handlers are to be told, as
 /// `short_id` writes their ids.
 /// @param on tells the time where there is such a line; none is heeded when it

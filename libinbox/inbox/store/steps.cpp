@@ -3,8 +3,9 @@
 #include <algorithm>
 #include <random>
 
+#include "inbox/statements/conditions.hpp"
 #include "inbox/store/children.hpp"
-#include "inbox/store/mailbox.hpp"
+#include "inbox/store/mailbox_end.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox::store {
@@ -89,6 +90,27 @@ expected<std::vector<step_record>> read_steps(const executor& tables,
     return std::pair{step.started_at, step.position};
   });
   return all;
+}
+
+expected<std::map<std::string, std::vector<step_record>>>
+read_runs(const executor& tables, std::span<const value> run_ids,
+          std::size_t most) {
+  const auto found = tables.rows(
+    "SELECT run_id, kind, name, state, position, result, started_at, due_at, "
+    "ended_at FROM {inbox_steps} WHERE run_id IN (?) LIMIT ?",
+    {run_ids, sql::literal(std::to_string(most + 1))});
+  if (!found)
+    return tl::make_unexpected(found.error());
+  std::map<std::string, std::vector<step_record>> by_run;
+  if (found->size() > most)
+    return by_run;
+  for (const auto& stored : *found) {
+    auto record = to_step_record(stored);
+    if (!record)
+      return tl::make_unexpected(std::move(record).error());
+    by_run[text_at(stored, 0)].push_back(std::move(*record));
+  }
+  return by_run;
 }
 
 expected<std::optional<step_state>> read_step_state(const executor& tables,
@@ -215,14 +237,6 @@ expected<bool> has_recorded_failure(const executor& tables,
     "ON c.fan_out_key = f.fan_out_key WHERE f.run_id = ? AND c.state = 'dead' "
     "LIMIT 1",
     {run_id, run_id});
-}
-
-expected<bool> request_cleanup(const executor& tables, std::string_view run_id,
-                               time_point now) {
-  return tables.any(
-    "UPDATE {inbox_steps} SET state = 'cancelled', ended_at = ? "
-    "WHERE run_id = ? AND kind = 'cancel' AND state = 'done'",
-    {step_time(now), run_id});
 }
 
 expected<void> delete_runs(const executor& tables,

@@ -18,6 +18,11 @@ value step_time(std::optional<time_point> time);
 expected<std::vector<step_record>> read_steps(const executor& tables,
                                               std::string_view run_id);
 
+/// The records of many runs, by run id; none if they are more than `most`.
+expected<std::map<std::string, std::vector<step_record>>>
+read_runs(const executor& tables, std::span<const value> run_ids,
+          std::size_t most);
+
 /// The stored state of a record; nothing if there is none.
 expected<std::optional<step_state>> read_step_state(const executor& tables,
                                                     std::string_view run_id,
@@ -59,11 +64,6 @@ expected<std::string> read_round(const executor& tables,
 /// that was rejected.
 expected<bool> has_recorded_failure(const executor& tables,
                                     std::string_view run_id);
-
-/// Marks a run that handles its cancellation as cancelled.
-/// @returns false if it does not handle it, or is marked already.
-expected<bool> request_cleanup(const executor& tables, std::string_view run_id,
-                               time_point now);
 
 /// Deletes the steps, fan-outs and messages of these runs.
 /// @param keep_children keeps the records of unfinished fan-outs, by which a

@@ -182,7 +182,8 @@ bool ends_rows(column_role role) {
   using enum column_role;
   return role == id || role == group || role == attempt || role == locked_until
          || role == status || role == processed_at || role == last_error
-         || role == history || role == run_id || role == parent;
+         || role == history || role == run_id || role == parent
+         || role == unique_key;
 }
 
 /// @param columns in the order of their roles.

@@ -3,7 +3,8 @@
 #include <nlohmann/json.hpp>
 
 #include "inbox/store/jobs.hpp"
-#include "inbox/store/mailbox.hpp"
+#include "inbox/store/mailbox_end.hpp"
+#include "inbox/store/savepoint.hpp"
 #include "inbox/store/steps.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -13,23 +14,6 @@ namespace {
 
 constexpr std::size_t max_progress_message = 1000;
 constexpr std::size_t max_refusal_text = 200;
-
-/// Undoes the statements of `work` if the database refuses them, and leaves the
-/// transaction usable. @returns the refusal, if there was one.
-template <class Work>
-expected<std::optional<failure>> try_in_savepoint(connection& database,
-                                                  Work work) {
-  return database.execute("SAVEPOINT inbox_optional", {})
-    .and_then([&](const execution&) -> expected<std::optional<failure>> {
-      const auto done = work();
-      if (done)
-        return std::optional<failure>{};
-      if (database.is_lost() || done.error().is_retryable())
-        return tl::make_unexpected(done.error());
-      return database.execute("ROLLBACK TO SAVEPOINT inbox_optional", {})
-        .map([&](const execution&) { return std::optional{done.error()}; });
-    });
-}
 
 /// Sets a column that a job can do without.
 template <column_role Role>
@@ -43,7 +27,8 @@ public:
                        std::span<const pending_write> writes) const override {
     if (!batch.is_last_try)
       return set(batch, writes);
-    return try_in_savepoint(batch.database, [&] { return set(batch, writes); })
+    return store::try_in_savepoint(batch.database,
+                                   [&] { return set(batch, writes); })
       .and_then([&](const std::optional<failure>& refusal) {
         return refusal ? on_refused(batch, writes, *refusal) : expected<void>{};
       });
@@ -120,7 +105,7 @@ public:
     const auto count = [&] { return store::count_children(batch, ends); };
     if (!batch.is_last_try || ends.empty())
       return count();
-    return try_in_savepoint(batch.database, count)
+    return store::try_in_savepoint(batch.database, count)
       .and_then([&](const std::optional<failure>& refusal) -> expected<void> {
         if (!refusal)
           return {};
@@ -182,18 +167,17 @@ private:
 
 /// The row is read again, because a message may have given the job its run id
 /// since the claim.
-class hand_over_write final : public job_write {
+class mailbox_end_write final : public job_write {
 public:
   write_stage stage() const noexcept override { return write_stage::hand_over; }
 
   expected<void> apply(write_batch& batch,
                        std::span<const pending_write> writes) const override {
-    std::vector<value> ids;
+    std::vector<settlement*> ends;
     for (const auto& write : writes)
-      ids.push_back(*write.id);
-    return store::in_chunks(ids, [&](std::span<const value> some, std::size_t) {
-      return store::hand_over_mailboxes(batch, some);
-    });
+      if (!comes_back(write.end->what))
+        ends.push_back(write.end);
+    return store::end_mailboxes(batch, ends);
   }
 };
 
@@ -224,6 +208,11 @@ void add_result(settlement& end, const table& jobs, std::string_view result,
 
 } // namespace
 
+bool may_have_run(const delivery& job) {
+  return job.of().runs_workflows
+         || !text_of_role(job, column_role::run_id).empty();
+}
+
 bool deletes_job(const subscription& queue, event settled_by) noexcept {
   const auto& jobs = queue.description;
   if (jobs.has(column_role::status) || jobs.has(column_role::processed_at))
@@ -251,9 +240,10 @@ void add_end_writes(settlement& end, const delivery& job,
     add_write(end, std::make_shared<child_end_write>(std::string{link},
                                                      std::move(for_parent)));
   const auto run_id = text_of_role(job, column_role::run_id);
-  if ((job.of().runs_workflows || !run_id.empty())
-      && end.what != event::dead_letter && has_unique_key(job))
-    add_write(end, std::make_shared<hand_over_write>());
+  if (may_have_run(job) && end.what != event::dead_letter
+      && (has_unique_key(job)
+          || (end.what == event::discard && job.of().runs_workflows)))
+    add_write(end, std::make_shared<mailbox_end_write>());
   if (!run_id.empty() && end.what != event::dead_letter
       && deletes_job(job.of(), event::ack))
     add_write(end, end_of_run(std::string{run_id}));

@@ -1,7 +1,7 @@
 #pragma once
 
 // What is written when a job ends: its result, the count of its parent, the
-// successor that takes its unread messages, and the deletion of its run.
+// end of its mailbox, and the deletion of its run.
 
 #include "inbox/delivery/delivery.hpp"
 #include "inbox/store/children.hpp"
@@ -13,6 +13,9 @@ namespace inbox {
 /// @param result of an ack; may be empty.
 void add_end_writes(settlement& end, const delivery& job,
                     std::string_view result = {});
+
+/// Whether the job has a run id, or may have got one since its claim.
+bool may_have_run(const delivery& job);
 
 /// Whether a settlement deletes its job. Otherwise the job stays until it is
 /// pruned. Dropped jobs are only deleted where done jobs are.

@@ -21,8 +21,8 @@ class job_write;
 struct pending_write {
   const job_write* write = nullptr; ///< never null
   const value* id = nullptr;        ///< the job's; never null
-  /// What is written next; a write may change its delay. Null if the job goes
-  /// on running.
+  /// What is written next; a write may change it. Null if the job goes on
+  /// running.
   settlement* end = nullptr;
 
   /// The write, as the type whose `apply` received it.
@@ -34,6 +34,7 @@ struct pending_write {
 
 /// When a kind of write runs within the transaction.
 enum class write_stage : std::uint8_t {
+  outcome,    ///< changes how the job is settled
   job_row,    ///< columns of the job itself, and the count of its parent
   steps,      ///< checkpoints, new children, and the decision to wait
   hand_over,  ///< what a successor takes over

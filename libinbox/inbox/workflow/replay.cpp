@@ -1,6 +1,11 @@
 #include "inbox/workflow/replay.hpp"
 
+#include <algorithm>
 #include <charconv>
+
+#include <nlohmann/json.hpp>
+
+#include "inbox/values/stable_hash.hpp"
 
 namespace inbox {
 
@@ -14,6 +19,12 @@ replay::action action_for(const step_record& stored, time_point now) {
     return replay::action::use_record;
   return stored.due_at && *stored.due_at <= now ? replay::action::end_wait
                                                 : replay::action::wait;
+}
+
+/// A name with a tab belongs to the library, and accompanies another record.
+bool is_step_after(const step_record& record, std::int64_t position) {
+  return record.position > position && record.kind != step_kind::mailbox
+         && record.name.find('\t') == std::string::npos;
 }
 
 } // namespace
@@ -44,9 +55,11 @@ expected<replay::decision> replay::reach(step_kind kind,
   if (kind == step_kind::signal)
     current_.read_signals.emplace_back(name);
   current_.has_children |= kind == step_kind::children;
-  if (auto stored = recorded_.extract({kind, name}))
+  if (auto stored = recorded_.extract({kind, name})) {
+    replayed_ = std::max(replayed_, stored.mapped().position);
     return decision{.what = action_for(stored.mapped(), now),
                     .record = std::move(stored.mapped())};
+  }
   step_record fresh{.name = name,
                     .kind = kind,
                     .state = step_state::waiting,
@@ -57,6 +70,73 @@ expected<replay::decision> replay::reach(step_kind kind,
   return decision{.what = kind == step_kind::step ? action::run_step
                                                   : action::begin_wait,
                   .record = std::move(fresh)};
+}
+
+/// The record has no position, so that those of running workflows stay valid.
+expected<replay::decision> replay::reach_change(const std::string& name,
+                                                time_point now) {
+  return detail::check_step_name(name).map([&] {
+    const auto [entry, is_new] = recorded_.try_emplace({step_kind::step, name});
+    if (is_new)
+      entry->second = {.name = name,
+                       .started_at = now,
+                       .ended_at = now,
+                       .result = has_unreached(0) ? "false" : "true"};
+    return decision{.what = is_new ? action::run_step : action::use_record,
+                    .record = entry->second};
+  });
+}
+
+/// The wait that a cancel has ended has lost its record.
+bool replay::has_unreached(std::int64_t after) const {
+  if (const auto name = cancelled_at(); name && !has_reached(*name))
+    return true;
+  return std::ranges::any_of(recorded_, [after](const auto& entry) {
+    return is_step_after(entry.second, after);
+  });
+}
+
+bool replay::has_later_result() const {
+  return std::ranges::any_of(recorded_, [this](const auto& entry) {
+    return is_step_after(entry.second, replayed_)
+           && entry.second.state != step_state::waiting;
+  });
+}
+
+bool replay::has_passed_signal(const std::string& name) const {
+  const auto marker = signal_marker(name, {});
+  return recorded_.contains({marker.kind, marker.name})
+         || has_unreached(replayed_);
+}
+
+step_record replay::signal_marker(const std::string& name, time_point now) {
+  return {.name = stable_hash{}.add_bytes(name).hex() + "\tread",
+          .started_at = now,
+          .ended_at = now};
+}
+
+step_record replay::request_marker(const step_record& receive,
+                                   const std::string& key) {
+  return {.name = receive.name + "\tkey",
+          .kind = step_kind::message,
+          .started_at = receive.started_at,
+          .ended_at = receive.started_at,
+          .result = nlohmann::json(key).dump()};
+}
+
+std::string replay::request_key(const std::string& name) const {
+  const auto found = recorded_.find({step_kind::message, name + "\tkey"});
+  if (found == recorded_.end())
+    return {};
+  return nlohmann::json::parse(found->second.result.value_or(""))
+    .get<std::string>();
+}
+
+std::optional<std::string> replay::cancelled_at() const {
+  if (!cancel || !cancel->result)
+    return std::nullopt;
+  const auto name = nlohmann::json::parse(*cancel->result, nullptr, false);
+  return name.is_string() ? name.get<std::string>() : "";
 }
 
 const step_record* replay::find_signal(const std::string& name) const {
@@ -92,6 +172,7 @@ replay::ended_round replay::restart() {
            || record.state == step_state::waiting;
   });
   reached_.clear();
+  replayed_ = 0;
   ++round_;
   return std::exchange(current_, {});
 }

@@ -52,6 +52,31 @@ public:
     return reached_.contains(name);
   }
 
+  /// The workflow has reached `steps::changed`. The record has the answer, and
+  /// is new if the action is `run_step`.
+  expected<decision> reach_change(const std::string& name, time_point now);
+
+  /// Whether a step or a wait has ended beyond those that were replayed.
+  [[nodiscard]] bool has_later_result() const;
+  /// Whether an earlier attempt has gone on after the signal that this one has
+  /// just reached. The signal's own record shows only that it was sent.
+  [[nodiscard]] bool has_passed_signal(const std::string& name) const;
+  /// The record that makes `has_passed_signal` true.
+  static step_record signal_marker(const std::string& name, time_point now);
+
+  /// The record that accompanies a `receive`, and has the key of its request.
+  static step_record request_marker(const step_record& receive,
+                                    const std::string& key);
+  /// The key of the request that the `receive` of that name has taken, if any.
+  [[nodiscard]] std::string request_key(const std::string& name) const;
+
+  /// Whether the workflow handles cancels, and knows of none.
+  [[nodiscard]] bool may_be_cancelled() const noexcept {
+    return cancel && cancel->state == step_state::done;
+  }
+  /// The wait or step that has received a cancel.
+  [[nodiscard]] std::optional<std::string> cancelled_at() const;
+
   /// Whether the workflow has waited or restarted before.
   [[nodiscard]] bool has_resumed() const noexcept { return has_resumed_; }
   /// How often it has restarted.
@@ -70,11 +95,13 @@ public:
 
 private:
   expected<void> take_name(const std::string& name);
+  [[nodiscard]] bool has_unreached(std::int64_t after) const;
 
   std::map<std::pair<step_kind, std::string>, step_record> recorded_;
   std::set<std::string> reached_;
   ended_round current_;
   std::int64_t round_ = 0;
+  std::int64_t replayed_ = 0; ///< the highest position of a replayed record
   bool has_resumed_ = false;
 };
 

@@ -3,6 +3,7 @@
 #include "inbox/actors/lease/lease_flow.hpp"
 #include "inbox/actors/queue/drain_stages.hpp"
 #include "inbox/actors/queue/wake_times.hpp"
+#include "inbox/store/pause.hpp"
 
 namespace inbox::actors {
 
@@ -100,8 +101,15 @@ private:
 
   // -- rows end ---------------------------------------------------------------
 
+  void stop_for_cleanup(const std::string& id) {
+    if (const auto call = parts_.workers ? parts_.workers->find(id) : 0)
+      parts_.workers->stop(call, stop_reason::cleaning_up);
+  }
+
   /// The control table names the job at every poll until it has ended.
   void on_cancelled(const std::string& id) {
+    if (id.ends_with(cleanup_suffix))
+      return stop_for_cleanup(id.substr(0, id.size() - cleanup_suffix.size()));
     const auto call = parts_.workers ? parts_.workers->find(id) : 0;
     if (call == 0) {
       rows_->on_cancelled(id);

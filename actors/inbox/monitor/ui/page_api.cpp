@@ -16,6 +16,8 @@ const char* key_of(cancel_state state) {
     case cancel_state::cancelled: return "cancelled";
     case cancel_state::in_work: return "running";
     case cancel_state::cleaning_up: return "cleaning_up";
+    case cancel_state::requested: return "requested";
+    case cancel_state::too_late: return "too_late";
     default: return "missing";
   }
 }
@@ -44,15 +46,28 @@ expected<page_json> set_paused(admin& api, const subscription& queue,
 
 expected<page_json> cancel_jobs(admin& api, const subscription& queue,
                                 const std::vector<value>& ids, bool force) {
+  std::uint64_t unread = 0;
+  std::size_t completed = 0;
+  const auto note = [&](const cancel_report& job) {
+    unread += job.unread_messages;
+    completed += job.has_completed ? 1 : 0;
+  };
   return api
     .cancel(queue, ids,
-            {.wait = cancel_wait, .by = operator_name, .force = force})
-    .map([&ids](const std::vector<cancel_state>& states) {
+            {.wait = cancel_wait,
+             .by = operator_name,
+             .force = force,
+             .report = note})
+    .map([&](const std::vector<cancel_state>& states) {
       page_json result{{"cancelled", page_json::array()},
                        {"running", page_json::array()},
                        {"missing", page_json::array()}};
       for (std::size_t at = 0; at < ids.size(); ++at)
         result[key_of(states[at])].push_back(id_text(ids[at]));
+      if (unread > 0)
+        result["unread_messages"] = unread;
+      if (completed > 0)
+        result["completed"] = completed;
       return result;
     });
 }

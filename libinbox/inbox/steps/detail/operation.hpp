@@ -13,6 +13,30 @@
 
 namespace inbox::detail {
 
+/// The functions of `steps` whose value the library provides.
+enum class question : std::uint8_t { none, is_cancelled, changed, outcomes };
+
+struct actor_loop;
+
+template <class T>
+inline constexpr bool is_request = false; // "inbox/steps/request.hpp"
+
+/// A reply as JSON. Throws if it cannot be written, or is too large.
+std::string reply_json(const nlohmann::json& reply);
+
+template <class T>
+expected<std::string> to_reply(const T& reply) {
+  return reply_json(stored_value<T>::write(reply));
+}
+
+template <class T>
+expected<std::string> to_reply(const expected<T>& reply) {
+  if constexpr (std::is_void_v<T>)
+    return reply.map([] { return std::string{"null"}; });
+  else
+    return reply.and_then([](const T& given) { return to_reply(given); });
+}
+
 /// What a workflow awaits. It only describes a step or a wait: `workflow_run`
 /// carries it out while the coroutine is suspended, so neither a wait nor a
 /// step's exception passes through the workflow's code.
@@ -39,6 +63,9 @@ public:
   /// Takes the final failure of a step that has a `policy`.
   virtual void accept_failure(failure) {}
 
+  /// Whether a `receive` yields an `inbox::request`.
+  [[nodiscard]] virtual bool takes_requests() const noexcept { return false; }
+
   step_kind kind;
   std::string name;
   std::optional<duration> timeout;
@@ -51,7 +78,10 @@ public:
   std::optional<failure> returned_error; ///< by the last try of such a step
   std::vector<std::string> signal_names; ///< of a race
   std::string text; ///< the topic of a message, or the payload of a restart
+  std::string request_key;
   bool is_cancelled = false;
+  question asks = question::none;
+  cancel_at cancel_points = cancel_at::waits; ///< of `handle_cancel`
 
 protected:
   void throw_if_cancelled() const {
@@ -75,6 +105,11 @@ public:
       "from_json, as NLOHMANN_DEFINE_TYPE_INTRUSIVE defines them");
     if constexpr (stored_value<T>::is_possible)
       value_.emplace(stored_value<T>::read(stored));
+    if constexpr (is_request<T>)
+      value_->key = request_key;
+  }
+  [[nodiscard]] bool takes_requests() const noexcept override {
+    return is_request<T>;
   }
   T await_resume() { return throw_if_cancelled(), std::move(*value_); }
 
