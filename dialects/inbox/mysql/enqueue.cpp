@@ -145,12 +145,14 @@ expected<signal_result> send_signal(::sql::Connection& transaction,
                              std::span<const value> values) {
     return on.run_plain(text, values);
   };
+  const auto belongs_to = [&](void* client) { return client == &transaction; };
   const auto write_it = [&] {
     const dialect speaks{on.peer().which};
     return write_signal({.sql = speaks,
                          .run = run_one,
                          .locking_clause = " FOR UPDATE",
-                         .isolation = isolation_variable(on.peer())},
+                         .isolation = isolation_variable(on.peer()),
+                         .belongs_to = belongs_to},
                         queue, signal, now)
       .map_error([&on](failure why) { return take_back(on, std::move(why)); });
   };

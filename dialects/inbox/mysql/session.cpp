@@ -3,13 +3,16 @@
 #include <algorithm>
 #include <set>
 
+#include "inbox/mysql/dialect.hpp"
 #include "inbox/mysql/errors.hpp"
 #include "inbox/sql/answers.hpp"
+#include "inbox/sql/contended_jobs.hpp"
 #include "inbox/sql/fetch.hpp"
 #include "inbox/sql/lent_trip.hpp"
 #include "inbox/sql/lists.hpp"
 #include "inbox/statements/key_turn.hpp"
 #include "inbox/statements/queue_marks.hpp"
+#include "inbox/store/lock_waits.hpp"
 
 namespace inbox::mysql {
 
@@ -105,7 +108,9 @@ session::queue_of(const shared_statements& statements) {
 
 expected<answer> session::run(const statement& s, const sql::bindings& with,
                               const std::optional<count_column>& counts) {
-  const auto text = sql::spread(s, list_size(with.ids.size()));
+  auto text = sql::spread(s, list_size(with.ids.size()));
+  if (previews_claim)
+    text = sql::without_clause(std::move(text), " FOR UPDATE SKIP LOCKED");
   const auto values = bind(s, with);
   auto done = on.run(text, values, counts);
   if (done || !is_stale(done.error()))
@@ -211,6 +216,26 @@ expected<answer> run_turns(session& on, const prepared_queue& with,
   return answer{.rows = std::move(*all).finish()};
 }
 
+/// Waits briefly for one of the first due jobs, by its id. A claim that waited
+/// itself would hold an index entry, and deadlock with the job's sender.
+expected<answer>
+select_after_wait(session& on, const subscription& queue,
+                  const std::function<expected<answer>()>& select) {
+  on.previews_claim = true;
+  auto due = select();
+  on.previews_claim = false;
+  if (!due || due->rows->size() == 0)
+    return due;
+  std::vector<value> ids;
+  for (std::size_t at = 0; at < std::min<std::size_t>(due->rows->size(), 5);
+       ++at)
+    ids.push_back(value::copy_of(due->rows->at(
+      at, queue.description.position(column_role::id).value_or(0))));
+  return store::lock_briefly({*on.owner, dialect{on.on.peer().which}, queue},
+                             ids)
+    .and_then([&select](bool) { return select(); });
+}
+
 } // namespace
 
 expected<claimed_rows> claim_rows(session& on, prepared_queue& with,
@@ -231,13 +256,17 @@ expected<claimed_rows> claim_rows(session& on, prepared_queue& with,
     return tl::make_unexpected(has_turn.error());
   const auto counts = set.claims_counted() ? std::nullopt : with.counts();
   const auto* by_key = with.claim_by_key(order.limit);
-  auto found = !*has_turn    ? answer{.rows = std::make_shared<row_set>()}
-               : order.turns ? run_turns(on, with, *order.turns, values)
-               : by_key      ? run_key_claim(on, *by_key, values, counts)
-               : on.claim_after
-                 ? run_resumed_claim(on, with, *on.claim_after, values)
-                 : on.run(text.beginning(order.since.has_value()), values,
-                          counts);
+  const auto select = [&] {
+    return !*has_turn    ? answer{.rows = std::make_shared<row_set>()}
+           : order.turns ? run_turns(on, with, *order.turns, values)
+           : by_key      ? run_key_claim(on, *by_key, values, counts)
+           : on.claim_after
+             ? run_resumed_claim(on, with, *on.claim_after, values)
+             : on.run(text.beginning(order.since.has_value()), values, counts);
+  };
+  auto found = sql::may_wait_for_lock(set.of(), sql::lock_waiter::claim)
+                 ? select_after_wait(on, set.of(), select)
+                 : select();
   if (!found)
     return tl::make_unexpected(sql::of_event(found.error(), set, event::claim));
   claimed_rows claimed{.number = order.number,

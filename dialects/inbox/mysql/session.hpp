@@ -19,6 +19,7 @@ struct session {
   bool has_turn = false;              ///< of the FIFO group that it claims from
   inbox::connection* owner = nullptr; ///< lent to the table's functions
   std::optional<value> claim_after{}; ///< see `resumable_claims`
+  bool previews_claim = false; ///< `run` reads a claim's rows without locks
 
   /// What is known of a queue. The server is asked now if it is not known yet.
   expected<prepared_queue*> queue_of(const shared_statements& statements);

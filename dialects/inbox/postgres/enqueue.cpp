@@ -365,7 +365,12 @@ expected<signal_result> send_signal(pqxx::transaction_base& transaction,
     });
   };
   const dialect speaks;
-  return write_signal({.sql = speaks, .run = run_one}, queue, signal, now);
+  const auto belongs_to = [&transaction](void* client) {
+    return &static_cast<pqxx::transaction_base*>(client)->conn()
+           == &transaction.conn();
+  };
+  return write_signal({.sql = speaks, .run = run_one, .belongs_to = belongs_to},
+                      queue, signal, now);
 }
 
 } // namespace inbox::postgres

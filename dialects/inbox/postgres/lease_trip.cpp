@@ -205,8 +205,11 @@ private:
   }
 
   void claim(segment steps, segment_result came) {
+    // A claim of workflows may have waited for a lock; the next one skips it.
+    int waits_left = set_.of().runs_workflows ? 2 : 0;
     while (!came.is_done()
-           && (on_.partitions.on_failure(set_, *came.why)
+           && ((came.why->code() == errc::busy && waits_left-- > 0)
+               || on_.partitions.on_failure(set_, *came.why)
                || retries_.allow(steps, came))) {
       if (fetches_)
         on_.roll_back();

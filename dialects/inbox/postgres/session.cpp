@@ -4,6 +4,7 @@
 
 #include "inbox/postgres/bind.hpp"
 #include "inbox/sql/answers.hpp"
+#include "inbox/sql/contended_jobs.hpp"
 #include "inbox/sql/fetch.hpp"
 #include "inbox/sql/lists.hpp"
 #include "inbox/statements/queue_marks.hpp"
@@ -191,6 +192,18 @@ const statement& claim_text(session& on, const statement_set& set,
   return found->second;
 }
 
+/// Now and then, a claim of workflows waits briefly for a locked row.
+const statement& maybe_waiting(session& on, const subscription& queue,
+                               const statement& claim, segment& steps) {
+  if (!sql::may_wait_for_lock(queue, sql::lock_waiter::claim))
+    return claim;
+  steps.push_back({.text = "SELECT set_config('lock_timeout', '25', true)"});
+  auto& waiting
+    = on.waiting_claims.try_emplace(claim.text, claim).first->second;
+  waiting.text = sql::without_clause(std::move(waiting.text), " SKIP LOCKED");
+  return waiting;
+}
+
 } // namespace
 
 expected<segment> claim_steps(session& on, const trip& request, time_point now,
@@ -221,8 +234,9 @@ expected<segment> claim_steps(session& on, const trip& request, time_point now,
                            .turn = arrays};
   if (auto added = add_steps(steps, on, set.at(event::guard), with); !added)
     return tl::make_unexpected(added.error());
-  return add_step(steps, on, claim_text(on, set, *request.claim), with)
-    .map([&] { return std::move(steps); });
+  const auto& claim = maybe_waiting(on, set.of(),
+                                    claim_text(on, set, *request.claim), steps);
+  return add_step(steps, on, claim, with).map([&] { return std::move(steps); });
 }
 
 expected<claimed_rows> read_claim(const trip& request, time_point now,

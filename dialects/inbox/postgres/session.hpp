@@ -31,6 +31,8 @@ struct session {
   std::optional<value> claim_after;   ///< see `resumable_claims`
   /// The claims that begin after an id, by the text that they replace.
   std::map<std::string, statement> resumed_claims;
+  /// The claims that wait for locks, by the text that they replace.
+  std::map<std::string, statement> waiting_claims;
 
   bool in_transaction() const noexcept {
     return on.raw() && PQtransactionStatus(on.raw()) != PQTRANS_IDLE;

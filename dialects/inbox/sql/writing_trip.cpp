@@ -1,4 +1,6 @@
 #include "inbox/sql/writing_trip.hpp"
+#include "inbox/sql/contended_jobs.hpp"
+#include "inbox/store/lock_waits.hpp"
 
 #include <algorithm>
 
@@ -76,6 +78,9 @@ public:
     auto done = store::transact(database_, [&] { return write(batch); });
     if (!done)
       due_.resize(woken);
+    if (done && !replies_.empty() && set_.of().channel)
+      set_.of().channel->pass_replies(std::move(replies_));
+    replies_.clear();
     return done;
   }
 
@@ -183,7 +188,7 @@ private:
 
   /// The advisory form gives all keys of a claim back together.
   bool is_mine(const settlement& job) const {
-    return job.writes || kind_ == form::advisory;
+    return job.writes || kind_ == form::advisory || set_.of().runs_workflows;
   }
 
   expected<void> write(const writing_jobs& batch) {
@@ -208,15 +213,26 @@ private:
   expected<flags> lock(std::span<const writing_job> jobs) const {
     if (kind_ != form::lease)
       return flags(jobs.size(), true);
-    // A locked row must not delay the checkpoints of other jobs.
+    // A locked row must not delay the checkpoints of other jobs, nor other
+    // workflows.
     const auto fence = set_.at(event::try_lock).empty() ? event::held
                                                         : event::try_lock;
     std::vector<settlement> checks;
     for (const auto& [end, step, answer] : jobs)
-      checks.push_back({.what = end ? event::held : fence,
-                        .id = end ? end->id : step->id,
-                        .held = end ? end->held : step->held});
-    return write_all(checks);
+      checks.push_back(
+        {.what = end && !set_.of().runs_workflows ? event::held : fence,
+         .id = end ? end->id : step->id,
+         .held = end ? end->held : step->held});
+    return write_all(checks).and_then([&](flags held) -> expected<flags> {
+      std::vector<value> skipped;
+      for (std::size_t at = 0; at < held.size(); ++at)
+        if (!held[at] && checks[at].what == event::try_lock)
+          skipped.push_back(checks[at].id);
+      if (skipped.empty() || !may_wait_for_lock(set_.of(), lock_waiter::write))
+        return held;
+      return store::lock_briefly({database_, sql_, set_.of()}, skipped)
+        .and_then([&](bool) { return write_all(checks); });
+    });
   }
 
   expected<void> apply(std::vector<settlement>& ends,
@@ -237,6 +253,7 @@ private:
                              .is_last_try = is_last_try};
     return apply_writes(batch, std::move(pending)).map([&] {
       due_.insert(due_.end(), batch.due.begin(), batch.due.end());
+      replies_ = std::move(batch.replies);
     });
   }
 
@@ -295,31 +312,17 @@ private:
   const rows_writer& write_rows_;
   form kind_;
   std::vector<added_rows> due_; ///< woken once the trip has committed
+  std::vector<store::stored_reply> replies_;
 };
 
 } // namespace
 
 bool has_writes(const trip& request) noexcept {
-  const auto has_any = [](const auto& job) { return job.writes != nullptr; };
+  const auto has_any = [&request](const auto& job) {
+    return job.writes || request.statements->of().runs_workflows;
+  };
   return !request.checkpoints.empty()
          || std::ranges::any_of(request.settlements, has_any);
-}
-
-trip_result with_skipped_rows(
-  const trip& request, trip_result result,
-  const std::function<expected<bool>(const settlement&)>& read) {
-  const auto check = [&read](const auto& jobs, std::vector<settled>& answers) {
-    for (std::size_t at = 0; at < answers.size(); ++at)
-      if (answers[at].went == settled::how::lost
-          && read(
-               {.what = event::peek, .id = jobs[at].id, .held = jobs[at].held})
-               .value_or(true))
-        answers[at].went = settled::how::held;
-  };
-  check(request.checkpoints, result.checkpoints);
-  if (!request.statements->description().has_custom(event::extend))
-    check(request.extensions, result.extensions);
-  return result;
 }
 
 trip_result run_writing(connection& database, const dialect& sql,

@@ -47,6 +47,12 @@ struct message_options {
   std::optional<std::string> message_key{};
   /// Is enqueued with the address's key, unless an unfinished job has that key.
   std::optional<Job> start{};
+  bool notify = false; ///< See `job_signal::notify`.
+};
+
+/// How a signal is sent.
+struct signal_options {
+  bool notify = false; ///< See `job_signal::notify`.
 };
 
 namespace detail {
@@ -72,10 +78,12 @@ expected<signal_result> send_to(Target& target, const job_queue<Job>& queue,
 template <class Target, class Job, class T = std::nullptr_t>
 expected<signal_result> send_signal(Target& target, const job_queue<Job>& queue,
                                     const job_address& job, std::string name,
-                                    const T& data = nullptr) {
+                                    const T& data = nullptr,
+                                    signal_options options = {}) {
   return detail::send_to(target, queue, job, [&](job_signal& signal) {
     signal.name = std::move(name);
     signal.json = nlohmann::json(data).dump();
+    signal.notify = options.notify;
   });
 }
 
@@ -91,6 +99,7 @@ send_message(Target& target, const job_queue<Job>& queue,
     message.json = nlohmann::json(data).dump();
     message.is_message = true;
     message.message_key = options.message_key;
+    message.notify = options.notify;
     if (options.start)
       message.start = detail::to_payload(*options.start);
   });
@@ -113,10 +122,11 @@ struct signal_target<transaction<Db>> {
   static expected<signal_result> send(const transaction<Db>& lent,
                                       const subscription& queue,
                                       const job_signal& signal) {
-    return send_signal(*lent, queue, signal).map([&](signal_result result) {
-      if (result == signal_result::delivered)
-        lent.lent().note(
-          {.to = queue.description.name(), .groups = {queue.group()}});
+    auto sent = signal;
+    sent.notify |= lent.lent().announces;
+    return send_signal(*lent, queue, sent).map([&](signal_result result) {
+      lent.lent().note(
+        {.to = queue.description.name(), .groups = {queue.group()}});
       return result;
     });
   }

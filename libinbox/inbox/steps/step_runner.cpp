@@ -2,6 +2,7 @@
 
 #include "inbox/steps/steps.hpp"
 #include "inbox/store/children.hpp"
+#include "inbox/store/step_sends.hpp"
 #include "inbox/values/fault_point.hpp"
 #include "inbox/values/in_words.hpp"
 #include "inbox/values/stable_hash.hpp"
@@ -76,9 +77,15 @@ expected<void> step_runner::run_in_transaction(detail::operation& step,
     const auto lent = database.lend();
     if (!lent)
       return refuse(errc::connection_lost, "the connection has ended");
+    store::step_sends sends{
+      {database, environment_.database->speaks(), job_.job().of()},
+      lent->native()};
     ran = call_lent(step, record, *lent);
     added = lent->added();
     return ran.and_then([&] { return release_step_savepoint(database); })
+      .and_then([&] {
+        return sends.write(job_.job().shared_id(), environment_.clock(), added);
+      })
       .and_then([&] { return journal_.write_in(database, std::move(record)); });
   };
   const auto in_transaction = [&](connection& database) {

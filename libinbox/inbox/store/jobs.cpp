@@ -190,13 +190,6 @@ expected<void> set_due_time(const executor& tables, const value& id,
                         {due, id});
 }
 
-expected<bool> set_first_result(const executor& tables, const value& id,
-                                std::string_view result) {
-  return tables.any(
-    "UPDATE {jobs} SET {result} = ? WHERE {id} = ? AND {result} IS NULL",
-    {result, id});
-}
-
 /// A claim sets the status, so a job that is still pending has no holder.
 expected<void> cancel_unclaimed(write_batch& batch,
                                 std::span<const value> ids) {

@@ -87,10 +87,6 @@ expected<bool> lock_unfinished(const executor& tables, const value& id);
 expected<void> set_due_time(const executor& tables, const value& id,
                             time_point due);
 
-/// Stores a job's result. @returns false if it has one already.
-expected<bool> set_first_result(const executor& tables, const value& id,
-                                std::string_view result);
-
 /// Cancels those of the jobs that are not claimed and have no run, and tells
 /// their parents. @pre they lie in a standard table.
 expected<void> cancel_unclaimed(write_batch& batch, std::span<const value> ids);

@@ -1,44 +1,18 @@
 #include "inbox/store/signals.hpp"
 
-#include <nlohmann/json.hpp>
-
+#include "inbox/statements/announcement.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/store/keyed_jobs.hpp"
-#include "inbox/store/mailbox.hpp"
+#include "inbox/store/mail_send.hpp"
+#include "inbox/store/next_start.hpp"
+#include "inbox/store/signal_batch.hpp"
+#include "inbox/store/step_sends.hpp"
 #include "inbox/store/steps.hpp"
-#include "inbox/store/workflow_tables.hpp"
 #include "inbox/values/trace.hpp"
 
 namespace inbox {
 
 namespace {
-
-expected<void> check_signal(const table& jobs, const job_signal& signal) {
-  if (auto obstacle = find_workflow_obstacle(jobs))
-    return refuse(errc::missing_role, std::move(*obstacle));
-  if (signal.key && !jobs.has(column_role::unique_key))
-    return refuse(errc::missing_role, "the table has no column with the role "
-                                      "unique_key; address the job by its id");
-  if (signal.start && !(signal.key && signal.is_message))
-    return refuse(errc::invalid_setting,
-                  "only a message to a unique key can start a workflow");
-  if (signal.message_key && !signal.is_message)
-    return refuse(errc::invalid_setting,
-                  "a signal needs no key against duplicates, because a job "
-                  "takes one of each name; remove it");
-  return detail::check_step_name(signal.name)
-    .and_then(
-      [&] { return detail::check_step_name(signal.message_key.value_or("-")); })
-    .and_then([&] { return detail::check_step_value(signal.json); })
-    .and_then([&]() -> expected<void> {
-      // The parser takes a NUL byte for the end of its input.
-      if (signal.json.find('\0') == std::string::npos
-          && nlohmann::json::accept(signal.json))
-        return {};
-      return refuse(errc::wrong_type,
-                    "the value is not JSON; put text in double quotes");
-    });
-}
 
 class signal_writer {
 public:
@@ -51,6 +25,11 @@ public:
       now_{now} {}
 
   expected<signal_result> write() const {
+    if (auto* step = store::step_sends::of(tables_.transaction))
+      return find_run().and_then([&](const found_text& run_id) {
+        return run_id ? step->add(tables_, signal_, job_, *run_id)
+                      : explain_absence();
+      });
     return lock_job().and_then([this](const found_text& run_id) {
       if (!run_id)
         return explain_absence();
@@ -77,12 +56,14 @@ private:
       .run("UPDATE {jobs} SET {run_id} = COALESCE({run_id}, ?) "
            "WHERE {id} = ? AND {in_queue} AND ({unfinished} OR {dead})",
            {store::new_run_id(), job_})
-      .and_then([this] {
-        return tables_.first(
-          "SELECT {run_id} FROM {jobs} "
-          "WHERE {id} = ? AND {in_queue} AND ({unfinished} OR {dead})",
-          {job_});
-      });
+      .and_then([this] { return find_run(); });
+  }
+
+  expected<found_text> find_run() const {
+    return tables_.first(
+      "SELECT {run_id} FROM {jobs} "
+      "WHERE {id} = ? AND {in_queue} AND ({unfinished} OR {dead})",
+      {job_});
   }
 
   expected<signal_result> explain_absence() const {
@@ -117,42 +98,35 @@ private:
   }
 
   expected<signal_result> put(const std::string& run_id) const {
-    return tables_
-      .first("SELECT state FROM {inbox_steps} "
-             "WHERE run_id = ? AND kind = 'signal' AND name = ?",
-             {run_id, signal_.name})
-      .and_then([&](const auto& state) -> expected<signal_result> {
-        if (!state)
-          return insert(run_id).map([] { return signal_result::stored; });
-        if (state == to_string(step_state::waiting))
-          return fill(run_id).and_then([this] { return wake(); });
-        if (state == to_string(step_state::rejected))
-          return fill(run_id).map([] { return signal_result::stored; });
-        return state == to_string(step_state::timed_out)
-                 ? signal_result::too_late
-                 : signal_result::duplicate;
-      });
+    auto result = preview_signal(tables_, signal_, run_id);
+    if (result != signal_result::stored && result != signal_result::delivered)
+      return result;
+    return fill(run_id).and_then(
+      [&] { return result == signal_result::delivered ? wake() : result; });
   }
 
   expected<signal_result> put_message(const std::string& run_id) const {
     const auto result = store::add_message(tables_, run_id, signal_, now_);
-    return result == signal_result::delivered ? wake() : result;
+    if (result != signal_result::stored || !signal_.start)
+      return result == signal_result::delivered ? wake() : result;
+    return store::revive_for_start(tables_, job_, run_id, now_)
+      .map([](bool is_due) {
+        return is_due ? signal_result::delivered : signal_result::stored;
+      });
   }
 
-  expected<void> insert(const std::string& run_id) const {
+  expected<void> fill(const std::string& run_id) const {
     const auto now = store::step_time(now_);
     return tables_.run(
       "INSERT INTO {inbox_steps} (run_id, kind, state, position, "
       "name, result, started_at, ended_at) "
-      "VALUES (?, 'signal', 'done', 0, ?, ?, ?, ?)",
-      {run_id, signal_.name, signal_.json, now, now});
-  }
-
-  expected<void> fill(const std::string& run_id) const {
-    return tables_.run(
-      "UPDATE {inbox_steps} SET state = 'done', result = ?, "
-      "ended_at = ? WHERE run_id = ? AND kind = 'signal' AND name = ?",
-      {signal_.json, store::step_time(now_), run_id, signal_.name});
+      "VALUES (?, 'signal', 'done', 0, ?, ?, ?, ?)?",
+      {run_id, signal_.name, signal_.json, now, now,
+       store::on_conflict(
+         tables_.sql(),
+         "state = 'done', result = VALUES(result), ended_at = VALUES(ended_at)",
+         "(run_id, kind, name) DO UPDATE SET state = 'done', "
+         "result = excluded.result, ended_at = excluded.ended_at")});
   }
 
   expected<signal_result> wake() const {
@@ -216,79 +190,72 @@ expected<signal_result> write_by_key(const signal_statements& tables,
                 "jobs with this unique key kept ending; send it again");
 }
 
+/// Whatever the result was: claims skip the job until this transaction ends.
+expected<void> notify_queue(const signal_statements& tables) {
+  if (tables.sql().name() != "postgres")
+    return {};
+  return announcement_of(tables.sql(), tables.queue.description,
+                         {tables.queue.group()})
+    .and_then([&](const announcement& what) {
+      return tables.transaction.run(what.text, what.values);
+    })
+    .map([](const auto&) {});
+}
+
 } // namespace
 
-expected<void> signal_statements::run(std::string_view text,
-                                      store::arguments values) const {
-  const auto bound = store::write(sql(), queue, text, values);
-  return transaction.run(bound.text, bound.values).map([](const auto&) {});
-}
-
-expected<std::optional<value>>
-signal_statements::first_value(std::string_view text,
-                               store::arguments values) const {
-  auto bound = store::write(sql(), queue, text, values);
-  if (locks)
-    bound.text += transaction.locking_clause;
-  return transaction.run(bound.text, bound.values)
-    .map([](const std::vector<value>& found) {
-      return found.empty() ? std::nullopt : std::optional{found.front()};
+expected<signal_result> preview_signal(const signal_statements& tables,
+                                       const job_signal& signal,
+                                       const std::string& run_id) {
+  return tables
+    .first("SELECT state FROM {inbox_steps} "
+           "WHERE run_id = ? AND kind = 'signal' AND name = ?",
+           {run_id, signal.name})
+    .map([](const auto& state) {
+      if (!state || state == to_string(step_state::rejected))
+        return signal_result::stored;
+      if (state == to_string(step_state::waiting))
+        return signal_result::delivered;
+      return state == to_string(step_state::timed_out)
+               ? signal_result::too_late
+               : signal_result::duplicate;
     });
-}
-
-expected<std::optional<std::string>>
-signal_statements::first(std::string_view text, store::arguments values) const {
-  return first_value(text, values)
-    .map([](const std::optional<value>& found) -> std::optional<std::string> {
-      if (!found)
-        return std::nullopt;
-      return std::string{found->view().as_octets().value_or("")};
-    });
-}
-
-signal_transaction signals_on(connection& database, const dialect& sql) {
-  return {
-    .sql = sql,
-    .run = [&database](const std::string& text, std::span<const value> values) {
-      return database.execute(text, values).map([](const execution& done) {
-        return first_values(*done.rows);
-      });
-    }};
-}
-
-std::string_view to_string(signal_result result) noexcept {
-  switch (result) {
-    case signal_result::delivered: return "delivered";
-    case signal_result::stored: return "stored";
-    case signal_result::duplicate: return "duplicate";
-    case signal_result::too_late: return "too_late";
-  }
-  return "unknown";
 }
 
 expected<signal_result> write_signal(const signal_transaction& transaction,
                                      const subscription& queue,
                                      const job_signal& signal, time_point now) {
+  auto sender = transaction;
+  if (store::step_sends::of(sender)) // A step reads at READ COMMITTED.
+    sender.locking_clause = {};
+  const signal_statements tables{.transaction = sender, .queue = queue};
   return check_signal(queue.description, signal)
     .and_then([&] {
-      const signal_statements tables{.transaction = transaction,
-                                     .queue = queue};
       return signal.key
                ? write_by_key(tables, signal, now)
                : signal_writer{tables, signal, signal.job, now}.write();
+    })
+    .and_then([&](signal_result result) {
+      return (signal.notify ? notify_queue(tables) : expected<void>{})
+        .map([result] { return result; });
     })
     .map_error(naming(queue));
 }
 
 expected<signal_result> commit_signal(connection& database, const dialect& sql,
                                       const subscription& queue,
-                                      const job_signal& signal,
-                                      time_point now) {
-  return store::repeat_after_conflict([&] {
-    return store::transact(database, [&] {
-      return write_signal(signals_on(database, sql), queue, signal, now);
-    });
+                                      const job_signal& signal, time_point now,
+                                      const std::function<void()>& wake) {
+  store::batched_signal sent{.queue = &queue, .signal = &signal};
+  if (const auto* trace = trace_scope::here())
+    sent.trace = *trace;
+  const auto done = store::repeat_after_conflict([&] {
+    return store::transact(
+      database, [&] { return store::send_waiting(database, sql, sent, now); });
   });
+  if (done && sent.wakes && wake)
+    wake();
+  return done.and_then([&sent] { return sent.result; });
 }
 
 } // namespace inbox

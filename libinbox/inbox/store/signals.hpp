@@ -19,6 +19,9 @@ struct signal_transaction {
   std::string_view locking_clause{};
   /// With a locking clause: the variable with the connection's isolation level.
   std::string_view isolation{};
+  /// Whether it runs on the connection of that `lent_client::native`. Empty
+  /// where the locks of a step's signals cannot deadlock.
+  std::function<bool(void* client)> belongs_to{};
 };
 
 /// Runs statements of the store in a sender's transaction.
@@ -46,14 +49,24 @@ struct signal_statements {
 /// `connection::execute` as a `signal_transaction`.
 signal_transaction signals_on(connection& database, const dialect& sql);
 
+/// Refuses a signal that no job of the table can take.
+expected<void> check_signal(const table& jobs, const job_signal& signal);
+
+/// The result that a signal, and not a message, would have for that run.
+expected<signal_result> preview_signal(const signal_statements& tables,
+                                       const job_signal& signal,
+                                       const std::string& run_id);
+
 /// Stores a signal or a message, and makes its job due if it waits for it.
 expected<signal_result> write_signal(const signal_transaction& transaction,
                                      const subscription& queue,
                                      const job_signal& signal, time_point now);
 
 /// Stores a signal in a transaction of its own.
+/// @param wake is called after the commit, if the job is due.
 expected<signal_result> commit_signal(connection& database, const dialect& sql,
                                       const subscription& queue,
-                                      const job_signal& signal, time_point now);
+                                      const job_signal& signal, time_point now,
+                                      const std::function<void()>& wake = {});
 
 } // namespace inbox

@@ -37,6 +37,9 @@ struct job_signal {
   std::optional<std::string> message_key{};
   /// The payload of a new job, which is added if no unfinished job has `key`.
   std::optional<std::string> start{};
+  /// In the caller's transaction on Postgres: notifies the services that
+  /// listen, at the commit.
+  bool notify = false;
 };
 
 /// Sends signals through a `Target`, as `job_target` adds jobs.

@@ -56,9 +56,12 @@ std::optional<std::string> request_text(const request_json& request,
 expected<signal_request> parse_signal_request(std::string_view text) {
   if (detail::is_json_too_deep(text))
     return refuse(errc::undecodable, detail::too_deep_message("the request"));
-  const auto request = request_json::parse(text, nullptr, false);
+  auto request = request_json::parse(text, nullptr, false);
   if (!request.is_object() || text.find('\0') != std::string_view::npos)
     return bad_request("the request is not a JSON object");
+  // Many JSON libraries write a field that is not set as null.
+  for (auto field = request.begin(); field != request.end();)
+    field = field->is_null() ? request.erase(field) : std::next(field);
   return check_request_fields(request).map([&request] {
     const bool is_message = request.contains("topic");
     return signal_request{

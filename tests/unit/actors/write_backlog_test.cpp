@@ -126,3 +126,31 @@ CAF_TEST(a row that stays locked fails and releases its key) {
   CAF_CHECK_EQUAL(m.failed.size(), 1U);
   CAF_CHECK_EQUAL(m.written.size(), 1U);
 }
+
+CAF_TEST(skipped messages keep their order and delay no other actor) {
+  model m;
+  for (int i = 0; i < 200; ++i)
+    m.backlog.add(
+      {.queue = m.queue,
+       .signal = std::make_shared<actors::signal_write>(
+         actors::signal_write{.signal = {.job = {},
+                                         .name = "t",
+                                         .key = i == 100 ? "free" : "locked",
+                                         .is_message = true}})});
+  for (int i = 0; i < 500; ++i) {
+    m.now += 1ms;
+    auto batch = m.backlog.next(m.now);
+    if (!batch)
+      continue;
+    for (auto& request : batch->requests) {
+      request.is_skipped = i < 100 && request.signal->signal.key == "locked";
+      request.locks_met += request.is_skipped ? 1 : 0;
+    }
+    m.written.splice(m.written.end(),
+                     m.backlog.finish(std::move(*batch), {}, m.now));
+    if (i == 0)
+      CAF_REQUIRE_EQUAL(std::exchange(m.written, {}).size(), 1U);
+  }
+  CAF_CHECK_EQUAL(m.written.size(), 199U);
+  CAF_CHECK(std::ranges::is_sorted(m.written, {}, &write_request::number));
+}

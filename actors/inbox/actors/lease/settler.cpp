@@ -12,6 +12,8 @@ namespace {
 /// The wait before a settlement that failed for a passing reason is tried
 /// again; doubled at each failure in a row. Its lease bounds the tries.
 constexpr backoff retry_wait{100ms, 2.0, 2s, 0.2};
+/// The wait for a workflow whose row a sender has locked, mostly for a moment.
+constexpr backoff locked_wait{1ms, 2.0, 20ms, 0.2};
 
 class settler_state {
 public:
@@ -217,6 +219,9 @@ private:
       put_aside({std::move(end), true, ++tries_[number]});
     else if (result.went == how::held)
       batch_->add(std::move(end));
+    else if (passing && result.why->code() == errc::busy
+             && settings_.statements->of().runs_workflows)
+      put_aside({std::move(end), read_back, ++tries_[number]}, locked_wait);
     else if (passing && may_try_again(end))
       put_aside({std::move(end), read_back, ++tries_[number]});
     else {
@@ -233,8 +238,8 @@ private:
     return end.held && settings_.clock() < end.held->locked_until;
   }
 
-  void put_aside(again a) {
-    const auto wait = retry_wait.delay(a.tries, random_part());
+  void put_aside(again a, const backoff& pause = retry_wait) {
+    const auto wait = pause.delay(a.tries, random_part());
     aside_.push_back(std::move(a));
     if (!ticking_) {
       ticking_ = true;

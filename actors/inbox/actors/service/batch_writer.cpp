@@ -251,7 +251,7 @@ void batch_writer::signal(shared_queue queue, job_signal signal,
   const auto write = std::make_shared<signal_write>(
     signal_write{.signal = std::move(signal)});
   auto report = [write, done = std::move(done)](const auto& written) {
-    done(written.map([&write](const auto&) { return write->result; }));
+    done(written.and_then([&write](const auto&) { return write->result; }));
   };
   core_->add({.queue = std::move(queue),
               .signal = write,

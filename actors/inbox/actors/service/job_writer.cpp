@@ -75,10 +75,8 @@ void job_writer::wake(connection& database, const subscription& queue,
 expected<signal_result> job_writer::signal_on(connection& database,
                                               const subscription& queue,
                                               const job_signal& signal) const {
-  auto result = commit_signal(database, sql(), queue, signal, now());
-  if (result == signal_result::delivered)
-    wake(database, queue, {queue.group()});
-  return result;
+  return commit_signal(database, sql(), queue, signal, now(),
+                       [&] { wake(database, queue, {queue.group()}); });
 }
 
 template <class Run>

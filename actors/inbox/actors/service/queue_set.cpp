@@ -71,7 +71,7 @@ void queue_set::declare_signal_routers() {
       signals->settings.group = signals->name;
       signals->name += "." + table.qualified();
     }
-    declared_.add(std::move(signals), handler{router});
+    declared_.add(std::move(signals), batch_handler{.call = router});
   }
 }
 

@@ -5,7 +5,7 @@
 #include "inbox/statements/announcement.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/store/lock_waits.hpp"
-#include "inbox/store/signals.hpp"
+#include "inbox/store/signal_batch.hpp"
 
 namespace inbox::actors {
 
@@ -37,22 +37,30 @@ public:
   }
 
 private:
-  /// One signal, or rows of one table that can share statements.
+  /// Signals or rows of one table that can share statements.
   struct part {
     write_request* first = nullptr;
     std::vector<std::pair<write_request*, const new_row*>> rows{};
     std::vector<insertion> inserts{};
     announcer::groups groups{}; ///< those with new work
+    std::vector<write_request*> requests{};
+    bool has_keys = false; ///< It has signals, or rows with unique keys.
   };
 
-  /// Requests for different tables may overtake each other.
+  /// Requests for different tables may overtake each other, and so may signals
+  /// and rows without unique keys.
   part& part_for(write_request& request) {
     const auto& target = request.queue->description;
+    const auto is_same_kind = [&request](const part& other) {
+      return !other.first->signal == !request.signal;
+    };
     const auto last = std::ranges::find_if(
       parts_.rbegin(), parts_.rend(), [&](const part& other) {
-        return other.first->queue->description.name() == target.name();
+        return other.first->queue->description.name() == target.name()
+               && (is_same_kind(other)
+                   || (other.has_keys && locks_a_key(request)));
       });
-    if (last != parts_.rend() && !request.signal && !last->first->signal
+    if (last != parts_.rend() && is_same_kind(*last)
         && (last->first->queue == request.queue
             || last->first->queue->description == target))
       return *last;
@@ -61,9 +69,12 @@ private:
 
   void add(write_request& request) {
     request.ids.clear();
-    auto& rows = part_for(request).rows;
+    request.is_skipped = false;
+    auto& joined = part_for(request);
+    joined.requests.push_back(&request);
+    joined.has_keys |= locks_a_key(request);
     for (const auto& row : request.rows)
-      rows.emplace_back(&request, &row);
+      joined.rows.emplace_back(&request, &row);
   }
 
   expected<void>
@@ -95,8 +106,16 @@ private:
   }
 
   expected<void> write(part& next) {
+    // What may share a key with a skipped signal must not overtake it.
+    skips_rest_ |= has_skipped_ && next.has_keys;
+    if (skips_rest_) {
+      for (auto* request : next.requests)
+        request->is_skipped = true;
+      next.groups.clear();
+      return {};
+    }
     if (next.first->signal)
-      return store_signal(next);
+      return store_signals(next);
     std::size_t at = 0;
     for (const auto& insert : next.inserts) {
       auto ids = inbox::run(database_, insert);
@@ -112,15 +131,23 @@ private:
     return {};
   }
 
-  expected<void> store_signal(part& next) {
-    const auto& request = *next.first;
-    return write_signal(signals_on(database_, jobs_.sql()), *request.queue,
-                        request.signal->signal, now_)
-      .map([&](signal_result result) {
-        request.signal->result = result;
-        if (result == signal_result::delivered)
-          next.groups = {request.queue->group()};
-      });
+  expected<void> store_signals(part& next) {
+    std::vector<store::batched_signal> signals;
+    for (const auto* request : next.requests)
+      signals.push_back(
+        {.queue = request->queue.get(), .signal = &request->signal->signal});
+    suspects_ = signals.size();
+    return store::send_signals(database_, jobs_.sql(), signals, now_).map([&] {
+      for (std::size_t at = 0; at < signals.size(); ++at) {
+        auto& request = *next.requests[at];
+        request.is_skipped = signals[at].is_skipped();
+        request.locks_met += request.is_skipped ? 1 : 0;
+        has_skipped_ |= request.is_skipped;
+        request.signal->result = std::move(signals[at].result);
+        if (signals[at].wakes)
+          next.groups.insert(request.queue->group());
+      }
+    });
   }
 
   void suspect_all() {
@@ -147,6 +174,8 @@ private:
   std::vector<part> parts_;
   const write_request* suspect_ = nullptr; ///< the first of the current step
   std::size_t suspects_ = 0;
+  bool has_skipped_ = false;
+  bool skips_rest_ = false;
 };
 
 } // namespace
@@ -161,6 +190,7 @@ std::optional<write_failure> write_alone(connection& database,
                                          const job_writer& jobs,
                                          write_request& request) {
   const auto& queue = *request.queue;
+  request.is_skipped = false;
   auto done = request.signal
                 ? jobs.signal_on(database, queue, request.signal->signal)
                     .map([&](signal_result result) {

@@ -11,6 +11,19 @@ constexpr std::size_t max_shared_bytes = std::size_t{4} << 20;
 
 /// A signal takes several round trips, and locks its workflow until the commit.
 constexpr std::size_t rows_per_signal = 50;
+/// Messages share their statements.
+constexpr std::size_t rows_per_message = 4;
+
+/// Most locks are those of a claim or a settlement, and end soon. So a skipped
+/// signal joins the next shared transactions, before it is set aside.
+constexpr std::uint32_t max_locks_met = 16;
+constexpr duration pause_after_skip = 2ms;
+
+std::size_t weight_in_rows(const write_request& request) {
+  if (!request.signal)
+    return request.rows.size();
+  return request.signal->signal.is_message ? rows_per_message : rows_per_signal;
+}
 
 std::size_t scoped_hash(std::size_t scope, std::string_view text) {
   return scope * 31 + std::hash<std::string_view>{}(text);
@@ -48,13 +61,6 @@ std::vector<std::size_t> key_hashes(const write_request& request) {
   return keys;
 }
 
-bool locks_a_key(const write_request& request) {
-  return request.signal
-         || std::ranges::any_of(request.rows, [](const new_row& row) {
-              return row.unique_key.has_value();
-            });
-}
-
 bool met_a_lock(const write_failure& error) {
   const auto code = error.cause.code();
   return error.suspects > 0 && (code == errc::busy || code == errc::conflict);
@@ -69,9 +75,12 @@ bool arrived_before(const write_request& left, const write_request& right) {
 void write_backlog::add(write_request request) {
   request.number = ++last_number_;
   ready_.push_back(std::move(request));
+  paused_until_.reset();
 }
 
 std::optional<write_backlog::batch> write_backlog::next(instant now) {
+  if (paused_until_ <= now)
+    paused_until_.reset();
   if (auto retry = next_retry(now))
     return retry;
   auto requests = has_new_work() ? take_ready() : write_requests{};
@@ -91,6 +100,12 @@ write_backlog::batch write_backlog::start(kind mode, write_requests requests) {
 }
 
 std::optional<instant> write_backlog::next_due() const {
+  const auto retry = next_retry_due();
+  return retry && (!paused_until_ || retry < paused_until_) ? retry
+                                                            : paused_until_;
+}
+
+std::optional<instant> write_backlog::next_retry_due() const {
   if (holds_.empty() || (is_running(kind::waiting) && is_running(kind::retry)))
     return std::nullopt;
   const auto due = std::ranges::min_element(holds_, {}, &hold::due)->due;
@@ -99,7 +114,7 @@ std::optional<instant> write_backlog::next_due() const {
 
 /// Waiting is preferred: a row that is always contended is won no other way.
 std::optional<write_backlog::batch> write_backlog::next_retry(instant now) {
-  if (next_due().value_or(instant::max()) > now)
+  if (next_retry_due().value_or(instant::max()) > now)
     return std::nullopt;
   auto& first = *std::ranges::min_element(holds_, {}, &hold::due);
   first.due = instant::max();
@@ -118,7 +133,7 @@ write_requests write_backlog::take_ready() {
       held_back_.splice(held_back_.end(), ready_, request);
       continue;
     }
-    rows += request->signal ? rows_per_signal : request->rows.size();
+    rows += weight_in_rows(*request);
     bytes += request->bytes;
     taken.splice(taken.end(), ready_, request);
   }
@@ -165,12 +180,16 @@ write_requests write_backlog::finish(batch ended,
     if (error && error->suspects > 0)
       return isolate(std::move(ended.requests), *error, now);
     batch_size_ = std::min(batch_size_ * 2, max_rows);
+    if (!error)
+      take_back_skipped(ended.requests, now);
     return std::move(ended.requests);
   }
   const auto held = std::ranges::find(holds_, ended.requests.front().number,
                                       &hold::number);
   const auto waited = now - held->since;
-  if (error && met_a_lock(*error) && waited < lock_timeout_) {
+  const bool is_locked = error ? met_a_lock(*error)
+                               : ended.requests.front().is_skipped;
+  if (is_locked && waited < lock_timeout_) {
     held->request = std::move(ended.requests);
     held->due = now + std::clamp<instant::duration>(waited / 2, 5ms, 250ms);
     return {};
@@ -178,6 +197,32 @@ write_requests write_backlog::finish(batch ended,
   holds_.erase(held);
   review_held_back();
   return std::move(ended.requests);
+}
+
+void write_backlog::take_back_skipped(write_requests& requests, instant now) {
+  write_requests skipped;
+  std::set<std::size_t> keys; // Only the first of a key may be set aside.
+  for (auto next = requests.begin(); next != requests.end();) {
+    const auto request = next++;
+    if (!request->is_skipped)
+      continue;
+    const auto known = keys.size();
+    for (const auto key : key_hashes(*request))
+      keys.insert(key);
+    if (keys.size() == known || request->locks_met < max_locks_met) {
+      skipped.splice(skipped.end(), requests, request);
+      continue;
+    }
+    auto& held = add_hold(*request, false, now);
+    held.request.splice(held.request.end(), requests, request);
+    held.due = now;
+  }
+  if (skipped.empty())
+    return;
+  if (ready_.empty())
+    paused_until_ = now + pause_after_skip;
+  ready_.merge(skipped, arrived_before);
+  review_held_back();
 }
 
 /// Only the first request is ever blamed, because the error of a later one may

@@ -46,7 +46,7 @@ public:
 
   /// Whether `next` would look at a new request.
   bool has_new_work() const {
-    return !ready_.empty() && !is_running(kind::shared);
+    return !ready_.empty() && !paused_until_ && !is_running(kind::shared);
   }
 
   /// Removes every request that is not in a transaction.
@@ -67,6 +67,8 @@ private:
   }
   batch start(kind mode, write_requests requests);
   std::optional<batch> next_retry(instant now);
+  std::optional<instant> next_retry_due() const;
+  void take_back_skipped(write_requests& requests, instant now);
   write_requests take_ready();
   bool hold_back(const write_request& request);
   hold& add_hold(const write_request& request, bool holds_queue, instant now);
@@ -78,6 +80,8 @@ private:
 
   duration lock_timeout_;
   write_requests ready_;
+  /// Set while `ready_` has only requests that were just skipped.
+  std::optional<instant> paused_until_;
   write_requests held_back_;
   std::list<hold> holds_;
   /// Hashes of the keys of `holds_` and `held_back_`. A collision only delays.

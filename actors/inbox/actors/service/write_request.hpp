@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <functional>
 #include <list>
 #include <memory>
@@ -14,7 +15,7 @@ namespace inbox::actors {
 /// A signal for a workflow, with the place for its result.
 struct signal_write {
   job_signal signal;
-  signal_result result{};
+  expected<signal_result> result{};
 };
 
 /// Rows that are added all or none, or one signal.
@@ -26,7 +27,17 @@ struct write_request {
   std::size_t bytes = 0;
   std::uint64_t number = 0;  ///< in order of arrival
   std::vector<row_id> ids{}; ///< valid after the commit
+  /// The last transaction has left it out, because of a locked workflow.
+  bool is_skipped = false;
+  std::uint32_t locks_met = 0; ///< how often that workflow was its receiver
 };
+
+inline bool locks_a_key(const write_request& request) {
+  return request.signal
+         || std::ranges::any_of(request.rows, [](const new_row& row) {
+              return row.unique_key.has_value();
+            });
+}
 
 /// In order of arrival.
 using write_requests = std::list<write_request>;

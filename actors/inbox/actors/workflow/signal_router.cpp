@@ -3,9 +3,13 @@
 #include <algorithm>
 #include <charconv>
 
+#include "inbox/actors/random.hpp"
 #include "inbox/store/jobs.hpp"
+#include "inbox/store/lock_waits.hpp"
 #include "inbox/store/processes.hpp"
+#include "inbox/store/signal_batch.hpp"
 #include "inbox/table/standard_table.hpp"
+#include "inbox/values/trace.hpp"
 #include "inbox/workflow/signal_request.hpp"
 
 namespace inbox::actors {
@@ -72,26 +76,138 @@ expected<void> check_is_in_use(const store::executor& tables,
                     "or start its service and redrive this job");
 }
 
-/// @pre a transaction is open.
-expected<signal_result> route_signal(const store::executor& tables,
-                                     const delivery& job,
-                                     const subscription& target,
-                                     const job_signal& signal, time_point now) {
-  auto result = write_signal(signals_on(tables.database, tables.sql), target,
-                             signal, now);
-  if (!result)
-    return result;
-  if (signal.is_message && *result == signal_result::too_late)
-    return refuse(errc::no_such_job,
-                  "the workflow has finished, and takes no more "
-                  R"(messages; to start the next one, add "start")");
-  return store::set_first_result(tables, job.shared_id(), to_string(*result))
-    .and_then([&](bool is_first) -> expected<signal_result> {
-      if (is_first)
-        return result;
-      return refuse(errc::interrupted, "another attempt has sent the signal");
+/// A request that was read, with the place for its job's outcome.
+struct routed_request {
+  const delivery* job;
+  handled* answer;
+  const subscription* target;
+  job_signal signal;
+};
+
+/// Routes the requests of one call, in one transaction unless that is refused.
+class routing {
+public:
+  routing(const signal_router& router, const store::executor& tables)
+    : router_(router), tables_(tables) {}
+
+  void add(const delivery& job, handled& answer) {
+    const auto added = request_in(job).and_then([&](signal_request request) {
+      return target_of(request, job).map([&](const subscription* target) {
+        requests_.push_back({&job, &answer, target, std::move(request.signal)});
+      });
     });
-}
+    if (!added)
+      answer = tl::make_unexpected(as_routing_failure(added.error()));
+  }
+
+  void run() {
+    if (!requests_.empty())
+      route(requests_);
+    // Senders that pass a job's lock to each other would keep a request out.
+    if (!long_locked_.empty()) {
+      const auto [request, job] = long_locked_[static_cast<std::size_t>(
+        random_part() * static_cast<double>(long_locked_.size()))];
+      route({request, 1}, job);
+    }
+  }
+
+private:
+  using signals = std::vector<store::batched_signal>;
+
+  expected<const subscription*> target_of(const signal_request& request,
+                                          const delivery& job) {
+    auto known = targets_.find(request.queue);
+    if (known == targets_.end()) {
+      auto queue = standard_queue(request.queue, {},
+                                  tables_.of.name->qualified());
+      if (!queue)
+        return tl::make_unexpected(queue.error());
+      known = targets_.emplace(request.queue, std::move(*queue)).first;
+    }
+    if (!request.signal.start || used_groups_.contains(request.queue))
+      return &known->second;
+    return check_is_in_use(tables_, known->second, job).map([&] {
+      used_groups_.insert(request.queue);
+      return &std::as_const(known->second);
+    });
+  }
+
+  /// @param awaited the id of a job whose lock is waited for; may be NULL.
+  void route(std::span<const routed_request> requests,
+             const value& awaited = {}) {
+    signals sent;
+    for (const auto& next : requests)
+      sent.push_back(
+        {.queue = next.target,
+         .signal = &next.signal,
+         .trace = find_trace(next.job->headers().value_or(header_map{}))});
+    const auto done = store::transact_without_waiting(
+      tables_.database, tables_.sql, [&] {
+        return (awaited.is_null() ? false
+                                  : store::lock_briefly(tables_, {&awaited, 1}))
+          .and_then([&](bool) {
+            return store::send_signals(tables_.database, tables_.sql, sent,
+                                       router_.clock());
+          })
+          .and_then([&] { return store_results(requests, sent); });
+      });
+    if (done)
+      return report(requests, sent);
+    if (requests.size() > 1 && !tables_.database.is_lost()
+        && (done.error().code() != errc::busy
+            || !store::is_table_locked(tables_))) {
+      route(requests.first(requests.size() / 2));
+      return route(requests.subspan(requests.size() / 2));
+    }
+    for (const auto& next : requests)
+      *next.answer = after_error(*next.job, done.error());
+  }
+
+  expected<void> store_results(std::span<const routed_request> requests,
+                               signals& sent) const {
+    std::map<signal_result, std::vector<value>> jobs;
+    for (std::size_t at = 0; at < sent.size(); ++at) {
+      auto& result = sent[at].result;
+      if (sent[at].signal->is_message && result == signal_result::too_late)
+        result = refuse(errc::no_such_job,
+                        "the workflow has finished, and takes no more "
+                        R"(messages; to start the next one, add "start")");
+      if (result)
+        jobs[*result].push_back(requests[at].job->shared_id());
+    }
+    for (const auto& [result, ids] : jobs)
+      if (auto stored = store::mark_routed(tables_, ids, result); !stored)
+        return stored;
+    return {};
+  }
+
+  void report(std::span<const routed_request> requests, const signals& sent) {
+    std::set<const subscription*> woken;
+    for (std::size_t at = 0; at < sent.size(); ++at) {
+      const auto& [job, answer, target, signal] = requests[at];
+      *answer = sent[at].result ? ack()
+                                : after_error(*job, sent[at].result.error());
+      if (sent[at].is_skipped() && job->age() > 1s)
+        long_locked_.emplace_back(&requests[at], sent[at].job);
+      if (sent[at].wakes && woken.insert(target).second)
+        router_.wake(tables_.database, *target);
+    }
+  }
+
+  /// A locked receiver costs no attempt.
+  static handled after_error(const delivery& job, const failure& why) {
+    if (why.code() != errc::busy)
+      return tl::make_unexpected(as_routing_failure(why));
+    return snooze(std::clamp<duration>(job.age().value_or(0s) / 8, 0ms, 100ms));
+  }
+
+  const signal_router& router_;
+  store::executor tables_;
+  std::set<std::string> used_groups_ = router_.served_groups;
+  std::map<std::string, subscription> targets_;
+  std::vector<routed_request> requests_;
+  std::vector<std::pair<const routed_request*, value>> long_locked_;
+};
 
 } // namespace
 
@@ -99,39 +215,32 @@ expected<subscription> signals_queue_beside(const subscription& workflows) {
   const auto table = workflows.description.name().qualified();
   return standard_queue(std::string{signals_queue},
                         {.workers = 2,
+                         .batch = 128,
                          .poll_interval = workflows.settings.poll_interval,
                          .lease = workflows.settings.lease,
+                         .keep_finished = std::min<duration>(
+                           workflows.settings.keep_finished.value_or(1h), 1h),
                          .ordered_by_key = true},
                         table);
 }
 
-handled signal_router::operator()(const delivery& job, context& about) const {
-  if (was_routed(job))
-    return ack();
-  const auto request = request_in(job);
-  const auto target = request.and_then([&](const signal_request& read) {
-    return standard_queue(read.queue, {},
-                          job.of().description.name().qualified());
-  });
-  const auto send = [&](connection& link) {
-    const store::executor tables{link, database->speaks(), job.of()};
-    if (request->signal.start && !served_groups.contains(target->name))
-      if (auto used = check_is_in_use(tables, *target, job); !used)
-        return used;
-    return store::transact(link,
-                           [&] {
-                             return route_signal(tables, job, *target,
-                                                 request->signal, clock());
-                           })
-      .map([&](signal_result result) {
-        if (result == signal_result::delivered)
-          wake(link, *target);
-      });
+std::vector<handled> signal_router::operator()(
+  std::span<const std::shared_ptr<const delivery>> jobs,
+  const std::shared_ptr<const stop_signal>& stop) const {
+  std::vector<handled> answers(jobs.size(), ack());
+  const context first{*jobs.front(), stop};
+  const auto route_all = [&](connection& link) -> expected<void> {
+    routing batch{*this, {link, database->speaks(), jobs.front()->of()}};
+    for (std::size_t at = 0; at < jobs.size(); ++at)
+      if (!was_routed(*jobs[at]))
+        batch.add(*jobs[at], answers[at]);
+    batch.run();
+    return {};
   };
-  return target
-    .and_then([&](const auto&) { return with_connection(send, &about); })
-    .map([] { return ack(); })
-    .map_error(as_routing_failure);
+  if (const auto done = with_connection(route_all, &first); !done)
+    answers.assign(jobs.size(),
+                   tl::make_unexpected(as_routing_failure(done.error())));
+  return answers;
 }
 
 } // namespace inbox::actors

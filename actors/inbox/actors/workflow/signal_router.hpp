@@ -9,10 +9,12 @@ namespace inbox::actors {
 /// The `signals_queue` of the standard table that holds these workflows.
 expected<subscription> signals_queue_beside(const subscription& workflows);
 
-/// The handler of that queue. It stores each signal together with its own job's
-/// result, and so exactly once.
+/// The batch handler of that queue. It stores each signal together with its own
+/// job's result, and so exactly once.
 struct signal_router {
-  handled operator()(const delivery& job, context& about) const;
+  std::vector<handled>
+  operator()(std::span<const std::shared_ptr<const delivery>> jobs,
+             const std::shared_ptr<const stop_signal>& stop) const;
 
   shared_database database;
   clock_source clock;

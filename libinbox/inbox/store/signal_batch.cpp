@@ -1,0 +1,162 @@
+#include "inbox/store/signal_batch.hpp"
+
+#include <algorithm>
+
+#include "inbox/statements/insertion.hpp"
+#include "inbox/store/lock_waits.hpp"
+#include "inbox/store/mail_batch.hpp"
+#include "inbox/table/standard_table.hpp"
+#include "inbox/values/trace.hpp"
+#include "inbox/values/utf8.hpp"
+
+namespace inbox::store {
+
+namespace {
+
+/// Sends the signals of one queue. `write_signal` takes the rare cases.
+class queue_sender {
+public:
+  queue_sender(const executor& tables, time_point now, bool waits)
+    : tables_(tables),
+      queue_(*tables.of.queue),
+      now_{now},
+      waits_{waits},
+      receivers_{tables, now, waits} {}
+
+  expected<void> send(std::span<batched_signal* const> signals) {
+    auto done = is_standard_table(queue_.description) ? lock_or_start(signals)
+                                                      : expected<void>{};
+    for (auto next = signals.begin(); done && next != signals.end(); ++next)
+      done = add(**next);
+    return done.and_then([this] { return flush(); }).map_error(naming(queue_));
+  }
+
+private:
+  static std::string address_of(const job_signal& signal) {
+    return signal.key ? "key " + *signal.key : id_text(signal.job);
+  }
+
+  expected<void> lock_or_start(std::span<batched_signal* const> signals) {
+    std::vector<const job_signal*> all;
+    for (const auto* next : signals)
+      all.push_back(next->signal);
+    if (auto locked = receivers_.lock(all); !locked || waits_)
+      return locked;
+    std::set<std::string> missing;
+    std::vector<const job_signal*> starts;
+    for (const auto* next : signals)
+      if (const auto& signal = *next->signal;
+          !receivers_.find(signal) && missing.insert(address_of(signal)).second
+          && signal.start && is_utf8(*signal.start) && next->trace.empty())
+        starts.push_back(&signal);
+    if (starts.empty())
+      return {};
+    // After a refusal, each is started alone and gets its own result.
+    return in_savepoint(tables_.database,
+                        [&] { return receivers_.start(starts); })
+      .and_then([&](const auto&) { return receivers_.lock(starts); });
+  }
+
+  expected<void> add(batched_signal& next) {
+    auto* job = receivers_.find(*next.signal);
+    if (job) {
+      next.job = job->id;
+      next.wakes = job->is_due;
+    }
+    const bool is_held = job && job->is_held;
+    if ((job && !is_held && !waits_)
+        || skipped_.contains(address_of(*next.signal))) {
+      next.result = refuse(errc::busy, "another transaction locks the job");
+      return {};
+    }
+    if (!is_held || !next.signal->is_message
+        || (!next.trace.empty() && !job->has_trace))
+      return flush().and_then([&] { return send_alone(next); });
+    mail_[job].push_back(&next);
+    return {};
+  }
+
+  expected<void> flush() {
+    return add_messages(tables_, std::exchange(mail_, {}), now_);
+  }
+
+  expected<void> send_alone(batched_signal& next) {
+    const auto write_it = [&] {
+      const trace_scope trace{[&next] { return next.trace; }};
+      next.result = write_signal(signals_on(tables_.database, tables_.sql),
+                                 queue_, *next.signal, now_);
+      next.wakes |= next.result == signal_result::delivered;
+      return next.result.map([](signal_result) {});
+    };
+    if (waits_)
+      return write_it();
+    return in_savepoint(tables_.database, write_it).map([&](const auto&) {
+      if (next.is_skipped())
+        skipped_.insert(address_of(*next.signal));
+    });
+  }
+
+  executor tables_;
+  const subscription& queue_;
+  time_point now_;
+  bool waits_;
+  signal_receivers receivers_;
+  mail_by_receiver mail_;
+  std::set<std::string> skipped_;
+};
+
+/// @returns whether the signal is valid. Otherwise its result says why not.
+bool reset_and_check(batched_signal& next) {
+  next.wakes = false;
+  next.result = check_signal(next.queue->description, *next.signal)
+                  .map([] { return signal_result::stored; })
+                  .map_error(naming(*next.queue));
+  return next.result.has_value();
+}
+
+} // namespace
+
+expected<void> send_signals(connection& database, const dialect& sql,
+                            std::span<batched_signal> signals, time_point now) {
+  std::vector<batched_signal*> valid;
+  for (auto& next : signals)
+    if (reset_and_check(next))
+      valid.push_back(&next);
+  expected<void> done;
+  for (auto first = valid.begin(); done && first != valid.end();) {
+    const auto& queue = *(*first)->queue;
+    const auto last = std::stable_partition(
+      first, valid.end(), [&queue](const batched_signal* next) {
+        return next->queue == &queue
+               || (next->queue->group() == queue.group()
+                   && next->queue->description == queue.description);
+      });
+    done = queue_sender{{database, sql, queue}, now, false}.send({first, last});
+    first = last;
+  }
+  return done;
+}
+
+expected<void> send_waiting(connection& database, const dialect& sql,
+                            batched_signal& signal, time_point now) {
+  if (!reset_and_check(signal))
+    return {};
+  return queue_sender{{database, sql, *signal.queue}, now, true}.send(
+    std::array{&signal});
+}
+
+expected<void> mark_routed(const executor& tables, std::span<const value> ids,
+                           signal_result result) {
+  return in_chunks(ids, [&](std::span<const value> some, std::size_t) {
+    return tables
+      .run("UPDATE {jobs}? SET result = ? WHERE id IN (?) AND result IS NULL",
+           {by_primary_key(tables.sql), to_string(result), some})
+      .and_then([&some](const execution& done) -> expected<void> {
+        if (done.affected == some.size())
+          return {};
+        return refuse(errc::interrupted, "another attempt has sent the signal");
+      });
+  });
+}
+
+} // namespace inbox::store

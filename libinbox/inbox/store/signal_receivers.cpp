@@ -1,0 +1,166 @@
+#include "inbox/store/signal_receivers.hpp"
+
+#include "inbox/statements/array_literal.hpp"
+#include "inbox/statements/conditions.hpp"
+#include "inbox/statements/plan_hints.hpp"
+#include "inbox/store/jobs.hpp"
+#include "inbox/store/lock_waits.hpp"
+#include "inbox/store/steps.hpp"
+#include "inbox/values/trace.hpp"
+
+namespace inbox::store {
+
+namespace {
+
+/// The job is in the queue. No database can use an index for this condition.
+sql::fragment has_queue_unindexed(const executor& tables) {
+  return [&tables](sql::writer& out) {
+    out.text("COALESCE(queue, queue) = ").bind_value(tables.of.queue->group());
+  };
+}
+
+value key_array(std::span<const value> keys) {
+  return array_literal(
+    keys, [](const value& key) { return quoted_element(id_text(key)); });
+}
+
+expected<std::set<std::string>> find_dead_keys(const executor& tables,
+                                               std::span<const value> keys) {
+  const std::string query = "SELECT unique_key FROM {jobs} WHERE finished_at "
+                            "IS NOT NULL AND {dead} AND run_id IS NOT NULL AND "
+                            "? AND unique_key ";
+  std::set<std::string> dead;
+  const auto find = [&](std::span<const value> some, std::size_t) {
+    const auto found = tables.sql.name() == "postgres"
+                         ? tables.rows(
+                           "SELECT dead.* FROM unnest((SELECT ?::text[])) AS "
+                           "wanted, LATERAL ("
+                             + query + "= wanted OFFSET 0) AS dead",
+                           {key_array(some), has_queue_unindexed(tables)})
+                         : tables.rows(query + "IN (?)",
+                                       {has_queue_unindexed(tables), some});
+    return found.map([&dead](const std::vector<row>& jobs) {
+      for (const auto& job : jobs)
+        dead.insert(text_at(job, 0));
+    });
+  };
+  return in_chunks(keys, find).map([&dead] { return std::move(dead); });
+}
+
+} // namespace
+
+signal_receiver* signal_receivers::find(const job_signal& signal) {
+  auto id = signal.key ? std::nullopt : signal.job.view().as_integer();
+  if (signal.key)
+    if (const auto known = ids_by_key_.find(*signal.key);
+        known != ids_by_key_.end())
+      id = known->second;
+  const auto job = id ? by_id_.find(*id) : by_id_.end();
+  return job == by_id_.end() ? nullptr : &job->second;
+}
+
+/// The search takes no locks, and so it tells a locked job from a missing one.
+expected<void> signal_receivers::lock(addresses signals) {
+  std::set<std::string_view> seen;
+  std::vector<value> keys;
+  std::vector<value> ids;
+  for (const auto* signal : signals)
+    if (signal->key && seen.insert(*signal->key).second)
+      keys.emplace_back(*signal->key);
+    else if (!signal->key && signal->job.view().as_integer())
+      ids.push_back(signal->job);
+  const auto find_ids = [this](std::span<const value> some, std::size_t) {
+    return note(tables_.rows("SELECT id, unique_key FROM {jobs} WHERE id IN "
+                             "(?) AND ? AND {filter:unfinished}",
+                             {some, has_queue_unindexed(tables_)}));
+  };
+  return find_keys(keys)
+    .and_then([&] { return in_chunks(ids, find_ids); })
+    .and_then([this] {
+      return in_chunks(std::exchange(found_ids_, {}),
+                       [this](auto some, auto) { return lock_rows(some); });
+    });
+}
+
+expected<void> signal_receivers::find_keys(std::span<const value> keys) {
+  const auto in_queue = has_queue_unindexed(tables_);
+  if (tables_.sql.name() == "postgres" && !keys.empty())
+    return note(tables_.rows(
+      "SELECT job.* FROM unnest((SELECT ?::text[])) AS wanted, LATERAL (SELECT "
+      "id, unique_key FROM {jobs} WHERE ? AND {unfinished} AND ? LIMIT 1) AS "
+      "job",
+      {key_array(keys), in_queue,
+       sql::by_unique_key(*tables_.of.jobs, sql::literal("wanted"))}));
+  const auto column = sql::literal(
+    tables_.sql.name() == "mysql" ? "active_key" : "unique_key");
+  return in_chunks(keys, [&](std::span<const value> some, std::size_t) {
+    return note(tables_.rows("SELECT id, unique_key FROM {jobs} "
+                             "WHERE ? IN (?) AND ? AND {unfinished}",
+                             {column, some, in_queue}));
+  });
+}
+
+expected<void> signal_receivers::note(const expected<std::vector<row>>& found) {
+  return found.map([this](const std::vector<row>& jobs) {
+    for (const auto& job : jobs) {
+      const auto id = job.at(0).as_integer().value_or(0);
+      if (by_id_.try_emplace(id, signal_receiver{.id = id}).second)
+        found_ids_.emplace_back(id);
+      if (!job.at(1).is_null())
+        ids_by_key_[text_at(job, 1)] = id;
+    }
+  });
+}
+
+/// A job may have become due since `now_` was read, hence the extra second.
+expected<void> signal_receivers::lock_rows(std::span<const value> ids) {
+  // MariaDB's SKIP LOCKED ends the transaction if lock waits are turned off.
+  const auto prefix = sql::literal(
+    waits_ || tables_.sql.name() != "mysql"
+      ? ""
+      : "/*M! SET STATEMENT innodb_lock_wait_timeout = 1 FOR */ ");
+  const auto held = tables_.rows(
+    "?SELECT id, run_id, CASE WHEN status = 'pending' AND run_at <= ? THEN 1 "
+    "ELSE 0 END, headers FROM {jobs}? WHERE id IN (?) AND {filter:unfinished}?",
+    {prefix, now_ + 1s, by_primary_key(tables_.sql), ids,
+     for_update(tables_.sql, !waits_)});
+  if (!held)
+    return tl::make_unexpected(held.error());
+  std::vector<value> without_run;
+  std::vector<value> runs;
+  for (const auto& found : *held) {
+    auto& job = by_id_[found.at(0).as_integer().value_or(0)];
+    job.is_held = true;
+    job.run_id = text_at(found, 1);
+    job.is_due = found.at(2).as_integer() == 1;
+    job.is_new = new_runs_.contains(job.run_id);
+    job.has_trace = text_at(found, 3).find(traceparent_header)
+                    != std::string::npos;
+    if (found.at(1).is_null()) {
+      job.run_id = new_run_id();
+      without_run.push_back(job.id);
+      runs.emplace_back(job.run_id);
+    }
+  }
+  return set_column(tables_, column_role::run_id, without_run, runs);
+}
+
+expected<void> signal_receivers::start(addresses messages) {
+  std::vector<value> keys;
+  for (const auto* message : messages)
+    keys.emplace_back(*message->key);
+  return find_dead_keys(tables_, keys).and_then([&](const auto& dead) {
+    std::vector<value> jobs;
+    for (const auto* message : messages)
+      if (!dead.contains(*message->key))
+        jobs.insert(jobs.end(),
+                    {tables_.of.queue->group(), *message->key, *message->start,
+                     *new_runs_.insert(new_run_id()).first, now_, now_});
+    return tables_.insert("INSERT INTO {jobs} (queue, unique_key, payload, "
+                          "run_id, run_at, created_at) VALUES ??",
+                          6, jobs,
+                          on_conflict(tables_.sql, "id = id", "DO NOTHING"));
+  });
+}
+
+} // namespace inbox::store
