@@ -58,6 +58,7 @@ if(INBOX_SQLITE AND INBOX_POSTGRES AND INBOX_MYSQL)
 endif()
 
 if(INBOX_NODES AND INBOX_SQLITE)
+  inbox_demo(bank SOURCES bank/main.cpp LINK inbox::actors inbox::any CAF::io)
   inbox_demo(caf_shop SOURCES caf_shop/main.cpp LINK inbox::nodes inbox::any CAF::io)
   inbox_demo(caf_shop_test SOURCES caf_shop/test.cpp LINK inbox::testing inbox::sqlite)
 endif()

@@ -93,6 +93,19 @@ standard "UPDATE inbox_jobs SET run_at = datetime('now', '+100 years') WHERE id 
   INSERT INTO inbox_steps (run_id, kind, name, state, position, started_at)
     SELECT run_id, 'message', 'next', 'waiting', 1, 0 FROM inbox_jobs WHERE id = 201"
 expect 0 'a message for "next" (topic "events")' "$inboxctl" message carts ada evnts 1 --by-key
+printed 'inboxctl wake carts --id 201'
+standard "UPDATE inbox_jobs SET status = 'failed' WHERE id = 201"
+expect 0 'inboxctl redrive carts --id 201' "$inboxctl" message carts 201 evnts
+standard "UPDATE inbox_jobs SET status = 'pending' WHERE id = 201"
+ask=("$inboxctl" message carts ada total --by-key --wait --message-key)
+expect 1 'may still run' "${ask[@]}" open --timeout 10ms
+standard "INSERT INTO inbox_replies
+    (job_table, actor_key, request_key, reply, error, error_code, expires_at, nonce)
+  VALUES ('inbox_jobs', 'ada', 'open', '[7]', NULL, NULL, 1 << 60, 1),
+    ('inbox_jobs', 'ada', 'bad', NULL, 'no', 'invalid_setting', 1 << 60, 2)"
+expect 0 '[7]' "${ask[@]}" open
+expect 1 '{"reply":null,"error":"no","error_code":"invalid_setting"}' "${ask[@]}" bad --json
+expect 2 by-key "$inboxctl" message carts 201 total --wait
 # The file's `wal` is for its own database.
 expect 1 "$folder" "$inboxctl" stats carts --db "postgres:///jobs?host=$folder"
 expect 0 enqueued "$inboxctl" enqueue previews --payload a --unique p --delay 1h --expires 2h

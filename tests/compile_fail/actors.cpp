@@ -2,6 +2,7 @@
 #include "inbox/actors/service.hpp"
 #include "inbox/actors/worker_node.hpp"
 #include "inbox/job_queue.hpp"
+#include "inbox/steps/ask.hpp"
 
 void serve(inbox::service& service, inbox::worker_node& node,
            const inbox::job_queue<std::string>& mails) {
@@ -18,3 +19,13 @@ void serve(inbox::service& service, inbox::worker_node& node,
   node.serve(mails, inbox::supervised([] { return silent{}; }));
 #endif
 }
+
+#ifdef INBOX_REFUSED_CASES
+struct any_database;
+
+void ask_in(inbox::transaction<any_database>& transaction,
+            const inbox::job_queue<int>& carts) {
+  // refused: inbox: ask through an admin or a service; a request in a
+  inbox::ask<int>(transaction, carts, {"ada"}, "total", 1, {});
+}
+#endif

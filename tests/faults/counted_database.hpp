@@ -37,7 +37,11 @@ struct counted_database final : database {
       return inner->run(request, now);
     }
     expected<void> begin() override { return inner->begin(); }
-    expected<void> commit() override { return inner->commit(); }
+    expected<void> commit() override {
+      auto done = inner->commit();
+      return counts.loses_commits ? refuse(errc::outcome_unknown, "lost")
+                                  : done;
+    }
     void roll_back() noexcept override { inner->roll_back(); }
     expected<time_point> clock() override { return inner->clock(); }
     bool is_lost() const noexcept override { return inner->is_lost(); }
@@ -65,6 +69,7 @@ struct counted_database final : database {
   mutable std::atomic<int> statements{0};
   mutable std::atomic<int> catalog_reads{0};
   std::atomic<bool> is_down{false};
+  std::atomic<bool> loses_commits{false}; ///< They succeed, unconfirmed.
 };
 
 } // namespace inbox::test

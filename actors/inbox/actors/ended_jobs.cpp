@@ -7,41 +7,57 @@ namespace inbox::actors {
 
 namespace {
 
-struct end_listeners {
+template <class Event>
+struct listener_registry {
   /// Never destroyed, because a service may be a global object.
-  static end_listeners& instance() {
-    static auto* const all = new end_listeners;
+  static listener_registry& instance() {
+    static auto* const all = new listener_registry;
     return *all;
   }
 
   std::atomic<std::size_t> count{0};
   std::mutex mutex;
-  ended_jobs::listeners by_queue;
+  typename queue_listener<Event>::listeners by_queue;
 };
 
 } // namespace
 
-ended_jobs::ended_jobs(std::string queue, listener on_end) {
-  auto& all = end_listeners::instance();
+template <class Event>
+queue_listener<Event>::queue_listener(std::string queue, listener on_event) {
+  auto& all = listener_registry<Event>::instance();
   const std::lock_guard lock{all.mutex};
-  entry_ = all.by_queue.emplace(std::move(queue), std::move(on_end));
+  entry_ = all.by_queue.emplace(std::move(queue), std::move(on_event));
   ++all.count;
 }
 
-ended_jobs::~ended_jobs() {
-  auto& all = end_listeners::instance();
+template <class Event>
+queue_listener<Event>::~queue_listener() {
+  auto& all = listener_registry<Event>::instance();
   const std::lock_guard lock{all.mutex};
   all.by_queue.erase(entry_);
   --all.count;
 }
 
-void ended_jobs::report(const std::string& queue, const value& id) {
-  auto& all = end_listeners::instance();
+template <class Event>
+void queue_listener<Event>::report(const std::string& queue,
+                                   const Event& event) {
+  auto& all = listener_registry<Event>::instance();
   if (all.count == 0)
     return;
   const std::lock_guard lock{all.mutex};
   for (auto [at, end] = all.by_queue.equal_range(queue); at != end; ++at)
-    at->second(id);
+    at->second(event);
 }
+
+template <class Event>
+bool queue_listener<Event>::exists(const std::string& queue) {
+  auto& all = listener_registry<Event>::instance();
+  const std::lock_guard lock{all.mutex};
+  return all.by_queue.contains(queue);
+}
+
+template class queue_listener<value>;
+template class queue_listener<committed_replies>;
+template class queue_listener<std::nullptr_t>;
 
 } // namespace inbox::actors

@@ -286,6 +286,10 @@ std::vector<subscription> service::queues() const {
   return body_->queues.declared().subscriptions();
 }
 
+const pool& service::database_pool() const {
+  return body_->queues.declared().source();
+}
+
 service_snapshot service::snapshot() const {
   auto now = body_->queues.snapshot();
   now.schedules = body_->scheduler.snapshot();

@@ -34,7 +34,12 @@ class job_queue;
 template <class Target>
 struct job_target;
 struct job_options;
+template <class State, class... Messages>
+class durable; // "inbox/durable.hpp"
+template <class Target>
+struct ask_target; // "inbox/steps/ask.hpp"
 namespace actors {
+class service_ask;
 struct service_table;
 class service_host_state;
 } // namespace actors
@@ -145,6 +150,13 @@ public:
                   "inbox: the workflow of a job_queue<Job> takes a Job");
     return serve(queue.to_subscription(std::move(settings)),
                  workflow_handler{std::move(function)});
+  }
+
+  /// Serves durable actors of one type; see "inbox/durable.hpp".
+  template <class State, class... Messages>
+  service& serve(const durable<State, Messages...>& type,
+                 subscription_settings settings = {}) {
+    return serve(type.to_subscription(std::move(settings)), type.to_handler());
   }
 
   /// Serves one queue by worker nodes that join this process. Its table has
@@ -371,6 +383,9 @@ public:
   /// them.
   std::vector<subscription> queues() const;
 
+  /// The pool that the service was constructed with.
+  const pool& database_pool() const;
+
   /// Figures of each queue in the order they were declared, from the start on
   /// and also after the stop.
   service_snapshot snapshot() const;
@@ -384,6 +399,7 @@ public:
 private:
   friend class monitor;
   friend class ui;
+  friend class actors::service_ask;
   friend class actors::service_host_state;
 
   /// Calls a function, on any thread, once the service drains.
@@ -420,6 +436,15 @@ struct signal_target<service> {
   send(service& server, const subscription& queue, const job_signal& signal) {
     return server.signal(queue.name, signal);
   }
+};
+
+/// A request wakes its queue. If a service of this process writes the reply, it
+/// arrives without a query.
+template <>
+struct ask_target<service> {
+  /// See `inbox::ask`. Any thread.
+  static expected<std::string> ask(service& server, const subscription& queue,
+                                   job_signal request, duration timeout);
 };
 
 } // namespace inbox

@@ -6,6 +6,7 @@
 #include <stdexcept>
 #include <thread>
 
+#include "inbox/actors/service_ask.hpp"
 #include "inbox/delivery/delivery.hpp"
 
 namespace inbox::testing {
@@ -32,6 +33,32 @@ public:
 
 private:
   bool is_first_;
+};
+
+/// A request whose wait passes on the service's clock.
+class virtual_time_ask final : public actors::service_ask {
+public:
+  virtual_time_ask(test_service& server, const subscription& queue,
+                   job_signal request, duration timeout)
+    : service_ask{*server, queue, std::move(request), timeout},
+      server_{server} {}
+
+private:
+  instant now() const override { return instant{} + waited_; }
+
+  store::request_status
+  pause(const inbox::detail::result_polls& polls) override {
+    const auto step = std::min(
+      next_step_, std::chrono::ceil<duration>(polls.deadline() - now()));
+    server_.advance(step);
+    waited_ += step;
+    next_step_ = std::max<duration>(waited_ / 2, 100ms);
+    return local_reply(0s);
+  }
+
+  test_service& server_;
+  duration waited_{};
+  duration next_step_{};
 };
 
 } // namespace
@@ -203,3 +230,11 @@ void test_service::stop() {
 }
 
 } // namespace inbox::testing
+
+inbox::expected<std::string>
+inbox::ask_target<inbox::testing::test_service>::ask(
+  testing::test_service& server, const subscription& queue, job_signal request,
+  duration timeout) {
+  return testing::virtual_time_ask{server, queue, std::move(request), timeout}
+    .run();
+}

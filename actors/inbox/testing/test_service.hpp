@@ -74,3 +74,13 @@ private:
 };
 
 } // namespace inbox::testing
+
+/// A request runs what is due. While it has no reply, the service's clock moves
+/// forward in growing steps, up to the timeout.
+template <>
+struct inbox::ask_target<inbox::testing::test_service> {
+  /// See `inbox::ask`.
+  static expected<std::string> ask(testing::test_service& server,
+                                   const subscription& queue,
+                                   job_signal request, duration timeout);
+};

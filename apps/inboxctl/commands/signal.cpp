@@ -1,8 +1,11 @@
 #include <iostream>
 
 #include <CLI/CLI.hpp>
+#include <unistd.h>
 
 #include "commands/job_status.hpp"
+#include "duration_option.hpp"
+#include "inbox/steps/ask.hpp"
 #include "json_text.hpp"
 #include "octets.hpp"
 #include "workspace.hpp"
@@ -20,16 +23,20 @@ constexpr auto signal_example
 
 constexpr auto message_example
   = "A workflow receives the messages of a topic in order, each once.\n"
-    "Exits with 1 if the job has finished.\n"
+    "Exits with 1 if the job has finished, or if --wait gets an error or no\n"
+    "reply. A timeout does not take the request back.\n"
     "Example:\n"
     "  inboxctl message carts cart-7 items '{\"sku\": 4}' --by-key --start "
-    "'{}'";
+    "'{}'\n"
+    "  inboxctl message carts cart-7 total --by-key --wait --timeout 5s";
 
 struct signal_arguments {
   std::string queue;
   std::string id;
   bool is_by_key = false;
   inbox::job_signal signal;
+  bool waits = false;
+  std::optional<inbox::duration> timeout;
 };
 
 std::string_view signal_sentence(inbox::signal_result result) {
@@ -44,27 +51,43 @@ std::string_view signal_sentence(inbox::signal_result result) {
   return "too late: the wait has timed out, or the job has finished";
 }
 
+/// What the job of a signal that was not delivered is doing.
+struct signal_receiver {
+  std::optional<inbox::job_wait> wait{};
+  std::string advice{}; ///< for a stored signal
+};
+
+/// Naming the open wait exposes a misspelled signal.
+signal_receiver read_receiver(const workspace& work, inbox::admin& admin,
+                              const signal_arguments& given) {
+  const auto& queue = work.queues.front().queue;
+  const auto id = given.is_by_key ? admin.find_by_key(queue, given.id)
+                                  : inbox::value{given.id};
+  if (!id)
+    return {};
+  const auto job = given.queue + " --id " + inbox::id_text(*id);
+  if (auto wait = read_status(work, admin, queue, *id).wait)
+    return {.wait = std::move(wait),
+            .advice = "; if new code waits for it, run inboxctl wake " + job};
+  if (const auto dead = admin.show(queue, *id,
+                                   inbox::job_location::dead_letters);
+      dead && *dead)
+    return {.advice = "; the job is dead, and reads it after inboxctl redrive "
+                      + job};
+  return {};
+}
+
 void print_signal_result(inbox::signal_result result,
-                         const std::optional<inbox::job_wait>& wait,
-                         bool as_json) {
+                         const signal_receiver& receiver, bool as_json) {
   json fields{{"result", to_string(result)}};
   std::string text{signal_sentence(result)};
-  if (wait) {
+  if (const auto& wait = receiver.wait) {
     fields["waiting_for"] = to_string(*wait);
     text += "; the job is " + wait_text(*wait);
   }
+  if (result == inbox::signal_result::stored)
+    text += receiver.advice;
   std::cout << (as_json ? document(fields) : printable(text) + '\n');
-}
-
-/// The id of the delayed job with that key; empty if none is found at once.
-std::string waiting_job_of(inbox::admin& admin,
-                           const inbox::subscription& queue,
-                           const std::string& key) {
-  const auto found = admin.search(
-    queue, {.state = inbox::job_state::delayed, .key = key});
-  return found && found->jobs.size() == 1
-           ? inbox::id_text(found->jobs.front().summary.id)
-           : "";
 }
 
 inbox::failure with_key_hint(inbox::failure why,
@@ -74,6 +97,23 @@ inbox::failure with_key_hint(inbox::failure why,
       || why.message().find(given.id) == std::string::npos)
     return why;
   return {why.code(), why.message() + "; for a unique key, add --by-key"};
+}
+
+/// The actor chooses the code of an error, so it does not decide the exit code.
+exit_code print_reply(const inbox::expected<std::string>& reply,
+                      const surroundings& with) {
+  if (with.options.json)
+    std::cout << document(
+      {{"reply", reply ? json(*reply) : json()},
+       {"error", reply ? json() : json(reply.error().message())},
+       {"error_code", reply ? json() : json(to_string(reply.error().code()))}});
+  else if (reply)
+    std::cout << (isatty(STDOUT_FILENO) != 0 ? printable_lines(*reply) : *reply)
+              << '\n';
+  if (reply)
+    return exit_code::success;
+  with.tell.complain(printable(reply.error().to_string()));
+  return exit_code::failed;
 }
 
 inbox::expected<exit_code> run_signal(const signal_arguments& given,
@@ -89,17 +129,18 @@ inbox::expected<exit_code> run_signal(const signal_arguments& given,
     signal.key = given.id;
   else
     signal.job = given.id;
+  if (given.waits)
+    return print_reply(inbox::ask(admin, queue, signal,
+                                  given.timeout.value_or(inbox::max_delay)),
+                       with);
   const auto result = admin.signal(queue, signal);
   if (!result)
     return tl::unexpected{with_key_hint(explain(result.error(), queue), given)};
-  // Naming the open wait exposes a misspelled signal.
-  inbox::workflow_status status;
-  if (*result == stored || *result == duplicate)
-    if (const auto id = given.is_by_key ? waiting_job_of(admin, queue, given.id)
-                                        : given.id;
-        !id.empty())
-      status = read_status(*work, admin, queue, id);
-  print_signal_result(*result, status.wait, with.options.json);
+  print_signal_result(*result,
+                      *result == stored || *result == duplicate
+                        ? read_receiver(*work, admin, given)
+                        : signal_receiver{},
+                      with.options.json);
   return *result == too_late ? exit_code::failed : exit_code::success;
 }
 
@@ -143,6 +184,11 @@ void add_signal(CLI::App& to, action& chosen) {
                  "Enqueue this payload if no unfinished job has the unique key")
     ->type_name("PAYLOAD")
     ->needs("--by-key");
+  command->add_flag("--wait", given->waits, "Wait for the reply, and print it")
+    ->needs("--by-key");
+  add_duration(*command, "--timeout", given->timeout,
+               "How long to wait at most (default: no limit)")
+    ->needs("--wait");
 }
 
 } // namespace inboxctl

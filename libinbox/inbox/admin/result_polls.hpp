@@ -9,6 +9,14 @@
 
 namespace inbox::detail {
 
+/// A read changes nothing, so it can be repeated whatever its outcome was.
+inline failure as_read_error(const failure& why) {
+  return why.is_outcome_unknown()
+           ? failure{errc::connection_lost,
+                     "the connection was lost while the result was read"}
+           : why;
+}
+
 /// Decides when a wait for a result polls, and when it is over.
 class result_polls {
 public:
@@ -18,7 +26,8 @@ public:
   instant deadline() const { return start_ + timeout_; }
 
   /// A wait goes on through the loss of a connection.
-  bool is_final(const expected<job_result>& found, instant now) const {
+  template <class State>
+  bool is_final(const expected<State>& found, instant now) const {
     return now - start_ >= timeout_
            || (found ? found->has_ended() : !found.error().is_retryable());
   }

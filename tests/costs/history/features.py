@@ -62,6 +62,9 @@ def workflows(app):
                 f"--message-key {app.new_key()}")
     app.run("signal flows past17 go --by-key", codes=[1])
     app.run("signal flows unknown go --by-key", codes=[1])
+    for key in actor, "past17":
+        app.run(f"message flows {key} unread --by-key --wait --timeout 1ms",
+                codes=[1])
     app.run(f"message flows {tables.LONG}17 events 1 --by-key")
     signalled = app.enqueue("flows", "saga", f"--unique {saga}")
     cancelled, parent, family, dead = (
@@ -70,6 +73,10 @@ def workflows(app):
     with app.running("", "workflows", os.environ["WORKFLOWS"]):
         for job in signalled, cancelled, family:
             app.wait_for_job(job, parked)
+        for rounds in 2, 0:
+            app.run("message players players/first call "
+                    f"""'{{"pass":{{"rounds":{rounds}}}}}' --by-key --wait """
+                    f"--start {{}} --message-key {app.new_key()}")
         for body in ({"key": saga, "signal": "go"},
                      {"key": app.new_key(), "topic": "events", "value": 0,
                       "start": "actor"}):

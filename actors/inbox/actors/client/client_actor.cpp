@@ -7,20 +7,15 @@
 
 namespace inbox::actors {
 
-namespace {
-
-/// A callback for any thread that runs `done` on the actor's.
-template <class T>
-std::function<void(T)> posting(std::shared_ptr<posted_calls> calls,
-                               std::function<void(T)> done) {
-  return [calls = std::move(calls), done = std::move(done)](T result) {
-    calls->post([done, result = std::move(result)]() mutable {
-      done(std::move(result));
-    });
-  };
+std::pair<std::shared_ptr<client_actor>, client_actor::shared_queue>
+client_actor::for_queue(const pool& source, expected<subscription> queue) {
+  if (!queue)
+    return {std::make_shared<client_actor>(
+              pool{.to = tl::make_unexpected(queue.error())}),
+            nullptr};
+  return {std::make_shared<client_actor>(source),
+          std::make_shared<const subscription>(std::move(*queue))};
 }
-
-} // namespace
 
 caf::actor client_actor::spawn(caf::actor_system& host,
                                caf::message_handler handlers, bool has_thread) {
@@ -87,7 +82,7 @@ void client_actor::write(shared_queue queue, std::vector<new_row> rows,
   if (!client_)
     return done(tl::make_unexpected(client_.error()));
   (*client_)->writer().add(std::move(queue), std::move(rows),
-                           posting(calls_, std::move(done)));
+                           posting(std::move(done)));
 }
 
 void client_actor::wait(request pending, shared_queue queue,
@@ -96,21 +91,45 @@ void client_actor::wait(request pending, shared_queue queue,
     return wanted.done(tl::make_unexpected(client_.error()));
   pending->job = wanted.id;
   wanted.owner = this;
-  wanted.done = posting(calls_, std::move(wanted.done));
+  wanted.done = posting(std::move(wanted.done));
   (*client_)->results().add(std::move(queue), std::move(wanted));
+}
+
+void client_actor::send(request pending, shared_queue queue, job_signal message,
+                        batch_writer::signal_callback done) {
+  if (!client_)
+    return done(tl::make_unexpected(client_.error()));
+  pending->is_message = true;
+  (*client_)->writer().signal(std::move(queue), std::move(message),
+                              posting(std::move(done)));
+}
+
+void client_actor::wait(shared_queue queue, reply_wait wanted) {
+  wanted.owner = this;
+  wanted.done = posting(std::move(wanted.done));
+  (*client_)->results().add(std::move(queue), std::move(wanted));
+}
+
+void client_actor::call_at(instant due, std::function<void()> call) {
+  (*client_)->results().call_at(
+    due, [calls = calls_, call = std::move(call)] { calls->post(call); });
 }
 
 void client_actor::fail_requests() {
   const failure unknown{
     errc::outcome_unknown,
     "the actor ended during the write, so the job may exist"};
+  const failure unanswered{
+    errc::outcome_unknown,
+    "the handle ended before the reply came; the request may still run"};
   calls_->close();
-  for (auto& [promise, job] : std::exchange(requests_, {}))
+  for (auto& [promise, job, is_message] : std::exchange(requests_, {}))
     promise.deliver(to_error(
-      job ? failure{errc::closed,
+      job          ? failure{errc::closed,
                     "the actor ended before job " + job->view().to_display()
                       + " had a result; the job stays in its queue"}
-          : unknown));
+      : is_message ? unanswered
+                   : unknown));
 }
 
 void client_actor::on_end(caf::actor_system& host) {

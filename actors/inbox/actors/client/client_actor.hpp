@@ -15,12 +15,17 @@ public:
   struct open_request {
     caf::response_promise promise;
     std::optional<value> job{}; ///< empty while it is being written
+    bool is_message = false;    ///< for a durable actor
   };
   using request = std::list<open_request>::iterator;
   using shared_queue = batch_writer::shared_queue;
 
   explicit client_actor(const pool& source)
     : client_{database_client::of(source)} {}
+
+  /// An invalid queue is null, and its actor returns the error to each request.
+  static std::pair<std::shared_ptr<client_actor>, shared_queue>
+  for_queue(const pool& source, expected<subscription> queue);
 
   /// Starts the actor, which keeps this object alive.
   /// @param has_thread detaches it from the host's scheduler.
@@ -35,6 +40,25 @@ public:
   void write(shared_queue queue, std::vector<new_row> rows,
              batch_writer::ids_callback done);
   void wait(request pending, shared_queue queue, result_wait wanted);
+
+  void send(request pending, shared_queue queue, job_signal message,
+            batch_writer::signal_callback done);
+  /// @pre a `send` has succeeded.
+  void wait(shared_queue queue, reply_wait wanted);
+  /// Unlike a delayed message, it does not keep the actor alive.
+  /// @pre a `send` has succeeded.
+  void call_at(instant due, std::function<void()> call);
+
+  /// A callback for any thread that runs `done` on the actor's, once the actor
+  /// has an open request.
+  template <class T>
+  std::function<void(T)> posting(std::function<void(T)> done) const {
+    return [calls = calls_, done = std::move(done)](T result) {
+      calls->post([done, result = std::move(result)]() mutable {
+        done(std::move(result));
+      });
+    };
+  }
 
 private:
   void end_with(const caf::strong_actor_ptr& sentinel, const caf::actor& actor);

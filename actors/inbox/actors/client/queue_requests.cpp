@@ -114,11 +114,7 @@ caf::actor spawn_queue_actor(caf::actor_system& host, const pool& database,
                              expected<subscription> queue,
                              const queue_actor_settings& settings,
                              const queue_types& types) {
-  // An actor without a database returns that error to each request.
-  const auto actor = std::make_shared<client_actor>(
-    queue ? database : pool{.to = tl::make_unexpected(queue.error())});
-  auto shared = queue ? std::make_shared<const subscription>(std::move(*queue))
-                      : nullptr;
+  auto [actor, shared] = client_actor::for_queue(database, std::move(queue));
   return actor->spawn(
     host, types.handlers(std::make_shared<queue_core>(*actor, std::move(shared),
                                                       settings, types.decode)));

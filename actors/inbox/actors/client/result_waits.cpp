@@ -15,14 +15,29 @@ expected<job_result> result_for(const value& id,
   return refuse(errc::no_such_job, "NaN is not the id of any job");
 }
 
+expected<store::request_status>
+result_for(const store::request_address& request,
+           const expected<store::request_statuses>& found) {
+  return found.map([&request](const auto& all) { return all.at(request); });
+}
+
+std::string wake_key(const value& id) {
+  return id_text(id);
+}
+
+std::string wake_key(const store::request_address& request) {
+  return request.request_key;
+}
+
 } // namespace
 
-void result_waits::add(result_wait request, instant now) {
+template <class Kind>
+void polled_waits<Kind>::add(polled_wait<Kind> request, instant now) {
   const inbox::detail::result_polls polls{now, request.timeout};
   const auto expiry = request.timeout > 0s ? polls.deadline() + read_grace
                                            : instant::max();
   const auto key = ++last_;
-  by_id_.emplace(id_text(request.id), key);
+  by_id_.emplace(wake_key(request.id), key);
   expiries_.emplace(expiry, key);
   waits_.emplace(
     key,
@@ -30,21 +45,24 @@ void result_waits::add(result_wait request, instant now) {
   schedule(key, instant{});
 }
 
-void result_waits::wake(const value& id) {
-  const auto text = id_text(id);
+template <class Kind>
+void polled_waits<Kind>::wake(const id_type& id) {
+  const auto text = wake_key(id);
   for (auto at = by_id_.lower_bound({text, 0});
        at != by_id_.end() && at->first == text; ++at)
     schedule(at->second, instant{});
 }
 
-void result_waits::forget(const void* owner) {
+template <class Kind>
+void polled_waits<Kind>::forget(const void* owner) {
   for (auto at = waits_.begin(); at != waits_.end();)
     if (const auto& [key, wait] = *at++; wait.request.owner == owner)
       remove(key);
 }
 
-std::vector<value> result_waits::begin_read(instant now) {
-  std::vector<value> ids;
+template <class Kind>
+std::vector<typename Kind::id> polled_waits<Kind>::begin_read(instant now) {
+  std::vector<typename Kind::id> ids;
   if (!reading_.empty())
     return ids;
   while (!due_.empty() && due_.begin()->first <= now) {
@@ -54,33 +72,38 @@ std::vector<value> result_waits::begin_read(instant now) {
   return ids;
 }
 
-void result_waits::end_read(const expected<results>& found, instant now) {
+template <class Kind>
+void polled_waits<Kind>::end_read(const expected<results>& found, instant now) {
   for (const auto key : std::exchange(reading_, {}))
     if (const auto wait = waits_.find(key); wait != waits_.end())
       on_result(key, result_for(wait->second.request.id, found), now);
 }
 
-void result_waits::on_result(number key, expected<job_result> job,
-                             instant now) {
+template <class Kind>
+void polled_waits<Kind>::on_result(number key, expected<state> job,
+                                   instant now) {
   const auto& wait = waits_.at(key);
   if (!wait.polls.is_final(job, now)) {
     if (!due_.contains({wait.due, key})) // else it was woken during the read
       schedule(key, next_poll(wait, now));
     return;
   }
-  if (wait.request.timeout > 0s)
-    job = wait.polls.answer(std::move(job), wait.request.id);
+  if constexpr (std::is_same_v<Kind, for_results>)
+    if (wait.request.timeout > 0s)
+      job = wait.polls.answer(std::move(job), wait.request.id);
   remove(key).done(std::move(job));
 }
 
-void result_waits::expire(instant now) {
+template <class Kind>
+void polled_waits<Kind>::expire(instant now) {
   while (!expiries_.empty() && expiries_.begin()->first <= now)
     remove(expiries_.begin()->second)
       .done(refuse(errc::timed_out, "the database did not return the job's "
                                     "state in time; request the result again"));
 }
 
-instant result_waits::next_due() const {
+template <class Kind>
+instant polled_waits<Kind>::next_due() const {
   const auto first = [](const auto& times) {
     return times.empty() ? instant::max() : times.begin()->first;
   };
@@ -90,7 +113,8 @@ instant result_waits::next_due() const {
 
 /// Polls fall on multiples of a power of two of the unit, so that waits which
 /// began at different times are read together.
-instant result_waits::next_poll(const entry& wait, instant now) const {
+template <class Kind>
+instant polled_waits<Kind>::next_poll(const entry& wait, instant now) const {
   constexpr auto unit = duration{500ms} / 128;
   const auto pause = std::max<duration>(
     {unit, wait.polls.pause(now), pause_per_wait_ * std::ssize(waits_)});
@@ -100,17 +124,22 @@ instant result_waits::next_poll(const entry& wait, instant now) const {
                   wait.polls.deadline());
 }
 
-void result_waits::schedule(number key, instant due) {
+template <class Kind>
+void polled_waits<Kind>::schedule(number key, instant due) {
   due_.erase({std::exchange(waits_.at(key).due, due), key});
   due_.emplace(due, key);
 }
 
-result_wait result_waits::remove(number key) {
+template <class Kind>
+polled_wait<Kind> polled_waits<Kind>::remove(number key) {
   auto wait = std::move(waits_.extract(key).mapped());
-  by_id_.erase({id_text(wait.request.id), key});
+  by_id_.erase({wake_key(wait.request.id), key});
   due_.erase({wait.due, key});
   expiries_.erase({wait.expiry, key});
   return std::move(wait.request);
 }
+
+template class polled_waits<for_results>;
+template class polled_waits<for_replies>;
 
 } // namespace inbox::actors

@@ -6,40 +6,60 @@
 
 #include "inbox/admin/result_lookup.hpp"
 #include "inbox/admin/result_polls.hpp"
+#include "inbox/store/request_status.hpp"
 
 namespace inbox::actors {
 
-/// A request for a job's result.
-struct result_wait {
-  value id;
-  duration timeout{}; ///< zero asks for the job's present state
-  std::function<void(expected<job_result>)> done;
+/// Waits for the results of jobs.
+struct for_results {
+  using id = value;
+  using state = job_result;
+  using results = inbox::detail::result_lookup::results;
+};
+
+/// Waits for the replies of durable actors.
+struct for_replies {
+  using id = store::request_address;
+  using state = store::request_status;
+  using results = store::request_statuses;
+};
+
+/// A request for a job's result, or for a reply.
+template <class Kind>
+struct polled_wait {
+  typename Kind::id id;
+  duration timeout{}; ///< zero asks for the present state
+  std::function<void(expected<typename Kind::state>)> done;
   const void* owner = nullptr; ///< for `forget`
 };
 
-/// The waits for one queue's results. Decides which jobs the next read covers,
-/// and when a wait is over. One read runs at a time. No I/O and no clock.
-class result_waits {
+/// The waits of one kind in one queue. Decides which of them the next read
+/// covers, and when a wait is over. One read runs at a time. No I/O and no
+/// clock.
+template <class Kind>
+class polled_waits {
 public:
-  using results = inbox::detail::result_lookup::results;
+  using id_type = typename Kind::id;
+  using state = typename Kind::state;
+  using results = typename Kind::results;
 
   /// How long past its timeout a wait lasts if the database does not respond.
   static constexpr duration read_grace = 2s;
 
   /// @param pause_per_wait each open wait adds this to the shortest pause
   ///        between polls, which bounds the rows that polls read in a second.
-  explicit result_waits(duration pause_per_wait)
+  explicit polled_waits(duration pause_per_wait)
     : pause_per_wait_{pause_per_wait} {}
 
   /// The job is read at once.
-  void add(result_wait request, instant now);
+  void add(polled_wait<Kind> request, instant now);
   /// The job has probably ended, and is read at once.
-  void wake(const value& id);
+  void wake(const id_type& id);
   /// Removes an owner's waits without calling them.
   void forget(const void* owner);
 
   /// The jobs to read now. Unless there are none, `end_read` must follow.
-  std::vector<value> begin_read(instant now);
+  std::vector<id_type> begin_read(instant now);
   void end_read(const expected<results>& found, instant now);
   /// Ends the waits whose last read is overdue.
   void expire(instant now);
@@ -52,16 +72,16 @@ private:
   using number = std::uint64_t;
 
   struct entry {
-    result_wait request;
+    polled_wait<Kind> request;
     inbox::detail::result_polls polls;
     instant expiry;
     instant due{}; ///< its latest key in `due_`
   };
 
-  void on_result(number key, expected<job_result> job, instant now);
+  void on_result(number key, expected<state> job, instant now);
   instant next_poll(const entry& wait, instant now) const;
   void schedule(number key, instant due);
-  result_wait remove(number key);
+  polled_wait<Kind> remove(number key);
 
   duration pause_per_wait_;
   number last_ = 0;
@@ -71,5 +91,9 @@ private:
   std::set<std::pair<instant, number>> expiries_;
   std::vector<number> reading_;
 };
+
+using result_wait = polled_wait<for_results>;
+using result_waits = polled_waits<for_results>;
+using reply_wait = polled_wait<for_replies>;
 
 } // namespace inbox::actors

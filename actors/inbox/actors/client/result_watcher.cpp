@@ -16,8 +16,11 @@ using inbox::detail::result_lookup;
 struct watched_queue {
   std::shared_ptr<const subscription> queue;
   std::shared_ptr<result_lookup> lookup; ///< used on the connection's thread
-  std::shared_ptr<result_waits> waits;
+  std::shared_ptr<result_waits> results;
+  std::shared_ptr<polled_waits<for_replies>> replies;
   std::unique_ptr<ended_jobs> listener;
+
+  bool is_idle() const { return results->is_idle() && replies->is_idle(); }
 };
 
 namespace {
@@ -30,14 +33,6 @@ bool has_same_results(const subscription& a, const subscription& b) {
              && a.description == b.description);
 }
 
-/// A read changes nothing, so it can be repeated whatever its outcome was.
-failure as_read_error(const failure& why) {
-  return why.is_outcome_unknown()
-           ? failure{errc::connection_lost,
-                     "the connection was lost while the result was read"}
-           : why;
-}
-
 } // namespace
 
 /// All functions run on the actor's thread.
@@ -46,13 +41,28 @@ public:
   state(shared_database database, duration pause_per_wait)
     : database_{std::move(database)}, pause_per_wait_{pause_per_wait} {}
 
-  void add(const std::shared_ptr<const subscription>& queue, result_wait wait) {
-    waits_of(queue).add(std::move(wait), instant::clock::now());
+  watched_queue& watch(const std::shared_ptr<const subscription>& queue) {
+    for (auto& watched : queues_)
+      if (has_same_results(*watched.queue, *queue))
+        return watched;
+    const auto waits = std::make_shared<result_waits>(pause_per_wait_);
+    const auto on_end = [actor = calls, waits](const value& id) {
+      actor->post([waits, id] { waits->wake(id); });
+    };
+    queues_.push_back(
+      {.queue = queue,
+       .lookup = std::make_shared<result_lookup>(database_, queue),
+       .results = waits,
+       .replies = std::make_shared<polled_waits<for_replies>>(pause_per_wait_),
+       .listener = std::make_unique<ended_jobs>(queue->name, on_end)});
+    return queues_.back();
   }
 
   void forget(const void* owner) {
-    for (const auto& watched : queues_)
-      watched.waits->forget(owner);
+    for (const auto& watched : queues_) {
+      watched.results->forget(owner);
+      watched.replies->forget(owner);
+    }
   }
 
   void on_tick(caf::event_based_actor* self, tick event) {
@@ -61,52 +71,58 @@ public:
     calls->run();
     const auto now = instant::clock::now();
     // Timers cannot be cancelled, and distant ones would accumulate.
-    auto next = now + 1s;
-    for (const auto& watched : queues_) {
-      watched.waits->expire(now);
-      read(watched, watched.waits->begin_read(now));
-      next = std::min(next, watched.waits->next_due());
-    }
-    queues_.remove_if([](const auto& one) { return one.waits->is_idle(); });
-    if (queues_.empty() || next >= timer_due_)
+    auto next = std::min(now + 1s, run_due_calls(now));
+    for (const auto& watched : queues_)
+      next = std::min(next, poll(watched, now));
+    queues_.remove_if(std::mem_fn(&watched_queue::is_idle));
+    if ((queues_.empty() && later_calls.empty()) || next >= timer_due_)
       return;
     timer_due_ = next;
     tell_after(self, caf::actor{self}, next - now, tick{.timer = ++timer_});
   }
 
   const std::shared_ptr<posted_calls> calls = std::make_shared<posted_calls>();
+  std::multimap<instant, std::function<void()>> later_calls;
   connection_pool connections;
 
 private:
-  result_waits& waits_of(const std::shared_ptr<const subscription>& queue) {
-    for (const auto& watched : queues_)
-      if (has_same_results(*watched.queue, *queue))
-        return *watched.waits;
-    const auto waits = std::make_shared<result_waits>(pause_per_wait_);
-    const auto on_end = [actor = calls, waits](const value& id) {
-      actor->post([waits, id] { waits->wake(id); });
-    };
-    queues_.push_back(
-      {.queue = queue,
-       .lookup = std::make_shared<result_lookup>(database_, queue),
-       .waits = waits,
-       .listener = std::make_unique<ended_jobs>(queue->name, on_end)});
-    return *waits;
+  // These functions return when they next have work.
+
+  instant run_due_calls(instant now) {
+    while (!later_calls.empty() && later_calls.begin()->first <= now)
+      later_calls.extract(later_calls.begin()).mapped()();
+    return later_calls.empty() ? instant::max() : later_calls.begin()->first;
   }
 
-  void read(const watched_queue& watched, std::vector<value> ids) const {
+  instant poll(const watched_queue& watched, instant now) const {
+    const auto read_results = std::bind_front(&result_lookup::read,
+                                              watched.lookup);
+    const auto read_replies = [source = database_, queue = watched.queue](
+                                connection& database, const auto& requests) {
+      return store::read_statuses({database, source->speaks(), *queue},
+                                  requests);
+    };
+    return std::min(poll(watched.results, read_results, now),
+                    poll(watched.replies, read_replies, now));
+  }
+
+  template <class Waits, class Read>
+  instant poll(const std::shared_ptr<Waits>& waits, const Read& read,
+               instant now) const {
+    waits->expire(now);
+    auto ids = waits->begin_read(now);
     if (ids.empty())
-      return;
-    auto job = [actor = calls, lookup = watched.lookup, waits = watched.waits,
-                ids = std::move(ids)](connection* database,
-                                      const failure* why) {
-      auto found = database ? lookup->read(*database, ids)
-                            : tl::make_unexpected(*why);
-      actor->post([waits, found = std::move(found).map_error(as_read_error)] {
+      return waits->next_due();
+    auto job = [actor = calls, read, waits, ids = std::move(ids)](
+                 connection* database, const failure* why) {
+      auto found = database ? read(*database, ids) : tl::make_unexpected(*why);
+      actor->post([waits, found = std::move(found).map_error(
+                            inbox::detail::as_read_error)] {
         waits->end_read(found, instant::clock::now());
       });
     };
     connections.submit({.job = std::move(job)});
+    return waits->next_due();
   }
 
   shared_database database_;
@@ -143,7 +159,21 @@ void result_watcher::add(std::shared_ptr<const subscription> queue,
                          result_wait wait) const {
   state_->calls->post([target = state_.get(), queue = std::move(queue),
                        wait = std::move(wait)]() mutable {
-    target->add(queue, std::move(wait));
+    target->watch(queue).results->add(std::move(wait), instant::clock::now());
+  });
+}
+
+void result_watcher::add(std::shared_ptr<const subscription> queue,
+                         reply_wait wait) const {
+  state_->calls->post([target = state_.get(), queue = std::move(queue),
+                       wait = std::move(wait)]() mutable {
+    target->watch(queue).replies->add(std::move(wait), instant::clock::now());
+  });
+}
+
+void result_watcher::call_at(instant due, std::function<void()> call) const {
+  state_->calls->post([target = state_.get(), due, call = std::move(call)] {
+    target->later_calls.emplace(due, call);
   });
 }
 

@@ -5,9 +5,9 @@
 
 namespace inbox::actors {
 
-/// Runs the actor that serves all waits for results in one database, on one
-/// connection. A result always comes from the table, and so never before its
-/// commit. Thread-safe; only the destructor blocks.
+/// Runs the actor that serves all waits for results and replies in one
+/// database, on one connection. A result always comes from the table, and so
+/// never before its commit. Thread-safe; only the destructor blocks.
 class result_watcher {
 public:
   /// @param system outlives this.
@@ -21,6 +21,9 @@ public:
 
   /// `wait.done` is called once, on the actor's thread, and must not block.
   void add(std::shared_ptr<const subscription> queue, result_wait wait) const;
+  void add(std::shared_ptr<const subscription> queue, reply_wait wait) const;
+  /// `call` runs on the actor's thread, and must not block.
+  void call_at(instant due, std::function<void()> call) const;
   /// Drops the waits of an owner.
   void forget(const void* owner) const;
 

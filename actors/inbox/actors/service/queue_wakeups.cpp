@@ -1,6 +1,7 @@
 #include "inbox/actors/service/queue_wakeups.hpp"
 
 #include "inbox/actors/service/handle_signal.hpp"
+#include "inbox/workflow/job_channel.hpp"
 
 namespace inbox::actors {
 
@@ -38,6 +39,8 @@ queue_wakeups::prepare(const std::vector<shared_statements>& statements) {
 expected<void> queue_wakeups::attach(const queues& running,
                                      const session_pool& connections) {
   wake_on_added_jobs(running);
+  for (const auto& queue : running)
+    report_replies(queue->of());
   start_control(running, connections);
   return subscribe_to_broker(running);
 }
@@ -53,6 +56,18 @@ void queue_wakeups::wake_on_added_jobs(const queues& running) {
   };
   context_.added->add(this, on_added);
   added_by_handles()->add(this, on_added);
+}
+
+void queue_wakeups::report_replies(const subscription& queue) {
+  if (!queue.runs_workflows || !queue.channel)
+    return;
+  served_workflows_.emplace_back(queue.name, nullptr);
+  queue.channel->on_replies([source = pool_.to->get(), name = queue.name,
+                             jobs = queue.description.name()](
+                              std::span<const store::stored_reply> replies) {
+    local_replies::report(name,
+                          {.source = source, .jobs = jobs, .replies = replies});
+  });
 }
 
 void queue_wakeups::start_control(const queues& running,
@@ -137,6 +152,7 @@ bool queue_wakeups::is_listening() const {
 
 void queue_wakeups::stop() {
   subscription_ = nullptr;
+  served_workflows_.clear();
   context_.added->remove(this);
   added_by_handles()->remove(this);
   stop_actor(control_.get());

@@ -1,6 +1,9 @@
 #pragma once
 
+#include <list>
+
 #include "inbox/actors/control/control_actor.hpp"
+#include "inbox/actors/ended_jobs.hpp"
 #include "inbox/actors/notify/announcer.hpp"
 #include "inbox/actors/queue/queue_runtime.hpp"
 #include "inbox/actors/service/part.hpp"
@@ -40,6 +43,7 @@ public:
 
 private:
   void wake_on_added_jobs(const queues& running);
+  void report_replies(const subscription& queue);
   void start_control(const queues& running, const session_pool& connections);
   expected<void> subscribe_to_broker(const queues& running);
   void listen(const queues& running);
@@ -50,6 +54,7 @@ private:
   std::shared_ptr<announcer> announcer_;
   guarded_handle<control_actor> control_;
   std::vector<post> control_posts_;
+  std::list<local_server> served_workflows_;
   std::shared_ptr<void> subscription_; ///< to a broker
   mutable std::mutex mutex_;           ///< guards the listener
   std::unique_ptr<listener> listener_;

@@ -10,6 +10,7 @@
 namespace inbox::test {
 
 struct order {
+  static constexpr std::string_view message_name = "order";
   std::int64_t number = 0;
   std::string item{};
 
@@ -23,6 +24,7 @@ struct order {
 INBOX_JSON_FROM_INSPECT(order)
 
 struct receipt {
+  static constexpr std::string_view message_name = "receipt";
   std::int64_t number = 0;
 
   friend bool operator==(const receipt&, const receipt&) = default;

@@ -1,0 +1,150 @@
+#include "inbox/actors/client/client_actor.hpp"
+#include "inbox/actors/client/open_requests.hpp"
+#include "inbox/actors/durable_handle.hpp"
+#include "inbox/actors/ended_jobs.hpp"
+
+namespace inbox::detail {
+
+namespace {
+
+/// The part of a `durable_handle` that does not depend on its types. A reply
+/// from this process may arrive before the writer has reported the send.
+class handle_core {
+public:
+  handle_core(actors::client_actor& actor, const pool& source,
+              actors::client_actor::shared_queue queue,
+              const handle_settings& settings)
+    : actor_{actor},
+      database_{source.to.value_or(nullptr)},
+      queue_{std::move(queue)},
+      settings_{settings} {}
+
+  caf::response_promise ask(expected<job_signal> request,
+                            reply_decoder decode) {
+    if (open_.size() >= settings_.max_requests)
+      request = refuse(errc::overloaded,
+                       std::to_string(settings_.max_requests)
+                         + " requests wait for replies already; try again "
+                           "later, or raise max_requests");
+    return actor_.accept([&](actors::client_actor::request pending) {
+      if (!request)
+        return actor_.reply(pending, tl::make_unexpected(request.error()));
+      send(std::move(*request), {.pending = pending, .decode = decode});
+    });
+  }
+
+private:
+  struct caller {
+    actors::client_actor::request pending;
+    reply_decoder decode = nullptr;
+  };
+  struct local_reply {
+    store::stored_reply stored;
+    bool is_certain = false;
+  };
+  using number = actors::open_requests<caller>::number;
+
+  void send(job_signal request, const caller& sender) {
+    if (queue_ && !listener_)
+      listen();
+    const auto id = open_.add(store::make_request(request), sender);
+    actor_.send(sender.pending, queue_, std::move(request),
+                std::bind_front(&handle_core::on_sent, this, id));
+  }
+
+  void on_sent(number id, const expected<signal_result>& sent) {
+    if (!sent)
+      return finish(id, tl::make_unexpected(sent.error()));
+    if (!open_.address_of(id))
+      return;
+    if (*sent == signal_result::too_late || open_.expects_remote_replies()
+        || !actors::local_server::exists(queue_->name))
+      return poll(id);
+    open_.poll_at(
+      id, instant::clock::now() + std::min(settings_.poll_after, max_delay));
+    if (!has_timer_)
+      start_due_polls();
+  }
+
+  void start_due_polls() {
+    const auto now = instant::clock::now();
+    auto next = open_.next_unpolled();
+    for (; next && next->second <= now; next = open_.next_unpolled()) {
+      open_.take_unpolled(next->first);
+      poll(next->first);
+    }
+    has_timer_ = next.has_value();
+    if (next)
+      actor_.call_at(next->second, [this] { start_due_polls(); });
+  }
+
+  void poll(number id) {
+    const auto done = [this, id](const expected<store::request_status>& last) {
+      if (const auto* address = open_.address_of(id)) {
+        open_.count_polled_reply();
+        finish(id, store::final_reply(last, *address, settings_.timeout));
+      }
+    };
+    actor_.wait(queue_, {.id = *open_.address_of(id),
+                         .timeout = std::max<duration>(settings_.timeout, 1us),
+                         .done = done});
+  }
+
+  /// The listener runs on a service's thread, and passes on one call a commit.
+  void listen() {
+    const auto pass_on = actor_.posting<std::vector<local_reply>>(
+      [this](const auto& replies) {
+        for (const auto& reply : replies)
+          on_local_reply(reply);
+      });
+    listener_.emplace(
+      queue_->name, [this, pass_on](const actors::committed_replies& batch) {
+        std::vector<local_reply> replies;
+        for (const auto& reply : batch.replies)
+          replies.push_back(
+            {.stored = reply,
+             .is_certain = batch.is_certain(reply, database_.get(), *queue_)});
+        pass_on(std::move(replies));
+      });
+  }
+
+  void on_local_reply(const local_reply& reply) {
+    for (const auto id : open_.find(reply.stored.to))
+      if (reply.is_certain) {
+        open_.count_local_reply();
+        finish(id, reply.stored.json);
+      } else if (open_.take_unpolled(id)) {
+        poll(id);
+      }
+  }
+
+  void finish(number id, const expected<std::string>& json) {
+    if (const auto sender = open_.remove(id))
+      actor_.reply(sender->pending, json.and_then(sender->decode));
+    if (open_.size() == 0) // an idle actor would not run the posted calls
+      listener_.reset();
+  }
+
+  actors::client_actor& actor_;
+  shared_database database_;
+  actors::client_actor::shared_queue queue_; ///< null if it is invalid
+  handle_settings settings_;
+  actors::open_requests<caller> open_;
+  bool has_timer_ = false;
+  std::optional<actors::local_replies> listener_;
+};
+
+} // namespace
+
+caf::actor spawn_handle_actor(
+  caf::actor_system& host, const pool& database, expected<subscription> queue,
+  const handle_settings& settings,
+  const std::function<caf::message_handler(request_sender)>& handlers) {
+  const auto [actor, shared] = actors::client_actor::for_queue(
+    database, std::move(queue));
+  const auto core = std::make_shared<handle_core>(*actor, database, shared,
+                                                  settings);
+  return actor->spawn(host, handlers(std::bind_front(&handle_core::ask, core)));
+}
+
+} // namespace inbox::detail
