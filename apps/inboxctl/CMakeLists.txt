@@ -90,6 +90,8 @@ add_library(inboxctl_parts STATIC
   commands/ingest.cpp
   program/http_handler.cpp
   commands/signal.cpp
+  commands/mail.cpp
+  commands/mail_list.cpp
   commands/step_list.cpp
   commands/result.cpp
   commands/waiting_enqueue.cpp

@@ -42,6 +42,7 @@ void add_enqueue(CLI::App& to, action& chosen);
 void add_ingest(CLI::App& to, action& chosen);
 void add_init(CLI::App& to, action& chosen);
 void add_list(CLI::App& to, action& chosen);
+void add_mail(CLI::App& to, action& chosen);
 void add_metrics(CLI::App& to, action& chosen);
 void add_migrate(CLI::App& to, action& chosen);
 void add_move(CLI::App& to, action& chosen);
@@ -66,5 +67,6 @@ void add_statements(CLI::App& to, action& chosen);
 void add_stats(CLI::App& to, action& chosen);
 void add_top(CLI::App& to, action& chosen);
 void add_ui(CLI::App& to, action& chosen); ///< where it is built
+void add_wake(CLI::App& to, action& chosen);
 
 } // namespace inboxctl

@@ -182,6 +182,8 @@ int run_command_line(std::vector<std::string> words) {
   add_resume(app, chosen);
   add_cancel(app, chosen);
   add_signal(app, chosen);
+  add_mail(app, chosen);
+  add_wake(app, chosen);
   add_redrive(app, chosen);
   add_release(app, chosen);
   add_move(app, chosen);

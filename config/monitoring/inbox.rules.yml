@@ -24,6 +24,13 @@ groups:
         annotations:
           summary: "{{ $value }} jobs of {{ $labels.queue }} became dead letters"
           description: "inboxctl list {{ $labels.queue }} --state dead shows why; inboxctl redrive runs them again."
+      - alert: InboxJobsExpire
+        expr: sum by (queue) (increase(inbox_expired_rows_total[15m])) > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Jobs of {{ $labels.queue }} expire before they start"
+          description: "They wait too long for a worker. inboxctl doctor {{ $labels.queue }} shows the cause."
       - alert: InboxClaimsFail
         expr: rate(inbox_failed_claims_total[2m]) > 0
         for: 10m

@@ -74,6 +74,12 @@ if(TARGET inboxctl)
   set_tests_properties(inboxctl_sources PROPERTIES LABELS apps TIMEOUT 60)
 endif()
 
+if(TARGET inboxctl AND INBOX_SQLITE)
+  add_test(NAME inboxctl_mail COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/mail.sh"
+    "$<TARGET_FILE:inboxctl>")
+  set_tests_properties(inboxctl_mail PROPERTIES LABELS apps TIMEOUT 300)
+endif()
+
 if(TARGET results AND TARGET inboxctl)
   add_test(NAME inboxctl_results COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/results.sh"
     "$<TARGET_FILE:inboxctl>" "$<TARGET_FILE:results>")

@@ -108,11 +108,28 @@ void add_age(metrics_text& to, const std::string& labels, std::uint64_t waiting,
     to.add(labels, oldest.value_or(0));
 }
 
+void add_mail(metrics_text& to, const std::vector<queue_rows>& all) {
+  bool has_begun = false;
+  for (const auto& each : all) {
+    if (!each.mail)
+      continue;
+    if (!std::exchange(has_begun, true))
+      to.begin("inbox_table_stuck_messages",
+               "Messages that wait for a dead actor, or were set aside",
+               kind::gauge);
+    const auto queue = metrics_text::label("queue", each.queue) + ",";
+    to.add(queue + metrics_text::label("reason", "dead_actor"),
+           static_cast<double>(each.mail->for_dead_jobs));
+    to.add(queue + metrics_text::label("reason", "set_aside"),
+           static_cast<double>(each.mail->set_aside));
+  }
+}
+
 void add_rows(metrics_text& to, const std::vector<queue_rows>& all) {
   to.begin("inbox_table_rows", "Jobs in a queue by state", kind::gauge);
-  for (const auto& [queue, by_state, oldest] : all)
-    for (const auto& [state, rows] : by_state)
-      to.add(metrics_text::label("queue", queue) + ","
+  for (const auto& each : all)
+    for (const auto& [state, rows] : each.by_state)
+      to.add(metrics_text::label("queue", each.queue) + ","
                + metrics_text::label("state", state),
              static_cast<double>(rows));
   to.begin("inbox_table_oldest_ready_seconds",
@@ -121,6 +138,7 @@ void add_rows(metrics_text& to, const std::vector<queue_rows>& all) {
     add_age(to, metrics_text::label("queue", each.queue),
             each.by_state.empty() ? 0 : each.by_state.front().second,
             each.oldest_ready_seconds);
+  add_mail(to, all);
 }
 
 void add_records(metrics_text& to, const std::vector<outbox_records>& all) {

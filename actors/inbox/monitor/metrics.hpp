@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "inbox/actors/service.hpp"
+#include "inbox/admin/mail.hpp"
 #include "inbox/admin/snapshot_holder.hpp"
 
 namespace inbox {
@@ -51,6 +52,8 @@ struct queue_rows {
   std::vector<std::pair<std::string_view, std::uint64_t>> by_state;
   /// How long the oldest row has waited that is due; nothing where none is.
   std::optional<double> oldest_ready_seconds;
+  /// Messages that wait for an operator; nothing if there can be none.
+  std::optional<mail_counts> mail{};
 };
 
 /// What an outbox keeps of one name.

@@ -13,7 +13,16 @@ constexpr auto redrive_example
     "  inboxctl list emails --state dead\n"
     "  inboxctl redrive emails --id 17 --id 23\n"
     "  inboxctl redrive books --id 5 --children\n"
-    "  inboxctl redrive orders --id 9 --from-step charge";
+    "  inboxctl redrive orders --id 9 --from-step charge\n"
+    "  inboxctl redrive accounts --id 4 --skip-message";
+
+constexpr auto wake_example
+  = "Use it after a deployment has changed what workflows wait for. Each "
+    "replays with the current code, and then continues or waits again. No wait "
+    "ends early.\n"
+    "Example:\n"
+    "  inboxctl wake orders --id 17\n"
+    "  inboxctl wake orders";
 
 constexpr auto release_about
   = "Release running jobs, for example those of a dead process";
@@ -39,6 +48,7 @@ struct redrive_line : rows_named {
   bool with_others = false;
   bool children = false;
   std::optional<std::string> from_step;
+  bool skip_message = false;
 };
 
 struct move_line : rows_named {
@@ -58,10 +68,10 @@ expected<exit_code> redrive(const redrive_line& line,
       if (line.to)
         warn_of_stranger(work, queue.description, *line.to);
       const auto run = [&](inbox::admin& admin, const auto& options) {
-        return admin.redrive(
-          queue,
-          {ids_given(line.ids), line.to, true, line.children, line.from_step},
-          options);
+        return admin.redrive(queue,
+                             {ids_given(line.ids), line.to, true, line.children,
+                              line.from_step, line.skip_message},
+                             options);
       };
       return mend({.of = queue,
                    .run = run,
@@ -93,6 +103,27 @@ expected<exit_code> release(const rows_named& line, const surroundings& with) {
                    .other = "is not running in " + line.queue,
                    .warning = "taken from the workers that were running them"},
                   line, work, with);
+    });
+}
+
+expected<exit_code> wake(const rows_named& line, const surroundings& with) {
+  return open_workspace(with, {line.queue})
+    .and_then([&](const workspace& work) {
+      const auto& queue = work.queues.front().queue;
+      const auto run = [&](inbox::admin& admin, const auto& options) {
+        return admin.wake(queue, ids_given(line.ids), options);
+      };
+      return mend(
+        {.of = queue,
+         .run = run,
+         .would = "wake",
+         .did = "woke",
+         .figure = "woken",
+         .row = "workflow",
+         .where = "of " + line.queue,
+         .other = "is not waiting for a signal, a message or a time in "
+                  + line.queue},
+        line, work, with);
     });
 }
 
@@ -156,12 +187,20 @@ void add_redrive(CLI::App& to, action& chosen) {
     ->add_option("--from-step", line->from_step,
                  "Run the workflows again from this step")
     ->type_name("NAME");
+  command->add_flag("--skip-message", line->skip_message,
+                    "Set the message that each workflow received last aside");
   add_with_others(*command, line->with_others);
   command->footer(redrive_example);
 }
 
 void add_release(CLI::App& to, action& chosen) {
   add(to, chosen, "release", release_about, release)->footer(release_example);
+}
+
+void add_wake(CLI::App& to, action& chosen) {
+  add(to, chosen, "wake", "Replay waiting workflows with the current code",
+      wake)
+    ->footer(wake_example);
 }
 
 void add_move(CLI::App& to, action& chosen) {

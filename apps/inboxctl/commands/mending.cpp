@@ -19,6 +19,18 @@ std::string amount(std::uint64_t rows, const row_change& how) {
   return fmt::format("{} {}{}", rows, how.row, rows == 1 ? "" : "s");
 }
 
+std::string mail_note(const row_change& how, const change_result& done) {
+  std::string text;
+  if (const auto count = done.unread_messages; count > 0)
+    text = fmt::format(", with {} unread message{}", count,
+                       count == 1 ? "" : "s");
+  if (const auto count = done.messages_set_aside; count > 0)
+    text += fmt::format("; {} {} {}set aside (see inboxctl mail)", count,
+                        count == 1 ? "message is" : "messages are",
+                        how.deletes ? "still " : "");
+  return text;
+}
+
 void complain_of(const change_result& done, const row_change& how,
                  const reporter& tell) {
   if (!done.lost.empty())
@@ -33,9 +45,10 @@ void complain_of(const change_result& done, const row_change& how,
                          "--children or --from-step NAME",
                          id_text(id)));
   if (done.why)
-    tell.complain(
-      fmt::format("{} {}, rejected by the database: {}", amount(done.kept, how),
-                  done.kept == 1 ? "stays" : "stay", done.why->to_string()));
+    tell.complain(fmt::format(
+      "{} {}{}: {}", amount(done.kept, how), done.kept == 1 ? "stays" : "stay",
+      done.why->native().empty() ? "" : ", rejected by the database",
+      done.why->to_string()));
 }
 
 /// Old rows of a large table take longer to count than to find.
@@ -110,8 +123,8 @@ expected<change_result> change_rows(const row_change& how,
 
 std::string in_words(const row_change& how, const change_result& done,
                      bool dry_run) {
-  return fmt::format("{} {} {}\n", dry_run ? "would " + how.would : how.did,
-                     amount(done.rows, how), how.where);
+  return fmt::format("{} {} {}{}\n", dry_run ? "would " + how.would : how.did,
+                     amount(done.rows, how), how.where, mail_note(how, done));
 }
 
 json to_json(const row_change& how, const change_result& done, bool dry_run) {
@@ -119,6 +132,10 @@ json to_json(const row_change& how, const change_result& done, bool dry_run) {
     {"queue", how.of.name}, {how.figure, done.rows}, {"kept", done.kept}};
   for (const auto& id : done.may_fail_again)
     told["may_fail_again"].push_back(id_json(id));
+  if (done.unread_messages > 0)
+    told["unread_messages"] = done.unread_messages;
+  if (done.messages_set_aside > 0)
+    told["messages_set_aside"] = done.messages_set_aside;
   if (dry_run)
     told["dry_run"] = true;
   return told;

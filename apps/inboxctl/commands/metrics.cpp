@@ -22,6 +22,7 @@ inbox::queue_rows rows_of(const counted& c) {
   inbox::queue_rows all{c.queue, {}, c.counts.oldest_ready_seconds};
   for (const auto state : inbox::job_states)
     all.by_state.emplace_back(to_string(state), c.counts.count(state));
+  all.mail = c.counts.mail;
   return all;
 }
 

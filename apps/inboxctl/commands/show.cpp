@@ -6,6 +6,7 @@
 
 #include "job_status.hpp"
 #include "json_text.hpp"
+#include "mail_list.hpp"
 #include "octets.hpp"
 #include "step_list.hpp"
 #include "text_table.hpp"
@@ -20,13 +21,18 @@ namespace {
 
 constexpr auto show_example
   = "Also finds dead letters. The history and the payload are printed last,\n"
-    "and then the steps, waits and children of a workflow.\n"
+    "and then the steps, waits, children and mail of a workflow.\n"
+    "A durable actor's payload is its state.\n"
     "Example:\n"
-    "  inboxctl show emails 17";
+    "  inboxctl show emails 17\n"
+    "  inboxctl show accounts ada --by-key";
+
+constexpr std::uint32_t shown_messages = 10;
 
 struct row_shown {
   std::string queue;
   std::string id;
+  bool is_by_key = false;
 };
 
 struct found_job {
@@ -34,14 +40,21 @@ struct found_job {
   bool is_dead = false;
   std::vector<inbox::step_summary> steps{};
   inbox::workflow_status status{};
+  inbox::mail_page mail{};
 };
 
-expected<found_job> read_row(const row_shown& which, const workspace& work) {
+expected<found_job> read_row(row_shown which, const workspace& work) {
   using enum inbox::job_location;
   const auto& of = work.queues.front().queue;
   auto admin = open_admin(work);
   if (!admin)
     return tl::unexpected{admin.error()};
+  if (which.is_by_key) {
+    const auto id = find_actor(*admin, of, which.id);
+    if (!id)
+      return tl::unexpected{id.error()};
+    which.id = id_text(*id);
+  }
   for (const auto where : {queue, dead_letters}) {
     auto found = admin->show(of, which.id, where).map_error(explaining(of));
     if (!found)
@@ -50,10 +63,16 @@ expected<found_job> read_row(const row_shown& which, const workspace& work) {
       return admin->steps(of, which.id)
         .map_error(explaining(of))
         .map([&](std::vector<inbox::step_summary> steps) {
+          // The steps of a job that has a mailbox need the same privileges.
+          auto mail = steps.empty()
+                        ? inbox::mail_page{}
+                        : admin->mail(of, which.id, {.limit = shown_messages})
+                            .value_or(inbox::mail_page{});
           return found_job{
             std::move(**found), where == dead_letters, std::move(steps),
             where == queue ? read_status(work, *admin, of, which.id)
-                           : inbox::workflow_status{}};
+                           : inbox::workflow_status{},
+            std::move(mail)};
         });
   }
   return inbox::refuse(inbox::errc::statement, which.queue
@@ -113,6 +132,8 @@ void print_text(const found_job& job, const inbox::table& of) {
     lines.push_back({"(state)", "cancelled"});
   std::cout << aligned(lines) << rest.str()
             << steps_text(job.steps, job.status.is_cancelled);
+  if (!job.mail.messages.empty())
+    std::cout << "\nmail:\n" << mail_text(job.mail);
 }
 
 void print_json(const found_job& job, const inbox::table& of) {
@@ -122,6 +143,11 @@ void print_json(const found_job& job, const inbox::table& of) {
     auto steps = document(steps_json(job.steps));
     steps.pop_back();
     line.insert(line.rfind('}'), ",\"workflow_steps\":" + steps);
+  }
+  if (!job.mail.messages.empty()) {
+    auto mail = document(mail_json(job.mail));
+    mail.pop_back();
+    line.insert(line.rfind('}'), ",\"workflow_mail\":" + mail);
   }
   std::ranges::replace(line, '\n', ' '); // between the values of a JSON column
   std::cout << line << '\n';
@@ -145,6 +171,7 @@ void add_show(CLI::App& to, action& chosen) {
   auto* command = to.add_subcommand("show", "Show all fields of a job");
   command->add_option("QUEUE", which->queue, "The queue")->required();
   command->add_option("ID", which->id, "The job's id")->required();
+  command->add_flag("--by-key", which->is_by_key, "ID is the job's unique key");
   command->footer(show_example);
   command->callback([which, &chosen] {
     chosen = [which](const surroundings& with) {

@@ -20,6 +20,10 @@ namespace detail {
 struct admin_call;
 } // namespace detail
 
+/// Sends requests through a `Target`; see "inbox/steps/ask.hpp".
+template <class Target>
+struct ask_target;
+
 /// Inspects and changes queues and outboxes, whichever processes serve them.
 ///
 /// Calls block and return errors as values. They share one connection, which
@@ -162,6 +166,40 @@ public:
                                             const value& id);
   /// Sends a signal or a message to a workflow; see `send_signal`.
   expected<signal_result> signal(const subscription& queue, job_signal signal);
+  /// Makes waiting workflows due, so that they replay with the current code and
+  /// wait again. No wait ends early. With no ids, wakes all of the queue.
+  /// A job that does not wait, or waits for children, is reported as `missing`.
+  expected<change_result> wake(const subscription& queue,
+                               const std::vector<value>& ids,
+                               const change_options& options = {});
+
+  /// The id of the unfinished job with that key, or else of the newest dead
+  /// one, or else of the newest. @returns `errc::no_such_job`.
+  expected<value> find_by_key(const subscription& queue,
+                              const std::string& unique_key);
+  /// The payload of the unfinished or dead job with that key, which is a
+  /// durable actor's last committed state. @returns `errc::no_such_job`.
+  expected<std::string> actor_state(const subscription& queue,
+                                    const std::string& unique_key);
+  /// Lists a workflow's messages. With a NULL id, lists those that were set
+  /// aside in the whole queue. @returns `errc::no_such_job`.
+  expected<mail_page> mail(const subscription& queue, const value& id,
+                           const mail_options& options = {});
+  /// Takes a message from a waiting or dead workflow, and fails it if it is a
+  /// request. The steps after a received message run again, for the next one.
+  /// @returns `errc::conflict` while the workflow runs, and
+  ///          `errc::invalid_setting` if it has no such message.
+  expected<void> set_aside(const subscription& queue, const value& id,
+                           const set_aside_options& which);
+  /// Moves a message that was set aside to the end of the mailbox, without its
+  /// message key. It goes to the job that has the actor's unique key by now.
+  /// @param topic replaces the message's; required if that is unknown.
+  expected<signal_result> resend_message(const subscription& queue,
+                                         const value& id, std::int64_t number,
+                                         const std::string& topic = {});
+  /// Deletes a message that was set aside.
+  expected<void> discard_message(const subscription& queue, const value& id,
+                                 std::int64_t number);
 
   /// Reads a job's state, result or error, and progress.
   /// @returns `errc::no_such_job`, and `errc::missing_role` for a table without
@@ -212,6 +250,8 @@ public:
                                    const doctor_options& options = {});
 
 private:
+  friend struct ask_target<admin>;
+
   template <class Work>
   std::invoke_result_t<Work, const detail::admin_call&>
   run(const subscription& queue, Work work);

@@ -5,6 +5,7 @@
 #include "inbox/statements/announcement.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/store/dead_letters.hpp"
+#include "inbox/store/mail_view.hpp"
 #include "inbox/store/mend.hpp"
 
 namespace inbox {
@@ -114,6 +115,7 @@ expected<change_result> admin::redrive(const subscription& queue,
       })
       .map([&repair](change_result done) {
         done.may_fail_again = repair.find_unrepaired();
+        done.messages_set_aside = repair.messages_set_aside();
         return done;
       });
   });
@@ -155,7 +157,12 @@ expected<change_result> admin::prune(const subscription& queue,
   const auto rows = which.dead ? mending::rows::dead : mending::rows::finished;
   return run(queue, [&](const admin_call& call) {
     return change_jobs(call, {.of = queue, .which = rows}, {}, options,
-                       host_now() - which.older_than);
+                       host_now() - which.older_than)
+      .map([&call](change_result done) {
+        if (const auto mail = store::count_mail(call.tables(), false))
+          done.messages_set_aside = mail->set_aside;
+        return done;
+      });
   });
 }
 

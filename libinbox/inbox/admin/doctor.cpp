@@ -6,6 +6,7 @@
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/control_check.hpp"
 #include "inbox/admin/diagnosis.hpp"
+#include "inbox/admin/mail_checks.hpp"
 #include "inbox/admin/old_snapshot.hpp"
 #include "inbox/admin/service_needs.hpp"
 #include "inbox/admin/stuck_waits.hpp"
@@ -260,6 +261,7 @@ expected<findings> admin::doctor(const subscription& queue,
         && !is_standard_table(queue.description))
       find_unknown_groups(call, all);
     find_stuck_waits(call, all);
+    check_mail(call.tables(), all);
     adopt::find_table_risks(call.link, **pool_.to, queue, all);
     return add_diagnosis(call, options, all).map([&] {
       if (const auto others = others_among_dead(queue, settings_.queues))

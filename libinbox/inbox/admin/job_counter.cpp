@@ -83,6 +83,7 @@ expected<queue_stats> job_counter::count(connection& link,
         jobs_in_state(stats, job_state::dead) = jobs.dead;
       else
         jobs_in_state(stats, job_state::processed) = jobs.processed;
+      stats.discarded = scope == count_scope::dead ? 0 : jobs.discarded;
       return stats;
     });
   return execute(link, *query(scope), queue_)

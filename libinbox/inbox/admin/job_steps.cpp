@@ -1,6 +1,7 @@
 #include <nlohmann/json.hpp>
 
 #include "inbox/admin/call.hpp"
+#include "inbox/admin/forgotten_steps.hpp"
 #include "inbox/store/children.hpp"
 #include "inbox/store/mailbox.hpp"
 #include "inbox/store/signals.hpp"
@@ -81,7 +82,8 @@ summarize_run(const detail::admin_call& call, std::string_view run_id) {
     return tl::make_unexpected(std::move(records).error());
   // The waiting signals of a race have the race's own record beside them.
   std::erase_if(*records, [](const step_record& record) {
-    return record.position == 0 && record.state == step_state::waiting;
+    return is_companion(record)
+           || (record.position == 0 && record.state == step_state::waiting);
   });
   for (auto& record : *records)
     if (record.kind == step_kind::mailbox)
@@ -130,12 +132,7 @@ expected<signal_result> admin::signal(const subscription& queue,
         if (!signal.key)
           signal.job = std::move(ids.front());
         return commit_signal(call.link, call.sql, call.queue, signal,
-                             host_now());
-      })
-      .map([&call](signal_result result) {
-        if (result == signal_result::delivered)
-          call.wake(call.queue);
-        return result;
+                             host_now(), [&call] { call.wake(call.queue); });
       });
   });
 }

@@ -3,8 +3,10 @@
 #include <algorithm>
 
 #include "inbox/admin/family_cancel.hpp"
+#include "inbox/admin/forgotten_steps.hpp"
 #include "inbox/store/children.hpp"
 #include "inbox/store/jobs.hpp"
+#include "inbox/store/mail_view.hpp"
 #include "inbox/store/steps.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -14,50 +16,11 @@ namespace {
 
 constexpr std::size_t most_checked_redrives = 1000;
 
-auto find_reached_step(const std::vector<step_record>& records,
-                       const std::string& name) {
-  return std::ranges::find_if(records, [&name](const step_record& record) {
-    return record.name == name && record.kind != step_kind::mailbox
-           && record.kind != step_kind::restart
-           && record.kind != step_kind::cancel;
-  });
-}
-
-/// What a sender has sent is input, which a second run needs again.
-bool holds_input(const step_record& record) {
-  const bool has_come = record.state == step_state::done
-                        || record.state == step_state::rejected;
-  return record.kind != step_kind::step && record.kind != step_kind::sleep
-         && record.kind != step_kind::children
-         && (has_come || record.kind == step_kind::cancel);
-}
-
-/// The records that a redrive from that step deletes. Positions give the order,
-/// because an early signal has the time at which it was sent. A `receive` that
-/// timed out stays if a later one has a message, which it must not overtake.
-std::vector<step_record> records_from(const std::vector<step_record>& records,
-                                      const std::optional<std::string>& name) {
-  const auto first = find_reached_step(records, name.value_or(""));
-  if (first == records.end())
-    return {};
-  const bool is_rejected = first->state == step_state::rejected;
-  if (first->position == 0)
-    return std::vector(is_rejected ? 1 : 0, *first);
-  std::int64_t last_message = 0;
-  for (const auto& record : records)
-    if (record.kind == step_kind::message && record.state == step_state::done)
-      last_message = std::max<std::int64_t>(last_message, record.position);
-  std::vector<step_record> forgotten;
-  std::ranges::copy_if(
-    records, std::back_inserter(forgotten), [&](const step_record& record) {
-      if (&record == &*first && is_rejected)
-        return true;
-      return record.position >= first->position && !holds_input(record)
-             && record.kind != step_kind::mailbox
-             && (record.kind != step_kind::message
-                 || record.position > last_message);
-    });
-  return forgotten;
+const step_record* first_forgotten(std::span<const step_record> records,
+                                   const redrive_options& which) {
+  return which.skip_message
+           ? find_last_message(records)
+           : find_reached_step(records, which.from_step.value_or(""));
 }
 
 /// The names of the waits for children that a repair leaves alone. The workflow
@@ -124,8 +87,12 @@ expected<void> check_key_is_free(const detail::admin_call& call,
 } // namespace
 
 expected<void> workflow_repair::prepare(bool dry_run) {
-  if (!which_.children && !which_.from_step)
+  if (!which_.children && !which_.from_step && !which_.skip_message)
     return {};
+  if (which_.skip_message && (which_.children || which_.from_step))
+    return refuse(errc::invalid_setting,
+                  "skipping a message forgets the steps and children after it; "
+                  "leave out the other repairs");
   if (which_.ids.empty() || which_.to)
     return refuse(errc::invalid_setting,
                   "children and steps are repaired for named jobs in their own "
@@ -151,15 +118,20 @@ expected<void> workflow_repair::prepare_job(const value& id, bool dry_run) {
   const auto records = store::read_steps(call_.tables(), run_id);
   if (!records)
     return tl::make_unexpected(records.error());
-  const auto forgotten = records_from(*records, which_.from_step);
+  const auto* first = first_forgotten(*records, which_);
+  if (which_.skip_message && !first)
+    return refuse(errc::invalid_setting,
+                  "job " + id.view().to_display()
+                    + " has no received message; inboxctl mail lists its "
+                      "unread ones, and sets one aside");
+  const auto forgotten = records_from(*records, first);
   if (const auto& step = which_.from_step) {
-    const auto first = find_reached_step(*records, *step);
-    if (first != records->end() && first->position == 0 && forgotten.empty())
+    if (first && first->position == 0 && forgotten.empty())
       return refuse(errc::invalid_setting,
                     "the signal \"" + to_printable(*step, 60)
                       + "\" came early, so its place "
                         "in the workflow is unknown; name the step after it");
-    if (first == records->end())
+    if (!first)
       return refuse(errc::invalid_setting,
                     "job " + id.view().to_display()
                       + " has no record of a step \"" + to_printable(*step, 60)
@@ -249,37 +221,49 @@ expected<void> workflow_repair::on_redriven(std::span<const value> ids) {
   if (!call_.queue.description.has(column_role::run_id)
       || redriven_.size() >= most_checked_redrives + which_.ids.size())
     return {};
-  return store::in_chunks(ids,
-                          [this](std::span<const value> some, std::size_t) {
-                            return store::read_states(call_.tables(), some)
-                              .and_then([this](const std::vector<row>& jobs) {
-                                expected<void> done;
-                                for (const auto& job : jobs) {
-                                  const auto id = value::copy_of(job.at(0));
-                                  const auto run_id = store::text_at(job, 1);
-                                  if (run_id.empty())
-                                    continue;
-                                  redriven_.emplace_back(id, run_id);
-                                  if (done && which_.from_step)
-                                    done = forget_steps(run_id);
-                                  if (done && which_.children)
-                                    done = wait_for_children(id, run_id);
-                                }
-                                return done;
-                              });
-                          });
+  return store::in_chunks(
+    ids, [this](std::span<const value> some, std::size_t) {
+      return store::read_states(call_.tables(), some)
+        .and_then([this](const std::vector<row>& jobs) {
+          expected<void> done;
+          for (const auto& job : jobs) {
+            const auto id = value::copy_of(job.at(0));
+            const auto run_id = store::text_at(job, 1);
+            if (run_id.empty())
+              continue;
+            redriven_.emplace_back(id, run_id);
+            if (done && (which_.from_step || which_.skip_message))
+              done = forget_steps(id, run_id);
+            if (done && which_.children)
+              done = wait_for_children(id, run_id);
+          }
+          return done;
+        });
+    });
 }
 
-expected<void> workflow_repair::forget_steps(const value& run_id) const {
+/// A rejected message is only deleted if the user may not use inbox_messages.
+expected<void> workflow_repair::forget_steps(const value& id,
+                                             const std::string& run_id) {
   const auto tables = call_.tables();
-  return store::read_steps(tables, id_text(run_id))
-    .and_then([&](const std::vector<step_record>& records) {
-      expected<void> done;
-      for (const auto& record : records_from(records, which_.from_step))
-        done = done.and_then(
-          [&] { return store::delete_step(tables, run_id, record); });
-      return done;
-    });
+  const auto records = store::read_steps(tables, run_id);
+  if (!records)
+    return tl::make_unexpected(records.error());
+  const auto* first = first_forgotten(*records, which_);
+  if (!first)
+    return {};
+  const bool is_rejected = first->kind == step_kind::message
+                           && first->state == step_state::rejected;
+  if (!which_.skip_message && !(is_rejected && store::can_read_mail(tables)))
+    return forget_records(tables, run_id, records_from(*records, first));
+  const auto reason = is_rejected
+                        ? "it does not decode in \"" + first->name + '"'
+                        : "skipped by a redrive, in \"" + first->name + '"';
+  return store::lock_mail_owner(tables, id)
+    .and_then([&](const store::mail_owner& job) {
+      return set_received_aside(tables, job, *records, *first, reason);
+    })
+    .map([this] { ++messages_set_aside_; });
 }
 
 /// A workflow waits again by its replay. Any other parent is put back to wait

@@ -22,18 +22,23 @@ public:
   /// out.
   [[nodiscard]] std::vector<value> find_unrepaired() const;
 
+  [[nodiscard]] std::uint64_t messages_set_aside() const noexcept {
+    return messages_set_aside_;
+  }
+
 private:
   expected<void> prepare_job(const value& id, bool dry_run);
   expected<void> repair_children(const std::string& run_id,
                                  const std::vector<std::string>& settled);
   expected<void> repair_child(const child_status& child);
-  expected<void> forget_steps(const value& run_id) const;
+  expected<void> forget_steps(const value& id, const std::string& run_id);
   expected<void> wait_for_children(const value& id, const value& run_id) const;
 
   admin& api_;
   const detail::admin_call& call_;
   const redrive_options& which_;
   std::vector<std::pair<value, std::string>> redriven_; ///< ids and run ids
+  std::uint64_t messages_set_aside_ = 0;
 };
 
 } // namespace inbox

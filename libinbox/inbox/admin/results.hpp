@@ -3,6 +3,7 @@
 #include <map>
 #include <vector>
 
+#include "inbox/admin/mail.hpp"
 #include "inbox/admin/record_counts.hpp"
 #include "inbox/values/error.hpp"
 #include "inbox/values/job_state.hpp"
@@ -19,6 +20,10 @@ struct queue_stats {
   std::vector<std::pair<std::string, std::uint64_t>> attempts;
   /// Unfinished jobs by the attempts made, a running one included.
   std::map<std::uint64_t, std::uint64_t> attempts_made{};
+  /// Set by `admin::stats`, if it can read the messages of workflows.
+  std::optional<mail_counts> mail{};
+  /// The processed jobs that expired, or were replaced, dropped or cancelled.
+  std::uint64_t discarded = 0;
 
   /// The number of jobs in that state.
   std::uint64_t count(job_state state) const noexcept {
@@ -40,6 +45,7 @@ struct job_summary {
   /// How often it was started, a running attempt included. `attempt` is the
   /// column as stored, whose meaning depends on the form. NULL if unknown.
   value attempts_made{};
+  bool is_discarded = false; ///< It is processed, but did not succeed.
 };
 
 class table;
@@ -92,6 +98,11 @@ struct change_result {
   /// good or a value that was rejected, and so will probably fail again. Only
   /// the first 1,000 jobs are checked.
   std::vector<value> may_fail_again{};
+  /// Unread messages that `prune` deletes with dead letters, or would delete.
+  std::uint64_t unread_messages = 0;
+  /// Messages that `redrive` has set aside. After `prune`: all of the queue
+  /// that are set aside, which stay.
+  std::uint64_t messages_set_aside = 0;
 };
 
 /// The result of cancelling one job.
@@ -101,6 +112,9 @@ enum class cancel_state : std::uint8_t {
   not_found,   ///< The queue has no unfinished job with that id.
   not_tried,   ///< The call was stopped first.
   cleaning_up, ///< The workflow was asked to clean up, and ends by itself.
+  /// The cancel is recorded, but the workflow may finish without receiving it.
+  requested,
+  too_late, ///< The workflow has finished or died without cleaning up.
 };
 
 /// The slots of a schedule.

@@ -60,7 +60,7 @@ expected<void> schema_completion::add_shared_tables() const {
     .and_then([this] {
       return add_workflow_tables_unless({"inbox_steps", "inbox_fan_outs",
                                          "inbox_children", "inbox_messages",
-                                         "inbox_processes"});
+                                         "inbox_processes", "inbox_replies"});
     });
 }
 

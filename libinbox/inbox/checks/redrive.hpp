@@ -22,6 +22,9 @@ struct redrive_options {
   /// after it. Signals and messages that came stay, unless it names a rejected
   /// one. It needs `ids`, and an `admin`.
   std::optional<std::string> from_step{};
+  /// Sets the message that each workflow received last aside, and forgets the
+  /// steps after it. It needs `ids`, and an `admin`.
+  bool skip_message = false;
 };
 
 } // namespace inbox

@@ -1,5 +1,6 @@
 #include "inbox/store/leaving_jobs.hpp"
 
+#include "inbox/store/mail_view.hpp"
 #include "inbox/store/steps.hpp"
 #include "inbox/store/workflow_tables.hpp"
 
@@ -44,6 +45,12 @@ void leaving_jobs::note(const row& job) {
     children_.push_back({.link = std::move(link),
                          .state = child_state::moved,
                          .text = "the job was moved to " + change_.to->name});
+}
+
+expected<std::uint64_t> leaving_jobs::count_unread() const {
+  if (run_ids_.empty() || !store::can_read_mail(batch_.tables()))
+    return 0;
+  return store::count_unread_of(batch_.tables(), run_ids_);
 }
 
 expected<void> leaving_jobs::finish() {

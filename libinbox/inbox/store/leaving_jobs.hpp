@@ -20,6 +20,9 @@ public:
   /// Reads the jobs' links while their rows are still there.
   expected<void> read(std::span<const value> ids);
 
+  /// The unread messages of the jobs that were read.
+  expected<std::uint64_t> count_unread() const;
+
   /// Counts children as ended, deletes pruned runs, and tells the fan-outs of
   /// a parent that its row is in another table now.
   expected<void> finish();

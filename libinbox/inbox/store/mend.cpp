@@ -68,7 +68,10 @@ expected<mended> mend(connection& on, const dialect& speaks, mending what,
       mender rows{on, speaks, by, what, how};
       if (!ids.empty())
         return rows.named(ids);
-      return how.dry_run ? rows.count() : rows.all();
+      const bool counts_mail = what.which == mending::rows::dead
+                               && what.deletes()
+                               && what.of.description.has(column_role::run_id);
+      return how.dry_run && !counts_mail ? rows.count() : rows.all();
     })
     .map([&](mended done) {
       done.lost = std::move(*lost);
@@ -86,9 +89,9 @@ expected<mended> redrive(connection& on, const dialect& speaks,
                          const subscription& queue,
                          const redrive_options& which,
                          const mending_options& how) {
-  if (which.children || which.from_step)
+  if (which.children || which.from_step || which.skip_message)
     return refuse(errc::invalid_setting,
-                  "children and from_step need admin::redrive");
+                  "children, from_step and skip_message need admin::redrive");
   auto to = queue;
   if (which.to)
     to.settings.group = which.to;

@@ -1,10 +1,27 @@
 #include "inbox/store/mender.hpp"
 
+#include <algorithm>
+
 #include "inbox/statements/bindings.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/store/leaving_jobs.hpp"
+#include "inbox/store/redrive_check.hpp"
 
 namespace inbox {
+
+namespace {
+
+/// Adds the unread messages that would be deleted with these jobs.
+expected<void> add_unread(leaving_jobs links, const mending& what,
+                          std::span<const value> ids, std::uint64_t& sum) {
+  if (what.which != mending::rows::dead || !what.deletes())
+    return {};
+  return links.read(ids)
+    .and_then([&links] { return links.count_unread(); })
+    .map([&sum](std::uint64_t unread) { sum += unread; });
+}
+
+} // namespace
 
 mender::mender(connection& on, const dialect& sql, const mending_statements& by,
                const mending& what, const mending_options& how)
@@ -56,7 +73,8 @@ expected<mended> mender::all() {
       if (auto done = change_page(by_.some, {&rest[at], by_.page}, found);
           !done)
         return ended(std::move(done.error()));
-      if (at + by_.page <= count && how_.goes_on && !how_.goes_on(sum_.rows))
+      if (at + by_.page <= count && !how_.dry_run && how_.goes_on
+          && !how_.goes_on(sum_.rows))
         return std::move(sum_);
     }
     if (is_last_scan)
@@ -78,6 +96,11 @@ expected<mended> mender::pages(const statement& first, const value& from) {
 
 expected<void> mender::change_page(const statement& find, ids by,
                                    std::vector<value>& found) {
+  if (how_.dry_run) { // locks nothing, so that a reader can count
+    std::ranges::unique_copy(by, std::back_inserter(found));
+    sum_.rows += found.size();
+    return add_unread({on_, sql_, what_}, what_, found, sum_.unread_messages);
+  }
   const auto done = change_found(find, by, found);
   return done ? done : each_alone(found, done.error());
 }
@@ -117,15 +140,30 @@ expected<bool> mender::alone(const value& id) {
 
 expected<void> mender::change_found(const statement& find, ids by,
                                     std::vector<value>& found) {
+  store::redrive_check check;
+  std::uint64_t unread = 0;
   const auto change = [&] {
-    return run(find, by).and_then([&](const execution& answer) {
-      found = first_values(*answer.rows);
-      return how_.dry_run ? expected<std::uint64_t>{found.size()}
-                          : change_with_links(found);
-    });
+    return run(find, by)
+      .and_then([&](const execution& answer) {
+        found = first_values(*answer.rows);
+        return store::check_redriven({on_, sql_, what_.of}, what_, found,
+                                     how_.now);
+      })
+      .and_then([&](store::redrive_check checked) {
+        check = std::move(checked);
+        return add_unread({on_, sql_, what_}, what_, check.allowed, unread);
+      })
+      .and_then([&] {
+        return how_.dry_run ? expected<std::uint64_t>{check.allowed.size()}
+                            : change_with_links(check.allowed);
+      });
   };
-  return store::transact(on_, change).map([this](std::uint64_t rows) {
+  return store::transact(on_, change).map([&](std::uint64_t rows) {
+    sum_.kept += found.size() - check.allowed.size();
+    if (!sum_.why)
+      sum_.why = std::move(check.why);
     sum_.rows += rows;
+    sum_.unread_messages += unread;
   });
 }
 

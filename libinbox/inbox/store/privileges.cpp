@@ -132,6 +132,16 @@ bool cannot_create_control_table(const executor& tables) {
   return is_forbidden(tables, "PREPARE inbox_probe FROM ?", {literal});
 }
 
+/// MySQL hides a forbidden table.
+bool can_read(const executor& tables, std::string_view table) {
+  if (tables.sql.name() != "postgres")
+    return tables.exists(table) == true;
+  return tables.any(
+           "SELECT 1 WHERE has_table_privilege(to_regclass(?::text), 'SELECT')",
+           {tables.sql.quote_table(own_table(*tables.of.name, table))})
+         == true;
+}
+
 bool refuses_writes(const executor& tables) {
   if (tables.sql.name() == "sqlite") // its dialect checks the file and folder
     return false;

@@ -35,4 +35,8 @@ bool cannot_create_control_table(const executor& tables);
 /// closed if it does.
 bool refuses_writes(const executor& tables);
 
+/// Whether that table of the library exists, and the user may read it. Runs no
+/// statement that fails, so it is safe in a transaction.
+bool can_read(const executor& tables, std::string_view table);
+
 } // namespace inbox::store

@@ -48,6 +48,7 @@ void queue_look::take(count_scope scope, const queue_stats* result,
       break;
     case count_scope::processed:
       processed_.take(count_in(result, job_state::processed), at);
+      discarded_ = result ? result->discarded : 0;
       break;
     case count_scope::dead: dead_ = count_in(result, job_state::dead); break;
   }
@@ -88,6 +89,7 @@ queue_rows queue_look::to_rows(std::string queue) const {
     all.by_state.emplace_back("processed", *processed_.count);
   if (dead_)
     all.by_state.emplace_back("dead", *dead_);
+  all.mail = mail_;
   return all;
 }
 
@@ -99,6 +101,7 @@ page_json queue_look::to_json() const {
           {"in_work", in_work()},
           {"delayed", delayed_},
           {"processed", or_null(processed_.count)},
+          {"discarded", discarded_},
           {"dead", or_null(dead_)},
           {"oldest_ready_seconds", or_null(waits())},
           {"finished_a_second", or_null(finished_a_second())}};

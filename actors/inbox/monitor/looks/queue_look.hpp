@@ -27,6 +27,7 @@ public:
 
   std::uint64_t dead() const noexcept { return dead_.value_or(0); }
   bool has_counted_dead() const noexcept { return dead_.has_value(); }
+  void take_mail(std::optional<mail_counts> counts) noexcept { mail_ = counts; }
   void take_last_death(time_point at) noexcept { died_at_ = at; }
 
   std::uint64_t ready() const noexcept { return due_ - in_locks(); }
@@ -85,9 +86,11 @@ private:
   std::uint64_t leased_ = 0;
   std::uint64_t delayed_ = 0;
   std::optional<double> oldest_seconds_;
+  std::uint64_t discarded_ = 0;
   growth processed_; ///< of those that the table keeps
   growth finished_;  ///< as services tell
   std::optional<std::uint64_t> dead_;
+  std::optional<mail_counts> mail_;
   time_point died_at_{}; ///< of the latest dead letter
 };
 

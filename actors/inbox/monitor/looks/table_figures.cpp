@@ -1,6 +1,7 @@
 #include "inbox/monitor/looks/table_figures.hpp"
 
 #include "inbox/admin/admin.hpp"
+#include "inbox/store/mail_view.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox::actors {
@@ -37,6 +38,17 @@ void table_figures::add_queue(const service_table& table,
   for (const auto scope : at.counter.scopes())
     to.push_back(
       [this, &at, scope](connection& on) { return look(on, at, scope); });
+  if (table.of.description.has(column_role::run_id))
+    to.emplace_back([this, &at](connection& database) {
+      std::unique_lock lock{mutex_};
+      const bool has_dead = at.now.dead() > 0 || !at.now.has_counted_dead();
+      lock.unlock();
+      const auto counts = store::count_mail(
+        {database, at.in->speaks(), at.counter.queue()}, has_dead);
+      lock.lock();
+      at.now.take_mail(counts);
+      return expected<void>{};
+    });
 }
 
 void table_figures::add_records(const service_table& table,

@@ -46,6 +46,10 @@ expected<page_json> cancel_jobs(admin& api, const subscription& queue,
 expected<page_json> retry_jobs(admin& api, const subscription& queue,
                                const std::vector<value>& ids);
 
+/// Wakes waiting workflows.
+expected<page_json> wake_jobs(admin& api, const subscription& queue,
+                              const std::vector<value>& ids);
+
 /// The last and next time of a schedule, or the `error` of reading them.
 page_json schedule_json(admin& api, const subscription& queue,
                         const std::string& name, const std::string& cron);
@@ -53,7 +57,7 @@ page_json schedule_json(admin& api, const subscription& queue,
 /// An outbox's counts, lag and first waiting records.
 expected<page_json> outbox_json(admin& api, const subscription& outbox);
 
-/// Adds `steps` to a job's view, or `steps_error` if they cannot be read.
+/// Adds `steps` and `mail` to a job's view, or `steps_error`.
 page_json with_steps(page_json view, admin& api, const subscription& queue,
                      const value& id);
 

@@ -51,6 +51,7 @@ redrive_options redrive_options_of(std::string_view body,
                         .children = field_of(body, "children") == true};
   if (const auto step = field_of(body, "from_step"); step.is_string())
     which.from_step = step.get<std::string>();
+  which.skip_message = field_of(body, "skip_message") == true;
   return which;
 }
 
@@ -175,6 +176,12 @@ void page_routes::add_actions(page_server& server) {
     return read_selection(request.body).and_then([&](const auto& ids) {
       return questions_.change(
         [&](admin& api) { return retry_jobs(api, queue, ids); });
+    });
+  });
+  post("/api/wake", [this](const auto& queue, const page_request& request) {
+    return read_selection(request.body).and_then([&](const auto& ids) {
+      return questions_.change(
+        [&](admin& api) { return wake_jobs(api, queue, ids); });
     });
   });
   post("/api/redrive", [this](const auto& queue, const page_request& request) {

@@ -47,6 +47,19 @@ page_json step_json(const step_summary& step) {
           {"children", std::move(children)}};
 }
 
+page_json mail_page_json(const mail_page& page) {
+  auto all = page_json::array();
+  for (const auto& message : page.messages)
+    all.push_back({{"state", to_string(message.state)},
+                   {"name", message.state == mail_state::received
+                              ? message.step
+                              : std::to_string(message.number)},
+                   {"topic", message.topic},
+                   {"value", to_printable(message.json, step_result_length)},
+                   {"reason", message.reason}});
+  return {{"messages", std::move(all)}, {"has_more", page.has_more}};
+}
+
 void add_status(page_json& job, const workflow_status& status) {
   job["is_child"] = status.is_child;
   job["is_cancelled"] = status.is_cancelled;
@@ -100,7 +113,18 @@ page_json with_steps(page_json view, admin& api, const subscription& queue,
   view["steps"] = page_json::array();
   for (const auto& step : *steps)
     view["steps"].push_back(step_json(step));
+  if (steps->empty())
+    return view;
+  if (const auto mail = api.mail(queue, id); mail && !mail->messages.empty())
+    view["mail"] = mail_page_json(*mail);
   return view;
+}
+
+expected<page_json> wake_jobs(admin& api, const subscription& queue,
+                              const std::vector<value>& ids) {
+  return api.wake(queue, ids).map([](const change_result& done) {
+    return page_json{{"woken", done.rows}};
+  });
 }
 
 } // namespace inbox::actors

@@ -46,7 +46,9 @@ export const jobActions = [{
       ? " A child runs again, but its parent still sees it as dead, until you redrive the parent with its children." : ""),
   fields: (selected) => selected.some((job) => job.has_steps) ? [
     {name: "children", label: "Also run its dead children again", type: "checkbox"},
-    {name: "from_step", label: "Run again from this step (optional)"}] : [],
+    {name: "from_step", label: "Run again from this step (optional)"},
+    ...(selected.some((job) => job.has_received)
+      ? [{name: "skip_message", label: "Set the message that it received last aside", type: "checkbox"}] : [])] : [],
   report: ({redriven, kept, why, may_fail_again: unrepaired}, asked, {name}) =>
     `Returned ${jobs(redriven)} to ${name}.` + skipped(kept, why)
     + skipped(asked - redriven - kept, "no longer among the dead letters")
@@ -62,6 +64,14 @@ export const jobActions = [{
     `Made ${jobs(retried)} due now.`
     + skipped(missing.length, "no longer delayed, or waiting for children"),
 }, {
+  path: "wake",
+  label: "Wake",
+  states: ["waiting"],
+  question: (amount) => `Wake ${amount}?`,
+  effect: () => "Each replays with the current code, and waits again unless that code finds a signal or a message. No wait ends early.",
+  report: ({woken}, asked) =>
+    `Woke ${jobs(woken)}.` + skipped(asked - woken, "no longer waiting, or waiting for children"),
+}, {
   path: "cancel",
   label: "Cancel",
   states: ["ready", "delayed", "waiting", "in-work"],
@@ -71,9 +81,13 @@ export const jobActions = [{
     + "If one is running, its handler is asked to stop. This cannot be undone.",
   fields: (selected) => selected.some((job) => job.handles_cancel)
     ? [{name: "force", label: "Do not let the workflow clean up", type: "checkbox"}] : [],
-  report: ({cancelled, running, missing, cleaning_up: cleaningUp}) =>
-    `Cancelled ${jobs(cancelled.length)}.` + skipped(missing.length, "already finished")
+  report: ({cancelled, running, missing, cleaning_up: cleaningUp, requested, too_late: tooLate,
+            unread_messages: unread = 0, completed = 0}) =>
+    `Cancelled ${jobs(cancelled.length - completed)}.` + skipped(missing.length + completed, "already finished")
     + (cleaningUp?.length > 0 ? ` Cleaning up first: ${cleaningUp.join(", ")}.` : "")
+    + (requested ? ` Not received yet, so they may still finish: ${requested.join(", ")}.` : "")
+    + (tooLate ? ` Ended without a clean-up: ${tooLate.join(", ")}.` : "")
+    + (unread > 0 ? ` Unread messages that will not be handled: ${count(unread)}.` : "")
     + (running.length > 0 ? ` Still running after 10 s: ${running.join(", ")}.` : ""),
 }];
 

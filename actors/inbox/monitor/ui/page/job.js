@@ -4,7 +4,7 @@ import {changeJobs, jobActions, sendSignal} from "./actions.js";
 import {ask} from "./ask.js";
 import {indentJson, progressBar, stateBadge, stateOf, waitWords} from "./job_parts.js";
 import {amendRoute, byId, linkTo, route} from "./route.js";
-import {timeline} from "./timeline.js";
+import {mailList, timeline} from "./timeline.js";
 import {count, element, moment, say} from "./words.js";
 
 /** @typedef {import("./job_parts.js").Queue} Queue */
@@ -13,7 +13,7 @@ import {count, element, moment, say} from "./words.js";
 /** @typedef {{queue: string, id: string, seen_as: string}} Parent */
 /** @typedef {{job: import("./job_parts.js").Job, parent: Parent | null, columns: Column[],
  *   history: HistoryEvent[], steps?: import("./timeline.js").Step[],
- *   steps_error?: string}} Details */
+ *   steps_error?: string, mail?: import("./timeline.js").Mail}} Details */
 
 const dialog = /** @type {HTMLDialogElement} */ (byId("job"));
 const body = byId("job-body");
@@ -94,7 +94,7 @@ function parentLine({queue, id, seen_as: seenAs}, queues) {
  * @param {Details} details
  * @param {string[]} queues
  */
-function sections({job, parent, columns, history, steps = [], steps_error: stepsError}, queues) {
+function sections({job, parent, columns, history, steps = [], steps_error: stepsError, mail}, queues) {
   /** @param {string} role */
   const withRole = (role) => columns.find((column) => column.role === role);
   // Without a payload column, the job's own columns are its payload.
@@ -113,6 +113,7 @@ function sections({job, parent, columns, history, steps = [], steps_error: steps
     ...(job.progress ? [element("h3", {}, "Progress"), progressBar(job.progress)] : []),
     ...block("Result", withRole("result")),
     ...(hasSucceeded ? block("Earlier error", withRole("last_error")) : []),
+    ...(mail ? [element("h3", {}, "Mail"), ...mailList(mail)] : []),
     ...(steps.length > 0 ? [element("h3", {}, "Steps"), timeline(steps, now, queues)] : []),
     ...(parent ? [element("h3", {}, "Parent"), parentLine(parent, queues)] : []),
     ...(stepsError ? [element("p", {class: "alarm"}, `The steps cannot be read: ${stepsError}`)] : []),
@@ -155,6 +156,7 @@ async function load() {
   drawn = text;
   const failed = details instanceof Error;
   shownJob = failed ? null : {...details.job, is_child: Boolean(details.parent),
+    has_received: details.mail?.messages.some(({state}) => state === "received"),
     has_steps: Boolean(details.steps?.length), handles_cancel: details.steps?.some(({kind}) => kind === "cancel")};
   offerActions(shownJob && stateOf(shownJob));
   mayChange ||= failed && details.cause !== 404;

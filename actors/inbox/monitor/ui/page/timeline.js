@@ -1,4 +1,4 @@
-// The steps of a workflow on one time axis, with their results and children.
+// The steps of a workflow on one time axis, with their results and children, and its mail.
 
 import {indentJson} from "./job_parts.js";
 import {linkTo} from "./route.js";
@@ -89,4 +89,17 @@ export function timeline(steps, now, queues) {
         `${step.kind}, ${step.state.replace("_", " ")}${took}`, ...due)),
       element("div", {}, step.started_at ? track : "", details(step, queues)));
   }));
+}
+
+/** @typedef {{state: string, name: string, topic: string, value: string, reason: string}} Message */
+/** @typedef {{messages: Message[], has_more: boolean}} Mail */
+
+/** @param {Mail} mail */
+export function mailList({messages, has_more: hasMore}) {
+  const items = messages.map(({state, name, topic, value, reason}) => element("li", {},
+    element("div", {}, element("b", {}, name),
+            element("div", {class: "note"}, state.replace("_", " "), topic ? `, topic ${topic}` : "")),
+    element("div", {}, element("pre", {}, value), reason ? element("div", {class: "error"}, reason) : "")));
+  return [element("ol", {id: "job-mail", class: "timeline"}, ...items),
+          hasMore ? element("div", {class: "note"}, "There are more. inboxctl mail lists them.") : ""];
 }

@@ -1,0 +1,136 @@
+#include <iostream>
+
+#include <CLI/CLI.hpp>
+
+#include "commands/mail_list.hpp"
+#include "whole_number.hpp"
+#include "workspace.hpp"
+
+namespace inboxctl {
+
+namespace {
+
+constexpr auto mail_example
+  = "Without ID, lists the messages that were set aside in the whole queue. "
+    "They stay until they are sent again or discarded. A dead workflow stays "
+    "dead until it is redriven.\n"
+    "Example:\n"
+    "  inboxctl mail accounts ada --by-key\n"
+    "  inboxctl mail accounts 17 --set-aside 4 --reason 'unknown order'\n"
+    "  inboxctl mail accounts 17 --set-aside-received next\n"
+    "  inboxctl mail accounts 17 --resend 1767323045000000";
+
+struct mail_arguments {
+  std::string queue;
+  std::optional<std::string> id;
+  bool is_by_key = false;
+  inbox::mail_options listing;
+  inbox::set_aside_options aside;
+  std::optional<std::int64_t> resend;
+  std::optional<std::int64_t> discard;
+  std::string topic;
+};
+
+/// @returns what the command prints.
+inbox::expected<std::string> apply_to_mail(inbox::admin& admin,
+                                           const inbox::subscription& queue,
+                                           const inbox::value& id,
+                                           const mail_arguments& given,
+                                           bool as_json) {
+  const auto report = [as_json](const char* result, const char* text) {
+    return [=](const auto&...) {
+      return as_json ? document({{"result", result}}) : std::string{text};
+    };
+  };
+  if (given.aside.number || given.aside.step)
+    return admin.set_aside(queue, id, given.aside)
+      .map(report("set_aside", "set the message aside\n"));
+  if (given.resend)
+    return admin.resend_message(queue, id, *given.resend, given.topic)
+      .map(report("resent", "sent the message again\n"));
+  if (given.discard)
+    return admin.discard_message(queue, id, *given.discard)
+      .map(report("discarded", "discarded the message\n"));
+  return admin.mail(queue, id, given.listing)
+    .map([as_json](const inbox::mail_page& page) {
+      return as_json ? document(mail_json(page)) : mail_text(page);
+    });
+}
+
+inbox::expected<exit_code> run_mail(const mail_arguments& given,
+                                    const surroundings& with) {
+  const auto work = open_workspace(with, {given.queue});
+  if (!work)
+    return tl::unexpected{work.error()};
+  const auto& queue = work->queues.front().queue;
+  auto admin = admin_of(*work);
+  inbox::expected<inbox::value> id;
+  if (given.id)
+    id = given.is_by_key ? find_actor(admin, queue, *given.id)
+                         : inbox::value{*given.id};
+  return id
+    .and_then([&](const inbox::value& job) {
+      return apply_to_mail(admin, queue, job, given, with.options.json)
+        .map_error(explaining(queue));
+    })
+    .map([](const std::string& output) {
+      std::cout << output;
+      return exit_code::success;
+    });
+}
+
+/// Each change needs a job, and excludes the others.
+void add_mail_changes(CLI::App& command, mail_arguments& given) {
+  std::vector<CLI::Option*> earlier;
+  const auto add = [&](const char* name, auto& target, const char* type,
+                       const char* about) {
+    auto* option = command.add_option(name, target, about);
+    for (auto* other : earlier)
+      option->excludes(other);
+    return earlier.emplace_back(option->type_name(type)->needs("ID"));
+  };
+  add("--set-aside", given.aside.number, "NUMBER",
+      "Set an unread message aside")
+    ->transform(decimal_number());
+  add("--set-aside-received", given.aside.step, "NAME",
+      "Set the message of this receive aside, and forget the steps after it");
+  add("--resend", given.resend, "NUMBER",
+      "Send a message again that was set aside")
+    ->transform(decimal_number());
+  add("--discard", given.discard, "NUMBER",
+      "Delete a message that was set aside")
+    ->transform(decimal_number());
+  command.add_option("--reason", given.aside.reason, "Why it is set aside");
+  command.add_option("--topic", given.topic, "The topic to send it to")
+    ->needs("--resend");
+}
+
+} // namespace
+
+void add_mail(CLI::App& to, action& chosen) {
+  const auto given = std::make_shared<mail_arguments>();
+  auto* command = to.add_subcommand(
+    "mail", "List a workflow's messages, or set one aside");
+  command->add_option("QUEUE", given->queue, "The queue")->required();
+  command->add_option("ID", given->id, "The job's id");
+  command->add_flag("--by-key", given->is_by_key, "ID is the job's unique key")
+    ->needs("ID");
+  command
+    ->add_option("--limit", given->listing.limit,
+                 "The most messages of each state (50)")
+    ->transform(whole_number());
+  command
+    ->add_option("--after", given->listing.after,
+                 "Only messages with a greater number")
+    ->type_name("NUMBER")
+    ->transform(decimal_number());
+  add_mail_changes(*command, *given);
+  command->footer(mail_example);
+  command->callback([given, &chosen] {
+    chosen = [given](const surroundings& with) {
+      return run_mail(*given, with);
+    };
+  });
+}
+
+} // namespace inboxctl

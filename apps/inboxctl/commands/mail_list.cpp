@@ -1,0 +1,71 @@
+#include "mail_list.hpp"
+
+#include "inbox/values/utf8.hpp"
+
+#include "text_table.hpp"
+#include "workspace.hpp"
+
+namespace inboxctl {
+
+namespace {
+
+std::string mail_cell(const std::string& text) {
+  constexpr std::size_t longest = 60;
+  return text.empty() ? "-" : inbox::to_printable(text, longest);
+}
+
+json mail_item_json(const inbox::mail_item& message) {
+  json one{{"job", message.job}, {"state", to_string(message.state)}};
+  if (message.state == inbox::mail_state::received)
+    one["step"] = message.step;
+  else
+    one["number"] = message.number;
+  one["topic"] = message.topic.empty() ? json() : json(message.topic);
+  one["value"] = message.json;
+  if (message.message_key)
+    one["message_key"] = *message.message_key;
+  if (message.state == inbox::mail_state::set_aside)
+    one["reason"] = message.reason;
+  if (message.at)
+    one["at"] = cell_json(inbox::value{*message.at});
+  return one;
+}
+
+} // namespace
+
+inbox::expected<inbox::value> find_actor(inbox::admin& admin,
+                                         const inbox::subscription& queue,
+                                         const std::string& key) {
+  auto found = admin.find_by_key(queue, key).map_error(explaining(queue));
+  if (found || found.error().code() != inbox::errc::no_such_job)
+    return found;
+  auto typed = admin.find_by_key(queue, queue.group() + "/" + key);
+  return typed ? typed : found;
+}
+
+std::string mail_text(const inbox::mail_page& page) {
+  if (page.messages.empty())
+    return "no messages\n";
+  std::vector<std::vector<std::string>> lines{
+    {"JOB", "STATE", "MESSAGE", "TOPIC", "VALUE", "REASON"}};
+  for (const auto& message : page.messages)
+    lines.push_back({message.job, std::string{to_string(message.state)},
+                     message.state == inbox::mail_state::received
+                       ? message.step
+                       : std::to_string(message.number),
+                     mail_cell(message.topic), mail_cell(message.json),
+                     mail_cell(message.reason)});
+  return aligned(lines)
+         + (page.has_more
+              ? "and more; inboxctl mail lists them with --limit or --after\n"
+              : "");
+}
+
+json mail_json(const inbox::mail_page& page) {
+  auto all = json::array();
+  for (const auto& message : page.messages)
+    all.push_back(mail_item_json(message));
+  return {{"messages", std::move(all)}, {"has_more", page.has_more}};
+}
+
+} // namespace inboxctl

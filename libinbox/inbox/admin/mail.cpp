@@ -1,0 +1,121 @@
+// The calls of `admin` that read a durable actor's state and mail.
+
+#include <algorithm>
+
+#include "inbox/admin/call.hpp"
+#include "inbox/admin/forgotten_steps.hpp"
+#include "inbox/store/mail_view.hpp"
+#include "inbox/store/steps.hpp"
+#include "inbox/values/utf8.hpp"
+
+namespace inbox {
+
+namespace {
+
+/// Reads one message more than the limit, to detect that there are more.
+class mail_reader {
+public:
+  mail_reader(const store::executor& tables, value id, mail_options options)
+    : tables_{tables}, id_{std::move(id)}, options_{options} {
+    options_.limit = std::clamp(options.limit, 1U, 1U << 30U) + 1;
+  }
+
+  expected<mail_page> read(const std::string& run_id) && {
+    return (run_id.empty() ? expected<void>{} : add_run(run_id))
+      .and_then([this] { return store::read_aside(tables_, id_, options_); })
+      .map([this](std::vector<store::stored_aside> found) {
+        if (exceeds_limit(found.size()))
+          found.pop_back();
+        for (auto& one : found)
+          page_.messages.push_back(std::move(one.message));
+        return std::move(page_);
+      });
+  }
+
+private:
+  expected<void> add_run(const std::string& run_id) {
+    auto& all = page_.messages;
+    return store::read_steps(tables_, run_id)
+      .and_then([&](const std::vector<step_record>& records) {
+        all = received_messages(records,
+                                options_.after > 0 ? 0 : options_.limit);
+        if (exceeds_limit(all.size()))
+          all.erase(all.begin());
+        return store::read_unread(tables_, run_id, options_);
+      })
+      .map([&](std::vector<mail_item> unread) {
+        if (exceeds_limit(unread.size()))
+          unread.pop_back();
+        std::ranges::move(unread, std::back_inserter(all));
+        for (auto& message : all)
+          message.job = id_text(id_);
+      });
+  }
+
+  bool exceeds_limit(std::size_t found) {
+    page_.has_more |= found == options_.limit;
+    return found == options_.limit;
+  }
+
+  store::executor tables_;
+  value id_;
+  mail_options options_;
+  mail_page page_;
+};
+
+} // namespace
+
+std::string_view to_string(mail_state state) noexcept {
+  switch (state) {
+    case mail_state::received: return "received";
+    case mail_state::unread: return "unread";
+    case mail_state::set_aside: return "set_aside";
+  }
+  return "unknown";
+}
+
+/// Messages that were set aside outlive their job.
+expected<mail_page> admin::mail(const subscription& queue, const value& id,
+                                const mail_options& options) {
+  const auto* column = queue.description.find(column_role::run_id);
+  if (!column)
+    return mail_page{};
+  const auto job = id.is_null() ? std::optional<row>{} : show(queue, id);
+  if (!job)
+    return tl::make_unexpected(job.error());
+  const auto at = *job ? (*job)->find(column->name) : std::nullopt;
+  return run(queue, [&](const detail::admin_call& call) -> expected<mail_page> {
+    auto page = mail_reader{call.tables(), id, options}.read(
+      at ? store::text_at(**job, *at) : "");
+    if (!page && page.error().code() == errc::schema) // no inbox_messages yet
+      page = mail_page{};
+    if (page && page->messages.empty() && !*job && !id.is_null())
+      return refuse(errc::no_such_job,
+                    "there is no job with the id " + id.view().to_display());
+    return page;
+  });
+}
+
+expected<value> admin::find_by_key(const subscription& queue,
+                                   const std::string& unique_key) {
+  return run(queue, [&](const detail::admin_call& call) {
+    return store::read_job_of_key(call.tables(), unique_key)
+      .map([](store::job_of_key job) { return std::move(job.id); });
+  });
+}
+
+expected<std::string> admin::actor_state(const subscription& queue,
+                                         const std::string& unique_key) {
+  return run(queue, [&](const detail::admin_call& call) {
+    return store::read_job_of_key(call.tables(), unique_key)
+      .and_then([&](store::job_of_key job) -> expected<std::string> {
+        if (!job.has_ended)
+          return std::move(job.payload);
+        return refuse(errc::no_such_job, "the job with the unique key \""
+                                           + to_printable(unique_key, 100)
+                                           + "\" has ended");
+      });
+  });
+}
+
+} // namespace inbox
