@@ -84,7 +84,7 @@ CAF_TEST(a request during the run is not swallowed and the run may fail) {
     s.await_end();
     auto ran = s.ran();
     std::ranges::sort(ran);
-    CAF_CHECK(ran == (payload_list{"v1", "v1", "v3"}));
+    CAF_CHECK(ran == (payload_list{"v1", "v3"}));
   }
 }
 

@@ -79,6 +79,24 @@ CAF_TEST(a drain stops the call and the job keeps its attempt) {
   });
 }
 
+CAF_TEST(a job that a drain has stopped does not expire) {
+  for_each_kind({cell::postgres_lease}, [](shop& at, kind which, cell) {
+    subscription_settings settings{.drain_timeout = 50ms};
+    settings.expires_after = 1h;
+    const auto id = [&] {
+      const endless_call job{at, which, settings};
+      unbox(at.server->stop());
+      return job.id;
+    }();
+    at.db->run("UPDATE inbox_jobs SET run_at = '2020-01-01'");
+    renew(at);
+    const served_kind served{at, which, settings,
+                             [](const call&) { return ack(); }};
+    at.await_end(id);
+    CAF_CHECK_EQUAL(at.column(id, "status"), "done");
+  });
+}
+
 CAF_TEST(a lost lease stops the call and its outcome changes nothing) {
   for_each_kind(
     {cell::postgres_lease},

@@ -58,16 +58,28 @@ void delivery_log::concluded(const delivery& d, const conclusion& c) {
   }
   if (c.decision.note == settle_note::capped)
     tell_row("the job used its last attempt and is dead-lettered", d);
-  if (c.decision.note == settle_note::expired) {
-    counters_->add<&queue_snapshot::expired>();
-    tell_row("the job has expired and is discarded", d, {}, log_level::info);
-  }
+  if (c.decision.note == settle_note::expired)
+    expired(d);
   if (c.decision.note == settle_note::too_old)
     tell_row("the job is older than max_age and is dead-lettered", d);
   if (c.decision.note == settle_note::no_retry_after)
     tell_row(
       "the table has no retry_after column, so the delayed retry runs at once",
       d);
+}
+
+/// After an outage many jobs expire at once, so only one a second is logged
+/// above the debug level.
+void delivery_log::expired(const delivery& job) {
+  counters_->add<&queue_snapshot::expired>();
+  const auto now = instant::clock::now();
+  std::unique_lock lock{mutex_};
+  const bool is_due = now >= next_expiry_line_;
+  if (is_due)
+    next_expiry_line_ = now + 1s;
+  lock.unlock();
+  tell_row("the job has expired and is discarded", job, {},
+           is_due ? log_level::info : log_level::debug);
 }
 
 void delivery_log::cancelled(const delivery& d) {

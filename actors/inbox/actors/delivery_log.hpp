@@ -42,6 +42,7 @@ private:
   void failed(const settlement& end, const std::optional<failure>& why,
               instant now);
   void refused(const settlement& end, const failure& why);
+  void expired(const delivery& job);
   void count(event what);
   /// Whether this row is told of for the first time as one that no handler can
   /// read: it comes back until somebody mends it.
@@ -57,8 +58,9 @@ private:
   log_sink to_;
   std::shared_ptr<queue_counters> counters_;
   std::shared_ptr<after_calls> after_;
-  std::mutex mutex_;               ///< of what follows
-  burst losses_;                   ///< of sessions with settlements on them
+  std::mutex mutex_; ///< of what follows
+  burst losses_;     ///< of sessions with settlements on them
+  instant next_expiry_line_{};
   std::set<std::string> refusals_; ///< causes that were told of
   std::set<std::string> unread_;   ///< ids of rows that were told of
 };

@@ -101,6 +101,8 @@ json queues_json(const std::vector<counted>& all) {
        {"oldest_ready_seconds", seconds_json(c.counts.oldest_ready_seconds)},
        {"attempts", attempts_json(c.counts)},
        {"attempts_made", attempts_made_json(c.counts)}});
+    if (c.counts.discarded > 0)
+      queues.back()["discarded"] = c.counts.discarded;
     if (c.is_paused)
       queues.back()["paused"] = true;
     for (const auto& [key, ready, waited] : c.top_keys.keys) {
@@ -124,10 +126,18 @@ queue_lines(const std::vector<counted>& all) {
                      std::to_string(c.counts.count(job_state::ready)),
                      std::to_string(c.counts.count(job_state::delayed)),
                      std::to_string(c.counts.count(job_state::in_work)),
-                     std::to_string(c.counts.count(job_state::processed)),
+                     std::to_string(c.counts.count(job_state::processed)
+                                    - c.counts.discarded),
                      std::to_string(c.counts.count(job_state::dead)),
                      age_of(c.counts.oldest_ready_seconds),
                      histogram(c.counts)});
+  if (std::ranges::all_of(all, [](auto& c) { return c.counts.discarded == 0; }))
+    return lines;
+  // The new column follows that of the dead letters.
+  lines[0].insert(lines[0].end() - 2, "discarded");
+  for (std::size_t at = 0; at < all.size(); ++at)
+    lines[at + 1].insert(lines[at + 1].end() - 2,
+                         std::to_string(all[at].counts.discarded));
   return lines;
 }
 

@@ -132,6 +132,8 @@ std::string state_cell(const job_summary& job,
   if (job.state == inbox::job_state::processed
       && id_text(job.last_error).starts_with("expired at "))
     return "expired";
+  if (job.is_discarded && !status.is_cancelled)
+    return "discarded";
   if (job.state == inbox::job_state::processed)
     return status.is_cancelled ? "cancelled" : "done";
   return job.state == inbox::job_state::in_work
@@ -151,6 +153,8 @@ json to_json(const job_summary& r, bool has_errors,
            {"attempts_made", cell_json(r.attempts_made)}};
   if (has_errors)
     row["last_error"] = cell_json(r.last_error);
+  if (r.is_discarded)
+    row["discarded"] = true;
   if (status.wait)
     row["waiting_for"] = to_string(*status.wait);
   return row;

@@ -109,8 +109,10 @@ pace pace_of(const counted& now, const counted& before, double seconds,
     return (static_cast<double>(rows) - static_cast<double>(had)) / seconds;
   };
   pace all{{}, a_second(unfinished(now), unfinished(before))};
-  const auto done = now.counts.count(job_state::processed);
-  const auto had = before.counts.count(job_state::processed);
+  const auto done = now.counts.count(job_state::processed)
+                    - now.counts.discarded;
+  const auto had = before.counts.count(job_state::processed)
+                   - before.counts.discarded;
   if (keeps_finished && done >= had) // else they were pruned
     all.done = a_second(done, had);
   return all;

@@ -27,7 +27,7 @@ public:
       starts_{std::make_shared<outage>(log_)} {}
 
   handled run(const inbox::delivery& d, inbox::context& ctx) const {
-    if (!starts_->may_start(ctx.stopping()))
+    if (!starts_->may_start(ctx.stopping()) || d.has_expired(inbox::host_now()))
       return not_tried();
     auto answer = run_now(d, ctx);
     look_for_outage(d, answer);
@@ -36,7 +36,10 @@ public:
 
   std::vector<handled> run(std::span<const shared_delivery> rows,
                            const shared_signal& signal) const {
-    if (!starts_->may_start(signal->token()))
+    if (!starts_->may_start(signal->token())
+        || std::ranges::any_of(rows, [](const auto& job) {
+             return job->has_expired(inbox::host_now());
+           }))
       return std::vector<handled>(rows.size(), not_tried());
     auto answers = run_now(rows, signal);
     for (const auto& answer : answers)

@@ -129,7 +129,8 @@ public:
     const auto headers = call_headers(job);
     if (!headers)
       return tl::unexpected{headers.error()};
-    if (!outage_->may_start(about.stopping()))
+    if (!outage_->may_start(about.stopping())
+        || job.has_expired(inbox::host_now()))
       return inbox::refuse(errc::not_started, "the URL is not reachable");
     const bool is_row = job.of().description.is_row_mode();
     const auto row = is_row ? row_json(job.columns()) : std::string{};

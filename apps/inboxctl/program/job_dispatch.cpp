@@ -94,6 +94,11 @@ std::string job_dispatch::take_lines(instant now) {
 void job_dispatch::send(group& jobs, instant now) {
   for (; !jobs.empty() && in_flight_.size() < concurrency_; jobs.pop_front()) {
     auto& job = jobs.front();
+    if (job.sent == instant{} && job.job->has_expired(inbox::host_now())) {
+      finish(job,
+             inbox::refuse(inbox::errc::not_started, "the job has expired"));
+      continue;
+    }
     auto line = job_line(last_call_ + 1, *job.job);
     if (!line) {
       finish(job, tl::unexpected{std::move(line.error())});

@@ -162,7 +162,8 @@ dialect::insert_unique(const table& t,
                        std::span<const std::uint16_t> columns) const {
   return insert(t, columns, 1).map([&](statement s) {
     auto made = sql::insert_unique(*this, t, std::move(s), {.now = now(t)},
-                                   not_leased(t), " LOCK IN SHARE MODE");
+                                   spell(*this, t, of_).history, not_leased(t),
+                                   " LOCK IN SHARE MODE");
     avoid_gap_locks(made, *this, of_, t);
     return made;
   });

@@ -67,6 +67,14 @@ std::vector<fragment> held_and_unlocked(const spelling& how) {
   return {is_unlocked, has_token(t), has_attempt(t)};
 }
 
+constexpr history_style history_lines{
+  .begin = "right(concat(", // which leaves NULL out
+  .behind_old = "",
+  .between = ", ",
+  .end = ", chr(10)), ",
+  .now = "to_char(statement_timestamp() AT TIME ZONE "
+         "'UTC', 'YYYY-MM-DD\"T\"HH24:MI:SS\"Z\"')"};
+
 spelling spell(const inbox::dialect& speaks, const subscription& s) {
   const auto& t = s.description;
   const bool takes_many = t.kind() == form::lease || s.shares_commits();
@@ -79,12 +87,7 @@ spelling spell(const inbox::dialect& speaks, const subscription& s) {
           .next_attempt = next_attempt(t),
           .locking = " FOR NO KEY UPDATE",
           .gives = takes_many ? returning::all : returning::none,
-          .history = {.begin = "right(concat(", // which leaves NULL out
-                      .behind_old = "",
-                      .between = ", ",
-                      .end = ", chr(10)), ",
-                      .now = "to_char(statement_timestamp() AT TIME ZONE "
-                             "'UTC', 'YYYY-MM-DD\"T\"HH24:MI:SS\"Z\"')"},
+          .history = history_lines,
           .move_at_once = to_table,
           .held_and_unlocked = held_and_unlocked};
 }
@@ -105,6 +108,15 @@ fragment unless_key_is_there(const table& t) {
     w.where({expression(key, "$ IS NOT NULL"), not_processed(t)});
     w.text(" DO NOTHING");
   };
+}
+
+/// A producer may be allowed to read only the columns that find a key's job.
+statement may_read_queue(const inbox::dialect& speaks, const table& t) {
+  writer out{speaks};
+  out.text("SELECT 1 WHERE has_column_privilege(");
+  out.text(quoted_text(speaks.quote_table(t.name()))).text(", ");
+  out.text(quoted_text(t.find(column_role::group)->name));
+  return out.text(", 'SELECT')").finish();
 }
 
 void put_claims(statement_set& to, const inbox::dialect& speaks) {
@@ -198,8 +210,11 @@ dialect::insert_unique(const table& t,
   return sql::insert(*this, t, columns, 1,
                      {.unless_there = unless_key_is_there(t)})
     .map([&](statement s) {
-      return sql::insert_unique(*this, t, std::move(s), by_hand(t),
-                                not_leased(t));
+      auto made = sql::insert_unique(*this, t, std::move(s), by_hand(t),
+                                     history_lines, not_leased(t));
+      if (made.other_queue)
+        made.other_queue->is_allowed = may_read_queue(*this, t);
+      return made;
     });
 }
 

@@ -35,4 +35,14 @@ fragment longer_history(const table& t, const history_style& how) {
   };
 }
 
+fragment noted_history(const table_column& history, const history_style& style,
+                       std::string_view note) {
+  return [&history, style, note](writer& out) {
+    out.text(style.begin).name(history).text(style.behind_old);
+    out.text(style.between).text(style.now).text(style.between);
+    out.text("' ").text(note).text("'").text(style.end);
+    out.text(std::to_string(longest_history)).text(")");
+  };
+}
+
 } // namespace inbox::sql

@@ -18,4 +18,8 @@ struct history_style {
 /// assigns from left to right. Empty without such a column.
 fragment longer_history(const table& t, const history_style& how);
 
+/// A history with one more line: the time, and a note without quotes.
+fragment noted_history(const table_column& history, const history_style& style,
+                       std::string_view note);
+
 } // namespace inbox::sql

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "inbox/decisions/expiry.hpp"
 #include "inbox/sql/claims.hpp"
 #include "inbox/sql/key_order.hpp"
 #include "inbox/sql/search.hpp"
@@ -79,12 +80,33 @@ fragment has_listed_status(const table& t) {
   return has_status(t, statuses);
 }
 
+/// The job was processed without success. Without a status, only the error of
+/// an expired job shows that.
+fragment was_discarded(const table& t) {
+  const auto& status = t.status_values().discarded;
+  if (t.has(column_role::status))
+    return status.is_null() || status == t.status_values().done
+             ? fragment{}
+             : has_status(t, {status});
+  if (!t.has(column_role::processed_at) || !t.has(column_role::last_error))
+    return {};
+  return [&t](writer& out) {
+    out.put(was_processed(t))
+      .text(" AND ")
+      .name(*t.find(column_role::last_error));
+    out.text(" LIKE '").text(expired_prefix).text("%, before it could start%'");
+  };
+}
+
 /// The state as text. A due time that does not read makes its condition NULL,
 /// and so the row is delayed.
-fragment state(const inspection& how) {
-  return [&how](writer& w) {
+fragment state(const inspection& how, bool names_discarded = true) {
+  return [&how, names_discarded](writer& w) {
     const auto& t = table_of(how);
     w.text("CASE");
+    if (const auto is_discarded = was_discarded(t);
+        is_discarded && names_discarded)
+      w.text(" WHEN ").put(is_discarded).text(" THEN 'discarded'");
     if (const auto is_finished = was_processed(t))
       w.text(" WHEN ").put(is_finished).text(" THEN 'processed'");
     w.put(expression(t.find(column_role::locked_until),
@@ -352,7 +374,8 @@ expected<statement> list_jobs(inspection how, const admin_query& what) {
 
 fragment is_in_state(const inspection& queue, job_state wanted) {
   return [&queue, wanted](writer& w) {
-    w.put(state(queue)).text(" = '" + std::string{to_string(wanted)} + "'");
+    w.put(state(queue, false))
+      .text(" = '" + std::string{to_string(wanted)} + "'");
   };
 }
 

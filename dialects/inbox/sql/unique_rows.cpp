@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "inbox/decisions/job_history.hpp"
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/plan_hints.hpp"
 #include "inbox/store/executor.hpp"
@@ -107,12 +108,48 @@ fragment has_no_mailbox(const table& t) {
   };
 }
 
+/// Records the replacement in a column that the job's outcome does not
+/// overwrite.
+fragment mark_replaced(const table& t, const history_style& lines) {
+  if (const auto* history = t.find(column_role::history))
+    return assign(history, noted_history(*history, lines, replaced_reason));
+  const auto* headers = t.find(column_role::headers);
+  if (headers == nullptr)
+    return {};
+  return assign(headers, [&t, headers](writer& out) {
+    const auto is_unfinished = not_processed(t);
+    out.text("CASE WHEN ")
+      .put(is_unfinished ? is_unfinished : literal("1 = 1"));
+    out.text(R"( THEN '{")").text(replaced_header).text(R"(": "1"}' ELSE )");
+    out.name(*headers).text(" END");
+  });
+}
+
+std::optional<unique_row_statements::queue_queries>
+queue_queries_of(const dialect& speaks, const table& t, const statement& insert,
+                 std::string_view reading) {
+  const auto group = t.position(column_role::group);
+  if (!group
+      || std::ranges::count(insert.params, *group, &placeholder::column) == 0)
+    return std::nullopt;
+  const auto select = [&](std::string_view comparison, std::string_view end) {
+    return select_id(
+      speaks, t,
+      {has_id(t), expression(t.find(column_role::group), comparison,
+                             new_value(static_cast<std::uint16_t>(*group)))},
+      end);
+  };
+  return unique_row_statements::queue_queries{
+    .is_same = select("($ = ?) IS TRUE", ""),
+    .is_other = select("($ <> ?) IS TRUE", reading)};
+}
+
 /// A finished job of the standard table has no claim to its key. In another
 /// table, the index may cover it too.
 unique_row_statements::debouncing
 debouncing(const dialect& speaks, const table& t, const statement& insert,
            const mending_style& how, const fragment& has_key,
-           const fragment& free) {
+           const fragment& free, const history_style& lines) {
   using enum column_role;
   const auto select = [&](const std::vector<fragment>& which,
                           std::string_view end = "") {
@@ -144,14 +181,16 @@ debouncing(const dialect& speaks, const table& t, const statement& insert,
       {has_id(t), was_added_before_horizon(t), is_due_sooner}, waiting_lock),
     .replace = update(assignments(t, insert, how, {created_at})),
     .throttle = update(assignments(t, insert, how, {created_at, retry_after})),
-    .free_key = update({assign(t.find(unique_key), literal("NULL"))},
-                       has_no_mailbox(t))};
+    .free_key = update(
+      {assign(t.find(unique_key), literal("NULL")), mark_replaced(t, lines)},
+      has_no_mailbox(t))};
 }
 
 } // namespace
 
 unique_row_statements insert_unique(const dialect& speaks, const table& t,
                                     statement insert, const mending_style& how,
+                                    const history_style& lines,
                                     const fragment& free,
                                     std::string_view reading) {
   const auto* key = t.find(column_role::unique_key);
@@ -164,7 +203,8 @@ unique_row_statements insert_unique(const dialect& speaks, const table& t,
     select_id(speaks, t, {has_key}, reading),
     std::nullopt,
     {}};
-  made.debounce = debouncing(speaks, t, made.insert, how, has_key, free);
+  made.debounce = debouncing(speaks, t, made.insert, how, has_key, free, lines);
+  made.other_queue = queue_queries_of(speaks, t, made.insert, reading);
   if (!key->replaces)
     return made;
   made.hold = with_time_columns(

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "inbox/sql/history.hpp"
 #include "inbox/sql/mend.hpp"
 
 namespace inbox::sql {
@@ -14,6 +15,7 @@ namespace inbox::sql {
 ///        Such a select reads the key's index alone, which has finished rows.
 unique_row_statements insert_unique(const dialect& speaks, const table& t,
                                     statement insert, const mending_style& how,
+                                    const history_style& lines,
                                     const fragment& free,
                                     std::string_view reading = "");
 

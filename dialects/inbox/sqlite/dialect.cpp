@@ -262,7 +262,8 @@ expected<unique_row_statements>
 dialect::insert_unique(const table& t,
                        std::span<const std::uint16_t> columns) const {
   return insert(t, columns, 1).map([&](statement s) {
-    return sql::insert_unique(*this, t, std::move(s), by_hand(), is_free(t));
+    return sql::insert_unique(*this, t, std::move(s), by_hand(),
+                              spell(*this, t).history, is_free(t));
   });
 }
 

@@ -3,6 +3,7 @@
 
 #include "inbox/admin/search_reader.hpp"
 #include "inbox/checks/examine.hpp"
+#include "inbox/store/mail_view.hpp"
 
 namespace inbox {
 
@@ -10,7 +11,13 @@ namespace {
 
 using detail::admin_call;
 
+bool is_discarded_state(const value_view& cell) {
+  return cell.as_text() == "discarded";
+}
+
 job_state state_in(const value_view& cell) {
+  if (is_discarded_state(cell))
+    return job_state::processed;
   return parse_job_state(cell.as_text().value_or(""))
     .value_or(job_state::delayed);
 }
@@ -24,6 +31,7 @@ queue_stats stats_in(const row_set& rows, const table& of) {
     const auto state = state_in(rows.at(at, 0));
     const auto count = to_count(rows.at(at, 2));
     stats.counts[static_cast<std::size_t>(state)] += count;
+    stats.discarded += is_discarded_state(rows.at(at, 0)) ? count : 0;
     const auto attempt = rows.at(at, 1).to_display();
     if (state != job_state::processed && !rows.at(at, 1).is_null())
       attempts[{attempt.size(), attempt}] += count;
@@ -49,7 +57,8 @@ job_summary job_in(const row& r, const table& of) {
           .locked_until = to_time_value(r.at(5)),
           .processed_at = to_time_value(r.at(6)),
           .last_error = value::copy_of(r.at(7)),
-          .attempts_made = attempts_made(of, r.at(3), state_in(r.at(2)))};
+          .attempts_made = attempts_made(of, r.at(3), state_in(r.at(2))),
+          .is_discarded = is_discarded_state(r.at(2))};
 }
 
 /// Unset if the table cannot have jobs in that state.
@@ -159,6 +168,7 @@ expected<queue_stats> admin::stats(const subscription& queue) {
     if (!rows)
       return tl::make_unexpected(rows.error());
     auto stats = stats_in(**rows, queue.description);
+    stats.mail = store::count_mail(call.tables());
     if (!statements->count_dead)
       return stats;
     return or_no_dead_letters(call.read(*statements->count_dead), queue)

@@ -4,6 +4,7 @@
 #include <functional>
 
 #include "inbox/decisions/expiry.hpp"
+#include "inbox/decisions/job_history.hpp"
 #include "inbox/decisions/postponed.hpp"
 #include "inbox/workflow/follow_up_write.hpp"
 
@@ -35,6 +36,7 @@ settlement stay(const delivery& d) {
   auto end = release(d);
   if (d.of().description.kind() != form::row_lock)
     end.what = event::retry;
+  record_lost_attempts(end, d);
   return end;
 }
 
@@ -70,6 +72,38 @@ bool does_not_count(errc fault, stop_reason asked) noexcept {
          || asked == stop_reason::draining || asked == stop_reason::lease_lost;
 }
 
+/// Whether the handler had started, and was stopped through no fault of the
+/// job.
+bool was_cut_short(const handled& answer, stop_reason asked) noexcept {
+  const auto fault = answer ? errc::handler_failed : answer.error().code();
+  return fault != errc::not_started && does_not_count(fault, asked);
+}
+
+std::optional<conclusion> conclude_expired(const delivery& job,
+                                           const circumstances& with) {
+  const auto expiry = expiry_of(job);
+  if (!expiry)
+    return by_policy(job, expiry.error(), with);
+  if (!*expiry || (with.clock ? (*with.clock)() : job.claimed_at()) <= **expiry)
+    return std::nullopt;
+  conclusion expired;
+  expired.decision = settle(
+    job, drop(std::string{expired_prefix} + to_rfc3339(**expiry)
+              + ", before it could start"));
+  expired.decision.note = settle_note::expired;
+  return expired;
+}
+
+/// A workflow that has begun counts as running until it ends.
+std::optional<decided> discard_replaced(const delivery& job) {
+  if (!is_replaced(role_text(job, column_role::history),
+                   role_text(job, column_role::headers))
+      || (job.of().runs_workflows
+          && !role_cell(job, column_role::run_id).is_null()))
+    return std::nullopt;
+  return settle(job, drop(std::string{replaced_reason}));
+}
+
 /// The job is never acked without its follow-ups.
 conclusion with_follow_ups(const delivery& job, const outcome& answer,
                            const circumstances& with) {
@@ -102,10 +136,18 @@ conclusion conclude(const delivery& d, const handled& answer,
                     const circumstances& with) {
   if (answer && answer->has_follow_ups())
     return with_follow_ups(d, *answer, with);
+  if (!answer && answer.error().code() == errc::not_started
+      && with.asked != stop_reason::cancelled)
+    if (auto expired = conclude_expired(d, with))
+      return std::move(*expired);
   conclusion c;
+  const bool is_held_back = answer && answer->what() == outcome::kind::snooze
+                            && answer->reason() == held_back_reason;
   const bool is_done = answer && answer->what() == outcome::kind::ack;
   if (with.asked == stop_reason::cancelled && !is_done)
     c.decision = cancel(d);
+  else if (is_held_back)
+    c.decision = hold_back(d, answer->delay());
   else if (answer)
     c.decision = settle(d, *answer);
   else if (does_not_count(answer.error().code(), with.asked))
@@ -114,28 +156,20 @@ conclusion conclude(const delivery& d, const handled& answer,
     c = by_policy(d, answer.error(), with);
   if (auto& end = c.decision.end; !answer && comes_back(end.what))
     end.delay = std::max(end.delay, wait_of(answer.error()));
+  if (!is_held_back && was_cut_short(answer, with.asked))
+    mark_interrupted(c.decision.end, d);
   return c;
 }
 
 std::optional<conclusion> conclude_unrun(const delivery& d,
                                          const circumstances& with) {
-  if (auto capped = over_cap(d)) {
-    conclusion c;
-    c.decision = std::move(*capped);
-    return c;
-  }
+  if (auto replaced = discard_replaced(d))
+    return conclusion{.decision = std::move(*replaced), .fault = {}};
+  if (auto capped = over_cap(d))
+    return conclusion{.decision = std::move(*capped), .fault = {}};
   if (d.fault())
     return by_policy(d, *d.fault(), with);
-  const auto expiry = expiry_of(d);
-  if (!expiry)
-    return by_policy(d, expiry.error(), with);
-  if (!*expiry || (with.clock ? (*with.clock)() : d.claimed_at()) <= **expiry)
-    return std::nullopt;
-  conclusion c;
-  c.decision = settle(
-    d, drop("expired at " + to_rfc3339(**expiry) + ", before it could start"));
-  c.decision.note = settle_note::expired;
-  return c;
+  return conclude_expired(d, with);
 }
 
 } // namespace inbox

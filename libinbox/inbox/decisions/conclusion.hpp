@@ -48,7 +48,8 @@ conclusion conclude(const delivery& d, const handled& answer,
                     const circumstances& with);
 
 /// Ends a delivery before any handler runs: one past its cap, one that has
-/// expired, or one whose row does not read. Nothing when it may run.
+/// expired or was replaced, or one whose row does not read. Nothing when it may
+/// run.
 std::optional<conclusion> conclude_unrun(const delivery& d,
                                          const circumstances& with);
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "inbox/decisions/job_history.hpp"
 #include "inbox/decisions/settle.hpp"
 #include "inbox/decisions/suspect_gate.hpp"
 #include "inbox/values/short_id.hpp"
@@ -212,6 +213,9 @@ bool in_work::is_suspect(const delivery& d) const {
   // A row that will not run cannot kill.
   if (d.fault() || over_cap(d))
     return false;
+  if (previous_attempt_of(d) == previous_attempt::settled)
+    return false;
+  // The row may not record an outcome that this process has seen.
   const auto known = retried_.find(value::copy_of(d.id()));
   return known == retried_.end() || known->second != *d.attempt();
 }

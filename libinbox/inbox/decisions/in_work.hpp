@@ -20,7 +20,7 @@ namespace inbox {
 /// work already and was claimed again waits until the first delivery ends
 /// (C-133). Where rows of one partition key keep their order, a row waits until
 /// those before it are settled, and keeps no other key out (C-235). A row that
-/// came back without this process having retried it is suspected of having
+/// came back without a known outcome of its last attempt is suspected of having
 /// killed a process: when its turn comes, the rows waiting beside it are
 /// released first, as are those of claims under way, and until it has run for
 /// `watch` or ended nothing else starts and nothing is claimed, so that its

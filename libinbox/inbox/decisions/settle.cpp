@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "inbox/decisions/job_history.hpp"
 #include "inbox/values/utf8.hpp"
+#include "inbox/workflow/cancel_write.hpp"
 #include "inbox/workflow/job_end.hpp"
 
 namespace inbox {
@@ -17,6 +19,8 @@ settlement ended_by(const delivery& d, event what,
                  .held = d.held()};
   if (!comes_back(what))
     add_end_writes(end, d, result);
+  if (what != event::release)
+    record_lost_attempts(end, d);
   return end;
 }
 
@@ -82,7 +86,9 @@ decided keep(const delivery& d, const outcome& later) {
 }
 
 decided cancel(const delivery& d) {
-  return settle(d, drop(std::string{cancelled_reason}));
+  auto ends = settle(d, drop(std::string{cancelled_reason}));
+  add_cancel_write(ends.end, d);
+  return ends;
 }
 
 std::optional<decided> over_cap(const delivery& d) {

@@ -50,6 +50,10 @@ public:
   /// When it was claimed.
   time_point claimed_at() const noexcept { return claimed_at_; }
 
+  /// Whether the job has expired since its claim. An asynchronous handler that
+  /// lets jobs wait returns `errc::not_started` for it, which discards it.
+  bool has_expired(time_point now) const;
+
   /// NULL where the table has no such column.
   value_view group() const noexcept { return at(column_role::group); }
   /// NULL where the table has no such column.

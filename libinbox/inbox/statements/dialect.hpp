@@ -89,6 +89,16 @@ struct unique_row_statements {
   /// Queries for a database whose refused insert would lock other keys. If each
   /// returns a row, the key is taken, and the last one returns its job's id.
   std::vector<statement> before_insert{};
+
+  /// Find out whether the job with an id is in another queue than the new row.
+  struct queue_queries {
+    statement is_same;  ///< Returns the id if it is not. Locks nothing.
+    statement is_other; ///< Also sees a job that is newer than the snapshot.
+    /// Returns a row if the producer may run them. Set where a refused query
+    /// would abort its transaction.
+    std::optional<statement> is_allowed{};
+  };
+  std::optional<queue_queries> other_queue{}; ///< where the row names its queue
 };
 
 /// Changes many records at once.

@@ -73,7 +73,9 @@ private:
   /// Nothing if the job has ended, or has begun and so gives up its key.
   std::optional<expected<row_id>> replace(const value& id) const {
     const auto& sql = row_.unique->debounce;
-    const auto locked = ask(sql.lock, id);
+    const auto locked = ask(sql.lock, id).and_then([&](auto found) -> found_id {
+      return found ? check_queue(id).map([&found] { return found; }) : found;
+    });
     if (locked && !*locked)
       return std::nullopt;
     auto found = locked ? ask(sql.is_waiting, id) : locked;
@@ -141,14 +143,46 @@ private:
   find_finished(const std::optional<failure>& refused) const {
     const auto there = ask(row_.unique->find_any);
     if (there && *there)
-      return row_id{**there, row_id::fate::kept};
+      return check_queue(**there).map([&there] {
+        return row_id{**there, row_id::fate::kept};
+      });
     if (!there)
       return tl::make_unexpected(refused.value_or(there.error()));
     return std::nullopt;
   }
 
+  /// Returns a value if the job is in another queue, as far as the producer may
+  /// read that.
+  found_id find_in_other_queue(const value& id) const {
+    const auto& queries = row_.unique->other_queue;
+    if (!queries)
+      return std::nullopt;
+    if (queries->is_allowed)
+      if (auto allowed = ask(*queries->is_allowed); !allowed || !*allowed)
+        return allowed;
+    auto same = ask(queries->is_same, id);
+    if (const auto& dead = row_.debounce.dead_group; dead && same && !*same)
+      same = ask_with(queries->is_same, {id, value{*dead}});
+    if (!same && same.error().code() != errc::statement)
+      return same;
+    return same && !*same ? ask(queries->is_other, id) : std::nullopt;
+  }
+
+  expected<void> check_queue(const value& id) const {
+    const auto other = find_in_other_queue(id);
+    if (!other || !*other)
+      return other.map([](const auto&) {});
+    return refuse(
+      errc::constraint,
+      "job " + id.view().to_display()
+        + " of another queue has this unique key; queues in one table "
+          "share its keys, so prefix each key with the queue's name");
+  }
+
   /// What becomes of the row that has the key.
   expected<row_id> meet(const value& id) const {
+    if (const auto ours = check_queue(id); !ours)
+      return tl::make_unexpected(ours.error());
     if (!row_.unique->hold)
       return row_id{id, row_id::fate::kept};
     const auto held = ask(*row_.unique->hold, id);
@@ -162,11 +196,15 @@ private:
   }
 
   found_id ask(const statement& what, const value& id = {}) const {
-    return by_({row_.unique, &what}, values_for(what, id))
-      .map([](std::vector<value> answer) {
-        return answer.empty() ? std::nullopt
-                              : std::optional{std::move(answer.front())};
-      });
+    return ask_with(what, values_for(what, id));
+  }
+
+  found_id ask_with(const statement& what,
+                    const std::vector<value>& values) const {
+    return by_({row_.unique, &what}, values).map([](std::vector<value> answer) {
+      return answer.empty() ? std::nullopt
+                            : std::optional{std::move(answer.front())};
+    });
   }
 
   std::vector<value> values_for(const statement& what, const value& id) const {

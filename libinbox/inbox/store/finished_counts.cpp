@@ -32,6 +32,8 @@ statement count_finished(const dialect& speaks, const table& jobs,
   out.text(" OR (finished_at IS NOT NULL AND ");
   out.put(sql::has_unfinished_status(jobs)).text(") THEN 1 END), ");
   out.text("count(CASE WHEN ").put(sql::has_dead_status(jobs));
+  out.text(" THEN 1 END), count(CASE WHEN ");
+  out.put(sql::has_status(jobs, {jobs.status_values().discarded}));
   out.text(" THEN 1 END) FROM ").name(jobs.name());
   return out.where({sql::of_group(jobs), which}).finish();
 }
@@ -41,12 +43,13 @@ finished_counts::totals totals_in(const execution& found) {
     return static_cast<std::uint64_t>(
       found.rows->at(0, column).as_integer().value_or(0));
   };
-  return {.processed = number(0), .dead = number(1)};
+  return {.processed = number(0), .dead = number(1), .discarded = number(2)};
 }
 
 void add_to(finished_counts::totals& sum, const finished_counts::totals& more) {
   sum.processed += more.processed;
   sum.dead += more.dead;
+  sum.discarded += more.discarded;
 }
 
 } // namespace

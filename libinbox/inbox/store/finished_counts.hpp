@@ -20,6 +20,7 @@ public:
   struct totals {
     std::uint64_t processed = 0;
     std::uint64_t dead = 0;
+    std::uint64_t discarded = 0; ///< among the processed
 
     friend bool operator==(const totals&, const totals&) = default;
   };

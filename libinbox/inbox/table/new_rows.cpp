@@ -216,6 +216,8 @@ expected<void> put_values(const subscription& queue, const new_row& row,
   if (row.expires)
     return put_values(queue, with_expiry_header(row, now), now, to);
   to.debounce = *rule;
+  if (row.unique_key)
+    to.debounce.dead_group = queue.dead_letter_group();
   if (auto good = check_roles(queue, row); !good)
     return good;
   if (auto good = check_custom_insert(queue.description, row); !good)

@@ -15,6 +15,8 @@ struct debounce_rule {
   duplicate on_duplicate = duplicate::keep; ///< as in `new_row`
   /// A job that was added before this instant keeps its due time.
   std::optional<time_point> overdue_before{};
+  /// The group of the queue's dead letters, whose keys count as the queue's.
+  std::optional<std::string> dead_group{};
 };
 
 /// What rows write that write the same columns.

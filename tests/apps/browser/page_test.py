@@ -222,10 +222,10 @@ class PageTest(unittest.TestCase):
         browser.tab_to("#confirm-yes")
         browser.press("Enter")
         browser.see("#said", "Returned 2 jobs to mail.")
-        browser.see("#states", "Done")  # hidden until the first count
+        browser.see("#states", "Finished")  # hidden until the first count
         browser.tab_to("#states :checked")
         browser.press("ArrowLeft")
-        browser.see("#states :has(:checked)", "Done")
+        browser.see("#states :has(:checked)", "Finished")
 
     def test_a_change_asks_for_a_missing_token(self):
         self.site.add()
@@ -406,16 +406,21 @@ class PageTest(unittest.TestCase):
         self.assertEqual(browser.texts("#job-rows .state"), ["Waiting"] * 2)
         self.assertEqual(browser.texts("#job-rows .time"),
                          ["for 2 children", 'for signal "approved"'])
-        self.assertEqual(browser.texts("#actions button"), ["Cancel"])
+        self.assertEqual(browser.texts("#actions button"), ["Wake", "Cancel"])
         browser.open(f"{self.url}&queue=mail&job=1")
         browser.see("#job-state", 'Waiting for signal "approved"')
         browser.see(".timeline", "aproved\nsignal, stored")
         self.assertEqual(browser.texts("#job-actions button"),
-                         ["Send signal", "Cancel"])
+                         ["Send signal", "Wake", "Cancel"])
         self.fill("#signal-job", name="other", value="[9007199254740993]")
         browser.see("#job-said", "Stored.")
         self.assertIn("[9007199254740993]",
                       self.site.sql("SELECT result FROM inbox_steps"))
+        self.site.run("message", "mail", "1", "notes", '"<b>"')
+        browser.see("#job-mail", '"<b>"')
+        self.confirm("#wake-job", "Wake 1 job?")
+        browser.see("#job-said", "Woke 1 job.")
+        browser.see("#job-state", "Ready")
         self.confirm("#cancel-job", "Cancel 1 job?")
         browser.see("#job-state", "Cancelled")
         browser.see(".timeline", "approved\nsignal, cancelled")

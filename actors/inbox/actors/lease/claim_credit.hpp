@@ -27,6 +27,19 @@ public:
   void on_finished(std::size_t rows, instant now) noexcept {
     ahead_.on_finished(static_cast<std::uint32_t>(rows), now);
   }
+  /// Jobs have expired. While no job starts, claims double in size, so
+  /// that many discards share a commit.
+  void on_discarded(std::uint32_t jobs) noexcept {
+    discarded_ = std::min(discarded_ + jobs, ahead_.most());
+  }
+  /// @returns how many jobs are in hand only because of such claims.
+  std::size_t on_started(std::size_t in_hand, const worker_line& line) {
+    if (discarded_ == 0)
+      return 0;
+    const std::size_t goal = ahead_.target() + soon(line);
+    return std::min<std::size_t>(std::exchange(discarded_, 0),
+                                 in_hand - std::min(in_hand, goal));
+  }
   void on_arrived(std::size_t rows) noexcept {
     out_ -= static_cast<std::int64_t>(rows);
   }
@@ -50,7 +63,7 @@ public:
   /// What to give so that the rows in hand and the credit near the goal; zero
   /// for less than a good claim while every worker has work.
   std::uint32_t give(std::size_t in_hand, std::uint32_t soon) noexcept {
-    const auto goal = ahead_.target() + soon;
+    const auto goal = std::max(ahead_.target() + soon, discarded_);
     const auto have = static_cast<std::int64_t>(in_hand) + out_;
     if (have >= goal || is_recalled_)
       return 0;
@@ -83,6 +96,7 @@ private:
   /// Given, and not come back with rows. Below zero when a custom claim brought
   /// more than it was asked for: the claimer pays that from the next credit.
   std::int64_t out_ = 0;
+  std::uint32_t discarded_ = 0; ///< since a job last started
   bool is_recalled_ = false;
 };
 

@@ -49,6 +49,7 @@ circumstances endings::about(const delivery& d) const {
 void endings::conclude(const delivery& d, conclusion c) {
   if (c.fault && !d.attempt())
     trouble_.on_failed(d.id());
+  expired_ += c.decision.note == settle_note::expired ? 1 : 0;
   log_.concluded(d, c);
   if (c.stops)
     stop_(*c.fault);

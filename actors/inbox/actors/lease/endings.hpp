@@ -44,6 +44,9 @@ public:
   /// The database answered.
   void on_settled(const settlement& end, const settled& went, instant now);
 
+  /// How many jobs have expired since the last call.
+  std::uint32_t take_expired() noexcept { return std::exchange(expired_, 0); }
+
   /// Ended and not written yet.
   std::size_t unsettled() const noexcept { return unsettled_; }
 
@@ -60,6 +63,7 @@ private:
   trouble_book trouble_;
   std::vector<settlement> ends_;
   std::size_t unsettled_ = 0;
+  std::uint32_t expired_ = 0;
 };
 
 } // namespace inbox::actors

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "inbox/decisions/expiry.hpp"
+
 namespace inbox::actors {
 
 namespace {
@@ -34,8 +36,12 @@ lease_flow::lease_flow(shared_statements of, delivery_log& log,
     log_{log},
     timeouts_{timeouts} {
   if (limits)
-    rows_.admit_by(
-      std::bind_front(&limit_gate::admit, &gate_.emplace(std::move(limits))));
+    rows_.admit_by([&gate = gate_.emplace(std::move(limits))](const auto& job) {
+      // An expired job needs no permit to be discarded.
+      const auto expiry = expiry_of(job).value_or(std::nullopt);
+      return expiry && *expiry < job.claimed_at() ? in_work::admission::granted
+                                                  : gate.admit(job);
+    });
 }
 
 void lease_flow::begin(std::shared_ptr<worker_line> line,
@@ -105,6 +111,9 @@ bool lease_flow::start(instant now) {
   // A row that is settled unrun leaves its worker free for the next.
   while (start_some(now, began)) {
   }
+  credit_.on_discarded(endings_.take_expired());
+  if (began)
+    release_newest(credit_.on_started(in_hand(), *line_));
   return began;
 }
 

@@ -3,6 +3,9 @@
 #include "inbox/actors/nodes/comma_list.hpp"
 #include "inbox/actors/nodes/wire_roles.hpp"
 #include "inbox/actors/workers/async_line.hpp"
+#include "inbox/decisions/expiry.hpp"
+#include "inbox/decisions/job_history.hpp"
+#include "inbox/table/new_row.hpp"
 
 namespace inbox::actors {
 
@@ -11,9 +14,25 @@ namespace {
 /// A batch is sent once its columns have this many bytes.
 constexpr std::size_t full_batch_size = std::size_t{1} << 20U;
 
+/// A node does not know `expires_after`, so it gets the deadline as a header.
+void add_deadline(std::vector<message_column>& columns, const delivery& job) {
+  const auto stored = role_text(job, column_role::headers);
+  if (!job.of().settings.expires_after || stored.empty())
+    return;
+  const auto expiry = expiry_of(job).value_or(std::nullopt);
+  const auto column = job.of().description.position(column_role::headers);
+  auto headers = parse_headers(stored);
+  if (!expiry || !column || !headers)
+    return;
+  (*headers)[std::string{expiry_header}] = to_rfc3339(*expiry);
+  if (auto text = to_json(*headers))
+    columns[*column].octets = std::move(*text);
+}
+
 std::vector<message_column> wire_columns(const delivery& job) {
   const auto& description = job.of().description;
   auto columns = columns_of(job);
+  add_deadline(columns, job);
   for (std::size_t i = 0; i < columns.size(); ++i)
     columns[i].role = wire_number(description, description.columns()[i]);
   return columns;

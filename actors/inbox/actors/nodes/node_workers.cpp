@@ -7,6 +7,7 @@
 #include "inbox/actors/workers/actor_workers.hpp"
 #include "inbox/actors/workers/async_line.hpp"
 #include "inbox/actors/workers/thread_workers.hpp"
+#include "inbox/decisions/expiry.hpp"
 
 namespace inbox::actors {
 
@@ -101,6 +102,14 @@ public:
   void help() override {
     std::map<worker_line*, std::vector<shared_delivery>> batches;
     const std::lock_guard lock{mutex_};
+    std::erase_if(waiting_, [this, now = host_now()](const auto& job) {
+      if (!job->has_expired(now))
+        return false;
+      ends_->put({.delivery = job->number(),
+                  .answer = too_late_to_start(),
+                  .asked = stop_reason::none});
+      return true;
+    });
     for (auto count = shared_slots_->try_take(waiting_.size(), ends_);
          count > 0; --count) {
       auto* line = async_.at(waiting_.front()->of().name).get();

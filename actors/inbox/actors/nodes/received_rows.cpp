@@ -54,6 +54,7 @@ expected<shared_delivery> received_rows::read(const call_order& order) {
     return refuse(errc::undecodable, of.error().to_string());
   claimed_rows rows;
   rows.rows = to_row(order.row).set();
+  rows.claimed_at = host_now();
   return delivery::from_row(*of, rows, 0, order.call).map([](delivery d) {
     return std::make_shared<const delivery>(std::move(d));
   });

@@ -6,6 +6,7 @@
 #include "inbox/actors/nodes/node_workers.hpp"
 #include "inbox/actors/random.hpp"
 #include "inbox/actors/supervision.hpp"
+#include "inbox/decisions/expiry.hpp"
 #include "inbox/table/policy.hpp"
 
 namespace inbox::actors {
@@ -241,7 +242,8 @@ handled node_work::run(const delivery& d, context& about) {
     return stopped_before_start();
   const auto& out = settings.publishes;
   handler_scope here{nullptr, nullptr, nullptr, out ? &*out : nullptr};
-  auto answer = handlers.at(d.of().name)(d, about);
+  auto answer = d.has_expired(host_now()) ? handled{too_late_to_start()}
+                                          : handlers.at(d.of().name)(d, about);
   slots->release(1);
   if (!here.take_left().empty())
     settings.log({log_level::warning,

@@ -1,5 +1,6 @@
 #include "inbox/actors/workers/actor_caller.hpp"
 
+#include "inbox/decisions/expiry.hpp"
 #include "inbox/values/in_words.hpp"
 
 namespace inbox::actors {
@@ -84,6 +85,9 @@ private:
   }
 
   void send(std::uint64_t number, actor_call& call) {
+    if (call.has_waited && !call.is_suspect
+        && call.job->has_expired(host_now()))
+      return calls_.finish(number, too_late_to_start());
     auto request = make_request(call);
     if (!request)
       return calls_.finish(number, tl::make_unexpected(request.error()));

@@ -74,9 +74,15 @@ struct async_line::state {
   void start_waiting() {
     std::vector<shared_delivery> jobs;
     for (; !is_draining && in_flight < concurrency && !waiting.empty();
-         ++in_flight) {
+         waiting.pop_front()) {
+      if (path && path->has_expired(*waiting.front())) {
+        ends->put({.delivery = waiting.front()->number(),
+                   .answer = too_late_to_start(),
+                   .asked = stop_reason::none});
+        continue;
+      }
       add(jobs.emplace_back(std::move(waiting.front())));
-      waiting.pop_front();
+      ++in_flight;
     }
     if (!jobs.empty())
       start_ahead(std::move(jobs));

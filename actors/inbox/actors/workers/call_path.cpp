@@ -1,5 +1,7 @@
 #include "inbox/actors/workers/call_path.hpp"
 
+#include <algorithm>
+
 #include "inbox/actors/workers/follow_up_layers.hpp"
 #include "inbox/values/trace.hpp"
 
@@ -35,19 +37,38 @@ handler_call call_path::around(handler_call inner) const {
     });
   if (const auto* one = std::get_if<handler>(&inner))
     return wrap(limiting, around_one(*one));
-  return wrap(limiting, around_batch(std::get<batch_handler>(inner)));
+  return wrap(limiting,
+              without_expired(around_batch(std::get<batch_handler>(inner))));
 }
 
 handler call_path::around_one(const handler& inner) const {
   return [self = shared_from_this(),
           call = traced(with_publish_layers(wrap(parts_.layers, inner)),
                         parts_.trace)](const delivery& job, context& about) {
+    if (self->has_expired(job))
+      return handled{too_late_to_start()};
     const auto started = self->on_start(job);
     auto answer = self->with_service(about.client(),
                                      [&] { return call(job, about); });
     self->on_end(started);
     return answer;
   };
+}
+
+/// Only a batch with an expired job pays for a layer.
+batch_handler call_path::without_expired(batch_handler inner) const {
+  const auto is_late = [self = shared_from_this()](const auto& job) {
+    return self->has_expired(*job);
+  };
+  const handler_layer filter = [is_late](const delivery& job, context& about,
+                                         const handler& next) {
+    return is_late(&job) ? handled{too_late_to_start()} : next(job, about);
+  };
+  auto filtered = wrap({filter}, inner);
+  return {.call = [is_late, filtered = std::move(filtered),
+                   all = std::move(inner)](auto jobs, const auto& signal) {
+    return (std::ranges::any_of(jobs, is_late) ? filtered : all)(jobs, signal);
+  }};
 }
 
 batch_handler call_path::around_batch(const batch_handler& inner) const {
@@ -68,6 +89,11 @@ batch_handler call_path::around_batch(const batch_handler& inner) const {
 std::shared_ptr<call_ends> call_path::before(std::shared_ptr<call_ends> ends,
                                              const subscription& queue) const {
   return with_publish_layers(std::move(ends), queue, parts_.after);
+}
+
+bool call_path::has_expired(const delivery& job) const {
+  const auto expiry = expiry_of(job).value_or(std::nullopt);
+  return expiry && *expiry < parts_.clock();
 }
 
 instant call_path::on_start(const delivery& job) const {

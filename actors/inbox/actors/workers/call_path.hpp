@@ -5,6 +5,7 @@
 #include "inbox/actors/workers/call_ends.hpp"
 #include "inbox/actors/workers/key_limits.hpp"
 #include "inbox/actors/workers/thread_team.hpp"
+#include "inbox/decisions/expiry.hpp"
 #include "inbox/delivery/client.hpp"
 #include "inbox/delivery/layer.hpp"
 #include "inbox/delivery/tracer.hpp"
@@ -15,11 +16,12 @@ namespace inbox::actors {
 using handler_wrapper = std::function<handler_call(handler_call)>;
 
 /// What surrounds the call of a queue's handler, whatever its kind. From the
-/// outside in: limits, both histograms, the handler's scope, the trace, layers
-/// and wrappers. Immutable; any thread.
+/// outside in: limits, expiry, both histograms, the handler's scope, the trace,
+/// layers and wrappers. Immutable; any thread.
 ///
-/// A kind that has no thread for each call uses `on_start`, `in_scope` and
-/// `on_end`. Those cover everything unless `needs_function` is true.
+/// A kind that has no thread for each call uses `has_expired`, `on_start`,
+/// `in_scope` and `on_end`. Those cover everything unless `needs_function` is
+/// true.
 class call_path : public std::enable_shared_from_this<call_path> {
 public:
   struct parts {
@@ -49,6 +51,8 @@ public:
   std::shared_ptr<call_ends> before(std::shared_ptr<call_ends> ends,
                                     const subscription& queue) const;
 
+  /// Whether to answer `too_late_to_start` instead of starting the job.
+  bool has_expired(const delivery& job) const;
   /// Records how long the job has waited.
   /// @returns the start of its call.
   instant on_start(const delivery& job) const;
@@ -62,6 +66,7 @@ private:
   template <class Call>
   auto with_service(const lent_client* transaction, const Call& call) const;
   handler around_one(const handler& inner) const;
+  batch_handler without_expired(batch_handler inner) const;
   batch_handler around_batch(const batch_handler& inner) const;
 
   parts parts_;

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "inbox/decisions/expiry.hpp"
+
 namespace inbox::actors {
 
 namespace {
@@ -161,7 +163,7 @@ handled key_limits::put_off(const std::string& key) {
   if (now >= passes_over_.load())
     return refuse(errc::not_started, "the job's key is at its limit");
   const std::lock_guard lock{mutex_};
-  return snooze(refused_.wait_of(key, now));
+  return snooze(refused_.wait_of(key, now), std::string{held_back_reason});
 }
 
 void key_limits::ask(const std::string& key, const permits::taker& take) {

@@ -28,7 +28,9 @@ void add_failure(page_json& to, std::string_view line) {
   const auto end = std::min(line.find(": "), line.size());
   const auto which = line.substr(0, end);
   const auto at = parse_time(which.substr(0, which.find(' ')));
-  if (!at || end == line.size()) {
+  if (const auto space = line.find(' '); at && end == line.size())
+    return add(to, at, line.substr(space + 1));
+  if (!at) {
     to.push_back({{"at", nullptr}, {"what", line}});
     return;
   }

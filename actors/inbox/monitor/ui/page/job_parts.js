@@ -20,6 +20,7 @@ import {count, element, moment} from "./words.js";
  * @property {boolean} payload_is_binary
  * @property {boolean} [is_child]
  * @property {boolean} [has_steps]
+ * @property {boolean} [has_received]
  * @property {boolean} [handles_cancel]
  * @property {boolean} [is_cancelled]
  * @property {{for: string, until: string | null}} [wait] what a delayed job waits for.
@@ -69,6 +70,8 @@ export function waitWords({wait}) {
 export function stateBadge(job, {features}) {
   if (job.is_cancelled && job.state === "processed")
     return element("span", {class: "badge"}, "Cancelled");
+  if (job.state === "processed" && /^expired at .*, before it could start/.test(job.last_error ?? ""))
+    return element("span", {class: "badge"}, "Expired");
   if (job.status !== null && job.status === features.discarded_status)
     return element("span", {class: "badge"}, "Discarded");
   const isShared = job.state === "dead" && features.shared_dead_letters;

@@ -11,7 +11,7 @@ const states = [
   {name: "ready", title: "Ready", at: "ready"},
   {name: "in-work", title: "Running", at: "in_work"},
   {name: "delayed", title: "Delayed", at: "delayed"},
-  {name: "processed", title: "Done", at: "processed"},
+  {name: "processed", title: "Finished", at: "processed"},
   {name: "dead", title: "Dead letters", at: "dead"},
 ];
 
@@ -52,7 +52,9 @@ export function showRows(of, isReadOnly) {
     s.choice.checked = s.name === state;
     s.label.hidden = Boolean(s.at) && jobs === null && !s.choice.checked;
     // The counts are those of the queue, and not of the search.
-    say(s.figure, jobs === null || isSearch() ? "" : count(jobs));
+    const discarded = s.name === "processed" && of.now?.discarded
+      ? ` (${count(of.now.discarded)} discarded)` : "";
+    say(s.figure, jobs === null || isSearch() ? "" : count(jobs) + discarded);
   }
   if (JSON.stringify(before) === JSON.stringify(query))
     return;

@@ -1,0 +1,128 @@
+#include "inbox/decisions/job_history.hpp"
+
+#include <charconv>
+
+#include "inbox/decisions/settle.hpp"
+#include "inbox/store/jobs.hpp"
+#include "inbox/workflow/job_end.hpp"
+
+namespace inbox {
+
+namespace {
+
+constexpr std::size_t history_time_length = 20; // 2026-01-02T03:04:05Z
+constexpr std::uint64_t most_lost_lines = 25;
+
+/// Finds the newest line that has `start` right after its time. The text of a
+/// handler's error never stands there.
+/// @returns what follows `start`.
+std::optional<std::string_view> find_history_line(std::string_view history,
+                                                  std::string_view start) {
+  for (auto at = history.rfind(start);
+       at != std::string_view::npos && at > history_time_length;
+       at = history.rfind(start, at - 1))
+    if (at == history.rfind('\n', at) + 1 + history_time_length + 1)
+      return history.substr(at + start.size());
+  return std::nullopt;
+}
+
+std::uint64_t last_recorded_attempt(std::string_view history) {
+  const auto rest = find_history_line(history, "attempt ").value_or("");
+  std::uint64_t attempt = 0;
+  std::from_chars(rest.data(), rest.data() + rest.size(), attempt);
+  return attempt;
+}
+
+bool records_failed_attempts(const delivery& job) {
+  const auto& jobs = job.of().description;
+  const auto history = jobs.position(column_role::history);
+  return history && *history < job.columns().size()
+         && !jobs.has_custom(event::retry)
+         && !jobs.has_custom(event::retry_after);
+}
+
+/// The history is read again, because a replacement may have added a line.
+class lost_attempts_write final : public job_write {
+public:
+  lost_attempts_write(std::uint64_t attempt, time_point noticed)
+    : attempt_{attempt}, noticed_{noticed} {}
+
+  write_stage stage() const noexcept override { return write_stage::job_row; }
+
+  expected<void> apply(write_batch& batch,
+                       std::span<const pending_write> writes) const override {
+    std::vector<value> ids;
+    std::vector<value> histories;
+    for (const auto& write : writes) {
+      const auto found = batch.tables().rows(
+        "SELECT {history} FROM {jobs} WHERE {id} = ?", {*write.id});
+      if (!found)
+        return tl::make_unexpected(found.error());
+      for (const auto& job : *found) {
+        ids.push_back(*write.id);
+        histories.emplace_back(
+          write.as<lost_attempts_write>().extend(store::text_at(job, 0)));
+      }
+    }
+    return store::set_column(batch.tables(), column_role::history, ids,
+                             histories);
+  }
+
+private:
+  std::string extend(std::string history) const {
+    // A redrive, a move and a restart count the attempts from 1 again.
+    const auto recorded = last_recorded_attempt(history);
+    const auto lost = attempt_ - 1 - (recorded < attempt_ ? recorded : 0);
+    const auto time = to_rfc3339(noticed_).substr(0, history_time_length - 1);
+    if (!history.empty() && !history.ends_with('\n'))
+      history += '\n';
+    for (auto left = std::min(lost, most_lost_lines); left > 0; --left)
+      history += time + "Z attempt " + std::to_string(attempt_ - left)
+                 + ": lost: its process died or lost the lease\n";
+    while (history.size() > longest_history)
+      history.erase(0, history.find('\n') + 1);
+    return history;
+  }
+
+  std::uint64_t attempt_; ///< the one that follows the lost attempts
+  time_point noticed_;
+};
+
+} // namespace
+
+value_view role_cell(const delivery& job, column_role role) {
+  const auto at = job.of().description.position(role);
+  return at && *at < job.columns().size() ? job.columns().at(*at)
+                                          : value_view{};
+}
+
+std::string_view role_text(const delivery& job, column_role role) {
+  return role_cell(job, role).as_octets().value_or("");
+}
+
+bool is_replaced(std::string_view history, std::string_view headers) {
+  return find_history_line(history, replaced_reason)
+         || (headers.starts_with("{\"")
+             && headers.substr(2).starts_with(replaced_header));
+}
+
+previous_attempt previous_attempt_of(const delivery& job) {
+  using enum previous_attempt;
+  const auto attempt = job.attempt().value_or(1);
+  // The row lock form counts an attempt only with its outcome.
+  if (attempt <= 1 || job.of().description.kind() == form::row_lock)
+    return settled;
+  if (!records_failed_attempts(job))
+    return role_text(job, column_role::last_error).empty() ? unknown : settled;
+  const auto history = role_text(job, column_role::history);
+  return last_recorded_attempt(history) == attempt - 1 ? settled : lost;
+}
+
+void record_lost_attempts(settlement& end, const delivery& job) {
+  if (previous_attempt_of(job) == previous_attempt::lost
+      && !deletes_job(job.of(), end.what))
+    add_write(end, std::make_shared<lost_attempts_write>(
+                     job.attempt().value_or(1), job.claimed_at()));
+}
+
+} // namespace inbox
