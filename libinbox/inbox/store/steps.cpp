@@ -5,6 +5,7 @@
 
 #include "inbox/statements/conditions.hpp"
 #include "inbox/store/children.hpp"
+#include "inbox/store/key_match.hpp"
 #include "inbox/store/mailbox_end.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -191,17 +192,23 @@ expected<void> delete_open_step(const executor& tables, std::string_view run_id,
 
 expected<void> delete_round(const executor& tables, std::string_view run_id,
                             std::span<const value> read_signals) {
-  const auto delete_read = [&](std::span<const value> some, std::size_t) {
-    return tables.execute("DELETE FROM {inbox_steps} WHERE run_id = ? "
-                          "AND kind = 'signal' AND name IN (?)",
-                          {run_id, some});
-  };
-  return tables
-    .execute("DELETE FROM {inbox_steps} WHERE run_id = ? "
-             "AND kind NOT IN ('mailbox', 'cancel') "
-             "AND (kind <> 'signal' OR position > 0 OR state = 'waiting')",
-             {run_id})
-    .and_then([&] { return in_chunks(read_signals, delete_read); });
+  const value run{run_id};
+  std::vector<value> signals;
+  for (const auto& name : read_signals)
+    signals.insert(signals.end(), {run, name});
+  // With a range of kinds, MySQL would wait for a record of the next run.
+  const key_match round{
+    .table = "{inbox_steps}",
+    .condition = "run_id = ? AND CASE WHEN kind = 'signal' THEN position > 0 "
+                 "OR state = 'waiting' ELSE kind NOT IN ('mailbox', 'cancel') "
+                 "END",
+    .values = {&run, 1}};
+  return delete_matching(tables, round).and_then([&] {
+    return delete_matching(
+      tables, {.table = "{inbox_steps}",
+               .condition = "run_id = ? AND kind = 'signal' AND name = ?",
+               .values = signals});
+  });
 }
 
 expected<void> delete_step(const executor& tables, const value& run_id,
@@ -243,8 +250,9 @@ expected<void> delete_runs(const executor& tables,
                            std::span<const value> run_ids, bool keep_children) {
   const auto delete_steps = [&](std::span<const value> some, std::size_t) {
     return delete_mailboxes(tables, some).and_then([&] {
-      return tables.execute("DELETE FROM {inbox_steps} WHERE run_id IN (?)",
-                            {some});
+      return delete_matching(
+        tables,
+        {.table = "{inbox_steps}", .condition = "run_id = ?", .values = some});
     });
   };
   return in_chunks(run_ids, delete_steps).and_then([&] {
