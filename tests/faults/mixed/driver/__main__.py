@@ -6,6 +6,7 @@ The history, the tables and the processes' logs stay in the work folder.
 import argparse
 import collections
 import itertools
+import json
 import os
 import random
 import shutil
@@ -14,9 +15,9 @@ import sys
 import time
 from pathlib import Path
 
-from . import configuration, faults, processes, rules
+from . import bank, configuration, faults, operations, processes, rules
 from .history import History, Tables, read_events, record
-from .mistakes import unnoticed_mistakes
+from .mistakes import MISTAKES, NEWER_MISTAKES, unnoticed_mistakes
 from .servers import (DATABASES, Broker, Failure, pause, run, save_server_logs,
                       wait_until)
 
@@ -72,8 +73,13 @@ def create_tables(database, builds):
 def read_unfinished(database):
     return database.sql(
         "SELECT 'inbox_jobs', id, queue, status FROM inbox_jobs "
-        "WHERE status <> 'done' AND queue NOT IN ('stock', 'receipts') "
-        "AND NOT (queue = 'expiring' AND status = 'discarded');"
+        "WHERE status <> 'done' "
+        "AND queue NOT IN ('stock', 'receipts', 'entries') "
+        "AND NOT (queue = 'accounts' AND status = 'pending') "
+        "AND NOT (queue IN ('expiring', 'debounced', 'operated', 'busy') "
+        "AND status = 'discarded');"
+        "SELECT 'inbox_messages', ordinal, run_id, 'unread' "
+        "FROM inbox_messages WHERE topic = 'call';"
         "SELECT 'inbox_outbox', id, name, 'unsent' FROM inbox_outbox;"
         + "".join(f"SELECT '{form}', id, queue, 'waiting' FROM {form}_jobs;"
                   for form in database.forms))
@@ -84,7 +90,16 @@ def read_tables(database):
     sales = database.sql(
         "SELECT queue, status, payload, coalesce(result, '-') FROM inbox_jobs "
         "WHERE queue IN ('sales', 'receipts');")
+    money = database.sql(
+        "SELECT queue, coalesce(unique_key, '-'), payload FROM inbox_jobs "
+        "WHERE queue IN ('accounts', 'entries');")
     return Tables(
+        balances={key.split("/")[1]: json.loads(state).get("cents", 0)
+                  for queue, key, state in money if queue == "accounts"},
+        entries=[entry for queue, _, entry in money if queue == "entries"],
+        ends=dict(database.sql(
+            "SELECT payload, CASE status WHEN 'discarded' THEN last_error "
+            "ELSE status END FROM inbox_jobs WHERE queue = 'operated';")),
         unfinished=unfinished,
         offers={name for name, in database.sql("SELECT name FROM offers;")}
         | {job for queue, _, job, _ in sales if queue == "sales"},
@@ -102,7 +117,8 @@ def is_complete(tables):
         return False
     history = History(read_events())
     return not any(any(rule(history, tables)) for rule in (
-        rules.nothing_lost, rules.exactly_once, rules.one_job_per_slot))
+        rules.nothing_lost, rules.exactly_once, rules.one_job_per_slot,
+        bank.transfers_happen_once))
 
 
 def finish(database, running):
@@ -139,7 +155,7 @@ def cause_faults(options, database, builds):
            schedules_begin=create_tables(database, builds),
            faults=[fault.kind for series in first for fault in series],
            queues=[queue for queue in queues
-                   if queue not in ("orders", "carts")])
+                   if queue not in ("orders", *configuration.UNCOUNTED_QUEUES)])
     broker = Broker("broker")
     running = processes.start_all(builds, database, broker, options.seed)
     wait_until("all processes to start", lambda: set(processes.ALL) == {
@@ -165,11 +181,25 @@ def print_summary(history, tables):
     print("jobs and steps:", len(rules.committed(history, tables)))
     print("transactions:", counts(history.result_of(event["offer"])
                                   for event in history.events["offer"]))
+    print("operations:", counts(
+        job.key for job in rules.committed(history, tables, {"commands"})))
+    print("bank:", counts(kind for kind in ("transfer", "reply", "stale_write")
+                          for _ in history.events[kind]))
     print("faults:", counts(f["kind"] for f in history.events["fault"]))
     print("duplicates:", counts(excuses.for_duplicate(*runs) or "unexplained"
                                 for _, *runs in rules.duplicates(history)))
     print("runs that no fault came near: "
           f"{rules.share_without_excuse(history):.0%}")
+
+
+def find_problems(history, tables, has_release):
+    checked, mistakes = rules.RULES, MISTAKES
+    if not has_release:
+        checked = checked + rules.NEWER_RULES + bank.RULES + operations.RULES
+        mistakes = mistakes + NEWER_MISTAKES
+    broken = [f"{rule.__name__}: {text}" for rule in checked
+              for text in itertools.islice(rule(history, tables), 5)]
+    return broken or [*unnoticed_mistakes(history, tables, checked, mistakes)]
 
 
 def main():
@@ -194,10 +224,7 @@ def main():
         save_server_logs()
     Path("tables").write_text(repr(tables), encoding="utf-8")
     print_summary(history, tables)
-    problems = [f"{rule.__name__}: {text}"
-                for rule in rules.RULES + rules.NEWER_RULES
-                for text in itertools.islice(rule(history, tables), 5)]
-    problems = problems or list(unnoticed_mistakes(history, tables))
+    problems = find_problems(history, tables, options.release)
     print(*problems or ["every rule holds, and notices its planted mistakes"],
           sep="\n")
     if problems:

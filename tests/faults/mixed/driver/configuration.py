@@ -30,6 +30,9 @@ STANDARD_QUEUES = {
     "program": f"exec = {PROGRAM}\nlong_running = true",
     "remote": f"exec = {PROGRAM}\nlong_running = true",
 }
+# Their own rules check that enough of their jobs ran.
+UNCOUNTED_QUEUES = ["carts", "accounts", "operated", "busy", "pieces",
+                    "commands"]
 # What a966f43b cannot run.
 NEWER_QUEUES = {
     "booked": "delete_when_done = true\nfair_by_key = true",
@@ -37,9 +40,9 @@ NEWER_QUEUES = {
     "received": "ordered_by_key = true\nfair_by_key = true",
     "fair": "fair_by_key = true",
     "debounced": "",
-    "carts": "",
     "sales": "",
     "expiring": 'expires_after = "1h"',
+    **dict.fromkeys(UNCOUNTED_QUEUES, ""),
 }
 FORMS = {"row_lock": "", "advisory": 'lock_key = "advisory-{account}"'}
 

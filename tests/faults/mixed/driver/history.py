@@ -51,6 +51,9 @@ class Tables:
     stock: list  # customer, state and items, from the shopping carts
     acks: list  # the results of the sales that are done
     receipts: list  # the payloads of their follow-up jobs
+    balances: dict  # the cents of each account
+    entries: list  # each a text of transfer, account, cents and time
+    ends: dict  # how each workflow of the operator has ended
 
 
 class History:

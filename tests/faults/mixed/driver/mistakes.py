@@ -6,7 +6,7 @@ notice. Those that add runs put them after the last fault.
 
 import dataclasses
 
-from . import rules
+from . import bank, operations, rules
 from .configuration import MOST_AT_ONCE, STARTS_A_SECOND
 from .history import Run
 
@@ -204,14 +204,12 @@ MISTAKES = [
     repeat_a_job_during_a_drain, repeat_a_finished_job_after_a_kill,
     crash_a_service, cause_no_fault, run_no_workflow]
 NEWER_MISTAKES = [swallow_the_last_request, run_a_stale_job, wait_for_a_backlog,
-                  lose_a_message, lose_a_follow_up, repeat_a_follow_up]
+                  lose_a_message, lose_a_follow_up, repeat_a_follow_up,
+                  *bank.MISTAKES, *operations.MISTAKES]
 
 
-def unnoticed_mistakes(history, tables):
-    untested = {*rules.RULES, *rules.NEWER_RULES}
-    mistakes = MISTAKES + NEWER_MISTAKES
-    if "fair" not in history.events["setup"][0]["queues"]:
-        untested, mistakes = set(rules.RULES), MISTAKES
+def unnoticed_mistakes(history, tables, checked, mistakes):
+    untested = set(checked)
     for plant in mistakes:
         changed = history.copy(), dataclasses.replace(
             tables, offers=set(tables.offers), ledger=list(tables.ledger),

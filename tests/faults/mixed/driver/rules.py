@@ -11,7 +11,7 @@ from .processes import NODE_SERVICES, NODES
 
 TRANSACTIONAL = {"booked", "row_lock_booked", "advisory_booked", "received",
                  "signals", "charge", "close"}
-WORKFLOW = {"reserve", "charge", "parts", "signals", "close"}
+WORKFLOW = {"reserve", "charge", "parts", "signals", "close", "busy"}
 ORDERED = {"ordered", "received"}
 AT_ONCE = {"limited": MOST_AT_ONCE, "ordered": 1, "advisory": 1}
 
@@ -145,9 +145,8 @@ def carts_balance(history, tables):
         if sent[customer] != booked[customer]:
             yield f"{customer} sent {sent[customer]}, not {booked[customer]}"
     states = {state for _, state, *_ in tables.stock}
-    if "fair" in history.events["setup"][0]["queues"]:
-        yield from (f"no cart was {state}"
-                    for state in {"sold", "released"} - states)
+    for state in {"sold", "released"} - states:
+        yield f"no cart was {state}"
 
 
 def follow_ups_match_acks(_history, tables):

@@ -90,6 +90,22 @@ inline inbox::pool pool_of(const inbox::configuration& config) {
      .wal = config.database.wal});
 }
 
+inline const inbox::configuration& run_configuration() {
+  static const auto config = inbox::or_exit(
+    inbox::read_configuration("inboxctl.toml"));
+  return config;
+}
+
+inline const inbox::subscription& queue_named(const std::string& name) {
+  return run_configuration().find(name)->queue;
+}
+
+/// It knows the queues of children, so that a cancel uses their short lease.
+inline inbox::admin make_admin() {
+  return inbox::admin{pool_of(run_configuration()),
+                      {.queues = {queue_named("busy"), queue_named("pieces")}}};
+}
+
 /// Adds jobs until the file "enough" exists.
 void produce(const inbox::configuration& config);
 

@@ -5,8 +5,7 @@
 
 int main(int argc, char** argv) {
   const std::string_view role = argc == 2 ? argv[1] : "";
-  const auto config = inbox::or_exit(
-    inbox::read_configuration("inboxctl.toml"));
+  const auto& config = workload::run_configuration();
   if (role == "produce")
     workload::produce(config);
   else if (role == "serve")

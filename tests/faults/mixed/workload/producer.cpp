@@ -10,6 +10,7 @@
 
 #include "inbox/actors/outbox.hpp"
 
+#include "bank.hpp"
 #include "history.hpp"
 #include "sales.hpp"
 
@@ -140,11 +141,23 @@ private:
                                              {.partition_key = "large"}));
   }
 
+  /// Each workflow adds its own command; see operations.hpp.
+  void add_operations() {
+    for (const auto* operation :
+         {"cancel", "clean_up", "redrive", "children", "from_step"}) {
+      const auto job = next_name() + "-" + operation;
+      or_throw(text_queue{"operated"}.enqueue(transaction_, job));
+      expect("commands", job, operation);
+    }
+  }
+
   /// What a966f43b does not have. A run beside it has no such queues.
   void add_newer_jobs(const std::string& owner, int number) {
     add("fair", {.partition_key = "small"});
     if (number % 100 == 2)
       add_backlog();
+    if (number % 40 == 10 || number == 6)
+      add_operations();
     add("expiring", {.partition_key = "stale",
                      .headers = {{"inbox-expires", "2020-01-01T00:00:00Z"}}});
 #if __has_include("inbox/admin/key_report.hpp")
@@ -238,6 +251,11 @@ void produce(const inbox::configuration& config) {
   std::jthread sales;
   if (config.find("sales"))
     sales = std::jthread{produce_sales, std::cref(config)};
+#endif
+#ifdef WORKLOAD_HAS_BANK
+  std::jthread transfers;
+  if (config.find("accounts"))
+    transfers = std::jthread{produce_transfers};
 #endif
   if (config.database.url.starts_with("postgres"))
     produce_with<postgres_client>(config);

@@ -8,7 +8,9 @@
 #include "inbox/actors/outbox.hpp"
 #include "inbox/transports/by_url.hpp"
 
+#include "bank.hpp"
 #include "handlers.hpp"
+#include "operations.hpp"
 #include "sales.hpp"
 
 #if __has_include("inbox/steps/step_options.hpp") // not in a966f43b
@@ -48,12 +50,20 @@ inbox::service service_with_schedules(const inbox::configuration& config) {
 
 template <class Db>
 void serve_queue(inbox::service& service, const inbox::subscription& queue) {
+#ifdef WORKLOAD_HAS_OPERATIONS
+  if (serve_operations<Db>(service, queue))
+    return;
+#endif
   const auto& name = queue.name;
   if (name == "orders")
     service.serve(queue, inbox::workflow_handler{fulfil<Db>});
 #ifdef WORKLOAD_HAS_CARTS
   else if (name == "carts")
     service.serve(queue, inbox::workflow_handler{cart_demo::shop<Db>});
+#endif
+#ifdef WORKLOAD_HAS_BANK
+  else if (name == "accounts")
+    service.serve(accounts, queue.settings);
 #endif
   else if (name == "signals")
     service.serve(queue, inbox::adapt(send_approval<Db>));

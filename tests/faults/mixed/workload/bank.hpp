@@ -1,0 +1,111 @@
+#pragma once
+
+// Accounts are typed durable actors, and begin with 0 cents. Each change adds
+// an entry to the queue "entries", which no process serves. Releases without
+// typed durable actors leave this out.
+
+#if __has_include("inbox/durable.hpp")
+#define WORKLOAD_HAS_BANK
+
+#include <filesystem>
+#include <iostream>
+#include <random>
+
+#include "inbox/durable.hpp"
+
+#include "history.hpp"
+
+namespace workload {
+
+struct credit {
+  static constexpr std::string_view message_name = "credit";
+  std::string name;
+  int cents = 0;
+  NLOHMANN_DEFINE_TYPE_INTRUSIVE(credit, name, cents)
+};
+
+struct transfer {
+  static constexpr std::string_view message_name = "transfer";
+  std::string name;
+  std::string from;
+  std::string to;
+  int cents = 0;
+  bool loses_lease = false;
+  NLOHMANN_DEFINE_TYPE_INTRUSIVE(transfer, name, from, to, cents, loses_lease)
+};
+
+struct account {
+  std::int64_t cents = 0;
+  NLOHMANN_DEFINE_TYPE_INTRUSIVE(account, cents)
+
+  /// @returns the entry. Its time makes it differ from that of any other run.
+  std::string on(const credit& change, inbox::effects& effects) {
+    cents += change.cents;
+    auto entry = change.name + " " + effects.key() + " "
+                 + std::to_string(change.cents) + " "
+                 + std::to_string(monotonic_seconds());
+    effects.enqueue(text_queue{"entries"}, entry);
+    return entry;
+  }
+
+  std::string on(const transfer& order, inbox::effects& effects);
+};
+
+inline const inbox::durable<account, credit, transfer> accounts{"accounts"};
+
+/// Ends the lease of the running account, once for each transfer. The service
+/// does not learn of it, so only the database can refuse the account's write.
+/// @returns whether the lease is certainly lost.
+inline bool lose_lease(const transfer& order, const inbox::context& job) {
+  if (!std::filesystem::create_directories("marks/" + order.name))
+    return false;
+  const auto released = make_admin().release(queue_named("accounts"),
+                                             {job.job().shared_id()});
+  return released && released->rows == 1;
+}
+
+/// A run that has lost its lease creates money, which must never commit.
+inline std::string account::on(const transfer& order, inbox::effects& effects) {
+  if (order.loses_lease && lose_lease(order, effects.job()))
+    record("stale_write", {{"entry", on(credit{"stale", 1000000}, effects)}});
+  effects.send(accounts, order.to, credit{order.name, order.cents});
+  return on(credit{order.name, -order.cents}, effects);
+}
+
+/// A request that is never answered keeps the producer from ending in time.
+inline void ask_until_answered(inbox::admin& admin, const transfer& order) {
+  while (true) {
+    const auto reply = accounts.ask(admin, order.from, order, 2s, order.name);
+    if (reply)
+      return record("reply", {{"name", order.name}, {"entry", *reply}});
+    std::cerr << order.name + ": " + reply.error().to_string() + "\n";
+    spend(200ms);
+  }
+}
+
+/// Orders transfers until the file "enough" exists. After each, it repeats one
+/// of the last ten.
+inline void produce_transfers() {
+  std::mt19937 random{
+    static_cast<std::uint32_t>(std::stoul(variable("FAULT_SEED")))};
+  auto admin = make_admin();
+  std::vector<transfer> orders;
+  for (int number = 0; !std::filesystem::exists("enough"); ++number) {
+    orders.push_back({.name = "transfer-" + std::to_string(monotonic_seconds())
+                              + variable("FAULT_PROCESS").back(),
+                      .from = std::to_string(random() % 5),
+                      .to = std::to_string(random() % 5),
+                      .cents = 1 + number,
+                      .loses_lease = number % 4 == 0});
+    record("transfer", orders.back());
+    ask_until_answered(admin, orders.back());
+    ask_until_answered(admin, orders[random() % orders.size()]);
+    if (orders.size() == 10)
+      orders.erase(orders.begin());
+    spend(100ms);
+  }
+}
+
+} // namespace workload
+
+#endif
