@@ -4,6 +4,10 @@
 #include "inbox/job_queue.hpp"
 #include "inbox/steps/ask.hpp"
 
+namespace SQLite {
+class Database;
+}
+
 void serve(inbox::service& service, inbox::worker_node& node,
            const inbox::job_queue<std::string>& mails) {
   service.serve(mails, inbox::job_handler<std::string>{});
@@ -21,10 +25,7 @@ void serve(inbox::service& service, inbox::worker_node& node,
 }
 
 #ifdef INBOX_REFUSED_CASES
-struct any_database;
-
-void ask_in(inbox::transaction<any_database>& transaction,
-            const inbox::job_queue<int>& carts) {
+void ask_in(SQLite::Database& transaction, const inbox::job_queue<int>& carts) {
   // refused: inbox: ask through an admin or a service; a request in a
   inbox::ask<int>(transaction, carts, {"ada"}, "total", 1, {});
 }

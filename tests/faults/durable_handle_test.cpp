@@ -119,6 +119,8 @@ CAF_TEST(polls find stored replies and actors that cannot reply) {
                                      {.poll_after = 1ms});
     unbox(sell(host, handle, "ada", 1, "a")());
     refusal(sell(host, handle, "ada", -1, "b")());
+    CAF_REQUIRE(
+      eventually([&] { return shop.column(1, "status") == "pending"; }));
     shop.db->run(
       "UPDATE inbox_jobs SET status = 'failed', finished_at = run_at");
     CAF_CHECK_EQUAL(unbox(sell(host, handle, "ada", 1, "a")()).number, 1);

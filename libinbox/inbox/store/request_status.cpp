@@ -4,7 +4,7 @@
 
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/plan_hints.hpp"
-#include "inbox/store/key_match.hpp"
+#include "inbox/store/signal_receivers.hpp"
 #include "inbox/table/standard_table.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -23,36 +23,18 @@ sql::fragment active_key_column(const executor& tables) {
            : sql::named(tables.of.jobs->find(column_role::unique_key));
 }
 
-/// Removes keys that an unfinished job has.
+/// Removes keys that an unfinished job of the standard table has.
 expected<void> remove_active_keys(const executor& tables,
                                   std::set<std::string>& keys) {
-  const auto& jobs = *tables.of.jobs;
-  const auto remove = [&keys](const std::vector<row>& found) {
-    for (const auto& job : found)
-      keys.erase(id_text(job.at(0)));
-  };
-  std::vector<value> values;
-  if (tables.sql.name() != "postgres" || !is_standard_table(jobs)) {
-    values.assign(keys.begin(), keys.end());
-    return in_chunks(values, [&](std::span<const value> some, std::size_t) {
-      return tables
-        .rows("SELECT {unique_key} FROM {jobs} WHERE ? IN (?) AND {unfinished}",
-              {active_key_column(tables), some})
-        .map(remove);
+  if (keys.empty() || !is_standard_table(*tables.of.jobs))
+    return {};
+  signal_receivers jobs{tables, {}, false};
+  const std::vector<value> wanted(keys.begin(), keys.end());
+  return jobs.find_keys(wanted).map([&] {
+    std::erase_if(keys, [&jobs](const std::string& key) {
+      return jobs.find({.job = {}, .name = {}, .key = key}) != nullptr;
     });
-  }
-  for (const auto& key : keys) // as `sql::by_unique_key` compares
-    values.insert(values.end(), 2, key);
-  const auto hint = write(tables.sql, jobs, "?",
-                          {sql::prefer_ordered_index(jobs)});
-  return select_matching(
-           tables, "unique_key",
-           {.table = "{jobs}",
-            .condition = "{unfinished} AND unique_key BETWEEN ? AND ?"
-                         + hint.text,
-            .values = values,
-            .order = "unique_key"})
-    .map(remove);
+  });
 }
 
 /// Why the actor cannot reply; nothing if it can. One statement, so that a

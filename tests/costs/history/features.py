@@ -75,7 +75,7 @@ def workflows(app):
             app.wait_for_job(job, parked)
         for rounds in 2, 0:
             app.run("message players players/first call "
-                    f"""'{{"pass":{{"rounds":{rounds}}}}}' --by-key --wait """
+                    f'{{"pass":{{"rounds":{rounds}}}}} --by-key --wait '
                     f"--start {{}} --message-key {app.new_key()}")
         for body in ({"key": saga, "signal": "go"},
                      {"key": app.new_key(), "topic": "events", "value": 0,
