@@ -1,5 +1,6 @@
 #define CAF_SUITE workflow_mail_repair
 #include "inbox/steps/actor_state.hpp"
+#include "inbox/steps/request.hpp"
 
 #include "workflow_checks.hpp"
 
@@ -179,5 +180,62 @@ CAF_TEST(mail is repaired before a migration adds the table of replies) {
     check_has(doctor_on_mail(at), "inbox_replies");
     unbox(at.operators.migrate(at.table));
     CAF_CHECK_EQUAL(doctor_on_mail(at), "");
+  });
+}
+
+CAF_TEST(a received request that is set aside fails and leaves no key behind) {
+  on_each_database([](shop& at) {
+    const auto id = mail_word(at, "stuck", "first");
+    mail_word(at, "a", "second");
+    at.start([](text so_far, steps& s) -> workflow<> {
+      const auto asked = co_await s.receive<request<text>>("next", "words");
+      if (asked.value == "stuck")
+        co_await s.signal("never");
+      s.reply(asked, 1);
+      co_await s.restart(so_far + asked.value);
+    });
+    CAF_REQUIRE(eventually([&] {
+      return at.operators.set_aside(at.queue, id, {.step = "next"}).has_value();
+    }));
+    CAF_CHECK(reaches_state(at, ">a"));
+    for (const text reply :
+         {"'first' AND error LIKE '%set aside%'", "'second' AND reply = '1'"})
+      CAF_CHECK_EQUAL(
+        count_rows(at, "inbox_replies WHERE request_key = " + reply), 1);
+  });
+}
+
+CAF_TEST(a repair passes an expired child and runs none of a replaced parent) {
+  on_each_database([](shop& at) {
+    const auto id = at.add();
+    at.server->serve(
+      at.helpers, [](const text&) { return retry("broken"); },
+      shop::settings());
+    const auto parent = [&at](text, steps& s) -> workflow<> {
+      const std::vector<text> parts{"expired", "sound"};
+      const auto results = co_await s.all<text>("parts", at.helpers, parts);
+      if (results.front() || !results.back())
+        throw std::runtime_error{"not only the sound part is done"};
+    };
+    at.start(parent);
+    at.await_end(id);
+    at.restart();
+    const auto set_headers = [&at](const text& payload, const text& headers) {
+      at.db->run("UPDATE inbox_jobs SET headers = '" + headers
+                 + "' WHERE payload = '" + payload + "'");
+    };
+    const redrive_options repair{.ids = {id}, .children = true};
+    set_headers("x", R"({"inbox-replaced": "1"})");
+    CAF_CHECK_EQUAL(unbox(at.operators.redrive(at.queue, repair)).kept, 1U);
+    CAF_CHECK_EQUAL(count_rows(at, "inbox_jobs WHERE status = 'failed'"), 3);
+    set_headers("x", "{}");
+    set_headers("expired", R"({"inbox-expires": "2020-01-01T00:00:00Z"})");
+    CAF_CHECK_EQUAL(unbox(at.operators.redrive(at.queue, repair)).rows, 1U);
+    at.server->serve(
+      at.helpers, [](const text& part) { return ack_with(part); },
+      shop::settings());
+    at.start(parent);
+    at.await_end(id);
+    CAF_CHECK_EQUAL(at.column(id, "status"), "done");
   });
 }

@@ -140,6 +140,11 @@ expected<void> workflow_repair::prepare_job(const value& id, bool dry_run) {
   }
   if (!which_.children)
     return {};
+  // The redrive itself reports a job that must stay dead, as a replaced one.
+  if (const auto tried = api_.redrive(call_.queue, {.ids = {id}},
+                                      {.dry_run = true});
+      !tried || tried->kept > 0)
+    return tried.map([](const auto&) {});
   const auto settled = settled_fan_outs(*records, forgotten);
   return store::read_children(call_.tables(), run_id)
     .and_then([&](const auto& children) {
@@ -189,7 +194,9 @@ expected<void> workflow_repair::repair_child(const child_status& child) {
   });
   if (!redriven || redriven->rows > 0)
     return redriven.map([](const auto&) {});
-  if (redriven->why)
+  // An expired or replaced child stays dead, and is counted as dead again.
+  const bool stays_dead = redriven->why.has_value();
+  if (stays_dead && redriven->why->code() != errc::constraint)
     return tl::make_unexpected(*redriven->why);
   // The lock waits for a settlement that has already passed over the child's
   // record.
@@ -197,7 +204,7 @@ expected<void> workflow_repair::repair_child(const child_status& child) {
     return store::lock_unfinished({call_.link, call_.sql, *queue},
                                   ids->front());
   });
-  if (is_running != false)
+  if (!stays_dead && is_running != false)
     return is_running.map([](bool) {});
   child_end end{
     .link = child.link, .state = child_state::dead, .text = child.error};

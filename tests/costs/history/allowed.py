@@ -25,7 +25,7 @@ ALLOWED = [
           HISTORY, "list (mails|tasks)( --state processed)?$", "ORDER BY"),
     Entry("No index has the status, because each claim would have to write it.",
           HISTORY, "(list|redrive.*) mails|ui", "AND status = 'failed'"),
-    Entry("Only Postgres has an index of the dead letters whose mail is counted.",
+    Entry("Mail is counted for dead letters, which only Postgres indexes.",
           HISTORY, "doctor|stats mails|metrics",
           "^SELECT run_id FROM .*status = 'failed'", "mysql sqlite"),
     Entry("Only Postgres has indexes of finished jobs by error and key, and "
