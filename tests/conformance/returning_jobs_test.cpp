@@ -214,6 +214,39 @@ CAF_TEST(a replaced job does not run after a crash in a custom table) {
     }
 }
 
+CAF_TEST(a job that is replaced in front of a busy worker does not start) {
+  std::atomic<duration> ahead{};
+  door gate;
+  standard_stand s{cell::sqlite_lease};
+  s.how_served.clock = [&ahead] { return host_now() + ahead.load(); };
+  s.add_backlog("", 300);
+  s.enqueue("slow");
+  s.enqueue("old", page_key());
+  s.serve(s.standard({.lease = 10h}), [&gate](const call& job, context& about) {
+    if (job.payload == "slow")
+      gate.wait(about);
+    return ack();
+  });
+  INBOX_UNTIL(s, s.seen.size() == 301);
+  s.enqueue("new", page_key());
+  ahead = 1min;
+  gate.open();
+  s.await_end();
+  CAF_MESSAGE("prefetched: " << s.jobs_where("status = 'discarded'"));
+  CAF_CHECK_EQUAL(std::ranges::count(s.ran(), "old"), 0);
+}
+
+CAF_TEST(without a history an old error does not hide the last crashes) {
+  stand s{cell::sqlite_lease, {.last_error = true}};
+  s.add({.attempt = 4});
+  s.add();
+  s.db().run("UPDATE jobs SET last_error = 'no'");
+  const auto& served = s.serve(
+    s.queue({.workers = 2, .max_attempts = 5, .dead_letter = "dead"}), ack());
+  INBOX_UNTIL(s, s.count() == 0);
+  CAF_CHECK_GREATER(stand::figures(served).released, 0U);
+}
+
 CAF_TEST(the key of another queue is refused) {
   for (const auto where : lease_cells) {
     standard_stand s{where};

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "inbox/decisions/job_history.hpp"
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/plan_hints.hpp"
 #include "inbox/store/executor.hpp"
+#include "inbox/store/job_marks.hpp"
 #include "inbox/table/standard_table.hpp"
 
 namespace inbox::sql {
@@ -114,7 +114,8 @@ fragment mark_replaced(const table& t, const history_style& lines) {
   if (const auto* history = t.find(column_role::history))
     return assign(history, noted_history(*history, lines, replaced_reason));
   const auto* headers = t.find(column_role::headers);
-  if (headers == nullptr)
+  // A workflow goes on, and needs its headers.
+  if (headers == nullptr || t.has(column_role::run_id))
     return {};
   return assign(headers, [&t, headers](writer& out) {
     const auto is_unfinished = not_processed(t);
@@ -129,7 +130,8 @@ std::optional<unique_row_statements::queue_queries>
 queue_queries_of(const dialect& speaks, const table& t, const statement& insert,
                  std::string_view reading) {
   const auto group = t.position(column_role::group);
-  if (!group
+  // A custom insert may store another name than the one it is given.
+  if (!group || t.has_custom(event::insert)
       || std::ranges::count(insert.params, *group, &placeholder::column) == 0)
     return std::nullopt;
   const auto select = [&](std::string_view comparison, std::string_view end) {

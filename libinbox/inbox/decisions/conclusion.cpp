@@ -6,6 +6,7 @@
 #include "inbox/decisions/expiry.hpp"
 #include "inbox/decisions/job_history.hpp"
 #include "inbox/decisions/postponed.hpp"
+#include "inbox/store/job_marks.hpp"
 #include "inbox/workflow/follow_up_write.hpp"
 
 namespace inbox {

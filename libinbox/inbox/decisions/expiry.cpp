@@ -3,9 +3,8 @@
 #include <algorithm>
 
 #include "inbox/decisions/job_history.hpp"
+#include "inbox/store/job_marks.hpp"
 #include "inbox/store/jobs.hpp"
-#include "inbox/table/new_row.hpp"
-#include "inbox/values/utf8.hpp"
 #include "inbox/workflow/job_writes.hpp"
 
 namespace inbox {
@@ -33,11 +32,6 @@ public:
                              marks);
   }
 };
-
-/// The search of the text spares other jobs the parsing of their headers.
-bool mentions_expiry(std::string_view headers) {
-  return headers.find(expiry_header) != std::string_view::npos;
-}
 
 bool has_deadline(const delivery& job) {
   return (job.of().settings.expires_after
@@ -67,23 +61,6 @@ optional_expiry due_since(const delivery& job) {
 }
 
 } // namespace
-
-expected<optional_expiry> expiry_in(std::string_view headers) {
-  if (!mentions_expiry(headers))
-    return std::nullopt;
-  return parse_headers(headers).and_then(
-    [](const header_map& all) -> expected<optional_expiry> {
-      const auto found = all.find(std::string{expiry_header});
-      if (found == all.end())
-        return std::nullopt;
-      if (const auto time = parse_time(found->second))
-        return time;
-      return refuse(errc::undecodable,
-                    "the header inbox-expires is \""
-                      + to_printable(found->second, 60)
-                      + "\"; write a time such as 2026-01-02T03:04:05Z");
-    });
-}
 
 expected<optional_expiry> expiry_of(const delivery& job) {
   if (!has_deadline(job) || was_interrupted(job))

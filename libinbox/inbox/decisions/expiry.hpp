@@ -10,10 +10,6 @@ inline constexpr std::string_view expired_prefix = "expired at ";
 /// The reason of the snooze by which a limit puts a job off.
 inline constexpr std::string_view held_back_reason = "held back by a limit";
 
-/// The instant in the `expiry_header` of a headers column, if there is one.
-/// @returns `errc::undecodable` if the header is not a time.
-expected<std::optional<time_point>> expiry_in(std::string_view headers);
-
 /// The last instant at which a job may start, by its `expiry_header` and its
 /// queue's `expires_after`. Nothing if it has neither, if a shutdown or a crash
 /// has interrupted its last run, and for a workflow that has begun.

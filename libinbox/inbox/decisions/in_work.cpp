@@ -213,7 +213,7 @@ bool in_work::is_suspect(const delivery& d) const {
   // A row that will not run cannot kill.
   if (d.fault() || over_cap(d))
     return false;
-  if (previous_attempt_of(d) == previous_attempt::settled)
+  if (!may_have_crashed(d))
     return false;
   // The row may not record an outcome that this process has seen.
   const auto known = retried_.find(value::copy_of(d.id()));

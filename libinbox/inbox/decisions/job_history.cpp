@@ -3,6 +3,7 @@
 #include <charconv>
 
 #include "inbox/decisions/settle.hpp"
+#include "inbox/store/job_marks.hpp"
 #include "inbox/store/jobs.hpp"
 #include "inbox/workflow/job_end.hpp"
 
@@ -10,21 +11,7 @@ namespace inbox {
 
 namespace {
 
-constexpr std::size_t history_time_length = 20; // 2026-01-02T03:04:05Z
 constexpr std::uint64_t most_lost_lines = 25;
-
-/// Finds the newest line that has `start` right after its time. The text of a
-/// handler's error never stands there.
-/// @returns what follows `start`.
-std::optional<std::string_view> find_history_line(std::string_view history,
-                                                  std::string_view start) {
-  for (auto at = history.rfind(start);
-       at != std::string_view::npos && at > history_time_length;
-       at = history.rfind(start, at - 1))
-    if (at == history.rfind('\n', at) + 1 + history_time_length + 1)
-      return history.substr(at + start.size());
-  return std::nullopt;
-}
 
 std::uint64_t last_recorded_attempt(std::string_view history) {
   const auto rest = find_history_line(history, "attempt ").value_or("");
@@ -54,8 +41,7 @@ public:
     std::vector<value> ids;
     std::vector<value> histories;
     for (const auto& write : writes) {
-      const auto found = batch.tables().rows(
-        "SELECT {history} FROM {jobs} WHERE {id} = ?", {*write.id});
+      const auto found = read_job_history(batch.tables(), *write.id);
       if (!found)
         return tl::make_unexpected(found.error());
       for (const auto& job : *found) {
@@ -100,12 +86,6 @@ std::string_view role_text(const delivery& job, column_role role) {
   return role_cell(job, role).as_octets().value_or("");
 }
 
-bool is_replaced(std::string_view history, std::string_view headers) {
-  return find_history_line(history, replaced_reason)
-         || (headers.starts_with("{\"")
-             && headers.substr(2).starts_with(replaced_header));
-}
-
 previous_attempt previous_attempt_of(const delivery& job) {
   using enum previous_attempt;
   const auto attempt = job.attempt().value_or(1);
@@ -116,6 +96,13 @@ previous_attempt previous_attempt_of(const delivery& job) {
     return role_text(job, column_role::last_error).empty() ? unknown : settled;
   const auto history = role_text(job, column_role::history);
   return last_recorded_attempt(history) == attempt - 1 ? settled : lost;
+}
+
+bool may_have_crashed(const delivery& job) {
+  const auto limit = attempt_limit(job);
+  return previous_attempt_of(job) != previous_attempt::settled
+         || (!records_failed_attempts(job) && limit
+             && job.attempt().value_or(1) + 2 >= *limit);
 }
 
 void record_lost_attempts(settlement& end, const delivery& job) {

@@ -2,9 +2,8 @@
 
 #include <algorithm>
 
-#include "inbox/decisions/expiry.hpp"
-#include "inbox/decisions/job_history.hpp"
 #include "inbox/statements/conditions.hpp"
+#include "inbox/store/job_marks.hpp"
 
 namespace inbox::store {
 

@@ -406,7 +406,8 @@ class PageTest(unittest.TestCase):
         self.assertEqual(browser.texts("#job-rows .state"), ["Waiting"] * 2)
         self.assertEqual(browser.texts("#job-rows .time"),
                          ["for 2 children", 'for signal "approved"'])
-        self.assertEqual(browser.texts("#actions button"), ["Wake", "Cancel"])
+        self.assertEqual(browser.texts("#actions button"),
+                         ["Wake", "Cancel"])
         browser.open(f"{self.url}&queue=mail&job=1")
         browser.see("#job-state", 'Waiting for signal "approved"')
         browser.see(".timeline", "aproved\nsignal, stored")

@@ -64,6 +64,16 @@ struct async_line::state {
     ends->put(ended, waiting.empty() || is_draining ? 1 : gathered);
   }
 
+  /// Answers for a job that is too late to start. @returns whether it is.
+  bool turn_away(const delivery& job) const {
+    if (!path || !path->has_expired(job))
+      return false;
+    ends->put({.delivery = job.number(),
+               .answer = too_late_to_start(),
+               .asked = stop_reason::none});
+    return true;
+  }
+
   void add(const shared_delivery& job) {
     running[job->number()] = {.job = job,
                               .since = path ? path->on_start(*job)
@@ -75,12 +85,8 @@ struct async_line::state {
     std::vector<shared_delivery> jobs;
     for (; !is_draining && in_flight < concurrency && !waiting.empty();
          waiting.pop_front()) {
-      if (path && path->has_expired(*waiting.front())) {
-        ends->put({.delivery = waiting.front()->number(),
-                   .answer = too_late_to_start(),
-                   .asked = stop_reason::none});
+      if (turn_away(*waiting.front()))
         continue;
-      }
       add(jobs.emplace_back(std::move(waiting.front())));
       ++in_flight;
     }
@@ -137,6 +143,9 @@ void async_line::run(std::vector<shared_delivery> jobs) {
     std::ranges::move(jobs, std::back_inserter(calls_->waiting));
     return calls_->start_waiting();
   }
+  std::erase_if(jobs, [this](auto& job) { return calls_->turn_away(*job); });
+  if (jobs.empty())
+    return;
   for (const auto& job : jobs)
     calls_->add(job);
   lock.unlock();

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "inbox/actors/workers/follow_up_layers.hpp"
+#include "inbox/decisions/job_history.hpp"
 #include "inbox/values/trace.hpp"
 
 namespace inbox::actors {
@@ -93,7 +94,26 @@ std::shared_ptr<call_ends> call_path::before(std::shared_ptr<call_ends> ends,
 
 bool call_path::has_expired(const delivery& job) const {
   const auto expiry = expiry_of(job).value_or(std::nullopt);
-  return expiry && *expiry < parts_.clock();
+  return (expiry && *expiry < parts_.clock()) || is_outdated(job);
+}
+
+/// A job with a unique key may have been replaced while it waited here, which
+/// its next claim shows. It goes back only once, in case every claim is slow,
+/// and not where that would cost its key's order or a permit of a rate limit.
+bool call_path::is_outdated(const delivery& job) const {
+  constexpr duration longest_wait = 1s;
+  constexpr std::size_t remembered = 4096;
+  const auto& queue = job.of();
+  if (role_cell(job, column_role::unique_key).is_null()
+      || !role_cell(job, column_role::run_id).is_null() || queue.keeps_session()
+      || queue.settings.workers_by_key || queue.settings.most_a_minute
+      || parts_.clock() - job.claimed_at() <= longest_wait)
+    return false;
+  const std::lock_guard lock{mutex_};
+  if (outdated_.size() > remembered + queue.settings.prefetch)
+    outdated_.clear();
+  const auto first = outdated_.emplace(value::copy_of(job.id()), job.number());
+  return first.first->second == job.number();
 }
 
 instant call_path::on_start(const delivery& job) const {

@@ -1,5 +1,8 @@
 #pragma once
 
+#include <mutex>
+#include <unordered_map>
+
 #include "inbox/actors/counters.hpp"
 #include "inbox/actors/workers/after_calls.hpp"
 #include "inbox/actors/workers/call_ends.hpp"
@@ -17,7 +20,7 @@ using handler_wrapper = std::function<handler_call(handler_call)>;
 
 /// What surrounds the call of a queue's handler, whatever its kind. From the
 /// outside in: limits, expiry, both histograms, the handler's scope, the trace,
-/// layers and wrappers. Immutable; any thread.
+/// layers and wrappers. Thread-safe.
 ///
 /// A kind that has no thread for each call uses `has_expired`, `on_start`,
 /// `in_scope` and `on_end`. Those cover everything unless `needs_function` is
@@ -51,7 +54,8 @@ public:
   std::shared_ptr<call_ends> before(std::shared_ptr<call_ends> ends,
                                     const subscription& queue) const;
 
-  /// Whether to answer `too_late_to_start` instead of starting the job.
+  /// Whether to answer `too_late_to_start` instead of starting the job: its
+  /// deadline has passed, or its row has to be read again.
   bool has_expired(const delivery& job) const;
   /// Records how long the job has waited.
   /// @returns the start of its call.
@@ -62,6 +66,7 @@ public:
   void on_end(instant started) const;
 
 private:
+  bool is_outdated(const delivery& job) const;
   void record_wait(const delivery& job, time_point now) const;
   template <class Call>
   auto with_service(const lent_client* transaction, const Call& call) const;
@@ -70,6 +75,8 @@ private:
   batch_handler around_batch(const batch_handler& inner) const;
 
   parts parts_;
+  mutable std::mutex mutex_; ///< guards `outdated_`
+  mutable std::unordered_map<value, delivery_number, value_hash> outdated_;
 };
 
 using shared_call_path = std::shared_ptr<const call_path>;
