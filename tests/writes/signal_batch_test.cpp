@@ -133,8 +133,26 @@ CAF_TEST(each message of a batch has its own result) {
       "duplicate delivered stored");
     at.start(add_up);
     CAF_REQUIRE(sums_to(at, "a", 2));
-    send_together(at, std::vector(200, mail_for("a")));
+    CAF_REQUIRE(eventually([&] { // A claim may have the row.
+      return !send_together(at, std::vector(200, mail_for("a")))
+                .starts_with("skipped");
+    }));
     CAF_CHECK(sums_to(at, "a", 202));
+  });
+}
+
+CAF_TEST(a request that was answered starts no actor again) {
+  on_each_database([](shop& at) {
+    at.db->run(
+      "INSERT INTO inbox_replies (request_key, actor_key, job_table, reply, "
+      "expires_at, nonce) VALUES ('m', 'a', 'inbox_jobs', '1', 1, 1)");
+    CAF_CHECK_EQUAL(send_together(at, {mail_for("a", "m"), mail_for("b", "m")}),
+                    "duplicate delivered");
+    CAF_CHECK_EQUAL(count_rows(at, "inbox_jobs"), 1);
+    at.db->run("DROP TABLE inbox_replies");
+    CAF_CHECK_EQUAL(send_together(at, {mail_for("c", "m")}), "delivered");
+    CAF_CHECK(at.operators.signal(at.queue, mail_for("d", "m"))
+              == signal_result::delivered);
   });
 }
 
@@ -165,8 +183,11 @@ CAF_TEST(a start that cannot be read blocks no key) {
     at.start(add_up);
     CAF_CHECK(sums_to(at, "a", 13));
     CAF_REQUIRE(comes_to(at, "b", "status = 'failed'"));
-    CAF_CHECK_EQUAL(send_together(at, {mail_for("b", {}, "10")}), "delivered");
+    CAF_CHECK(at.operators.signal(at.queue, mail_for("b", {}, "10"))
+              == signal_result::delivered);
     CAF_CHECK(sums_to(at, "b", 12));
+    CAF_CHECK_EQUAL(count_rows(at, "inbox_messages WHERE body IN ('[]', '{')"),
+                    3);
     // A state is never replaced, even if it can no longer be read.
     at.db->run("UPDATE inbox_jobs SET payload = '[]' WHERE unique_key = 'a'");
     insert_mail(at, "a");
@@ -181,6 +202,9 @@ CAF_TEST(a locked actor or key delays only its own messages) {
     send_together(at, {mail_for("a"), mail_for("b")});
     const auto holder = at.client();
     begin_and_lock(*holder, job_with(at, "a"));
+    holder->run("UPDATE inbox_steps SET started_at = 1 WHERE run_id = '"
+                + at.column(job_with(at, "a"), "run_id")
+                + "' AND kind = 'mailbox' AND name = 'mailbox'");
     holder->run("INSERT INTO inbox_jobs (queue, payload, unique_key) VALUES "
                 "('jobs', '0', 'c')");
     CAF_CHECK_EQUAL(send_together(at, {mail_for("a"), mail_for("b"),
@@ -192,6 +216,21 @@ CAF_TEST(a locked actor or key delays only its own messages) {
     CAF_CHECK(sums_to(at, "b", 3));
     holder->run("COMMIT");
     CAF_CHECK(sums_to(at, "a", 3) && sums_to(at, "c", 1));
+  });
+}
+
+CAF_TEST(a brief wait for a lock leaves the transaction usable) {
+  with_row_locks([](shop& at) {
+    const auto job = at.add();
+    const auto holder = at.client();
+    begin_and_lock(*holder, job);
+    const auto database = at.database();
+    const auto link = database->connect();
+    unbox(link->open());
+    CAF_CHECK(!unbox(store::transact(*link, [&] {
+      return store::lock_briefly({*link, database->speaks(), at.queue},
+                                 {&job, 1});
+    })));
   });
 }
 

@@ -94,6 +94,10 @@ failure link::caught(const std::exception& thrown) {
     why = failure{errc::timed_out, "no response within "
                                      + in_words(bounds_.statement_timeout)
                                      + "; the connection was closed"};
+  // A statement with a short limit of its own has given up waiting for a lock.
+  else if ((why.native().ends_with("1969") || why.native().ends_with("3024"))
+           && took < bounds_.statement_timeout / 2)
+    why = failure{errc::busy, why.message()}.with_native(why.native());
   if (why.code() == errc::timed_out)
     kill(); // the server would work on and keep its locks
   if (why.is_session_lost())

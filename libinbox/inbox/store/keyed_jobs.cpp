@@ -3,6 +3,7 @@
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/statements/plan_hints.hpp"
+#include "inbox/store/replies.hpp"
 #include "inbox/table/standard_table.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -25,6 +26,32 @@ expected<void> start_keyed_job(const signal_statements& tables,
   if (added || added.error().code() == errc::constraint)
     return {};
   return tl::make_unexpected(added.error());
+}
+
+/// Whether the message repeats a request that was handled. A sender needs
+/// neither the table of replies nor a grant for it.
+expected<bool> has_reply(const signal_statements& tables,
+                         const job_signal& message) {
+  if (!message.message_key || is_generated_key(*message.message_key))
+    return false;
+  const auto& jobs = tables.queue.description.name();
+  const bool ends_at_errors = tables.sql().name() == "postgres";
+  if (ends_at_errors) {
+    const auto readable = tables.first(
+      "SELECT 1 WHERE has_table_privilege(to_regclass(?), 'SELECT')",
+      {tables.sql().quote_table(own_table(jobs, "inbox_replies"))});
+    if (!readable || !*readable)
+      return readable.map([](const auto&) { return false; });
+  }
+  const auto reply = tables.snapshot().first(
+    "SELECT 1 FROM {inbox_replies} WHERE request_key = ? AND actor_key = ? "
+    "AND job_table = ? AND COALESCE(error_code, '') <> ?",
+    {*message.message_key, *message.key, jobs.name(),
+     to_string(errc::job_failed)});
+  if (!reply && !ends_at_errors && !reply.error().is_retryable()
+      && !reply.error().is_session_lost())
+    return false;
+  return reply.map([](const auto& found) { return found.has_value(); });
 }
 
 using found_job = expected<std::optional<value>>;
@@ -67,6 +94,10 @@ expected<keyed_job> search_by_key(const signal_statements& tables,
   if (found && !*found && signal.start)
     found = find_dead_actor(tables, key);
   const bool starts = found && !*found && signal.start;
+  if (const auto answered = starts ? has_reply(tables, signal) : false;
+      answered != false)
+    return answered.map(
+      [](bool) { return keyed_job{.id = {}, .was_answered = true}; });
   if (starts)
     found = start_keyed_job(tables, signal, now).and_then(find_unfinished);
   else if (found && !*found)
@@ -122,6 +153,10 @@ expected<keyed_job> search_snapshot_first(const signal_statements& tables,
   if (seen && !*seen && signal.start)
     seen = find_dead_actor(snapshot, key);
   const bool starts = seen && !*seen && signal.start;
+  if (const auto answered = starts ? has_reply(tables, signal) : false;
+      answered != false)
+    return answered.map(
+      [](bool) { return keyed_job{.id = {}, .was_answered = true}; });
   if (starts)
     seen = start_keyed_job(tables, signal, now).and_then(find_holder);
   if (!seen)

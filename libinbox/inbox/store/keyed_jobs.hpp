@@ -9,6 +9,8 @@ struct keyed_job {
   value id;
   bool is_new
     = false; ///< The signal has started it, unless another sender was first.
+  /// No job was started, because an ended one has answered this request.
+  bool was_answered = false;
 };
 
 /// Finds the unfinished job with the signal's key. Without one it adds the

@@ -202,10 +202,13 @@ private:
                   "excluded.result"));
   }
 
+  /// A claim that has skipped a job locks its index entry for a moment.
   expected<void> wake() const {
     return in_chunks(woken_, [this](std::span<const value> ids, std::size_t) {
-      return tables_.execute("UPDATE {jobs}? SET run_at = ? WHERE id IN (?)",
-                             {by_primary_key(tables_.sql), now_, ids});
+      return tables_.execute(
+        "/*M! SET STATEMENT innodb_lock_wait_timeout = 10 FOR */ "
+        "UPDATE {jobs}? SET run_at = ? WHERE id IN (?)",
+        {by_primary_key(tables_.sql), now_, ids});
     });
   }
 

@@ -2,7 +2,7 @@
 
 #include "inbox/statements/conditions.hpp"
 #include "inbox/store/jobs.hpp"
-#include "inbox/values/utf8.hpp"
+#include "inbox/store/set_aside.hpp"
 
 namespace inbox::store {
 
@@ -47,15 +47,17 @@ expected<bool> replace_start(const executor& tables, const value& id,
     return next.map([](const auto&) { return false; });
   const auto* column = tables.of.jobs->find(column_role::payload);
   const auto payload = text_at(next->front(), 0);
-  const auto note = "a later start has replaced the unreadable payload "
-                    + to_printable(unreadable, 150);
-  return tables.any(
-    "UPDATE {jobs} SET {payload} = ?? WHERE {id} = ?",
-    {column && column->type == column_type::bytes ? value::bytes(payload)
-                                                  : value{payload},
-     sql::expression(tables.of.jobs->find(column_role::last_error), ", $ = ?",
-                     argument{note}.write),
-     id});
+  const aside_message old{
+    .topic = "inbox.start",
+    .json = std::string{unreadable},
+    .reason = "this payload could not be read, and a later start replaced it"};
+  return set_aside(tables, id, run_id, old, host_now()).and_then([&] {
+    return tables.any("UPDATE {jobs} SET {payload} = ? WHERE {id} = ?",
+                      {column && column->type == column_type::bytes
+                         ? value::bytes(payload)
+                         : value{payload},
+                       id});
+  });
 }
 
 } // namespace

@@ -8,7 +8,7 @@
 namespace inbox::store {
 
 /// Replaces such a job's payload with the oldest other `start` in its mailbox.
-/// Its last error then has the old payload. @pre no transaction is open.
+/// The old payload is set aside. @pre no transaction is open.
 /// @returns whether the job has to run again.
 expected<bool> take_next_start(const executor& tables, const value& id,
                                std::string_view unreadable);

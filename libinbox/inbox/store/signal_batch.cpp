@@ -5,6 +5,7 @@
 #include "inbox/statements/insertion.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail_batch.hpp"
+#include "inbox/store/replies.hpp"
 #include "inbox/table/standard_table.hpp"
 #include "inbox/values/trace.hpp"
 #include "inbox/values/utf8.hpp"
@@ -49,12 +50,33 @@ private:
           !receivers_.find(signal) && missing.insert(address_of(signal)).second
           && signal.start && is_utf8(*signal.start) && next->trace.empty())
         starts.push_back(&signal);
-    if (starts.empty())
-      return {};
+    if (auto checked = remove_answered(starts); !checked || starts.empty())
+      return checked;
     // After a refusal, each is started alone and gets its own result.
     return in_savepoint(tables_.database,
                         [&] { return receivers_.start(starts); })
       .and_then([&](const auto&) { return receivers_.lock(starts); });
+  }
+
+  /// A repeated request may have to start nothing. It is sent alone.
+  expected<void> remove_answered(std::vector<const job_signal*>& starts) const {
+    std::vector<request_address> requests;
+    for (const auto* message : starts)
+      if (message->message_key && !is_generated_key(*message->message_key))
+        requests.push_back(
+          {.actor_key = *message->key, .request_key = *message->message_key});
+    if (requests.empty())
+      return {};
+    const auto remove = [&starts](const std::vector<stored_reply>& replies) {
+      for (const auto& reply : replies)
+        std::erase_if(starts, [&reply](const job_signal* message) {
+          return message->key == reply.to.actor_key;
+        });
+    };
+    return in_savepoint(
+             tables_.database,
+             [&] { return read_replies(tables_, requests).map(remove); })
+      .map([](bool) {});
   }
 
   expected<void> add(batched_signal& next) {

@@ -35,11 +35,13 @@ public:
   /// @pre each message has a `start`, and a key of its own.
   expected<void> start(addresses messages);
 
-  /// Null if `lock` found no unfinished job.
+  /// Looks for the jobs with these unique keys, without locking them.
+  expected<void> find_keys(std::span<const value> keys);
+
+  /// Null if no unfinished job was found.
   signal_receiver* find(const job_signal& signal);
 
 private:
-  expected<void> find_keys(std::span<const value> keys);
   expected<void> note(const expected<std::vector<row>>& found);
   expected<void> lock_rows(std::span<const value> ids);
 

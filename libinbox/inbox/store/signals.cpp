@@ -176,6 +176,8 @@ expected<signal_result> write_by_key(const signal_statements& tables,
       continue;
     if (!job)
       return tl::make_unexpected(job.error());
+    if (job->was_answered)
+      return signal_result::duplicate;
     if (job->id == ended)
       return result;
     result = signal_writer{tables, signal, job->id, now}.write();

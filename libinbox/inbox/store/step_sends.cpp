@@ -88,8 +88,8 @@ expected<signal_result> step_sends::add(const signal_statements& tables,
     if (earlier.name == signal.name)
       result = signal_result::stored;
   }
-  if (counter_.empty())
-    counter_ = new_run_id();
+  if (counter_.empty()) // It sorts before all runs, where no scan ends.
+    counter_ = "-" + new_run_id();
   const auto* trace = trace_scope::here();
   kept_.push_back({tables.queue, signal, job, trace ? *trace : header_map{}});
   return signal_statements{tables.transaction, *tables_.of.queue}

@@ -66,7 +66,7 @@ void queue_set::declare_signal_routers() {
     if (!queue.runs_workflows || !is_standard_table(queue.description)
         || std::ranges::any_of(declared_.all(), routes_table))
       continue;
-    auto signals = signals_queue_beside(queue);
+    auto signals = signals_queue_beside(queue, declared_.subscriptions());
     if (signals && declared_.find(signals_queue)) {
       signals->settings.group = signals->name;
       signals->name += "." + table.qualified();

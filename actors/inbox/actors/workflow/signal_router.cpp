@@ -211,17 +211,26 @@ private:
 
 } // namespace
 
-expected<subscription> signals_queue_beside(const subscription& workflows) {
-  const auto table = workflows.description.name().qualified();
-  return standard_queue(std::string{signals_queue},
-                        {.workers = 2,
-                         .batch = 128,
-                         .poll_interval = workflows.settings.poll_interval,
-                         .lease = workflows.settings.lease,
-                         .keep_finished = std::min<duration>(
-                           workflows.settings.keep_finished.value_or(1h), 1h),
-                         .ordered_by_key = true},
-                        table);
+expected<subscription>
+signals_queue_beside(const subscription& workflows,
+                     std::span<const subscription> served) {
+  const auto& table = workflows.description.name();
+  subscription_settings settings{
+    .workers = 2,
+    .batch = 128,
+    .poll_interval = workflows.settings.poll_interval,
+    .lease = workflows.settings.lease,
+    .ordered_by_key = true};
+  for (const auto& queue : served) {
+    if (!queue.runs_workflows || queue.description.name() != table)
+      continue;
+    settings.poll_interval = std::min(settings.poll_interval,
+                                      queue.settings.poll_interval);
+    if (queue.has_waiting_callers) // Each send of a typed actor is a job here.
+      settings.keep_finished = 1h;
+  }
+  return standard_queue(std::string{signals_queue}, std::move(settings),
+                        table.qualified());
 }
 
 std::vector<handled> signal_router::operator()(

@@ -7,7 +7,10 @@
 namespace inbox::actors {
 
 /// The `signals_queue` of the standard table that holds these workflows.
-expected<subscription> signals_queue_beside(const subscription& workflows);
+/// @param served all queues of the service.
+expected<subscription>
+signals_queue_beside(const subscription& workflows,
+                     std::span<const subscription> served);
 
 /// The batch handler of that queue. It stores each signal together with its own
 /// job's result, and so exactly once.
