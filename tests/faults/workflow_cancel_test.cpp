@@ -55,7 +55,9 @@ value mail_ada(shop& at, const text& topic, const text& body,
 
 workflow<outcome> end_on_request(text, steps& s) {
   const auto how = co_await s.receive<text>("next", "end");
-  co_return how == "ack" ? ack() : drop(how);
+  if (how == "throw")
+    throw std::runtime_error{"closed"};
+  co_return drop(how);
 }
 
 struct counter_state {
@@ -148,6 +150,26 @@ CAF_TEST(a saga can have its running step stopped and begins no other) {
   });
 }
 
+CAF_TEST(a cancel does not end a wait that came before handle_cancel) {
+  run_in(cell::sqlite_lease, [](shop& at) {
+    const auto id = at.add();
+    send(at, id, "approved");
+    const auto pack = [&at, id](steps&) {
+      (void)admin{at.make_pool()}.cancel(at.queue, {id}, {.wait = 0s});
+      throw std::runtime_error{"broken"};
+    };
+    const stops_first guard{at};
+    at.start([&](text, steps& s) -> workflow<> {
+      co_await s.signal("approved");
+      auto saga = undo_at_cancel(pack_and_ship(pack, s), s,
+                                 cancel_at::waits_and_steps);
+      co_await std::move(saga);
+    });
+    CAF_CHECK_EQUAL(at.await_end(id), "cancelled");
+    check_has(at.steps_of(id), "undo:done");
+  });
+}
+
 CAF_TEST(a cleanup begins after the children and reads their outcomes) {
   on_each_database([](shop& at) {
     std::atomic<bool> has_begun = false;
@@ -220,7 +242,7 @@ CAF_TEST(a successor takes unread requests but no open ones) {
     mail_ada(at, "orders", "a", "open");
     at.db->run("UPDATE inbox_messages SET topic = '', body = 'open'");
     mail_ada(at, "orders", "b", "unread");
-    const auto id = mail_ada(at, "end", "ack");
+    const auto id = mail_ada(at, "end", "drop");
     at.start(end_on_request);
     at.await_end(id);
     CAF_CHECK_EQUAL(count_rows(at, "inbox_jobs"), 2);
@@ -234,9 +256,12 @@ CAF_TEST(a dropped actor counts its unread mail and needs no table of replies) {
   on_each_database([](shop& at) {
     at.db->run("DROP TABLE inbox_replies");
     mail_ada(at, "orders", "a", "unread");
-    const auto id = mail_ada(at, "end", "closed");
-    at.start(end_on_request);
-    CAF_CHECK_EQUAL(at.await_end(id), "closed; unread messages: 1");
+    const auto id = mail_ada(at, "end", "throw");
+    auto settings = shop::settings();
+    settings.on_failure = drop_it;
+    at.server->serve(at.jobs, end_on_request, settings);
+    unbox(at.server->start());
+    check_has(at.await_end(id), "closed; unread messages: 1");
     CAF_CHECK_EQUAL(count_rows(at, "inbox_jobs"), 1);
   });
 }

@@ -15,7 +15,11 @@ expected<next_move> workflow_cancel::handle(bool stops_steps) {
                        .kind = step_kind::cancel,
                        .started_at = environment_.clock()};
     journal_.pending().added.push_back(*records_.cancel);
+    for (const auto& name : records_.read_signals())
+      journal_.pending().added.push_back(
+        replay::signal_marker(id_text(name), environment_.clock()));
   }
+  has_handled_ = true;
   stop_steps(stops_steps);
   return is_new ? next_move::commit_and_resume() : next_move{};
 }
@@ -32,7 +36,9 @@ workflow_cancel::deliver(detail::operation& awaited,
     return std::nullopt;
   if (records_.cancelled_at() == awaited.name)
     return hand_to(awaited);
-  if (!is_cancel_point(awaited, record))
+  // After a restart, the call of an earlier round still counts.
+  if ((!has_handled_ && records_.round() == 0)
+      || !is_cancel_point(awaited, record))
     return std::nullopt;
   const auto has_come = is_requested();
   if (!has_come)

@@ -51,6 +51,7 @@ private:
   run_journal& journal_;
   replay& records_;
   workflow_waits& waits_;
+  bool has_handled_ = false; ///< This attempt has reached `handle_cancel`.
   bool stops_steps_ = false;
   bool is_cleaning_up_ = false;
 };

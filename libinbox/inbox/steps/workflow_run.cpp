@@ -1,34 +1,28 @@
 #include "inbox/steps/workflow_run.hpp"
 
-#include "inbox/decisions/conclusion.hpp"
 #include "inbox/steps/steps.hpp"
 #include "inbox/store/children.hpp"
+#include "inbox/store/next_start.hpp"
 #include "inbox/values/fault_point.hpp"
+#include "inbox/values/utf8.hpp"
+#include "inbox/workflow/job_channel.hpp"
+#include "inbox/workflow/job_end.hpp"
 
 namespace inbox {
 
 namespace {
 
-/// The value of a step that is `retrying` or has `failed`.
-std::string failed_tries_json(std::uint32_t tries, const failure& why) {
-  return nlohmann::json{{"tries", tries},
-                        {"code", static_cast<int>(why.code())},
-                        {"error", error_text(why.message())}}
-    .dump();
-}
+/// A workflow that keeps restarting then goes back into its queue, so that
+/// others get their turn, and it learns of new signals.
+constexpr std::uint32_t restarts_per_claim = 100;
+constexpr duration longest_claim = 1s;
 
-expected<next_move> use_step(detail::operation& step,
-                             const step_record& record) {
-  if (record.state != step_state::failed)
-    return decode_record(step, record).map([] { return next_move{}; });
-  const auto stored = detail::stored_value<expected<void>>::read(
-    detail::parse_stored(record.result.value_or("")));
-  if (!step.policy || stored)
-    return refuse(errc::undecodable, "step \"" + step.name
-                                       + "\" has failed for good; "
-                                         "redrive the job from that step");
-  step.accept_failure(stored.error());
-  return next_move{};
+bool can_store_state(const dialect& sql, const table& jobs,
+                     std::string_view state) {
+  const auto type = jobs.find(column_role::payload)->type;
+  if (sql.name() == "postgres" && type != column_type::bytes)
+    return is_utf8(state) && state.find('\0') == std::string_view::npos;
+  return sql.name() != "mysql" || type != column_type::text || is_utf8(state);
 }
 
 } // namespace
@@ -59,6 +53,13 @@ workflow_run::workflow_run(const workflow_environment& environment,
     runner_{environment, job, journal_},
     waits_{environment, journal_, replay_, runner_},
     cancel_{environment, job, journal_, replay_, waits_},
+    tries_{.environment = environment,
+           .job = job,
+           .journal = journal_,
+           .records = replay_,
+           .runner = runner_,
+           .waits = waits_,
+           .cancel = cancel_},
     steps_{new steps{*this}},
     begun_at_{environment.clock()},
     is_repeated_{is_repeated} {}
@@ -90,7 +91,7 @@ workflow_run::turn workflow_run::carry_out() {
   if (awaited_->asks == detail::question::outcomes)
     return follow(cancel_.read_outcomes(*awaited_));
   if (awaited_->asks == detail::question::changed)
-    return follow(reach_change());
+    return follow(tries_.reach_change(*awaited_));
   const auto now = environment_.clock();
   auto next = replay_.reach(
     awaited_->kind, awaited_->name,
@@ -100,7 +101,7 @@ workflow_run::turn workflow_run::carry_out() {
   if (auto ended = cancel_.deliver(*awaited_, next->record))
     return follow(std::move(*ended));
   return follow(awaited_->kind == step_kind::step
-                  ? reach_step(std::move(*next))
+                  ? tries_.reach(*awaited_, std::move(*next))
                   : waits_.reach(*awaited_, std::move(*next)));
 }
 
@@ -130,84 +131,108 @@ workflow_run::turn workflow_run::after_commit() {
   return follow(std::exchange(after_commit_, {})());
 }
 
-/// Every attempt would answer the same, so the record can be stored later.
-expected<next_move> workflow_run::reach_change() {
-  const auto next = replay_.reach_change(awaited_->name, environment_.clock());
-  if (!next)
-    return refuse(errc::handler_failed, next.error().message());
-  if (next->what == replay::action::run_step)
-    journal_.pending().added.push_back(next->record);
-  return use_step(*awaited_, next->record);
+workflow_run::turn workflow_run::begin() {
+  const bool was_preloaded = preloaded.has_value();
+  auto loaded = std::exchange(preloaded, std::nullopt).value_or(loaded_run{});
+  if (!was_preloaded) {
+    auto recorded = (is_repeated_ ? journal_.start_run() : expected<void>{})
+                      .and_then([this] { return journal_.load(); });
+    if (!recorded)
+      return fail_by_database(recorded.error());
+    loaded.records = std::move(*recorded);
+  }
+  journal_.begin_with(loaded);
+  replay_ = replay{std::move(loaded.records)};
+  journal_.on_loaded(replay_.round());
+  // The claim's payload may be that of an earlier round than these records.
+  if (replay_.round() == 0)
+    return call_first();
+  if (was_preloaded)
+    return call(job_.job());
+  const auto payload = journal_.load_payload();
+  if (!payload)
+    return fail_by_database(payload.error());
+  return call(restarted_.emplace(job_.job().with_payload(*payload)));
 }
 
-expected<next_move> workflow_run::reach_step(replay::decision next) {
-  if (next.what == replay::action::use_record)
-    return use_step(*awaited_, next.record);
-  if (next.what != replay::action::run_step)
-    return waits_.park(std::move(next.record));
-  if (awaited_->asks == detail::question::is_cancelled)
-    return cancel_.answer(*awaited_, std::move(next.record));
-  if (!replay_.may_be_cancelled() || !journal_.has_pending()
-      || !awaited_->writes_in.empty())
-    return run_step(std::move(next.record));
-  // After a crash, a cancel must not end a wait that this step has acted on.
-  return next_move{.what = next_move::kind::commit,
-                   .then = [this, next] { return run_step(next.record); }};
+workflow_run::turn workflow_run::call(const delivery& job) {
+  auto started = environment_.function.start(job, *steps_);
+  if (!started)
+    return fail(std::move(started).error());
+  call_ = std::move(*started);
+  suspended_ = call_->coroutine();
+  return std::nullopt;
 }
 
-/// The record of an earlier try is replaced and not changed, so that its
-/// primary key still lets only one attempt commit.
-expected<next_move> workflow_run::run_step(step_record record) {
-  if (auto allowed = runner_.may_begin(record.name); !allowed)
-    return tl::make_unexpected(std::move(allowed).error());
-  const auto before = record;
-  if (before.state == step_state::retrying)
-    journal_.pending().closed.push_back(before);
-  record.due_at.reset();
-  const bool has_transaction = !awaited_->writes_in.empty();
-  const auto ran = has_transaction
-                     ? runner_.run_in_transaction(*awaited_, record)
-                     : runner_.run(*awaited_, record);
-  if (const auto why = runner_.take_failed_try(); why && awaited_->policy)
-    return fail_try(before, *why);
-  if (!ran && before.state == step_state::retrying && journal_.has_pending())
-    journal_.pending().closed.pop_back(); // keeps the count of tries
-  if (!ran || has_transaction)
-    return ran.map([] { return next_move{}; });
-  fault_point("step_ran");
-  journal_.pending().added.push_back(std::move(record));
-  return next_move{.what = next_move::kind::commit, .then = [] {
-                     fault_point("checkpoint");
-                     return next_move{};
-                   }};
+/// A payload that does not decode gives way to the `start` of a later message.
+workflow_run::turn workflow_run::call_first() {
+  const auto& job = job_.job();
+  const auto take_next_start = [&job](const store::executor& tables) {
+    return store::take_next_start(tables, job.shared_id(), job.payload());
+  };
+  auto failed = call(job);
+  if (failed && journal_.read(take_next_start) == true)
+    failed->answer = snooze(duration::zero());
+  return failed;
 }
 
-expected<next_move> workflow_run::fail_try(step_record record,
-                                           const failure& why) {
-  const auto policy = awaited_->policy.value_or(step_policy{});
-  const auto now = environment_.clock();
-  const auto tries
-    = 1 + detail::parse_stored(record.result.value_or("{}")).value("tries", 0U);
-  const bool is_last = tries >= policy.max_attempts;
-  record.result = failed_tries_json(tries, why);
-  record.state = is_last ? step_state::failed : step_state::retrying;
-  record.due_at.reset();
-  if (is_last)
-    record.ended_at = now;
-  else
-    record.due_at = after_delay(
-      now, policy.wait.delay(tries, jitter_of(job_.job())));
-  journal_.pending().added.push_back(record);
-  if (!is_last)
-    return waits_.park(std::move(record));
-  return next_move{.what = next_move::kind::commit, .then = [this, record] {
-                     return use_step(*awaited_, record);
-                   }};
+/// Runs before the state is stored, so that a bad one replaces no good one.
+workflow_run::turn workflow_run::call_with_state(const std::string& state) {
+  auto failed = can_store_state(environment_.database->speaks(),
+                                job_.job().of().description, state)
+                  ? call(restarted_.emplace(job_.job().with_payload(state)))
+                  : fail({errc::wrong_type,
+                          "it is not UTF-8 text without NUL characters; encode "
+                          "binary data, for example as base64"});
+  if (failed) {
+    auto& why = failed->answer->error();
+    why = {why.code(),
+           "the state of the restart was not stored: " + why.message()};
+  }
+  return failed;
+}
+
+/// The next round is what every attempt would run, so the restart can commit
+/// with that round's first write. After a signal it commits at once, because
+/// the old record would make the next signal of that name a duplicate.
+workflow_run::turn workflow_run::restart() {
+  if (cancel_.is_delivered())
+    return end(drop(std::string{cancelled_reason}));
+  if (!job_.job().of().description.has(column_role::payload))
+    return fail(
+      {errc::handler_failed, "a restart needs a column with the role payload"});
+  const bool has_failed_before = job_.attempt() > 1;
+  const auto payload = std::move(awaited_->text);
+  awaited_ = nullptr;
+  call_.reset();
+  cancel_.stop_steps(false);
+  if (auto failed = call_with_state(payload))
+    return failed;
+  waits_.raise_priority();
+  auto ended = replay_.restart();
+  const bool has_signals = !ended.read_signals.empty();
+  journal_.restart({.payload = payload,
+                    .ended = std::move(ended),
+                    .resets_attempts = has_failed_before},
+                   replay_.round());
+  fault_point("restarting");
+  if ((has_failed_before && !goes_on_after_failure_)
+      || ++restarts_ == restarts_per_claim
+      || environment_.clock() - begun_at_ > longest_claim
+      || !runner_.may_begin("restart"))
+    return end(snooze(duration::zero()));
+  if (!has_signals)
+    return std::nullopt;
+  return follow(next_move::commit_and_resume());
 }
 
 workflow_run::pause workflow_run::finish() {
   try {
     auto answer = call_->finish();
+    if (const auto& channel = job_.job().of().channel;
+        channel && answer.what() == outcome::kind::drop
+        && !cancel_.is_delivered())
+      channel->attach(job_.job(), own_drop_write());
     if (!cancel_.is_delivered() || answer.what() != outcome::kind::ack)
       return end(std::move(answer));
   } catch (const workflow_cancelled&) {

@@ -145,14 +145,13 @@ expected<void> note_unread(const executor& tables, const std::string& run_id,
   });
 }
 
-expected<void> end_mailbox(write_batch& batch, const row& job,
-                           settlement& end) {
+expected<void> end_mailbox(write_batch& batch, const row& job, settlement& end,
+                           bool hands_over) {
   const auto tables = batch.tables();
   const auto run_id = text_at(job, 1);
   if (job.at(2).is_null())
     return note_unread(tables, run_id, end);
-  const auto start = end.what == event::ack ? take_start(tables, run_id)
-                                            : std::nullopt;
+  const auto start = hands_over ? take_start(tables, run_id) : std::nullopt;
   if (!start)
     return tl::make_unexpected(start.error());
   return fail_requests(batch, job, end, start->has_value()).and_then([&] {
@@ -185,7 +184,8 @@ expected<std::vector<row>> jobs_with_mailbox(const executor& tables,
 } // namespace
 
 expected<void> end_mailboxes(write_batch& batch,
-                             std::span<settlement* const> ends) {
+                             std::span<settlement* const> ends,
+                             bool hands_over) {
   std::vector<value> ids;
   std::map<std::string, settlement*> by_id;
   for (auto* end : ends) {
@@ -199,7 +199,7 @@ expected<void> end_mailboxes(write_batch& batch,
         for (const auto& job : jobs)
           if (const auto end = by_id.find(id_text(job.at(0)));
               done && end != by_id.end())
-            done = end_mailbox(batch, job, *end->second);
+            done = end_mailbox(batch, job, *end->second, hands_over);
         return done;
       });
   });

@@ -9,12 +9,13 @@ namespace inbox::store {
 
 /// Ends the mailboxes of jobs that are acknowledged or discarded, and locked.
 ///
-/// If an acknowledged job leaves a message with a start payload unread, the
-/// next job of its unique key takes the mailbox. A discarded job has no
-/// successor, which would lack its state; its error gets the number of unread
-/// messages. Requests that no job will answer fail.
+/// Requests that no job will answer fail. The error of a discarded job gets the
+/// number of its unread messages.
+/// @param hands_over for workflows that chose their end: if a message with a
+///        start payload is unread, the next job of the key takes the mailbox.
 expected<void> end_mailboxes(write_batch& batch,
-                             std::span<settlement* const> ends);
+                             std::span<settlement* const> ends,
+                             bool hands_over);
 
 /// Zero for a run without a mailbox, even if inbox_messages does not exist.
 expected<std::uint64_t> count_left_mail(const executor& tables,

@@ -1,5 +1,7 @@
 #include "inbox/workflow/job_end.hpp"
 
+#include <map>
+
 #include <nlohmann/json.hpp>
 
 #include "inbox/store/jobs.hpp"
@@ -169,16 +171,31 @@ private:
 /// since the claim.
 class mailbox_end_write final : public job_write {
 public:
+  explicit mailbox_end_write(bool is_own_drop = false)
+    : is_own_drop_{is_own_drop} {}
+
   write_stage stage() const noexcept override { return write_stage::hand_over; }
 
   expected<void> apply(write_batch& batch,
                        std::span<const pending_write> writes) const override {
-    std::vector<settlement*> ends;
+    std::map<settlement*, bool> hands_over;
     for (const auto& write : writes)
-      if (!comes_back(write.end->what))
-        ends.push_back(write.end);
-    return store::end_mailboxes(batch, ends);
+      if (write.end->what == event::ack)
+        hands_over[write.end] = true;
+      else if (write.end->what == event::discard)
+        hands_over[write.end] |= write.as<mailbox_end_write>().is_own_drop_
+                                 && write.end->error != cancelled_reason;
+    std::vector<settlement*> chosen;
+    std::vector<settlement*> imposed;
+    for (const auto& [end, is_chosen] : hands_over)
+      (is_chosen ? chosen : imposed).push_back(end);
+    return store::end_mailboxes(batch, chosen, true).and_then([&] {
+      return store::end_mailboxes(batch, imposed, false);
+    });
   }
+
+private:
+  bool is_own_drop_;
 };
 
 bool has_unique_key(const delivery& job) {
@@ -247,6 +264,10 @@ void add_end_writes(settlement& end, const delivery& job,
   if (!run_id.empty() && end.what != event::dead_letter
       && deletes_job(job.of(), event::ack))
     add_write(end, end_of_run(std::string{run_id}));
+}
+
+shared_write own_drop_write() {
+  return std::make_shared<mailbox_end_write>(true);
 }
 
 shared_write end_of_run(std::string run_id) {

@@ -21,6 +21,9 @@ bool may_have_run(const delivery& job);
 /// pruned. Dropped jobs are only deleted where done jobs are.
 bool deletes_job(const subscription& queue, event settled_by) noexcept;
 
+/// Lets a workflow that has returned `drop` have a successor, as after an ack.
+shared_write own_drop_write();
+
 /// Deletes the run's records if the settlement deletes the job. Otherwise they
 /// stay until the job is pruned.
 shared_write end_of_run(std::string run_id);

@@ -61,6 +61,10 @@ public:
   /// Whether an earlier attempt has gone on after the signal that this one has
   /// just reached. The signal's own record shows only that it was sent.
   [[nodiscard]] bool has_passed_signal(const std::string& name) const;
+  /// The names of the signals that this round has read.
+  [[nodiscard]] std::span<const value> read_signals() const noexcept {
+    return current_.read_signals;
+  }
   /// The record that makes `has_passed_signal` true.
   static step_record signal_marker(const std::string& name, time_point now);
 
