@@ -18,6 +18,7 @@ void update_jobs(standard_stand& s, const std::string& changes) {
 }
 
 void pass_deadlines(standard_stand& s) {
+  update_jobs(s, "created_at = '2019-01-01 00:00:00'");
   update_jobs(s, R"(headers = '{"inbox-expires": "2020-01-01T00:00:00Z"}')");
 }
 
