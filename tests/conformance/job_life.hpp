@@ -33,6 +33,7 @@ struct life_stand : stand {
              .headers = true,
              .last_error = true,
              .history = true,
+             .created_at = true,
              .unique_key = true}} {
     sessions = 12;
     how_served.control_interval = 20ms;
@@ -108,7 +109,9 @@ private:
     else if (step == "crash")
       crash();
     else if (step == "redrive")
-      redrive();
+      unbox(stand_.api.redrive(queue_));
+    else if (step == "late")
+      backdate_deadline();
     else if (step == "cancel")
       unbox(stand_.api.cancel(queue_, ids_));
   }
@@ -206,14 +209,12 @@ private:
       CAF_CHECK(unbox(cancel_.get()).at(0) != cancel_state::in_work);
   }
 
-  /// A redrive reads the real clock, so an earlier expiry moves the deadline.
-  void redrive() {
-    if (row_.has("EVENT die"))
-      stand_.db().run(fmt::format(
-        R"(UPDATE {} SET {} = '{{"{}": "2020-01-01T00:00:00Z"}}' WHERE id = {})",
-        stand_.job_table, stand_.is_lease() ? "headers" : "meta", expiry_header,
-        id_text(ids_[expiry])));
-    unbox(stand_.api.redrive(queue_));
+  /// Lets the expiry come before the last service, whose clock is ahead.
+  void backdate_deadline() {
+    stand_.db().run(fmt::format(
+      R"(UPDATE {} SET {} = '{{"{}": "2020-01-01T00:00:00Z"}}' WHERE id = {})",
+      stand_.job_table, stand_.is_lease() ? "headers" : "meta", expiry_header,
+      id_text(ids_[expiry])));
   }
 
   workflow<> sleep_first(std::string payload, steps& s, handler rest) {

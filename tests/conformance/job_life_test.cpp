@@ -14,32 +14,34 @@ namespace {
 // "run N": the job runs at its attempt N, and is then done.
 // "renewed": it runs with the newer payload, at attempt 1.
 // Otherwise it does not run again, and has ended in that way.
+// The deadline passes after the last step, or at the step "late".
 // clang-format off
 const life lives[] = {
-  // steps                    no event     cancel        expiry       replacement  redrive
-  {"EVENT",                  {"run 1",     "cancelled",  "expired",   "renewed",   "run 1"}},
-  {"delay EVENT",            {"run 1",     "cancelled",  "expired",   "renewed",   "run 1"}},
+  // steps                          no event     cancel        expiry       replacement  redrive
+  {"EVENT",                        {"run 1",     "cancelled",  "expired",   "renewed",   "run 1"}},
+  {"delay EVENT",                  {"run 1",     "cancelled",  "expired",   "renewed",   "run 1"}},
 
-  {"start EVENT ack",        {"done",      "done",       "done",      "done",      "done"}},
-  {"start EVENT retry",      {"run 2",     "cancelled",  "expired",   "replaced",  "run 2"}},
-  {"start EVENT snooze",     {"run 1",     "cancelled",  "expired",   "replaced",  "run 1"}},
-  {"start EVENT drain",      {"run 1",     "cancelled",  "run 1",     "replaced",  "run 1"}},
-  {"claim EVENT crash",      {"run 2",     "cancelled",  "run 2",     "replaced",  "run 2"}},
-  {"start EVENT die redrive",{"run 1",     "cancelled",  "dead",      "dead",      "run 1"}},
+  {"start EVENT ack",              {"done",      "done",       "done",      "done",      "done"}},
+  {"start EVENT retry",            {"run 2",     "cancelled",  "expired",   "replaced",  "run 2"}},
+  {"start EVENT snooze",           {"run 1",     "cancelled",  "expired",   "replaced",  "run 1"}},
+  {"start EVENT drain",            {"run 1",     "cancelled",  "run 1",     "replaced",  "run 1"}},
+  {"claim EVENT crash",            {"run 2",     "cancelled",  "run 2",     "replaced",  "run 2"}},
+  {"late claim EVENT crash",       {"run 2",     "cancelled",  "expired",   "replaced",  "run 2"}},
+  {"start EVENT die late redrive", {"run 1",     "cancelled",  "dead",      "dead",      "run 1"}},
 
-  {"start retry EVENT",      {"run 2",     "cancelled",  "expired",   "renewed",   "run 2"}},
-  {"start snooze EVENT",     {"run 1",     "cancelled",  "expired",   "renewed",   "run 1"}},
-  {"start drain EVENT",      {"run 1",     "cancelled",  "run 1",     "renewed",   "run 1"}},
-  {"claim crash EVENT",      {"run 2",     "cancelled",  "run 2",     "renewed",   "run 2"}},
-  {"start die redrive EVENT",{"run 1",     "cancelled",  "expired",   "renewed",   "run 1"}},
+  {"start retry EVENT",            {"run 2",     "cancelled",  "expired",   "renewed",   "run 2"}},
+  {"start snooze EVENT",           {"run 1",     "cancelled",  "expired",   "renewed",   "run 1"}},
+  {"start drain EVENT",            {"run 1",     "cancelled",  "run 1",     "renewed",   "run 1"}},
+  {"claim crash EVENT",            {"run 2",     "cancelled",  "run 2",     "renewed",   "run 2"}},
+  {"start die redrive EVENT",      {"run 1",     "cancelled",  "expired",   "renewed",   "run 1"}},
 
-  {"wait EVENT",             {"run 1",     "cancelled",  "run 1",     "run 1",     "run 1"}},
-  {"saga wait EVENT",        {"run 1",     "cleaned up", "run 1",     "run 1",     "run 1"}},
+  {"wait EVENT",                   {"run 1",     "cancelled",  "run 1",     "run 1",     "run 1"}},
+  {"saga wait EVENT",              {"run 1",     "cleaned up", "run 1",     "run 1",     "run 1"}},
 
-  {"start ack EVENT",        {"done",      "done",       "done",      "done",      "done"}},
-  {"start drop EVENT",       {"dropped",   "dropped",    "dropped",   "dropped",   "dropped"}},
-  {"start die EVENT",        {"dead",      "dead",       "dead",      "dead",      "run 1"}},
-  {"cancel EVENT",           {"cancelled", "cancelled",  "cancelled", "cancelled", "cancelled"}},
+  {"start ack EVENT",              {"done",      "done",       "done",      "done",      "done"}},
+  {"start drop EVENT",             {"dropped",   "dropped",    "dropped",   "dropped",   "dropped"}},
+  {"start die EVENT",              {"dead",      "dead",       "dead",      "dead",      "run 1"}},
+  {"cancel EVENT",                 {"cancelled", "cancelled",  "cancelled", "cancelled", "cancelled"}},
 };
 // clang-format on
 

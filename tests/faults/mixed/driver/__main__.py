@@ -131,6 +131,8 @@ def finish(database, running):
         running[name].watcher.join(SECONDS_WITHOUT_PROGRESS)
     fewest, deadline = float("inf"), 0
     while not is_complete(tables := read_tables(database)):
+        record("backlog", queues=collections.Counter(
+            queue for _, _, queue, _ in tables.unfinished))
         if len(tables.unfinished) < fewest:
             fewest = len(tables.unfinished)
             deadline = time.monotonic() + SECONDS_WITHOUT_PROGRESS
