@@ -11,6 +11,8 @@ inbox_library(actors
     inbox/actors/client/queue_requests.cpp
     inbox/actors/client/result_waits.cpp
     inbox/actors/client/result_watcher.cpp
+    inbox/actors/client/handle_requests.cpp
+    inbox/actors/service_ask.cpp
     inbox/actors/control/control_actor.cpp
     inbox/actors/control/control_tables.cpp
     inbox/actors/delivery_log.cpp
@@ -107,6 +109,7 @@ inbox_library(actors
     inbox/actors/actor_handler.hpp
     inbox/actors/queue_messages.hpp
     inbox/actors/queue_actor.hpp
+    inbox/actors/durable_handle.hpp
     inbox/actors/local_request.hpp
     inbox/actors/job_info.hpp
     inbox/actors/caf_reports.hpp

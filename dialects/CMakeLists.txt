@@ -26,6 +26,7 @@ inbox_library(sql
     inbox/sql/standard_schema.cpp
     inbox/sql/similar_groups.cpp
     inbox/sql/writing_trip.cpp
+    inbox/sql/contended_jobs.cpp
     inbox/sql/search.cpp
     inbox/sql/search_passes.cpp
     inbox/sql/key_order.cpp

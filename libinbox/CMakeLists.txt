@@ -140,13 +140,23 @@ inbox_library(core
     inbox/store/signals.cpp
     inbox/store/keyed_jobs.cpp
     inbox/store/mailbox.cpp
+    inbox/store/mail_send.cpp
+    inbox/store/mailbox_end.cpp
+    inbox/store/replies.cpp
+    inbox/store/set_aside.cpp
+    inbox/store/key_match.cpp
     inbox/store/privileges.cpp
     inbox/store/processes.cpp
     inbox/workflow/signal_request.cpp
     inbox/steps/workflow_waits.cpp
     inbox/admin/repair.cpp
     inbox/steps/workflow_run.cpp
+    inbox/steps/step_tries.cpp
     inbox/steps/run_journal.cpp
+    inbox/steps/run_loader.cpp
+    inbox/steps/typed_actor.cpp
+    inbox/workflow/mail_write.cpp
+    inbox/workflow/publish_layers.cpp
     inbox/steps/step_runner.cpp
     inbox/admin/job_steps.cpp
     inbox/admin/stuck_waits.cpp
@@ -175,12 +185,32 @@ inbox_library(core
     inbox/store/finished_counts.cpp
     inbox/admin/old_snapshot.cpp
     inbox/store/old_snapshot.cpp
+    inbox/store/signal_batch.cpp
+    inbox/store/signal_receivers.cpp
+    inbox/store/signal_statements.cpp
+    inbox/store/mail_batch.cpp
+    inbox/store/step_sends.cpp
+    inbox/store/next_start.cpp
+    inbox/admin/mail.cpp
+    inbox/admin/mail_repair.cpp
+    inbox/admin/wake.cpp
+    inbox/admin/forgotten_steps.cpp
+    inbox/admin/mail_checks.cpp
+    inbox/store/mail_view.cpp
+    inbox/decisions/job_history.cpp
+    inbox/store/redrive_check.cpp
+    inbox/steps/workflow_cancel.cpp
+    inbox/store/cancel_record.cpp
+    inbox/workflow/cancel_write.cpp
+    inbox/steps/blocking_ask.cpp
+    inbox/store/request_status.cpp
   HEADERS
     inbox/admin.hpp
     inbox/admin/admin.hpp
     inbox/admin/detail/queue_migration.hpp
     inbox/admin/detail/schedule_needs.hpp
     inbox/admin/job_steps.hpp
+    inbox/admin/mail.hpp
     inbox/admin/migration_result.hpp
     inbox/admin/job_counter.hpp
     inbox/admin/job_result.hpp
@@ -254,6 +284,12 @@ inbox_library(core
     inbox/steps/detail/stored_value.hpp
     inbox/steps/step_options.hpp
     inbox/steps/steps.hpp
+    inbox/steps/ask.hpp
+    inbox/steps/actor_state.hpp
+    inbox/steps/effects.hpp
+    inbox/steps/request.hpp
+    inbox/steps/detail/typed_actor.hpp
+    inbox/durable.hpp
     inbox/table/column_type.hpp
     inbox/table/custom_event.hpp
     inbox/table/custom_rules.hpp

@@ -111,3 +111,8 @@ endif()
 inbox_in_batches(bench
   postgres "^(postgres|relay|broker)_"
   advisory "^postgres_advisory")
+
+inbox_program(bench_actors
+  SOURCES durable_actors.cpp
+  LINK inbox::actors inbox::any fmt::fmt)
+target_include_directories(bench_actors SYSTEM PRIVATE "${CLI11_INCLUDE_DIR}")

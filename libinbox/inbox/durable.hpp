@@ -124,10 +124,11 @@ public:
   }
 
   /// The actors' queue, as `admin` takes it. The default `poll_interval` of
-  /// one second becomes 100 ms.
+  /// one second becomes 100 ms. `max_attempts` is raised, so that no message
+  /// can make its actor a dead letter.
   expected<subscription>
   to_subscription(subscription_settings settings = {}) const {
-    return detail::actor_queue(queue_, std::move(settings));
+    return detail::actor_queue(queue_, std::move(settings), max_attempts_);
   }
 
   /// A message as `send_signal` and `inbox::ask` take it.

@@ -4,6 +4,7 @@ foreach(file IN ITEMS
     accepted
     actors
     columns
+    durable
     forms
     handlers
     inserts

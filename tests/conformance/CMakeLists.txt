@@ -64,6 +64,8 @@ if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
       ordered_by_key_test.cpp
       fair_turns_test.cpp
       debounce_test.cpp
+      job_life_test.cpp
+      returning_jobs_test.cpp
     LINK inbox::stand inbox::any inbox::memory inbox::mysql MySQLConnector::MySQLConnector
          SQLiteCpp fmt::fmt
     LABELS conformance

@@ -17,6 +17,14 @@ if(TARGET caf_shop)
   set_tests_properties(caf_shop caf_shop_test PROPERTIES LABELS apps TIMEOUT 180)
 endif()
 
+if(TARGET bank)
+  add_test(NAME bank COMMAND ${PROJECT_SOURCE_DIR}/apps/demos/bank/run $<TARGET_FILE:bank>)
+  set_tests_properties(bank PROPERTIES LABELS "apps;kill" TIMEOUT 300)
+  add_test(NAME first_actor COMMAND sh -c "rm -f bank.db* && $0 && $0" $<TARGET_FILE:first_actor>)
+  set_tests_properties(first_actor PROPERTIES LABELS apps TIMEOUT 180
+    PASS_REGULAR_EXPRESSION "reply 100, state 100.*reply 100, state 100")
+endif()
+
 # Worker nodes are killed, stopped and cut off.
 if(TARGET cluster)
   add_test(NAME cluster COMMAND ${PROJECT_SOURCE_DIR}/apps/demos/cluster/run

@@ -73,6 +73,8 @@ if(TARGET inbox::stand AND INBOX_MYSQL)
       locked_rows_test.cpp
       own_tables_test.cpp
       workflow_children_test.cpp
+      workflow_cancel_test.cpp
+      workflow_mail_repair_test.cpp
       workflow_guards_test.cpp
       workflow_mailbox_test.cpp
       workflow_sagas_test.cpp
@@ -84,6 +86,11 @@ endif()
 
 if(TARGET inbox::stand AND TARGET inboxctl AND INBOX_MYSQL AND TARGET inbox::nodes
     AND TARGET inbox::monitor AND TARGET inbox::http)
+  inbox_suites(faults_durable_actors
+    SOURCES ask_test.cpp durable_handle_test.cpp typed_actors_test.cpp
+    LINK inbox::stand inbox::mysql inbox::nodes inbox::testing
+      MySQLConnector::MySQLConnector SQLiteCpp
+    LABELS faults)
   inbox_suites(faults_call_path
     SOURCES call_path_test.cpp call_stops_test.cpp follow_ups_test.cpp
       queue_actor_test.cpp result_waits_test.cpp

@@ -23,6 +23,8 @@ struct reset {
   static constexpr std::string_view message_name = "reset";
 };
 
+std::function<void(const context&)> lose_attempt;
+
 struct sum {
   double total = 0;
   NLOHMANN_DEFINE_TYPE_INTRUSIVE(sum, total)
@@ -35,6 +37,8 @@ struct sum {
       out.enqueue(job_queue<std::string>{"helpers", message.target}, out.key());
     if (message.action == "throw")
       throw std::runtime_error{"no luck"};
+    if (message.action == "die")
+      lose_attempt(out.job());
     if (message.action == "refuse")
       return refuse(errc::constraint, "not today");
     if (message.action == "overflow")
@@ -112,13 +116,26 @@ CAF_TEST(a failed message changes nothing and the actor goes on) {
   });
 }
 
-CAF_TEST(a message that has killed its process each time is set aside unrun) {
+CAF_TEST(lost attempts count only against the message that causes them) {
   on_each_database([](workflow_shop& shop) {
     using namespace typed;
-    unbox(sums_in(shop).send(shop.operators, "ada", add{.amount = 100}));
-    shop.db->run("UPDATE inbox_jobs SET attempts = 8");
-    CAF_CHECK(serve_sums(shop).ask(shop.operators, "ada", add{}, 2min) == 1.0);
+    std::atomic<int> lost = 0;
+    lose_attempt = [&](const context& job) {
+      ++lost; // as if the lease of a dead process had ended
+      shop.client()->run("UPDATE inbox_jobs SET locked_until = NULL, status = "
+                         "'pending' WHERE id = "
+                         + id_text(job.id()));
+    };
+    const auto actors = sums_in(shop);
+    unbox(actors.send(shop.operators, "unlucky", add{}));
+    shop.db->run("UPDATE inbox_jobs SET attempts = 12");
+    for (int n = 0; n < 6; ++n)
+      unbox(
+        actors.send(shop.operators, "ada", add{.action = n == 5 ? "die" : ""}));
+    CAF_CHECK(serve_sums(shop).ask(shop.operators, "ada", add{}, 2min) == 6.0);
+    CAF_CHECK(actors.ask(shop.operators, "unlucky", add{}, 2min) == 2.0);
     CAF_CHECK_EQUAL(rows_in(shop, aside), 1);
+    CAF_CHECK_GREATER(lost.load(), 0);
   });
 }
 

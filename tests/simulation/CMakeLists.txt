@@ -26,7 +26,7 @@ if(INBOX_SQLITE)
     LABELS simulation
     TIMEOUT 7200)
   inbox_suites(simulation_workflow_suites
-    SOURCES workflow_test.cpp
+    SOURCES durable_test.cpp workflow_test.cpp
     LINK inbox::sqlite
     LABELS simulation
     TIMEOUT 7200)

@@ -45,6 +45,7 @@ public:
   /// @param takes_requests skips the requests that have a reply.
   expected<std::optional<store::stored_message>>
   take_message(const std::string& topic, bool takes_requests);
+  bool has_taken_message() const noexcept { return taken_ > 0; }
   /// @pre `take_message` has been called for the topic.
   const topic_reader& reader(const std::string& topic) const {
     return topics_.at(topic);

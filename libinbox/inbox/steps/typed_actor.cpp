@@ -18,6 +18,8 @@ constexpr std::size_t max_actor_key_size = 255;
 /// Further attempts of a message whose process died, or whose commit was
 /// refused.
 constexpr std::uint64_t extra_attempts = 5;
+/// Attempts of the job beside those of one message, as for any other job.
+constexpr std::uint32_t spare_attempts = 25;
 
 template <class T>
 T value_or_throw(expected<T> result) {
@@ -52,6 +54,14 @@ expected<std::string> checked_actor_key(const subscription& actors,
     "\"" + to_printable(key, 60)
       + "\" is not a valid key for an actor; use UTF-8 text that is "
         "not empty, and has at most 254 bytes with the queue's name");
+}
+
+/// The function of a step. GCC 12 warns of a lambda in a member coroutine.
+std::function<std::uint32_t()> next_try(std::uint32_t tries, bool& has_run) {
+  return [tries, &has_run] {
+    has_run = true;
+    return tries + 1;
+  };
 }
 
 } // namespace
@@ -91,9 +101,15 @@ void effects::send_to_self(duration delay, const nlohmann::json& message) {
 }
 
 expected<subscription> detail::actor_queue(const expected<subscription>& actors,
-                                           subscription_settings settings) {
+                                           subscription_settings settings,
+                                           std::uint32_t max_attempts) {
   if (settings.poll_interval == subscription_settings{}.poll_interval)
     settings.poll_interval = 100ms;
+  // A message is set aside before the actor dies. A refused commit uses two
+  // attempts.
+  settings.max_attempts = std::max(
+    settings.max_attempts.value_or(0),
+    spare_attempts + (2 * std::min(max_attempts, 10'000U)));
   auto queue = with_settings(actors, std::move(settings));
   if (queue)
     queue->has_waiting_callers = true;
@@ -149,26 +165,43 @@ detail::actor_loop::try_message(const actor_behavior& behavior,
   return std::move(*turn);
 }
 
-/// A restart resets the job's attempts, so they are those of one message.
+/// After a failed attempt, each try of a message is a step. A crash or a
+/// refused commit then counts against its own message, and undoes no earlier
+/// one.
+workflow<std::uint32_t> detail::actor_loop::count_try(steps& recorder) {
+  auto& attempt = recorder.run_;
+  // A recorded message without such a step has thrown in the first attempt.
+  std::uint32_t tries = attempt.journal_.has_taken_message() ? 0 : 1;
+  bool is_counted = false;
+  for (int number = 1; !is_counted; ++number) {
+    const auto count = next_try(tries, is_counted);
+    tries = co_await recorder.step("try " + std::to_string(number), count);
+  }
+  // The message that made the attempt fail may be a later one.
+  attempt.goes_on_after_failure_ = tries == 1 && recorder.job().attempt() <= 3;
+  co_return tries;
+}
+
 workflow<> detail::actor_loop::run(actor_behavior behavior,
                                    std::uint32_t max_attempts,
                                    steps& recorder) {
   const auto message = co_await recorder.receive<request<nlohmann::json>>(
     "next", actor_topic);
   const auto& job = recorder.job();
-  const auto last = std::min(
-    max_attempts, job.job().of().settings.max_attempts.value_or(max_attempts));
+  std::uint32_t tries = 1;
+  if (job.attempt() > 1)
+    tries = co_await count_try(recorder);
   actor_turn turn;
   bool has_failed = false;
   try {
-    if (job.attempt() > last + extra_attempts)
+    if (tries > max_attempts + extra_attempts)
       throw std::runtime_error{"its process died or its commit was refused, "
                                "each time; see the job's errors"};
     turn = try_message(behavior, message.value, recorder);
   } catch (...) {
     const bool is_stopped = job.why() != stop_reason::none
                             && job.why() != stop_reason::timed_out;
-    if (job.attempt() < last || is_stopped)
+    if (tries < max_attempts || is_stopped)
       throw;
     has_failed = true;
     turn.reply = tl::make_unexpected(

@@ -196,8 +196,10 @@ workflow_run::turn workflow_run::call_with_state(const std::string& state) {
 /// with that round's first write. After a signal it commits at once, because
 /// the old record would make the next signal of that name a duplicate.
 workflow_run::turn workflow_run::restart() {
-  if (cancel_.is_delivered())
+  if (cancel_.is_delivered()) {
+    journal_.output() = {}; // Its state is not stored.
     return end(drop(std::string{cancelled_reason}));
+  }
   if (!job_.job().of().description.has(column_role::payload))
     return fail(
       {errc::handler_failed, "a restart needs a column with the role payload"});
@@ -245,9 +247,8 @@ workflow_run::pause workflow_run::end(handled answer) {
   cancel_.stop_steps(false);
   awaited_ = nullptr;
   call_.reset();
-  if (!answer
-      || (answer->what() != outcome::kind::ack
-          && answer->what() != outcome::kind::snooze))
+  if (!answer || answer->what() == outcome::kind::retry
+      || answer->what() == outcome::kind::retry_after)
     journal_.output() = {};
   return {.write = journal_.has_pending() ? journal_.take_pending() : nullptr,
           .answer = std::move(answer)};

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "inbox/steps/workflow_cancel.hpp"
+#include "inbox/steps/step_tries.hpp"
 
 namespace inbox {
 
@@ -57,10 +57,6 @@ private:
   turn carry_out();
   turn follow(expected<next_move> move);
   turn restart();
-  expected<next_move> reach_change();
-  expected<next_move> reach_step(replay::decision next);
-  expected<next_move> run_step(step_record record);
-  expected<next_move> fail_try(step_record record, const failure& why);
   pause finish();
 
   pause end(handled answer);
@@ -74,6 +70,7 @@ private:
   replay replay_;
   workflow_waits waits_;
   workflow_cancel cancel_;
+  step_tries tries_;
   std::unique_ptr<steps> steps_;
   std::optional<delivery> restarted_; ///< the job with its new payload
   std::unique_ptr<detail::workflow_call> call_;
@@ -82,6 +79,8 @@ private:
   time_point begun_at_;
   std::uint32_t restarts_ = 0;
   bool is_repeated_;
+  /// A restart need not end the attempt to reset the count of failed ones.
+  bool goes_on_after_failure_ = false;
   std::shared_ptr<const step_write> committing_;
   expected<void> committed_;
   std::function<expected<next_move>()> after_commit_;

@@ -61,15 +61,11 @@ std::string lookup_of_each(const std::string& columns, const key_match& keys) {
          + " OFFSET 0) AS found";
 }
 
-/// @param verb precedes FROM on MySQL and SQLite.
+/// @param head precedes WHERE on MySQL and SQLite.
 expected<std::vector<row>> run_for_keys(const executor& tables,
-                                        const std::string& verb,
+                                        const std::string& head,
                                         const key_match& keys) {
-  // MySQL would scan a small table, and wait for the locked rows of others.
-  const auto text = verb + " FROM " + keys.table
-                    + (tables.sql.name() == "mysql"
-                         ? " FORCE INDEX (PRIMARY) WHERE ?"
-                         : " WHERE ?");
+  const auto text = head + " WHERE ?";
   std::vector<row> all;
   const auto run = [&](std::span<const value> some) {
     return tables.rows(text, {any_key_of(keys, some)})
@@ -89,7 +85,10 @@ expected<std::vector<row>> select_matching(const executor& tables,
                                            const key_match& keys) {
   if (tables.sql.name() == "postgres" && !keys.values.empty())
     return tables.rows(lookup_of_each(columns, keys), {key_arrays(keys)});
-  return run_for_keys(tables, "SELECT " + columns, keys);
+  return run_for_keys(tables,
+                      "SELECT " + columns + " FROM " + keys.table
+                        + " /*! FORCE INDEX (PRIMARY) */",
+                      keys);
 }
 
 expected<void> delete_matching(const executor& tables, const key_match& keys) {
@@ -98,9 +97,13 @@ expected<void> delete_matching(const executor& tables, const key_match& keys) {
                             + " WHERE ctid = ANY (ARRAY("
                             + lookup_of_each("ctid", keys) + "))",
                           {key_arrays(keys)});
-  const auto verb = tables.sql.name() == "mysql" ? "DELETE " + keys.table
-                                                 : "DELETE";
-  return run_for_keys(tables, verb, keys).map([](const auto&) {});
+  // A scan of a small table would wait for the locked rows of others. The first
+  // comment keeps MariaDB from it, and the other two MySQL.
+  const auto head = "/*M! SET STATEMENT sql_safe_updates = 1 FOR */ "
+                    "DELETE /*!80000 "
+                    + keys.table + " */ FROM " + keys.table
+                    + " /*!80000 FORCE INDEX (PRIMARY) */";
+  return run_for_keys(tables, head, keys).map([](const auto&) {});
 }
 
 } // namespace inbox::store

@@ -129,6 +129,9 @@ struct subscription {
   std::shared_ptr<claim_planner> planner{};
   /// Its handler is a workflow. Set by whoever serves the queue.
   bool runs_workflows = false;
+  /// Callers wait for its jobs, so it polls sooner for a while after it found
+  /// one.
+  bool has_waiting_callers = false;
 
   /// Whether a row keeps its session from the claim to the commit.
   bool keeps_session() const noexcept {

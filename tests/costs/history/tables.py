@@ -34,6 +34,9 @@ def add_history(database):
     insert(database, "inbox_children", 20_000, fan_out_key=run, ordinal=0,
            queue="'mails'", job_table="'inbox_jobs'", job_id="n",
            state="'done'")
+    insert(database, "inbox_replies", 20_000, request_key="'same'",
+           actor_key=run, job_table="'inbox_jobs'", reply="'1'",
+           expires_at=2**60, nonce="n")
     insert(database, "described", 60_000, queue="'tasks'", customer=key,
            payload="''", due=past, done_at=past)
 

@@ -5,6 +5,7 @@
 
 #include "inbox/actors/result_reader.hpp"
 #include "inbox/any/by_url.hpp"
+#include "inbox/durable.hpp"
 #include "inbox/inbox.hpp"
 #include "inbox/settings.hpp"
 #include "inbox/workflow.hpp"
@@ -48,6 +49,24 @@ inbox::workflow<> run_flow(std::string kind, inbox::steps& s) {
   }
 }
 
+struct pass_on {
+  static constexpr std::string_view message_name = "pass";
+  int rounds = 0;
+  NLOHMANN_DEFINE_TYPE_INTRUSIVE(pass_on, rounds)
+};
+
+/// Its messages to many other actors share their statements.
+struct player {
+  int received = 0;
+  NLOHMANN_DEFINE_TYPE_INTRUSIVE(player, received)
+
+  int on(pass_on message, inbox::effects& effects) {
+    for (int other = 0; message.rounds > 0 && other < 8; ++other)
+      effects.send(std::to_string(other), pass_on{message.rounds - 1});
+    return ++received;
+  }
+};
+
 /// Waits that share their statements.
 void read_results(const inbox::pool& pool, const inbox::subscription& queue) {
   caf::actor_system_config config;
@@ -71,5 +90,6 @@ int main() {
   read_results(pool, config.find("mails")->queue);
   inbox::service service{pool};
   service.serve(config.find("flows")->queue, inbox::workflow_handler{run_flow});
+  service.serve(inbox::durable<player, pass_on>{"players"});
   inbox::or_exit(service.run());
 }

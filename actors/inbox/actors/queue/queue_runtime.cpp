@@ -28,6 +28,7 @@ claimer_settings claiming(const queue_settings& settings,
   c.loop.most = most;
   c.loop.allowed = allowed;
   c.second_look = settings.second_look;
+  c.has_waiting_callers = of.has_waiting_callers;
   c.log = settings.log;
   c.counters = std::move(counters);
   c.watch = std::move(watch);

@@ -229,8 +229,11 @@ signals_queue_beside(const subscription& workflows,
     if (queue.has_waiting_callers) // Each send of a typed actor is a job here.
       settings.keep_finished = 1h;
   }
-  return standard_queue(std::string{signals_queue}, std::move(settings),
-                        table.qualified());
+  auto signals = standard_queue(std::string{signals_queue}, settings,
+                                table.qualified());
+  if (signals)
+    signals->has_waiting_callers = settings.keep_finished.has_value();
+  return signals;
 }
 
 std::vector<handled> signal_router::operator()(

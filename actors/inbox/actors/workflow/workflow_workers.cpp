@@ -26,9 +26,11 @@ void workflow_workers::loop(worker_place& place) {
     place.rows = {current->job};
     ++busy_;
     lock.unlock();
+    const auto begun = instant::clock::now();
     advance(current);
     current.reset();
     lock.lock();
+    mean_turn_ += (instant::clock::now() - begun - mean_turn_) / 8;
     --busy_;
     place.rows.clear();
   }
@@ -67,6 +69,7 @@ workflow_workers::shared_attempt workflow_workers::start_next(guard& lock) {
     return nullptr;
   }
   line_.pop_front();
+  runs_actors_ = !loaded.empty();
   if (settings_.path->has_expired(*job)) {
     ends_->put({.delivery = job->number(),
                 .answer = too_late_to_start(),
@@ -150,10 +153,14 @@ std::uint32_t workflow_workers::room(std::uint32_t) const {
   return settings_.most_running - std::min(settings_.most_running, taken);
 }
 
-/// Slow steps thus leave the other jobs to other processes.
+/// Slow steps thus leave the other jobs to other processes. Actors get places
+/// for 50 ms of work, since their rate depends on how many share a round trip.
 std::optional<std::uint32_t> workflow_workers::places() const {
   const std::lock_guard lock{mutex_};
-  return std::min(settings_.most_running, settings_.threads + committing_);
+  const auto turns = runs_actors_ ? 50ms / (mean_turn_ + 100us) : 0;
+  return std::min(settings_.most_running,
+                  (settings_.threads * (1 + static_cast<std::uint32_t>(turns)))
+                    + committing_);
 }
 
 void workflow_workers::run(std::vector<shared_delivery> jobs) {

@@ -70,6 +70,9 @@ private:
   std::map<delivery_number, std::optional<loaded_run>> loaded_;
   instant loaded_at_{};
   bool is_loading_ = false;
+  instant::duration mean_turn_
+    = 20ms; ///< from one pause of a workflow to the next
+  bool runs_actors_ = false;
 };
 
 } // namespace inbox::actors

@@ -86,6 +86,9 @@ actor_turn handle_message(State& state, const nlohmann::json& body,
   if (!turn.reply)
     return turn;
   turn.state = nlohmann::json(state).dump();
+  if (turn.state == "{}" && nlohmann::json(State{}).dump() != "{}")
+    throw std::runtime_error{"the state {} stands for the default state; give "
+                             "its JSON a field that is always there"};
   parse_stored(turn.state).template get<actor_state<State>>();
   return turn;
 }
@@ -116,12 +119,14 @@ struct actor_loop {
                         steps& recorder);
 
 private:
+  static workflow<std::uint32_t> count_try(steps& recorder);
   static actor_turn try_message(const actor_behavior& behavior,
                                 const nlohmann::json& message, steps& recorder);
 };
 
 expected<subscription> actor_queue(const expected<subscription>& actors,
-                                   subscription_settings settings);
+                                   subscription_settings settings,
+                                   std::uint32_t max_attempts);
 /// The unique key of an actor's job.
 std::string actor_key(const subscription& actors, std::string_view key);
 /// A message that starts its actor if need be.
