@@ -190,8 +190,8 @@ int main(int argc, char** argv) {
   options.add_flag("--listen", listens, "turns listen_notify on");
   CLI11_PARSE(options, argc, argv);
 
-  const auto pool = inbox::any::pool(url,
-                                     {.listen_notify = listens, .wal = true});
+  const auto pool = inbox::any::pool(
+    url, {.listen_notify = listens, .wal = url.starts_with("sqlite:")});
   or_exit(inbox::migrate(pool));
   inbox::service service{pool};
   service.serve(counters);

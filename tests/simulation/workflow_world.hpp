@@ -160,7 +160,8 @@ private:
     const auto chosen = attempts_.begin() + dice.below(attempts_.size());
     auto& current = **chosen;
     if (!crashes && !current.paused) {
-      if (!std::exchange(current.has_begun, true) && may_be_actor(current.job) && dice.comes(70)) {
+      if (!std::exchange(current.has_begun, true) && may_be_actor(current.job)
+          && dice.comes(70)) {
         const shared_delivery job{shared_delivery{}, &current.job};
         for (auto& [number, loaded] : load_actors(environment_, {&job, 1}))
           current.run.preloaded = std::move(loaded);

@@ -114,10 +114,20 @@ void workflow_workers::advance(const shared_attempt& current) {
   auto answer = end_attempt(*current->job, current->run, std::move(paused));
   const auto number = current->job->number();
   const std::lock_guard lock{mutex_};
-  if (running_.erase(number) > 0)
-    ends_->put({.delivery = number,
-                .answer = std::move(answer),
-                .asked = current->signal->why()});
+  if (running_.erase(number) == 0)
+    return;
+  std::vector<call_end> ended;
+  ended.push_back({.delivery = number,
+                   .answer = std::move(answer),
+                   .asked = current->signal->why()});
+  ends_->put(ended, is_gathering_ && !loaded_.empty() ? max_loaded_actors : 1);
+}
+
+/// Quick actors that were loaded together are settled together.
+bool workflow_workers::gathers() const {
+  const std::lock_guard lock{mutex_};
+  is_gathering_ = runs_actors_ && mean_turn_ < 1ms && line_.size() > 1;
+  return is_gathering_ || ends_->has_untold();
 }
 
 void workflow_workers::commit(const attempt& current, shared_write write) {

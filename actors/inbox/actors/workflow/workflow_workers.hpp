@@ -30,6 +30,7 @@ public:
   std::optional<std::uint32_t> places() const override;
   void run(std::vector<shared_delivery> jobs) override;
   std::vector<delivery_number> take_back() override;
+  bool gathers() const override;
   void drain() override;
   bool is_busy() const override;
   std::uint32_t running() const override;
@@ -73,6 +74,8 @@ private:
   instant::duration mean_turn_
     = 20ms; ///< from one pause of a workflow to the next
   bool runs_actors_ = false;
+  mutable bool is_gathering_
+    = false; ///< The supervisor will collect by a timer.
 };
 
 } // namespace inbox::actors
