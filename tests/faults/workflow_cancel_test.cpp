@@ -68,10 +68,14 @@ void from_json(const nlohmann::json& stored, counter_state& state) {
   stored.get_to(state.count);
 }
 
-template <class State>
-workflow<> become_message(State, steps& s) {
+workflow<> restart_with_message(steps& s) {
   const auto next = co_await s.receive<text>("next", "state");
   co_await s.restart(next);
+}
+
+template <class State>
+workflow<> become_message(const State&, steps& s) {
+  return restart_with_message(s);
 }
 
 } // namespace

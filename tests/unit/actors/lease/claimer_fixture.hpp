@@ -23,7 +23,8 @@ struct claimer_fixture : actor_fixture {
       },
       &heard));
     claims = keep(actors::spawn_claimer(
-      sys, {"emails", loop, marks, second_look, log.sink(), counters, watch},
+      sys,
+      {"emails", loop, marks, second_look, false, log.sink(), counters, watch},
       carrier));
   }
 
