@@ -111,6 +111,10 @@ CAF_TEST(a failed message changes nothing and the actor goes on) {
       rows_in(shop, "inbox_jobs WHERE queue = 'helpers' AND payload = 'ada'"),
       2);
     CAF_CHECK(unbox(actors.state(shop.operators, "ada")).total == 2);
+    auto stray = unbox(actors.to_message("ada", add{}));
+    stray.key = "ada";
+    CAF_CHECK(refusal(ask(shop.operators, shop.queue, stray, 2min)).code()
+              == errc::invalid_setting);
     CAF_CHECK(refusal(actors.send(shop.operators, "", reset{})).code()
               == errc::invalid_setting);
   });

@@ -37,7 +37,8 @@ inbox::expected<inbox::value> find_actor(inbox::admin& admin,
                                          const inbox::subscription& queue,
                                          const std::string& key) {
   auto found = admin.find_by_key(queue, key).map_error(explaining(queue));
-  if (found || found.error().code() != inbox::errc::no_such_job)
+  if (found ? admin.actor_state(queue, key).has_value()
+            : found.error().code() != inbox::errc::no_such_job)
     return found;
   auto typed = admin.find_by_key(queue, queue.group() + "/" + key);
   return typed ? typed : found;

@@ -129,10 +129,17 @@ inbox::expected<exit_code> run_signal(const signal_arguments& given,
     signal.key = given.id;
   else
     signal.job = given.id;
+  const auto with_open_wait = [&](inbox::failure why) {
+    if (why.code() == inbox::errc::timed_out)
+      if (const auto wait = read_receiver(*work, admin, given).wait)
+        why = {why.code(), why.message() + "; the job is " + wait_text(*wait)};
+    return why;
+  };
   if (given.waits)
-    return print_reply(inbox::ask(admin, queue, signal,
-                                  given.timeout.value_or(inbox::max_delay)),
-                       with);
+    return print_reply(
+      inbox::ask(admin, queue, signal, given.timeout.value_or(inbox::max_delay))
+        .map_error(with_open_wait),
+      with);
   const auto result = admin.signal(queue, signal);
   if (!result)
     return tl::unexpected{with_key_hint(explain(result.error(), queue), given)};

@@ -85,10 +85,14 @@ summarize_run(const detail::admin_call& call, std::string_view run_id) {
     return is_companion(record)
            || (record.position == 0 && record.state == step_state::waiting);
   });
-  for (auto& record : *records)
+  for (auto& record : *records) {
+    if (record.kind == step_kind::message
+        && record.state == step_state::waiting)
+      record.result.reset(); // its position in the mailbox
     if (record.kind == step_kind::mailbox)
       if (auto counted = count_mailbox(call, run_id, record); !counted)
         return tl::make_unexpected(std::move(counted).error());
+  }
   std::vector<step_summary> all(records->size());
   for (std::size_t at = 0; at < all.size(); ++at)
     static_cast<step_record&>(all[at]) = std::move((*records)[at]);

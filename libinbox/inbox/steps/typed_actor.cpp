@@ -78,9 +78,8 @@ void steps::add_reply(const std::string& request_key,
 }
 
 std::string effects::key() const {
-  auto key = unique_key_of(job_.job());
-  const auto prefix = detail::actor_key(job_.job().of(), "");
-  return key.starts_with(prefix) ? key.substr(prefix.size()) : key;
+  return unique_key_of(job_.job())
+    .substr(detail::actor_key(job_.job().of(), "").size());
 }
 
 void effects::send_to(const expected<subscription>* actors, std::string_view to,
@@ -193,11 +192,19 @@ workflow<> detail::actor_loop::run(actor_behavior behavior,
     tries = co_await count_try(recorder);
   actor_turn turn;
   bool has_failed = false;
+  const auto prefix = actor_key(job.job().of(), "");
+  const bool is_actor = unique_key_of(job.job()).starts_with(prefix);
   try {
     if (tries > max_attempts + extra_attempts)
       throw std::runtime_error{"its process died or its commit was refused, "
                                "each time; see the job's errors"};
-    turn = try_message(behavior, message.value, recorder);
+    if (is_actor)
+      turn = try_message(behavior, message.value, recorder);
+    else
+      turn.reply = refuse(
+        errc::invalid_setting,
+        "the unique key of an actor in this queue begins with \"" + prefix
+          + "\"; send the message to that key");
   } catch (...) {
     const bool is_stopped = job.why() != stop_reason::none
                             && job.why() != stop_reason::timed_out;
@@ -205,7 +212,7 @@ workflow<> detail::actor_loop::run(actor_behavior behavior,
       throw;
     has_failed = true;
     turn.reply = tl::make_unexpected(
-      exception_failure(errc::handler_failed, "the message was set aside: "));
+      exception_failure(errc::handler_failed, ""));
   }
   auto& attempt = recorder.run_;
   if (!turn.reply)
@@ -217,8 +224,12 @@ workflow<> detail::actor_loop::run(actor_behavior behavior,
       {.topic = actor_topic,
        .json = message.value.dump(),
        .reason = turn.reply.error().message()});
+  if (has_failed)
+    turn.reply = refuse(errc::handler_failed, "the message was set aside: "
+                                                + turn.reply.error().message());
   attempt.journal_.reply(message.key, std::move(turn.reply));
-  co_await recorder.restart(turn.state);
+  if (is_actor)
+    co_await recorder.restart(turn.state);
 }
 
 } // namespace inbox

@@ -40,8 +40,8 @@ sql::fragment key_arrays(const key_match& keys) {
         texts.push_back(id_text(keys.values[at]));
       out.text(column == 0 ? "(SELECT " : ", (SELECT ")
         .bind_value(array_literal(texts, quoted_element))
-        .text(keys.values[column].view().as_text() ? "::text[])"
-                                                   : "::bigint[])");
+        .text(keys.values[column].view().as_integer() ? "::bigint[])"
+                                                      : "::text[])");
     }
   };
 }

@@ -3,6 +3,7 @@
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/statements/plan_hints.hpp"
+#include "inbox/store/key_match.hpp"
 #include "inbox/store/privileges.hpp"
 #include "inbox/store/set_aside.hpp"
 #include "inbox/table/standard_table.hpp"
@@ -106,18 +107,16 @@ bool has_any_message(const executor& tables) {
 
 expected<std::uint64_t> count_unread_of(const executor& tables,
                                         std::span<const value> run_ids) {
-  std::uint64_t sum = 0;
-  const auto add = [&](std::span<const value> some, std::size_t) {
-    return tables
-      .rows("SELECT count(*) FROM {inbox_messages} "
-            "WHERE run_id IN (?) AND topic <> ''",
-            {some})
-      .map([&sum](const std::vector<row>& found) {
-        sum += static_cast<std::uint64_t>(
-          found.front().at(0).as_integer().value_or(0));
-      });
-  };
-  return in_chunks(run_ids, add).map([&sum] { return sum; });
+  return select_matching(tables, "count(*)",
+                         {.table = "{inbox_messages}",
+                          .condition = "run_id = ? AND topic <> ''",
+                          .values = run_ids})
+    .map([](const std::vector<row>& counts) {
+      std::uint64_t sum = 0;
+      for (const auto& count : counts)
+        sum += static_cast<std::uint64_t>(count.at(0).as_integer().value_or(0));
+      return sum;
+    });
 }
 
 std::optional<mail_counts> count_mail(const executor& tables, bool has_dead) {

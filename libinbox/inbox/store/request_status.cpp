@@ -49,9 +49,9 @@ expected<std::optional<failure>> find_actor_end(const executor& tables,
                                    && tables.sql.name() != "mysql";
   const auto found = tables.rows(
     "SELECT (SELECT CASE WHEN {unfinished} THEN 'unfinished' WHEN {dead} THEN "
-    "'dead' END FROM {jobs} WHERE {filter:in_queue} AND ? AND ? LIMIT 1), "
+    "'dead' END FROM {jobs} WHERE ({in_queue}) IS TRUE AND ? AND ? LIMIT 1), "
     "(SELECT count(*) FROM {jobs} WHERE {unique_key} = ?? AND "
-    "{filter:in_queue} AND {dead})",
+    "({in_queue}) IS TRUE AND {dead})",
     {unfinished ? unfinished : sql::literal("1 = 1"),
      sql::by_unique_key(jobs, argument{key}.write, active_key_column(tables)),
      key,
