@@ -164,7 +164,7 @@ private:
     const auto database = unbox(stand_.make_pool().to);
     trip request;
     request.statements = unbox(database->speaks().build(queue_));
-    request.claim = claim_order{1, 1};
+    request.claim = claim_order{.number = 1, .limit = 1};
     while (doomed_.size() < ids_.size()) {
       auto& worker = *doomed_.emplace_back(database->connect());
       unbox(worker.open());

@@ -16,6 +16,7 @@ namespace {
 // Otherwise it does not run again, and has ended in that way.
 // The deadline passes after the last step, or at the step "late".
 // clang-format off
+// NOLINTBEGIN(modernize-use-designated-initializers): it is a table
 const life lives[] = {
   // steps                          no event     cancel        expiry       replacement  redrive
   {"EVENT",                        {"run 1",     "cancelled",  "expired",   "renewed",   "run 1"}},
@@ -43,6 +44,7 @@ const life lives[] = {
   {"start die EVENT",              {"dead",      "dead",       "dead",      "dead",      "run 1"}},
   {"cancel EVENT",                 {"cancelled", "cancelled",  "cancelled", "cancelled", "cancelled"}},
 };
+// NOLINTEND(modernize-use-designated-initializers)
 // clang-format on
 
 /// What differs outside the lease form. An empty cell does not apply.

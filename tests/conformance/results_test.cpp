@@ -220,7 +220,9 @@ CONFORMANCE("R-1", "the result of a local job needs no poll") {
   const auto watch = [&](const value& id, duration timeout) {
     const auto reply = std::make_shared<std::promise<expected<job_result>>>();
     watcher.add(std::make_shared<subscription>(s.jobs()),
-                {.id = id, .timeout = timeout, .done = [reply](auto job) {
+                {.id = id,
+                 .timeout = timeout,
+                 .done = [reply](const expected<job_result>& job) {
                    reply->set_value(job);
                  }});
     return reply->get_future();

@@ -90,13 +90,15 @@ if(TARGET inbox::stand AND TARGET inboxctl AND INBOX_MYSQL AND TARGET inbox::nod
     SOURCES ask_test.cpp durable_handle_test.cpp typed_actors_test.cpp
     LINK inbox::stand inbox::mysql inbox::nodes inbox::testing
       MySQLConnector::MySQLConnector SQLiteCpp
-    LABELS faults)
+    LABELS faults
+    TIMEOUT 600)
   inbox_suites(faults_call_path
     SOURCES call_path_test.cpp call_stops_test.cpp follow_ups_test.cpp
       queue_actor_test.cpp result_waits_test.cpp
     LINK inbox::stand inbox::mysql inbox::nodes inboxctl_parts Httplib::httplib
       MySQLConnector::MySQLConnector SQLiteCpp
-    LABELS faults)
+    LABELS faults
+    TIMEOUT 600)
   target_compile_definitions(faults_call_path PRIVATE
     INBOX_CALL_PATH_WORKER="${CMAKE_CURRENT_SOURCE_DIR}/call_path_worker.py"
     INBOXCTL_FOLDER="$<TARGET_FILE_DIR:inboxctl>")

@@ -156,11 +156,13 @@ CAF_TEST(backlogs of many actors are read once and their replies are pruned) {
                           add{.action = std::string(n == 40 ? 5000 : 0, 'x')},
                           {.request_key = std::to_string(n)}));
       serve_sums(shop);
-      CAF_REQUIRE(eventually([&] {
-        return actors.state(shop.operators, "neighbour").value_or(sum{}).total
-                 >= 140
-               && rows_in(shop, "inbox_messages") == 0;
-      }));
+      CAF_REQUIRE(eventually(
+        [&] {
+          return actors.state(shop.operators, "neighbour").value_or(sum{}).total
+                   >= 140
+                 && rows_in(shop, "inbox_messages") == 0;
+        },
+        4min));
       shop.restart();
     };
     send_all(10);

@@ -22,7 +22,8 @@ workflow<> undo_at_cancel(workflow<> work, steps& s,
   try {
     co_await std::move(work);
     co_return;
-  } catch (const workflow_cancelled&) {
+  } catch (const workflow_cancelled&) { // NOLINT(bugprone-empty-catch)
+    // The clean-up follows, since a catch block cannot co_await.
   }
   co_await s.step("undo", [&] {
     if (s.stopping().stop_requested())
@@ -195,7 +196,8 @@ CAF_TEST(a cleanup begins after the children and reads their outcomes) {
       co_await s.handle_cancel();
       try {
         (void)co_await s.all<text>("parts", at.helpers, parts);
-      } catch (const workflow_cancelled&) {
+      } catch (const workflow_cancelled&) { // NOLINT(bugprone-empty-catch)
+        // The clean-up follows, since a catch block cannot co_await.
       }
       co_await s.step("begin", [] {});
       const auto booked = co_await s.outcomes<text>("parts");

@@ -72,7 +72,7 @@ CAF_TEST(an actor continues with its state after each way to skip a message) {
     const auto done = unbox(
       at.operators.redrive(at.queue, {.ids = {id}, .skip_message = true}));
     CAF_CHECK_EQUAL(done.messages_set_aside, 1U);
-    CAF_CHECK_NOT_EQUAL(at.await_end(id), first_error);
+    CAF_CHECK(at.await_end(id) != first_error);
     check_mail_error(at.operators.set_aside(at.queue, id, {.step = "copy"}),
                      "\"next\"");
     unbox(at.operators.set_aside(at.queue, id, {.step = "next"}));
@@ -97,7 +97,7 @@ CAF_TEST(an unread message is set aside and sent again once) {
     at.db->run("UPDATE inbox_jobs SET locked_until = created_at");
     const auto ended_lease = at.column(id, "locked_until");
     unbox(at.operators.set_aside(at.queue, id, first));
-    CAF_CHECK_NOT_EQUAL(at.column(id, "locked_until"), ended_lease);
+    CAF_CHECK(at.column(id, "locked_until") != ended_lease);
     check_mail_error(at.operators.set_aside(at.queue, id, first),
                      "no message 1");
     CAF_CHECK_EQUAL(

@@ -181,7 +181,8 @@ workflow<> cancelled_saga(saga_history& seen, cancel_at points, steps& s) {
       ++passed;
       co_await s.signal("never");
     }
-  } catch (const workflow_cancelled&) {
+  } catch (const workflow_cancelled&) { // NOLINT(bugprone-empty-catch)
+    // The clean-up follows, since a catch block cannot co_await.
   }
   seen.cancelled_after.insert(passed);
   const auto booked = co_await s.outcomes("parts");

@@ -133,8 +133,9 @@ private:
               .values = runs})
       .map([this](const std::vector<row>& found) {
         for (const auto& box : found)
-          boxes_[text_at(box, 0)] = {box.at(1).as_integer().value_or(0),
-                                     text_at(box, 2)};
+          boxes_[text_at(box, 0)] = {
+            .counter = box.at(1).as_integer().value_or(0),
+            .awaited = text_at(box, 2)};
       });
   }
 

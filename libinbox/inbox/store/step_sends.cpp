@@ -60,7 +60,8 @@ expected<void>
 step_sends::drop_rolled_back(const signal_transaction& transaction) {
   if (kept_.empty())
     return {};
-  return signal_statements{transaction, *tables_.of.queue}
+  return signal_statements{.transaction = transaction,
+                           .queue = *tables_.of.queue}
     .first("SELECT result FROM {inbox_steps} WHERE run_id = ?", {counter_})
     .map([this](const auto& count) {
       kept_.erase(kept_.begin() + std::stol(count.value_or("0")), kept_.end());
@@ -92,7 +93,8 @@ expected<signal_result> step_sends::add(const signal_statements& tables,
     counter_ = "-" + new_run_id();
   const auto* trace = trace_scope::here();
   kept_.push_back({tables.queue, signal, job, trace ? *trace : header_map{}});
-  return signal_statements{tables.transaction, *tables_.of.queue}
+  return signal_statements{.transaction = tables.transaction,
+                           .queue = *tables_.of.queue}
     .run("INSERT INTO {inbox_steps} (run_id, kind, name, state, position, "
          "result, started_at) VALUES (?, 'step', 'sends', 'done', 0, ?, 0)?",
          {counter_, std::to_string(kept_.size()),

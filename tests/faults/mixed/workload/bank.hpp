@@ -67,9 +67,11 @@ inline bool lose_lease(const transfer& order, const inbox::context& job) {
 /// A run that has lost its lease creates money, which must never commit.
 inline std::string account::on(const transfer& order, inbox::effects& effects) {
   if (order.loses_lease && lose_lease(order, effects.job()))
-    record("stale_write", {{"entry", on(credit{"stale", 1000000}, effects)}});
-  effects.send(accounts, order.to, credit{order.name, order.cents});
-  return on(credit{order.name, -order.cents}, effects);
+    record("stale_write",
+           {{"entry", on(credit{.name = "stale", .cents = 1000000}, effects)}});
+  effects.send(accounts, order.to,
+               credit{.name = order.name, .cents = order.cents});
+  return on(credit{.name = order.name, .cents = -order.cents}, effects);
 }
 
 /// A request that is never answered keeps the producer from ending in time.
