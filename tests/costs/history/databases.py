@@ -60,6 +60,10 @@ class Postgres(Database):
         self.sql("VACUUM ANALYZE")
 
     def costs(self):
+        # A process that stops may leave a statement running on the server.
+        wait_until(lambda: not self.sql(
+            "SELECT 1 FROM pg_stat_activity WHERE state <> 'idle' AND "
+            "backend_type = 'client backend' AND pid <> pg_backend_pid()"))
         marker = f"end of part {next(self.markers)}\n"
         self.sql(f"DO $$ BEGIN RAISE LOG '%', '{marker[:-1]}'; END $$")
 
