@@ -12,22 +12,28 @@ function(inbox_fault_run name database seconds labels)
     TIMEOUT ${timeout} LABELS "faults;${labels}" RUN_SERIAL ON)
 endfunction()
 
-set(release "${CMAKE_CURRENT_BINARY_DIR}/a966f43b")
-foreach(database IN ITEMS postgres mariadb sqlite)
+set(databases postgres mariadb sqlite)
+foreach(database IN LISTS databases)
   inbox_fault_run(fault_run_${database} ${database} 1 "")
-  if(NOT INBOX_SANITIZE)
-    inbox_fault_run(fault_run_long_${database} ${database} 1200 long)
-    inbox_fault_run(fault_run_upgrade_${database} ${database} 120 long
-      --release "${release}/bin")
-    set_tests_properties(fault_run_upgrade_${database} PROPERTIES
-      FIXTURES_REQUIRED fault_run_release)
-  endif()
+endforeach()
+if(INBOX_SANITIZE)
+  return()
+endif()
+
+foreach(database IN LISTS databases)
+  inbox_fault_run(fault_run_long_${database} ${database} 1200 long)
 endforeach()
 
-if(NOT INBOX_SANITIZE)
-  add_test(NAME fault_run_release COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/build_release"
-    a966f43b "${release}" "-DCAF_DIR=${CAF_DIR}"
-    "-DCMAKE_CXX_COMPILER_LAUNCHER=${CMAKE_CXX_COMPILER_LAUNCHER}")
-  set_tests_properties(fault_run_release PROPERTIES
-    FIXTURES_SETUP fault_run_release TIMEOUT 3600 LABELS "faults;long" PROCESSORS 2)
-endif()
+foreach(commit IN ITEMS a966f43b c38fb624)
+  set(release "${CMAKE_CURRENT_BINARY_DIR}/${commit}")
+  add_test(NAME fault_run_release_${commit}
+    COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/build_release" ${commit} "${release}"
+    "-DCAF_DIR=${CAF_DIR}" "-DCMAKE_CXX_COMPILER_LAUNCHER=${CMAKE_CXX_COMPILER_LAUNCHER}")
+  set_tests_properties(fault_run_release_${commit} PROPERTIES
+    FIXTURES_SETUP fault_run_${commit} TIMEOUT 3600 LABELS "faults;long" PROCESSORS 2)
+  foreach(database IN LISTS databases)
+    set(name fault_run_upgrade_${commit}_${database})
+    inbox_fault_run(${name} ${database} 120 long --release "${release}/bin")
+    set_tests_properties(${name} PROPERTIES FIXTURES_REQUIRED fault_run_${commit})
+  endforeach()
+endforeach()

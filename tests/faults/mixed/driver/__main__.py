@@ -17,7 +17,8 @@ from pathlib import Path
 
 from . import bank, configuration, faults, operations, processes, rules
 from .history import History, Tables, read_events, record
-from .mistakes import MISTAKES, NEWER_MISTAKES, unnoticed_mistakes
+from .mistakes import (MISTAKES, NEWER_MISTAKES, lose_a_message,
+                       unnoticed_mistakes)
 from .servers import (DATABASES, Broker, Failure, pause, run, save_server_logs,
                       wait_until)
 
@@ -38,7 +39,7 @@ def read_options():
     parser.add_argument("--inboxctl", type=path,
                         default="build/debug/apps/inboxctl/inboxctl")
     parser.add_argument("--release", type=path, help=(
-        "the folder with a release's programs, which then run beside today's"))
+        "COMMIT/bin of build_release; its programs then run beside today's"))
     parser.add_argument("--work", type=path, default="build/fault_run",
                         help="its subfolder 'last' is replaced")
     parser.add_argument("--seconds", type=int, default=1,
@@ -54,9 +55,9 @@ def create_tables(database, builds):
 
     Returns the time at which the schedules begin.
     """
-    build, has_release = builds[-1], len(builds) > 1
+    build, release = builds[-1], builds[-1].get("release")
     Path("inboxctl.toml").write_text(
-        configuration.configuration(database, has_release), encoding="utf-8")
+        configuration.configuration(database, release), encoding="utf-8")
     variables = {**os.environ, "FAULT_URL": database.url(database.ports),
                  "FAULT_BROKER": "redis://127.0.0.1", "FAULT_PROCESS": "setup"}
     for form in database.forms:
@@ -150,7 +151,7 @@ def cause_faults(options, database, builds):
     chance = random.Random(options.seed)
     plans = (faults.plan_round(chance, database) for _ in itertools.count())
     first = next(plans)
-    queues = [*configuration.standard_queues(len(builds) > 1),
+    queues = [*configuration.standard_queues(builds[-1].get("release")),
               "reserve", "charge", "close",
               *configuration.described_queues(database.forms)]
     record("setup", database=options.database,
@@ -194,11 +195,14 @@ def print_summary(history, tables):
           f"{rules.share_without_excuse(history):.0%}")
 
 
-def find_problems(history, tables, has_release):
+def find_problems(history, tables, release):
     checked, mistakes = rules.RULES, MISTAKES
-    if not has_release:
+    if not release:
         checked = checked + rules.NEWER_RULES + bank.RULES + operations.RULES
         mistakes = mistakes + NEWER_MISTAKES
+    elif "carts" in configuration.standard_queues(release):
+        checked = checked + [rules.carts_balance]
+        mistakes = mistakes + [lose_a_message]
     broken = [f"{rule.__name__}: {text}" for rule in checked
               for text in itertools.islice(rule(history, tables), 5)]
     return broken or [*unnoticed_mistakes(history, tables, checked, mistakes)]
@@ -211,7 +215,8 @@ def main():
     builds = [{"workload": options.workload, "inboxctl": options.inboxctl}]
     if options.release:
         builds.append({"workload": options.release / "fault_workload",
-                       "inboxctl": options.release / "inboxctl"})
+                       "inboxctl": options.release / "inboxctl",
+                       "release": options.release.parent.name})
     work = options.work / "last"
     shutil.rmtree(work, ignore_errors=True)
     work.mkdir(parents=True)
@@ -226,7 +231,7 @@ def main():
         save_server_logs()
     Path("tables").write_text(repr(tables), encoding="utf-8")
     print_summary(history, tables)
-    problems = find_problems(history, tables, options.release)
+    problems = find_problems(history, tables, builds[-1].get("release"))
     print(*problems or ["every rule holds, and notices its planted mistakes"],
           sep="\n")
     if problems:

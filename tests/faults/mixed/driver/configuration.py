@@ -47,9 +47,11 @@ NEWER_QUEUES = {
 FORMS = {"row_lock": "", "advisory": 'lock_key = "advisory-{account}"'}
 
 
-def standard_queues(has_release):
+def standard_queues(release):
     """Beside processes of a release, they have no setting that is newer."""
-    return STANDARD_QUEUES | ({} if has_release else NEWER_QUEUES)
+    if release == "c38fb624":
+        return STANDARD_QUEUES | {"carts": ""}
+    return STANDARD_QUEUES | ({} if release else NEWER_QUEUES)
 
 
 def described_queues(forms):
@@ -72,8 +74,8 @@ generated = ["id", "due", "attempt"]
 """
 
 
-def configuration(database, has_release):
-    queues = standard_queues(has_release)
+def configuration(database, release):
+    queues = standard_queues(release)
     return "\n".join([
         '[database]\nurl = "${FAULT_URL}"', database.settings,
         f'[standard_table]\nlease = "{LEASE}s"\nmax_attempts = 1000', COMMON,

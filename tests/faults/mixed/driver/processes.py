@@ -101,8 +101,8 @@ class Process:
             child.kill()
 
 
-def queues_of(worker, database, has_release):
-    names = [name for name in standard_queues(has_release)
+def queues_of(worker, database, release):
+    names = [name for name in standard_queues(release)
              if name not in ("program", "remote", "sales")]
     names += described_queues(database.forms)
     if database.ports or worker == WORKERS[0]:
@@ -125,7 +125,7 @@ def start_all(builds, database, broker, seed):
             "FAULT_URL": database.url([ports.get(p) for p in database.ports]),
             "FAULT_BROKER": f"redis://127.0.0.1:{ports.get(broker.port, 1)}",
             "FAULT_QUEUES": " ".join(
-                queues_of(name, database, len(builds) > 1)),
+                queues_of(name, database, builds[-1].get("release"))),
             "FAULT_NODE_PORT": str(node_ports.get(name, "")),
             "FAULT_INGESTS": "yes" if name == WORKERS[-1] else ""}
         if name in NODES:
