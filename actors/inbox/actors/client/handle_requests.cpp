@@ -57,7 +57,8 @@ private:
       return finish(id, tl::make_unexpected(sent.error()));
     if (!open_.address_of(id))
       return;
-    if (*sent == signal_result::too_late || open_.expects_remote_replies()
+    if (*sent == signal_result::too_late || open_.may_have_reply(id)
+        || open_.expects_remote_replies()
         || !actors::local_server::exists(queue_->name))
       return poll(id);
     open_.poll_at(
@@ -115,6 +116,8 @@ private:
         finish(id, reply.stored.json);
       } else if (open_.take_unpolled(id)) {
         poll(id);
+      } else {
+        open_.note_reply(id);
       }
   }
 

@@ -54,6 +54,14 @@ public:
     return *unpolled_.begin();
   }
 
+  /// This process has written a reply that may be the request's.
+  void note_reply(number request) {
+    entries_.at(request).may_have_reply = true;
+  }
+  bool may_have_reply(number request) const {
+    return entries_.at(request).may_have_reply;
+  }
+
   void count_local_reply() { remote_score_ = std::max(remote_score_ - 1, 0); }
   void count_polled_reply() {
     remote_score_ = std::min(remote_score_ + 10, 1000);
@@ -69,6 +77,7 @@ private:
   struct entry {
     Caller caller;
     address_index::iterator indexed;
+    bool may_have_reply = false;
   };
 
   std::map<number, entry> entries_;
