@@ -124,6 +124,7 @@ inbox_library(core
     inbox/store/executor.cpp
     inbox/store/jobs.cpp
     inbox/store/children.cpp
+    inbox/store/column_arrays.cpp
     inbox/store/fan_in.cpp
     inbox/workflow/fan_out.cpp
     inbox/workflow/follow_up_write.cpp
@@ -203,6 +204,7 @@ inbox_library(core
     inbox/store/cancel_record.cpp
     inbox/workflow/cancel_write.cpp
     inbox/steps/blocking_ask.cpp
+    inbox/steps/effects.cpp
     inbox/store/request_status.cpp
   HEADERS
     inbox/admin.hpp

@@ -58,6 +58,9 @@ class durable {
                 "constexpr std::string_view message_name = \"deposit\";");
   static_assert(detail::have_distinct_names<Messages...>(),
                 "inbox: two messages of an actor have the same message_name");
+  static_assert(!detail::has_on_failed<State> || detail::takes_failures<State>,
+                "inbox: write void on_failed(const inbox::failed_message&, "
+                "inbox::effects&)");
 
 public:
   /// What the handler of a message returns, without an `expected`. May be void.
@@ -145,13 +148,16 @@ public:
     return [attempts = max_attempts_](detail::actor_state<State> stored,
                                       steps& recorder) {
       const auto loaded = std::make_shared<State>(std::move(stored.value));
+      const auto call = [loaded](std::string_view name,
+                                 const nlohmann::json& body, effects& out) {
+        std::optional<detail::actor_turn> turn;
+        (detail::take_turn<Messages>(*loaded, name, body, out, turn), ...);
+        if constexpr (detail::takes_failures<State>)
+          detail::take_turn<failed_message>(*loaded, name, body, out, turn);
+        return turn;
+      };
       return detail::actor_loop::run(
-        [loaded](std::string_view name, const nlohmann::json& body,
-                 effects& out) {
-          std::optional<detail::actor_turn> turn;
-          (detail::take_turn<Messages>(*loaded, name, body, out, turn), ...);
-          return turn;
-        },
+        {.call = call, .takes_failures = detail::takes_failures<State>},
         attempts, recorder);
     };
   }

@@ -23,6 +23,10 @@ struct actor {
   not_json on(bad_reply);
 };
 
+struct sender : actor {
+  void on_failed(int);
+};
+
 const inbox::durable<actor, ping> accepted{"actors"};
 
 #ifdef INBOX_REFUSED_CASES
@@ -38,6 +42,8 @@ const inbox::durable<actor, not_json> fourth{"actors"};
 const inbox::durable<actor, bad_reply> fifth{"actors"};
 // refused: inbox: this actor does not take that message
 const auto sixth = accepted.to_message("ada", unhandled{});
+// refused: inbox: write void on_failed(const inbox::failed_message&
+const inbox::durable<sender, ping> seventh{"actors"};
 
 // Serving them adds no further error.
 const std::array handlers{first.to_handler(), second.to_handler(),

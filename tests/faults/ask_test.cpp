@@ -145,7 +145,8 @@ CAF_TEST(actors that ask each other time out and go on) {
   workflow_shop shop{cell::sqlite_lease};
   const auto ada = unbox(
     shop.jobs.enqueue(shop.operators, "bob", {.unique_key = "ada"}));
-  unbox(shop.jobs.enqueue(shop.operators, "ada", {.unique_key = "bob"}));
+  const auto bob = unbox(
+    shop.jobs.enqueue(shop.operators, "ada", {.unique_key = "bob"}));
   shop.start([&shop](std::string other, steps& s) -> workflow<std::string> {
     const auto reply = inbox::ask<void>(*shop.server, shop.jobs, by_key{other},
                                         "do", 1, 10ms);
@@ -154,6 +155,39 @@ CAF_TEST(actors that ask each other time out and go on) {
     co_return std::string{reply ? "" : to_string(reply.error().code())};
   });
   CAF_CHECK(shop.await_end(ada).find("timed_out") != std::string::npos);
+  CAF_CHECK(eventually([&] {
+    return shop.steps_of(bob).find("stay:waiting") != std::string::npos;
+  }));
+}
+
+CAF_TEST(requests by SQL wait for no earlier reply and stay open over a restart) {
+  on_each_database([](workflow_shop& shop) {
+    shop.start([](std::string earlier, steps& s) -> workflow<void> {
+      const auto asked = co_await s.receive<request<int>>("next", "do");
+      auto previous = asked;
+      previous.key = earlier;
+      if (earlier != "none")
+        s.reply(previous, asked.value);
+      co_await s.restart(asked.key);
+    });
+    for (const int n : {1, 2}) {
+      const nlohmann::json body{{"queue", "jobs"},
+                                {"key", "ada"},
+                                {"topic", "do"},
+                                {"start", "none"},
+                                {"message_key", std::to_string(n)},
+                                {"value", n}};
+      shop.db->run("INSERT INTO inbox_jobs (queue, partition_key, payload) "
+                   "VALUES ('inbox.signals', 'ada', '"
+                   + body.dump() + "')");
+    }
+    CAF_CHECK(eventually([&] {
+      return shop.db->count(
+               "SELECT count(*) FROM inbox_replies WHERE request_key = '1' AND "
+               "actor_key = 'ada' AND job_table = 'inbox_jobs' AND reply = '2'")
+             == 1;
+    }));
+  });
 }
 
 CAF_TEST(a test service waits on its own clock) {

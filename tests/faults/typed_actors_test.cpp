@@ -1,4 +1,5 @@
 #define CAF_SUITE typed_actors
+#include "inbox/delivery/delivery.hpp"
 #include "inbox/durable.hpp"
 #include "inbox/sqlite/temporary.hpp"
 #include "inbox/testing/test_service.hpp"
@@ -67,6 +68,23 @@ sums serve_sums(workflow_shop& shop) {
   return sums_in(shop);
 }
 
+/// Passes each message on to a sum, and notes those that fail there.
+struct clerk {
+  std::string failures;
+  NLOHMANN_DEFINE_TYPE_INTRUSIVE(clerk, failures)
+
+  static void on(const add& message, effects& out) {
+    const auto table = out.job().job().of().description.name().qualified();
+    out.send(sums{"jobs", {.table = table}}, "ada", message);
+  }
+
+  void on_failed(const failed_message& failed, effects&) {
+    failures += failed.queue + " " + failed.key + " "
+                + failed.as<add>().value_or(add{}).action + ": " + failed.reason
+                + ";";
+  }
+};
+
 std::int64_t rows_in(workflow_shop& shop, const std::string& rows) {
   return shop.db->count("SELECT count(*) FROM " + rows);
 }
@@ -117,6 +135,72 @@ CAF_TEST(a failed message changes nothing and the actor goes on) {
               == errc::invalid_setting);
     CAF_CHECK(refusal(actors.send(shop.operators, "", reset{})).code()
               == errc::invalid_setting);
+  });
+}
+
+CAF_TEST(an actor is told once of each message that its receiver has failed) {
+  on_each_database([](workflow_shop& shop) {
+    using namespace typed;
+    const durable<clerk, add> clerks{"clerks", {.table = shop.table}};
+    shop.server->serve(clerks);
+    const auto actors = serve_sums(shop);
+    for (const auto* action : {"refuse", "", "throw"})
+      unbox(clerks.send(shop.operators, "bob", add{.action = action}));
+    const auto failures = [&] {
+      return unbox(clerks.state(shop.operators, "bob")).failures;
+    };
+    CAF_REQUIRE(eventually([&] { return failures().ends_with("no luck;"); }));
+    CAF_CHECK_EQUAL(failures(),
+                    "jobs ada refuse: not today;jobs ada throw: no luck;");
+    CAF_CHECK_EQUAL(rows_in(shop, aside), 1);
+    // An address that is of no use stops no actor.
+    auto stray = unbox(actors.to_message("ada", add{}));
+    stray.json = R"({"unknown": 1, "inbox.from": 7})";
+    unbox(send_signal(shop.operators, shop.queue, stray));
+    CAF_CHECK(actors.ask(shop.operators, "ada", add{}, 2min) == 2.0);
+    CAF_CHECK_EQUAL(rows_in(shop, aside), 2);
+  });
+}
+
+CAF_TEST(a locked actor can be read and a request does not outwait its timeout) {
+  for (const auto where : {cell::postgres_lease, cell::mariadb_lease})
+    run_in(where, [](workflow_shop& shop) {
+      using namespace typed;
+      const auto actors = serve_sums(shop);
+      CAF_CHECK(actors.ask(shop.operators, "ada", add{}, 2min) == 1.0);
+      const auto holder = shop.client();
+      holder->run("BEGIN");
+      holder->ask("SELECT id FROM inbox_jobs WHERE id = 1 FOR UPDATE");
+      CAF_CHECK(unbox(actors.state(shop.operators, "ada")).total == 1);
+      // Its connections would wait for longer than this test may take.
+      const auto patient = shop.make_pool(
+        {.how_connected = {.statement_timeout = 1h}});
+      admin sender{patient};
+      CAF_CHECK(refusal(actors.ask(sender, "ada", add{}, 1ms)).code()
+                == errc::busy);
+      holder->run("COMMIT");
+      CAF_CHECK(actors.ask(sender, "ada", add{}, 2min) == 2.0);
+    });
+}
+
+CAF_TEST(a reply is kept for a day or without a request key for a minute) {
+  on_each_database([](workflow_shop& shop) {
+    using namespace typed;
+    const auto actors = serve_sums(shop);
+    const auto ask_after = [&](duration time, std::int64_t replies_left) {
+      shop.restart();
+      shop.db->run("UPDATE inbox_replies SET expires_at = expires_at - "
+                   + std::to_string(time.count()));
+      serve_sums(shop);
+      CAF_REQUIRE(eventually(
+        [&] { return rows_in(shop, "inbox_replies") == replies_left; }));
+      return actors.ask(shop.operators, "ada", add{}, 2min, "same");
+    };
+    CAF_CHECK(actors.ask(shop.operators, "ada", add{}, 2min) == 1.0);
+    CAF_CHECK(ask_after(1min, 0) == 2.0);
+    CAF_CHECK(actors.ask(shop.operators, "ada", add{}, 2min) == 3.0);
+    CAF_CHECK(ask_after(23h, 1) == 2.0);
+    CAF_CHECK(ask_after(1h, 0) == 4.0);
   });
 }
 
@@ -175,6 +259,10 @@ CAF_TEST(backlogs of many actors are read once and their replies are pruned) {
     CAF_CHECK_EQUAL(
       rows_in(shop, R"(inbox_jobs WHERE payload = '{"total":1.0}')"), 140);
     CAF_CHECK_EQUAL(rows_in(shop, "inbox_replies"), 390);
+    const auto commits = shop.db->count(
+      "SELECT count(DISTINCT expires_at) FROM inbox_replies WHERE actor_key = "
+      "'jobs/busy'");
+    CAF_CHECK_LESS(commits, 50);
     shop.db->run(
       "UPDATE inbox_replies SET expires_at = 1 WHERE request_key = 'same'");
     serve_sums(shop);
@@ -218,4 +306,24 @@ CAF_TEST(an actor sends to itself later and publishes on the virtual clock) {
   service.advance(1h);
   CAF_CHECK(actors.ask(service, "ada", add{}, 1s) == 1.0);
   CAF_CHECK_EQUAL(service.calls("news").size(), 1U);
+}
+
+CAF_TEST(an actor goes on if the database refuses its effects and its notice) {
+  using namespace typed;
+  workflow_shop shop{cell::sqlite_lease};
+  const auto actors = sums_in(shop);
+  auto refused = unbox(actors.to_message("ada", add{.target = "missing"}));
+  refused.json.insert(1, R"("inbox.from": ["missing", "clerks", "1"], )");
+  unbox(send_signal(shop.operators, shop.queue, refused));
+  // One service would pause for longer after each refusal.
+  for (int tries = 0; tries < 20 && rows_in(shop, aside) == 0; ++tries) {
+    shop.db->run(
+      "UPDATE inbox_jobs SET locked_until = NULL, status = 'pending'");
+    testing::test_service service{shop.make_pool()};
+    service->serve(actors);
+    service.start();
+    service.run_until_idle(2min);
+  }
+  CAF_REQUIRE_EQUAL(rows_in(shop, aside), 1);
+  CAF_CHECK(serve_sums(shop).ask(shop.operators, "ada", add{}, 2min) == 1.0);
 }

@@ -112,7 +112,9 @@ public:
 
   std::string url() const { return place_->url(); }
 
-  pool make_pool() const { return place_->make_pool({}); }
+  pool make_pool(const reach& settings = {}) const {
+    return place_->make_pool(settings);
+  }
 
   shared_database database() const { return unbox(place_->make_pool({}).to); }
 

@@ -5,6 +5,7 @@
 
 #include <pqxx/pqxx>
 
+#include "../faults/counted_database.hpp"
 #include "../faults/workflow_checks.hpp"
 #include "inbox/mysql/transaction.hpp"
 #include "inbox/postgres/transaction.hpp"
@@ -28,16 +29,22 @@ job_signal mail_for(text key, std::optional<text> message_key = {},
 }
 
 /// @returns the results, separated by spaces.
-text send_together(shop& at, const std::vector<job_signal>& signals) {
-  const auto database = at.database();
+text send_together(shop& at, const std::vector<job_signal>& signals,
+                   shared_database database = nullptr) {
+  if (!database)
+    database = at.database();
   const auto link = database->connect();
   unbox(link->open());
   std::vector<store::batched_signal> batch;
   for (const auto& signal : signals)
     batch.push_back({.queue = &at.queue, .signal = &signal});
-  unbox(store::transact_without_waiting(*link, database->speaks(), [&] {
-    return store::send_signals(*link, database->speaks(), batch, host_now());
-  }));
+  const auto done = store::transact_without_waiting(
+    *link, database->speaks(), [&] {
+      return store::send_signals(*link, database->speaks(), batch, host_now());
+    });
+  if (!done && done.error().code() == errc::busy)
+    return "skipped all";
+  unbox(done);
   text results;
   for (const auto& sent : batch)
     results.append(results.empty() ? "" : " ")
@@ -138,6 +145,24 @@ CAF_TEST(each message of a batch has its own result) {
                 .starts_with("skipped");
     }));
     CAF_CHECK(sums_to(at, "a", 202));
+  });
+}
+
+CAF_TEST(messages for many actors take as many statements as those for two) {
+  on_each_database([](shop& at) {
+    const auto statements_for = [&at](int actors) {
+      const auto counted = std::make_shared<counted_database>(at.database());
+      std::vector<job_signal> mail(static_cast<std::size_t>(actors));
+      for (int n = actors; auto& message : mail)
+        message = mail_for(std::to_string(n++));
+      send_together(at, mail, counted); // starts them
+      send_together(at, mail, counted);
+      return counted->statements.load();
+    };
+    const int for_two = statements_for(2);
+    const int for_many = statements_for(128);
+    CAF_CHECK_EQUAL(for_many, for_two);
+    CAF_CHECK_EQUAL(count_rows(at, "inbox_messages"), 260);
   });
 }
 

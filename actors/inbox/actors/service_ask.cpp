@@ -16,7 +16,7 @@ service_ask::service_ask(service& server, const subscription& queue,
 expected<signal_result> service_ask::send() {
   const auto writer = queues_.writer();
   const auto work = [&](connection& link) {
-    return writer->signal_on(link, queue_, request_);
+    return writer->signal_on(link, queue_, request_, timeout_);
   };
   return queues_.declared()
     .source()

@@ -47,6 +47,27 @@ failure not_answered(const failure& why) {
           "the server accepted the login but did not respond in time"};
 }
 
+/// Nothing if the text has to be prepared first, or a value does not fit.
+std::optional<step> ready_step(const session& on, std::string_view text,
+                               std::span<const value> values) {
+  step next{.text = text, .how = on.statements.find(text)};
+  if (values.empty() || !next.how || next.how->expiry != deadline::max()
+      || next.how->parameters.size() != values.size())
+    return std::nullopt;
+  for (std::size_t at = 0; at < values.size(); ++at)
+    if (!next.with.add(values[at], next.how->parameters[at]))
+      return std::nullopt;
+  return next;
+}
+
+expected<execution> to_execution(const result_ptr& result,
+                                 std::string_view text) {
+  auto rows = read_rows(result.get());
+  if (!rows)
+    return tl::make_unexpected(std::move(rows.error()).at(text));
+  return execution{std::move(*rows), affected_by(result.get())};
+}
+
 } // namespace
 
 connection::connection(address where, session_settings settings,
@@ -177,6 +198,17 @@ expected<execution> connection::execute(std::string_view text,
                                         std::span<const value> values) {
   if (auto ok = session_.on.usable(); !ok)
     return tl::make_unexpected(ok.error());
+  is_pipelining_ = is_pipelining_ && !values.empty();
+  if (!session_.deferred.empty()) {
+    segment next;
+    if (auto ready = ready_step(session_, text, values))
+      next.push_back(std::move(*ready));
+    auto sent = flush(next);
+    if (!sent)
+      return tl::make_unexpected(std::move(sent.error()).at(text));
+    if (!next.empty())
+      return to_execution(sent->results.back(), text);
+  }
   const bool may_have_committed = !session_.in_transaction()
                                   && !sql::only_reads(text);
   auto result = send(text, values);
@@ -194,10 +226,35 @@ expected<execution> connection::execute(std::string_view text,
       why = as_retryable(why);
     return tl::make_unexpected(std::move(why).at(text));
   }
-  auto rows = read_rows(result->get());
-  if (!rows)
-    return tl::make_unexpected(std::move(rows.error()).at(text));
-  return execution{std::move(*rows), affected_by(result->get())};
+  return to_execution(*result, text);
+}
+
+expected<void> connection::begin_pipelined() {
+  return session_.on.usable().map([this] {
+    session_.statements.release_forgotten(session_.until());
+    session_.deferred.add({.text = "BEGIN"});
+    is_pipelining_ = true;
+  });
+}
+
+expected<void> connection::execute_pipelined(std::string_view text,
+                                             std::span<const value> values) {
+  auto ready = is_pipelining_ && !session_.deferred.is_full()
+                 ? ready_step(session_, text, values)
+                 : std::nullopt;
+  if (!ready)
+    return inbox::connection::execute_pipelined(text, values);
+  session_.deferred.add(std::move(*ready));
+  return {};
+}
+
+expected<segment_result> connection::flush(const segment& next) {
+  if (session_.deferred.empty())
+    return {};
+  auto sent = session_.run(next);
+  if (sent.why)
+    return tl::make_unexpected(std::move(*sent.why));
+  return sent;
 }
 
 expected<void> connection::deallocate() {
@@ -270,6 +327,9 @@ expected<void> connection::begin() {
 expected<void> connection::commit() {
   if (auto ok = session_.on.usable(); !ok)
     return ok;
+  is_pipelining_ = false;
+  if (auto sent = flush(); !sent)
+    return tl::make_unexpected(std::move(sent.error()));
   auto result = session_.on.run("COMMIT", session_.until());
   if (!result)
     return tl::make_unexpected(sql::unknown_after(result.error()).at("COMMIT"));
@@ -286,6 +346,8 @@ expected<void> connection::commit() {
 }
 
 std::unique_ptr<lent_client> connection::lend() {
+  is_pipelining_ = false;
+  (void)flush(); // after an error, the transaction cannot commit
   if (lent_ && lent_->is_in_doubt())
     if (const auto done = deallocate(); !done) {
       session_.on.lose(done.error());
@@ -310,6 +372,8 @@ std::unique_ptr<handler_client> connection::serve_handlers() {
 }
 
 void connection::roll_back() noexcept {
+  is_pipelining_ = false;
+  session_.deferred.clear();
   if (session_.on.usable() && session_.in_transaction())
     session_.on.run("ROLLBACK", session_.until());
 }

@@ -44,6 +44,9 @@ public:
   expected<execution> execute(std::string_view text,
                               std::span<const value> values) override;
   expected<void> begin() override;
+  expected<void> begin_pipelined() override;
+  expected<void> execute_pipelined(std::string_view text,
+                                   std::span<const value> values) override;
   expected<void> commit() override;
   void roll_back() noexcept override;
   std::unique_ptr<lent_client> lend() override;
@@ -61,6 +64,8 @@ public:
 
 private:
   trip_result run_parts(const trip& request, time_point now);
+  /// Sends the deferred statements, and then `next`.
+  expected<segment_result> flush(const segment& next = {});
   /// Gives up all that is prepared, by handlers too.
   expected<void> deallocate();
   expected<result_ptr> send(std::string_view text,
@@ -72,6 +77,7 @@ private:
   shared_pooling through_;
   server_rules rules_;
   session session_;
+  bool is_pipelining_ = false;
   std::unique_ptr<lent_session> lent_; ///< null until a handler needs it
 };
 

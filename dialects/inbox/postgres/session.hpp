@@ -1,5 +1,6 @@
 #pragma once
 
+#include "inbox/postgres/deferred_steps.hpp"
 #include "inbox/postgres/partitioned_claims.hpp"
 #include "inbox/postgres/pipeline.hpp"
 #include "inbox/sql/bindings.hpp"
@@ -33,6 +34,7 @@ struct session {
   std::map<std::string, statement> resumed_claims;
   /// The claims that wait for locks, by the text that they replace.
   std::map<std::string, statement> waiting_claims;
+  deferred_steps deferred; ///< see `connection::begin_pipelined`
 
   bool in_transaction() const noexcept {
     return on.raw() && PQtransactionStatus(on.raw()) != PQTRANS_IDLE;
@@ -47,6 +49,8 @@ struct session {
 
   /// Runs one segment, in one round trip.
   segment_result run(const segment& steps) {
+    if (!deferred.empty())
+      return deferred.run_before(steps, on, statements, until());
     return std::move(run_segments(on, std::span{&steps, 1}, until()).front());
   }
 

@@ -75,7 +75,15 @@ public:
 
   expected<void> commit(const writing_jobs& batch) {
     const auto woken = due_.size();
-    auto done = store::transact(database_, [&] { return write(batch); });
+    const auto work = [&] { return write(batch); };
+    // The last try, and a user's function, have to follow no unseen error.
+    const bool calls_user = std::ranges::any_of(
+      batch.jobs, [this](const auto& job) {
+        return job.end && set_.call_of(job.end->what);
+      });
+    auto done = batch.is_last_try || calls_user
+                  ? store::transact(database_, work)
+                  : store::transact_pipelined(database_, work);
     if (!done)
       due_.resize(woken);
     if (done && !replies_.empty() && set_.of().channel)

@@ -18,10 +18,16 @@ value array_literal(const Items& items, ToText to_text) {
 
 /// Any text as an element of such an array.
 inline std::string quoted_element(std::string_view element) {
-  std::string text = "\"";
-  for (const char c : element)
-    text.append(c == '"' || c == '\\' ? "\\" : "").push_back(c);
-  return text + '"';
+  std::string text;
+  text.reserve(element.size() + 2);
+  text += '"';
+  for (const char c : element) {
+    if (c == '"' || c == '\\')
+      text += '\\';
+    text += c;
+  }
+  text += '"';
+  return text;
 }
 
 } // namespace inbox

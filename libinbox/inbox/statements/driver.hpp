@@ -93,6 +93,17 @@ public:
   /// Ends a call under way as soon as possible and makes the session
   /// unusable. Any thread.
   virtual void interrupt() noexcept = 0;
+
+  /// Begins a transaction whose statements may share round trips, up to the
+  /// first one without values, such as a savepoint. No trip may start in it.
+  virtual expected<void> begin_pipelined() { return begin(); }
+
+  /// Runs a statement whose result is not needed. In such a transaction it may
+  /// be sent with the next call, which then returns its error.
+  virtual expected<void> execute_pipelined(std::string_view text,
+                                           std::span<const value> values) {
+    return execute(text, values).map([](const execution&) {});
+  }
 };
 
 /// Told by the database: there are new rows.

@@ -4,6 +4,7 @@
 
 #include "inbox/admin/call.hpp"
 #include "inbox/steps/ask.hpp"
+#include "inbox/store/signals.hpp"
 
 namespace inbox {
 
@@ -75,7 +76,11 @@ expected<std::string> ask_target<admin>::ask(admin& sender,
     using blocking_ask::blocking_ask;
 
     expected<signal_result> send() override {
-      return client->signal(queue_, request_);
+      return client->run(queue_, [this](const detail::admin_call& call) {
+        return commit_signal(
+          call.link, call.sql, call.queue, request_, host_now(),
+          [&call] { call.wake(call.queue); }, timeout_);
+      });
     }
     expected<void> read(const table_reader& reader) override {
       return client->run(queue_, [&reader](const detail::admin_call& call) {

@@ -27,13 +27,12 @@ protected:
   const subscription& queue_;
   job_signal request_;
   store::request_address address_;
+  duration timeout_;
 
 private:
   expected<store::request_status> stored_reply();
   expected<store::request_status> poll();
   expected<std::string> send_and_wait();
-
-  duration timeout_;
 };
 
 } // namespace inbox::detail

@@ -19,6 +19,33 @@ nlohmann::json named_message(const Message& message) {
 
 } // namespace detail
 
+/// A message of `effects::send` that its receiver has refused or set aside. The
+/// sender gets it once, if its state has
+/// `void on_failed(const inbox::failed_message&, inbox::effects&)`.
+struct failed_message {
+  std::string queue;    ///< the receiver's
+  std::string key;      ///< the receiver's, without the queue's name
+  nlohmann::json value; ///< `{"NAME": message}`
+  std::string reason;   ///< the text of the error
+
+  /// The message, if it is a `Message`.
+  template <class Message>
+  [[nodiscard]] std::optional<Message> as() const {
+    const auto found = value.find(std::string{Message::message_name});
+    if (found == value.end())
+      return std::nullopt;
+    if constexpr (std::is_empty_v<Message>)
+      return Message{};
+    else
+      return found->template get<Message>();
+  }
+
+  /// @cond
+  static constexpr std::string_view message_name = "inbox.failed";
+  NLOHMANN_DEFINE_TYPE_INTRUSIVE(failed_message, queue, key, value, reason)
+  /// @endcond
+};
+
 /// What a typed actor does beside changing its state. All of it commits with
 /// that state, or not at all. Valid until the handler returns.
 class effects {
@@ -69,12 +96,17 @@ public:
 private:
   friend struct detail::actor_loop;
 
-  explicit effects(const context& job) : job_(job) {}
+  effects(const context& job, bool takes_failures)
+    : job_(job), takes_failures_{takes_failures} {}
   void send_to(const expected<subscription>* actors, std::string_view to,
                const nlohmann::json& message);
   void send_to_self(duration delay, const nlohmann::json& message);
+  /// Tells the sender that a received message names.
+  void send_failure(const nlohmann::json& sender, const nlohmann::json& message,
+                    const std::string& reason);
 
   const context& job_;
+  bool takes_failures_;
   outcome added_ = ack();
 };
 

@@ -11,49 +11,24 @@ namespace inbox {
 
 namespace {
 
-constexpr auto actor_topic = "call";
-constexpr auto initial_state = "{}";
 constexpr std::size_t max_actor_key_size = 255;
 
 /// Further attempts of a message whose process died, or whose commit was
 /// refused.
 constexpr std::uint64_t extra_attempts = 5;
+/// Then so many attempts only set it aside and tell its sender.
+constexpr std::uint64_t notice_attempts = 2;
 /// Attempts of the job beside those of one message, as for any other job.
 constexpr std::uint32_t spare_attempts = 25;
 
-template <class T>
-T value_or_throw(expected<T> result) {
-  if (!result)
-    throw std::runtime_error{result.error().message()};
-  if constexpr (!std::is_void_v<T>)
-    return std::move(*result);
-}
-
-/// A request in `inbox.signals` takes no lock on the actor that it is for.
-void add_signal_request(outcome& added, const subscription& actors,
-                        const nlohmann::json& message, nlohmann::json address,
-                        new_row job) {
-  value_or_throw(detail::check_step_value(message.dump()));
-  address.update(
-    {{"queue", actors.group()}, {"topic", actor_topic}, {"value", message}});
-  job.group = signals_queue;
-  job.payload = address.dump();
-  detail::follow_up_codec::add(
-    added, follow_up_job{.table = actors.description.name().qualified(),
-                         .row = std::move(job)});
-}
-
-expected<std::string> checked_actor_key(const subscription& actors,
-                                        std::string_view key) {
-  auto whole = detail::actor_key(actors, key);
-  if (!key.empty() && whole.size() <= max_actor_key_size && is_utf8(key)
-      && key.find('\0') == std::string_view::npos)
-    return whole;
-  return refuse(
-    errc::invalid_setting,
-    "\"" + to_printable(key, 60)
-      + "\" is not a valid key for an actor; use UTF-8 text that is "
-        "not empty, and has at most 254 bytes with the queue's name");
+/// Removes the sender's address from a message. Null if it has none.
+nlohmann::json take_sender(nlohmann::json& message) {
+  const auto field = message.find(detail::sender_field);
+  if (field == message.end())
+    return {};
+  auto sender = std::move(*field);
+  message.erase(field);
+  return sender;
 }
 
 /// The function of a step. GCC 12 warns of a lambda in a member coroutine.
@@ -77,28 +52,6 @@ void steps::add_reply(const std::string& request_key,
   run_.journal_.reply(request_key, std::move(json));
 }
 
-std::string effects::key() const {
-  return unique_key_of(job_.job())
-    .substr(detail::actor_key(job_.job().of(), "").size());
-}
-
-void effects::send_to(const expected<subscription>* actors, std::string_view to,
-                      const nlohmann::json& message) {
-  if (actors && !*actors)
-    throw std::runtime_error{actors->error().message()};
-  const auto& queue = actors ? **actors : job_.job().of();
-  const auto receiver = value_or_throw(checked_actor_key(queue, to));
-  add_signal_request(
-    added_, queue, message, {{"key", receiver}, {"start", initial_state}},
-    {.partition_key = id_text(job_.id()) + ">" + to_printable(receiver, 200)});
-}
-
-/// By its id, so that a timer does not start a cancelled actor again.
-void effects::send_to_self(duration delay, const nlohmann::json& message) {
-  add_signal_request(added_, job_.job().of(), message,
-                     {{"id", id_text(job_.id())}}, {.delay = delay});
-}
-
 expected<subscription> detail::actor_queue(const expected<subscription>& actors,
                                            subscription_settings settings,
                                            std::uint32_t max_attempts) {
@@ -118,6 +71,19 @@ expected<subscription> detail::actor_queue(const expected<subscription>& actors,
 std::string detail::actor_key(const subscription& actors,
                               std::string_view key) {
   return (actors.group() + "/").append(key);
+}
+
+expected<std::string> detail::checked_actor_key(const subscription& actors,
+                                                std::string_view key) {
+  auto whole = detail::actor_key(actors, key);
+  if (!key.empty() && whole.size() <= max_actor_key_size && is_utf8(key)
+      && key.find('\0') == std::string_view::npos)
+    return whole;
+  return refuse(
+    errc::invalid_setting,
+    "\"" + to_printable(key, 60)
+      + "\" is not a valid key for an actor; use UTF-8 text that is "
+        "not empty, and has at most 254 bytes with the queue's name");
 }
 
 expected<job_signal>
@@ -148,20 +114,38 @@ detail::actor_loop::try_message(const actor_behavior& behavior,
   if (!message.is_object() || message.size() != 1)
     throw std::runtime_error{
       R"(the message has no name; write {"NAME": VALUE}, with a type's message_name)"};
-  effects out{recorder.job()};
-  auto turn = behavior(message.begin().key(), message.front(), out);
+  effects out{recorder.job(), behavior.takes_failures};
+  auto turn = behavior.call(message.begin().key(), message.front(), out);
   if (!turn)
     throw std::runtime_error{"the actor takes no message named \""
                              + to_printable(message.begin().key(), 60) + "\""};
-  if (!turn->reply || !out.added_.has_follow_ups())
-    return std::move(*turn);
+  if (turn->reply && out.added_.has_follow_ups())
+    add_effects(out, recorder);
+  return std::move(*turn);
+}
+
+void detail::actor_loop::add_effects(effects& out, steps& recorder) {
   const auto& job = recorder.job().job();
   handled added{std::move(out.added_)};
   pass_publish_layers(added, job.of());
   if (carries_follow_ups(added))
     recorder.run_.journal_.output().effects.push_back(
       value_or_throw(follow_up_write_for(job, *added, false)));
-  return std::move(*turn);
+}
+
+/// @returns false if the address is not valid, or the notice would be too
+/// large.
+bool detail::actor_loop::tell_sender(const nlohmann::json& sender,
+                                     const nlohmann::json& message,
+                                     const failure& why, steps& recorder) {
+  try {
+    effects out{recorder.job(), false};
+    out.send_failure(sender, message, why.message());
+    add_effects(out, recorder);
+    return true;
+  } catch (const std::exception&) {
+    return false;
+  }
 }
 
 /// After a failed attempt, each try of a message is a step. A crash or a
@@ -184,8 +168,9 @@ workflow<std::uint32_t> detail::actor_loop::count_try(steps& recorder) {
 workflow<> detail::actor_loop::run(actor_behavior behavior,
                                    std::uint32_t max_attempts,
                                    steps& recorder) {
-  const auto message = co_await recorder.receive<request<nlohmann::json>>(
+  auto message = co_await recorder.receive<request<nlohmann::json>>(
     "next", actor_topic);
+  const auto sender = take_sender(message.value);
   const auto& job = recorder.job();
   std::uint32_t tries = 1;
   if (job.attempt() > 1)
@@ -218,8 +203,14 @@ workflow<> detail::actor_loop::run(actor_behavior behavior,
   if (!turn.reply)
     turn.state
       = (attempt.restarted_ ? *attempt.restarted_ : job.job()).payload();
-  // Without a key, no sender could learn that its message was refused.
-  if (!turn.reply && (has_failed || message.key.empty()))
+  // In the end, the notice may be what the database keeps refusing.
+  const bool is_told = !turn.reply && is_actor && !sender.is_null()
+                       && tries
+                            <= max_attempts + extra_attempts + notice_attempts
+                       && tell_sender(sender, message.value, turn.reply.error(),
+                                      recorder);
+  // A refused message is kept if no sender learns of it.
+  if (!turn.reply && (has_failed || (message.key.empty() && !is_told)))
     attempt.journal_.output().set_aside.push_back(
       {.topic = actor_topic,
        .json = message.value.dump(),

@@ -123,7 +123,8 @@ expected<execution> executor::run(std::string_view text,
 
 expected<void> executor::execute(std::string_view text,
                                  arguments values) const {
-  return run(text, values).map([](const execution&) {});
+  const auto bound = write(sql, of, text, values);
+  return database.execute_pipelined(bound.text, bound.values);
 }
 
 expected<std::vector<row>> executor::rows(std::string_view text,

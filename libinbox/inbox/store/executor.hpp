@@ -82,6 +82,7 @@ struct executor {
   subject of;
 
   expected<execution> run(std::string_view text, arguments values = {}) const;
+  /// In `transact_pipelined`, a later statement may return this one's error.
   expected<void> execute(std::string_view text, arguments values = {}) const;
   expected<std::vector<row>> rows(std::string_view text,
                                   arguments values = {}) const;
@@ -134,6 +135,13 @@ expected<T> end_transaction(connection& database, expected<T> done) {
 template <class Work>
 auto transact(connection& database, Work work) {
   return database.begin().and_then(
+    [&] { return end_transaction(database, work()); });
+}
+
+/// The same in fewer round trips; see `connection::begin_pipelined`.
+template <class Work>
+auto transact_pipelined(connection& database, Work work) {
+  return database.begin_pipelined().and_then(
     [&] { return end_transaction(database, work()); });
 }
 

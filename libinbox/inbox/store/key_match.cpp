@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <bit>
 
-#include "inbox/statements/array_literal.hpp"
+#include "inbox/store/column_arrays.hpp"
 
 namespace inbox::store {
 
@@ -30,20 +30,12 @@ sql::fragment any_key_of(const key_match& keys, std::span<const value> values) {
   };
 }
 
-/// A Postgres array for each `?`. The subquery hides its size from the planner.
+/// A Postgres array for each `?`.
 sql::fragment key_arrays(const key_match& keys) {
-  return [&keys](sql::writer& out) {
-    const auto width = key_width(keys);
-    for (std::size_t column = 0; column < width; ++column) {
-      std::vector<std::string> texts;
-      for (auto at = column; at < keys.values.size(); at += width)
-        texts.push_back(id_text(keys.values[at]));
-      out.text(column == 0 ? "(SELECT " : ", (SELECT ")
-        .bind_value(array_literal(texts, quoted_element))
-        .text(keys.values[column].view().as_integer() ? "::bigint[])"
-                                                      : "::text[])");
-    }
-  };
+  std::string types;
+  for (const auto& key : keys.values.first(key_width(keys)))
+    types += key.view().as_integer() ? 'i' : 't';
+  return column_arrays(std::move(types), keys.values);
 }
 
 /// The query for Postgres. OFFSET keeps it from becoming a join over a scan.

@@ -8,14 +8,27 @@ namespace inbox::store {
 
 namespace {
 
-constexpr std::string_view shorten_postgres_waits
-  = "SET LOCAL lock_timeout = 5";
+expected<void> shorten_postgres_waits(connection& database,
+                                      std::chrono::seconds wait) {
+  const value time{wait == 0s ? "5ms" : std::to_string(wait.count()) + "s"};
+  return database.execute_pipelined(
+    "SELECT set_config('lock_timeout', $1, true) WHERE "
+    "current_setting('lock_timeout')::interval NOT BETWEEN '1ms' AND "
+    "$1::text::interval",
+    {&time, 1});
+}
 
-constexpr std::string_view shorten_mysql_waits
-  = "SET @inbox_row_wait = @@innodb_lock_wait_timeout, "
-    "@inbox_table_wait = @@lock_wait_timeout, "
-    "innodb_lock_wait_timeout = IF(VERSION() LIKE '%MariaDB%', 0, 1), "
-    "lock_wait_timeout = IF(VERSION() LIKE '%MariaDB%', 0, 1)";
+expected<void> shorten_mysql_waits(connection& database,
+                                   std::chrono::seconds wait) {
+  const auto time = wait == 0s ? "IF(VERSION() LIKE '%MariaDB%', 0, 1)"
+                               : "LEAST(@@innodb_lock_wait_timeout, "
+                                   + std::to_string(wait.count()) + ")";
+  return database.execute_pipelined(
+    "SET @inbox_row_wait = @@innodb_lock_wait_timeout, "
+    "@inbox_table_wait = @@lock_wait_timeout, innodb_lock_wait_timeout = "
+      + time + ", lock_wait_timeout = " + time,
+    {});
+}
 
 constexpr std::string_view restore_mysql_waits
   = "SET innodb_lock_wait_timeout = CAST(@inbox_row_wait AS UNSIGNED), "
@@ -25,18 +38,17 @@ constexpr std::string_view restore_mysql_waits
 
 expected<void>
 transact_without_waiting(connection& database, const dialect& sql,
-                         const std::function<expected<void>()>& work) {
+                         const std::function<expected<void>()>& work,
+                         std::chrono::seconds wait) {
   const bool is_mysql = sql.name() == "mysql";
   if (!is_mysql && sql.name() != "postgres")
     return transact(database, work);
   bool needs_restoring = false;
-  auto done = transact(database, [&] {
-    return database
-      .execute(is_mysql ? shorten_mysql_waits : shorten_postgres_waits, {})
-      .and_then([&](const execution&) {
-        needs_restoring = is_mysql;
-        return work();
-      });
+  auto done = transact_pipelined(database, [&] {
+    const auto shortened = is_mysql ? shorten_mysql_waits(database, wait)
+                                    : shorten_postgres_waits(database, wait);
+    needs_restoring = is_mysql && shortened;
+    return shortened.and_then(work);
   });
   if (needs_restoring && !database.execute(restore_mysql_waits, {}))
     database.interrupt(); // other borrowers must not inherit the short waits

@@ -7,9 +7,12 @@ namespace inbox::store {
 /// Runs `work` in a transaction that fails with `errc::busy` as soon as it
 /// meets a lock: after 5 ms on Postgres, at once on MariaDB, and after a second
 /// on MySQL. SQLite has one lock for all writes, and waits for it as usual.
+/// @param wait a longer time to wait for each lock, up to the connection's
+/// limit.
 expected<void>
 transact_without_waiting(connection& database, const dialect& sql,
-                         const std::function<expected<void>()>& work);
+                         const std::function<expected<void>()>& work,
+                         std::chrono::seconds wait = {});
 
 /// Undoes the statements of `work` if it fails, as when it meets a lock.
 /// @returns whether they were kept; an error if the transaction cannot go on.

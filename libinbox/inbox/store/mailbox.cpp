@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "inbox/store/column_arrays.hpp"
 #include "inbox/store/key_match.hpp"
 
 namespace inbox::store {
@@ -127,10 +128,11 @@ expected<void> overwrite_steps(const executor& tables,
       .append(column)
       .append(" END");
   }
-  return tables.insert(
+  return insert_rows(
+    tables,
     "INSERT INTO {inbox_steps} (run_id, kind, name, state, position, result, "
-    "started_at, due_at, ended_at) VALUES ??",
-    9, values, on_conflict(tables.sql, mysql, others));
+    "started_at, due_at, ended_at)",
+    "ttttitiii", values, on_conflict(tables.sql, mysql, others));
 }
 
 expected<std::vector<row>> count_unread(const executor& tables,

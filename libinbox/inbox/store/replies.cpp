@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "inbox/store/column_arrays.hpp"
 #include "inbox/store/key_match.hpp"
 #include "inbox/store/steps.hpp"
 #include "inbox/values/utf8.hpp"
@@ -68,12 +69,13 @@ expected<void> insert_replies(const executor& tables,
        json ? value{} : value{to_string(json.error().code())},
        step_time(now + window), nonce++});
   }
-  return tables
-    .insert("INSERT INTO {inbox_replies} (request_key, actor_key, job_table, "
-            "reply, error, error_code, expires_at, nonce) VALUES ??",
-            8, values,
-            on_conflict(tables.sql, "nonce = nonce",
-                        "(request_key, actor_key, job_table) DO NOTHING"))
+  return insert_rows(
+           tables,
+           "INSERT INTO {inbox_replies} (request_key, actor_key, job_table, "
+           "reply, error, error_code, expires_at, nonce)",
+           "ttttttii", values,
+           on_conflict(tables.sql, "nonce = nonce",
+                       "(request_key, actor_key, job_table) DO NOTHING"))
     .map_error(with_replies_advice);
 }
 

@@ -24,6 +24,13 @@ value key_array(std::span<const value> keys) {
     keys, [](const value& key) { return quoted_element(id_text(key)); });
 }
 
+/// What `hold` reads. The argument is the time by which a job counts as due.
+constexpr auto held_columns
+  = "id, unique_key, run_id, CASE WHEN status = 'pending' AND run_at <= ? THEN "
+    "1 ELSE 0 END, headers";
+/// A job may have become due since the transaction read the time.
+constexpr auto due_margin = 1s;
+
 expected<std::set<std::string>> find_dead_keys(const executor& tables,
                                                std::span<const value> keys) {
   const std::string query = "SELECT unique_key FROM {jobs} WHERE finished_at "
@@ -74,12 +81,31 @@ expected<void> signal_receivers::lock(addresses signals) {
                              "(?) AND ? AND {filter:unfinished}",
                              {some, has_queue_unindexed(tables_)}));
   };
-  return find_keys(keys)
+  return lock_free_keys(keys)
+    .and_then([&] { return find_keys(keys); })
     .and_then([&] { return in_chunks(ids, find_ids); })
     .and_then([this] {
       return in_chunks(std::exchange(found_ids_, {}),
                        [this](auto some, auto) { return lock_rows(some); });
     });
+}
+
+/// On MySQL, a locking search by key would also lock gaps.
+expected<void> signal_receivers::lock_free_keys(std::vector<value>& keys) {
+  if (tables_.sql.name() != "postgres" || keys.empty())
+    return {};
+  const auto held = tables_.rows(
+    "SELECT job.* FROM unnest((SELECT ?::text[])) AS wanted, LATERAL (SELECT "
+      + std::string{held_columns}
+      + " FROM {jobs} WHERE ? AND {unfinished} AND ? LIMIT 1?) AS job",
+    {key_array(keys), now_ + due_margin, has_queue_unindexed(tables_),
+     sql::by_unique_key(*tables_.of.jobs, sql::literal("wanted")),
+     for_update(tables_.sql, true)});
+  return hold(held).map([&] {
+    std::erase_if(keys, [this](const value& key) {
+      return ids_by_key_.contains(id_text(key));
+    });
+  });
 }
 
 expected<void> signal_receivers::find_keys(std::span<const value> keys) {
@@ -112,31 +138,37 @@ expected<void> signal_receivers::note(const expected<std::vector<row>>& found) {
   });
 }
 
-/// A job may have become due since `now_` was read, hence the extra second.
 expected<void> signal_receivers::lock_rows(std::span<const value> ids) {
   // MariaDB's SKIP LOCKED ends the transaction if lock waits are turned off.
   const auto prefix = sql::literal(
     waits_ || tables_.sql.name() != "mysql"
       ? ""
       : "/*M! SET STATEMENT innodb_lock_wait_timeout = 1 FOR */ ");
-  const auto held = tables_.rows(
-    "?SELECT id, run_id, CASE WHEN status = 'pending' AND run_at <= ? THEN 1 "
-    "ELSE 0 END, headers FROM {jobs}? WHERE id IN (?) AND {filter:unfinished}?",
-    {prefix, now_ + 1s, by_primary_key(tables_.sql), ids,
-     for_update(tables_.sql, !waits_)});
+  return hold(
+    tables_.rows("?SELECT " + std::string{held_columns}
+                   + " FROM {jobs}? WHERE id IN (?) AND {filter:unfinished}?",
+                 {prefix, now_ + due_margin, by_primary_key(tables_.sql), ids,
+                  for_update(tables_.sql, !waits_)}));
+}
+
+expected<void> signal_receivers::hold(const expected<std::vector<row>>& held) {
   if (!held)
     return tl::make_unexpected(held.error());
   std::vector<value> without_run;
   std::vector<value> runs;
   for (const auto& found : *held) {
-    auto& job = by_id_[found.at(0).as_integer().value_or(0)];
+    const auto id = found.at(0).as_integer().value_or(0);
+    if (!found.at(1).is_null())
+      ids_by_key_[text_at(found, 1)] = id;
+    auto& job = by_id_[id];
+    job.id = id;
     job.is_held = true;
-    job.run_id = text_at(found, 1);
-    job.is_due = found.at(2).as_integer() == 1;
+    job.run_id = text_at(found, 2);
+    job.is_due = found.at(3).as_integer() == 1;
     job.is_new = new_runs_.contains(job.run_id);
-    job.has_trace = text_at(found, 3).find(traceparent_header)
+    job.has_trace = text_at(found, 4).find(traceparent_header)
                     != std::string::npos;
-    if (found.at(1).is_null()) {
+    if (found.at(2).is_null()) {
       job.run_id = new_run_id();
       without_run.push_back(job.id);
       runs.emplace_back(job.run_id);

@@ -43,6 +43,9 @@ public:
 
 private:
   expected<void> note(const expected<std::vector<row>>& found);
+  expected<void> hold(const expected<std::vector<row>>& held);
+  /// Removes the keys whose jobs it has found and locked, in one statement.
+  expected<void> lock_free_keys(std::vector<value>& keys);
   expected<void> lock_rows(std::span<const value> ids);
 
   executor tables_;

@@ -3,6 +3,7 @@
 #include "inbox/statements/announcement.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/store/keyed_jobs.hpp"
+#include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail_send.hpp"
 #include "inbox/store/next_start.hpp"
 #include "inbox/store/signal_batch.hpp"
@@ -247,13 +248,20 @@ expected<signal_result> write_signal(const signal_transaction& transaction,
 expected<signal_result> commit_signal(connection& database, const dialect& sql,
                                       const subscription& queue,
                                       const job_signal& signal, time_point now,
-                                      const std::function<void()>& wake) {
+                                      const std::function<void()>& wake,
+                                      duration timeout) {
   store::batched_signal sent{.queue = &queue, .signal = &signal};
   if (const auto* trace = trace_scope::here())
     sent.trace = *trace;
+  const auto send = [&] {
+    return store::send_waiting(database, sql, sent, now);
+  };
   const auto done = store::repeat_after_conflict([&] {
-    return store::transact(
-      database, [&] { return store::send_waiting(database, sql, sent, now); });
+    if (timeout > 24h)
+      return store::transact_pipelined(database, send);
+    return store::transact_without_waiting(
+      database, sql, send,
+      std::max(std::chrono::ceil<std::chrono::seconds>(timeout), 1s));
   });
   if (done && sent.wakes && wake)
     wake();

@@ -64,9 +64,11 @@ expected<signal_result> write_signal(const signal_transaction& transaction,
 
 /// Stores a signal in a transaction of its own.
 /// @param wake is called after the commit, if the job is due.
+/// @param timeout the caller's; it bounds the wait for the job's lock.
 expected<signal_result> commit_signal(connection& database, const dialect& sql,
                                       const subscription& queue,
                                       const job_signal& signal, time_point now,
-                                      const std::function<void()>& wake = {});
+                                      const std::function<void()>& wake = {},
+                                      duration timeout = duration::max());
 
 } // namespace inbox

@@ -74,9 +74,11 @@ void job_writer::wake(connection& database, const subscription& queue,
 
 expected<signal_result> job_writer::signal_on(connection& database,
                                               const subscription& queue,
-                                              const job_signal& signal) const {
-  return commit_signal(database, sql(), queue, signal, now(),
-                       [&] { wake(database, queue, {queue.group()}); });
+                                              const job_signal& signal,
+                                              duration timeout) const {
+  return commit_signal(
+    database, sql(), queue, signal, now(),
+    [&] { wake(database, queue, {queue.group()}); }, timeout);
 }
 
 template <class Run>

@@ -62,7 +62,8 @@ public:
   /// Commits a signal, and wakes the queue if a workflow was waiting for it.
   expected<signal_result> signal_on(connection& database,
                                     const subscription& queue,
-                                    const job_signal& signal) const;
+                                    const job_signal& signal,
+                                    duration timeout = duration::max()) const;
 
   /// Announces committed jobs, and wakes their queues in this process.
   void wake(connection& database, const subscription& queue,

@@ -56,6 +56,13 @@ public:
     return inner_->execute(text, values);
   }
   expected<void> begin() override { return inner_->begin(); }
+  expected<void> begin_pipelined() override {
+    return inner_->begin_pipelined();
+  }
+  expected<void> execute_pipelined(std::string_view text,
+                                   std::span<const value> values) override {
+    return inner_->execute_pipelined(text, values);
+  }
   expected<void> commit() override { return inner_->commit(); }
   void roll_back() noexcept override { inner_->roll_back(); }
   std::unique_ptr<lent_client> lend() override { return inner_->lend(); }

@@ -7,6 +7,20 @@
 
 namespace inbox::detail {
 
+/// A message's second field, if its sender has `on_failed`.
+inline constexpr auto sender_field = "inbox.from";
+inline constexpr auto actor_topic = "call";
+inline constexpr auto initial_state = "{}";
+
+/// Effects report errors by failing the handler.
+template <class T>
+T value_or_throw(expected<T> result) {
+  if (!result)
+    throw std::runtime_error{result.error().message()};
+  if constexpr (!std::is_void_v<T>)
+    return std::move(*result);
+}
+
 template <class Message>
 concept has_message_name = requires {
   std::string_view{Message::message_name};
@@ -37,10 +51,23 @@ concept takes_plain = requires(State& state, Message message) {
   state.on(std::move(message));
 };
 
+template <class State>
+concept has_on_failed = requires {
+  &State::on_failed;
+};
+
+template <class State>
+concept takes_failures = requires(State& state, failed_message message,
+                                  effects& out) {
+  { state.on_failed(message, out) } -> std::same_as<void>;
+};
+
 template <class State, class Message>
 auto call_actor([[maybe_unused]] State& state, [[maybe_unused]] Message message,
                 [[maybe_unused]] effects& out) {
-  if constexpr (takes_with_effects<State, Message>)
+  if constexpr (std::is_same_v<Message, failed_message>)
+    state.on_failed(message, out);
+  else if constexpr (takes_with_effects<State, Message>)
     return state.on(std::move(message), out);
   else if constexpr (takes_plain<State, Message>)
     return state.on(std::move(message));
@@ -108,9 +135,14 @@ void take_turn([[maybe_unused]] State& state,
       turn = handle_message<Message>(state, body, out);
 }
 
-/// Calls the handler of the message with that name; nothing if there is none.
-using actor_behavior = std::function<std::optional<actor_turn>(
-  std::string_view name, const nlohmann::json& body, effects&)>;
+/// An actor's state and handlers, without their types.
+struct actor_behavior {
+  /// Calls the handler of the message with that name; nothing if there is none.
+  std::function<std::optional<actor_turn>(std::string_view name,
+                                          const nlohmann::json& body, effects&)>
+    call;
+  bool takes_failures = false;
+};
 
 /// The workflow of every typed actor.
 struct actor_loop {
@@ -122,6 +154,10 @@ private:
   static workflow<std::uint32_t> count_try(steps& recorder);
   static actor_turn try_message(const actor_behavior& behavior,
                                 const nlohmann::json& message, steps& recorder);
+  static void add_effects(effects& out, steps& recorder);
+  static bool tell_sender(const nlohmann::json& sender,
+                          const nlohmann::json& message, const failure& why,
+                          steps& recorder);
 };
 
 expected<subscription> actor_queue(const expected<subscription>& actors,
@@ -129,6 +165,9 @@ expected<subscription> actor_queue(const expected<subscription>& actors,
                                    std::uint32_t max_attempts);
 /// The unique key of an actor's job.
 std::string actor_key(const subscription& actors, std::string_view key);
+/// The same, or why `key` is not valid.
+expected<std::string> checked_actor_key(const subscription& actors,
+                                        std::string_view key);
 /// A message that starts its actor if need be.
 expected<job_signal>
 actor_message(const expected<subscription>& actors, std::string_view key,
