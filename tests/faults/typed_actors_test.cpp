@@ -80,8 +80,8 @@ struct clerk {
 
   void on_failed(const failed_message& failed, effects&) {
     failures += failed.queue + " " + failed.key + " "
-                + failed.as<add>().value_or(add{}).action + ": " + failed.reason
-                + ";";
+                + failed.as<add>().value_or(add{}).action
+                + (failed.was_refused ? ": " : "! ") + failed.reason + ";";
   }
 };
 
@@ -151,8 +151,11 @@ CAF_TEST(an actor is told once of each message that its receiver has failed) {
     };
     CAF_REQUIRE(eventually([&] { return failures().ends_with("no luck;"); }));
     CAF_CHECK_EQUAL(failures(),
-                    "jobs ada refuse: not today;jobs ada throw: no luck;");
-    CAF_CHECK_EQUAL(rows_in(shop, aside), 1);
+                    "jobs ada refuse: not today;jobs ada throw! no luck;");
+    CAF_CHECK_EQUAL(
+      rows_in(shop,
+              "inbox_messages WHERE start_payload LIKE '%sender was told%'"),
+      1);
     // An address that is of no use stops no actor.
     auto stray = unbox(actors.to_message("ada", add{}));
     stray.json = R"({"unknown": 1, "inbox.from": 7})";
@@ -315,6 +318,7 @@ CAF_TEST(an actor goes on if the database refuses its effects and its notice) {
   auto refused = unbox(actors.to_message("ada", add{.target = "missing"}));
   refused.json.insert(1, R"("inbox.from": ["missing", "clerks", "1"], )");
   unbox(send_signal(shop.operators, shop.queue, refused));
+  std::string log;
   // One service would pause for longer after each refusal.
   for (int tries = 0; tries < 20 && rows_in(shop, aside) == 0; ++tries) {
     shop.db->run(
@@ -323,7 +327,10 @@ CAF_TEST(an actor goes on if the database refuses its effects and its notice) {
     service->serve(actors);
     service.start();
     service.run_until_idle(2min);
+    service.stop();
+    log = service.log();
   }
+  CAF_CHECK(log.find("setting a message aside") != std::string::npos);
   CAF_REQUIRE_EQUAL(rows_in(shop, aside), 1);
   CAF_CHECK(serve_sums(shop).ask(shop.operators, "ada", add{}, 2min) == 1.0);
 }

@@ -55,13 +55,10 @@ void effects::send_to_self(duration delay, const nlohmann::json& message) {
 
 /// By the sender's id too. If it has ended, the notice becomes a dead letter.
 void effects::send_failure(const nlohmann::json& sender,
-                           const nlohmann::json& message,
-                           const std::string& reason) {
+                           failed_message notice) {
   const auto [table, group, id] = sender.get<std::array<std::string, 3>>();
-  const failed_message notice{.queue = job_.job().of().group(),
-                              .key = key(),
-                              .value = message,
-                              .reason = to_printable(reason, 1000)};
+  notice.queue = job_.job().of().group();
+  notice.key = key();
   add_signal_request(
     added_, detail::value_or_throw(standard_queue(group, {}, table)),
     detail::named_message(notice), {{"id", id}},

@@ -23,10 +23,12 @@ nlohmann::json named_message(const Message& message) {
 /// sender gets it once, if its state has
 /// `void on_failed(const inbox::failed_message&, inbox::effects&)`.
 struct failed_message {
-  std::string queue;    ///< the receiver's
-  std::string key;      ///< the receiver's, without the queue's name
+  std::string queue{};  ///< the receiver's
+  std::string key{};    ///< the receiver's, without the queue's name
   nlohmann::json value; ///< `{"NAME": message}`
   std::string reason;   ///< the text of the error
+  bool was_refused
+    = false; ///< The handler returned the error, and did not fail.
 
   /// The message, if it is a `Message`.
   template <class Message>
@@ -42,7 +44,8 @@ struct failed_message {
 
   /// @cond
   static constexpr std::string_view message_name = "inbox.failed";
-  NLOHMANN_DEFINE_TYPE_INTRUSIVE(failed_message, queue, key, value, reason)
+  NLOHMANN_DEFINE_TYPE_INTRUSIVE(failed_message, queue, key, value, reason,
+                                 was_refused)
   /// @endcond
 };
 
@@ -102,8 +105,7 @@ private:
                const nlohmann::json& message);
   void send_to_self(duration delay, const nlohmann::json& message);
   /// Tells the sender that a received message names.
-  void send_failure(const nlohmann::json& sender, const nlohmann::json& message,
-                    const std::string& reason);
+  void send_failure(const nlohmann::json& sender, failed_message notice);
 
   const context& job_;
   bool takes_failures_;

@@ -12,6 +12,7 @@ namespace inbox {
 namespace {
 
 constexpr std::size_t max_actor_key_size = 255;
+constexpr std::size_t max_failure_size = 1000;
 
 /// Further attempts of a message whose process died, or whose commit was
 /// refused.
@@ -136,16 +137,28 @@ void detail::actor_loop::add_effects(effects& out, steps& recorder) {
 /// @returns false if the address is not valid, or the notice would be too
 /// large.
 bool detail::actor_loop::tell_sender(const nlohmann::json& sender,
-                                     const nlohmann::json& message,
-                                     const failure& why, steps& recorder) {
+                                     failed_message notice, steps& recorder) {
   try {
     effects out{recorder.job(), false};
-    out.send_failure(sender, message, why.message());
+    out.send_failure(sender, std::move(notice));
     add_effects(out, recorder);
     return true;
   } catch (const std::exception&) {
     return false;
   }
+}
+
+void detail::actor_loop::set_aside(const nlohmann::json& message,
+                                   const std::string& reason, steps& recorder) {
+  recorder.run_.journal_.output().set_aside.push_back(
+    {.topic = actor_topic, .json = message.dump(), .reason = reason});
+  const auto& job = recorder.job();
+  if (const auto& log = recorder.run_.environment_.log)
+    log({.level = log_level::warning,
+         .text = "setting a message aside; see inboxctl mail",
+         .fields = {{"queue", job.job().of().name},
+                    {"id", id_text(job.id())},
+                    {"error", to_printable(reason, max_failure_size)}}});
 }
 
 /// After a failed attempt, each try of a message is a step. A crash or a
@@ -204,17 +217,22 @@ workflow<> detail::actor_loop::run(actor_behavior behavior,
     turn.state
       = (attempt.restarted_ ? *attempt.restarted_ : job.job()).payload();
   // In the end, the notice may be what the database keeps refusing.
-  const bool is_told = !turn.reply && is_actor && !sender.is_null()
-                       && tries
-                            <= max_attempts + extra_attempts + notice_attempts
-                       && tell_sender(sender, message.value, turn.reply.error(),
-                                      recorder);
+  const bool is_told
+    = !turn.reply && is_actor && !sender.is_null()
+      && tries <= max_attempts + extra_attempts + notice_attempts
+      && tell_sender(
+        sender,
+        {.value = message.value,
+         .reason = to_printable(turn.reply.error().message(), max_failure_size),
+         .was_refused = !has_failed},
+        recorder);
   // A refused message is kept if no sender learns of it.
   if (!turn.reply && (has_failed || (message.key.empty() && !is_told)))
-    attempt.journal_.output().set_aside.push_back(
-      {.topic = actor_topic,
-       .json = message.value.dump(),
-       .reason = turn.reply.error().message()});
+    set_aside(
+      message.value,
+      (is_told ? "its sender was told, and may have undone its part: " : "")
+        + turn.reply.error().message(),
+      recorder);
   if (has_failed)
     turn.reply = refuse(errc::handler_failed, "the message was set aside: "
                                                 + turn.reply.error().message());

@@ -3,6 +3,7 @@
 #include "inbox/delivery/delivery.hpp"
 #include "inbox/delivery/tracer.hpp"
 #include "inbox/store/steps.hpp"
+#include "inbox/values/log.hpp"
 #include "inbox/workflow/step_write.hpp"
 #include "inbox/workflow/workflow_handler.hpp"
 
@@ -32,6 +33,7 @@ struct workflow_environment {
   /// Whether a workflow that has waited goes ahead of those that have not
   /// begun.
   bool raises_priority = false;
+  log_sink log{}; ///< may be empty
 };
 
 } // namespace inbox

@@ -20,18 +20,19 @@ worker_factory::worker_factory(const queue_settings& settings,
 
 void worker_factory::take(const workflow_handler& function) {
   const auto workflows = std::make_shared<const workflow_environment>(
-    workflow_environment{.function = function,
-                         .database = settings_.database,
-                         .clock = settings_.clock,
-                         .with_connection = borrowing_from(
-                           settings_.connections, settings_.one_writer),
-                         .on_added = settings_.on_added,
-                         .announces = settings_.announces,
-                         .trace = settings_.trace,
-                         .is_draining = settings_.is_draining,
-                         .stop_after = settings_.stop_after,
-                         .raises_priority = is_standard_table(
-                           settings_.statements->description())});
+    workflow_environment{
+      .function = function,
+      .database = settings_.database,
+      .clock = settings_.clock,
+      .with_connection = borrowing_from(settings_.connections,
+                                        settings_.one_writer),
+      .on_added = settings_.on_added,
+      .announces = settings_.announces,
+      .trace = settings_.trace,
+      .is_draining = settings_.is_draining,
+      .stop_after = settings_.stop_after,
+      .raises_priority = is_standard_table(settings_.statements->description()),
+      .log = settings_.log});
   function_ = blocking_handler(workflows);
   line_ = [this, workflows](std::shared_ptr<call_ends> ends) {
     return hire<workflow_workers>(

@@ -155,9 +155,10 @@ private:
   static actor_turn try_message(const actor_behavior& behavior,
                                 const nlohmann::json& message, steps& recorder);
   static void add_effects(effects& out, steps& recorder);
-  static bool tell_sender(const nlohmann::json& sender,
-                          const nlohmann::json& message, const failure& why,
+  static bool tell_sender(const nlohmann::json& sender, failed_message notice,
                           steps& recorder);
+  static void set_aside(const nlohmann::json& message,
+                        const std::string& reason, steps& recorder);
 };
 
 expected<subscription> actor_queue(const expected<subscription>& actors,
