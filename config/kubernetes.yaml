@@ -58,6 +58,7 @@ spec:
   template:
     metadata:
       labels: {app: inbox-workers}
+      annotations: {prometheus.io/scrape: "true", prometheus.io/port: "9188"}
     spec:
       # More than drain_timeout (30 s) and drain_grace (3 s) together.
       terminationGracePeriodSeconds: 45
@@ -93,16 +94,14 @@ spec:
   minReplicaCount: 1
   maxReplicaCount: 10
   triggers:
-    - type: postgresql
+    - type: prometheus
       metadata:
-        connectionFromEnv: INBOX_DATABASE_URL
-        # Ready and running jobs. The limit is maxReplicaCount times
-        # targetQueryValue, and keeps the query cheap under a large backlog.
-        query: >-
-          SELECT count(*) FROM (SELECT 1 FROM inbox_jobs
-          WHERE queue = 'mails' AND finished_at IS NULL AND run_at <= now()
-          LIMIT 200) AS backlog
-        targetQueryValue: "20"  # jobs per pod
+        serverAddress: http://prometheus.monitoring.svc:9090
+        # Leaves out the jobs that wait for a limit, an earlier job of their key
+        # or the end of a pause. Each pod counts the whole queue.
+        query: max(inbox_table_runnable_rows{queue="mails"})
+        threshold: "4"  # the workers of one pod
+        ignoreNullValues: "false"  # a missing metric is not an empty queue
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -4,12 +4,35 @@ groups:
   - name: inbox
     rules:
       - alert: InboxQueueWaits
-        expr: max by (queue) (inbox_table_oldest_ready_seconds) > 300 unless on (queue) inbox_paused_queues > 0
+        expr: |
+          max by (queue) (inbox_table_oldest_ready_seconds) > 300
+            unless on (queue) inbox_paused_queues > 0
+            unless on (queue) sum without (reason) (
+              avg_over_time(inbox_table_wait_reason{reason=~"blocked|.*_limit"}[5m])) > 0.5
         for: 5m
         labels: {severity: page}
         annotations:
           summary: "Jobs of {{ $labels.queue }} have been due for {{ $value | humanizeDuration }}"
           description: "No worker claims them, or too few do. inboxctl doctor {{ $labels.queue }} shows the cause."
+      - alert: InboxQueueAtLimit
+        expr: |
+          max by (queue) (inbox_table_oldest_ready_seconds) > 300
+            and on (queue) sum without (reason) (
+              avg_over_time(inbox_table_wait_reason{reason=~".*_limit"}[5m])) > 0.25
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: "Jobs of {{ $labels.queue }} have waited for a limit for {{ $value | humanizeDuration }}"
+          description: "More workers would not help. inboxctl doctor {{ $labels.queue }} names the limit."
+      - alert: InboxQueueBlocked
+        expr: |
+          max by (queue) (inbox_table_oldest_ready_seconds) > 300
+            and on (queue) avg_over_time(inbox_table_wait_reason{reason="blocked"}[5m]) > 0.25
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Jobs of {{ $labels.queue }} have waited for an earlier job for {{ $value | humanizeDuration }}"
+          description: "More workers would not help. inboxctl doctor {{ $labels.queue }} names that job."
       - alert: InboxQueuePaused
         expr: max by (queue) (inbox_paused_queues) > 0
         for: 1h
@@ -30,7 +53,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "Jobs of {{ $labels.queue }} expire before they start"
-          description: "They wait too long for a worker. inboxctl doctor {{ $labels.queue }} shows the cause."
+          description: "They wait too long for a worker, a limit or an earlier job. inboxctl doctor {{ $labels.queue }} shows the cause."
       - alert: InboxClaimsFail
         expr: rate(inbox_failed_claims_total[2m]) > 0
         for: 10m

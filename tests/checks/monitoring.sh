@@ -16,6 +16,7 @@ trap '[[ -z $service ]] || kill "$service"; wait; rm -rf "$work"' EXIT
 cd "$work"
 
 promtool check rules "$folder/inbox.rules.yml"
+promtool test rules "$1/tests/checks/wait_alerts.yml"
 
 {
   echo "groups: [{name: dashboard, rules: ["
@@ -72,6 +73,7 @@ promtool check metrics <<<"$figures"
 
 # An alert on a figure that nobody tells would be silent for ever.
 echo "$figures" >>told
-for name in $(grep -oh 'inbox_[a-z_]*' "$folder"/*.{yml,json} | sort -u); do
+grep 'query:' "$1/config/kubernetes.yaml" >scaler
+for name in $(grep -oh 'inbox_[a-z_]*' "$folder"/*.{yml,json} scaler | sort -u); do
   grep -q "^$name[{ ]" told || { echo "nobody tells $name"; exit 1; }
 done

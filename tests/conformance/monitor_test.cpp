@@ -110,6 +110,7 @@ CAF_TEST(metrics tell what the tables hold) {
   for (const char* line :
        {"\ninbox_table_rows{queue=\"emails\",state=\"delayed\"} 1\n",
         "\ninbox_table_oldest_ready_seconds{queue=\"emails\"} 0\n",
+        "\ninbox_table_runnable_rows{queue=\"emails\"} 0\n",
         "\ninbox_outbox_waiting_records{outbox=\"others\"} 1\n",
         "\ninbox_outbox_oldest_seconds{outbox=\"others\"} 36"})
     INBOX_UNTIL(s, tells(seen, line));

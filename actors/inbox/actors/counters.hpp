@@ -45,6 +45,9 @@ struct queue_snapshot {
   std::uint64_t expired = 0;
   /// Why the queue has no handler actor and claims nothing; otherwise empty.
   std::string handler_problem{};
+  /// The keys whose ready jobs this process passes over, because they are at a
+  /// concurrency or rate limit. A table without keys counts as one key.
+  std::uint64_t limited_keys = 0;
 };
 
 /// One figure of a queue, for whoever shows or exports them all.
@@ -107,6 +110,9 @@ inline constexpr std::array queue_figures{
                "1 while the queue is paused", queue_figure::kind::level},
   queue_figure{&queue_snapshot::expired, "expired", "rows",
                "Jobs discarded because they did not start in time"},
+  queue_figure{&queue_snapshot::limited_keys, "limited_keys", "keys",
+               "Keys whose ready jobs wait for a concurrency or rate limit",
+               queue_figure::kind::level},
 };
 static_assert(sizeof(queue_snapshot)
                 == 2 * sizeof(std::string)

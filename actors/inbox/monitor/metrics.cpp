@@ -1,5 +1,6 @@
 #include "inbox/monitor/metrics.hpp"
 
+#include <algorithm>
 #include <charconv>
 
 #include "inbox/actors/exported_metrics.hpp"
@@ -125,6 +126,27 @@ void add_mail(metrics_text& to, const std::vector<queue_rows>& all) {
   }
 }
 
+void add_waits(metrics_text& to, const std::vector<queue_rows>& all) {
+  if (std::ranges::none_of(all,
+                           [](auto& each) { return each.wait.has_value(); }))
+    return;
+  to.begin("inbox_table_runnable_rows",
+           "Running jobs, and ready jobs that further workers could start",
+           kind::gauge);
+  for (const auto& each : all)
+    if (each.wait)
+      to.add(metrics_text::label("queue", each.queue),
+             static_cast<double>(each.wait->runnable));
+  to.begin("inbox_table_wait_reason", "1 for the reason why ready jobs wait",
+           kind::gauge);
+  for (const auto& each : all)
+    for (const auto reason : wait_reason_names)
+      if (each.wait)
+        to.add(metrics_text::label("queue", each.queue) + ","
+                 + metrics_text::label("reason", reason),
+               reason == to_string(each.wait->reason) ? 1 : 0);
+}
+
 void add_rows(metrics_text& to, const std::vector<queue_rows>& all) {
   to.begin("inbox_table_rows", "Jobs in a queue by state", kind::gauge);
   for (const auto& each : all)
@@ -139,6 +161,7 @@ void add_rows(metrics_text& to, const std::vector<queue_rows>& all) {
             each.by_state.empty() ? 0 : each.by_state.front().second,
             each.oldest_ready_seconds);
   add_mail(to, all);
+  add_waits(to, all);
 }
 
 void add_records(metrics_text& to, const std::vector<outbox_records>& all) {

@@ -9,6 +9,7 @@
 #include "inbox/actors/service.hpp"
 #include "inbox/admin/mail.hpp"
 #include "inbox/admin/snapshot_holder.hpp"
+#include "inbox/admin/wait_report.hpp"
 
 namespace inbox {
 
@@ -54,6 +55,8 @@ struct queue_rows {
   std::optional<double> oldest_ready_seconds;
   /// Messages that wait for an operator; nothing if there can be none.
   std::optional<mail_counts> mail{};
+  /// Why ready jobs wait; nothing if that could not be read.
+  std::optional<wait_report> wait{};
 };
 
 /// What an outbox keeps of one name.

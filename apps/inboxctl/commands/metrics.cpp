@@ -26,6 +26,26 @@ inbox::queue_rows rows_of(const counted& c) {
   return all;
 }
 
+/// Adds why the jobs of each queue wait. An error only leaves that out.
+void add_waits(const workspace& work, all_counted& all,
+               std::vector<inbox::queue_rows>& queues) {
+  auto admin = admin_of(work);
+  for (std::size_t at = 0; at < queues.size(); ++at) {
+    const auto& counts = all.queues[at].counts;
+    const auto configured = std::ranges::find(
+      work.queues, queues[at].queue,
+      [](auto& each) { return each.queue.name; });
+    auto wait = admin.explain_wait(
+      configured->queue, {.ready = counts.count(inbox::job_state::ready),
+                          .running = counts.count(inbox::job_state::in_work),
+                          .oldest_ready_seconds = counts.oldest_ready_seconds});
+    if (wait)
+      queues[at].wait = std::move(*wait);
+    else
+      all.failures.push_back(std::move(wait.error()));
+  }
+}
+
 /// As a service tells it of itself.
 void print_pauses(const std::vector<counted>& all) {
   using text = inbox::metrics_text;
@@ -52,12 +72,13 @@ inbox::expected<exit_code> metrics(const std::vector<std::string>& names,
                                    const surroundings& with) {
   const auto work = open_workspace(with, names, sections::both,
                                    unnamed_queues::stored);
-  const auto all = work.and_then(count_all);
+  auto all = work.and_then(count_all);
   if (!all)
     return tl::unexpected{all.error()};
   std::vector<inbox::queue_rows> queues;
   for (const auto& c : all->queues)
     queues.push_back(rows_of(c));
+  add_waits(*work, *all, queues);
   std::vector<inbox::outbox_records> outboxes;
   for (const auto& [name, counts] : all->outboxes)
     outboxes.push_back({name, counts.waiting, counts.oldest_seconds});

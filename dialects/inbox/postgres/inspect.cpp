@@ -21,7 +21,9 @@ inspection inspect(const inbox::dialect& speaks, const subscription& s) {
     .key_is_held = t.kind() == form::advisory ? key_is_held(t) : fragment{},
     .later = expression(t.find(column_role::retry_after), "$ > ?", now(t)),
     .now = now(t),
-    .as_text = "CAST($ AS text)"};
+    .as_text = "CAST($ AS text)",
+    // There is no min of uuid or bytea. In an array, NULL sorts last.
+    .minimum = "(min(ARRAY[?]))[1]"};
 }
 
 expected<look_statements> dialect::look(const subscription& s) const {

@@ -4,6 +4,7 @@
 
 #include "inbox/decisions/expiry.hpp"
 #include "inbox/sql/claims.hpp"
+#include "inbox/sql/key_counts.hpp"
 #include "inbox/sql/key_order.hpp"
 #include "inbox/sql/search.hpp"
 #include "inbox/statements/plan_hints.hpp"
@@ -422,6 +423,8 @@ expected<statement> administer(inspection how, const admin_query& what,
     case next_group: return sql::next_group(how);
     case scan_jobs: return scan_statement(how, what);
     case preview_jobs: return preview_statement(how, what);
+    case count_keys: return count_keys_statement(how, false);
+    case count_ordered_keys: return count_keys_statement(how, true);
     case make_due: return make_due_statement(how);
     default: return administer_records(how.speaks, table_of(how), what, style);
   }

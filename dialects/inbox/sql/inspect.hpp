@@ -37,6 +37,8 @@ struct inspection {
   std::string_view as_text = "$";
   /// The function that makes times comparable; empty if they need none.
   std::string_view instant_function{};
+  /// Aggregates the lowest value of `?`, which may be of any type of id.
+  std::string_view minimum = "min(?)";
 };
 
 /// Whether rows in work are those that a read by SKIP LOCKED leaves out. Never

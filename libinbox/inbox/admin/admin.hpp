@@ -9,6 +9,7 @@
 #include "inbox/admin/results.hpp"
 #include "inbox/admin/search.hpp"
 #include "inbox/admin/snapshot_holder.hpp"
+#include "inbox/admin/wait_report.hpp"
 #include "inbox/statements/driver.hpp"
 #include "inbox/table/new_rows.hpp"
 #include "inbox/table/standard_table.hpp"
@@ -71,6 +72,10 @@ public:
   /// The keys with the most ready jobs and the longest waits. Reads a bounded
   /// sample. Empty for a table without a partition key.
   expected<key_report> top_keys(const subscription& queue);
+  /// Why the queue's ready jobs do not start, and how many jobs could run.
+  /// Reads the unfinished jobs if their keys have a limit or an order.
+  expected<wait_report> explain_wait(const subscription& queue,
+                                     const queue_backlog& backlog);
   /// Lists one page of jobs.
   /// @returns `errc::declaration` for dead letters of a queue that keeps none.
   expected<job_page> list(const subscription& queue,

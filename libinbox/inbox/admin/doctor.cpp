@@ -26,7 +26,7 @@ namespace {
 
 using detail::admin_call;
 
-constexpr auto long_wait = std::chrono::minutes{1};
+constexpr auto long_wait = std::chrono::seconds{admin_query::late_seconds};
 constexpr auto long_work = std::chrono::minutes{10};
 constexpr std::size_t most_shown = 5;
 
@@ -88,26 +88,46 @@ void find_hanging(const job_page& first, findings& into) {
            end_hanging);
 }
 
-/// Finds a job that has been ready for long.
-void find_waiting(const job_page& first, findings& into) {
-  const auto& jobs = first.jobs;
-  const auto ready = std::ranges::find(jobs, job_state::ready,
-                                       &job_summary::state);
-  const auto waited = ready == jobs.end() ? duration{} : time_since_due(*ready);
+/// The counts of the first jobs, which are lower bounds.
+queue_backlog backlog_in(const job_page& first) {
+  queue_backlog backlog;
+  for (const auto& job : first.jobs) {
+    backlog.ready += job.state == job_state::ready ? 1 : 0;
+    backlog.running += job.state == job_state::in_work ? 1 : 0;
+  }
+  return backlog;
+}
+
+/// Finds a job that has been ready for long, and the reason.
+void find_waiting(admin& api, const subscription& queue, const job_page& first,
+                  findings& into) {
+  duration waited{};
+  for (const auto& job : first.jobs)
+    if (job.state == job_state::ready)
+      waited = std::max(waited, time_since_due(job));
   if (waited < long_wait)
     return find_hanging(first, into);
+  const auto backlog = backlog_in(first);
+  const auto wait = api.explain_wait(queue, backlog).value_or(wait_report{});
   const auto text = "a job has been ready for " + in_words(waited);
-  if (first.hides_work)
+  if (!wait.cause.empty())
+    advise(into, "waiting", text + ": " + wait.cause,
+           wait.reason == wait_reason::blocked
+             ? "more workers would not help; let that job finish, or cancel it"
+             : "more workers would not help; raise the limit if it is too low");
+  else if (first.hides_work)
     advise(into, "waiting",
            "a job has been ready or running for " + in_words(waited),
            "check the service's log and metrics");
-  else if (std::ranges::count(jobs, job_state::in_work, &job_summary::state))
+  else if (backlog.running > 0 || wait.running > 0)
     advise(into, "waiting",
            text + ": there are too few workers, or handlers are stuck",
            end_hanging);
   else
     advise(into, "waiting", text + ", and no job is running",
-           "check that a service is running for this queue");
+           wait.reason == wait_reason::workers
+             ? "a process serves this queue; check its log and its workers"
+             : "check that a service is running for this queue");
 }
 
 /// Whether the examined queue or one of `others` reads that group of its table,
@@ -254,7 +274,7 @@ expected<findings> admin::doctor(const subscription& queue,
     else if (const auto first = same.list(queue,
                                           {.limit = look_statements::first,
                                            .order = job_order::preview})) {
-      find_waiting(*first, all);
+      find_waiting(same, queue, *first, all);
       check_child_needs(call.tables(), *first, all);
     }
     if (queue.description.has(column_role::group)

@@ -8,11 +8,23 @@
 
 namespace inbox {
 
+/// What restricts the jobs that a process runs of one queue.
+struct queue_capacity {
+  std::uint64_t jobs = 0; ///< that it can run at once; 0 if it can start none
+  std::uint32_t most_at_once = 0;  ///< 0 without a concurrency limit
+  std::uint32_t most_a_minute = 0; ///< 0 without a rate limit
+  bool is_ordered = false;         ///< by key, or as a FIFO group
+  std::uint64_t limited_keys = 0;  ///< as in `queue_snapshot`
+  /// Nearly all of its recent claims were full, and no key is limited.
+  bool is_saturated = false;
+};
+
 /// A queue as a process reports it.
 struct served_queue {
   std::string table{};              ///< without its schema
   std::string group{};              ///< empty in a table without groups
   std::vector<std::string> nodes{}; ///< the connected nodes that run its jobs
+  std::optional<queue_capacity> capacity{}; ///< Older versions report none.
 
   /// Its group, or else its table.
   [[nodiscard]] const std::string& name() const noexcept {

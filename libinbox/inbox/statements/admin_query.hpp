@@ -24,7 +24,12 @@ struct admin_query {
     find_record,          ///< One record, with the columns of `list_records`.
     show_record,          ///< As `find_record`, with headers and payload.
     resend_record,        ///< Empty where the table has nothing to reset.
+    count_keys,           ///< The fields of `key_class`, in order.
+    count_ordered_keys,   ///< As `count_keys`, with the first job of a key.
   };
+
+  /// A job that has been ready for this long is late.
+  static constexpr int late_seconds = 60;
 
   kind what;
   // The rest applies to lists.

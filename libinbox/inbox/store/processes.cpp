@@ -18,10 +18,34 @@ time_point from_microseconds(std::int64_t count) {
   return time_point{std::chrono::microseconds{count}};
 }
 
+nlohmann::json capacity_json(const queue_capacity& capacity) {
+  return {{"jobs", capacity.jobs},
+          {"most_at_once", capacity.most_at_once},
+          {"most_a_minute", capacity.most_a_minute},
+          {"ordered", capacity.is_ordered},
+          {"limited_keys", capacity.limited_keys},
+          {"saturated", capacity.is_saturated}};
+}
+
+std::optional<queue_capacity> stored_capacity(const nlohmann::json& queue) {
+  if (!queue.contains("capacity"))
+    return std::nullopt;
+  const auto& stored = queue.at("capacity");
+  return queue_capacity{.jobs = stored.at("jobs"),
+                        .most_at_once = stored.at("most_at_once"),
+                        .most_a_minute = stored.at("most_a_minute"),
+                        .is_ordered = stored.at("ordered"),
+                        .limited_keys = stored.at("limited_keys"),
+                        .is_saturated = stored.at("saturated")};
+}
+
 std::string status_json(const process_status& process) {
   auto queues = nlohmann::json::array();
-  for (const auto& [table, group, nodes] : process.queues)
+  for (const auto& [table, group, nodes, capacity] : process.queues) {
     queues.push_back({{"table", table}, {"group", group}, {"nodes", nodes}});
+    if (capacity)
+      queues.back()["capacity"] = capacity_json(*capacity);
+  }
   return nlohmann::json{{"host", process.host},
                         {"pid", process.pid},
                         {"version", process.version},
@@ -49,7 +73,8 @@ std::optional<process_status> read_status(const row& stored) {
     for (const auto& queue : status.at("queues"))
       process.queues.push_back({.table = queue.at("table"),
                                 .group = queue.at("group"),
-                                .nodes = queue.at("nodes")});
+                                .nodes = queue.at("nodes"),
+                                .capacity = stored_capacity(queue)});
     return process;
   } catch (const nlohmann::json::exception&) {
     return std::nullopt;
@@ -57,6 +82,18 @@ std::optional<process_status> read_status(const row& stored) {
 }
 
 } // namespace
+
+queue_capacity capacity_of(const subscription& queue, const pool& connections) {
+  const auto& settings = queue.settings;
+  auto workers = settings.workers;
+  // Such a worker needs a connection, and the pool keeps one free.
+  if (queue.keeps_session())
+    workers = std::min(workers, std::max(connections.size, 2U) - 1);
+  return {.jobs = std::uint64_t{workers} * settings.batch,
+          .most_at_once = settings.most_at_once.value_or(0),
+          .most_a_minute = settings.most_a_minute.value_or(0),
+          .is_ordered = settings.ordered_by_key || queue.description.is_fifo()};
+}
 
 expected<void> write_heartbeat(const executor& tables,
                                const process_status& process) {

@@ -18,6 +18,9 @@ inline constexpr std::string_view processes_table
     "  status /*! LONG */ VARCHAR /*! CHARACTER SET utf8mb4 */ NOT "
     "NULL\n){options}";
 
+/// The capacity of one healthy process that serves the queue with that pool.
+queue_capacity capacity_of(const subscription& queue, const pool& connections);
+
 /// Stores a heartbeat, with the database's time. The first one also deletes
 /// those of processes that are gone.
 expected<void> write_heartbeat(const executor& tables,

@@ -453,6 +453,25 @@ class PageTest(unittest.TestCase):
         browser.see(".role-result", markup)
         self.assertEqual(browser.evaluate("document.images.length"), 0)
 
+    def test_a_limit_or_a_blocking_job_is_no_stall(self):
+        self.site.configure("[queue.rate]\nmost_a_minute = 1\n"
+                            "[queue.order]\nordered_by_key = true\n")
+        self.site.run("migrate")
+        self.site.add(queue="order", partition_key="<b>k", **LATER)
+        for queue in "rate", "order":
+            self.site.add(9, queue=queue, partition_key="<b>k",
+                          run_at="2026-01-01 00:00:00")
+        self.open("queue=order")
+        for queue in "rate", "order":
+            browser.see("#queues", f"{queue}\t■ Stalled")
+            self.site.serve(queue, "true")
+        browser.see("#queues", "rate\t◆ At its limit")
+        browser.see("#queues", "order\t◆ Waiting for a job")
+        browser.see("#why", '"<b>k" runs in order, and waits for job 1,')
+        metrics = self.site.run("metrics")
+        self.assertIn('reason{queue="order",reason="blocked"} 1', metrics)
+        self.assertIn('runnable_rows{queue="order"} 0', metrics)
+
     def test_a_stalled_queue_comes_first_in_light_and_dark(self):
         self.site.add(queue="busy", **LATER)
         self.site.add(queue="still", run_at="2026-01-01 00:00:00")

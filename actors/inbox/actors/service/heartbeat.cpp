@@ -21,6 +21,19 @@ std::string heartbeat_host() {
   return gethostname(name.data(), name.size() - 1) == 0 ? name.data() : "";
 }
 
+void apply_metrics(const queue_snapshot& now, const queue_snapshot& before,
+                   queue_capacity& capacity) {
+  const auto claims = now.claims - before.claims;
+  const auto full_claims = now.full_claims - before.full_claims;
+  capacity.limited_keys = now.limited_keys;
+  capacity.is_saturated = now.limited_keys == 0
+                          && 10 * full_claims > 9 * claims;
+  capacity.jobs -= std::min(capacity.jobs, now.overdue);
+  if (!now.handler_problem.empty()
+      || (claims == 0 && now.failed_claims > before.failed_claims))
+    capacity.jobs = 0;
+}
+
 } // namespace
 
 expected<void> heartbeat::start() {
@@ -38,6 +51,11 @@ expected<void> heartbeat::start() {
               .version = INBOX_VERSION_STRING,
               .started_at = host_now()};
   repeat([this](connection* database) {
+    earlier_metrics_ = metrics_;
+    for (const auto& queue : queues_.snapshot().queues) {
+      metrics_[queue.name] = queue;
+      earlier_metrics_.try_emplace(queue.name, queue);
+    }
     for (auto& in : schemas_)
       if (const auto done = database ? write(*database, in) : expected<void>{};
           !done && done.error().code() == errc::statement
@@ -63,6 +81,23 @@ void heartbeat::repeat(std::function<duration(connection*)> job) {
       .on_death = context_.on_death});
 }
 
+served_queue heartbeat::describe(const declared_queue& declared) const {
+  const auto& name = declared.queue.name;
+  auto served = as_served(declared.queue);
+  served.capacity = store::capacity_of(declared.queue,
+                                       queues_.declared().source());
+  if (metrics_.contains(name))
+    apply_metrics(metrics_.at(name), earlier_metrics_.at(name),
+                  *served.capacity);
+  if (const auto* remote = std::get_if<own_workers>(&declared.target);
+      remote && remote->nodes) {
+    served.nodes = remote->nodes(name);
+    if (served.nodes.empty())
+      served.capacity->jobs = 0;
+  }
+  return served;
+}
+
 expected<void> heartbeat::write(connection& database, schema& in) const {
   const store::executor tables{database, queues_.writer()->sql(), in.beside};
   in.has_table = in.has_table || tables.exists("inbox_processes") == true;
@@ -70,13 +105,9 @@ expected<void> heartbeat::write(connection& database, schema& in) const {
     return {};
   auto process = process_;
   process.id = in.id;
-  for (const auto& [queue, target, wrappers] : queues_.declared().all())
-    if (queue.description.name().schema() == in.beside.schema()) {
-      process.queues.push_back(as_served(queue));
-      if (const auto* remote = std::get_if<own_workers>(&target);
-          remote && remote->nodes)
-        process.queues.back().nodes = remote->nodes(queue.name);
-    }
+  for (const auto& declared : queues_.declared().all())
+    if (declared.queue.description.name().schema() == in.beside.schema())
+      process.queues.push_back(describe(declared));
   for (const auto& schedule : schedules_())
     process.schedules.push_back(schedule.name);
   return store::write_heartbeat(tables, process);
@@ -92,7 +123,7 @@ void heartbeat::drain() {
           std::ignore = store::delete_heartbeat(
             {*database, queues_.writer()->sql(), in.beside}, in.id);
       has_left_.release();
-      return periodic_job::until_woken;
+      return periodic_job::never;
     });
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <map>
 #include <semaphore>
 
 #include "inbox/actors/service/queue_set.hpp"
@@ -31,6 +32,7 @@ private:
   };
 
   void repeat(std::function<duration(connection*)> job);
+  served_queue describe(const declared_queue& declared) const;
   expected<void> write(connection& database, schema& in) const;
 
   const service_context& context_;
@@ -38,6 +40,8 @@ private:
   std::function<std::vector<schedule_snapshot>()> schedules_;
   process_status process_;
   std::vector<schema> schemas_;
+  /// By queue: at this heartbeat, and at the one before.
+  std::map<std::string, queue_snapshot> metrics_, earlier_metrics_;
   bool has_warned_ = false;
   std::binary_semaphore has_left_{0};
   std::optional<periodic_job> job_; ///< Last: it uses the others.

@@ -90,21 +90,24 @@ queue_rows queue_look::to_rows(std::string queue) const {
   if (dead_)
     all.by_state.emplace_back("dead", *dead_);
   all.mail = mail_;
+  all.wait = wait_;
   return all;
 }
 
 page_json queue_look::to_json() const {
   if (!has_begun())
     return nullptr;
-  return {{"at", to_rfc3339(at_)},
-          {"ready", ready()},
-          {"in_work", in_work()},
-          {"delayed", delayed_},
-          {"processed", or_null(processed_.count)},
-          {"discarded", discarded_},
-          {"dead", or_null(dead_)},
-          {"oldest_ready_seconds", or_null(waits())},
-          {"finished_a_second", or_null(finished_a_second())}};
+  return {
+    {"at", to_rfc3339(at_)},
+    {"ready", ready()},
+    {"in_work", in_work()},
+    {"delayed", delayed_},
+    {"processed", or_null(processed_.count)},
+    {"discarded", discarded_},
+    {"dead", or_null(dead_)},
+    {"oldest_ready_seconds", or_null(waits())},
+    {"finished_a_second", or_null(finished_a_second())},
+    {"wait_reason", wait_ ? page_json(to_string(wait_->reason)) : page_json{}}};
 }
 
 page_json queue_look::to_point(std::int64_t milliseconds) const {
@@ -112,27 +115,59 @@ page_json queue_look::to_point(std::int64_t milliseconds) const {
                            or_null(waits()), or_null(finished_a_second())});
 }
 
+std::chrono::duration<double> queue_look::waited() const {
+  // A table without due times does not tell how long a row has waited.
+  const std::chrono::duration<double> still = at_ - still_since_;
+  return std::chrono::duration<double>{waits().value_or(still.count())};
+}
+
+bool queue_look::has_recent_work() const {
+  return at_ - worked_at_ <= served_for || finished_a_second() > 0;
+}
+
+queue_backlog queue_look::backlog() const {
+  return {.ready = ready(),
+          .running = in_work(),
+          .oldest_ready_seconds = waited().count(),
+          .is_served = has_recent_work()};
+}
+
+std::optional<queue_look::verdict>
+queue_look::judge_workers(bool hides_work) const {
+  const auto age = in_minutes(waited().count());
+  if (!has_recent_work() && !hides_work && waited() >= unserved_after)
+    return verdict{
+      "stands",
+      "No job is running, and the oldest has been ready for " + age
+        + (wait_ && wait_->reason == wait_reason::workers
+             ? ". A process serves this queue; check its log and its workers."
+             : ". Is a service running for this queue?")};
+  if (waited() < late_after)
+    return std::nullopt;
+  if (hides_work)
+    return verdict{"lags", "A job has been ready or running for " + age + "."};
+  return verdict{
+    "lags", "A job has been ready for " + age
+              + ". There are too few workers, or their handlers are stuck."};
+}
+
 queue_look::verdict queue_look::judge(bool hides_work) const {
   if (!has_begun())
     return {"unknown", ""};
-  // A table without due times does not tell how long a row has waited.
-  const std::chrono::duration<double> still = at_ - still_since_;
-  const std::chrono::duration<double> waited{waits().value_or(still.count())};
-  const bool is_served = at_ - worked_at_ <= served_for
-                         || finished_a_second() > 0;
-  if (!is_served && !hides_work && waited >= unserved_after)
-    return {"stands", "No job is running, and the oldest has been ready for "
-                        + in_minutes(waited.count())
-                        + ". Is a service running for this queue?"};
-  if (waited >= late_after && hides_work)
-    return {"lags", "A job has been ready or running for "
-                      + in_minutes(waited.count()) + "."};
-  if (waited >= late_after)
-    return {"lags",
-            "A job has been ready for " + in_minutes(waited.count())
-              + ". There are too few workers, or their handlers are stuck."};
+  const bool is_held_back = wait_ && !wait_->cause.empty();
+  if (const auto lacking = judge_workers(hides_work); lacking && !is_held_back)
+    return *lacking;
+  const auto cause = is_held_back
+                       ? "A job has been ready for "
+                           + in_minutes(waited().count()) + ": " + wait_->cause
+                           + ". More workers would not help."
+                       : "";
   if (dead() > 0 && at_ - died_at_ < std::chrono::hours{1})
-    return {"fails", "A job has become a dead letter within the last hour."};
+    return {"fails", "A job has become a dead letter within the last hour."
+                       + (is_held_back ? " " + cause : "")};
+  if (is_held_back)
+    return {wait_->reason == wait_reason::blocked ? "blocked" : "limited",
+            cause};
   return {"runs", ""};
 }
 

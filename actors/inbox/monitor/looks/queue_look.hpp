@@ -25,6 +25,13 @@ public:
     finished_.take(count, at);
   }
 
+  /// What `admin::explain_wait` needs.
+  queue_backlog backlog() const;
+  /// An error forgets the last report.
+  void take_wait(const expected<wait_report>& report) {
+    wait_ = report ? std::optional{*report} : std::nullopt;
+  }
+
   std::uint64_t dead() const noexcept { return dead_.value_or(0); }
   bool has_counted_dead() const noexcept { return dead_.has_value(); }
   void take_mail(std::optional<mail_counts> counts) noexcept { mail_ = counts; }
@@ -48,8 +55,9 @@ public:
 
   /// Whether somebody has to look after the queue, and why.
   struct verdict {
-    std::string_view is; ///< "stands", "lags", "fails", "runs" or "unknown"
-    std::string why;     ///< a sentence or two; empty where it runs
+    /// "stands", "lags", "fails", "blocked", "limited", "runs" or "unknown"
+    std::string_view is;
+    std::string why; ///< a sentence or two; empty where it runs
   };
   /// @param hides_work rows in work count as ready, so that nothing tells
   ///        whether it stands.
@@ -65,6 +73,11 @@ private:
     void take(std::optional<std::uint64_t> now, time_point when);
   };
 
+  /// Nothing if the workers keep up.
+  std::optional<verdict> judge_workers(bool hides_work) const;
+  /// How long the oldest job has been ready, or else the queue has not moved.
+  std::chrono::duration<double> waited() const;
+  bool has_recent_work() const;
   void take_unfinished(const queue_stats* result, time_point at);
 
   std::uint64_t in_locks() const noexcept { return std::min(locked_, due_); }
@@ -91,6 +104,7 @@ private:
   growth finished_;  ///< as services tell
   std::optional<std::uint64_t> dead_;
   std::optional<mail_counts> mail_;
+  std::optional<wait_report> wait_;
   time_point died_at_{}; ///< of the latest dead letter
 };
 

@@ -38,6 +38,17 @@ void table_figures::add_queue(const service_table& table,
   for (const auto scope : at.counter.scopes())
     to.push_back(
       [this, &at, scope](connection& on) { return look(on, at, scope); });
+  to.emplace_back([this, &at, source = table.in](connection& database) {
+    std::unique_lock lock{mutex_};
+    auto backlog = at.now.backlog();
+    lock.unlock();
+    backlog.is_served = true; // by this process
+    const auto wait = admin{{.to = source}, database}.explain_wait(
+      at.counter.queue(), backlog);
+    lock.lock();
+    at.now.take_wait(wait);
+    return wait.map([](const wait_report&) {});
+  });
   if (table.of.description.has(column_role::run_id))
     to.emplace_back([this, &at](connection& database) {
       std::unique_lock lock{mutex_};

@@ -134,7 +134,17 @@ expected<void> queue_plots::look(connection& on, seen_queue& queue,
   if (!died && seen.has_counted_dead() && dead > seen.dead())
     died = now;
   const auto at = in_milliseconds(now);
-  const std::lock_guard lock{mutex_};
+  std::unique_lock lock{mutex_};
+  // The counts appear with their reason, or the queue would seem stalled first.
+  if (answer && scope == count_scope::unfinished) {
+    auto next = seen;
+    lock.unlock();
+    next.take(scope, &*answer, now);
+    const auto wait = admin{{.to = where_}, on}.explain_wait(counter.queue(),
+                                                             next.backlog());
+    lock.lock();
+    seen.take_wait(wait);
+  }
   if (died)
     seen.take_last_death(*died);
   trouble_.clear();

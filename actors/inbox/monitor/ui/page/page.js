@@ -20,6 +20,8 @@ const kinds = {
   lags: "▲ Backlog growing",
   fails: "▲ Jobs failing",
   unserved: "○ Not served",
+  blocked: "◆ Waiting for a job",
+  limited: "◆ At its limit",
   paused: "‖ Paused",
   unknown: "? Not checked yet",
   runs: "● Healthy",
@@ -98,7 +100,7 @@ function showQueue(queue, readOnly) {
   const why = document.getElementById("why");
   say(why, queue.trouble ? `The last query failed: ${queue.trouble}` : queue.why);
   why.hidden = why.textContent === "";
-  why.classList.toggle("lags", ["lags", "fails", "unserved", "paused"].includes(queue.is));
+  why.classList.toggle("lags", ["lags", "fails", "unserved", "blocked", "limited", "paused"].includes(queue.is));
   showPlots(points.get(queue.name), queue.now);
   showKeys(queue.name);
   showRows(queue, readOnly);

@@ -1,0 +1,49 @@
+# Which alert fires for each reason why jobs wait. monitoring.sh runs this.
+rule_files: [../../config/monitoring/inbox.rules.yml]
+tests:
+  - interval: 1m
+    input_series:
+      - series: 'inbox_table_oldest_ready_seconds{queue="few"}'
+        values: 600+60x70
+      - series: 'inbox_table_wait_reason{queue="few",reason="workers"}'
+        values: 1+0x70
+      - series: 'inbox_table_oldest_ready_seconds{queue="unserved"}'
+        values: 600+60x70
+      - series: 'inbox_table_wait_reason{queue="unserved",reason="no_service"}'
+        values: 1+0x70
+      - series: 'inbox_table_oldest_ready_seconds{queue="rate"}'
+        values: 600+60x70
+      - series: 'inbox_table_wait_reason{queue="rate",reason="rate_limit"}'
+        values: 1+0x40 0 1+0x28
+      - series: 'inbox_table_oldest_ready_seconds{queue="at_once"}'
+        values: 600+60x70
+      - series: 'inbox_table_wait_reason{queue="at_once",reason="concurrency_limit"}'
+        values: 1+0x70
+      - series: 'inbox_table_oldest_ready_seconds{queue="key"}'
+        values: 600+60x70
+      - series: 'inbox_table_wait_reason{queue="key",reason="blocked"}'
+        values: 1+0x70
+      - series: 'inbox_table_oldest_ready_seconds{queue="paused"}'
+        values: 600+60x70
+      - series: 'inbox_table_wait_reason{queue="paused",reason="paused"}'
+        values: 1+0x70
+      - series: 'inbox_table_oldest_ready_seconds{queue="older_version"}'
+        values: 600+60x70
+      - series: 'inbox_table_oldest_ready_seconds{queue="stopped"}'
+        values: 600+60x70
+      - series: 'inbox_table_wait_reason{queue="stopped",reason="rate_limit"}'
+        values: 1+0x58 0+0x11
+      - series: 'inbox_paused_queues{queue="paused"}'
+        values: 1+0x70
+    promql_expr_test:
+      - expr: count by (alertname, queue) (ALERTS{alertstate="firing",queue!=""})
+        eval_time: 70m
+        exp_samples:
+          - {labels: '{alertname="InboxQueueWaits",queue="few"}', value: 1}
+          - {labels: '{alertname="InboxQueueWaits",queue="unserved"}', value: 1}
+          - {labels: '{alertname="InboxQueueWaits",queue="older_version"}', value: 1}
+          - {labels: '{alertname="InboxQueueWaits",queue="stopped"}', value: 1}
+          - {labels: '{alertname="InboxQueueAtLimit",queue="rate"}', value: 1}
+          - {labels: '{alertname="InboxQueueAtLimit",queue="at_once"}', value: 1}
+          - {labels: '{alertname="InboxQueueBlocked",queue="key"}', value: 1}
+          - {labels: '{alertname="InboxQueuePaused",queue="paused"}', value: 1}
