@@ -1,6 +1,7 @@
 #include "inbox/postgres/pool.hpp"
 
 #include "inbox/postgres/address.hpp"
+#include "inbox/postgres/bounded_locks.hpp"
 #include "inbox/postgres/connection.hpp"
 #include "inbox/postgres/dialect.hpp"
 #include "inbox/postgres/examine.hpp"
@@ -9,7 +10,6 @@
 #include "inbox/postgres/standard_schema.hpp"
 #include "inbox/postgres/surveyor.hpp"
 #include "inbox/sql/detail/spoken_dialect.hpp"
-#include "inbox/sql/session_locks.hpp"
 #include "inbox/statements/schema_versions.hpp"
 
 namespace inbox::postgres {
@@ -73,8 +73,8 @@ public:
         "a transaction pooler (prepared_statements = false) cannot keep locks; "
         "connect directly, or through a session pooler, and remove that "
         "setting");
-    return std::make_unique<sql::session_locks>(
-      connect(), sql::lock_words{lock_one, unlock});
+    return std::make_unique<bounded_locks>(connect(),
+                                           sql::lock_words{lock_one, unlock});
   }
 
   bool shares_commits() const noexcept override { return true; }
