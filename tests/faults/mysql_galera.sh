@@ -39,6 +39,14 @@ needs_single_writer "a FIFO group" '' "$lease"$'\nfifo = true'
 needs_single_writer most_at_once 'most_at_once = 1' \
   "$lease"$'\nretry_after = "due"'
 
+say "a rate limit needs its table"
+configure "$(url)" 'most_a_minute = 60' "$lease"$'\nretry_after = "due"'
+create_tables
+serves_a_job
+sql -e 'DROP TABLE inbox_rates'
+expect 1 serve --until-empty
+prints "inboxctl migrate"
+
 say "the lease form needs no setting"
 configure "$(url)" '' "$lease"
 create_tables

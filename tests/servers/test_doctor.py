@@ -38,6 +38,16 @@ class Doctor(ServerTest):
         self.configure(STANDARD + "fair_by_key = true")
         self.apply_fixes("key index", exits=0)
 
+    def test_a_rate_limit_counts_in_its_table_once_it_is_granted(self):
+        self.migrate("[queue.q]\nmost_a_minute = 60")
+        worker = self.user("worker")
+        self.sql(f"GRANT SELECT ON inbox_rates TO {worker}")
+        self.apply_fixes("rights", exits=1 if IS_POOLED else 0)
+        self.ctl("producer", "enqueue q --payload x --key a --count 3")
+        self.ctl("worker limiter", "serve q --until-empty")
+        self.assertEqual(self.jobs("status", "q"), ["done"] * 3)
+        self.assertEqual(len(self.sql("SELECT id FROM inbox_rates")), 1)
+
     def test_a_worker_lacks_a_privilege(self):
         self.configure(STANDARD)
         worker = self.user("worker")

@@ -194,6 +194,7 @@ expected<exit_code> top(const top_line& line, const surroundings& with) {
   std::signal(SIGINT, end);
   std::signal(SIGTERM, end);
   const auto show_it = choose(with.options.json);
+  std::chrono::nanoseconds pause = line.interval;
   for (look before; std::cout;) {
     look now{std::chrono::steady_clock::now(), {}, {}};
     auto all = count_all(*work);
@@ -205,8 +206,11 @@ expected<exit_code> top(const top_line& line, const surroundings& with) {
     now.failures = std::move(all->failures);
     show_it(now, paces_of(now, before, *work));
     const auto took = std::chrono::steady_clock::now() - now.at;
-    std::this_thread::sleep_for(
-      std::max<std::chrono::nanoseconds>(line.interval, 10 * took));
+    // The pause at most doubles, because a count may have waited for a lock.
+    pause = std::min<std::chrono::nanoseconds>(
+      {10 * took, 2 * pause, std::chrono::minutes{1}});
+    pause = std::max<std::chrono::nanoseconds>(line.interval, pause);
+    std::this_thread::sleep_for(pause);
     before = std::move(now);
     if (line.names.empty()) // the next count reports any error
       (void)add_stored_queues(*work);

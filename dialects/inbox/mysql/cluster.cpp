@@ -10,7 +10,8 @@ struct lock_use {
   std::string alternative;
 };
 
-std::optional<lock_use> find_lock_use(const subscription& queue) {
+std::optional<lock_use> find_lock_use(const subscription& queue,
+                                      bool has_rate_table) {
   const auto& jobs = queue.description;
   if (jobs.kind() != form::lease)
     return lock_use{
@@ -22,18 +23,23 @@ std::optional<lock_use> find_lock_use(const subscription& queue) {
   if (queue.settings.ordered_by_key)
     return lock_use{.feature = "ordered_by_key",
                     .alternative = "turn ordered_by_key off"};
-  if (queue.settings.most_at_once || queue.settings.most_a_minute)
-    return lock_use{.feature = queue.settings.most_at_once ? "most_at_once"
-                                                           : "most_a_minute",
+  if (queue.settings.most_at_once)
+    return lock_use{.feature = "most_at_once",
                     .alternative = "remove that limit"};
+  if (queue.settings.most_a_minute && !has_rate_table)
+    return lock_use{
+      .feature = "most_a_minute without the table inbox_rates",
+      .alternative = "run inboxctl migrate and grant access to that table"};
   return std::nullopt;
 }
 
 } // namespace
 
 std::optional<finding> check_cluster(const server& node,
-                                     const subscription& queue) {
-  const auto use = node.cluster.empty() ? std::nullopt : find_lock_use(queue);
+                                     const subscription& queue,
+                                     bool has_rate_table) {
+  const auto use = node.cluster.empty() ? std::nullopt
+                                        : find_lock_use(queue, has_rate_table);
   if (!use)
     return std::nullopt;
   return finding{

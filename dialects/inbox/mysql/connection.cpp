@@ -7,6 +7,7 @@
 #include "inbox/sql/answers.hpp"
 #include "inbox/sql/fetch.hpp"
 #include "inbox/sql/writing_trip.hpp"
+#include "inbox/store/rates.hpp"
 
 namespace inbox::mysql {
 
@@ -301,9 +302,13 @@ expected<table_facts> connection::examine(const subscription& of,
                                           const table_name& which) {
   const dialect speaks{found_->get()};
   auto facts = look_at({*this, speaks, of}, which);
-  if (facts && which == of.description.name())
-    if (auto unsafe = check_cluster(session_.on.peer(), of))
-      facts->found.push_back(std::move(*unsafe));
+  if (!facts || which != of.description.name())
+    return facts;
+  const bool has_rate_table
+    = of.settings.most_a_minute
+      && store::can_count_rates({*this, speaks, of}).value_or(false);
+  if (auto unsafe = check_cluster(session_.on.peer(), of, has_rate_table))
+    facts->found.push_back(std::move(*unsafe));
   return facts;
 }
 

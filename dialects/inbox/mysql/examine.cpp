@@ -107,8 +107,8 @@ findings check_own_engines(const check_context& p) {
     "information_schema.engines AS e ON e.engine = t.engine WHERE "
     "t.table_schema = COALESCE(?, DATABASE()) AND e.transactions <> 'YES' AND "
     "t.table_name IN ('inbox_children', 'inbox_control', 'inbox_fan_outs', "
-    "'inbox_ingested', 'inbox_messages', 'inbox_replies', 'inbox_steps') "
-    "ORDER BY 1",
+    "'inbox_ingested', 'inbox_messages', 'inbox_rates', 'inbox_replies', "
+    "'inbox_steps') ORDER BY 1",
     in_schema);
   if (!tables)
     return {not_told("engine", tables.error())};

@@ -7,6 +7,7 @@
 #include "inbox/schedule/cron_expression.hpp"
 #include "inbox/store/migrations.hpp"
 #include "inbox/store/pause.hpp"
+#include "inbox/store/rates.hpp"
 #include "inbox/store/slot_line.hpp"
 #include "inbox/store/workflow_tables.hpp"
 
@@ -128,6 +129,10 @@ expected<std::string> admin::ddl(const subscription& queue,
   return table_ddl(**pool_.to, queue).map([&](std::string text) {
     if (uses_workflow_tables(queue.description))
       for (const auto& statement : workflow_ddl(sql, queue.description.name()))
+        text += statement + ";\n";
+    if (queue.settings.most_a_minute)
+      for (const auto& statement :
+           store::rates_ddl(sql, queue.description.name()))
         text += statement + ";\n";
     if (pool_.listen_notify)
       text += sql.announcing_trigger(queue.description);

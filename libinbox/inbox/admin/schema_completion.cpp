@@ -6,6 +6,7 @@
 #include "inbox/store/control_scope.hpp"
 #include "inbox/store/ingested_ids.hpp"
 #include "inbox/store/migrations.hpp"
+#include "inbox/store/rates.hpp"
 #include "inbox/store/workflow_tables.hpp"
 
 namespace inbox {
@@ -61,6 +62,23 @@ expected<void> schema_completion::add_shared_tables() const {
       return add_workflow_tables_unless({"inbox_steps", "inbox_fan_outs",
                                          "inbox_children", "inbox_messages",
                                          "inbox_processes", "inbox_replies"});
+    })
+    .and_then([this] { return add_rate_table(); });
+}
+
+expected<void> schema_completion::add_rate_table() const {
+  if (!queue_.settings.most_a_minute)
+    return {};
+  const auto jobs = store::resolve_for_rates(tables_);
+  if (!jobs)
+    return tl::make_unexpected(jobs.error());
+  auto& link = tables_.database;
+  const store::executor home{link, tables_.sql, *jobs};
+  if (home.exists("inbox_rates").value_or(false))
+    return {};
+  return with_migration_lock(
+    link, schema_source::of(target_)->lock_for_changes(), [&] {
+      return store::execute_all(link, store::rates_ddl(home.sql, *jobs));
     });
 }
 

@@ -24,7 +24,8 @@ public:
 
   /// Trusts the stored version for the tables that it covers.
   expected<void> add_workflow_tables() const;
-  /// Adds `inbox_control`, and any workflow table that was dropped.
+  /// Adds `inbox_control`, any workflow table that was dropped, and
+  /// `inbox_rates` for a rate limit.
   expected<void> add_shared_tables() const;
   expected<void> add_ingest_table() const;
 
@@ -36,6 +37,7 @@ public:
   expected<bool> add_turn_index(on_rival rule = on_rival::wait) const;
 
 private:
+  expected<void> add_rate_table() const;
   expected<void>
   add_workflow_tables_unless(std::initializer_list<const char*> present) const;
 

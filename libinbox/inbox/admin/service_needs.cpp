@@ -7,6 +7,7 @@
 #include "inbox/store/control_scope.hpp"
 #include "inbox/store/limit_scope.hpp"
 #include "inbox/store/privileges.hpp"
+#include "inbox/store/rates.hpp"
 
 namespace inbox {
 
@@ -32,10 +33,43 @@ expected<void> probe_locks(connection& link, const database& source,
     });
 }
 
+void report_privileges(const store::privileges& missing, finding::level level,
+                       const char* effect, findings& into) {
+  for (const auto& privilege : missing)
+    into.push_back({.check = "rights",
+                    .how = level,
+                    .text = "this user lacks " + privilege + ", so " + effect,
+                    .fix = "GRANT " + privilege + " TO ...;"});
+}
+
+/// @returns whether the queue's rate limit counts in `inbox_rates`.
+bool check_rate_table(const store::executor& tables, findings& into) {
+  constexpr auto effect = "most_a_minute counts in locks, which a restart "
+                          "resets and which are slow with many keys";
+  const auto jobs = store::resolve_for_rates(tables).value_or(*tables.of.name);
+  const store::executor home{tables.database, tables.sql, jobs};
+  if (home.exists("inbox_rates").value_or(false)) {
+    const auto missing = store::missing_to_count_rates(home);
+    report_privileges(missing, finding::level::advice, effect, into);
+    return missing.empty();
+  }
+  into.push_back(
+    {.check = "rates",
+     .how = finding::level::advice,
+     .text = std::string{"this user sees no table inbox_rates, so "} + effect,
+     .fix = "run inboxctl migrate, and grant SELECT, INSERT, UPDATE and "
+            "DELETE on inbox_rates to the workers"});
+  return false;
+}
+
 void check_session_locks(connection& link, const database& source,
                          const subscription& queue, findings& into) {
-  const bool has_limits = queue.settings.most_at_once
-                          || queue.settings.most_a_minute;
+  const bool locks_rates = queue.settings.most_a_minute
+                           && !check_rate_table({link, source.speaks(), queue},
+                                                into);
+  const bool has_limits = queue.settings.most_at_once || locks_rates;
+  const std::string limit = queue.settings.most_at_once ? "most_at_once"
+                                                        : "most_a_minute";
   // Only on Postgres can the functions of the advisory form be revoked.
   const bool locks_keys = queue.description.kind() == form::advisory
                           && !queue.description.has_custom(event::lock)
@@ -46,19 +80,9 @@ void check_session_locks(connection& link, const database& source,
     into.push_back(
       {.check = "locks",
        .how = finding::level::fault,
-       .text = (has_limits
-                  ? "most_at_once and most_a_minute cannot be enforced: "
-                  : "the advisory form cannot lock its keys: ")
+       .text = (has_limits ? limit + " cannot be enforced: "
+                           : "the advisory form cannot lock its keys: ")
                + probed.error().message()});
-}
-
-void report_privileges(const store::privileges& missing, finding::level level,
-                       const char* effect, findings& into) {
-  for (const auto& privilege : missing)
-    into.push_back({.check = "rights",
-                    .how = level,
-                    .text = "this user lacks " + privilege + ", so " + effect,
-                    .fix = "GRANT " + privilege + " TO ...;"});
 }
 
 } // namespace

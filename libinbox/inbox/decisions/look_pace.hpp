@@ -4,16 +4,15 @@
 #include <cstdint>
 #include <optional>
 
-#include "inbox/values/time.hpp"
+#include "inbox/values/cost_pace.hpp"
 
 namespace inbox {
 
 /// When a claim may look at all rows, also at those below the low-water mark.
 /// While somebody keeps an old snapshot (a dump, a long report, a replica that
 /// lags) it reads every row that was worked off since then, and takes longer
-/// each time. So the next look waits ten times as long as the last one took,
-/// and a minute at most: a row below the mark is found after eleven times that,
-/// and looks cost a tenth of one session's time. Not thread-safe.
+/// each time. So a `cost_pace` limits these claims to a tenth of one
+/// connection's time. Not thread-safe.
 class look_pace {
 public:
   /// A claim that looks at all rows has left.
@@ -30,7 +29,8 @@ public:
       return;
     claim_ = 0;
     took_ = now - std::max(begun_, since);
-    next_ = now + std::min<instant::duration>(10 * took_, 1min);
+    pace_.on_run(took_, now);
+    next_ = now + pace_.pause();
   }
 
   /// A claim failed by something else than its time, which says nothing of the
@@ -55,6 +55,7 @@ public:
   }
 
 private:
+  cost_pace pace_{10};
   std::uint64_t claim_ = 0; ///< the look under way
   instant begun_{};
   instant next_{};

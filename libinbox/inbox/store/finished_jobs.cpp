@@ -50,10 +50,9 @@ expected<finished_jobs> finished_jobs::make(const dialect& sql,
 }
 
 /// @returns whether a job is old enough.
-expected<bool> finished_jobs::move_position(connection& link,
-                                            time_point cutoff) {
-  const auto begun = std::chrono::steady_clock::now();
-  const bool sweeps = position_.is_null() || sweeps_.is_due(begun);
+expected<bool> finished_jobs::move_position(connection& link, time_point cutoff,
+                                            store::prune_pace& pace) {
+  const bool sweeps = position_.is_null() || pace.is_sweep_due();
   const sql::fragment from_position = [&](sql::writer& out) {
     if (!sweeps)
       out.text(" AND finished_at >= ").bind_value(position_);
@@ -63,8 +62,8 @@ expected<bool> finished_jobs::move_position(connection& link,
     "finished_at <= ?? ORDER BY queue, finished_at LIMIT 1",
     {sql::of_group_for_range(queue_.description),
      sql::has_finished_status(queue_.description), cutoff, from_position});
-  if (const auto now = std::chrono::steady_clock::now(); sweeps)
-    sweeps_.on_run(now - begun, now);
+  if (sweeps)
+    pace.on_sweep(1);
   return oldest.map([&](const std::vector<row>& found) {
     position_ = found.empty() ? cutoff : value::copy_of(found.front().at(0));
     return !found.empty();
@@ -72,10 +71,11 @@ expected<bool> finished_jobs::move_position(connection& link,
 }
 
 expected<pruned_batch> finished_jobs::prune_batch(connection& link,
-                                                  time_point now) {
+                                                  time_point now,
+                                                  store::prune_pace& pace) {
   const auto cutoff = now - std::min(*queue_.settings.keep_finished, max_delay);
   if (has_position_)
-    if (const auto has_old = move_position(link, cutoff); has_old != true)
+    if (const auto has_old = move_position(link, cutoff, pace); has_old != true)
       return has_old.map([](bool) { return pruned_batch{}; });
   // In id order, the database would read every finished job to find none.
   auto first = prune_pages(link, *sql_, queue_, statements_, cutoff, 1,
@@ -94,15 +94,6 @@ expected<pruned_batch> finished_jobs::prune_batch(connection& link,
       rest.deleted.rows += first->deleted.rows;
       return rest;
     });
-}
-
-duration finished_jobs::pause_after(bool is_full,
-                                    duration elapsed) const noexcept {
-  if (is_full)
-    return elapsed / 4;
-  const auto interval = std::clamp<duration>(*queue_.settings.keep_finished, 1s,
-                                             1min);
-  return std::max(interval, 100 * elapsed);
 }
 
 } // namespace inbox

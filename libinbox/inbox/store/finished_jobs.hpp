@@ -2,8 +2,8 @@
 
 #include "inbox/statements/driver.hpp"
 #include "inbox/store/mend.hpp"
+#include "inbox/store/prune_pace.hpp"
 #include "inbox/table/standard_table.hpp"
-#include "inbox/values/cost_pace.hpp"
 
 namespace inbox {
 
@@ -21,14 +21,8 @@ public:
   /// @pre the queue has `keep_finished`, and `sql` outlives the result.
   static expected<finished_jobs> make(const dialect& sql, subscription queue);
 
-  const subscription& queue() const noexcept { return queue_; }
-
-  expected<pruned_batch> prune_batch(connection& link, time_point now);
-
-  /// How long to wait before the next batch. Pruning uses most of one
-  /// connection's time while there is a backlog, and otherwise a hundredth.
-  /// @param elapsed how long the last batch took.
-  duration pause_after(bool is_full, duration elapsed) const noexcept;
+  expected<pruned_batch> prune_batch(connection& link, time_point now,
+                                     store::prune_pace& pace);
 
 private:
   finished_jobs(const dialect& sql, subscription queue,
@@ -37,7 +31,8 @@ private:
       queue_{std::move(queue)},
       statements_{std::move(statements)} {}
 
-  expected<bool> move_position(connection& link, time_point cutoff);
+  expected<bool> move_position(connection& link, time_point cutoff,
+                               store::prune_pace& pace);
 
   const dialect* sql_;
   subscription queue_;
@@ -46,7 +41,6 @@ private:
   /// The finish time at which batches begin, past dead letters and the index
   /// entries of deleted jobs. A sweep finds what was skipped.
   value position_;
-  cost_pace sweeps_{100};
 };
 
 } // namespace inbox

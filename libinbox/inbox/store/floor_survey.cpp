@@ -38,14 +38,14 @@ expected<void> floor_survey::follow_writers(const executor& tables) {
 }
 
 expected<void> floor_survey::read_floor(const executor& tables, instant now) {
-  const auto begun = std::chrono::steady_clock::now();
   const bool sweeps = sweeps_.is_due(now);
   if (safe_id_ == lowest_id
       || (!sweeps && (floor_.id == lowest_id || !steps_.is_due(now))))
     return {};
+  meter_.start(tables.database);
   auto found = sweeps ? find_floor(tables, safe_id_)
                       : raise_floor(tables, floor_, safe_id_);
-  const auto cost = std::chrono::steady_clock::now() - begun;
+  const auto cost = meter_.cost();
   (sweeps ? sweeps_ : steps_).on_run(cost, now + cost);
   if (sweeps && !found)
     floor_ = {};

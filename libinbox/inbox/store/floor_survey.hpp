@@ -1,5 +1,6 @@
 #pragma once
 
+#include "inbox/store/cost_meter.hpp"
 #include "inbox/store/waiting_jobs.hpp"
 #include "inbox/values/cost_pace.hpp"
 
@@ -30,6 +31,7 @@ private:
   table_writers writers_;
   std::int64_t safe_id_ = lowest_id;
   instant next_{};
+  cost_meter meter_;
   cost_pace steps_{50};
   cost_pace sweeps_{100};
 };

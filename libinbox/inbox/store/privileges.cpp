@@ -109,6 +109,26 @@ privileges missing_to_schedule(const executor& tables) {
   return {};
 }
 
+/// Postgres would log a refused EXPLAIN, and a service asks repeatedly.
+privileges missing_to_count_rates(const executor& tables) {
+  const auto name = write(tables.sql, tables.of, "{inbox_rates}").text;
+  const auto grant = "SELECT, INSERT, UPDATE, DELETE ON " + name;
+  if (tables.sql.name() == "postgres")
+    return privileges_in(tables.rows(
+      "SELECT ?::text FROM unnest(ARRAY['SELECT', 'INSERT', 'UPDATE', "
+      "'DELETE']) AS needed WHERE NOT "
+      "has_table_privilege(to_regclass(?::text), needed) LIMIT 1",
+      {grant, name}));
+  if (tables.sql.name() == "mysql"
+      && (is_forbidden(tables,
+                       "EXPLAIN INSERT INTO {inbox_rates} (id) VALUES (0)")
+          || is_forbidden(tables,
+                          "EXPLAIN UPDATE {inbox_rates} SET stamp = stamp")
+          || is_forbidden(tables, "EXPLAIN DELETE FROM {inbox_rates}")))
+    return {grant};
+  return {};
+}
+
 privileges missing_to_read_locks(const executor& tables) {
   if (tables.sql.name() != "postgres")
     return {};

@@ -24,6 +24,9 @@ privileges missing_to_settle_children(const executor& tables,
 /// the executor's schema.
 privileges missing_to_schedule(const executor& tables);
 
+/// What the user lacks to use `inbox_rates`, which exists.
+privileges missing_to_count_rates(const executor& tables);
+
 /// What the user lacks to see the locks of other connections.
 privileges missing_to_read_locks(const executor& tables);
 

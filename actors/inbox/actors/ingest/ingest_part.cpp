@@ -2,6 +2,7 @@
 
 #include "inbox/actors/pass_time.hpp"
 #include "inbox/store/migrations.hpp"
+#include "inbox/store/prune_pace.hpp"
 
 namespace inbox::actors {
 
@@ -106,14 +107,16 @@ duration ingest_part::longest_keep(const subscription& queue) const {
 std::unique_ptr<periodic_job>
 ingest_part::prune_ids(std::shared_ptr<const ingest_reader> reader,
                        duration keep) const {
-  auto job = [reader = std::move(reader), keep,
+  auto job = [reader = std::move(reader), keep, pace = store::prune_pace{},
               clock = context_.settings.clock](connection* link,
-                                               const failure*) -> duration {
+                                               const failure*) mutable {
+    const auto interval = std::min<duration>(keep, 1min);
+    if (!link)
+      return interval;
+    pace.begin_batch(*link);
     // An error leaves the ids to the next run, and the reader reports it.
-    const bool has_more
-      = link
-        && reader->store().ids().prune(*link, clock() - keep).value_or(false);
-    return has_more ? duration{10ms} : std::min<duration>(keep, 1min);
+    return pace.end_batch(reader->store().ids().prune(*link, clock() - keep),
+                          interval);
   };
   return std::make_unique<periodic_job>(
     context_.system, periodic_job::settings{

@@ -5,7 +5,7 @@
 #include <optional>
 #include <utility>
 
-#include "inbox/values/time.hpp"
+#include "inbox/values/cost_pace.hpp"
 #include "inbox/values/value.hpp"
 
 namespace inbox::actors {
@@ -49,12 +49,12 @@ public:
       skipping_ += now - from.begun;
     else if (found.rows > 0) // new jobs may arrive behind it while these run
       needs_pass_ = true;
-    if (found.is_full && found.rows > 0)
+    if (found.is_full && found.rows > 0) {
       after_ = value::copy_of(found.last_id);
-    else
-      end_pass(
-        now
-        + std::min<instant::duration>(rest_factor * skipping_, longest_rest));
+      return;
+    }
+    pace_.on_run(skipping_, now);
+    end_pass(now + pace_.pause());
   }
 
   /// Under constant load a pass would never reach the end of the table, and
@@ -79,9 +79,6 @@ public:
   }
 
 private:
-  /// Skipping takes a fifth of the time at most, unless a pass is very long.
-  static constexpr int rest_factor = 4;
-  static constexpr duration longest_rest = std::chrono::seconds{5};
   static constexpr std::size_t fewest_finished = 100;
 
   bool starts_pass(const result& found, instant now) {
@@ -100,6 +97,8 @@ private:
     rests_until_ = rests_until;
   }
 
+  /// Skipping takes a fifth of the time at most, unless a pass is very long.
+  cost_pace pace_{4, 5s};
   std::optional<value> after_;
   std::uint64_t pass_ = 0;       ///< claims of an earlier pass move nothing
   instant::duration skipping_{}; ///< spent on claims of waiting jobs only

@@ -13,10 +13,6 @@ namespace {
 /// nor the connection.
 constexpr duration slow = 50ms;
 
-instant::duration rest_after(instant::duration took) {
-  return std::min<instant::duration>(100 * took, 1min);
-}
-
 } // namespace
 
 lookout::lookout(std::vector<post> posts, std::function<instant()> steady,
@@ -75,8 +71,9 @@ expected<void> lookout::ask(prober& on, const round& of) {
   auto found = on.probe(of.probes, clock_());
   const auto now = steady_();
   was_slow_ = now - begun >= slow;
+  pace_.on_run(now - begun, now);
   if (was_slow_)
-    rests_until_ = now + rest_after(now - begun);
+    rests_until_ = now + pace_.pause();
   if (!found) {
     wake(of.asked);
     return tl::make_unexpected(std::move(found.error()));

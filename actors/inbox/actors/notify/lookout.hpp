@@ -7,6 +7,7 @@
 
 #include "inbox/actors/notify/due_poller.hpp"
 #include "inbox/statements/driver.hpp"
+#include "inbox/values/cost_pace.hpp"
 
 namespace inbox::actors {
 
@@ -67,6 +68,7 @@ private:
   clock_source clock_;
   due_poller poller_;
   bool was_slow_ = false; ///< the last trip
+  cost_pace pace_{100};
   instant rests_until_{};
 };
 

@@ -3,97 +3,117 @@
 #include <set>
 
 #include "inbox/store/finished_jobs.hpp"
+#include "inbox/store/rate_pruning.hpp"
 #include "inbox/store/replies.hpp"
 
 namespace inbox::actors {
 
 namespace {
 
-/// Prunes one queue. The actor runs one batch at a time.
-class prune_task {
-public:
-  prune_task(finished_jobs jobs, const service_settings& settings)
-    : jobs_{std::move(jobs)}, clock_{settings.clock}, log_{settings.log} {}
-
+/// Runs the batches of one pruning. The actor runs one batch at a time.
+struct prune_task {
   /// @returns when the next batch is due.
-  time_point run(connection& database) {
-    const auto begun = std::chrono::steady_clock::now();
-    const auto batch = jobs_.prune_batch(database, clock_());
-    const auto elapsed = std::chrono::ceil<duration>(
-      std::chrono::steady_clock::now() - begun);
-    report(batch ? batch->deleted.why : batch.error());
-    return clock_() + jobs_.pause_after(batch && batch->is_full, elapsed);
+  time_point run(connection& database, const service_settings& settings) {
+    pace.begin_batch(database);
+    const auto batch = prune_batch(database, pace);
+    const auto pause = pace.end_batch(
+      batch.map([](const pruned_batch& done) { return done.is_full; }),
+      interval);
+    report(batch ? batch->deleted.why : batch.error(), settings.log);
+    return settings.clock() + pause;
   }
 
-private:
   /// Logs the first error of a series. The pool reports lost connections.
-  void report(const std::optional<failure>& error) {
+  void report(const std::optional<failure>& error, const log_sink& log) {
     if (error && error->is_session_lost())
       return;
-    if (!std::exchange(is_failing_, error.has_value()) && error)
-      log_({.level = log_level::warning,
-            .text = "finished jobs could not be deleted; the service keeps "
-                    "trying",
-            .fields = {{"queue", jobs_.queue().name},
-                       {"error", error->message()}}});
-  }
-
-  finished_jobs jobs_;
-  clock_source clock_;
-  log_sink log_;
-  bool is_failing_ = false;
-};
-
-/// Prunes the replies beside one table.
-struct reply_prune_task {
-  time_point operator()(connection& database) {
-    const auto has_more = store::prune_replies({database, *sql, table},
-                                               position, clock());
-    if (!std::exchange(is_failing, !has_more) && !has_more)
+    if (!std::exchange(is_failing, error.has_value()) && error)
       log({.level = log_level::warning,
-           .text = "old replies could not be deleted; the service keeps trying",
-           .fields = {{"error", has_more.error().message()}}});
-    return clock() + (has_more == true ? duration{10ms} : duration{30s});
+           .text = subject + " could not be deleted; the service keeps trying",
+           .fields = {{"queue", queue}, {"error", error->message()}}});
   }
 
-  const dialect* sql;
-  table_name table;
-  clock_source clock;
-  log_sink log;
-  time_point position{};
+  std::string subject;
+  std::string queue;
+  duration interval;
+  std::function<expected<pruned_batch>(connection&, store::prune_pace&)>
+    prune_batch;
+  store::prune_pace pace{};
   bool is_failing = false;
 };
+
+pruned_batch to_pruned_batch(bool is_full) {
+  return {.deleted = {}, .is_full = is_full};
+}
+
+prune_task job_prune_task(finished_jobs jobs, const subscription& queue,
+                          const clock_source& clock) {
+  auto batch = [jobs = std::move(jobs),
+                clock](connection& database, store::prune_pace& pace) mutable {
+    return jobs.prune_batch(database, clock(), pace);
+  };
+  return {
+    .subject = "finished jobs",
+    .queue = queue.name,
+    .interval = std::clamp<duration>(*queue.settings.keep_finished, 1s, 1min),
+    .prune_batch = std::move(batch)};
+}
+
+prune_task reply_prune_task(const dialect& sql, const subscription& queue,
+                            const clock_source& clock) {
+  auto batch = [&sql, table = queue.description.name(), clock,
+                position = time_point{}](connection& database,
+                                         store::prune_pace&) mutable {
+    return store::prune_replies({database, sql, table}, position, clock())
+      .map(to_pruned_batch);
+  };
+  return {.subject = "old replies",
+          .queue = queue.name,
+          .interval = 30s,
+          .prune_batch = std::move(batch)};
+}
+
+prune_task rate_prune_task(const dialect& sql, const subscription& queue) {
+  auto batch = [&sql, table = queue.description.name(),
+                rates = store::rate_pruning{}](
+                 connection& database, store::prune_pace& pace) mutable {
+    return rates.prune_batch({database, sql, table}, pace).map(to_pruned_batch);
+  };
+  return {.subject = "idle rows of inbox_rates",
+          .queue = queue.name,
+          .interval = 10s,
+          .prune_batch = std::move(batch)};
+}
 
 } // namespace
 
 expected<void> pruner::check() {
   tasks_.clear();
+  const auto& settings = context_.settings;
+  const auto add = [&](prune_task task) {
+    const auto run = [shared = std::make_shared<prune_task>(std::move(task)),
+                      settings](connection& database) {
+      return shared->run(database, settings);
+    };
+    tasks_.push_back({.next = settings.clock(), .run = run});
+  };
   std::set<std::string> workflow_tables;
+  std::set<std::string> rate_tables;
   for (const auto& declared : queues_.declared().all()) {
-    const auto& table = declared.queue.description.name();
-    if (declared.queue.runs_workflows
-        && workflow_tables.insert(table.qualified()).second)
-      tasks_.push_back(
-        {.next = context_.settings.clock(),
-         .run = [task = std::make_shared<reply_prune_task>(reply_prune_task{
-                   .sql = &queues_.writer()->sql(),
-                   .table = table,
-                   .clock = context_.settings.clock,
-                   .log = context_.settings.log})](connection& database) {
-           return (*task)(database);
-         }});
-    if (!declared.queue.settings.keep_finished)
+    const auto& queue = declared.queue;
+    const auto& sql = queues_.writer()->sql();
+    const auto table = queue.description.name().qualified();
+    if (queue.runs_workflows && workflow_tables.insert(table).second)
+      add(reply_prune_task(sql, queue, settings.clock));
+    if (queue.settings.most_a_minute && rate_tables.insert(table).second)
+      add(rate_prune_task(sql, queue));
+    if (!queue.settings.keep_finished)
       continue;
-    auto jobs = inbox::check(declared.queue).and_then([&] {
-      return finished_jobs::make(queues_.writer()->sql(), declared.queue);
-    });
+    auto jobs = inbox::check(queue).and_then(
+      [&] { return finished_jobs::make(sql, queue); });
     if (!jobs)
       return tl::make_unexpected(std::move(jobs.error()));
-    auto task = std::make_shared<prune_task>(std::move(*jobs),
-                                             context_.settings);
-    tasks_.push_back(
-      {.next = context_.settings.clock(),
-       .run = [task](connection& database) { return task->run(database); }});
+    add(job_prune_task(std::move(*jobs), queue, settings.clock));
   }
   return {};
 }

@@ -5,8 +5,9 @@
 
 namespace inbox::actors {
 
-/// The part of a service that deletes finished jobs older than `keep_finished`.
-/// Without such a queue it starts no actor.
+/// The part of a service that deletes finished jobs older than `keep_finished`,
+/// old replies and the rates of idle keys. With none of them it starts no
+/// actor.
 class pruner final : public service_part {
 public:
   /// The arguments outlive this.
@@ -20,7 +21,7 @@ public:
 private:
   const service_context& context_;
   const queue_set& queues_;
-  std::vector<timed_schedule> tasks_; ///< one for each queue that is pruned
+  std::vector<timed_schedule> tasks_;
   guarded_handle<scheduler_actor> actor_;
 };
 

@@ -4,6 +4,7 @@
 
 #include "inbox/actors/sessions/periodic_job.hpp"
 #include "inbox/monitor/looks/look_budget.hpp"
+#include "inbox/store/cost_meter.hpp"
 
 namespace inbox::actors {
 
@@ -64,10 +65,11 @@ private:
   duration run_next(connection& database) {
     using std::chrono::steady_clock;
     const auto which = budget_.next();
-    const auto begun = steady_clock::now();
-    if (budget_.due(which) <= begun) {
+    if (budget_.due(which) <= steady_clock::now()) {
+      meter_.start(database);
       const auto went = looks_[which](database);
       const auto ended = steady_clock::now();
+      const auto begun = ended - meter_.cost();
       went ? budget_.end(which, begun, ended)
            : budget_.fail(which, begun, ended);
     }
@@ -78,6 +80,7 @@ private:
   std::deque<look> looks_; ///< One may add others while it runs.
   const sink on_gone_;
   look_budget budget_{looks_.size()};
+  store::cost_meter meter_;
   private_system system_;
   const std::shared_ptr<connection_pool> own_pool_
     = std::make_shared<connection_pool>();

@@ -39,9 +39,9 @@ CAF_TEST(a look below the mark that takes long holds up nobody) {
   send(claims, credit{10});
   answer(0);
   CAF_CHECK(!watch->is_quiet);
-  advance(999ms);
+  advance(499ms);
   CAF_CHECK(heard.wants.empty());
-  advance(1ms); // ten times as long as the last one took
+  advance(1ms); // the longest first pause
   const auto look = take();
   CAF_CHECK(!look.order.since);
   CAF_CHECK_EQUAL(look.order.limit, 5u);
@@ -51,7 +51,7 @@ CAF_TEST(a look below the mark that takes long holds up nobody) {
   answer(0);
   advance(200ms);
   send(claims, claimed{look.order, 5, 0});
-  advance(1999ms);
+  advance(999ms);
   CAF_CHECK(heard.wants.empty());
   advance(1ms);
   CAF_CHECK(!heard.wants.at(0).order.since); // for the wake's sake
@@ -64,14 +64,14 @@ CAF_TEST(a look below the mark that takes long holds up nobody) {
 CAF_TEST(a queue that no lookout may probe polls at its mark) {
   constexpr time_point due{1h};
   watch->is_kept = true;
-  start({.poll_interval = 1s, .most = 10, .allowed = 2}, true);
+  start({.poll_interval = 400ms, .most = 10, .allowed = 2}, true);
   send(claims, credit{10});
-  advance(1s); // the next look below the mark waits ten times as long
+  advance(1s); // the next look below the mark waits half a second
   answer(10, due);
   send(claims, credit{10});
   answer(0);
   CAF_CHECK(!watch->is_quiet);
-  advance(1s);
+  advance(400ms);
   CAF_CHECK(take().order.since == due);
 }
 

@@ -46,7 +46,7 @@ CAF_TEST(looks take a hundredth of the time however long each is) {
                            {5s, 900ms, 80ms, 1ms},
                            std::vector<duration>(200, 30ms)}) {
     const auto seen = watch(each);
-    CAF_CHECK_LESS(seen.share, 0.0105); // the first round is one too many
+    CAF_CHECK_LESS(seen.share, 0.013); // the first pauses are short
     CAF_CHECK_GREATER(*std::ranges::min_element(seen.looks), 1);
   }
 }
@@ -63,14 +63,25 @@ CAF_TEST(a look that failed is tried again soon) {
   CAF_CHECK(budget.due(0) == begin + 1ms + 2s);
 }
 
-CAF_TEST(a look that always fails after long takes its hundredth) {
+CAF_TEST(a look that always fails after long waits longer each time) {
   actors::look_budget budget{1};
   const instant begin{1h};
   budget.fail(0, begin, begin + 30s);
-  CAF_CHECK(budget.due(0) == begin + 330s);
-  for (int i = 0; i < 9; ++i)
+  CAF_CHECK(budget.due(0) == begin + 32s);
+  for (int i = 0; i < 20; ++i)
     budget.fail(0, begin, begin + 30s);
-  CAF_CHECK(budget.due(0) == begin + 3030s);
+  CAF_CHECK(budget.due(0) == begin + 30s + 15min);
+}
+
+CAF_TEST(a wait for a lock delays no count) {
+  actors::look_budget budget{2};
+  const instant begin{1h};
+  for (int i = 0; i < 2; ++i) {
+    budget.end(0, begin - 20s, begin);
+    budget.end(1, begin - 1ms, begin);
+    CAF_CHECK(budget.due(0) == begin + 2s);
+    CAF_CHECK(budget.due(1) == begin + 2s);
+  }
 }
 
 CAF_TEST(a look that is refused for good comes once a minute) {

@@ -15,10 +15,10 @@ CAF_TEST(the next look waits ten times as long as the last one took) {
   look_pace pace;
   pace.begin(1, noon);
   CAF_CHECK(!pace.next());
-  pace.end(2, noon, noon + 1s); // another claim
+  pace.end(2, noon, noon + 10ms); // another claim
   CAF_CHECK(!pace.next());
-  pace.end(1, noon, noon + 2s);
-  CAF_CHECK(pace.next() == noon + 22s);
+  pace.end(1, noon, noon + 20ms);
+  CAF_CHECK(pace.next() == noon + 220ms);
   CAF_CHECK(pace.is_long());
 }
 
@@ -26,6 +26,11 @@ CAF_TEST(no row below the mark is hidden for more than a minute) {
   look_pace pace;
   pace.begin(1, noon);
   pace.end(1, noon, noon + 30s);
+  CAF_CHECK(pace.is_due(noon + 31s)); // it may have waited for a lock
+  for (int i = 0; i < 10; ++i) {
+    pace.begin(1, noon);
+    pace.end(1, noon, noon + 30s);
+  }
   CAF_CHECK(pace.next() == noon + 90s);
 }
 
