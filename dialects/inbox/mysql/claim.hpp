@@ -31,7 +31,7 @@ sql::fragment from_index(const table& t, std::string_view index);
 statement head_claim(const inbox::dialect& speaks, const table& t,
                      std::string_view index);
 
-/// A claim that begins after the bound id; see `resumable_claims`.
+/// A claim that begins after the bound id, for `claim_order::after`.
 statement resumed_claim(const inbox::dialect& speaks, const table& t,
                         std::uint32_t limit, std::string_view index);
 

@@ -4,14 +4,13 @@
 #include "inbox/mysql/product.hpp"
 #include "inbox/mysql/session.hpp"
 #include "inbox/statements/driver.hpp"
-#include "inbox/statements/resumable_claims.hpp"
 
 namespace inbox::mysql {
 
 /// One session with a MySQL or MariaDB server over mysql-connector-c++. It
 /// prepares each statement once and speaks UTC, and works at READ COMMITTED
 /// unless a table opens transactions otherwise.
-class connection final : public inbox::connection, public resumable_claims {
+class connection final : public inbox::connection {
 public:
   /// @param found the product that the sessions of the same pool met.
   connection(address where, session_settings settings, shared_product found,
@@ -25,9 +24,7 @@ public:
   ///          refuses what is written at READ COMMITTED.
   expected<void> prepare(const shared_statements& statements) override;
   trip_result run(const trip& request, time_point now) override;
-  void claim_after(std::optional<value> id) override {
-    session_.claim_after = std::move(id);
-  }
+  bool resumes_claims() const noexcept override { return true; }
 
   /// Runs one statement. For a text that ends in `gives_last_ids` it answers
   /// the ids that the server made for the new rows. An insert of many rows that

@@ -10,8 +10,8 @@
 #include "inbox/sql/fetch.hpp"
 #include "inbox/sql/lent_trip.hpp"
 #include "inbox/sql/lists.hpp"
+#include "inbox/statements/claim_variant.hpp"
 #include "inbox/statements/key_turn.hpp"
-#include "inbox/statements/queue_marks.hpp"
 #include "inbox/store/lock_waits.hpp"
 
 namespace inbox::mysql {
@@ -72,7 +72,8 @@ expected<bool> take_turn(session& on, const statement_set& set) {
 
 expected<answer> run_key_claim(session& on, const key_claim& claim,
                                const sql::bindings& values,
-                               const std::optional<count_column>& counts) {
+                               const std::optional<count_column>& counts,
+                               bool skips_keyless) {
   auto found = on.run(claim.window, values, counts);
   if (!found || found->rows->size() == claim.rows)
     return found;
@@ -81,7 +82,7 @@ expected<answer> run_key_claim(session& on, const key_claim& claim,
     return behind;
   if (behind->rows->size() == 0)
     return found;
-  auto all = on.run(values.since ? claim.keyed : claim.all, values, counts);
+  auto all = on.run(skips_keyless ? claim.keyed : claim.all, values, counts);
   // Only the window has jobs without a key, if they were skipped.
   return all && all->rows->size() <= found->rows->size() ? found : all;
 }
@@ -216,6 +217,29 @@ expected<answer> run_turns(session& on, const prepared_queue& with,
   return answer{.rows = std::move(*all).finish()};
 }
 
+expected<answer> select_jobs(session& on, const prepared_queue& with,
+                             const claim_order& order,
+                             const sql::bindings& values) {
+  using enum claim_variant;
+  const auto& sized = with.claim(order.limit);
+  const auto counts = with.set().claims_counted() ? std::nullopt
+                                                  : with.counts();
+  switch (variant_of(with.set(), order)) {
+    case turns:
+    case turns_of_heads: return run_turns(on, with, *order.turns, values);
+    case heads:
+      return run_key_claim(on, *with.claim_by_key(order.limit), values, counts,
+                           order.skips_keyless && sized.marked);
+    case after_id: return run_resumed_claim(on, with, *order.after, values);
+    case from_due_time: return on.run(sized.beginning(true), values, counts);
+    case plain:
+    case fifo_head:
+    case by_priority:
+    case outbox: break;
+  }
+  return on.run(sized.text, values, counts);
+}
+
 /// Waits briefly for one of the first due jobs, by its id. A claim that waited
 /// itself would hold an index entry, and deadlock with the job's sender.
 expected<answer>
@@ -242,7 +266,6 @@ expected<claimed_rows> claim_rows(session& on, prepared_queue& with,
                                   const claim_order& order, time_point now) {
   const auto& set = with.set();
   const auto& text = with.claim(order.limit);
-  const auto start = queue_marks::start_of(set.of());
   const sql::bindings values{
     .of = set.of(),
     .now = now,
@@ -250,19 +273,13 @@ expected<claimed_rows> claim_rows(session& on, prepared_queue& with,
     .limit = order.limit,
     .since = order.since,
     .bounds = with.bounds(),
-    .start = start.get()};
+    .start = order.start.get()};
   const auto has_turn = take_turn(on, set);
   if (!has_turn)
     return tl::make_unexpected(has_turn.error());
-  const auto counts = set.claims_counted() ? std::nullopt : with.counts();
-  const auto* by_key = with.claim_by_key(order.limit);
   const auto select = [&] {
-    return !*has_turn    ? answer{.rows = std::make_shared<row_set>()}
-           : order.turns ? run_turns(on, with, *order.turns, values)
-           : by_key      ? run_key_claim(on, *by_key, values, counts)
-           : on.claim_after
-             ? run_resumed_claim(on, with, *on.claim_after, values)
-             : on.run(text.beginning(order.since.has_value()), values, counts);
+    return *has_turn ? select_jobs(on, with, order, values)
+                     : answer{.rows = std::make_shared<row_set>()};
   };
   auto found = sql::may_wait_for_lock(set.of(), sql::lock_waiter::claim)
                  ? select_after_wait(on, set.of(), select)

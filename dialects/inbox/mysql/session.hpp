@@ -18,7 +18,6 @@ struct session {
   std::vector<sql::keyed_row> keyed{}; ///< rows whose keys it has locked
   bool has_turn = false;              ///< of the FIFO group that it claims from
   inbox::connection* owner = nullptr; ///< lent to the table's functions
-  std::optional<value> claim_after{}; ///< see `resumable_claims`
   bool previews_claim = false; ///< `run` reads a claim's rows without locks
 
   /// What is known of a queue. The server is asked now if it is not known yet.
@@ -43,7 +42,8 @@ using conflict_retries = sql::conflict_retries<session>;
 /// @returns the rows of the statement that found most.
 expected<answer> run_key_claim(session& on, const key_claim& claim,
                                const sql::bindings& values,
-                               const std::optional<count_column>& counts);
+                               const std::optional<count_column>& counts,
+                               bool skips_keyless = false);
 
 /// Gives the turn of a FIFO group back, once the transaction that claimed is
 /// over, and nothing is in work by it.

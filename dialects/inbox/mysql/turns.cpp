@@ -33,6 +33,17 @@ index_advice turn_index(const inbox::dialect& speaks, const table& jobs) {
                     + ") LOCK = NONE;"};
 }
 
+/// The index of turns may be missing, so the preview cannot force it. With an
+/// equality, the server would walk the claim index for a key that has many
+/// jobs. A range keeps the key in the order, which only the index of turns has.
+statement preview_of_turn(const inbox::dialect& speaks,
+                          const key_terms& terms) {
+  return scan_of_keys(
+    speaks, terms,
+    expression(terms.key, "(($ >= ? AND $ <= ?) OR (? IS NULL AND $ IS NULL))",
+               bound_turn(turn_part::key)));
+}
+
 } // namespace
 
 turn_statements turns_of(const inbox::dialect& speaks,
@@ -47,20 +58,17 @@ turn_statements turns_of(const inbox::dialect& speaks,
                         .is_due = mysql::is_due(jobs),
                         .is_free = not_leased(jobs),
                         .running_keys = {}};
-  const fragment due = [&](writer& out) {
-    out.put(select_free_jobs(
-      terms, is_ordered(queue) ? id_and_key(jobs) : before_claim(jobs),
-      expression(terms.key, "$ <=> ?", bound_turn(turn_part::key)),
-      due_order(jobs)));
-    out.text(" LIMIT ").put(bound_turn(turn_part::jobs));
-  };
+  const auto due = select_jobs_of_turn(
+    terms, is_ordered(queue) ? id_and_key(jobs) : before_claim(jobs),
+    "$ <=> ?");
   return {
     .claim
     = is_ordered(queue)
         ? claim_of_heads(speaks, jobs, key_index, due)
         : writer{speaks}.put(due).text(" FOR UPDATE SKIP LOCKED").finish(),
     .scans = scans_by_job(speaks, terms),
-    .index = turn_index(speaks, jobs)};
+    .index = turn_index(speaks, jobs),
+    .preview = preview_of_turn(speaks, terms)};
 }
 
 } // namespace inbox::mysql

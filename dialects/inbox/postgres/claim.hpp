@@ -56,7 +56,7 @@ statement partitioned_lease_claim(const inbox::dialect& speaks, const table& t,
 statement row_lock_claim(const inbox::dialect& speaks, const table& t,
                          std::uint32_t limit, sql::from begin);
 
-/// A `row_lock_claim` that begins after the bound id; see `resumable_claims`.
+/// A `row_lock_claim` that begins after the bound id.
 statement resumed_claim(const inbox::dialect& speaks, const table& t,
                         std::uint32_t limit);
 

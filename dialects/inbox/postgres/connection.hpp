@@ -8,7 +8,6 @@
 #include "inbox/postgres/pooler.hpp"
 #include "inbox/postgres/session.hpp"
 #include "inbox/statements/driver.hpp"
-#include "inbox/statements/resumable_claims.hpp"
 #include "inbox/table/own_dialect.hpp"
 
 namespace inbox::postgres {
@@ -19,7 +18,7 @@ class lent_session;
 /// once, sends values in their binary form, and a trip's statements without
 /// waiting for each answer. It speaks UTC and UTF-8, and works at READ
 /// COMMITTED unless a table opens transactions otherwise.
-class connection final : public inbox::connection, public resumable_claims {
+class connection final : public inbox::connection {
 public:
   connection(address where, session_settings settings,
              shared_pooling through = std::make_shared<pooling>(),
@@ -29,9 +28,7 @@ public:
   expected<server_facts> open() override;
   expected<void> prepare(const shared_statements& statements) override;
   trip_result run(const trip& request, time_point now) override;
-  void claim_after(std::optional<value> id) override {
-    session_.claim_after = std::move(id);
-  }
+  bool resumes_claims() const noexcept override { return true; }
   std::optional<std::vector<trip_result>>
   run_as_one(std::span<const trip* const> requests, time_point now) override;
   expected<std::vector<std::size_t>> probe(std::span<const probe_order> all,

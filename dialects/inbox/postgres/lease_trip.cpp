@@ -150,7 +150,7 @@ private:
           if (!std::ranges::count(texts, s.text))
             texts.push_back(s.text);
     if (request_.claim)
-      texts.push_back(on_.partitions.choose(set_, *request_.claim).text);
+      texts.push_back(claim_text(on_, set_, *request_.claim).text);
     // A statement that is refused here reports it where it is used.
     on_.statements.prepare(texts, on_.until());
   }

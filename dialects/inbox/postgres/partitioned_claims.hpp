@@ -18,21 +18,17 @@ namespace inbox::postgres {
 /// and costs the server about a tenth more.
 class partitioned_claims {
 public:
-  /// The statement to run for this order.
-  const statement& choose(const statement_set& queue,
-                          const claim_order& order) {
-    if (order.turns)
-      return queue.turns()->claim;
-    const auto& sized = queue.claim(order.limit);
-    const auto& usual = sized.beginning(order.since.has_value());
+  /// The statement to run for this claim of the queue.
+  const statement& choose(const statement_set& queue, const sized_claim& sized,
+                          sql::from begin) {
+    const auto& usual = sized.beginning(begin == sql::from::mark);
     if (tables_.empty() || !tables_.contains(name_of(queue))
         || !is_single_table_claim(usual))
       return usual;
     const auto [found, is_new] = claims_.try_emplace(usual.text);
     if (is_new)
-      found->second = partitioned_lease_claim(
-        dialect{}, queue.description(), sized.limit,
-        &usual == &sized.text ? sql::from::start : sql::from::mark);
+      found->second = partitioned_lease_claim(dialect{}, queue.description(),
+                                              sized.limit, begin);
     return found->second;
   }
 

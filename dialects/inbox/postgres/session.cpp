@@ -7,7 +7,8 @@
 #include "inbox/sql/contended_jobs.hpp"
 #include "inbox/sql/fetch.hpp"
 #include "inbox/sql/lists.hpp"
-#include "inbox/statements/queue_marks.hpp"
+#include "inbox/statements/claim_variant.hpp"
+#include "inbox/statements/key_turn.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox::postgres {
@@ -181,11 +182,8 @@ constexpr std::string_view plan_by_index
   = "SELECT set_config('jit', 'off', true), set_config('enable_bitmapscan', "
     "'off', true), set_config('enable_seqscan', 'off', true)";
 
-const statement& claim_text(session& on, const statement_set& set,
-                            const claim_order& order) {
-  if (!on.claim_after)
-    return on.partitions.choose(set, order);
-  const auto& usual = set.claim(order.limit);
+const statement& resumed_text(session& on, const statement_set& set,
+                              const sized_claim& usual) {
   const auto [found, is_new] = on.resumed_claims.try_emplace(usual.text.text);
   if (is_new)
     found->second = resumed_claim(dialect{}, set.description(), usual.limit);
@@ -206,11 +204,30 @@ const statement& maybe_waiting(session& on, const subscription& queue,
 
 } // namespace
 
+const statement& claim_text(session& on, const statement_set& set,
+                            const claim_order& order) {
+  using enum claim_variant;
+  const auto& sized = set.claim(order.limit);
+  switch (variant_of(set, order)) {
+    case turns:
+    case turns_of_heads: return set.turns()->claim;
+    case heads: return sized.beginning(order.skips_keyless);
+    case after_id: return resumed_text(on, set, sized);
+    case from_due_time:
+      return on.partitions.choose(set, sized, sql::from::mark);
+    case plain:
+    case fifo_head:
+    case by_priority:
+    case outbox: break;
+  }
+  return on.partitions.choose(set, sized, sql::from::start);
+}
+
 expected<segment> claim_steps(session& on, const trip& request, time_point now,
                               std::string_view opened_by,
                               std::pmr::memory_resource* room) {
   const auto& set = *request.statements;
-  const auto& [number, limit, since, turns] = *request.claim;
+  const auto& order = *request.claim;
   segment steps{room};
   steps.reserve(3);
   if (!opened_by.empty())
@@ -221,21 +238,21 @@ expected<segment> claim_steps(session& on, const trip& request, time_point now,
     steps.push_back({.text = set.description().kind() == form::lease
                                ? plan_by_index
                                : turn_jit_off});
-  const auto after = on.claim_after ? on.claim_after->view() : value_view{};
-  const auto start = queue_marks::start_of(set.of());
-  const auto arrays = turns ? arrays_of_turns(*turns) : std::vector<value>{};
+  const auto after = order.after ? order.after->view() : value_view{};
+  const auto arrays = order.turns ? arrays_of_turns(*order.turns)
+                                  : std::vector<value>{};
   const sql::bindings with{.of = set.of(),
                            .now = now,
                            .lease_end = lease_end(now, set.of().settings.lease),
-                           .limit = limit,
-                           .since = since,
-                           .ids = {&after, on.claim_after ? 1U : 0U},
-                           .start = start.get(),
+                           .limit = order.limit,
+                           .since = order.since,
+                           .ids = {&after, order.after ? 1U : 0U},
+                           .start = order.start.get(),
                            .turn = arrays};
   if (auto added = add_steps(steps, on, set.at(event::guard), with); !added)
     return tl::make_unexpected(added.error());
-  const auto& claim = maybe_waiting(on, set.of(),
-                                    claim_text(on, set, *request.claim), steps);
+  const auto& claim = maybe_waiting(on, set.of(), claim_text(on, set, order),
+                                    steps);
   return add_step(steps, on, claim, with).map([&] { return std::move(steps); });
 }
 

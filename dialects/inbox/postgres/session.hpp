@@ -29,7 +29,6 @@ struct session {
   std::vector<sql::keyed_row> keyed;  ///< rows whose keys it has locked
   inbox::connection* owner = nullptr; ///< lent to the table's functions
   bool is_utf8 = true;                ///< The database stores any character.
-  std::optional<value> claim_after;   ///< see `resumable_claims`
   /// The claims that begin after an id, by the text that they replace.
   std::map<std::string, statement> resumed_claims;
   /// The claims that wait for locks, by the text that they replace.
@@ -96,6 +95,10 @@ expected<void> add_steps(segment& to, session& on,
 /// The result of a segment that commits: `errc::outcome_unknown` if it was sent
 /// and the server's reply did not arrive.
 expected<void> commit_result(const segment_result& came);
+
+/// The statement that carries out an order.
+const statement& claim_text(session& on, const statement_set& set,
+                            const claim_order& order);
 
 /// The claim that a trip orders, with a text of the size that fits best.
 /// @param opened_by is sent before the claim; empty for nothing.

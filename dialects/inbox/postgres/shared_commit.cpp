@@ -23,7 +23,7 @@ void add_texts(session& on, const trip& request,
     return;
   for (const auto& text : set.at(event::guard))
     to.push_back(text.text);
-  to.push_back(on.partitions.choose(set, *request.claim).text);
+  to.push_back(claim_text(on, set, *request.claim).text);
 }
 
 /// Prepares what is not known yet. That waits for a table that somebody has

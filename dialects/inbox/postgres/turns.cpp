@@ -87,6 +87,13 @@ statement claim_for_turns(const inbox::dialect& speaks,
   });
 }
 
+statement preview_of_turns(const inbox::dialect& speaks, const table& jobs) {
+  writer out{speaks};
+  put_turn_rows(jobs, out.text("SELECT inbox_job.*"));
+  out.text(", LATERAL (").put(select_turn(jobs, key_and_due_order(jobs)));
+  return out.text(") AS inbox_job").finish();
+}
+
 /// Each step of the recursion reads the first due job of the next key.
 /// @param after the indexed key that the scan begins after; may be empty.
 statement scan_by_key(const inbox::dialect& speaks, const table& jobs,
@@ -144,7 +151,8 @@ turn_statements turns_of(const inbox::dialect& speaks,
                         .claim = claim_for_turns(speaks, queue),
                         .scans = {scan_by_key(speaks, jobs, {}),
                                   scan_by_key(speaks, jobs, literal("''")),
-                                  scan_by_key(speaks, jobs, bound_key)}};
+                                  scan_by_key(speaks, jobs, bound_key)},
+                        .preview = preview_of_turns(speaks, jobs)};
   put_turn_index(turns, speaks, jobs);
   return turns;
 }

@@ -1,5 +1,6 @@
 #include "inbox/sql/key_order.hpp"
 
+#include "inbox/statements/claim_variant.hpp"
 #include "inbox/statements/plan_hints.hpp"
 #include "inbox/table/standard_table.hpp"
 
@@ -56,8 +57,7 @@ void put_keyless_jobs(writer& out, const key_terms& terms, std::uint32_t limit,
 } // namespace
 
 bool is_ordered(const subscription& queue) {
-  return queue.settings.ordered_by_key && !queue.description.only_row()
-         && queue.description.has(column_role::partition_key);
+  return claims_heads(queue);
 }
 
 subscription without_key_order(subscription queue) {

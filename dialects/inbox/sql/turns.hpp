@@ -25,7 +25,19 @@ fragment select_free_jobs(const key_terms& terms, std::vector<fragment> columns,
 /// The key and the claim order, as a scan selects and sorts them.
 std::vector<fragment> key_and_due_order(const table& jobs);
 
-/// The scans of a database that sorts NULL first, and reads a few jobs in each.
+/// Selects `columns` of the jobs of the bound turn, in claim order.
+/// @param same_key a string literal that compares the key `$` with `?`, and is
+///        true if both are NULL.
+fragment select_jobs_of_turn(const key_terms& terms,
+                             std::vector<fragment> columns,
+                             std::string_view same_key);
+
+/// Reads `turn_part::jobs` due jobs without a lease that meet `of_keys`, by key
+/// and in claim order. They may all have one key.
+statement scan_of_keys(const dialect& speaks, const key_terms& terms,
+                       const fragment& of_keys);
+
+/// The scans of a database that sorts NULL first.
 std::array<statement, 3> scans_by_job(const dialect& speaks,
                                       const key_terms& terms);
 

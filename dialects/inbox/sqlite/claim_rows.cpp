@@ -154,8 +154,7 @@ expected<selected_rows> select_rows(prepared_queue& with, sql::bindings values,
   // be free by now.
   if (auto dropped = keys.drop_claim(); !dropped)
     return tl::make_unexpected(dropped.error());
-  const auto [limit, select] = with.claim(order.limit,
-                                          values.since.has_value());
+  const auto [limit, select] = with.claim(order);
   values.limit = has_keys ? all_rows : limit;
   auto* taken = has_keys ? &keys : nullptr;
   row_set::builder rows{names_of(t)};
@@ -164,7 +163,7 @@ expected<selected_rows> select_rows(prepared_queue& with, sql::bindings values,
   for (std::size_t i = 0; done && order.turns && i < order.turns->size(); ++i) {
     const auto bound = values_of_turn((*order.turns)[i]);
     values.turn = bound;
-    done = read_selected(with.turn_claim(), values, order.limit, taken, rows);
+    done = read_selected(select, values, order.limit, taken, rows);
   }
   if (!done)
     return tl::make_unexpected(done.error());

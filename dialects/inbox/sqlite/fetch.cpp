@@ -42,7 +42,7 @@ tl::unexpected<failure> at(event what, const failure& why) {
 expected<claimed_rows> take_rows(prepared_queue& with, sql::bindings values,
                                  const claim_order& order) {
   values.limit = order.limit;
-  auto rows = run(with.claim(order.limit).select, values, with.description());
+  auto rows = run(with.claim(order).select, values, with.description());
   if (!rows)
     return at(event::claim, rows.error());
   return claimed_rows{.number = order.number,
@@ -78,8 +78,8 @@ expected<void> check_columns(prepared_queue& with) {
   const auto& set = with.set();
   // A claim that selects rows does so by the names of the description.
   if (!set.claims_by(event::acquire))
-    if (auto good = check_returned(set, event::claim,
-                                   with.claim(1).select.text.columns());
+    if (auto good = check_returned(
+          set, event::claim, with.claim({.limit = 1}).select.text.columns());
         !good)
       return good;
   for (const auto e : {event::lock, event::unlock})

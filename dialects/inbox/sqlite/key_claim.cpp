@@ -110,13 +110,8 @@ turn_statements turns_of(const inbox::dialect& speaks,
                          const std::vector<fragment>& columns) {
   const auto& jobs = queue.description;
   const auto terms = terms_of(jobs);
-  const fragment due = [&](writer& out) {
-    out.put(select_free_jobs(
-      terms, is_ordered(queue) ? id_and_key(jobs) : columns,
-      expression(terms.key, "$ IS ?", bound_turn(turn_part::key)),
-      sql::due_order(jobs)));
-    out.text(" LIMIT ").put(bound_turn(turn_part::jobs));
-  };
+  const auto due = select_jobs_of_turn(
+    terms, is_ordered(queue) ? id_and_key(jobs) : columns, "$ IS ?");
   writer claim{speaks};
   if (is_ordered(queue)) {
     claim.text("SELECT ").list(columns).text(" FROM (");
@@ -127,7 +122,10 @@ turn_statements turns_of(const inbox::dialect& speaks,
   }
   return {.claim = claim.finish(),
           .scans = scans_by_job(speaks, terms),
-          .index = turn_index(speaks, jobs)};
+          .index = turn_index(speaks, jobs),
+          .preview = scan_of_keys(
+            speaks, terms,
+            expression(terms.key, "$ IS ?", bound_turn(turn_part::key)))};
 }
 
 void put_key_claims(statement_set& set, const inbox::dialect& speaks,

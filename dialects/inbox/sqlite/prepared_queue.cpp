@@ -3,6 +3,7 @@
 #include "inbox/sql/lists.hpp"
 #include "inbox/sqlite/claim_rows.hpp"
 #include "inbox/sqlite/dialect.hpp"
+#include "inbox/statements/claim_variant.hpp"
 #include "inbox/statements/key_turn.hpp"
 
 namespace inbox::sqlite {
@@ -85,12 +86,25 @@ ready_statement* prepared_queue::at_once(event e) noexcept {
   return found.empty() ? nullptr : &found.front();
 }
 
-prepared_queue::sized prepared_queue::claim(std::uint32_t wanted,
-                                            bool at_mark) noexcept {
-  const auto& chosen = set_->claim(wanted);
+prepared_queue::sized prepared_queue::claim(const claim_order& order) {
+  using enum claim_variant;
+  const auto& chosen = set_->claim(order.limit);
   const auto at = static_cast<std::size_t>(&chosen - set_->claims().data());
-  auto& from = at_mark && chosen.marked ? marked_claims_ : claims_;
-  return {chosen.limit == 0 ? wanted : chosen.limit, from[at]};
+  const auto limit = chosen.limit == 0 ? order.limit : chosen.limit;
+  switch (variant_of(*set_, order)) {
+    case turns:
+    case turns_of_heads: return {limit, turn_claim_.front()};
+    case heads:
+      return {limit, order.skips_keyless && chosen.marked ? marked_claims_[at]
+                                                          : claims_[at]};
+    case from_due_time: return {limit, marked_claims_[at]};
+    case plain:
+    case after_id:
+    case fifo_head:
+    case by_priority:
+    case outbox: break;
+  }
+  return {limit, claims_[at]};
 }
 
 expected<prepared_queue*> prepared_queues::of(open_file& in,

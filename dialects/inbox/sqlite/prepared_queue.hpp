@@ -42,9 +42,8 @@ public:
     ready_statement& select;
   };
 
-  /// The claim to run for that many rows.
-  /// @param at_mark it may begin at a mark, where there is a text for that.
-  sized claim(std::uint32_t wanted, bool at_mark = false) noexcept;
+  /// The claim to run for an order. With turns, it runs once for each.
+  sized claim(const claim_order& order);
 
   /// Where a claim may begin that need not look at all rows.
   /// @param since the mark that it was given. Claims in turn have come further
@@ -54,9 +53,6 @@ public:
     return since && reached_ ? std::max(since, reached_) : since;
   }
 
-  /// The claim for one key's turn. @pre The queue has `statement_set::turns`.
-  ready_statement& turn_claim() noexcept { return turn_claim_.front(); }
-
   /// A claim has taken all rows it asked for, up to this due time.
   void reach(std::optional<time_point> due) noexcept { reached_ = due; }
 
@@ -64,7 +60,8 @@ public:
   /// time with an offset east of Greenwich sorts among them, so a sweep reads
   /// them: in every claim while that is cheap, else a fiftieth of the time.
   bool skips_delayed(instant now) const noexcept {
-    return is_standard_ && sweeps_.cost() >= 1ms && !sweeps_.is_due(now);
+    return is_standard_table(description()) && sweeps_.cost() >= 1ms
+           && !sweeps_.is_due(now);
   }
   void on_sweep(instant::duration cost, instant now) noexcept {
     sweeps_.on_run(cost, now);
@@ -76,9 +73,7 @@ public:
 
 private:
   prepared_queue(const shared_statements& from, log_sink log)
-    : set_{from},
-      unreadable_{from, std::move(log)},
-      is_standard_{is_standard_table(from->description())} {}
+    : set_{from}, unreadable_{from, std::move(log)} {}
   expected<void> prepare(open_file& in);
   expected<void> add(open_file& in, event e, const statement& s,
                      std::size_t rows, std::vector<ready_statement>& to);
@@ -91,7 +86,6 @@ private:
   std::vector<ready_statement> turn_claim_;    ///< 1 or none
   std::optional<time_point> reached_;
   unreadable_times unreadable_;
-  bool is_standard_;
   cost_pace sweeps_{50};
 };
 

@@ -165,7 +165,9 @@ expected<void> trip_run::in_transaction() {
 expected<bool> trip_run::probe() {
   auto values = bound();
   values.since = with_.begin_at(request_.claim->since);
-  const auto [limit, select] = with_.claim(1, values.since.has_value());
+  auto order = *request_.claim;
+  order.limit = 1;
+  const auto [limit, select] = with_.claim(order);
   values.limit = limit;
   auto found = select.bind(values).and_then([&] { return select.text.step(); });
   select.text.reset();

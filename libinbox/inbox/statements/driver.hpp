@@ -104,6 +104,9 @@ public:
                                            std::span<const value> values) {
     return execute(text, values).map([](const execution&) {});
   }
+
+  /// Whether claims can begin after `claim_order::after`. Any thread.
+  virtual bool resumes_claims() const noexcept { return false; }
 };
 
 /// Told by the database: there are new rows.

@@ -1,9 +1,6 @@
 #pragma once
 
-#include <optional>
-
 #include "inbox/statements/statement_set.hpp"
-#include "inbox/values/value.hpp"
 
 namespace inbox {
 
@@ -18,17 +15,5 @@ inline bool has_resumable_claims(const statement_set& queue) {
          && !jobs.has(column_role::priority) && !jobs.is_fifo()
          && !settings.ordered_by_key && !settings.workers_by_key && !is_custom;
 }
-
-/// Implemented by a `connection` whose claims can begin after a given id.
-class resumable_claims {
-public:
-  virtual ~resumable_claims() = default;
-
-  /// Until the next call, claims take only rows with a higher id. Without an
-  /// id they begin at the lowest one again.
-  /// @pre no trip is running, and the claims are of a queue for which
-  ///      `has_resumable_claims` is true.
-  virtual void claim_after(std::optional<value> id) = 0;
-};
 
 } // namespace inbox

@@ -20,7 +20,8 @@ struct sized_claim {
   statement text;
   /// The same from `placeholder::meaning::low_water_mark` on; none where the
   /// claim order does not begin with the due time, or the database gains
-  /// nothing by it.
+  /// nothing by it. With `ordered_by_key`, it is the claim for
+  /// `claim_order::skips_keyless` instead.
   std::optional<statement> marked = std::nullopt;
 
   /// The text to run, from a mark on if it can.

@@ -46,8 +46,7 @@ expected<table> standard_outbox(std::string_view name) {
 }
 
 bool is_standard_outbox(const table& description) {
-  const auto standard = table::make(standard_outbox_spec(description.name()));
-  return standard && *standard == description;
+  return description.layout() == table_layout::standard_outbox;
 }
 
 table_spec debezium_outbox_spec(const table_name& name,

@@ -72,8 +72,7 @@ table_spec standard_spec(const table_name& name) {
 }
 
 bool is_standard_table(const table& description) {
-  const auto standard = table::make(standard_spec(description.name()));
-  return standard && *standard == description;
+  return description.layout() == table_layout::standard_jobs;
 }
 
 expected<subscription> standard_queue(std::string name,

@@ -6,6 +6,8 @@
 
 #include "inbox/table/detail/insert_values.hpp"
 #include "inbox/table/detail/status_values.hpp"
+#include "inbox/table/outbox_tables.hpp"
+#include "inbox/table/standard_table.hpp"
 
 namespace inbox {
 
@@ -205,6 +207,23 @@ auto on_table(Refused&& refused, const table_name& name) {
 } // namespace
 
 expected<table> table::make(table_spec spec) {
+  auto made = make_described(std::move(spec));
+  if (made)
+    made->find_layout();
+  return made;
+}
+
+void table::find_layout() {
+  layout_ = table_layout::described;
+  const bool has_status = has(column_role::status);
+  const auto standard = make_described(
+    has_status ? standard_spec(name_) : standard_outbox_spec(name_));
+  if (standard && *standard == *this)
+    layout_ = has_status ? table_layout::standard_jobs
+                         : table_layout::standard_outbox;
+}
+
+expected<table> table::make_described(table_spec spec) {
   auto name = table_name::make(spec.schema, spec.name);
   if (!name)
     return tl::make_unexpected(std::move(name).error());
@@ -263,12 +282,14 @@ expected<table> table::with_custom(std::vector<custom_event> more) const {
   if (auto checked = detail::check_inserts(made); !checked)
     return on_table(std::move(checked), name_);
   made.choose_claimed();
+  made.find_layout();
   return made;
 }
 
 table table::with_row_alone(value id) const {
   auto made = *this;
   made.only_row_ = std::move(id);
+  made.layout_ = table_layout::described;
   made.fifo_ = false;
   std::erase_if(made.columns_,
                 [](const table_column& c) { return !ends_rows(c.role); });

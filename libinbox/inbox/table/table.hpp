@@ -57,6 +57,13 @@ struct table_spec {
   std::int64_t attempts_from = 1;
 };
 
+/// Whether a description is that of a table which `migrate` creates.
+enum class table_layout : std::uint8_t {
+  described,       ///< any other table, or one with custom events
+  standard_jobs,   ///< see `standard_spec`
+  standard_outbox, ///< see `standard_outbox_spec`
+};
+
 /// A checked description of a table: columns by role, form, clock. Immutable;
 /// equal descriptions give equal statements (C-007). Copies are cheap enough
 /// for start, not for a row's path.
@@ -82,6 +89,8 @@ public:
   const job_statuses& status_values() const noexcept { return status_values_; }
   /// The attempt column's value in a new row: 0 or 1.
   std::int64_t attempts_from() const noexcept { return attempts_from_; }
+  /// Which standard table this is, under any name.
+  table_layout layout() const noexcept { return layout_; }
 
   /// Every column, in description order.
   std::span<const table_column> columns() const noexcept;
@@ -137,6 +146,8 @@ public:
 
 private:
   table() = default;
+  static expected<table> make_described(table_spec spec);
+  void find_layout();
   void arrange();
   void choose_claimed();
 
@@ -154,6 +165,7 @@ private:
   std::optional<value> only_row_;
   job_statuses status_values_;
   std::int64_t attempts_from_ = 1;
+  table_layout layout_ = table_layout::described;
 };
 
 } // namespace inbox
