@@ -32,11 +32,15 @@ std::string claim_title(std::uint32_t limit) {
 
 std::vector<shown> all_statements(const inbox::statement_set& set) {
   std::vector<shown> all;
+  const auto* marked_title
+    = set.of().settings.ordered_by_key
+        ? ", without the search for jobs that have no key"
+        : ", starting at the low-water mark";
   for (const auto& c : set.claims()) {
     all.push_back({claim_title(c.limit), inbox::event::claim, c.text});
     if (c.marked)
-      all.push_back({claim_title(c.limit) + ", starting at the low-water mark",
-                     inbox::event::claim, *c.marked});
+      all.push_back(
+        {claim_title(c.limit) + marked_title, inbox::event::claim, *c.marked});
   }
   if (const auto* turns = set.turns()) {
     all.push_back({"claim, for the keys whose turn it is", inbox::event::claim,
@@ -44,6 +48,8 @@ std::vector<shown> all_statements(const inbox::statement_set& set) {
     for (const auto& scan : turns->scans)
       all.push_back(
         {"scan for keys that have due jobs", inbox::event::claim, scan});
+    all.push_back({"preview of the next jobs of keys", inbox::event::claim,
+                   turns->preview});
   }
   if (set.probe())
     all.push_back({"probe, whether a claim would find any row",

@@ -1,4 +1,4 @@
-// What is run when somebody changes rows by hand. STATEMENTS.md shows more.
+// What is run when somebody changes rows by hand.
 #define CAF_SUITE mend_statements
 #include "inbox/test/statements.hpp"
 
