@@ -45,9 +45,8 @@ inbox_library(actors
     inbox/actors/workers/actor_call_book.cpp
     inbox/actors/workers/actor_caller.cpp
     inbox/actors/queue/claimer.cpp
-    inbox/actors/queue/mark_keeper.cpp
-    inbox/actors/queue/key_scan.cpp
-    inbox/actors/queue/turn_planner.cpp
+    inbox/actors/queue/claim_surveyor.cpp
+    inbox/actors/workers/rate_table.cpp
     inbox/actors/queue/queue_runtime.cpp
     inbox/actors/queue/supervisor.cpp
     inbox/actors/queue/worker_factory.cpp

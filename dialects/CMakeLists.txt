@@ -11,6 +11,7 @@ inbox_library(sql
     inbox/sql/fifo.cpp
     inbox/sql/history.cpp
     inbox/sql/inspect.cpp
+    inbox/sql/key_counts.cpp
     inbox/sql/keyed_trip.cpp
     inbox/sql/lent_trip.cpp
     inbox/sql/lists.cpp
@@ -59,6 +60,7 @@ if(INBOX_POSTGRES)
       inbox/postgres/listener.cpp
       inbox/postgres/pipeline.cpp
       inbox/postgres/pool.cpp
+      inbox/postgres/bounded_locks.cpp
       inbox/postgres/pooler.cpp
       inbox/postgres/pqxx.cpp
       inbox/postgres/prepared.cpp

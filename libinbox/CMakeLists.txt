@@ -15,6 +15,7 @@ inbox_library(core
     inbox/admin/diagnosis.cpp
     inbox/admin/service_needs.cpp
     inbox/admin/doctor.cpp
+    inbox/admin/explain_wait.cpp
     inbox/admin/ids.cpp
     inbox/admin/jobs.cpp
     inbox/store/mend.cpp
@@ -33,8 +34,6 @@ inbox_library(core
     inbox/decisions/conclusion.cpp
     inbox/decisions/in_work.cpp
     inbox/decisions/key_limit.cpp
-    inbox/decisions/key_ring.cpp
-    inbox/decisions/permit_book.cpp
     inbox/decisions/expiry.cpp
     inbox/decisions/lease_book.cpp
     inbox/decisions/lock_book.cpp
@@ -144,6 +143,8 @@ inbox_library(core
     inbox/store/mail_send.cpp
     inbox/store/mailbox_end.cpp
     inbox/store/replies.cpp
+    inbox/store/rate_pruning.cpp
+    inbox/store/rates.cpp
     inbox/store/set_aside.cpp
     inbox/store/key_match.cpp
     inbox/store/privileges.cpp
@@ -172,6 +173,7 @@ inbox_library(core
     inbox/admin/search_cursor.cpp
     inbox/admin/search_reader.cpp
     inbox/admin/top_keys.cpp
+    inbox/admin/wait_decision.cpp
     inbox/admin/retry_now.cpp
     inbox/checks/key_order.cpp
     inbox/admin/workflow_status.cpp
@@ -179,10 +181,18 @@ inbox_library(core
     inbox/statements/claim_start.cpp
     inbox/statements/key_turn.cpp
     inbox/statements/plan_hints.cpp
-    inbox/statements/queue_marks.cpp
     inbox/store/waiting_jobs.cpp
     inbox/store/floor_survey.cpp
-    inbox/decisions/mark_plan.cpp
+    inbox/claims/claim_policy.cpp
+    inbox/claims/job_positions.cpp
+    inbox/claims/key_permits.cpp
+    inbox/claims/key_ring.cpp
+    inbox/claims/mark_plan.cpp
+    inbox/claims/permit_book.cpp
+    inbox/claims/rate_count.cpp
+    inbox/claims/scan_plan.cpp
+    inbox/claims/survey_plan.cpp
+    inbox/claims/turn_plan.cpp
     inbox/store/finished_counts.cpp
     inbox/admin/old_snapshot.cpp
     inbox/store/old_snapshot.cpp
@@ -221,6 +231,7 @@ inbox_library(core
     inbox/admin/adopt/survey.hpp
     inbox/admin/options.hpp
     inbox/admin/snapshot_holder.hpp
+    inbox/admin/wait_report.hpp
     inbox/admin/record_counts.hpp
     inbox/admin/results.hpp
     inbox/admin/search.hpp

@@ -53,7 +53,7 @@ endfunction()
 # What each layer may use: of ours, and of others. Within the core a folder is a
 # floor, and includes only those below it.
 set(core core)
-foreach(below IN ITEMS values schedule table describe settings statements store delivery transport workflow decisions checks admin steps)
+foreach(below IN ITEMS values schedule table describe settings statements store delivery transport workflow decisions claims checks admin steps)
   list(APPEND core ${below})
   set(allowed ${core})
   if(below STREQUAL "values")

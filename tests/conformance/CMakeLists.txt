@@ -63,6 +63,11 @@ if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
       results_test.cpp
       ordered_by_key_test.cpp
       fair_turns_test.cpp
+      limited_claims_test.cpp
+      wait_reason_test.cpp
+      lock_share_test.cpp
+      rate_table_test.cpp
+      claim_order_test.cpp
       debounce_test.cpp
       job_life_test.cpp
       returning_jobs_test.cpp
@@ -72,7 +77,8 @@ if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
     TIMEOUT 600)
   set_tests_properties(${conformance_SUITES} PROPERTIES
     ENVIRONMENT "INBOX_TEST_RESULTS=${CMAKE_CURRENT_BINARY_DIR}/results")
-  set_tests_properties(conformance_idle_sessions PROPERTIES RUN_SERIAL ON)
+  set_tests_properties(conformance_idle_sessions conformance_lock_share
+    PROPERTIES RUN_SERIAL ON)
   inbox_long_tests(250 conformance_mistakes)
   inbox_long_tests(100 conformance_job_life conformance_faults conformance_migrations conformance_outcomes)
   list(REMOVE_ITEM conformance_SUITES conformance_matrix)

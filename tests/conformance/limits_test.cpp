@@ -51,6 +51,19 @@ std::unique_ptr<number_locks> locks_of(const stand& s) {
   return locks;
 }
 
+std::optional<std::int64_t> take_permit(actors::permits& from,
+                                        std::span<const std::int64_t> of) {
+  const auto taken
+    = std::make_shared<std::promise<std::optional<std::int64_t>>>();
+  from.submit([=](const auto& take) { taken->set_value(take(of)); });
+  return taken->get_future().get();
+}
+
+void free_permit(actors::permits& from, std::int64_t permit) {
+  from.give_back_after(0s, permit);
+  take_permit(from, {});
+}
+
 constexpr std::int64_t one[] = {(std::int64_t{1} << 62) - 1};
 constexpr std::int64_t both[] = {one[0], 2};
 
@@ -119,7 +132,8 @@ CONFORMANCE("L-2", "no more rows of a key begin within a minute than its limit")
   std::vector<std::shared_ptr<void>> stop_timers;
   for (int i = 0; i < 2; ++i) {
     auto kept = std::make_shared<actors::key_limits>(
-      limited, unbox(s.make_pool().to), s.log(), minute);
+      limited, limit_scope{unbox(s.make_pool().to), {"jobs"}}, nullptr, s.log(),
+      minute);
     unbox(kept->open(timers.get()));
     stop_timers.emplace_back(nullptr, [kept](void*) { kept->stop(); });
     auto& served = s.make_service();
@@ -160,15 +174,15 @@ CONFORMANCE("L-4", "a session that ends takes no limit along") {
   actors::permits first{unbox(s.make_pool().to), s.log()};
   actors::permits second{unbox(s.make_pool().to), s.log()};
   unbox(first.open(system.get()));
-  CAF_CHECK(first.take(one) == one[0]);
-  CAF_CHECK(first.take(one) == std::nullopt);
+  CAF_CHECK(take_permit(first, one) == one[0]);
+  CAF_CHECK(take_permit(first, one) == std::nullopt);
   s.cut_sessions();
-  CAF_CHECK(first.take(both) == 2);
+  INBOX_UNTIL(s, take_permit(first, both) == 2);
   CAF_CHECK_EQUAL(s.logged("limits", log_level::warning), 1u);
   unbox(second.open(system.get()));
-  CAF_CHECK(second.take(both) == std::nullopt);
-  first.give_back(one[0]);
-  CAF_CHECK(second.take(both) == one[0]);
+  CAF_CHECK(take_permit(second, both) == std::nullopt);
+  free_permit(first, one[0]);
+  CAF_CHECK(take_permit(second, both) == one[0]);
 }
 
 CONFORMANCE("L-4", "a lost lock is taken again while its job runs") {
@@ -176,13 +190,13 @@ CONFORMANCE("L-4", "a lost lock is taken again while its job runs") {
   actors::private_system system;
   actors::permits holder{unbox(s.make_pool().to), s.log()};
   unbox(holder.open(system.get()));
-  CAF_CHECK(holder.take(one) == one[0]);
+  CAF_CHECK(take_permit(holder, one) == one[0]);
   s.cut_sessions();
   INBOX_UNTIL(s, s.logged("are held again") == 1);
   CAF_CHECK_EQUAL(s.logged("lost the connection", log_level::warning), 1u);
   const auto rival = locks_of(s);
   CAF_CHECK(unbox(rival->lock_one(one)) == std::nullopt);
-  holder.give_back(one[0]);
+  free_permit(holder, one[0]);
   CAF_CHECK(unbox(rival->lock_one(one)) == one[0]);
 }
 
@@ -211,7 +225,7 @@ CAF_TEST(closing interrupts the check of a silent lock connection) {
   actors::private_system system;
   actors::permits holder{unbox(s.make_pool().to), s.log()};
   unbox(holder.open(system.get()));
-  CAF_CHECK(holder.take(one) == one[0]);
+  CAF_CHECK(take_permit(holder, one) == one[0]);
   network.arm(fault::stall);
   INBOX_UNTIL(s, network.holds_reply());
   const auto closed = std::async(std::launch::async, [&] { holder.close(); });

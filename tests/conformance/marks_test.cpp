@@ -1,12 +1,14 @@
 // Claims of the standard tables begin at marks. These tests put jobs behind
 // them.
 #define CAF_SUITE conformance_marks
+#include "observed_database.hpp"
 #include "ordered_stand.hpp"
 
 #include <fmt/format.h>
 
+#include "inbox/actors/queue/claim_surveyor.hpp"
 #include "inbox/migrate.hpp"
-#include "inbox/statements/queue_marks.hpp"
+#include "inbox/statements/claim_start.hpp"
 #include "inbox/store/executor.hpp"
 #include "inbox/table/outbox_tables.hpp"
 
@@ -36,14 +38,19 @@ public:
   void serve() {
     const handler note = [this](const delivery& job, context&) {
       const std::scoped_lock lock{mutex_};
-      marks_ = job.of().marks;
       if (job.payload() == "filler")
         ++fillers_done_;
       else
         handled_ += job.payload();
       return ack();
     };
-    server_ = &place_.serve(queue_, note);
+    server_ = &place_.make_service(
+      observed(place_.make_pool(), [this](const claim_order& order) {
+        const std::scoped_lock lock{mutex_};
+        start_ = order.start;
+      }));
+    server_->serve(queue_, note);
+    unbox(server_->start());
   }
 
   void stop() {
@@ -85,8 +92,8 @@ public:
   }
 
   [[nodiscard]] std::shared_ptr<const claim_start> start() const {
-    const auto published = queue_marks::start_of(with_marks());
-    return published ? published : std::make_shared<const claim_start>();
+    const std::scoped_lock lock{mutex_};
+    return start_ ? start_ : std::make_shared<const claim_start>();
   }
 
   [[nodiscard]] std::int64_t floor() const {
@@ -99,22 +106,7 @@ public:
     return handled_;
   }
 
-  [[nodiscard]] const subscription& without_marks() const { return queue_; }
-
-  [[nodiscard]] subscription with_marks() const {
-    const std::scoped_lock lock{mutex_};
-    auto queue = queue_;
-    queue.marks = marks_;
-    return queue;
-  }
-
-  /// As `with_marks`, but surveys no longer move them.
-  [[nodiscard]] subscription with_fixed_marks() const {
-    auto queue = queue_;
-    queue.marks = std::make_shared<queue_marks>();
-    queue.marks->publish(*start());
-    return queue;
-  }
+  [[nodiscard]] const subscription& served() const { return queue_; }
 
   std::string filler_priority = "0";
 
@@ -150,13 +142,14 @@ private:
   service* server_ = nullptr;
   int fillers_ = 0;
   mutable std::mutex mutex_;
-  std::shared_ptr<queue_marks> marks_;
+  std::shared_ptr<const claim_start> start_;
   int fillers_done_ = 0;
   std::string handled_;
 };
 
 /// How far a counter of the connection grows by one claim.
 std::int64_t cost_of_claim(stand& s, const subscription& queue,
+                           std::shared_ptr<const claim_start> start,
                            std::string_view read_counter) {
   claimer_by_hand hand{s, queue};
   const auto database = unbox(s.make_pool().to);
@@ -171,7 +164,7 @@ std::int64_t cost_of_claim(stand& s, const subscription& queue,
       .value_or(0);
   };
   const auto before = read();
-  hand.claim();
+  hand.claim(std::move(start));
   return read() - before;
 }
 
@@ -274,11 +267,12 @@ CONFORMANCE("H-1", "a queue with workers_by_key has no marks") {
   stand s{where};
   auto queue = unbox(standard_queue("q"));
   const auto database = unbox(s.make_pool().to);
-  queue_marks::install(queue, database->speaks().name());
-  CAF_CHECK(queue.marks);
-  queue.settings.workers_by_key = true;
-  queue_marks::install(queue, database->speaks().name());
-  CAF_CHECK(!queue.marks);
+  for (const bool by_key : {false, true}) {
+    queue.settings.workers_by_key = by_key;
+    const actors::claim_surveyor surveyor{
+      database, unbox(database->speaks().build(queue)), host_now};
+    CAF_CHECK_EQUAL(surveyor.policy().has_marks, !by_key);
+  }
 }
 
 CONFORMANCE("H-2", "a claim under an old snapshot reads few index entries") {
@@ -298,18 +292,19 @@ CONFORMANCE("H-2", "a claim under an old snapshot reads few index entries") {
     queue.serve();
     queue.pass_present();
     queue.feed_until([&] { return !is_ordered || queue.floor() > finished; });
-    const auto marked = queue.with_fixed_marks();
+    const auto marked = queue.start();
     queue.stop();
-    const auto entries_read = [&](const subscription& claims) {
-      s.db().run(queue.insert(1, "payload, partition_key", "'', i"));
-      return cost_of_claim(s, claims,
-                           "SELECT sum(idx_tup_read)::bigint FROM "
-                           "pg_stat_user_indexes WHERE schemaname = '"
-                             + s.schema() + "'");
-    };
+    const auto entries_read =
+      [&](const std::shared_ptr<const claim_start>& start) {
+        s.db().run(queue.insert(1, "payload, partition_key", "'', i"));
+        return cost_of_claim(s, queue.served(), start,
+                             "SELECT sum(idx_tup_read)::bigint FROM "
+                             "pg_stat_user_indexes WHERE schemaname = '"
+                               + s.schema() + "'");
+      };
     // The service's connections report their counts when they close.
     INBOX_UNTIL(s, entries_read(marked) < finished / 5);
-    INBOX_UNTIL(s, entries_read(queue.without_marks()) > finished);
+    INBOX_UNTIL(s, entries_read(nullptr) > finished);
   }
 }
 
@@ -323,13 +318,14 @@ CONFORMANCE("H-2", "a poll reads no delayed job") {
   queue.filler_priority = "i % 2";
   queue.serve();
   queue.pass_present();
-  const auto marked = queue.with_fixed_marks();
+  const auto marked = queue.start();
   queue.stop();
   const auto* entries_tried
     = "SELECT CAST(sum(variable_value) AS SIGNED) FROM information_schema."
       "session_status WHERE variable_name IN ('HANDLER_ICP_ATTEMPTS', "
       "'HANDLER_READ_NEXT')";
-  CAF_CHECK_LESS(cost_of_claim(s, marked, entries_tried), delayed / 20);
+  CAF_CHECK_LESS(cost_of_claim(s, queue.served(), marked, entries_tried),
+                 delayed / 20);
 }
 
 CONFORMANCE("H-2", "a due time with an offset is found among delayed jobs") {

@@ -101,10 +101,11 @@ public:
     unbox(link_->open());
   }
 
-  id_list claim() {
+  id_list claim(std::shared_ptr<const claim_start> start = {}) {
     trip request;
     request.statements = statements_;
-    request.claim = claim_order{.number = ++claims_, .limit = 10};
+    request.claim = claim_order{
+      .number = ++claims_, .limit = 10, .start = std::move(start)};
     const auto claimed = unbox(
       link_->run(request, host_now())
         .claim.value_or(refuse(errc::internal, "no claim")));

@@ -13,8 +13,9 @@ inbox_suites(unit_core
     core/decisions/claim_loop_invariants_test.cpp
     core/decisions/claim_loop_test.cpp
     core/decisions/conclusion_test.cpp
-    core/decisions/key_ring_test.cpp
-    core/decisions/permit_book_test.cpp
+    core/claims/claim_policy_test.cpp
+    core/claims/key_ring_test.cpp
+    core/claims/permit_book_test.cpp
     core/decisions/in_work_invariants_test.cpp
     core/decisions/in_work_test.cpp
     core/decisions/key_limit_test.cpp
@@ -22,7 +23,7 @@ inbox_suites(unit_core
     core/decisions/lock_book_test.cpp
     core/decisions/look_pace_test.cpp
     core/decisions/low_water_mark_test.cpp
-    core/decisions/mark_plan_test.cpp
+    core/claims/mark_plan_test.cpp
     core/decisions/return_times_test.cpp
     core/decisions/session_book_invariants_test.cpp
     core/decisions/session_book_outages_test.cpp
@@ -53,6 +54,7 @@ inbox_suites(unit_core
     core/table/subscription_test.cpp
     core/table/table_test.cpp
     core/values/error_test.cpp
+    core/values/cost_pace_test.cpp
     core/values/headers_test.cpp
     core/values/json_depth_test.cpp
     core/values/row_test.cpp

@@ -93,6 +93,7 @@ struct leases_lost;
 struct leave;
 struct leave_service;
 struct lent;
+struct limits_changed;
 struct link_ended;
 struct link_opened;
 struct mark_records;
@@ -132,6 +133,7 @@ struct slot_offer;
 struct stop_order;
 struct stop_work;
 struct supervise;
+struct surveyed;
 struct tick;
 struct trip_done;
 struct wake;
@@ -196,7 +198,9 @@ using service_messages = message_list<
   stop_work, await_result, result_reply, signal_workflow, signal_reply,
   // these cross nodes
   caf_errc, job_info, progress_report, job_options, enqueued_job,
-  std::vector<enqueued_job>>;
+  std::vector<enqueued_job>,
+  // none of these leaves its process
+  limits_changed, surveyed>;
 
 /// A message that never leaves its process carries `using local = void;`.
 template <class T>

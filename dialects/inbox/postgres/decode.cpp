@@ -130,27 +130,19 @@ value_view read_fixed(octet_reader& in, Oid type) {
   }
 }
 
-tl::unexpected<failure> unreadable(Oid type) {
-  return refuse(
-    errc::wrong_type,
-    "the server sent bytes that are not a value of the type with OID "
-      + std::to_string(type));
-}
-
-expected<void> add_binary(row_set::builder& out, std::string_view octets,
-                          Oid type) {
+bool add_binary(row_set::builder& out, std::string_view octets, Oid type) {
   octet_reader in{octets};
   if (const auto fixed = read_fixed(in, type); !fixed.is_null()) {
     if (!in.done())
-      return unreadable(type);
+      return false;
     out.add(fixed);
-    return {};
+    return true;
   }
   if (type == oid::numeric || type == oid::uuid) {
     const auto text = type == oid::uuid ? read_uuid(octets)
                                         : read_numeric(octets);
     if (!text)
-      return unreadable(type);
+      return false;
     out.add(type == oid::uuid ? value_view::text(*text)
                               : value_view::decimal(*text));
   } else if (type == oid::bytea) {
@@ -159,14 +151,14 @@ expected<void> add_binary(row_set::builder& out, std::string_view octets,
     out.add(value_view::json(octets));
   } else if (type == oid::jsonb) {
     if (octets.empty() || octets[0] != '\x01')
-      return unreadable(type);
+      return false;
     out.add(value_view::json(octets.substr(1)));
   } else if (oid::is_text(type)) {
     out.add(value_view::text(octets));
   } else { // the column's type has changed since the statement was described
-    return unreadable(type);
+    return false;
   }
-  return {};
+  return true;
 }
 
 /// Reads "\x00ff" as the two octets that it stands for.
@@ -208,17 +200,16 @@ std::optional<value_view> read_number(std::string_view text, Oid type) {
   return value_view::of(n);
 }
 
-expected<void> add_text(row_set::builder& out, std::string_view text,
-                        Oid type) {
+bool add_text(row_set::builder& out, std::string_view text, Oid type) {
   std::optional<value_view> v = value_view::text(text);
   if (type == oid::boolean) {
     v = value_view::of(text == "t");
   } else if (type == oid::bytea) {
     const auto octets = read_hex(text);
     if (!octets)
-      return unreadable(type);
+      return false;
     out.add(value_view::bytes(*octets));
-    return {};
+    return true;
   } else if (oid::is_integer(type) || type == oid::float4
              || type == oid::float8) {
     v = read_number(text, type);
@@ -231,9 +222,9 @@ expected<void> add_text(row_set::builder& out, std::string_view text,
     v = value_view::json(text);
   }
   if (!v)
-    return unreadable(type);
+    return false;
   out.add(*v);
-  return {};
+  return true;
 }
 
 } // namespace
@@ -245,10 +236,24 @@ bool reads_binary(Oid type) noexcept {
          || type == oid::numeric || type == oid::uuid;
 }
 
-expected<void> add_cell(row_set::builder& out, std::string_view octets,
-                        Oid type, bool is_binary) {
+bool try_add_cell(row_set::builder& out, std::string_view octets, Oid type,
+                  bool is_binary) {
   return is_binary ? add_binary(out, octets, type)
                    : add_text(out, octets, type);
+}
+
+tl::unexpected<failure> unreadable_cell(Oid type) {
+  return refuse(
+    errc::wrong_type,
+    "the server sent bytes that are not a value of the type with OID "
+      + std::to_string(type));
+}
+
+expected<void> add_cell(row_set::builder& out, std::string_view octets,
+                        Oid type, bool is_binary) {
+  if (!try_add_cell(out, octets, type, is_binary))
+    return unreadable_cell(type);
+  return {};
 }
 
 } // namespace inbox::postgres

@@ -40,10 +40,9 @@ expected<shared_rows> read_rows(const PGresult* result) {
         out.add({});
         continue;
       }
-      if (auto ok = add_cell(out, octets, PQftype(result, c),
-                             PQfformat(result, c) == 1);
-          !ok)
-        return tl::make_unexpected(ok.error());
+      const auto type = PQftype(result, c);
+      if (!try_add_cell(out, octets, type, PQfformat(result, c) == 1))
+        return unreadable_cell(type);
     }
   return std::move(out).finish();
 }

@@ -78,6 +78,14 @@ bool reads_binary(Oid type) noexcept;
 expected<void> add_cell(row_set::builder& out, std::string_view octets,
                         Oid type, bool is_binary);
 
+/// `add_cell` for loops, where building an `expected` for each value costs as
+/// much as decoding it. @returns false if the bytes are no value of the type.
+bool try_add_cell(row_set::builder& out, std::string_view octets, Oid type,
+                  bool is_binary);
+
+/// The error for a value that `try_add_cell` has refused.
+tl::unexpected<failure> unreadable_cell(Oid type);
+
 /// Every row of a result, in its order.
 /// @returns `errc::wrong_type` when a value does not read.
 expected<shared_rows> read_rows(const PGresult* result);

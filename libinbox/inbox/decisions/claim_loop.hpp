@@ -50,6 +50,8 @@ public:
   // theirs failed.
   void on_dry() noexcept { after_claim(false); }
   void on_trouble() noexcept;
+  /// There may be more rows, although the last claim was not full.
+  void on_more() noexcept { after_claim(true); }
   /// Somebody paused the queue, or has resumed it: then the loop looks at once.
   void on_pause(bool is_paused) noexcept;
   void on_drain() noexcept;

@@ -41,9 +41,10 @@ std::vector<in_work::step> in_work::next(std::uint32_t room, instant now,
     const auto admitted = !locks_.is_free(*entry->second.row) ? admission::later
                           : gate_ ? gate_(*entry->second.row)
                                   : admission::granted;
-    if (admitted == admission::later)
+    if (admitted == admission::later || admitted == admission::soon) {
       *stays++ = *at;
-    else if (admitted == admission::refused) {
+      room -= admitted == admission::soon ? 1 : 0;
+    } else if (admitted == admission::refused) {
       leave(entry);
       steps.push_back({step::kind::put_off, *at});
     } else if (is_suspect(*entry->second.row))

@@ -65,7 +65,12 @@ public:
   /// @param locks outlives it.
   in_work(settings s, lock_book& locks) : settings_{s}, locks_{locks} {}
 
-  enum class admission : std::uint8_t { granted, later, refused };
+  enum class admission : std::uint8_t {
+    granted,
+    soon,  ///< It keeps its place, and a worker stays free for it.
+    later, ///< Others may pass it.
+    refused,
+  };
   /// From now on, a delivery whose turn has come starts only if `gate` agrees.
   void admit_by(std::function<admission(const delivery&)> gate) {
     gate_ = std::move(gate);

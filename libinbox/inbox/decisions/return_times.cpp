@@ -17,7 +17,8 @@ constexpr duration rest_after = 1min;
 
 } // namespace
 
-duration return_times::wait_of(const std::string& key, instant now) {
+duration return_times::wait_of(const std::string& key, instant now,
+                               instant earliest) {
   auto& l = line_of(key, now);
   const auto due = l.places.upper_bound(now);
   l.back += static_cast<std::size_t>(std::distance(l.places.begin(), due));
@@ -26,7 +27,8 @@ duration return_times::wait_of(const std::string& key, instant now) {
   const bool is_back = l.back > 0;
   l.back -= is_back ? 1 : 0;
   auto& place = is_back ? l.last_again : l.last;
-  place = std::max({place, l.last_again, now}) + apart(l, now);
+  place = std::max(earliest,
+                   std::max({place, l.last_again, now}) + apart(l, now));
   l.places.insert(place);
   return std::chrono::ceil<duration>(place - now);
 }
@@ -58,7 +60,10 @@ duration return_times::apart(const line& l, instant now) const {
     std::chrono::duration_cast<duration>(now - l.since), longest_guess);
   const auto kept = limit_.kept > duration::zero() ? limit_.kept
                                                    : l.run.value_or(waited);
-  return std::max(kept / limit_.permits / 4, least_apart);
+  const bool is_known = limit_.kept > duration::zero() || l.run;
+  const auto interval = std::max(kept / limit_.permits,
+                                 is_known ? duration{1ms} : least_apart);
+  return std::clamp(least_apart, interval / 4, interval);
 }
 
 } // namespace inbox

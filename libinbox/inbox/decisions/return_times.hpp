@@ -11,13 +11,14 @@ namespace inbox {
 
 /// When rows come back that found no permit of their key. Each gets a place in
 /// a line, so that of ten thousand that wait only a few are claimed at a time:
-/// some five while one runs, and some twenty a second at most. Not thread-safe.
+/// some five while one runs, and some twenty a second unless more can run. Not
+/// thread-safe.
 class return_times {
 public:
   explicit return_times(const key_limit& of) : limit_{of} {}
 
   /// How long a row waits that found no permit now.
-  duration wait_of(const std::string& key, instant now);
+  duration wait_of(const std::string& key, instant now, instant earliest = {});
 
   /// A row of the key has run so long, which says how soon permits come free.
   void on_run(const std::string& key, duration took);

@@ -26,6 +26,9 @@ struct key_turn {
   /// Earlier jobs are left for a later claim, which spares this one the index
   /// entries of finished jobs. Only Postgres uses it.
   std::optional<turn_position> from{};
+  /// Of the last job that the turn is meant for, if that is known. It may get
+  /// later jobs, because another process was first.
+  std::optional<std::int64_t> last_priority{};
 };
 
 /// The values of `placeholder::meaning::turn`, by their position.
@@ -47,7 +50,7 @@ struct turn_statements {
   /// Where a scan of the keys begins. NULL is the lowest key.
   enum class scan : std::uint8_t { from_start, after_null, after_key };
 
-  /// Jobs that a scan returns at most, unless `takes_arrays` is set.
+  /// @deprecated A scan binds its limit as `turn_part::jobs`.
   static constexpr std::uint32_t scanned_jobs = 32;
 
   /// Postgres claims for all turns at once. Its scans bind a key as text, and
@@ -64,6 +67,9 @@ struct turn_statements {
   std::string drop_invalid_index{};
   /// @deprecated Empty; a migration chooses its own lock.
   std::optional<migration_lock> index_lock{};
+  /// Reads the jobs of turns without taking them. It binds what `claim` binds,
+  /// and returns the columns of a scan.
+  statement preview{};
 };
 
 /// Whether the queue's claims are planned: it is fair or has limits, and its

@@ -63,6 +63,7 @@ struct checkpoint {
 };
 
 struct key_turn; // "inbox/statements/key_turn.hpp"
+class claim_start;
 
 /// A claim to make.
 struct claim_order {
@@ -73,6 +74,13 @@ struct claim_order {
   std::optional<time_point> since = std::nullopt;
   /// Takes jobs of these keys only; see `statement_set::turns`. May be null.
   std::shared_ptr<const std::vector<key_turn>> turns{};
+  /// The marks of a standard table. Null is the start of the table.
+  std::shared_ptr<const claim_start> start{};
+  /// Takes rows with a higher id only, where rows are locked in id order.
+  std::optional<value> after{};
+  /// With `ordered_by_key`: does not search for jobs without a key behind jobs
+  /// that are held back.
+  bool skips_keyless = false;
 
   friend bool operator==(const claim_order&, const claim_order&) = default;
 };

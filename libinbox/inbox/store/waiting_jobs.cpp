@@ -122,6 +122,18 @@ find_first_waiting(const executor& tables, const priority_mark& from,
     });
 }
 
+expected<std::uint32_t> count_unfinished(const executor& tables,
+                                         std::uint32_t most) {
+  return tables
+    .rows("SELECT count(*) FROM (SELECT 1 FROM {jobs} WHERE {in_queue} AND "
+          "{unfinished} LIMIT ?) AS jobs",
+          {sql::literal(std::to_string(most))})
+    .map([](const std::vector<row>& count) {
+      return static_cast<std::uint32_t>(
+        count.at(0).at(0).as_integer().value_or(0));
+    });
+}
+
 /// An INSERT locks the table before it draws an id, and nextval locks the
 /// sequence. Both locks are released after the commit has become visible.
 expected<table_writers> read_writers(const executor& tables) {

@@ -27,6 +27,10 @@ expected<std::optional<claim_position>>
 find_first_waiting(const executor& tables, const priority_mark& from,
                    const waiting_filter& filter);
 
+/// The unfinished jobs of a queue in any table, up to `most`.
+expected<std::uint32_t> count_unfinished(const executor& tables,
+                                         std::uint32_t most);
+
 // The rest needs Postgres.
 
 /// The open transactions that may have drawn an id for the table.

@@ -123,9 +123,9 @@ struct subscription {
   std::function<void(const delivery&, job_progress)> on_progress{};
   /// Takes the checkpoints of running jobs. Set by whoever serves the queue.
   std::shared_ptr<job_channel> channel{};
-  /// Where its claims begin. Set by whoever serves the queue; may be null.
+  /// @deprecated Always null; see `claim_order::start`.
   std::shared_ptr<queue_marks> marks{};
-  /// Chooses the keys of its claims. Set by whoever serves it; may be null.
+  /// @deprecated Always null; see `claim_order::turns`.
   std::shared_ptr<claim_planner> planner{};
   /// Its handler is a workflow. Set by whoever serves the queue.
   bool runs_workflows = false;

@@ -16,13 +16,14 @@ void row_set::builder::reserve(std::size_t rows, std::size_t octets) {
 }
 
 void row_set::builder::add(const value_view& v) {
-  if (const auto octets = v.as_octets()) {
-    set_->cells_.push_back({v.kind(),
-                            static_cast<std::int64_t>(set_->octets_.size()),
-                            octets->size()});
-    set_->octets_.append(*octets);
-  } else {
-    set_->cells_.push_back({v.kind_, v.number_, 0});
+  // Filled in place: copying a cell that was just written stalls the CPU.
+  auto& added = set_->cells_.emplace_back();
+  added.kind = v.kind_;
+  added.number = v.number_;
+  if (holds_octets(v.kind_)) {
+    added.number = static_cast<std::int64_t>(set_->octets_.size());
+    added.length = v.octets_.size();
+    set_->octets_.append(v.octets_);
   }
   if (++in_row_ < set_->columns_.size())
     return;

@@ -27,8 +27,8 @@ public:
   void on_finished(std::size_t rows, instant now) noexcept {
     ahead_.on_finished(static_cast<std::uint32_t>(rows), now);
   }
-  /// Jobs have expired. While no job starts, claims double in size, so
-  /// that many discards share a commit.
+  /// Jobs have expired, or a limit has postponed them. While no job starts,
+  /// claims double in size, so that many of them share a commit.
   void on_discarded(std::uint32_t jobs) noexcept {
     discarded_ = std::min(discarded_ + jobs, ahead_.most());
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "inbox/claims/job_positions.hpp"
 #include "inbox/decisions/expiry.hpp"
 
 namespace inbox::actors {
@@ -64,6 +65,9 @@ hold lease_flow::on_arrived(const arrived& claim, instant now) {
   // What went back since the claim began may have to run before its rows.
   if (locks_.by_partition() && claim.since < released_)
     release_newest(held.rows.size());
+  else if (claim.turns)
+    release_newest(claims::count_overtaking(*claim.rows.rows,
+                                            of_->description(), *claim.turns));
   return held;
 }
 
@@ -73,8 +77,14 @@ hold lease_flow::take(const arrived& claim) {
   std::vector<delivery> fresh;
   held.rows.reserve(rows);
   fresh.reserve(rows);
+  // Turns may return their jobs key by key.
+  const auto order = claim.turns && !of_->of().settings.fair_by_key
+                       ? claims::in_claim_order(*claim.rows.rows,
+                                                of_->description())
+                       : std::vector<std::size_t>{};
   for (std::size_t i = 0; i < rows; ++i) {
-    auto d = delivery::from_row(of_, claim.rows, i, ++last_);
+    auto d = delivery::from_row(of_, claim.rows, order.empty() ? i : order[i],
+                                ++last_);
     if (!d) {
       log_.cannot_settle(d.error());
       continue;
@@ -130,8 +140,7 @@ bool lease_flow::start_some(instant now, bool& began) {
     if (step.what == in_work::step::kind::release)
       endings_.release(*d);
     else if (step.what == in_work::step::kind::put_off)
-      endings_.on_call_end(
-        {step.number, gate_->put_off(*d), stop_reason::none});
+      put_off(*d);
     else if (!endings_.end_unrun(*d))
       starting.push_back(std::move(d));
     else if (gate_)
@@ -148,6 +157,13 @@ bool lease_flow::start_some(instant now, bool& began) {
   return !steps.empty();
 }
 
+void lease_flow::put_off(const delivery& job) {
+  const auto answer = gate_->put_off(job);
+  credit_.on_discarded(answer ? 1 : 0); // postponed
+  endings_.on_call_end({job.number(), answer, stop_reason::none});
+  has_put_off_ = true;
+}
+
 std::vector<settlement> lease_flow::take_ends() {
   auto ends = endings_.take();
   if (gate_)
@@ -159,8 +175,12 @@ std::vector<settlement> lease_flow::take_ends() {
 void lease_flow::on_settled(const settled_rows& s, instant now) {
   for (std::size_t i = 0; i < s.ends.size(); ++i) {
     endings_.on_settled(s.ends[i], s.results[i], now);
-    if (s.ends[i].what == event::release)
-      released_ = now;
+    if (s.ends[i].what != event::release)
+      continue;
+    released_ = now;
+    // The later jobs of a key must not overtake one that its limit sent back.
+    if (std::exchange(has_put_off_, false) && locks_.by_partition())
+      release_newest(rows_.size());
   }
 }
 

@@ -72,6 +72,7 @@ private:
   void release_newest(std::size_t count);
   std::size_t in_hand() const;
   bool start_some(instant now, bool& began);
+  void put_off(const delivery& job);
   void take_back();
 
   shared_statements of_;
@@ -82,6 +83,7 @@ private:
   endings endings_;
   claim_credit credit_;
   std::optional<limit_gate> gate_; ///< of a queue with limits
+  bool has_put_off_ = false;       ///< since the last release was written
   delivery_log& log_;
   call_timeouts& timeouts_;
   std::shared_ptr<worker_line> line_;

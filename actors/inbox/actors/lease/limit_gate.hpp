@@ -27,21 +27,22 @@ public:
     const auto found = jobs_.find(job.number());
     if (found == jobs_.end() || found->second.permit)
       return granted;
-    if (limits_->admit(found->second.key, found->second.permit))
-      return found->second.permit ? granted : later;
-    on_end(job.number());
-    return refused;
+    const auto admitted = limits_->admit(found->second.key,
+                                         found->second.permit);
+    if (admitted == refused)
+      on_end(job.number());
+    return admitted;
   }
 
   /// The answer for a job that was refused.
   [[nodiscard]] handled put_off(const delivery& job) const {
-    return limits_->put_off(key_limits::key_of(job).value_or(""));
+    return limits_->put_off(job);
   }
 
   void on_start(delivery_number job) {
     if (const auto found = jobs_.find(job); found != jobs_.end())
       if (auto& permit = found->second.permit)
-        limits_->on_start(*permit);
+        limits_->on_start(found->second.key, *permit);
   }
 
   /// Only the first call for a job counts.
@@ -53,7 +54,7 @@ public:
 private:
   struct limited_job {
     std::string key;
-    std::optional<job_permit> permit{};
+    std::optional<claims::job_permit> permit{};
   };
 
   std::shared_ptr<key_limits> limits_;

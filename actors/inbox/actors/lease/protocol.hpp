@@ -10,6 +10,7 @@
 #include "inbox/actors/sessions/session_protocol.hpp"
 #include "inbox/actors/workers/call_ends.hpp"
 #include "inbox/actors/workers/workers.hpp"
+#include "inbox/claims/steps.hpp"
 
 namespace inbox::actors {
 
@@ -54,6 +55,8 @@ struct poll {
     announced, ///< others have had their chance
     below,     ///< a look below the mark is due
     turn,      ///< a lookout's, which has found rows or could not ask
+    step,      ///< the policy's next step is due
+    worker,    ///< a worker's own claim may have given the policy a step
   } which;
 };
 
@@ -98,6 +101,21 @@ struct claimed {
   std::optional<time_point> first_due{}; ///< see `low_water_mark`
   bool is_last = false; ///< there are no more, although it got all it asked for
   instant since{};      ///< when a session took the claim up, if that is known
+  shared_rows jobs{};   ///< in the lease form; may be null
+  bool is_poll = false; ///< its round trip settled nothing
+};
+
+/// What the policy had asked to read.
+struct surveyed {
+  using local = void;
+  claims::survey_answer answer;
+};
+
+/// A key has met its limit, or keys have room again; in that order.
+struct limits_changed {
+  using local = void;
+  std::optional<claims::refused_job> refused;
+  std::vector<claims::key_room> rooms;
 };
 
 /// A claim failed; its rows, if it locked any, are back in the table.
@@ -120,7 +138,8 @@ using claimer
               caf::result<void>(wake), caf::result<void>(announced),
               caf::result<void>(poll), caf::result<void>(drain),
               caf::result<void>(claimed), caf::result<void>(claim_failed),
-              caf::result<void>(worker_free), caf::result<void>(set_paused)>;
+              caf::result<void>(worker_free), caf::result<void>(set_paused),
+              caf::result<void>(surveyed), caf::result<void>(limits_changed)>;
 
 /// A claim to make, and who waits for its count.
 struct want {

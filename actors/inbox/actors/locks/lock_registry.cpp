@@ -266,6 +266,8 @@ private:
       tell(self_, claimer_, *n.first);
     if (n.failed)
       tell(self_, claimer_, std::move(*n.failed));
+    if (n.has_step)
+      tell(self_, claimer_, poll{poll::timer::worker});
     if (!n.served.empty())
       tell(self_, supervisor_, std::move(n.served));
     if (!n.frees_keys)

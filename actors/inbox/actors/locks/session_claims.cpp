@@ -24,7 +24,8 @@ bool session_work::on_claim(const claim_order& order,
                                rows);
   }
   // Keys that this trip gave back may be free only after its claim.
-  const bool looks_again = rows == 0 && (order.since || freed_keys);
+  const bool looks_again = rows == 0
+                           && (order.since || order.turns || freed_keys);
   is_dry_ = !got_all && !order.since && !looks_again;
   read(*came);
   const bool skips = uses_cursor_ && !rolls_back_ && move_cursor(got_all, now);
@@ -45,12 +46,51 @@ void session_work::count_finished(std::span<const settlement> ends) {
                                 of_->book->locks.waiting());
 }
 
-void session_work::place_claim(std::span<const settlement> ends, instant now) {
-  {
-    const std::lock_guard guard{of_->book->mutex};
-    cursor_.place(of_->book->cursor, ends, now, claims_ == 1);
+std::optional<claim_order>
+session_work::plan_claim(std::span<const settlement> ends, instant now) {
+  auto& book = *of_->book;
+  claim_order order{++claims_, apart_ > 0 ? 1 : share_};
+  if (!book.policy->lock()->plan(order, now)) {
+    if (book.policy->options().has_queue_limit)
+      of_->counters->on_claim(0, order.limit);
+    news_.has_step = is_dry_ = true;
+    if (claims_ == 1) {
+      news_.first = claimed{order_, 1, 0};
+      is_told_ = true;
+    }
+    return std::nullopt;
   }
-  cursor_.apply(session_);
+  apart_ -= apart_ > 0 ? 1 : 0;
+  ordered_ = now;
+  const std::lock_guard guard{book.mutex};
+  if (uses_cursor_) {
+    cursor_.place(book.cursor, ends, now, claims_ == 1);
+    order.after = cursor_.after();
+  }
+  if (of_->statements->has_marked_claims()) {
+    marked_ = ++book.claims;
+    order.since = book.mark.begin(marked_, now);
+    order.skips_keyless = order.since && queue().settings.ordered_by_key;
+  }
+  return order;
+}
+
+void session_work::report_claim(const trip& request, const trip_result& result,
+                                instant now) {
+  auto& policy = *of_->book->policy;
+  const auto& options = policy.options();
+  // Marks can wait for many claims, which spares the claimer the messages.
+  news_.has_step = options.turns || options.has_queue_limit
+                   || (options.has_marks && claims_ % 64 == 0);
+  if (!result.claim || !*result.claim)
+    return policy.lock()->on_failed(*request.claim);
+  const auto& came = **result.claim;
+  claims::claim_report report{
+    .jobs = static_cast<std::uint32_t>(came.rows->size()),
+    .is_full = came.rows->size() >= came.asked};
+  if (request.settlements.empty())
+    report.poll_time = now - ordered_;
+  policy.on_claimed(*request.claim, std::move(report), came.rows, now);
 }
 
 bool session_work::move_cursor(bool is_full, instant now) {

@@ -6,20 +6,10 @@
 
 namespace inbox::actors {
 
-namespace {
-
-void set_claim_start(const lent& session, const std::optional<value>& after) {
-  const auto link = session.direct.lock();
-  if (auto* claims = dynamic_cast<resumable_claims*>(link.get()))
-    claims->claim_after(after);
-}
-
-} // namespace
-
 bool session_cursor::is_supported(const statement_set& queue,
                                   const lent& session) {
-  return has_resumable_claims(queue)
-         && dynamic_cast<const resumable_claims*>(session.direct.lock().get());
+  const auto link = session.direct.lock();
+  return has_resumable_claims(queue) && link && link->resumes_claims();
 }
 
 void session_cursor::place(claim_cursor& shared,
@@ -29,16 +19,6 @@ void session_cursor::place(claim_cursor& shared,
   repeats_claim_ = shared.is_in_pass() && has_returned_job(ends);
   if (!repeats_claim_)
     position_ = shared.begin(now, is_woken);
-}
-
-void session_cursor::apply(const lent& session) const {
-  if (position_.after)
-    set_claim_start(session, position_.after);
-}
-
-void session_cursor::reset(const lent& session) const {
-  if (position_.after)
-    set_claim_start(session, std::nullopt);
 }
 
 session_cursor::verdict session_cursor::on_claimed(

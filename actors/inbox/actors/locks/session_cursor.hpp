@@ -30,10 +30,8 @@ public:
   /// Decides where the next claim begins. `ends` are written before it.
   void place(claim_cursor& shared, std::span<const settlement> ends,
              instant now, bool is_woken);
-  /// Makes the connection's claims begin there.
-  void apply(const lent& session) const;
-  /// Makes them begin at the start of the table again.
-  void reset(const lent& session) const;
+  /// The id after which it begins.
+  const std::optional<value>& after() const noexcept { return position_.after; }
 
   verdict on_claimed(claim_cursor& shared, const claim_cursor::result& found,
                      instant now) const;

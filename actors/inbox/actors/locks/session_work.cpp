@@ -202,23 +202,15 @@ trip session_work::next_trip(bool claims, instant now) {
   claims_next_ = claims && keeps_order() && !next.settlements.empty();
   if (!claims || claims_next_ || (skips && is_dry_))
     return next;
-  next.claim = claim_order{++claims_, apart_ > 0 ? 1 : share_};
-  apart_ -= apart_ > 0 ? 1 : 0;
-  if (uses_cursor_)
-    place_claim(next.settlements, now);
-  if (of_->statements->has_marked_claims()) {
-    auto& book = *of_->book;
-    const std::lock_guard guard{book.mutex};
-    marked_ = ++book.claims;
-    next.claim->since = book.mark.begin(marked_, now);
-  }
+  next.claim = plan_claim(next.settlements, now);
   return next;
 }
 
 bool session_work::on_trip(const trip& request, trip_result result,
                            instant now) {
   is_lost_ = is_lost_ || result.session_lost.has_value();
-  cursor_.reset(session_);
+  if (request.claim)
+    report_claim(request, result, now);
   if (is_lent() && !result.settlements.empty()
       && settles_again(result.settlements.front()))
     return true;

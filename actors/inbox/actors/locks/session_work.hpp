@@ -6,6 +6,7 @@
 
 #include "inbox/actors/delivery_log.hpp"
 #include "inbox/actors/lease/protocol.hpp"
+#include "inbox/actors/lease/shared_policy.hpp"
 #include "inbox/actors/locks/session_cursor.hpp"
 #include "inbox/actors/workers/cancelled_calls.hpp"
 #include "inbox/decisions/lock_book.hpp"
@@ -24,7 +25,8 @@ struct work_book {
   /// partition key keep their order (C-233).
   std::mutex turn;
   std::atomic<bool> is_paused{false}; ///< set by the lock registry
-  std::mutex mutex;                   ///< of all that follows
+  std::shared_ptr<shared_policy> policy = std::make_shared<shared_policy>();
+  std::mutex mutex; ///< of all that follows
   lock_book locks;
   trouble_book trouble;
   suspect_gate suspects;
@@ -43,9 +45,10 @@ struct session_news {
   std::optional<claim_failed> failed;
   served_rows served;
   bool frees_keys = false; ///< rows that waited for one of its rows may run
+  bool has_step = false;   ///< the policy may have one for the claimer
 
   bool empty() const noexcept {
-    return !first && !failed && served.empty() && !frees_keys;
+    return !first && !failed && served.empty() && !frees_keys && !has_step;
   }
 };
 
@@ -190,8 +193,11 @@ private:
   void note(std::size_t row);
 
   void count_finished(std::span<const settlement> ends);
-  /// Sets where the next claim begins. `ends` are written before it.
-  void place_claim(std::span<const settlement> ends, instant now);
+  /// The next claim, if the policy has one. `ends` are written before it.
+  std::optional<claim_order> plan_claim(std::span<const settlement> ends,
+                                        instant now);
+  void report_claim(const trip& request, const trip_result& result,
+                    instant now);
   /// Reports the claimed rows to the cursor, and drops them if all must wait.
   /// @returns true when another trip has to follow.
   bool move_cursor(bool is_full, instant now);
@@ -210,6 +216,7 @@ private:
   std::size_t open_ = 0;          ///< calls that have not answered
   std::size_t apart_ = 0;         ///< claims to come that take one row
   std::uint64_t claims_ = 0;
+  instant ordered_{};                   ///< when the last one left
   std::uint64_t marked_ = 0;            ///< the last one's number in the book
   std::optional<time_point> first_due_; ///< of the rows in hand
   session_news news_;

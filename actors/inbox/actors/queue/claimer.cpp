@@ -1,5 +1,6 @@
 #include "inbox/actors/queue/claimer.hpp"
 
+#include "inbox/actors/queue/claim_log.hpp"
 #include "inbox/actors/queue/later_looks.hpp"
 #include "inbox/actors/queue/wake_delay.hpp"
 
@@ -9,12 +10,6 @@ namespace {
 
 /// How often a claimer polls while a lookout looks for its rows.
 constexpr duration own_look = 30s;
-
-/// The pool says why there is no session, and a service that it has stopped.
-constexpr bool is_told_by_others(errc code) noexcept {
-  return code == errc::closed || code == errc::connect
-         || code == errc::login_refused;
-}
 
 class claimer_state {
 public:
@@ -28,6 +23,7 @@ public:
     settings_ = std::move(settings);
     carrier_ = std::move(carrier);
     loop_.emplace(settings_.loop);
+    log_.emplace(settings_.queue, settings_.log);
     later_ = later_looks{settings_.second_look};
     return {
       [this](credit c) { on_credit(c); },
@@ -40,10 +36,14 @@ public:
       [this](const claim_failed& c) { on_failed(c); },
       [this](const worker_free& f) { on_free(f); },
       [this](const set_paused& order) { on_pause(pauses_.apply(order)); },
+      [this](const surveyed& news) { on_surveyed(news.answer); },
+      [this](const limits_changed& news) { on_limits(news); },
     };
   }
 
 private:
+  shared_policy::locked policy() const { return settings_.policy->lock(); }
+
   void on_credit(credit c) {
     loop_->on_credit(c.rows);
     follow();
@@ -59,6 +59,7 @@ private:
   void on_wake() {
     later_.on_wake(loop_->order().number);
     mark_.drop();
+    policy()->on_wake();
     loop_->on_wake();
     follow();
   }
@@ -91,6 +92,8 @@ private:
       case poll::timer::announced: return look_for_announced();
       case poll::timer::below: looks_below_ = false; return follow();
       case poll::timer::turn: loop_->on_wake(); return follow();
+      case poll::timer::step: steps_armed_.pop_back(); return follow();
+      case poll::timer::worker: return follow();
     }
   }
 
@@ -110,7 +113,8 @@ private:
   /// A probe looks at all rows, which is slow while a look below the mark has
   /// to wait. Then the queue polls at its mark.
   bool leaves_its_polls() const {
-    return loop_->is_quiet() && !mark_.wants_look(steady_now(self_));
+    return loop_->is_quiet() && !mark_.wants_look(steady_now(self_))
+           && policy()->is_plain();
   }
 
   /// A caller that has just had its reply is likely to send the next request.
@@ -145,6 +149,7 @@ private:
   }
 
   void on_drain() {
+    is_draining_ = true;
     loop_->on_drain();
     tell(self_, carrier_, drain{});
     follow();
@@ -161,6 +166,52 @@ private:
     loop_->on_claimed(c.order, c.asked, c.rows);
     if (c.is_last)
       loop_->on_dry();
+    if (!settings_.starts_workers && report(c))
+      loop_->on_more();
+    follow();
+  }
+
+  bool report(const claimed& c) {
+    const auto now = steady_now(self_);
+    claims::claim_report taken{.jobs = c.rows, .is_full = c.rows >= c.asked};
+    if (c.is_poll)
+      taken.poll_time = now - c.since;
+    return settings_.policy->on_claimed(c.order, std::move(taken), c.jobs, now);
+  }
+
+  void on_surveyed(const claims::survey_answer& answer) {
+    const auto verdict = policy()->on_answer(answer, steady_now(self_));
+    if (verdict.may_claim)
+      loop_->on_wake();
+    if (verdict.found_nothing) {
+      *settings_.is_failing = false;
+      settings_.counters->on_claim(0, 1);
+    }
+    if (verdict.lacks_index)
+      log_->lacks_index();
+    std::visit([this](const auto& read) { note_read(read.found); }, answer);
+    follow();
+  }
+
+  void note_read(const expected<claims::marks_found>& found) {
+    log_->surveyed(found ? nullptr : &found.error());
+  }
+
+  /// A scan or a preview stands in for a claim.
+  template <class Found>
+  void note_read(const expected<Found>& found) {
+    if (found)
+      return;
+    note_failure(found.error());
+    loop_->on_trouble();
+  }
+
+  void on_limits(const limits_changed& news) {
+    if (news.refused)
+      policy()->on_refused(*news.refused, steady_now(self_));
+    for (const auto& room : news.rooms)
+      policy()->on_room(room);
+    loop_->on_wake();
     follow();
   }
 
@@ -172,6 +223,8 @@ private:
       pace_.fail(c.order.number, now);
     note_failure(c.why);
     loop_->on_failed(c.order);
+    if (!settings_.starts_workers)
+      policy()->on_failed(c.order);
     follow();
   }
 
@@ -189,27 +242,28 @@ private:
     follow();
   }
 
-  /// The rows stay in the table, so a failed claim costs only a delay. One
-  /// line in the log for each kind of failure while they follow one another.
+  /// The rows stay in the table, so a failed claim costs only a delay.
   void note_failure(const failure& why) {
     settings_.counters->add<&queue_snapshot::failed_claims>();
     if (why.code() != errc::busy) // waiting for a lock is normal contention
       *settings_.is_failing = true;
-    if (failures_.begins(steady_now(self_)))
-      told_.clear();
-    if (!is_told_by_others(why.code()) && settings_.log
-        && told_.insert(why.code()).second)
-      settings_.log({log_level::error,
-                     "a claim failed; trying again each second",
-                     {{"queue", settings_.queue}, {"error", why.to_string()}}});
+    log_->claim_failed(why, steady_now(self_));
     mark_.drop();
   }
 
   void claim(claim_order order, bool may_look) {
     const auto now = steady_now(self_);
+    const auto limit = order.limit;
+    if (!settings_.starts_workers && !policy()->plan(order, now)) {
+      if (settings_.policy->options().has_queue_limit)
+        settings_.counters->on_claim(0, limit);
+      return loop_->on_claimed(order, limit, 0);
+    }
+    loop_->on_credit(limit - order.limit);
     if (settings_.marks)
       order.since = mark_.begin(order.number, now,
                                 may_look && pace_.is_due(now));
+    order.skips_keyless = order.since && settings_.is_ordered;
     if (!order.since)
       pace_.begin(order.number, now);
     tell(self_, carrier_, want{order, claimer{self_}});
@@ -244,6 +298,25 @@ private:
     while (step()) {
     }
     settings_.watch->is_quiet = leaves_its_polls();
+    settings_.counters->set<&queue_snapshot::limited_keys>(
+      policy()->limited_keys());
+    if (!is_draining_)
+      follow_policy();
+  }
+
+  /// Starts the policy's steps, until it says to wait.
+  void follow_policy() {
+    const auto now = steady_now(self_);
+    auto next = policy()->next(now);
+    while (!std::holds_alternative<claims::wait>(next)) {
+      settings_.send_step(next, claimer{self_});
+      next = policy()->next(now);
+    }
+    const auto until = std::get<claims::wait>(next).until;
+    if (until >= steps_armed_.back())
+      return;
+    steps_armed_.push_back(until);
+    tell_after(self_, claimer{self_}, until - now, poll{poll::timer::step});
   }
 
   bool step() {
@@ -275,8 +348,9 @@ private:
   bool looks_below_ = false; ///< the timer for it is armed
   std::optional<instant> sleeps_until_;
   std::vector<instant> armed_; ///< when its timers fire, the next one last
-  burst failures_;
-  std::set<errc> told_; ///< of the failures that follow one another
+  std::vector<instant> steps_armed_{instant::max()}; ///< as `armed_`
+  bool is_draining_ = false;
+  std::optional<claim_log> log_;
 };
 
 } // namespace

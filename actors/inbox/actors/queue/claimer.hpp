@@ -2,6 +2,7 @@
 
 #include "inbox/actors/counters.hpp"
 #include "inbox/actors/lease/protocol.hpp"
+#include "inbox/actors/lease/shared_policy.hpp"
 #include "inbox/actors/notify/due_poller.hpp"
 #include "inbox/decisions/claim_loop.hpp"
 #include "inbox/decisions/look_pace.hpp"
@@ -25,6 +26,12 @@ struct claimer_settings {
   /// Set while the queue's claims fail.
   std::shared_ptr<std::atomic<bool>> is_failing
     = std::make_shared<std::atomic<bool>>(false);
+  std::shared_ptr<shared_policy> policy = std::make_shared<shared_policy>();
+  /// Starts a step of the policy, whose answer goes to that claimer.
+  std::function<void(const claims::step&, const claimer&)> send_step{};
+  /// An order only starts a worker, which asks the policy for its claims.
+  bool starts_workers = false;
+  bool is_ordered = false; ///< by key
 };
 
 /// Starts a claimer that sends its claims to `carrier`. It ends once it is

@@ -5,8 +5,7 @@
 #include "inbox/actors/lease/leaseholder.hpp"
 #include "inbox/actors/lease/settler.hpp"
 #include "inbox/actors/locks/lock_registry.hpp"
-#include "inbox/actors/queue/mark_keeper.hpp"
-#include "inbox/actors/queue/turn_planner.hpp"
+#include "inbox/actors/queue/step_sender.hpp"
 #include "inbox/actors/queue/worker_factory.hpp"
 #include "inbox/actors/workers/actor_workers.hpp"
 #include "inbox/actors/workflow/step_timer.hpp"
@@ -15,26 +14,6 @@
 namespace inbox::actors {
 
 namespace {
-
-claimer_settings claiming(const queue_settings& settings,
-                          std::shared_ptr<queue_counters> counters,
-                          std::shared_ptr<queue_watch> watch,
-                          std::shared_ptr<std::atomic<bool>> is_failing,
-                          std::uint32_t most, std::uint32_t allowed) {
-  const auto& of = settings.statements->of();
-  claimer_settings c;
-  c.queue = of.name;
-  c.loop.poll_interval = of.settings.poll_interval;
-  c.loop.most = most;
-  c.loop.allowed = allowed;
-  c.second_look = settings.second_look;
-  c.has_waiting_callers = of.has_waiting_callers;
-  c.log = settings.log;
-  c.counters = std::move(counters);
-  c.watch = std::move(watch);
-  c.is_failing = std::move(is_failing);
-  return c;
-}
 
 /// Only built-in statements can share a commit.
 bool may_share(const statement_set& of) {
@@ -122,23 +101,14 @@ queue_runtime::queue_runtime(caf::actor_system& sys, queue_settings settings,
     serve_by_lease(sys, settings, pool, workers);
   remote_ = workers.remote();
   actor_ = workers.actor();
-  if (of().planner)
-    static_cast<turn_planner&>(*of().planner)
-      .begin(*statements_, limits_, settings.log);
   if (limits_)
     limits_->report_to(
       {.may_start = [to = supervisor_] { tell_anonymously(to, calls_ended{}); },
-       .may_claim =
-         [to = parts_.claimer] { tell_anonymously(to, actors::wake{}); }});
-  if (of().marks)
-    mark_keeper_ = std::make_unique<mark_keeper>(
-      sys, mark_keeper::settings{.database = settings.database,
-                                 .statements = statements_,
-                                 .pool = settings.connections,
-                                 .clock = settings.clock,
-                                 .log = settings.log,
-                                 .wake_claimer = [this] { wake(); },
-                                 .on_death = on_death_});
+       .on_change =
+         [to = parts_.claimer](auto refused, auto rooms) {
+           tell_anonymously(
+             to, limits_changed{std::move(refused), std::move(rooms)});
+         }});
 }
 
 void queue_runtime::begin() {
@@ -150,6 +120,32 @@ void queue_runtime::begin() {
                                                 .is_for_handler = true});
       });
   tell_anonymously(supervisor_, parts_);
+}
+
+claimer_settings queue_runtime::claiming(const queue_settings& settings,
+                                         const session_pool& pool,
+                                         std::uint32_t most,
+                                         std::uint32_t allowed) const {
+  const auto surveyor = std::make_shared<claim_surveyor>(
+    settings.database, statements_, settings.clock);
+  return {.queue = of().name,
+          .loop = {.poll_interval = of().settings.poll_interval,
+                   .most = most,
+                   .allowed = allowed},
+          .marks = !of().keeps_session() && statements_->has_marked_claims(),
+          .second_look = settings.second_look,
+          .has_waiting_callers = of().has_waiting_callers,
+          .log = settings.log,
+          .counters = counters_,
+          .watch = watch_,
+          .is_failing = is_failing_,
+          .policy = std::make_shared<shared_policy>(surveyor->policy(),
+                                                    of().description),
+          .send_step = step_sender{.surveyor = surveyor,
+                                   .pool = pool,
+                                   .limits = limits_},
+          .starts_workers = of().keeps_session(),
+          .is_ordered = of().settings.ordered_by_key};
 }
 
 void queue_runtime::serve_by_lease(caf::actor_system& sys,
@@ -171,10 +167,9 @@ void queue_runtime::serve_by_lease(caf::actor_system& sys,
   adopt(lease, "leaseholder");
   const auto& of = this->of().settings;
   // Of two claims at once the later one's rows may arrive first (C-233).
-  auto claims = claiming(settings, counters_, watch_, is_failing_, of.prefetch,
+  auto claims = claiming(settings, pool, of.prefetch,
                          of.workers_by_key || of.ordered_by_key || limits_ ? 1
                                                                            : 2);
-  claims.marks = statements_->has_marked_claims();
   parts_.claimer = spawn_claimer(sys, std::move(claims),
                                  caf::actor_cast<claim_carrier>(settle));
   parts_.source = untyped(parts_.claimer);
@@ -202,11 +197,12 @@ void queue_runtime::serve_by_sessions(caf::actor_system& sys,
   rows->on_added = settings.on_added;
   rows->book = std::make_shared<work_book>(of.workers_by_key);
   rows->book->idle = of.workers;
-  const auto locks = spawn_lock_registry(sys, rows, pool, supervisor_);
   // One order is a session for one worker; the pool keeps its last one.
-  parts_.claimer = spawn_claimer(
-    sys, claiming(settings, counters_, watch_, is_failing_, 1, of.workers),
-    caf::actor_cast<claim_carrier>(locks));
+  auto claims = claiming(settings, pool, 1, of.workers);
+  rows->book->policy = claims.policy;
+  const auto locks = spawn_lock_registry(sys, rows, pool, supervisor_);
+  parts_.claimer = spawn_claimer(sys, std::move(claims),
+                                 caf::actor_cast<claim_carrier>(locks));
   parts_.source = untyped(locks);
   serve_by by{.threads = workers.make_threads()};
   parts_.workers = by.threads;
@@ -220,7 +216,6 @@ void queue_runtime::serve_by_sessions(caf::actor_system& sys,
 }
 
 queue_runtime::~queue_runtime() {
-  mark_keeper_.reset();
   if (parts_.ends)
     parts_.ends->close();
   if (const auto channel = of().channel)
@@ -250,10 +245,6 @@ std::optional<post> queue_runtime::awaited() const {
   if (!statements_->probe())
     return std::nullopt;
   auto probe = [set = statements_] {
-    // A probe reads from the start, so a claim from the marks is cheaper.
-    if (const auto start = queue_marks::start_of(set->of());
-        start && start->skips_jobs())
-      return probe_order{};
     return probe_order{&*set->probe(), &set->of()};
   };
   return post{of().settings.poll_interval, std::move(probe),

@@ -17,7 +17,6 @@ namespace inbox::actors {
 
 class actor_workers;
 class connection_pool;
-class mark_keeper;
 class session_threads;
 class worker_factory;
 
@@ -57,8 +56,7 @@ struct queue_settings {
   shared_session shared;  ///< null where the database has no use for it
   bool announces = false; ///< what handlers add to queues, to other services
   std::function<void(const added_rows&)> on_added;
-  std::shared_ptr<const connection_pool>
-    connections; ///< for workflows and marks
+  std::shared_ptr<const connection_pool> connections; ///< for workflows
   std::function<bool()>
     is_draining; ///< whether the service stops; may be empty
   /// See `workflow_environment`. The queue sets it.
@@ -103,6 +101,9 @@ private:
   /// Monitors an actor, which ends with the queue.
   template <class Actor>
   Actor adopt(Actor actor, const char* name);
+  claimer_settings claiming(const queue_settings& settings,
+                            const session_pool& pool, std::uint32_t most,
+                            std::uint32_t allowed) const;
   void serve_by_lease(caf::actor_system& sys, const queue_settings& settings,
                       const session_pool& pool, worker_factory& workers);
   void serve_by_sessions(caf::actor_system& sys, const queue_settings& settings,
@@ -125,7 +126,6 @@ private:
   supervisor supervisor_;
   actors::begin parts_;            ///< what the supervisor begins with
   std::vector<caf::actor> actors_; ///< ended with the queue
-  std::unique_ptr<mark_keeper> mark_keeper_; ///< null without marks
 };
 
 } // namespace inbox::actors

@@ -139,8 +139,7 @@ private:
     // A claim that came before the end of a FIFO group's row found none.
     due_again |= of().description.is_fifo() && rows_->held() == 0;
     // The next job of each settled key may run now.
-    due_again |= of().settings.ordered_by_key
-                 || (settings_.limits && of().planner);
+    due_again |= of().settings.ordered_by_key;
     arm_wake();
     advance();
     look_again(due_again);

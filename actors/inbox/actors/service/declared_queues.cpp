@@ -2,9 +2,7 @@
 
 #include <algorithm>
 
-#include "inbox/actors/queue/turn_planner.hpp"
 #include "inbox/actors/service/startup.hpp"
-#include "inbox/statements/queue_marks.hpp"
 #include "inbox/workflow/job_channel.hpp"
 
 namespace inbox::actors {
@@ -67,10 +65,6 @@ void declared_queues::add(expected<subscription> queue, handler_target target) {
   if (!asked_by(target).empty())
     settings.handler_pool = settings.handler_pool.value_or(settings.workers);
   job_channel::install(*queue);
-  if (pool_.to)
-    queue_marks::install(*queue, (*pool_.to)->speaks().name());
-  queue->planner = plans_claims(*queue) ? std::make_shared<turn_planner>()
-                                        : nullptr;
   queues_.push_back({std::move(*queue), std::move(target)});
 }
 

@@ -131,9 +131,14 @@ expected<void> queue_set::open_limits() {
     });
     if (!scope)
       return tl::make_unexpected(scope.error());
-    limits = std::make_shared<key_limits>(declared.queue, scope->database,
+    // A count in rows would wait for the write lock that its own job holds.
+    const bool holds_write_lock
+      = source().has_one_writer() && declared.queue.transactional
+        && (declared.queue.description.opens() >= transaction_mode::immediate
+            || statements_[limits_.size() - 1]->has_calls());
+    limits = std::make_shared<key_limits>(declared.queue, *scope,
+                                          holds_write_lock ? nullptr : pool_,
                                           context_.settings.log);
-    limits->lock_as(scope->table_names);
     if (auto opened = limits->open(context_.system, context_.on_death); !opened)
       return tl::make_unexpected(
         failure{opened.error().code(),

@@ -15,12 +15,6 @@ public:
     run_after(settings_.first_delay);
   }
 
-  void wake() {
-    const std::lock_guard lock{mutex_};
-    if (std::exchange(is_resting_, false))
-      run_after(duration::zero());
-  }
-
   void submit() {
     std::unique_lock lock{mutex_};
     if (is_stopped_)
@@ -67,8 +61,7 @@ private:
   }
 
   void run_after(duration delay) {
-    is_resting_ = delay == until_woken;
-    if (!is_resting_)
+    if (delay != never)
       timer_.send_after(std::max(delay, duration::zero()), tick{});
   }
 
@@ -92,7 +85,6 @@ private:
   std::condition_variable ended_;
   connection* in_use_ = nullptr;
   bool is_running_ = false;
-  bool is_resting_ = false;
   bool is_stopped_ = false;
 };
 
@@ -101,10 +93,6 @@ periodic_job::periodic_job(caf::actor_system& system, settings options)
   state_->start(system.spawn([shared = state_]() -> job_timer::behavior_type {
     return {[shared](tick) { shared->submit(); }};
   }));
-}
-
-void periodic_job::wake() {
-  state_->wake();
 }
 
 periodic_job::~periodic_job() {

@@ -8,8 +8,8 @@ namespace inbox::actors {
 /// the job blocks on the connection's thread. Runs never overlap.
 class periodic_job {
 public:
-  /// A delay that only `wake` ends.
-  static constexpr duration until_woken = duration::max();
+  /// A delay after which the job does not run again.
+  static constexpr duration never = duration::max();
 
   struct settings {
     std::string name; ///< of the actor, for the report of its death
@@ -29,9 +29,6 @@ public:
   ~periodic_job();
   periodic_job(const periodic_job&) = delete;
   periodic_job& operator=(const periodic_job&) = delete;
-
-  /// Runs the job now if it waits `until_woken`. Any thread.
-  void wake();
 
 private:
   class state;

@@ -118,9 +118,11 @@ private:
       return;
     done.claim_asked = (*claim)->asked;
     done.claim_rows = static_cast<std::uint32_t>((*claim)->rows->size());
+    done.claimed = (*claim)->rows;
     done.first_due = first_due(**claim, r.request.statements->description());
     if (done.claim_rows > 0)
-      tell(self_, r.sink, arrived{std::move(**claim), done.since});
+      tell(self_, r.sink,
+           arrived{std::move(**claim), done.since, done.claim->turns});
     claim.reset();
   }
 

@@ -19,6 +19,7 @@ struct arrived {
   using local = void;
   claimed_rows rows;
   instant since; ///< steady time when the claim read its clock
+  std::shared_ptr<const std::vector<key_turn>> turns{}; ///< of the order
 };
 
 /// Whoever takes rows: the supervisor.
@@ -40,7 +41,8 @@ struct trip_done {
   instant since; ///< steady time when the trip read its clock
   /// Of `run_trips`: nothing was done of these, which cannot share a commit.
   std::vector<run_trip> refused;
-  bool is_well = true; ///< of `run_trips`: the database refused nothing
+  bool is_well = true;   ///< of `run_trips`: the database refused nothing
+  shared_rows claimed{}; ///< the rows that went to the sink
 };
 
 /// A session is lent; see `loan_number`.

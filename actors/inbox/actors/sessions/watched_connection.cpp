@@ -4,8 +4,6 @@
 #include <list>
 
 #include "inbox/delivery/seen.hpp"
-#include "inbox/statements/claim_planner.hpp"
-#include "inbox/statements/queue_marks.hpp"
 #include "inbox/store/jobs.hpp"
 
 namespace inbox::actors {
@@ -18,10 +16,6 @@ bool moves_dead_letter(const trip& request) {
                             &settlement::what)
            > 0
          && request.statements->of().dead_letter_table();
-}
-
-bool is_planned(const trip* request) {
-  return request->claim && request->statements->of().planner;
 }
 
 bool has_schema_error(const trip_result& result) {
@@ -60,24 +54,9 @@ watched_connection::prepare(const shared_statements& statements) {
 }
 
 trip_result watched_connection::run(const trip& request, time_point now) {
-  if (!is_planned(&request))
-    return run_as_planned(request, now);
-  // Planning may block, and a lease must not count that time.
-  const auto begun = std::chrono::steady_clock::now();
-  return request.statements->of().planner->carry_out(
-    request, now, *inner_, [&](const trip& planned) {
-      using tenths = std::chrono::duration<std::int64_t, std::deci>;
-      const auto taken = std::chrono::steady_clock::now() - begun;
-      return run_as_planned(planned, now + std::chrono::floor<tenths>(taken));
-    });
-}
-
-trip_result watched_connection::run_as_planned(const trip& request,
-                                               time_point now) {
   auto* watch = watches_->find(request.statements);
   if (!watch)
     return inner_->run(request, now);
-  const auto begun = std::chrono::steady_clock::now();
   auto result = request.claim && watch->is_due()
                   ? check_before_claim(*watch, request, now)
                   : run_watched(*watch, request, now);
@@ -85,8 +64,6 @@ trip_result watched_connection::run_as_planned(const trip& request,
     watch->distrust();
   if (request.claim)
     pass_over_conflicts(watch->statements(), *request.claim, now, result);
-  const auto ended = std::chrono::steady_clock::now();
-  queue_marks::record(request, result, ended - begun, ended);
   return result;
 }
 
@@ -103,7 +80,8 @@ void watched_connection::pass_over_conflicts(const shared_statements& queue,
   };
   trip single;
   single.statements = queue;
-  single.claim = claim_order{.number = order.number, .limit = 1};
+  single.claim = claim_order{
+    .number = order.number, .limit = 1, .start = order.start};
   for (int delayed = 0; has_conflict() && delayed < most_delayed; ++delayed) {
     if (delayed > 0
         && (!queue->description().has(column_role::retry_after)
@@ -122,8 +100,6 @@ void watched_connection::pass_over_conflicts(const shared_statements& queue,
 std::optional<std::vector<trip_result>>
 watched_connection::run_as_one(std::span<const trip* const> requests,
                                time_point now) {
-  if (std::ranges::any_of(requests, is_planned))
-    return std::nullopt;
   std::list<trip> rebuilt;
   std::vector<const trip*> current(requests.begin(), requests.end());
   for (auto& request : current) {
@@ -142,12 +118,7 @@ watched_connection::run_as_one(std::span<const trip* const> requests,
       rebuilt.back().statements = std::move(statements);
     }
   }
-  const auto begun = std::chrono::steady_clock::now();
-  auto results = inner_->run_as_one(current, now);
-  const auto ended = std::chrono::steady_clock::now();
-  for (std::size_t at = 0; results && at < results->size(); ++at)
-    queue_marks::record(*requests[at], (*results)[at], ended - begun, ended);
-  return results;
+  return inner_->run_as_one(current, now);
 }
 
 trip_result watched_connection::run_with(const shared_statements& statements,

@@ -5,7 +5,6 @@
 #include <mutex>
 
 #include "inbox/actors/sessions/schema_watch.hpp"
-#include "inbox/statements/resumable_claims.hpp"
 
 namespace inbox::actors {
 
@@ -35,7 +34,7 @@ private:
 /// A connection that follows schema changes for each queue that any connection
 /// of its pool has prepared. It checks the tables before a job moves to the
 /// dead-letter table, and before a claim when the queue's watch is due.
-class watched_connection final : public connection, public resumable_claims {
+class watched_connection final : public connection {
 public:
   watched_connection(std::unique_ptr<connection> inner,
                      std::shared_ptr<schema_watches> watches)
@@ -77,13 +76,11 @@ public:
   bool is_lost() const noexcept override { return inner_->is_lost(); }
   bool has_ended() const noexcept override { return inner_->has_ended(); }
   void interrupt() noexcept override { inner_->interrupt(); }
-  void claim_after(std::optional<value> id) override {
-    if (auto* claims = dynamic_cast<resumable_claims*>(inner_.get()))
-      claims->claim_after(std::move(id));
+  bool resumes_claims() const noexcept override {
+    return inner_->resumes_claims();
   }
 
 private:
-  trip_result run_as_planned(const trip& request, time_point now);
   void pass_over_conflicts(const shared_statements& queue, claim_order order,
                            time_point now, trip_result& result);
   trip_result run_with(const shared_statements& statements, const trip& request,

@@ -2,7 +2,9 @@
 
 #include <utility>
 
+#include "inbox/claims/job_positions.hpp"
 #include "inbox/decisions/expiry.hpp"
+#include "inbox/decisions/job_history.hpp"
 
 namespace inbox::actors {
 
@@ -11,24 +13,7 @@ namespace {
 using std::chrono::steady_clock;
 
 constexpr duration limits_tick = 50ms;
-
-/// The time in which one permit of a rate limit comes free, on average.
-duration permit_interval(const key_limit& rate) {
-  return rate.kept / rate.permits;
-}
-
-permit_book::settings book_settings(const subscription& queue,
-                                    const std::optional<key_limit>& rate) {
-  permit_book::settings book{
-    .most = queue.settings.most_at_once.value_or(UINT32_MAX),
-    .reuses_permits = !rate,
-    .claims_ahead = !queue.keeps_session()};
-  if (rate) {
-    book.claims_at_once = rate->permits;
-    book.retry = std::min(permit_interval(*rate) / 2, book.retry);
-  }
-  return book;
-}
+constexpr duration rate_table_check = 30s;
 
 log_sink naming_queue(log_sink log, std::string queue) {
   return [log = std::move(log), queue = std::move(queue)](log_entry entry) {
@@ -39,29 +24,42 @@ log_sink naming_queue(log_sink log, std::string queue) {
 
 } // namespace
 
-key_limits::key_limits(const subscription& queue, const shared_database& in,
-                       log_sink log, duration minute)
+key_limits::key_limits(const subscription& queue, limit_scope scope,
+                       std::shared_ptr<const connection_pool> pool,
+                       const log_sink& log, duration minute)
   : queue_{queue},
-    at_once_{queue.settings.most_at_once
-               ? std::optional{at_once(*queue.settings.most_at_once)}
-               : std::nullopt},
+    scope_{std::move(scope)},
+    pool_{queue.settings.most_a_minute ? std::move(pool) : nullptr},
+    log_{naming_queue(log, queue.name)},
     per_minute_{queue.settings.most_a_minute ? std::optional{begun_within(
                   minute, *queue.settings.most_a_minute)}
                                              : std::nullopt},
-    permits_{
-      std::make_shared<permits>(in, naming_queue(std::move(log), queue.name))},
-    book_{book_settings(queue, per_minute_)},
-    refused_{per_minute_ ? *per_minute_ : *at_once_} {}
+    permits_{std::make_shared<permits>(scope_.database, log_)},
+    rates_{scope_.database->speaks(), queue_, scope_.table_names.front()},
+    book_{{.most_at_once = queue.settings.most_at_once,
+           .rate = per_minute_
+                     ? std::optional{claims::rate_rule::in_locks(*per_minute_)}
+                     : std::nullopt,
+           .claims_ahead = !queue.keeps_session()}} {}
 
 std::optional<std::string> key_limits::key_of(const delivery& job) {
   if (!job.of().description.has(column_role::partition_key))
     return "";
-  const auto key = job.partition_key();
-  return key.is_null() ? std::nullopt : std::optional{key_name(key)};
+  return claims::name_of_key(job.partition_key());
 }
 
 expected<void> key_limits::open(caf::actor_system& system,
                                 const failure_sink& on_death) {
+  next_table_check_ = steady_clock::now() + rate_table_check;
+  if (pool_)
+    if (const auto looked = pool_->run(
+          std::bind_front(&key_limits::look_for_rate_table, this));
+        !looked)
+      log_({.level = log_level::warning,
+            .text = "cannot use the table inbox_rates, so the rate limit uses "
+                    "database locks",
+            .fields = {{"error", looked.error().message()}}});
+  const bool has_locks = book_.rules().has_locks();
   // Without a pool, the job runs in its timer.
   timer_.emplace(
     system, periodic_job::settings{
@@ -69,12 +67,24 @@ expected<void> key_limits::open(caf::actor_system& system,
               .pool = [] { return nullptr; },
               .job = [this](connection*, const failure*) { return on_time(); },
               .on_death = on_death});
-  return permits_->open(system, on_death);
+  return has_locks ? permits_->open(system, on_death) : expected<void>{};
+}
+
+expected<void> key_limits::look_for_rate_table(connection& database) {
+  return rates_.open(database).map([this](bool exists) {
+    const std::lock_guard lock{mutex_};
+    if (exists)
+      book_.count_in_rows(claims::rate_rule::in_rows(*per_minute_));
+  });
 }
 
 void key_limits::stop() {
   timer_.reset();
-  report_to({});
+  std::unique_lock lock{mutex_};
+  listeners_ = {};
+  is_stopped_ = true;
+  changed_.notify_all();
+  lock.unlock();
   permits_->close();
 }
 
@@ -83,22 +93,10 @@ void key_limits::report_to(listeners queue) {
   listeners_ = std::move(queue);
 }
 
-std::uint32_t key_limits::room(const std::string& key, std::uint32_t wanted) {
-  while (true) {
-    std::unique_lock lock{mutex_};
-    const auto now = steady_clock::now();
-    const auto places = book_.room(key, now);
-    const bool asks = places == 0 && book_.begin_asking(key, now);
-    finish(lock);
-    if (!asks)
-      return std::min(places, wanted);
-    ask_now(key);
-  }
-}
-
-void key_limits::expect(const std::string& key, std::uint32_t jobs) {
-  const std::lock_guard lock{mutex_};
-  book_.expect(key, jobs, steady_clock::now());
+void key_limits::on_request(const claims::permit_request& request) {
+  std::unique_lock lock{mutex_};
+  book_.on_request(request, steady_clock::now());
+  finish(lock);
 }
 
 handled key_limits::pass(const delivery& d, context& about,
@@ -107,18 +105,21 @@ handled key_limits::pass(const delivery& d, context& about,
   if (!key)
     return next(d, about);
   on_waiting(*key);
-  std::optional<job_permit> permit;
-  for (bool asks = true; asks;) {
+  std::optional<claims::job_permit> permit;
+  for (std::uint64_t seen = 0;
+       admit(*key, permit) != in_work::admission::refused && !permit;) {
     std::unique_lock lock{mutex_};
-    permit = book_.start(*key, steady_clock::now());
-    asks = !permit && book_.begin_asking(*key, steady_clock::now());
-    finish(lock);
-    if (asks)
-      ask_now(*key);
+    changed_.wait(lock, [&] { return is_stopped_ || changes_ != seen; });
+    seen = changes_;
+    if (is_stopped_)
+      break;
   }
-  if (permit)
-    on_start(*permit);
-  auto answer = permit ? next(d, about) : put_off(*key);
+  if (!permit) {
+    on_end(*key, std::nullopt);
+    return put_off(d);
+  }
+  on_start(*key, *permit);
+  auto answer = next(d, about);
   on_end(*key, std::move(permit));
   return answer;
 }
@@ -128,72 +129,100 @@ void key_limits::on_waiting(const std::string& key) {
   book_.on_waiting(key);
 }
 
-bool key_limits::admit(const std::string& key,
-                       std::optional<job_permit>& permit) {
+in_work::admission
+key_limits::admit(const std::string& key,
+                  std::optional<claims::job_permit>& permit) {
   std::unique_lock lock{mutex_};
-  const auto now = steady_clock::now();
-  permit = book_.start(key, now);
-  const bool asks = !permit && book_.begin_asking(key, now);
-  const bool stays = permit || book_.may_wait(key, now);
+  const auto admitted = book_.admit(key, permit, steady_clock::now());
   finish(lock);
-  if (asks)
-    permits_->submit([self = shared_from_this(), key](const auto& take) {
-      self->ask(key, take);
-    });
-  return stays;
+  return admitted;
 }
 
-void key_limits::on_start(job_permit& permit) {
+void key_limits::on_start(const std::string& key, claims::job_permit& permit) {
+  if (permit.start) {
+    std::unique_lock lock{mutex_};
+    book_.on_started(key, permit, steady_clock::now());
+    finish(lock);
+  }
   for (const auto lock : std::exchange(permit.for_a_time, {}))
     permits_->give_back_after(per_minute_->kept, lock);
 }
 
 void key_limits::on_end(const std::string& key,
-                        std::optional<job_permit> permit) {
+                        std::optional<claims::job_permit> permit) {
   std::unique_lock lock{mutex_};
-  const auto now = steady_clock::now();
-  if (permit && now < passes_over_.load())
-    refused_.on_run(key, std::chrono::ceil<duration>(now - permit->taken));
-  book_.on_end(key, std::move(permit), now);
+  book_.on_end(key, std::move(permit), steady_clock::now());
   finish(lock);
 }
 
-handled key_limits::put_off(const std::string& key) {
-  const auto now = steady_clock::now();
-  if (now >= passes_over_.load())
-    return refuse(errc::not_started, "the job's key is at its limit");
-  const std::lock_guard lock{mutex_};
-  return snooze(refused_.wait_of(key, now), std::string{held_back_reason});
+handled key_limits::put_off(const delivery& job) {
+  std::unique_lock lock{mutex_};
+  if (const auto wait = book_.put_off(key_of(job).value_or(""),
+                                      steady_clock::now())) {
+    finish(lock);
+    return snooze(*wait, std::string{held_back_reason});
+  }
+  finish(lock, claims::refused_job{.key = value::copy_of(job.partition_key()),
+                                   .position = claims::position_of(
+                                     role_cell(job, column_role::priority),
+                                     role_cell(job, column_role::retry_after),
+                                     job.id())});
+  return refuse(errc::not_started, "the job's key is at its limit");
 }
 
-void key_limits::ask(const std::string& key, const permits::taker& take) {
-  job_permit permit;
-  if (at_once_)
-    permit.while_running = take_locks(*at_once_, key, take);
-  bool is_whole = !at_once_ || !permit.while_running.empty();
-  if (is_whole && per_minute_) {
+void key_limits::finish(std::unique_lock<std::mutex>& lock,
+                        std::optional<claims::refused_job> refused) {
+  auto news = book_.take_news();
+  if (listeners_.on_change && (refused || !news.rooms.empty()))
+    listeners_.on_change(std::move(refused), std::move(news.rooms));
+  if (news.may_start) {
+    ++changes_;
+    changed_.notify_all();
+    if (listeners_.may_start)
+      listeners_.may_start();
+  }
+  // Before any other thread can ask for one of these locks.
+  for (const auto& permit : news.dropped) {
+    drop(permit.while_running);
+    drop(permit.for_a_time);
+  }
+  lock.unlock();
+  for (auto& key : news.lock_keys)
+    permits_->submit(std::bind_front(&key_limits::take_permit,
+                                     shared_from_this(), std::move(key)));
+  if (news.wants_count)
+    pool_->submit(
+      {.job = std::bind_front(&key_limits::count_starts, shared_from_this()),
+       .purpose = loan_purpose::quick_claim});
+}
+
+void key_limits::take_permit(const std::string& key,
+                             const permits::taker& take) {
+  std::unique_lock lock{mutex_};
+  const auto rules = book_.rules();
+  lock.unlock();
+  claims::job_permit permit;
+  if (rules.most_at_once)
+    permit.while_running = take_locks(at_once(*rules.most_at_once), key, take);
+  bool is_whole = !rules.most_at_once || !permit.while_running.empty();
+  if (is_whole && rules.has_rate_locks()) {
     permit.for_a_time = take_locks(*per_minute_, key, take);
     is_whole = !permit.for_a_time.empty();
   }
   if (!is_whole)
     drop(permit.while_running);
-  const std::lock_guard lock{mutex_};
+  lock.lock();
   permit.taken = steady_clock::now();
-  book_.on_answer(key, is_whole ? std::optional{permit} : std::nullopt,
-                  permit.taken);
-  if (listeners_.may_start && book_.has_waiting_jobs(key))
-    listeners_.may_start();
-}
-
-void key_limits::ask_now(const std::string& key) {
-  ask(key, std::bind_front(&permits::take, permits_.get()));
+  book_.on_lock(key, is_whole ? std::optional{permit} : std::nullopt,
+                permit.taken);
+  finish(lock);
 }
 
 key_limits::lock_list key_limits::take_locks(const key_limit& limit,
                                              const std::string& key,
                                              const permits::taker& take) {
   lock_list taken;
-  for (const auto& name : table_names_) {
+  for (const auto& name : scope_.table_names) {
     const auto lock = take(permits_of(name, queue_, limit, key));
     if (!lock) {
       drop(taken);
@@ -211,27 +240,45 @@ void key_limits::drop(const lock_list& locks) {
     permits_->submit([keep = permits_](const permits::taker&) {});
 }
 
-void key_limits::finish(std::unique_lock<std::mutex>& lock) {
-  const auto dropped = book_.take_dropped();
+/// If its outcome is unknown, a count starts no job.
+void key_limits::count_starts(connection* database, const failure* why) {
+  std::unique_lock lock{mutex_};
+  auto counts = book_.begin_count(steady_clock::now());
   lock.unlock();
-  for (const auto& permit : dropped) {
-    drop(permit.while_running);
-    drop(permit.for_a_time);
-  }
+  const auto stored = database ? rates_.exchange(*database, counts)
+                               : tl::make_unexpected(*why);
+  lock.lock();
+  if (database && !is_stopped_ && !std::exchange(is_failing_, !stored)
+      && !stored)
+    log_({.level = log_level::warning,
+          .text = "cannot count starts in the table inbox_rates; jobs under "
+                  "the rate limit wait",
+          .fields = {{"error", stored.error().message()}}});
+  book_.on_count(std::move(counts), !stored, steady_clock::now());
+  finish(lock);
 }
 
 duration key_limits::on_time() {
   std::unique_lock lock{mutex_};
-  const auto news = book_.on_time(steady_clock::now());
-  if (news.has_waiting_jobs && listeners_.may_start)
-    listeners_.may_start();
-  if (news.may_retry && listeners_.may_claim)
-    listeners_.may_claim();
+  const auto now = steady_clock::now();
+  book_.on_time(now);
+  const bool has_rate_locks = book_.rules().has_rate_locks();
   const bool is_idle = book_.is_empty();
   finish(lock);
-  return per_minute_ && !is_idle ? std::clamp<duration>(
-           permit_interval(*per_minute_), 2ms, limits_tick)
-                                 : limits_tick;
+  if (pool_ && has_rate_locks && now >= next_table_check_.load()) {
+    next_table_check_ = instant::max();
+    pool_->submit({.job = [self = shared_from_this()](connection* database,
+                                                      const failure*) {
+      if (database)
+        (void)self->look_for_rate_table(*database);
+      self->next_table_check_ = steady_clock::now() + rate_table_check;
+    }});
+  }
+  if (!per_minute_ || is_idle)
+    return limits_tick;
+  // Locks cannot catch up on a late tick.
+  return std::clamp<duration>(per_minute_->kept / (has_rate_locks ? 10 : 1),
+                              2ms, limits_tick);
 }
 
 } // namespace inbox::actors

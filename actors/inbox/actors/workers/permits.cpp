@@ -90,13 +90,6 @@ void permits::close() {
   pool_->close();
 }
 
-std::optional<std::int64_t> permits::take(std::span<const std::int64_t> of) {
-  auto taken = try_take(of);
-  if (!taken && taken.error().is_session_lost()) // it ended while it was idle
-    taken = try_take(of);
-  return noting_failure(taken);
-}
-
 void permits::submit(std::function<void(const taker&)> work) {
   const auto job = [this, work = std::move(work)](connection* borrowed,
                                                   const failure* why) {
@@ -115,21 +108,14 @@ void permits::submit(std::function<void(const taker&)> work) {
 
 std::optional<std::int64_t>
 permits::noting_failure(const expected<std::optional<std::int64_t>>& taken) {
-  const bool was_failing = is_failing_.exchange(!taken);
-  if (!taken && !was_failing && taken.error().code() != errc::closed)
+  const auto now = steady_clock::now();
+  if (!taken && taken.error().code() != errc::closed
+      && now > last_failure_.exchange(now) + 1min)
     log_({log_level::warning,
           "cannot take the database locks that enforce a limit; jobs under "
           "that limit wait",
           {{"error", taken.error().to_string()}}});
   return taken.value_or(std::nullopt);
-}
-
-expected<std::optional<std::int64_t>>
-permits::try_take(std::span<const std::int64_t> of) {
-  expected<std::optional<std::int64_t>> taken;
-  return borrow_and_run(
-           [&](number_locks& locks) { taken = lock_one(locks, of); })
-    .and_then([&] { return taken; });
 }
 
 expected<std::optional<std::int64_t>>
@@ -145,24 +131,9 @@ permits::lock_one(number_locks& locks, std::span<const std::int64_t> of) {
   return taken;
 }
 
-void permits::give_back(std::int64_t permit) {
-  give_back_after(duration::zero(), permit);
-  // A lost lock is free already, so the job need not wait for a new connection.
-  if (!is_lost_)
-    (void)borrow_and_run([](number_locks&) {});
-}
-
 void permits::give_back_after(duration wait, std::int64_t permit) {
   const std::lock_guard lock{mutex_};
   releases_.emplace(steady_clock::now() + wait, permit);
-}
-
-expected<void> permits::borrow_and_run(const lock_work& work) {
-  return pool_->take(database_->statement_timeout())
-    .map([&](connection_loan loan) {
-      run(*loan.database, work);
-      pool_->give_back(std::move(loan));
-    });
 }
 
 void permits::run(connection& borrowed, const lock_work& work) {

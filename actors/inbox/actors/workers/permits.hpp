@@ -27,29 +27,23 @@ public:
   /// Frees every permit. Call it before the actor system ends. Idempotent.
   void close();
 
-  /// @returns one that was free; nothing if there is none, or if the database
-  ///          does not respond.
-  std::optional<std::int64_t> take(std::span<const std::int64_t> of);
-  void give_back(std::int64_t permit);
   void give_back_after(duration wait, std::int64_t permit);
 
-  /// What `take` does, for work that already has the connection.
+  /// Returns one that was free; nothing if there is none, or if the database
+  /// does not respond.
   using taker
     = std::function<std::optional<std::int64_t>(std::span<const std::int64_t>)>;
   /// Returns at once. On the connection's thread, frees the permits that are
-  /// due and calls `work`, which keeps this alive and must not call `take`.
+  /// due and calls `work`, which keeps this alive.
   void submit(std::function<void(const taker&)> work);
 
 private:
   using lock_work = std::function<void(number_locks&)>;
 
   expected<std::optional<std::int64_t>>
-  try_take(std::span<const std::int64_t> of);
-  expected<std::optional<std::int64_t>>
   lock_one(number_locks& locks, std::span<const std::int64_t> of);
   std::optional<std::int64_t>
   noting_failure(const expected<std::optional<std::int64_t>>& taken);
-  expected<void> borrow_and_run(const lock_work& work);
   /// @pre The caller has borrowed the pool's connection.
   void run(connection& borrowed, const lock_work& work);
   void release_due(number_locks& locks);
@@ -64,7 +58,7 @@ private:
   const std::shared_ptr<connection_pool> pool_
     = std::make_shared<connection_pool>();
   std::optional<periodic_job> timer_;
-  std::atomic<bool> is_failing_{false};
+  std::atomic<instant> last_failure_{instant::min()};
   std::atomic<bool> is_lost_{false}; ///< no new connection has been used yet
 
   std::mutex mutex_; ///< guards `releases_`

@@ -81,6 +81,8 @@ claimer spawn_recorder(caf::actor_system& sys, claimer_log& to) {
               [](announced) {},
               [](poll) {},
               [](const set_paused&) {},
+              [](const surveyed&) {},
+              [](const limits_changed&) {},
               [self](drain) { self->quit(); },
               [log](const claimed& c) { log->counts.push_back(c); },
               [log](const claim_failed& c) { log->failures.push_back(c); },

@@ -1,12 +1,13 @@
 #pragma once
 
+#include <set>
 #include <span>
 #include <vector>
 
-#include "inbox/statements/queue_marks.hpp"
+#include "inbox/statements/claim_start.hpp"
 #include "inbox/values/cost_pace.hpp"
 
-namespace inbox {
+namespace inbox::claims {
 
 /// Decides where the surveys of a standard table's queue begin, and what its
 /// marks become.
@@ -61,4 +62,4 @@ private:
   duration interval_{};
 };
 
-} // namespace inbox
+} // namespace inbox::claims

@@ -1,9 +1,10 @@
 #define CAF_SUITE mark_plan
 #include "inbox/test/dsl.hpp"
 
-#include "inbox/decisions/mark_plan.hpp"
+#include "inbox/claims/mark_plan.hpp"
 
 using namespace inbox;
+using claims::mark_plan;
 
 namespace {
 
@@ -65,7 +66,10 @@ CAF_TEST(sweeps wait for a hundred times their cost) {
 }
 
 CAF_TEST(the slowest sweep is repeated after a minute) {
-  run({}, 20s);
+  for (int sweeps = 0; sweeps < 8; ++sweeps) {
+    pass(1min);
+    run({}, 20s);
+  }
   pass(59s);
   CAF_CHECK(run().due);
   pass(1s);

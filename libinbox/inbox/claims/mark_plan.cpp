@@ -1,9 +1,9 @@
-#include "inbox/decisions/mark_plan.hpp"
+#include "inbox/claims/mark_plan.hpp"
 
 #include <algorithm>
 #include <utility>
 
-namespace inbox {
+namespace inbox::claims {
 
 namespace {
 
@@ -86,7 +86,7 @@ bool mark_plan::end(std::span<const std::optional<claim_position>> first,
 void mark_plan::on_timeout(instant::duration cost, instant now) {
   if (std::exchange(is_reading_, false) && depth_ != depth::marks)
     (depth_ == depth::whole ? whole_ : recent_).on_run(cost, now);
-  interval_ = last_read_ ? duration{1s} : duration{1min};
+  interval_ = std::max<duration>(1s, last_read_ ? duration{} : whole_.pause());
 }
 
 bool mark_plan::may_stop(instant now) const noexcept {
@@ -103,4 +103,4 @@ void mark_plan::stop() {
   whole_ = cost_pace{100};
 }
 
-} // namespace inbox
+} // namespace inbox::claims

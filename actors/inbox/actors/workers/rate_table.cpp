@@ -1,0 +1,66 @@
+#include "inbox/actors/workers/rate_table.hpp"
+
+#include "inbox/actors/random.hpp"
+
+namespace inbox::actors {
+
+expected<bool> rate_table::open(connection& database) {
+  auto resolved = store::resolve_for_rates({database, *sql_, *queue_});
+  if (!resolved)
+    return tl::make_unexpected(resolved.error());
+  jobs_ = std::move(*resolved);
+  return store::can_count_rates({database, *sql_, jobs_});
+}
+
+time_point rate_table::to_stored(instant time) const {
+  return time_point{std::chrono::ceil<duration>(time.time_since_epoch())
+                    + offset_};
+}
+
+/// The offset stays while the reading fits it, so that times read back as they
+/// were written.
+expected<void> rate_table::follow_clock(connection& database) {
+  const auto before = std::chrono::steady_clock::now();
+  if (before < next_clock_check_)
+    return {};
+  const auto time = database.clock();
+  if (!time)
+    return tl::make_unexpected(time.error());
+  const auto after = std::chrono::steady_clock::now();
+  if (*time < to_stored(before) - 10ms || *time > to_stored(after) + 10ms)
+    offset_ += *time - to_stored(before + ((after - before) / 2));
+  next_clock_check_ = after + 10s;
+  return {};
+}
+
+expected<void>
+rate_table::exchange(connection& database,
+                     std::span<claims::permit_book::key_count> counts) {
+  if (auto followed = follow_clock(database); !followed)
+    return followed;
+  std::vector<store::rate_row> rows;
+  for (const auto& count : counts) {
+    const auto id = permits_of(lock_name_, *queue_,
+                               {.setting = "most_a_minute"}, count.key);
+    rows.push_back({.id = id.front(), .stamp = count.state.stamp});
+    for (const auto free : count.state.free_at)
+      rows.back().free_at.push_back(to_stored(free));
+  }
+  const auto stamp = static_cast<std::int64_t>((random_source()() >> 1U) | 1U);
+  // A count may catch up on the recent past, which must not be counted twice.
+  const auto stored = store::exchange_rates(
+    {database, *sql_, jobs_}, rows, stamp,
+    to_stored(std::chrono::steady_clock::now() - 1s));
+  if (!stored)
+    return tl::make_unexpected(stored.error());
+  for (std::size_t at = 0; at < counts.size(); ++at) {
+    auto& [key, state, is_stored] = counts[at];
+    state = {.stamp = (*stored)[at].stamp};
+    is_stored = state.stamp == stamp;
+    for (const auto free : (*stored)[at].free_at)
+      state.free_at.emplace_back(free.time_since_epoch() - offset_);
+  }
+  return {};
+}
+
+} // namespace inbox::actors

@@ -1,0 +1,38 @@
+#pragma once
+
+#include "inbox/claims/permit_book.hpp"
+#include "inbox/store/rates.hpp"
+
+namespace inbox::actors {
+
+/// Stores the rates of one queue's keys, by the database's clock. It blocks,
+/// and is used by one thread at a time.
+class rate_table {
+public:
+  /// `sql` and `queue` outlive this.
+  /// @param lock_name as `limit_scope` names the queue's table.
+  rate_table(const dialect& sql, const subscription& queue,
+             std::string lock_name)
+    : sql_{&sql}, queue_{&queue}, lock_name_{std::move(lock_name)} {}
+
+  /// @returns whether the table exists, or why it cannot be used.
+  expected<bool> open(connection& database);
+
+  /// Stores each count whose key no other process has changed, and replaces the
+  /// others by what is stored.
+  expected<void> exchange(connection& database,
+                          std::span<claims::permit_book::key_count> counts);
+
+private:
+  expected<void> follow_clock(connection& database);
+  [[nodiscard]] time_point to_stored(instant time) const;
+
+  const dialect* sql_;
+  const subscription* queue_;
+  std::string lock_name_;
+  table_name jobs_ = queue_->description.name();
+  duration offset_{}; ///< of the database's clock from the steady one
+  instant next_clock_check_{};
+};
+
+} // namespace inbox::actors
