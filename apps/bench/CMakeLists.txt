@@ -31,6 +31,7 @@ if(INBOX_POSTGRES)
     postgres_advisory.cpp
     postgres_arguments.cpp
     postgres_backlog.cpp
+    postgres_waiting_keys.cpp
     postgres_workers.cpp
     postgres_workflows.cpp
     postgres_enqueue.cpp

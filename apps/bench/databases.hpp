@@ -59,10 +59,17 @@ inbox::expected<void> postgres_long_run(const options& given);
 std::vector<scenario> postgres_workflow_scenarios(std::shared_ptr<stage> table,
                                                   const std::string& url);
 
-/// Fair turns and limits. A quick run leaves out the backlog of a million.
+/// Fair turns and limits. A quick run leaves out the backlog of a million and
+/// the waiting keys.
 std::vector<scenario>
 postgres_fair_scenarios(const std::shared_ptr<stage>& table,
                         const std::string& url, bool is_quick);
+
+/// Prints the statements a second of a queue whose keys all wait. Empty unless
+/// the server has preloaded pg_stat_statements.
+std::vector<scenario>
+postgres_waiting_key_scenarios(const std::shared_ptr<stage>& table,
+                               const std::string& url);
 
 /// Drains children of one parent, and as many plain jobs.
 scenario postgres_fan_in_scenario(std::shared_ptr<stage> server,

@@ -1,5 +1,6 @@
 // Fair turns and limits, on the standard table. Each subject refills the table,
 // and prints the pages that the server touched for each job.
+#include <algorithm>
 #include <iostream>
 #include <semaphore>
 #include <thread>
@@ -25,6 +26,8 @@ struct keyed_load {
   int keys = 1;
   std::size_t delayed_per_job = 0;
   bool has_old_snapshot = false;
+  /// Jobs of one more key, which come first. They have no payload.
+  std::size_t busy_key_jobs = 0;
 };
 
 inbox::expected<inbox::subscription>
@@ -44,9 +47,10 @@ inbox::expected<pg_result> fill_keys(pg_link& link, const keyed_load& load,
       "TRUNCATE {0} RESTART IDENTITY; INSERT INTO {0} (queue, payload, "
       "partition_key, run_at) SELECT '{1}', repeat('x', {2}), 'tenant-' || n % "
       "{3}, now() + (n > {4})::int * interval '1 day' FROM generate_series(1, "
-      "{5}) AS n",
+      "{5}) AS n; INSERT INTO {0} (queue, partition_key, run_at) SELECT '{1}', "
+      "'busy', now() - interval '1 hour' FROM generate_series(1, {6})",
       fair_bench_table, group_name, payload_size, load.keys, due,
-      due * (1 + load.delayed_per_job)))
+      due * (1 + load.delayed_per_job), load.busy_key_jobs))
     .and_then([&link](const pg_result&) {
       return link.run(fmt::format("VACUUM (ANALYZE) {}", fair_bench_table));
     });
@@ -84,7 +88,12 @@ inbox::expected<void> drain_keys(const std::string& name,
   return before
     .and_then([&](double) {
       inbox::service service{inbox::postgres::pool(url)};
-      serve_rows(service, queue, rows);
+      service.serve(queue,
+                    inbox::adapt([&rows](std::span<const std::byte> payload,
+                                         inbox::context& job) {
+                      if (!payload.empty())
+                        rows.mark(job.id().as_integer().value_or(0));
+                    }));
       return drain(service, watch, rows);
     })
     .and_then([&] { return pages_touched(*link); })
@@ -93,7 +102,8 @@ inbox::expected<void> drain_keys(const std::string& name,
         "pages for each job: {:.1f} ({})\n",
         (after - *before) / static_cast<double>(rows.rows()), name);
       return link->run(
-        fmt::format("DELETE FROM {} WHERE run_at > now()", fair_bench_table));
+        fmt::format("DELETE FROM {} WHERE run_at > now() OR payload = ''",
+                    fair_bench_table));
     })
     .map([](const pg_result&) {});
 }
@@ -163,6 +173,34 @@ scenario fair_scenario(const std::shared_ptr<stage>& table,
     .rows_factor = 5};
 }
 
+/// No key has enough jobs to reach the limit. The stage drops its schema, and
+/// with it `inbox_rates`, after each drain.
+keyed_load rate_limited_load(std::size_t busy_key_jobs = 0) {
+  return {.settings = {.workers = 4, .most_a_minute = 60},
+          .keys = 100'000,
+          .busy_key_jobs = busy_key_jobs};
+}
+
+scenario rate_scenario(const std::shared_ptr<stage>& table,
+                       const std::string& url, bool is_quick) {
+  const auto load = rate_limited_load();
+  return {.name = "postgres.rate.many_keys",
+          .on = table,
+          .subjects = {keyed_subject("inbox, rate limit", url, load),
+                       keyed_subject("inbox, fair", url, {.keys = load.keys})},
+          .rows_factor = is_quick ? 1U : 5U};
+}
+
+scenario busy_key_scenario(const std::shared_ptr<stage>& table,
+                           const std::string& url) {
+  return {.name = "postgres.rate.busy_key",
+          .on = table,
+          .subjects = {keyed_subject("inbox, one key at its limit", url,
+                                     rate_limited_load(10'000)),
+                       keyed_subject("inbox, without that key", url,
+                                     rate_limited_load())}};
+}
+
 } // namespace
 
 std::vector<scenario>
@@ -178,12 +216,17 @@ postgres_fair_scenarios(const std::shared_ptr<stage>& table,
                           keyed_subject("inbox, no limit", url,
                                         {.settings = {.workers = 8}})},
              .rows_factor = 5}};
-  if (!is_quick)
-    all.push_back(
-      {.name = "postgres.fair.overtake",
-       .on = table,
-       .subjects = {{.name = "inbox", .drain = std::bind_front(overtake, url)}},
-       .most_rows = 200});
+  all.push_back(rate_scenario(table, url, is_quick));
+  all.push_back(busy_key_scenario(table, url));
+  if (is_quick)
+    return all;
+  std::ranges::move(postgres_waiting_key_scenarios(table, url),
+                    std::back_inserter(all));
+  all.push_back(
+    {.name = "postgres.fair.overtake",
+     .on = table,
+     .subjects = {{.name = "inbox", .drain = std::bind_front(overtake, url)}},
+     .most_rows = 200});
   return all;
 }
 
