@@ -62,6 +62,8 @@ ALLOWED = [
     Entry("SQLite takes many instructions for each state and instant.",
           2 * BACKLOG, "list (mails|tasks)|ui", "'delayed'.*_at IS NULL",
           "sqlite"),
+    Entry("SQLite takes still more to group the unfinished jobs by key.",
+          250_000, "doctor", "AS inbox_states GROUP BY", "sqlite"),
     Entry("The outbox has no history. Its records are counted and sorted.",
           BACKLOG, "outbox list|doctor|ui|metrics", "FROM inbox_outbox"),
     Entry("A claim whose window is blocked reads the heads of 2,000 free keys.",
