@@ -4,7 +4,9 @@ namespace inbox::claims {
 
 namespace {
 
-constexpr duration shortest_busy_pause = 10ms;
+constexpr duration shortest_busy_pause = 5ms;
+/// A poll asks for a new round if the last one is older.
+constexpr duration round_lifetime = 200ms;
 
 /// Bounds the statements of a queue whose keys all wait.
 constexpr duration pause_per_step = 200ms;
@@ -21,6 +23,24 @@ void scan_plan::restart() noexcept {
 instant scan_plan::next_step(bool has_idle_workers) const noexcept {
   if (is_running_ || (!after_ && !is_wanted_))
     return instant::max();
+  return pause_end(has_idle_workers);
+}
+
+bool scan_plan::on_order(bool has_idle_workers, instant now) noexcept {
+  const auto age = now - ended_;
+  if (has_idle_workers) {
+    is_wanted_ |= has_claimed_ || (!is_in_round() && age >= round_lifetime);
+    return false;
+  }
+  if (is_in_round() || !has_claimed_ || now < pause_end(false))
+    return false;
+  is_wanted_ = true;
+  // On a slow link, frequent claims cannot afford the wait.
+  return age
+         >= std::min<instant::duration>(round_lifetime, 10 * (ended_ - begun_));
+}
+
+instant scan_plan::pause_end(bool has_idle_workers) const noexcept {
   if (after_ || skips_pause_)
     return {};
   const auto pause = has_idle_workers
@@ -34,6 +54,7 @@ key_scan scan_plan::begin(instant now) {
   skips_pause_ = false;
   if (!after_) {
     is_wanted_ = false;
+    follows_claims_ = std::exchange(has_claimed_, false);
     begun_ = now;
     keys_ = 0;
     cost_ = {};
@@ -52,9 +73,9 @@ void scan_plan::on_step(const keys_found& found, std::size_t new_keys,
   keys_ += found.keys.size();
   if (found.unindexed_jobs > 0)
     next_index_check_ = {}; // the backlog may grow
-  // A new key counts a tenth.
+  // A new key counts a fifth.
   const auto keys = std::max<std::int64_t>(std::ssize(found.keys), 1);
-  cost_ += cost - (cost * 9 * static_cast<std::int64_t>(new_keys) / 10 / keys);
+  cost_ += cost - (cost * 4 * static_cast<std::int64_t>(new_keys) / 5 / keys);
   // A database may return many rows of each key, which a long step would waste.
   if (after_) {
     rows_ = std::min(static_cast<std::uint32_t>(keys) * fewest_rows, most_rows);
@@ -63,7 +84,7 @@ void scan_plan::on_step(const keys_found& found, std::size_t new_keys,
   }
   pace_.on_run(cost_, now);
   ended_ = now;
-  if (!std::exchange(has_claimed_, false))
+  if (!follows_claims_ && !has_claimed_)
     not_before_ = now
                   + std::min(fruitless_steps_ * pause_per_step,
                              longest_step_pause);

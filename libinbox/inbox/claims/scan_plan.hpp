@@ -12,7 +12,10 @@ class scan_plan {
 public:
   /// Jobs may have appeared that no round has seen.
   void want_round() noexcept { is_wanted_ = true; }
-  void on_jobs_claimed() noexcept { is_wanted_ = has_claimed_ = true; }
+  void on_jobs_claimed() noexcept { has_claimed_ = true; }
+  /// A claim is wanted. @returns whether it should wait for a step, which may
+  /// find a new job for it.
+  bool on_order(bool has_idle_workers, instant now) noexcept;
   /// The next step begins a round, without a pause.
   void restart() noexcept;
 
@@ -20,7 +23,7 @@ public:
   [[nodiscard]] bool is_in_round() const noexcept {
     return is_running_ || after_;
   }
-  [[nodiscard]] instant last_end() const noexcept { return ended_; }
+  [[nodiscard]] instant pause_end(bool has_idle_workers) const noexcept;
   [[nodiscard]] instant round_begun() const noexcept { return begun_; }
   [[nodiscard]] std::size_t round_keys() const noexcept { return keys_; }
   /// When the next step may begin; the maximum if none is wanted.
@@ -39,7 +42,8 @@ private:
   std::uint32_t rows_ = fewest_rows;
   bool is_wanted_ = false;
   bool is_running_ = false;
-  bool has_claimed_ = false; ///< since the last round ended
+  bool has_claimed_ = false;    ///< since the last round began
+  bool follows_claims_ = false; ///< this round does
   bool skips_pause_ = false;
   instant::duration cost_{}; ///< of this round so far
   int fruitless_steps_ = 0;  ///< of this round, beside its last step

@@ -13,8 +13,6 @@ constexpr duration longest_awaited_round = 2s;
 constexpr std::size_t most_merged_keys = 5 * key_ring::most_keys;
 /// Fair claims wait for so many steps, so that a backlog gets no head start.
 constexpr std::uint32_t first_fair_steps = 4;
-/// An order asks for a new round if the last one is older.
-constexpr duration round_lifetime = 200ms;
 /// Other processes take previewed jobs too.
 constexpr duration preview_lifetime = 50ms;
 constexpr std::uint32_t most_empty_claims = 4;
@@ -27,15 +25,10 @@ bool turn_plan::plan(claim_order& order, instant now) {
   if (!is_active_)
     return true;
   has_idle_workers_ = !ring_.has_turns();
-  if (!scans_.is_in_round() && ring_.needs_dropped_keys()) {
+  if (!scans_.is_in_round() && ring_.needs_dropped_keys())
     scans_.restart();
-  } else if (!scans_.is_in_round()
-             && now - scans_.last_end() >= round_lifetime) {
-    scans_.want_round();
-    // Claims are rare, so a new job should not have to wait for the next one.
-    if (scans_.next_step(has_idle_workers_) <= now && !ring_.is_full())
-      awaited_steps_ = std::max(awaited_steps_, 1U);
-  }
+  else if (scans_.on_order(has_idle_workers_, now) && !ring_.is_full())
+    awaited_steps_ = std::max(awaited_steps_, 1U);
   if (awaited_steps_ > 0 || !previewing_.empty() || has_idle_workers_)
     return false;
   if (has_used_preview_ && now - previewed_ >= preview_lifetime)
@@ -59,7 +52,7 @@ void turn_plan::end_if_done(instant now) {
   if (settings_.is_fair
         ? ring_.size() > 0
         : scans_.is_running()
-            || (ring_.has_turns() && scans_.next_step(false) > now))
+            || (ring_.has_turns() && scans_.pause_end(false) > now))
     return;
   is_active_ = false;
   awaited_steps_ = 0;
@@ -122,8 +115,10 @@ void turn_plan::on_claimed(const claim_order& order, const claim_report& taken,
     if (!ring_.is_limited(key))
       ring_.on_found(key, jobs.back());
   has_idle_workers_ = false;
-  if (!std::exchange(is_active_, true) && scans_.next_step(false) <= now)
+  if (!std::exchange(is_active_, true) && scans_.pause_end(false) <= now) {
+    scans_.want_round();
     awaited_steps_ = first_fair_steps;
+  }
 }
 
 /// A scan cannot tell that an ordered key is blocked. And a turn brings another
