@@ -54,7 +54,12 @@ public:
 
   bool is_lost() const noexcept override { return session_.on.is_lost(); }
   bool has_ended() const noexcept override { return session_.on.has_ended(); }
-  void interrupt() noexcept override { session_.on.interrupt(); }
+  /// A pooler drops the cancel request of a client that has gone. PgBouncer
+  /// 1.18 can crash if it has just forwarded one, and the sender exits.
+  void interrupt() noexcept override {
+    session_.on.interrupt(!through_->is_expected
+                          && through_->found <= pooler::none);
+  }
 
   /// The link, to be lent to libpqxx (`lent_connection`) between two calls.
   link& lent() noexcept { return session_.on; }

@@ -198,12 +198,13 @@ bool link::has_ended() const noexcept {
   return ::poll(&asked, 1, 0) > 0;
 }
 
-void link::interrupt() noexcept {
+void link::interrupt(bool sends_cancel) noexcept {
   interrupted_.store(true);
   is_lost_.store(true);
   const std::uint64_t one = 1;
   [[maybe_unused]] const auto written = ::write(wake_, &one, sizeof one);
-  cancel();
+  if (sends_cancel)
+    cancel();
   const std::lock_guard lock{guard_};
   if (socket_ >= 0)
     ::shutdown(socket_, SHUT_RDWR); // also ends a wait within libpqxx

@@ -86,7 +86,7 @@ public:
 
   /// Ends every wait, and the server's work on the session, for good. Any
   /// thread.
-  void interrupt() noexcept;
+  void interrupt(bool sends_cancel = true) noexcept;
 
   /// Keeps a text out of every message: the password in one of its forms.
   void hide(std::string secret) { secrets_.push_back(std::move(secret)); }
