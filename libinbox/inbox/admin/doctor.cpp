@@ -122,7 +122,7 @@ void find_waiting(admin& api, const subscription& queue, const job_page& first,
   else if (backlog.running > 0 || wait.running > 0)
     advise(into, "waiting",
            text + ": there are too few workers, or handlers are stuck",
-           end_hanging);
+           std::string{"raise workers, or add a process; "} + end_hanging);
   else
     advise(into, "waiting", text + ", and no job is running",
            wait.reason == wait_reason::workers

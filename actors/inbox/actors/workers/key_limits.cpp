@@ -52,13 +52,10 @@ expected<void> key_limits::open(caf::actor_system& system,
                                 const failure_sink& on_death) {
   next_table_check_ = steady_clock::now() + rate_table_check;
   if (pool_)
-    if (const auto looked = pool_->run(
-          std::bind_front(&key_limits::look_for_rate_table, this));
-        !looked)
-      log_({.level = log_level::warning,
-            .text = "cannot use the table inbox_rates, so the rate limit uses "
-                    "database locks",
-            .fields = {{"error", looked.error().message()}}});
+    (void)pool_->run([this](connection& database) {
+      look_for_rate_table(database);
+      return expected<void>{};
+    });
   const bool has_locks = book_.rules().has_locks();
   // Without a pool, the job runs in its timer.
   timer_.emplace(
@@ -70,12 +67,16 @@ expected<void> key_limits::open(caf::actor_system& system,
   return has_locks ? permits_->open(system, on_death) : expected<void>{};
 }
 
-expected<void> key_limits::look_for_rate_table(connection& database) {
-  return rates_.open(database).map([this](bool exists) {
-    const std::lock_guard lock{mutex_};
-    if (exists)
-      book_.count_in_rows(claims::rate_rule::in_rows(*per_minute_));
-  });
+void key_limits::look_for_rate_table(connection& database) {
+  const auto exists = rates_.open(database);
+  const std::lock_guard lock{mutex_};
+  if (exists.value_or(false))
+    book_.count_in_rows(claims::rate_rule::in_rows(*per_minute_));
+  if (!database.is_lost() && !std::exchange(is_failing_, !exists) && !exists)
+    log_({.level = log_level::warning,
+          .text = "cannot use the table inbox_rates, so the rate limit uses "
+                  "database locks",
+          .fields = {{"error", exists.error().message()}}});
 }
 
 void key_limits::stop() {
@@ -248,7 +249,7 @@ void key_limits::count_starts(connection* database, const failure* why) {
   const auto stored = database ? rates_.exchange(*database, counts)
                                : tl::make_unexpected(*why);
   lock.lock();
-  if (database && !is_stopped_ && !std::exchange(is_failing_, !stored)
+  if (database && !database->is_lost() && !std::exchange(is_failing_, !stored)
       && !stored)
     log_({.level = log_level::warning,
           .text = "cannot count starts in the table inbox_rates; jobs under "
@@ -270,7 +271,7 @@ duration key_limits::on_time() {
     pool_->submit({.job = [self = shared_from_this()](connection* database,
                                                       const failure*) {
       if (database)
-        (void)self->look_for_rate_table(*database);
+        self->look_for_rate_table(*database);
       self->next_table_check_ = steady_clock::now() + rate_table_check;
     }});
   }

@@ -71,7 +71,7 @@ private:
                        const permits::taker& take);
   void drop(const lock_list& locks);
   void count_starts(connection* database, const failure* why);
-  expected<void> look_for_rate_table(connection& database);
+  void look_for_rate_table(connection& database);
   duration on_time();
 
   subscription queue_;
