@@ -64,7 +64,7 @@ rate_row to_rate_row(const row& found) {
   for (auto rest = found.at(2).as_octets().value_or(""); !rest.empty();) {
     const auto length = std::min(rest.find(' '), rest.size());
     std::int64_t count = 0;
-    std::from_chars(rest.data(), rest.data() + length, count);
+    std::from_chars(rest.data(), rest.data() + rest.size(), count);
     rate.free_at.emplace_back(duration{count});
     rest.remove_prefix(std::min(length + 1, rest.size()));
   }

@@ -10,6 +10,8 @@ namespace inbox::actors {
 
 namespace {
 
+constexpr std::uint32_t most_quiet_conflicts = 10;
+
 /// Runs the batches of one pruning. The actor runs one batch at a time.
 struct prune_task {
   /// @returns when the next batch is due.
@@ -19,7 +21,13 @@ struct prune_task {
     const auto pause = pace.end_batch(
       batch.map([](const pruned_batch& done) { return done.is_full; }),
       interval);
-    report(batch ? batch->deleted.why : batch.error(), settings.log);
+    const auto error = batch ? batch->deleted.why : batch.error();
+    // Two processes that prune a small table can deadlock on MariaDB. One is
+    // rolled back, and the other has skipped its rows.
+    conflicts = error && error->code() == errc::conflict ? conflicts + 1 : 0;
+    if (conflicts > 0 && conflicts <= most_quiet_conflicts)
+      return settings.clock() + 100ms;
+    report(error, settings.log);
     return settings.clock() + pause;
   }
 
@@ -40,6 +48,7 @@ struct prune_task {
     prune_batch;
   store::prune_pace pace{};
   bool is_failing = false;
+  std::uint32_t conflicts = 0; ///< in a row
 };
 
 pruned_batch to_pruned_batch(bool is_full) {
