@@ -28,6 +28,13 @@ struct prune_task {
     if (conflicts > 0 && conflicts <= most_quiet_conflicts)
       return settings.clock() + 100ms;
     report(error, settings.log);
+    // A batch skips locked rows, so a short one may not be a backlog's end.
+    if (batch && batch->is_full) {
+      rechecks = 2;
+    } else if (rechecks > 0) {
+      --rechecks;
+      return settings.clock() + std::max<duration>(pause / 60, 1s);
+    }
     return settings.clock() + pause;
   }
 
@@ -49,6 +56,7 @@ struct prune_task {
   store::prune_pace pace{};
   bool is_failing = false;
   std::uint32_t conflicts = 0; ///< in a row
+  std::uint32_t rechecks = 0;  ///< left after a backlog
 };
 
 pruned_batch to_pruned_batch(bool is_full) {
