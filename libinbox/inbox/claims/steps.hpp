@@ -14,8 +14,8 @@ namespace inbox::claims {
 inline std::optional<std::string> name_of_key(const value_view& key) {
   if (key.is_null())
     return std::nullopt;
-  const auto octets = key.as_octets();
-  return octets ? std::string{*octets} : id_text(key);
+  const auto bytes = key.as_octets();
+  return bytes ? std::string{*bytes} : id_text(key);
 }
 
 /// Some jobs of one key, in claim order; at least one.

@@ -74,9 +74,13 @@ expected<pruned_batch> finished_jobs::prune_batch(connection& link,
                                                   time_point now,
                                                   store::prune_pace& pace) {
   const auto cutoff = now - std::min(*queue_.settings.keep_finished, max_delay);
-  if (has_position_)
-    if (const auto has_old = move_position(link, cutoff, pace); has_old != true)
-      return has_old.map([](bool) { return pruned_batch{}; });
+  if (has_position_) {
+    const auto has_old = move_position(link, cutoff, pace);
+    if (!has_old)
+      return tl::make_unexpected(has_old.error());
+    if (!*has_old)
+      return pruned_batch{};
+  }
   // In id order, the database would read every finished job to find none.
   auto first = prune_pages(link, *sql_, queue_, statements_, cutoff, 1,
                            statements_.unordered, position_);
