@@ -195,3 +195,18 @@ CAF_TEST(pruning goes on soon after it has waited for a lock) {
   s.enqueue("x");
   INBOX_UNTIL(s, s.jobs_where("1 = 1") == 0);
 }
+
+CAF_TEST(creating tables waits for a migration of another schema) {
+  for (const auto where : {cell::postgres_lease, cell::mariadb_lease}) {
+    standard_stand s{where};
+    auto rival = s.client();
+    rival->run(where == cell::postgres_lease
+                 ? "SELECT pg_advisory_lock(1768841848, 1)"
+                 : "DO GET_LOCK('libinbox.migrate', 600)");
+    admin api{s.make_pool(), {.log = [&](const auto&) { rival.reset(); }}};
+    unbox(
+      api.create_tables(unbox(s.jobs.to_subscription({.most_a_minute = 1}))));
+    CAF_CHECK(rival == nullptr);
+    CAF_CHECK_EQUAL(stored_rates(s), 0);
+  }
+}

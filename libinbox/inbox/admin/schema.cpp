@@ -68,9 +68,14 @@ expected<void> add_optional_parts(const admin_call& call,
   };
   auto short_waits = waits.at_most(10s);
   const auto schema = completion_of(call, short_waits);
-  if (!is_standard_outbox(call.queue.description))
-    if (auto added = schema.add_shared_tables().or_else(log_refusal); !added)
+  if (!is_standard_outbox(call.queue.description)) {
+    auto added = short_waits
+                   .repeat_while_busy(
+                     [&] { return schema.add_shared_tables(); })
+                   .or_else(log_refusal);
+    if (!added)
       return added;
+  }
   return schema.add_indexes(needed_indexes(**call.database.to, call.queue))
     .map([](const auto&) {})
     .or_else(log_refusal);
