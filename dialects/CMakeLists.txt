@@ -16,6 +16,7 @@ inbox_library(sql
     inbox/sql/lent_trip.cpp
     inbox/sql/lists.cpp
     inbox/sql/lock_key.cpp
+    inbox/sql/login.cpp
     inbox/sql/mend.cpp
     inbox/sql/records.cpp
     inbox/sql/row_writes.cpp
@@ -50,6 +51,9 @@ if(INBOX_POSTGRES)
       inbox/postgres/dialect.cpp
       inbox/postgres/encode.cpp
       inbox/postgres/enqueue.cpp
+      inbox/postgres/c_api.cpp
+      inbox/postgres/caller.cpp
+      inbox/postgres/pqxx_caller.cpp
       inbox/postgres/errors.cpp
       inbox/postgres/examine.cpp
       inbox/postgres/fifo.cpp
@@ -85,8 +89,11 @@ if(INBOX_POSTGRES)
       inbox/postgres/outbox_schema.cpp
       inbox/postgres/key_claim.cpp
       inbox/postgres/turns.cpp
+      inbox/postgres/citus.cpp
+      inbox/postgres/citus_transactions.cpp
     HEADERS
       inbox/postgres/enqueue.hpp
+      inbox/postgres/c_api.hpp
       inbox/postgres/jobs.hpp
       inbox/postgres/signal.hpp
       inbox/postgres/pool.hpp
@@ -192,6 +199,7 @@ if(INBOX_SQLITE)
       inbox/sqlite/key_claim.cpp
     HEADERS
       inbox/sqlite/enqueue.hpp
+      inbox/sqlite/c_api.hpp
       inbox/sqlite/jobs.hpp
       inbox/sqlite/signal.hpp
       inbox/sqlite/pool.hpp
@@ -224,6 +232,7 @@ if(INBOX_REDIS)
       inbox/redis/kept_links.cpp
       inbox/redis/link.cpp
       inbox/redis/subscriber.cpp
+      inbox/redis/tls.cpp
       inbox/redis/stream_connection.cpp
       inbox/redis/stream_entry.cpp
       inbox/redis/stream_sink.cpp
@@ -281,6 +290,7 @@ if(INBOX_KAFKA)
       inbox/kafka/client.cpp
       inbox/kafka/configuration.cpp
       inbox/kafka/consumer.cpp
+      inbox/kafka/consumer_offsets.cpp
       inbox/kafka/group_source.cpp
       inbox/kafka/producer.cpp
       inbox/kafka/records.cpp

@@ -21,6 +21,7 @@ inbox_library(core
     inbox/store/mend.cpp
     inbox/store/mender.cpp
     inbox/store/pause.cpp
+    inbox/store/payloads.cpp
     inbox/admin/record_counts.cpp
     inbox/admin/records.cpp
     inbox/store/slot_line.cpp
@@ -66,9 +67,12 @@ inbox_library(core
     inbox/statements/dialect.cpp
     inbox/statements/fetched_rows.cpp
     inbox/statements/insertion.cpp
+    inbox/statements/text_parameter.cpp
+    inbox/statements/sql_statement.cpp
     inbox/statements/statement_set.cpp
     inbox/statements/trip.cpp
     inbox/statements/unique_row.cpp
+    inbox/statements/value_size.cpp
     inbox/table/custom_event.cpp
     inbox/table/header_column.cpp
     inbox/table/lock_key.cpp
@@ -84,6 +88,7 @@ inbox_library(core
     inbox/values/headers.cpp
     inbox/values/hex.cpp
     inbox/values/log.cpp
+    inbox/values/password.cpp
     inbox/values/in_words.cpp
     inbox/values/row.cpp
     inbox/values/time.cpp
@@ -156,6 +161,7 @@ inbox_library(core
     inbox/steps/step_tries.cpp
     inbox/steps/run_journal.cpp
     inbox/steps/run_loader.cpp
+    inbox/steps/send_signal.cpp
     inbox/steps/typed_actor.cpp
     inbox/workflow/mail_write.cpp
     inbox/workflow/publish_layers.cpp
@@ -283,6 +289,7 @@ inbox_library(core
     inbox/statements/schema_source.hpp
     inbox/statements/number_locks.hpp
     inbox/statements/pool.hpp
+    inbox/statements/sql_statement.hpp
     inbox/statements/prober.hpp
     inbox/statements/finding.hpp
     inbox/statements/handler_client.hpp
@@ -343,7 +350,9 @@ inbox_library(core
     inbox/values/job_state.hpp
     inbox/values/json_limit.hpp
     inbox/values/log.hpp
+    inbox/values/password.hpp
     inbox/values/or_exit.hpp
+    inbox/values/detail/temporary_handle.hpp
     inbox/values/outcome.hpp
     inbox/values/outgoing.hpp
     inbox/values/progress.hpp

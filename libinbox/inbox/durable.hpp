@@ -89,6 +89,25 @@ public:
     });
   }
 
+  /// Sends a message through a temporary `PGconn*` or `sqlite3*`.
+  template <detail::temporary_handle Handle, class Message>
+  expected<signal_result> send(Handle&& handle, std::string_view key,
+                               const Message& message,
+                               const send_options& options = {}) const {
+    return send(handle, key, message, options);
+  }
+
+  /// The INSERT that sends a message, for the transaction of any database
+  /// client. See `signal_statement`.
+  template <class Message>
+  expected<sql_statement>
+  message_statement(const sql_format& format, std::string_view key,
+                    const Message& message,
+                    const send_options& options = {}) const {
+    detail::statement_target target{.format = format};
+    return target.take(send(target, key, message, options));
+  }
+
   /// Sends a message through an `admin` or a `service`, and waits for its
   /// reply. A time-out does not take the request back.
   /// @param request_key a repeat with this key gets the same reply for 24

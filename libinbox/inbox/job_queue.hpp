@@ -6,6 +6,8 @@
 #include "inbox/delivery/transaction.hpp"
 #include "inbox/json.hpp"
 #include "inbox/migrate.hpp"
+#include "inbox/statements/sql_statement.hpp"
+#include "inbox/values/detail/temporary_handle.hpp"
 #include "inbox/values/or_exit.hpp"
 
 namespace inbox {
@@ -20,8 +22,8 @@ struct job_options {
   /// The key for order, fair turns and limits.
   std::optional<std::string> partition_key{};
   header_map headers{}; ///< Passed to the handler.
-  /// In a libpqxx transaction: wakes the services that use `listen_notify` at
-  /// the commit. Ignored elsewhere.
+  /// In the caller's transaction on Postgres: wakes the services that use
+  /// `listen_notify` at the commit. Ignored elsewhere.
   bool notify = false;
   /// What becomes of the job that has the unique key.
   duplicate on_duplicate = duplicate::keep;
@@ -85,10 +87,10 @@ public:
   }
 
   /// Adds a job.
-  /// @param target a `pqxx::work`, `SQLite::Database`, `sql::Connection` or a
-  ///        handler's `inbox::transaction`: the job commits with that
-  ///        transaction. Or an `admin`, or a `service` that serves this queue:
-  ///        the job commits at once.
+  /// @param target a `pqxx::work`, `SQLite::Database`, `sql::Connection`,
+  ///        `PGconn*`, `sqlite3*` or a handler's `inbox::transaction`: the job
+  ///        commits with that transaction. Or an `admin`, or a `service` that
+  ///        serves this queue: the job commits at once.
   /// @returns the job's id, or that of the job that has its unique key;
   ///          `errc::wrong_type` if the job cannot be written as JSON.
   template <class Target>
@@ -119,6 +121,32 @@ public:
     }
     return queue_.and_then([&](const subscription& queue) {
       return writer<Target>::add(target, queue, rows, options);
+    });
+  }
+
+  /// Adds a job through a temporary `PGconn*` or `sqlite3*`.
+  template <detail::temporary_handle Handle>
+  expected<row_id> enqueue(Handle&& handle, const Job& job,
+                           const job_options& options = {}) const {
+    return enqueue(handle, job, options);
+  }
+
+  /// Adds all jobs or none through a temporary `PGconn*` or `sqlite3*`.
+  template <detail::temporary_handle Handle>
+  expected<std::vector<row_id>>
+  enqueue_many(Handle&& handle, const std::vector<Job>& jobs,
+               const job_options& options = {}) const {
+    return enqueue_many(handle, jobs, options);
+  }
+
+  /// The INSERT that adds a job, for the transaction of any database client.
+  /// See `inbox::insert_statement` for unique keys, delays and errors.
+  expected<sql_statement>
+  insert_statement(const sql_format& format, const Job& job,
+                   const job_options& options = {}) const {
+    return to_row(job, options).and_then([&](const new_row& row) {
+      return inbox::insert_statement(format, *queue_, row,
+                                     {.notify = options.notify});
     });
   }
 

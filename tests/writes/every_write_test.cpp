@@ -33,22 +33,40 @@ void check_arrival(write_shop& shop, const write_input& input) {
   CAF_CHECK_EQUAL(rows_with(shop, "inbox_jobs", "result", input.text), 1);
 }
 
+/// The request's job has the result that a direct call would return.
+void check_request(write_shop& shop, const write_case& row) {
+  const value id = shop.db->count(
+    "SELECT id FROM inbox_jobs WHERE queue = 'inbox.signals'");
+  shop.server->wake("inbox.signals");
+  CAF_CHECK_EQUAL(shop.await_end(id), row.answer);
+  shop.db->run("DELETE FROM inbox_jobs WHERE id = " + id_text(id));
+}
+
+std::string answer_of(const write_target& target, const write_case& row) {
+  if (!target.runs_statements)
+    return row.answer;
+  return row.debounces() ? "refused" : "ran";
+}
+
 void check_cell(write_shop& shop, const write_target& target,
                 const write_case& row) {
   CAF_MESSAGE(target.name << ": " << row.name);
   const auto input = prepare(shop, row);
+  const auto wanted = answer_of(target, row);
   const auto write = [&](bool commits) {
     std::string answer;
     target.run([&](const writer& calls) { answer = row.write(calls, input); },
                commits);
-    CAF_REQUIRE_EQUAL(std::string_view{answer}, row.answer);
+    CAF_REQUIRE_EQUAL(std::string_view{answer}, wanted);
   };
   if (target.can_roll_back) {
     write(false);
     CAF_CHECK_EQUAL(stored_copies(shop, input.text), 0);
   }
   write(true);
-  if (!row.is_stored())
+  if (target.runs_statements && !row.is_enqueue() && row.answer != "recorded")
+    check_request(shop, row);
+  if (!row.is_stored() || wanted == "refused")
     CAF_CHECK_EQUAL(stored_copies(shop, input.text), 0);
   else if (row.answer == "recorded")
     CAF_CHECK_EQUAL(rows_with(shop, "inbox_outbox", "payload", input.text), 1);

@@ -3,6 +3,7 @@
 // The columns of the table. A new target is one more entry in `all_targets`.
 
 #include "../faults/queue_host.hpp"
+#include "connections.hpp"
 #include "inbox/delivery/seen.hpp"
 #include "inbox/mysql/client.hpp"
 #include "writer.hpp"
@@ -15,6 +16,8 @@ struct write_target {
   std::function<void(const write_body&, bool commits)> run;
   bool can_roll_back = true;
   bool only_enqueues = false;
+  /// Runs an `sql_statement`, so its calls return only "ran" or "refused".
+  bool runs_statements = false;
 };
 
 template <class Db, class Client>
@@ -82,6 +85,48 @@ inline std::vector<write_target> caller_targets(write_shop& shop) {
   return targets;
 }
 
+template <class Db, class Handle>
+write_target c_api_caller(write_shop& shop,
+                          std::shared_ptr<Handle> connection) {
+  return {.name = "C API",
+          .run = [=, &shop](const write_body& body, bool commits) {
+            auto* const handle = connection.get();
+            run_command(handle, begin_command(shop));
+            body(caller_writer<Db>(shop, handle));
+            run_command(handle, commits ? "COMMIT" : "ROLLBACK");
+          }};
+}
+
+inline writer statement_writer(write_shop& shop, const other_client& client) {
+  const auto format = format_of(shop, client);
+  const auto run = [&client](const expected<sql_statement>& insert) {
+    return insert.map(client.run) ? "ran" : "refused";
+  };
+  writer calls;
+  calls.enqueue = [=, &shop](const std::string& job,
+                             const job_options& options) {
+    return run(shop.jobs.insert_statement(format, job, options));
+  };
+  calls.send = [=, &shop](const job_signal& signal) {
+    return run(signal_statement(format, shop.queue, signal));
+  };
+  calls.record = [=, &shop](const std::string& payload) {
+    return run(shop.records.insert_statement(
+      format, {.name = "events", .payload = payload}));
+  };
+  return calls;
+}
+
+inline write_target statement_caller(write_shop& shop,
+                                     const other_client& client) {
+  const auto run = [=, &shop](const write_body& body, bool commits) {
+    client.command(begin_command(shop));
+    body(statement_writer(shop, client));
+    client.command(commits ? "COMMIT" : "ROLLBACK");
+  };
+  return {.name = client.name, .run = run, .runs_statements = true};
+}
+
 /// Serves the queues whose handler and step run `shop.body`.
 template <class Db>
 void serve_writers(write_shop& shop) {
@@ -141,6 +186,12 @@ inline write_target queue_actor_target(write_shop& shop, queue_host<>& host) {
 inline std::vector<write_target> all_targets(write_shop& shop,
                                              queue_host<>& host) {
   auto targets = caller_targets(shop);
+  if (is_postgres(shop.where))
+    targets.push_back(c_api_caller<postgres_db>(shop, open_libpq(shop)));
+  if (is_sqlite(shop.where))
+    targets.push_back(c_api_caller<sqlite_db>(shop, open_sqlite3(shop)));
+  for (const auto& client : other_clients(shop))
+    targets.push_back(statement_caller(shop, client));
   targets.push_back(job_of(shop, "handler", shop.helpers));
   targets.push_back(job_of(shop, "step", shop.steppers));
   targets.push_back(committing(shop, "admin", shop.operators));

@@ -29,6 +29,10 @@ struct write_case {
     return answer == "added" || answer == "kept" || answer == "replaced";
   }
 
+  bool debounces() const {
+    return name.starts_with("debounce") || name == "throttle";
+  }
+
   bool is_stored() const {
     return answer != "kept" && answer != "duplicate" && answer != "too_late";
   }

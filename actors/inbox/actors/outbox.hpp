@@ -10,9 +10,11 @@
 #include "inbox/delivery/transaction.hpp"
 #include "inbox/describe/new_rows.hpp"
 #include "inbox/statements/pool.hpp"
+#include "inbox/statements/sql_statement.hpp"
 #include "inbox/table/outbox_tables.hpp"
 #include "inbox/transport/relay_settings.hpp"
 #include "inbox/transport/sink.hpp"
+#include "inbox/values/detail/temporary_handle.hpp"
 #include "inbox/values/log.hpp"
 
 namespace inbox {
@@ -41,8 +43,7 @@ struct job_options;
 
 /// How a message is recorded in the caller's transaction.
 struct record_options {
-  /// In a libpqxx transaction: wakes the relays that use `listen_notify` at the
-  /// commit. Ignored elsewhere.
+  /// On Postgres: wakes the relays that use `listen_notify` at the commit.
   bool notify = false;
 };
 
@@ -167,7 +168,8 @@ public:
   /// Records a message in the caller's own transaction. It needs no running
   /// service; a relay sends the message after the commit.
   /// @param in a `pqxx::work`, `SQLite::Database` or `sql::Connection`. Include
-  ///        "inbox/postgres/jobs.hpp", or its sibling for the database.
+  ///        "inbox/postgres/jobs.hpp", or its sibling for the database. Or a
+  ///        `PGconn*` or `sqlite3*`, with the database's "c_api.hpp".
   /// @returns the record's id; `errc::no_route` for a name that is not tracked.
   template <class Target, class JobOptions = job_options>
   requires(!detail::is_lent_transaction<std::remove_const_t<Target>>)
@@ -198,6 +200,38 @@ public:
   const {
     return output_of<T>::write(message, encoding::json)
       .and_then([&](const outgoing& m) { return record(in, m, options); });
+  }
+
+  /// Records a message through a temporary `PGconn*` or `sqlite3*`.
+  template <detail::temporary_handle Handle, class Message = outgoing>
+  expected<value> record(Handle&& handle, const Message& message,
+                         record_options options = {}) const {
+    return record(handle, message, options);
+  }
+
+  /// The INSERT that records a message, for the transaction of any database
+  /// client. It contains the message's id, so commit it only once.
+  /// @returns `errc::no_route` for a name that is not tracked; the errors of
+  ///          `inbox::insert_statement`.
+  expected<sql_statement> insert_statement(const sql_format& format,
+                                           const outgoing& message,
+                                           record_options options = {}) const {
+    const auto records = records_of(message.name);
+    if (!records)
+      return tl::make_unexpected(records.error());
+    return inbox::insert_statement(format, **records,
+                                   row_of(message, **records),
+                                   {.notify = options.notify});
+  }
+  /// The INSERT that records a value of a `published` type, written as JSON.
+  template <published T>
+  expected<sql_statement> insert_statement(const sql_format& format,
+                                           const T& message,
+                                           record_options options = {}) const {
+    return output_of<T>::write(message, encoding::json)
+      .and_then([&](const outgoing& written) {
+        return insert_statement(format, written, options);
+      });
   }
 
   /// Records what is sent by another publisher than a service's.

@@ -5,6 +5,7 @@
 
 #include <SQLiteCpp/Database.h>
 
+#include "inbox/sqlite/c_api.hpp"
 #include "inbox/sqlite/dialect.hpp"
 #include "inbox/sqlite/errors.hpp"
 #include "inbox/sqlite/signal.hpp"
@@ -45,6 +46,9 @@ public:
   }
 
   expected<void> open() {
+    if (db_ == nullptr)
+      return refuse(errc::invalid_setting,
+                    "the sqlite3 handle is null; open the database first");
     return run("SAVEPOINT inbox_enqueue").map([this] { is_open_ = true; });
   }
 
@@ -152,10 +156,15 @@ expected<row_id> enqueue(SQLite::Database& in, const table& to,
 
 expected<std::vector<row_id>>
 enqueue_many(SQLite::Database& in, const table& to, const new_rows& rows) {
+  return enqueue_many(in.getHandle(), to, rows);
+}
+
+expected<std::vector<row_id>> enqueue_many(sqlite3* handle, const table& target,
+                                           const new_rows& rows) {
   if (rows.count == 0)
     return std::vector<row_id>{};
-  return write_all(in.getHandle(), to, rows).map_error([&to](failure why) {
-    return of_insert(std::move(why), to);
+  return write_all(handle, target, rows).map_error([&target](failure why) {
+    return of_insert(std::move(why), target);
   });
 }
 
@@ -171,15 +180,30 @@ expected<std::vector<row_id>> enqueue_many(SQLite::Database& in,
                                            const subscription& queue,
                                            std::span<const new_row> rows,
                                            time_point now) {
-  return detail::enqueue_many(in, queue.description, rows_of(queue, rows, now))
+  return enqueue_many(in.getHandle(), queue, rows, now);
+}
+
+expected<std::vector<row_id>> enqueue_many(sqlite3* handle,
+                                           const subscription& queue,
+                                           std::span<const new_row> rows,
+                                           time_point now) {
+  return detail::enqueue_many(handle, queue.description,
+                              rows_of(queue, rows, now))
     .map_error(naming(queue));
 }
 
 expected<signal_result> send_signal(SQLite::Database& transaction,
                                     const subscription& queue,
                                     const job_signal& signal, time_point now) {
-  savepoint all{transaction.getHandle()};
-  row_writer writes{transaction.getHandle()};
+  return detail::send_signal(transaction.getHandle(), queue, signal, now);
+}
+
+expected<signal_result> detail::send_signal(sqlite3* handle,
+                                            const subscription& queue,
+                                            const job_signal& signal,
+                                            time_point now) {
+  savepoint all{handle};
+  row_writer writes{handle};
   const auto run_one = [&](const std::string& text,
                            std::span<const value> values) {
     return writes.run(std::make_shared<statement>(statement{text, {}}), values);

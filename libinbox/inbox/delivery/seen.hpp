@@ -29,6 +29,18 @@ namespace detail {
 /// Whether the database refused a row because there is one like it.
 bool is_repeated(const failure& why) noexcept;
 
+/// `seen_before` with a function that adds a row to a table.
+template <class Add>
+expected<bool> remember_message(std::string message_id, Add add) {
+  const seen_message one{std::move(message_id)};
+  const auto noted = to_table<seen_message>().and_then([&](const table& to) {
+    return add(to, rows_of(std::span<const seen_message>{&one, 1}));
+  });
+  if (!noted && !is_repeated(noted.error()))
+    return tl::make_unexpected(noted.error());
+  return !noted;
+}
+
 } // namespace detail
 
 /// Remembers a message in a transaction of the consumer's own, which is open:
@@ -36,14 +48,10 @@ bool is_repeated(const failure& why) noexcept;
 template <class Db>
 expected<bool> seen_before(typename client_of<Db>::type& in,
                            std::string message_id) {
-  const seen_message one{std::move(message_id)};
-  const auto noted = to_table<seen_message>().and_then([&](const table& to) {
-    return client_of<Db>::add(
-      in, to, rows_of(std::span<const seen_message>{&one, 1}), false);
-  });
-  if (!noted && !detail::is_repeated(noted.error()))
-    return tl::make_unexpected(noted.error());
-  return !noted;
+  return detail::remember_message(
+    std::move(message_id), [&in](const table& to, const new_rows& row) {
+      return client_of<Db>::add(in, to, row, false);
+    });
 }
 
 /// Remembers a message in the transaction that ends its row, so that what the

@@ -10,10 +10,10 @@ namespace inbox {
 
 /// Sends a signal to a workflow. A job takes one signal of each name, so it is
 /// safe to send again after an error.
-/// @param target a `pqxx::work`, `SQLite::Database`, `sql::Connection` or an
-///        `inbox::transaction`: the signal commits with that transaction, which
-///        locks the job until then. Or an `admin`, or a `service` that serves
-///        the queue: the signal commits at once.
+/// @param target a `pqxx::work`, `SQLite::Database`, `sql::Connection`,
+///        `PGconn*`, `sqlite3*` or an `inbox::transaction`: the signal commits
+///        with that transaction, which locks the job until then. Or an `admin`,
+///        or a `service` that serves the queue: the signal commits at once.
 /// @returns `errc::no_such_job`; `errc::wrong_type` for a value that is not
 ///          JSON; `errc::too_large`; `errc::invalid_setting` for the name.
 template <class Target>
@@ -22,6 +22,16 @@ expected<signal_result> send_signal(Target& target, const subscription& queue,
   return signal_target<std::remove_const_t<Target>>::send(target, queue,
                                                           signal);
 }
+
+/// The INSERT that sends a signal or a message, for the transaction of any
+/// database client. It adds a request to `signals_queue`, which the workflow's
+/// service delivers after the commit. Requests for one address stay in order,
+/// and one for an unknown job becomes a dead letter.
+/// @returns `errc::invalid_setting` unless the queue is in a standard table;
+///          the errors of `send_signal` for the name and the value.
+expected<sql_statement> signal_statement(const sql_format& format,
+                                         const subscription& queue,
+                                         const job_signal& signal);
 
 /// Names a job by its unique key.
 struct by_key {
@@ -72,7 +82,28 @@ expected<signal_result> send_to(Target& target, const job_queue<Job>& queue,
   });
 }
 
+/// A target that keeps the statement for a signal, and sends nothing.
+struct statement_target {
+  const sql_format& format;
+  sql_statement statement{};
+
+  expected<sql_statement> take(const expected<signal_result>& written) {
+    if (!written)
+      return tl::make_unexpected(written.error());
+    return std::move(statement);
+  }
+};
+
 } // namespace detail
+
+/// Lets the functions that return statements share the code of those that send.
+template <>
+struct signal_target<detail::statement_target> {
+  /// Calls `signal_statement`.
+  static expected<signal_result> send(detail::statement_target& target,
+                                      const subscription& queue,
+                                      const job_signal& signal);
+};
 
 /// Sends a signal to a job of the standard table; nlohmann_json writes `data`.
 template <class Target, class Job, class T = std::nullptr_t>
@@ -103,6 +134,54 @@ send_message(Target& target, const job_queue<Job>& queue,
     if (options.start)
       message.start = detail::to_payload(*options.start);
   });
+}
+
+/// Sends a `job_signal` through a temporary `PGconn*` or `sqlite3*`.
+template <detail::temporary_handle Handle>
+expected<signal_result> send_signal(Handle&& handle, const subscription& queue,
+                                    const job_signal& signal) {
+  return inbox::send_signal(handle, queue, signal);
+}
+
+/// Sends a signal through a temporary `PGconn*` or `sqlite3*`.
+template <detail::temporary_handle Handle, class Job, class T = std::nullptr_t>
+expected<signal_result>
+send_signal(Handle&& handle, const job_queue<Job>& queue,
+            const job_address& job, std::string name, const T& data = nullptr,
+            signal_options options = {}) {
+  return inbox::send_signal(handle, queue, job, std::move(name), data, options);
+}
+
+/// Sends a message through a temporary `PGconn*` or `sqlite3*`.
+template <detail::temporary_handle Handle, class Job, class T>
+expected<signal_result>
+send_message(Handle&& handle, const job_queue<Job>& queue,
+             const job_address& job, std::string topic, const T& data,
+             const message_options<Job>& options = {}) {
+  return inbox::send_message(handle, queue, job, std::move(topic), data,
+                             options);
+}
+
+/// The INSERT that sends a signal; nlohmann_json writes `data`.
+template <class Job, class T = std::nullptr_t>
+expected<sql_statement>
+signal_statement(const sql_format& format, const job_queue<Job>& queue,
+                 const job_address& job, std::string name,
+                 const T& data = nullptr, signal_options options = {}) {
+  detail::statement_target target{.format = format};
+  return target.take(
+    inbox::send_signal(target, queue, job, std::move(name), data, options));
+}
+
+/// The INSERT that sends a message to a mailbox. See `signal_statement`.
+template <class Job, class T>
+expected<sql_statement>
+message_statement(const sql_format& format, const job_queue<Job>& queue,
+                  const job_address& job, std::string topic, const T& data,
+                  const message_options<Job>& options = {}) {
+  detail::statement_target target{.format = format};
+  return target.take(
+    inbox::send_message(target, queue, job, std::move(topic), data, options));
 }
 
 /// The signal commits at once, on the connection of the `admin`.

@@ -77,4 +77,27 @@ expected<signal_request> parse_signal_request(std::string_view text) {
   });
 }
 
+expected<std::string> write_signal_request(std::string_view queue,
+                                           const job_signal& signal) {
+  const std::pair<std::string, std::optional<std::string>> fields[] = {
+    {"queue", std::string{queue}},
+    {signal.key ? "key" : "id",
+     signal.key || signal.job.is_null() ? signal.key : id_text(signal.job)},
+    {signal.is_message ? "topic" : "signal", signal.name},
+    {"message_key", signal.message_key},
+    {"start", signal.start}};
+  std::string text = "{";
+  for (const auto& [name, field] : fields) {
+    if (!field)
+      continue;
+    if (!is_utf8(*field))
+      return refuse(errc::wrong_type,
+                    "the request's \"" + name + "\" is not UTF-8; encode it");
+    text += '"' + name + "\":" + request_json(*field).dump() + ',';
+  }
+  text += "\"value\":" + signal.json + '}';
+  return parse_signal_request(text).map(
+    [&text](const auto&) { return std::move(text); });
+}
+
 } // namespace inbox

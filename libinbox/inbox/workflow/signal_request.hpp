@@ -15,4 +15,11 @@ struct signal_request {
 /// @returns `errc::undecodable` with what is wrong.
 expected<signal_request> parse_signal_request(std::string_view text);
 
+/// Writes the payload of a job in `signals_queue`.
+/// @pre `check_signal` accepts the signal.
+/// @returns `errc::wrong_type` for text that is not UTF-8; `errc::undecodable`
+///          for a request that could not be read back.
+expected<std::string> write_signal_request(std::string_view queue,
+                                           const job_signal& signal);
+
 } // namespace inbox
