@@ -248,6 +248,7 @@ CAF_TEST(a password is checked and appears in no text) {
   const auto wrong = impatient_sink(wrong_url);
   const auto result = wrong->send(numbered(1, 1), {}).at(0);
   CAF_CHECK(is_outage(result));
+  CAF_CHECK_EQUAL(result.is_login_refused, profile().check_logs_in);
   auto texts = wrong->description() + result.reason;
   std::vector<failure> refusals;
   if (profile().check_logs_in)
@@ -266,12 +267,8 @@ CAF_TEST(a password is checked and appears in no text) {
   CAF_CHECK(!mentions(texts, password));
 }
 
-CAF_TEST(an untrusted certificate is refused or else TLS is refused by name) {
-  if (profile().ca_option.empty()) {
-    const auto why = refusal(make_sink(replaced(broker.url(), "://", "s://")));
-    CAF_CHECK(why.code() == errc::invalid_setting);
-    CAF_CHECK(mentions(why.message(), "TLS"));
-  } else if (profile().has_secure_mode) {
+CAF_TEST(an untrusted certificate is refused) {
+  if (profile().has_secure_mode && !profile().ca_option.empty()) {
     auto& secure = test_broker::secure();
     topic = secure.new_topic();
     const auto distrustful = impatient_sink(
@@ -296,6 +293,39 @@ CAF_TEST(a source resumes with the unacknowledged messages in their order) {
   const auto last = new_source();
   CAF_CHECK_EQUAL(ids_of(consume(*last, 20)), ids_of(numbered(5, 20)));
   CAF_CHECK(unbox(last->receive(10, 50ms, {})).empty());
+}
+
+CAF_TEST(a batch is limited in bytes when large messages follow small ones) {
+  if (!has_source())
+    return;
+  const auto reader = new_source(topic);
+  require_confirmed(*output, numbered(0, 3));
+  consume(*reader, 3);
+  // Kafka's mock keeps 5 MiB.
+  auto large = numbered(3, profile().name == "kafka" ? 20 : 80);
+  for (auto& message : large) {
+    message.payload.assign(250'000, 'x');
+    require_confirmed(*output, {message});
+  }
+  text_list ids; // NATS repeats a batch that a slow machine acknowledges late.
+  while (ids.size() < large.size()) {
+    const auto batch = next_batch(*reader, 100);
+    CAF_CHECK_LESS(batch.size(), 18U);
+    for (const auto& id : ids_of(batch))
+      if (std::ranges::count(ids, id) == 0)
+        ids.push_back(id);
+    unbox(reader->acknowledge());
+  }
+  CAF_CHECK_EQUAL(ids, ids_of(large));
+}
+
+CAF_TEST(a source has read once the broker reports an empty topic) {
+  if (!has_source())
+    return;
+  const auto reader = new_source(topic);
+  do
+    CAF_REQUIRE(unbox(reader->receive(1, 100ms, {})).empty());
+  while (!reader->has_read());
 }
 
 CAF_TEST(a source returns a short batch at once and obeys a stop) {

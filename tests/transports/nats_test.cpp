@@ -100,6 +100,30 @@ CAF_TEST(a source takes over what another source of its group left) {
   CAF_CHECK(rest == ids_of(numbered(1, 3)));
 }
 
+CAF_TEST(a source reads a stream that was created again from its start) {
+  const auto reader = unbox(
+    make_source(broker.url(), {.topic = topic, .timeout = 3s}));
+  require_confirmed(*output, numbered(0, 2));
+  next_batch(*reader, 2);
+  (void)reader->acknowledge();
+  recreate_stream(R"("storage":"file")");
+  require_confirmed(*output, numbered(2, 5));
+  while (next_batch(*reader, 1).at(0).payload != "2")
+    (void)reader->acknowledge();
+}
+
+CAF_TEST(a message beyond the bytes of a pull request arrives alone) {
+  broker.run(
+    "request",
+    {"$JS.API.CONSUMER.DURABLE.CREATE." + topic + ".inbox_" + topic,
+     R"({"stream_name":")" + topic + R"(","config":{"durable_name":"inbox_)"
+       + topic + R"(","ack_policy":"explicit","max_bytes":2000}})"});
+  auto batch = numbered(0, 4);
+  batch[1].payload.assign(5000, 'x');
+  require_confirmed(*output, batch);
+  CAF_CHECK_EQUAL(ids_of(read_back(4)), ids_of(batch));
+}
+
 CAF_TEST(a source notices that its consumer was deleted) {
   const auto reader = unbox(
     make_source(broker.url(), {.topic = topic, .timeout = 3s}));

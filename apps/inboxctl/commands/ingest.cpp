@@ -120,10 +120,9 @@ inbox::findings check_ingests(const workspace& work, const std::string& queue) {
     found.push_back(
       {.check = "ingest",
        .how = reached ? level::fine : level::fault,
-       .text = reached
-                 ? fmt::format("{} can be read from {}", ingest.source.topic,
-                               (*from)->description())
-                 : reached.error().message(),
+       .text = reached ? fmt::format("{} was found on {}", ingest.source.topic,
+                                     (*from)->description())
+                       : reached.error().message(),
        .fix
        = reached
            ? ""

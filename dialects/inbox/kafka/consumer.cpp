@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "inbox/kafka/records.hpp"
+#include "inbox/transport/detail/batch_bytes.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox::kafka {
@@ -22,7 +23,9 @@ property_map consumer_properties(const std::string& group) {
           {"queued.max.messages.kbytes", "16384"}};
 }
 
-expected<void> outcome_of(rd_kafka_resp_err_t code) {
+} // namespace
+
+expected<void> consumer::outcome_of(rd_kafka_resp_err_t code) {
   if (code == RD_KAFKA_RESP_ERR_NO_ERROR)
     return {};
   return tl::unexpected{failure_of(code, rd_kafka_err2str(code))};
@@ -30,15 +33,13 @@ expected<void> outcome_of(rd_kafka_resp_err_t code) {
 
 /// After these errors the group delivers the batch again, to its new owner.
 /// Leaving the group because of them would only start another rebalance.
-bool is_rebalance(rd_kafka_resp_err_t code) {
+bool consumer::is_rebalance(rd_kafka_resp_err_t code) {
   return code == RD_KAFKA_RESP_ERR_REBALANCE_IN_PROGRESS
          || code == RD_KAFKA_RESP_ERR_ILLEGAL_GENERATION
          || code == RD_KAFKA_RESP_ERR_UNKNOWN_MEMBER_ID
          || code == RD_KAFKA_RESP_ERR__ASSIGNMENT_LOST
          || code == RD_KAFKA_RESP_ERR__MAX_POLL_EXCEEDED;
 }
-
-} // namespace
 
 consumer::~consumer() {
   if (!handle() || !is_subscribed_)
@@ -62,7 +63,7 @@ expected<void> consumer::open(configuration cluster,
                               const std::stop_token& stop) {
   const auto deadline = instant::clock::now() + settings.timeout;
   topic_ = settings.topic;
-  starts_at_end_ = cluster.take_start_at_end();
+  starts_at_end_ = cluster.take_start_at_end() && !history_.has_subscribed;
   prints_log_ = cluster.has("debug");
   // A rebalance waits for the session of a member that was killed.
   join_limit_ = settings.timeout + 15s;
@@ -70,6 +71,8 @@ expected<void> consumer::open(configuration cluster,
     .and_then([this](conf_ptr conf) {
       rd_kafka_conf_set_rebalance_cb(conf.get(), on_rebalance);
       rd_kafka_conf_set_log_cb(conf.get(), on_log);
+      // The end of a partition is the only sign of a fetch without records.
+      rd_kafka_conf_set(conf.get(), "enable.partition.eof", "true", nullptr, 0);
       return client::open(RD_KAFKA_CONSUMER, std::move(conf));
     })
     .and_then([&] {
@@ -79,62 +82,9 @@ expected<void> consumer::open(configuration cluster,
     .and_then([&] { return read_offsets(deadline, stop); });
 }
 
-expected<void> consumer::read_offsets(instant deadline,
-                                      const std::stop_token& stop) {
-  const owned<rd_kafka_topic_t, rd_kafka_topic_destroy> topic{
-    rd_kafka_topic_new(handle(), topic_.c_str(), nullptr)};
-  const rd_kafka_metadata_t* reply = nullptr;
-  if (const auto code = rd_kafka_metadata(handle(), 0, topic.get(), &reply,
-                                          milliseconds_until(deadline, 1min)))
-    return outcome_of(code);
-  const int count = reply->topic_cnt > 0 ? reply->topics[0].partition_cnt : 0;
-  rd_kafka_metadata_destroy(reply);
-  const list_ptr offsets{rd_kafka_topic_partition_list_new(count)};
-  rd_kafka_topic_partition_list_add_range(offsets.get(), topic_.c_str(), 0,
-                                          count - 1);
-  auto code = RD_KAFKA_RESP_ERR__TIMED_OUT;
-  while (code == RD_KAFKA_RESP_ERR__TIMED_OUT && !stop.stop_requested()
-         && instant::clock::now() < deadline)
-    code = rd_kafka_committed(handle(), offsets.get(),
-                              milliseconds_until(deadline, 2s));
-  if (code)
-    return tl::unexpected{
-      failure_of(code, std::string{"cannot read the group's offsets: "}
-                         + rd_kafka_err2str(code)
-                         + "; check the user's rights on the group, and that "
-                           "offsets.topic.replication.factor is no more than "
-                           "the number of brokers")};
-  const std::span all{offsets->elems, static_cast<std::size_t>(offsets->cnt)};
-  if (std::ranges::none_of(
-        all, [](const auto& one) { return one.offset >= 0 || one.err; }))
-    for (const auto& one : all)
-      unread_.push_back(one.partition);
-  else if (starts_at_end_ && std::ranges::any_of(all, [](const auto& one) {
-             return one.offset < 0;
-           }))
-    notices_.push_back({.level = log_level::info,
-                        .text = "the group has offsets, so its partitions "
-                                "without one start at their oldest record",
-                        .fields = {{"topic", topic_}}});
-  return {};
-}
-
-/// Every partition gets an offset now, also one that stays quiet. Later ones
-/// start at their oldest record.
-expected<void> consumer::start_at_end(instant deadline) {
-  for (const auto partition : unread_) {
-    std::int64_t oldest = 0;
-    if (const auto code = rd_kafka_query_watermark_offsets(
-          handle(), topic_.c_str(), partition, &oldest,
-          &next_offsets_[partition], milliseconds_until(deadline, 1min)))
-      return outcome_of(code);
-  }
-  return commit(deadline);
-}
-
 expected<void> consumer::subscribe(instant deadline) {
   if (!unread_.empty())
-    notices_.push_back(
+    history_.notices.push_back(
       {.level = log_level::info,
        .text = starts_at_end_
                  ? "the group has no offsets, and starts at the topic's end"
@@ -144,7 +94,7 @@ expected<void> consumer::subscribe(instant deadline) {
        .fields = {{"topic", topic_}}});
   return (starts_at_end_ ? start_at_end(deadline) : expected<void>{})
     .and_then([this] {
-      is_subscribed_ = true;
+      is_subscribed_ = history_.has_subscribed = true;
       join_by_ = instant::clock::now() + join_limit_;
       rd_kafka_poll_set_consumer(handle());
       const list_ptr topics{rd_kafka_topic_partition_list_new(1)};
@@ -153,11 +103,31 @@ expected<void> consumer::subscribe(instant deadline) {
     });
 }
 
+expected<void> consumer::try_fetch(instant deadline,
+                                   const std::stop_token& stop) {
+  const auto ends = all_partitions();
+  for (auto& partition : entries_of(*ends))
+    partition.offset = RD_KAFKA_OFFSET_TAIL(1);
+  is_subscribed_ = true;
+  auto polled = outcome_of(rd_kafka_assign(handle(), ends.get())).map([] {
+    return false;
+  });
+  while (polled == false && instant::clock::now() < deadline
+         && !stop.stop_requested())
+    polled = poll_one(poll_slice(deadline));
+  if (polled == false)
+    return refuse(errc::connect, "Kafka did not answer a read of " + topic_
+                                   + " in time; check its partitions' leaders");
+  return polled.map([](bool) {});
+}
+
 expected<std::vector<outgoing>> consumer::receive(std::size_t limit,
                                                   instant deadline,
                                                   const std::stop_token& stop) {
   has_failed_ = true;
-  while (batch_.size() < limit && !stop.stop_requested()) {
+  for (batch_bytes_ = 0; batch_.size() < limit
+                         && batch_bytes_ < detail::max_batch_bytes
+                         && !stop.stop_requested();) {
     const auto arrived = poll_one(batch_.empty() ? poll_slice(deadline) : 0);
     if (!arrived)
       return tl::unexpected{arrived.error()};
@@ -168,6 +138,8 @@ expected<std::vector<outgoing>> consumer::receive(std::size_t limit,
     if (!batch_.empty() || instant::clock::now() >= deadline)
       break;
   }
+  if (auto same = check_topic_if_due(stop); !same)
+    return tl::unexpected{same.error()};
   has_failed_ = false;
   if (is_overdue())
     return refuse(errc::connect,
@@ -176,48 +148,23 @@ expected<std::vector<outgoing>> consumer::receive(std::size_t limit,
   return std::exchange(batch_, {});
 }
 
-/// @returns whether a record was added to the batch.
+/// @returns whether a record or the end of a partition has arrived.
 expected<bool> consumer::poll_one(int timeout_ms) {
   const owned<rd_kafka_message_t, rd_kafka_message_destroy> record{
     rd_kafka_consumer_poll(handle(), timeout_ms)};
   if (!record || is_rebalance(record->err))
     return false;
-  if (record->err != RD_KAFKA_RESP_ERR_NO_ERROR)
+  const bool is_end = record->err == RD_KAFKA_RESP_ERR__PARTITION_EOF;
+  if (record->err != RD_KAFKA_RESP_ERR_NO_ERROR && !is_end)
     return tl::unexpected{
       failure_of(record->err, rd_kafka_message_errstr(record.get()))};
+  has_read_ = true;
+  if (is_end)
+    return true;
   batch_.push_back(message_of(*record));
+  batch_bytes_ += detail::message_bytes(batch_.back());
   next_offsets_[record->partition] = record->offset + 1;
   return true;
-}
-
-expected<void> consumer::commit(instant deadline) {
-  if (next_offsets_.empty())
-    return {};
-  const list_ptr offsets{rd_kafka_topic_partition_list_new(1)};
-  for (const auto& [partition, offset] : std::exchange(next_offsets_, {}))
-    rd_kafka_topic_partition_list_add(offsets.get(), topic_.c_str(), partition)
-      ->offset
-      = offset;
-  // A synchronous commit has no time-out, so the reply goes to a queue.
-  const queue_ptr replies{rd_kafka_queue_new(handle())};
-  return outcome_of(rd_kafka_commit_queue(handle(), offsets.get(),
-                                          replies.get(), nullptr, nullptr))
-    .and_then([&] { return await_commit(replies.get(), deadline); });
-}
-
-expected<void> consumer::await_commit(rd_kafka_queue_t* replies,
-                                      instant deadline) {
-  do {
-    const owned<rd_kafka_event_t, rd_kafka_event_destroy> reply{
-      rd_kafka_queue_poll(replies, poll_slice(deadline))};
-    if (reply) {
-      const auto code = rd_kafka_event_error(reply.get());
-      // After a rebalance a batch is delivered again, but a start is lost.
-      return is_subscribed_ && is_rebalance(code) ? expected<void>{}
-                                                  : outcome_of(code);
-    }
-  } while (instant::clock::now() < deadline);
-  return refuse(errc::connect, "Kafka did not commit the offsets in time");
 }
 
 /// Every rebalance revokes all partitions, and they are then read again from
@@ -231,6 +178,7 @@ void consumer::on_rebalance(rd_kafka_t* handle, rd_kafka_resp_err_t event,
   const bool assigned = event == RD_KAFKA_RESP_ERR__ASSIGN_PARTITIONS;
   owner.join_by_ = assigned ? instant::max()
                             : instant::clock::now() + owner.join_limit_;
+  owner.has_read_ = assigned && partitions->cnt == 0; // It stands by.
   rd_kafka_assign(handle, assigned ? partitions : nullptr);
 }
 
@@ -243,7 +191,7 @@ void consumer::on_log(const rd_kafka_t* handle, int level, const char* facility,
   if (owner.prints_log_)
     rd_kafka_log_print(handle, level, facility, text);
   if (level <= warning && std::string_view{facility} == "OFFSET")
-    owner.notices_.push_back(
+    owner.history_.notices.push_back(
       {.level = log_level::warning,
        .text = "Kafka has deleted records before they were copied; raise the "
                "topic's retention",

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <stop_token>
 #include <vector>
 
@@ -12,12 +13,19 @@
 
 namespace inbox::kafka {
 
+/// What a source keeps from one consumer to the next.
+struct group_history {
+  std::vector<log_entry> notices;
+  std::set<std::int32_t> committed; ///< partitions known to have an offset
+  bool has_subscribed = false;
+};
+
 /// A member of a consumer group. It must be destroyed after an error, so that
 /// its successor starts from the committed offsets.
 class consumer final : private client {
 public:
-  /// @param notices outlives this.
-  explicit consumer(std::vector<log_entry>& notices) : notices_{notices} {}
+  /// @param history outlives this.
+  explicit consumer(group_history& history) : history_{history} {}
 
   /// Leaves the group, so that its partitions are reassigned at once.
   ~consumer() override;
@@ -28,6 +36,13 @@ public:
 
   /// Stores where a new group starts, and begins to join it.
   expected<void> subscribe(instant deadline);
+
+  /// In place of `subscribe`: fetches at the topic's end, which needs the right
+  /// to read it.
+  expected<void> try_fetch(instant deadline, const std::stop_token& stop);
+
+  /// Whether a fetch has succeeded since it got its partitions, or it has none.
+  bool has_read() const noexcept { return has_read_; }
 
   /// Whether it still waits for its partitions. An error of `receive` then
   /// leaves it usable.
@@ -53,12 +68,23 @@ private:
   static void on_log(const rd_kafka_t* handle, int level, const char* facility,
                      const char* text);
 
+  static expected<void> outcome_of(rd_kafka_resp_err_t code);
+  static bool is_rebalance(rd_kafka_resp_err_t code);
+  static std::span<rd_kafka_topic_partition_t>
+  entries_of(const rd_kafka_topic_partition_list_t& list) {
+    return {list.elems, static_cast<std::size_t>(list.cnt)};
+  }
+
+  list_ptr all_partitions() const;
+  bool has_lost_offsets(const rd_kafka_topic_partition_list_t& stored);
+  expected<void> check_topic(instant deadline);
+  expected<void> check_topic_if_due(const std::stop_token& stop);
   expected<void> read_offsets(instant deadline, const std::stop_token& stop);
   expected<void> start_at_end(instant deadline);
   expected<bool> poll_one(int timeout_ms);
   expected<void> await_commit(rd_kafka_queue_t* replies, instant deadline);
 
-  std::vector<log_entry>& notices_;
+  group_history& history_;
   std::string topic_;
   bool starts_at_end_ = false;
   bool prints_log_ = false;
@@ -68,7 +94,11 @@ private:
   instant join_by_ = instant::max(); ///< while it has no assignment
   bool is_subscribed_ = false;
   bool has_failed_ = false;
+  bool has_read_ = false;
+  int partition_count_ = 0;
+  instant checked_at_; ///< by `check_topic`
   std::vector<outgoing> batch_;
+  std::size_t batch_bytes_ = 0;
   /// For each partition of the batch, the offset after its last record.
   std::map<std::int32_t, std::int64_t> next_offsets_;
 };

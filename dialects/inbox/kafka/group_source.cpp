@@ -22,6 +22,7 @@ public:
           const std::stop_token& stop) override {
     auto batch = join(stop).and_then(
       [&] { return consumer_->receive(limit, deadline_after(wait), stop); });
+    was_refused_ = !batch && batch.error().code() == errc::login_refused;
     if (!batch && !consumer_->is_overdue())
       consumer_.reset();
     if (!batch && stop.stop_requested())
@@ -38,29 +39,40 @@ public:
     return outcome;
   }
 
-  expected<void> check() override {
-    return consumer{notices_}.open(cluster_, settings_, {});
-  }
+  bool has_read() const override { return consumer_ && consumer_->has_read(); }
+
+  expected<void> check() override { return probe({}); }
 
   std::vector<log_entry> take_notices() override {
-    return std::exchange(notices_, {});
+    return std::exchange(history_.notices, {});
   }
 
   std::string description() const override { return cluster_.description(); }
 
 private:
+  expected<void> probe(const std::stop_token& stop) {
+    consumer reader{history_};
+    return reader.open(cluster_, settings_, stop).and_then([&] {
+      return reader.try_fetch(deadline_after(settings_.timeout), stop);
+    });
+  }
+
   expected<void> join(const std::stop_token& stop) {
     if (consumer_)
       return {};
-    consumer_ = std::make_unique<consumer>(notices_);
-    return consumer_->open(cluster_, settings_, stop).and_then([this] {
-      return consumer_->subscribe(deadline_after(settings_.timeout));
-    });
+    consumer_ = std::make_unique<consumer>(history_);
+    // A member that gets no partitions would never learn that it may not read.
+    return (was_refused_ ? probe(stop) : expected<void>{})
+      .and_then([&] { return consumer_->open(cluster_, settings_, stop); })
+      .and_then([this] {
+        return consumer_->subscribe(deadline_after(settings_.timeout));
+      });
   }
 
   configuration cluster_;
   source_settings settings_;
-  std::vector<log_entry> notices_;
+  group_history history_;
+  bool was_refused_ = false;
   std::unique_ptr<consumer> consumer_;
 };
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "inbox/nats/message.hpp"
+#include "inbox/transport/detail/batch_bytes.hpp"
 
 namespace inbox::nats {
 
@@ -114,6 +115,10 @@ expected<void> pull_consumer::bind() {
   const auto info = find_or_create();
   if (!info)
     return tl::make_unexpected(info.error());
+  const auto allowed = (*info)->Config->MaxRequestMaxBytes;
+  max_bytes_ = std::min(detail::max_batch_bytes,
+                        allowed > 0 ? static_cast<std::size_t>(allowed)
+                                    : SIZE_MAX);
   if (const auto& state = **info; state.NumAckPending > 0) {
     const nanoseconds delay{state.Config->AckWait};
     const auto due = std::chrono::steady_clock::now() + delay;
@@ -135,7 +140,12 @@ expected<void> pull_consumer::request(std::size_t limit, duration wait) {
                   "the NATS consumer " + name_
                     + " does not answer; it may have been deleted");
   const auto subject = "$JS.API.CONSUMER.MSG.NEXT." + stream_ + "." + name_;
+  // A backlog must arrive whole, so that it can be sorted.
+  const auto max_bytes = limit == 1 || backlog_ ? 0 : max_bytes_;
   const auto body = R"({"no_wait":true,"batch":)" + std::to_string(limit)
+                    + (max_bytes > 0
+                         ? R"(,"max_bytes":)" + std::to_string(max_bytes)
+                         : "")
                     + R"(,"expires":)"
                     + std::to_string(nanoseconds{wait}.count()) + "}";
   const auto status = natsConnection_PublishRequestString(
@@ -154,21 +164,27 @@ expected<bool> pull_consumer::take(duration wait) {
     return server_.error(status);
   silent_since_.reset();
   if (const auto sequence = position_of(*message).sequence; sequence > 0) {
+    has_read_ = true;
     fetched_[sequence] = std::move(message);
     return true;
   }
   if (inbox_.request_of(*message) != request_)
     return true;
   const auto code = first_header(*message, "Status");
-  if (code == "404" || code == "408") // no more messages
-    return false;
-  return refuse(errc::connect, "the NATS consumer " + name_ + " reports " + code
-                                 + " " + first_header(*message, "Description"));
+  const auto reason = first_header(*message, "Description");
+  const bool is_full = reason == "Message Size Exceeds MaxBytes";
+  if (code != "404" && code != "408" && !is_full && reason != "Batch Completed")
+    return refuse(errc::connect, "the NATS consumer " + name_ + " reports "
+                                   + code + " " + reason);
+  is_next_large_ = is_full && fetched_.empty();
+  has_read_ = true;
+  return false;
 }
 
 /// Messages that arrived too late for the previous call go first.
 expected<void> pull_consumer::fetch(std::size_t limit, duration wait) {
-  limit = std::min(limit, largest_fetch);
+  limit = std::exchange(is_next_large_, false) ? 1
+                                               : std::min(limit, largest_fetch);
   wait = std::max<duration>(wait, 5ms);
   const auto before = fetched_.size();
   expected<bool> has_more = true;

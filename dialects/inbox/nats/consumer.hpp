@@ -32,6 +32,9 @@ public:
   /// Acknowledges what `next` returned last, and waits for the server.
   expected<void> acknowledge();
 
+  /// Whether the server has answered a pull request.
+  bool has_read() const noexcept { return has_read_ && !backlog_; }
+
 private:
   /// The messages that an earlier connection did not acknowledge.
   struct backlog {
@@ -61,7 +64,10 @@ private:
   std::optional<backlog> backlog_;
   /// Fetched and not acknowledged, by stream sequence.
   std::map<std::uint64_t, handle<natsMsg>> fetched_;
-  std::size_t returned_ = 0; ///< how many of them `next` returned last
+  std::size_t returned_ = 0;   ///< how many of them `next` returned last
+  std::size_t max_bytes_ = 0;  ///< of a pull request
+  bool is_next_large_ = false; ///< The next message exceeds `max_bytes_`.
+  bool has_read_ = false;
 };
 
 } // namespace inbox::nats

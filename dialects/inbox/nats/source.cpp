@@ -40,6 +40,8 @@ public:
     return done;
   }
 
+  bool has_read() const override { return consumer_ && consumer_->has_read(); }
+
   expected<void> check() override {
     return connection::open(target_, settings_.timeout)
       .and_then([this](const connection& server) {

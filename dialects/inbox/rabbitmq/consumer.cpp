@@ -3,6 +3,7 @@
 #include <condition_variable>
 
 #include "inbox/rabbitmq/properties.hpp"
+#include "inbox/transport/detail/batch_bytes.hpp"
 #include "inbox/transport/detail/message_ids.hpp"
 
 namespace inbox::rabbitmq {
@@ -10,8 +11,6 @@ namespace inbox::rabbitmq {
 expected<void> consumer::open(const address& broker, const std::string& queue,
                               std::size_t batch_size, const time_limit& limit) {
   queue_ = queue;
-  // One batch only: the client library frees no memory while it has a frame
-  // queued, and a second batch would keep frames queued until a backlog ends.
   batch_size_ = static_cast<std::uint16_t>(
     std::clamp<std::size_t>(batch_size, 1, 32'000));
   return connection_.open(broker, limit)
@@ -27,30 +26,69 @@ expected<void> consumer::open(const address& broker, const std::string& queue,
 }
 
 expected<std::vector<outgoing>> consumer::receive(std::size_t most,
-                                                  time_limit limit) {
+                                                  const time_limit& limit) {
   constexpr duration linger = 1ms; // the wait for one more message
   const std::lock_guard lock{mutex_};
-  std::vector<outgoing> batch;
-  while (batch.size() < most) {
-    const auto frame = connection_.next_frame(limit);
-    if (!frame)
-      return tl::unexpected{frame.error()};
-    if (!*frame)
+  while (arrived_.size() < most && arrived_bytes_ < detail::max_batch_bytes) {
+    const auto has_frame = read_frame(
+      arrived_.empty() ? limit
+                       : time_limit::after(std::min(linger, limit.left())));
+    if (!has_frame)
+      return tl::unexpected{has_frame.error()};
+    if (!*has_frame)
       break;
-    if (method_in<amqp_basic_cancel_t>(**frame, AMQP_BASIC_CANCEL_METHOD))
-      return refuse(errc::no_route, "RabbitMQ ended the subscription; the "
-                                    "queue was deleted or its node is down");
-    if (completes_message(**frame)) {
-      // Software that copies headers gives the new message an id of its own.
-      auto id = detail::take_header_id(arriving_);
-      if (arriving_.message_id.empty())
-        arriving_.message_id = std::move(id);
-      batch.push_back(std::move(arriving_));
-      batch_tag_ = arriving_tag_;
-      limit = time_limit::after(std::min(linger, limit.left()));
-    }
+  }
+  std::vector<outgoing> batch;
+  for (; !arrived_.empty() && batch.size() < most; arrived_.pop_front()) {
+    auto& next = arrived_.front();
+    arrived_bytes_ -= detail::message_bytes(next.message);
+    batch_tag_ = next.tag;
+    batch.push_back(std::move(next.message));
   }
   return batch;
+}
+
+/// @returns false if the limit has ended first.
+expected<bool> consumer::read_frame(const time_limit& limit) {
+  const auto frame = connection_.next_frame(limit);
+  if (!frame || !*frame)
+    return frame.map([](const auto&) { return false; });
+  if (method_in<amqp_basic_cancel_t>(**frame, AMQP_BASIC_CANCEL_METHOD))
+    return refuse(errc::no_route, "RabbitMQ ended the subscription; the "
+                                  "queue was deleted or its node is down");
+  if (method_in<amqp_basic_qos_ok_t>(**frame, AMQP_BASIC_QOS_OK_METHOD))
+    --awaited_replies_;
+  if (!completes_message(**frame))
+    return true;
+  // Software that copies headers gives the new message an id of its own.
+  auto id = detail::take_header_id(arriving_);
+  if (arriving_.message_id.empty())
+    arriving_.message_id = std::move(id);
+  arrived_bytes_ += detail::message_bytes(arriving_);
+  arrived_.push_back({.message = std::move(arriving_), .tag = arriving_tag_});
+  return true;
+}
+
+/// A call of rabbitmq-c would buffer every delivery that precedes the reply.
+/// This stops waiting at a full batch, and leaves the rest with the broker.
+expected<void> consumer::round_trip(const time_limit& limit) {
+  amqp_basic_qos_t request{
+    .prefetch_size = 0, .prefetch_count = prefetch_, .global = 0};
+  ++awaited_replies_;
+  auto has_frame = send(AMQP_BASIC_QOS_METHOD, &request).map([] {
+    return true;
+  });
+  while (has_frame == true && awaited_replies_ > 0
+         && arrived_bytes_ < detail::max_batch_bytes)
+    has_frame = read_frame(limit);
+  if (has_frame == false)
+    return connection_.outcome_of(AMQP_STATUS_TIMEOUT);
+  return has_frame.map([](bool) {});
+}
+
+expected<void> consumer::send(amqp_method_number_t method, void* fields) {
+  return connection_.outcome_of(
+    amqp_send_method(connection_.handle(), the_channel, method, fields));
 }
 
 /// An ack has no reply. The reply to a later method shows that it arrived.
@@ -66,7 +104,7 @@ expected<void> consumer::acknowledge(const time_limit& limit) {
       return connection_.outcome_of(
         amqp_basic_ack(connection_.handle(), the_channel, tag, /*multiple=*/1));
     })
-    .and_then([&] { return set_prefetch(limit); });
+    .and_then([&] { return round_trip(limit); });
 }
 
 /// A new prefetch applies only to a new subscription. The old one ends last,
@@ -75,15 +113,14 @@ expected<void> consumer::widen(const time_limit& limit) {
   const auto narrow = tag_;
   prefetch_ = batch_size_;
   return subscribe(limit).and_then([&] {
-    return connection_.call(limit, [&narrow](auto state) {
-      amqp_basic_cancel(state, the_channel, bytes_of(narrow));
-    });
+    amqp_basic_cancel_t request{.consumer_tag = bytes_of(narrow), .nowait = 1};
+    return send(AMQP_BASIC_CANCEL_METHOD, &request);
   });
 }
 
 expected<void> consumer::ping(const time_limit& limit) {
   const std::lock_guard lock{mutex_};
-  return set_prefetch(limit);
+  return round_trip(limit);
 }
 
 expected<void> consumer::subscribe(const time_limit& limit) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <deque>
 #include <mutex>
 #include <thread>
 #include <utility>
@@ -21,13 +22,22 @@ public:
   expected<void> open(const address& broker, const std::string& queue,
                       std::size_t batch_size, const time_limit& limit);
 
-  expected<std::vector<outgoing>> receive(std::size_t most, time_limit limit);
+  expected<std::vector<outgoing>> receive(std::size_t most,
+                                          const time_limit& limit);
   expected<void> acknowledge(const time_limit& limit);
 
   /// Fails if the broker has closed the channel.
   expected<void> ping(const time_limit& limit);
 
 private:
+  struct arrival {
+    outgoing message;
+    std::uint64_t tag;
+  };
+
+  expected<bool> read_frame(const time_limit& limit);
+  expected<void> round_trip(const time_limit& limit);
+  expected<void> send(amqp_method_number_t method, void* fields);
   expected<void> subscribe(const time_limit& limit);
   expected<void> widen(const time_limit& limit);
   expected<void> set_prefetch(const time_limit& limit);
@@ -40,6 +50,9 @@ private:
   std::string tag_; ///< of the subscription
   std::uint16_t prefetch_ = 1;
   std::uint16_t batch_size_ = 1;
+  int awaited_replies_ = 0;
+  std::deque<arrival> arrived_; ///< and not returned yet
+  std::size_t arrived_bytes_ = 0;
   outgoing arriving_;
   std::uint64_t arriving_size_ = 0;
   std::uint64_t arriving_tag_ = 0;

@@ -4,6 +4,7 @@
 #include "inbox/redis/stream_connection.hpp"
 #include "inbox/redis/stream_entry.hpp"
 #include "inbox/redis/transport.hpp"
+#include "inbox/transport/detail/batch_bytes.hpp"
 
 namespace inbox::redis {
 
@@ -57,6 +58,11 @@ public:
     if (batch)
       return batch;
     auto error = disconnect(batch.error());
+    // The entries of a reply that was too long stay pending, and come next.
+    if (batch.error().code() == errc::too_large) {
+      max_entries_ = 1;
+      return receive(limit, wait, stop);
+    }
     return stop.stop_requested() ? expected<message_list>{} : std::move(error);
   }
 
@@ -201,14 +207,19 @@ private:
                               duration wait) {
     const auto block = std::chrono::ceil<std::chrono::milliseconds>(
       std::clamp<duration>(wait, 0s, 24h));
-    const auto count = std::to_string(std::min<std::size_t>(limit, 100'000));
+    limit = std::min(limit, max_entries_);
+    // Redis limits a read only by count, so a long reply is abandoned.
+    const auto max_bytes = limit > 1 ? 4 * detail::max_batch_bytes : SIZE_MAX;
+    const auto count = std::to_string(limit);
     const auto milliseconds = std::to_string(block.count());
     std::vector<std::string_view> command{
       "XREADGROUP", "GROUP", settings_.group, shared_consumer, "COUNT", count};
     if (block > 0ms) // BLOCK 0 would wait for ever.
       command.insert(command.end(), {"BLOCK", milliseconds});
     command.insert(command.end(), {"STREAMS", settings_.topic, from});
-    return connection_->ask(command, deadline() + block)
+    auto& wire = connection_->wire();
+    return wire.send(command, deadline())
+      .and_then([&] { return wire.receive(deadline() + block, max_bytes); })
       .map([this](const reply& streams) {
         return take(elements_of(element_of(element_of(streams.get(), 0), 1)));
       });
@@ -229,7 +240,17 @@ private:
           read_entry(target_.server, settings_.topic, ids_.back(), fields));
     }
     note_deleted(ids_.size() - batch.size());
+    if (!batch.empty())
+      fit_next_read(batch);
     return batch;
+  }
+
+  void fit_next_read(const message_list& batch) {
+    std::size_t bytes = 0;
+    for (const auto& message : batch)
+      bytes += detail::message_bytes(message) + sizeof message;
+    max_entries_ = std::clamp<std::size_t>(
+      detail::max_batch_bytes / (bytes / batch.size()), 1, 2 * max_entries_);
   }
 
   stream_url target_;
@@ -238,6 +259,7 @@ private:
   std::vector<std::string> ids_; ///< the entries of the last batch
   std::vector<log_entry> notices_;
   instant next_adoption_;
+  std::size_t max_entries_ = 100'000; ///< of the next read
 };
 
 } // namespace

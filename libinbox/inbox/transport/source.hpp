@@ -24,7 +24,7 @@ public:
   /// Waits at most `wait` for a message, and returns what has arrived by then.
   /// A message's `name` is its topic. Its `message_id` is the sender's or, if
   /// there is none, its position in the broker; it is empty if there is
-  /// neither.
+  /// neither. A batch should end after a few megabytes, whatever its `limit`.
   /// @pre the previous batch was acknowledged, or an error followed it.
   /// @param stop asks the call to return soon.
   virtual expected<std::vector<outgoing>>
@@ -47,6 +47,11 @@ public:
 
   /// For logs: "nats at broker:4222". Never a credential.
   virtual std::string description() const = 0;
+
+  /// Asked after an empty batch. An outage ends only with a successful read.
+  /// @returns false while the broker has not answered a read on this
+  ///          connection, such as while the source joins its group.
+  virtual bool has_read() const { return true; }
 };
 
 /// A source, owned by the service that reads it.

@@ -59,6 +59,15 @@ class Ingest(unittest.TestCase):
         self.project.start("ingest")
         self.expect_jobs(2)
 
+    def test_a_redis_stream_that_is_created_again_is_read_from_its_start(self):
+        self.configure(a=(self.start_broker("redis"), "orders", "q"))
+        self.project.start("ingest")
+        for number in (1, 2):
+            self.broker("redis", "cli", "XADD", "orders", "1-1",
+                        "payload", str(number))
+            self.expect_jobs(number)
+            self.broker("redis", "cli", "DEL", "orders")
+
     def test_two_queues_may_not_share_a_group(self):
         url = "nats://127.0.0.1:1"
         self.configure(a=(url, "orders", "q"), b=(url, "orders", "r"))

@@ -31,18 +31,23 @@ ingest_reader::ingest_reader(shared_source from, ingest_store store,
     metrics_{.name = settings_.name} {}
 
 duration ingest_reader::step(const std::stop_token& stop) {
+  has_succeeded_ = false;
   const auto done = advance(stop);
+  if (!done || has_succeeded_ || !batch_.empty())
+    logins_.record(done, instant::clock::now());
   report_notices();
   if (!done)
     return stop.stop_requested() ? duration{} : report_failure(done.error());
-  if (batch_.empty() && !stop.stop_requested())
+  if (has_succeeded_ && !stop.stop_requested())
     report_success();
   return {};
 }
 
 ingest_snapshot ingest_reader::snapshot() const {
   const std::lock_guard lock{mutex_};
-  return metrics_;
+  auto now = metrics_;
+  now.logins_refused_for = logins_.refused_for(instant::clock::now());
+  return now;
 }
 
 expected<void> ingest_reader::advance(const std::stop_token& stop) {
@@ -66,6 +71,7 @@ expected<void> ingest_reader::receive(const std::stop_token& stop) {
   return source_->receive(settings_.batch, longest_ingest_wait, stop)
     .map([this](std::vector<outgoing> received) {
       batch_ = std::move(received);
+      has_succeeded_ = batch_.empty() && source_->has_read();
       for (auto& message : batch_)
         if (const auto id = message.headers.find(settings_.id_header);
             id != message.headers.end() && !id->first.empty()
@@ -118,7 +124,7 @@ expected<void> ingest_reader::reject(const failure& why) {
 expected<void> ingest_reader::acknowledge() {
   fault_point("ingested");
   batch_.clear();
-  return source_->acknowledge();
+  return source_->acknowledge().map([this] { has_succeeded_ = true; });
 }
 
 duration ingest_reader::report_failure(const failure& why) {

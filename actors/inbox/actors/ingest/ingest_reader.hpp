@@ -4,6 +4,7 @@
 #include "inbox/actors/service_snapshot.hpp"
 #include "inbox/transport/ingest_settings.hpp"
 #include "inbox/transport/source.hpp"
+#include "inbox/values/login_refusals.hpp"
 
 namespace inbox::actors {
 
@@ -49,6 +50,9 @@ private:
   bool one_by_one_ = false;           ///< the table refused one of them
   std::uint64_t failures_ = 0;        ///< in a row
   errc last_failure_ = errc::connect; ///< a different one is logged again
+  /// This step has acknowledged a batch, or read that there is none.
+  bool has_succeeded_ = false;
+  login_refusals logins_;
 
   mutable std::mutex mutex_; ///< guards `metrics_`
   ingest_snapshot metrics_;

@@ -8,21 +8,41 @@ loopback port in DIRECTORY/control carries one command, and gets "ok" back:
     topic_error NAME CODE  sets the topic's error in metadata; 0 clears it
     leaderless NAME NUMBER takes the leader from that partition
     fail API CODE...       fails the next requests with that API key
+    forget GROUP GENERATION MEMBER TOPIC
+                           removes the group's offset of partition 0
 """
 
 import ctypes
 import pathlib
 import socket
+import struct
 import sys
 
 BROKERS = 3
 UNKNOWN_TOPIC = 3
 TOPIC_EXISTS = 36
+OFFSET_COMMIT = 8
 
 kafka = ctypes.CDLL("librdkafka.so.1")
 kafka.rd_kafka_new.restype = ctypes.c_void_p
 kafka.rd_kafka_mock_cluster_new.restype = ctypes.c_void_p
 kafka.rd_kafka_mock_cluster_bootstraps.restype = ctypes.c_char_p
+
+
+def forget_offset(cluster, group, generation, member, topic):
+    """Commits -1, which means no offset. Only the coordinator accepts it."""
+    def text(word):
+        return struct.pack(">h", len(word)) + word
+
+    request = (struct.pack(">hhi", OFFSET_COMMIT, 2, 0) + text(b"test")
+               + text(group) + struct.pack(">i", int(generation))
+               + text(member) + struct.pack(">qi", -1, 1) + text(topic)
+               + struct.pack(">iiq", 1, 0, -1) + text(b""))
+    for address in kafka.rd_kafka_mock_cluster_bootstraps(cluster).split(b","):
+        host, port = address.decode().split(":")
+        with socket.create_connection((host, int(port))) as broker:
+            broker.sendall(struct.pack(">i", len(request)) + request)
+            broker.recv(4096)
 
 
 def execute(cluster, verb, *words):
@@ -40,6 +60,9 @@ def execute(cluster, verb, *words):
     if verb == b"leaderless":
         return kafka.rd_kafka_mock_partition_set_leader(
             cluster, words[0], int(words[1]), -1)
+    if verb == b"forget":
+        forget_offset(cluster, *words)
+        return 0
     if verb == b"fail":
         codes = [int(word) for word in words[1:]]
         kafka.rd_kafka_mock_push_request_errors_array(
