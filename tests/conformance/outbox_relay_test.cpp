@@ -36,6 +36,23 @@ CONFORMANCE("B78", "a message that is recorded with its order leaves after the c
   CAF_CHECK_EQUAL(s.count("outbox"), 1);
 }
 
+CONFORMANCE("B78", "large records between small ones leave whole and in order") {
+  recorded s{where};
+  texts left;
+  for (const std::size_t size : {1, 32'768, 32'769, 2, 100'000, 0})
+    s.leave(left.emplace_back(size, 'x'));
+  payloads sent;
+  auto& shop = s.make_service();
+  shop.use(s.make_outbox({.when = processed::when_sent, .relay = true}));
+  shop.route("orders", [&sent](const outgoing& message) {
+    sent.add(message.payload);
+    return expected<void>{};
+  });
+  unbox(shop.start());
+  INBOX_UNTIL(s, s.waiting() == 0);
+  CAF_CHECK(sent.all() == left);
+}
+
 CONFORMANCE("O-2", "a relay follows the control_interval of its service") {
   recorded s{where, true, true};
   unbox(admin{s.make_pool()}.pause(s.queue({}, "orders", "outbox")));

@@ -2,6 +2,7 @@
 
 #include "inbox/mysql/key_claim.hpp"
 #include "inbox/sql/lock_key.hpp"
+#include "inbox/statements/value_size.hpp"
 
 namespace inbox::mysql {
 
@@ -69,8 +70,9 @@ statement on_key(const inbox::dialect& speaks, const table& t,
 std::vector<fragment> before_take(const table& t) {
   std::vector<fragment> columns;
   for (const auto& c : t.claimed())
-    columns.push_back(
-      expression(&c, c.role == column_role::attempt ? "$ - 1 AS $" : "$"));
+    columns.push_back(c.role == column_role::attempt
+                        ? expression(&c, "$ - 1 AS $")
+                        : unless_deferred(t, c));
   return columns;
 }
 

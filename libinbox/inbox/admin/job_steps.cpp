@@ -12,7 +12,8 @@ namespace inbox {
 namespace {
 
 /// A job that waits for children without being a workflow has no record.
-void add_child(std::vector<step_summary>& all, child_status child) {
+step_summary& step_of_child(std::vector<step_summary>& all,
+                            const child_status& child) {
   auto step = std::ranges::find_if(all, [&child](const step_summary& one) {
     return one.kind == step_kind::children && one.name == child.fan_out;
   });
@@ -21,15 +22,32 @@ void add_child(std::vector<step_summary>& all, child_status child) {
     step->name = child.fan_out;
     step->kind = step_kind::children;
   }
-  ++step->child_count;
-  ++step->children_by_state[child.state];
-  if (child.state == child_state::unfinished) {
-    ++step->unfinished_children;
-    if (step->state != step_state::timed_out)
-      step->state = step_state::waiting;
+  return *step;
+}
+
+/// Counts all children, and reads the results of those that are listed.
+expected<void>
+add_children_to_steps(const store::executor& tables,
+                      std::vector<step_summary>& all,
+                      std::span<const store::stored_child> children) {
+  std::vector<store::stored_child> listed;
+  for (const auto& child : children) {
+    auto& step = step_of_child(all, child);
+    if (++step.child_count <= step_summary::listed_children)
+      listed.push_back(child);
+    ++step.children_by_state[child.state];
+    if (child.state != child_state::unfinished)
+      continue;
+    ++step.unfinished_children;
+    if (step.state != step_state::timed_out)
+      step.state = step_state::waiting;
   }
-  if (step->children.size() < step_summary::listed_children)
-    step->children.push_back(std::move(child));
+  return store::read_child_results(tables, listed).map([&all](auto whole) {
+    for (auto& child : whole) {
+      auto& step = step_of_child(all, child);
+      step.children.push_back(std::move(child));
+    }
+  });
 }
 
 /// Children that an operator has to look at are listed first.
@@ -98,12 +116,11 @@ summarize_run(const detail::admin_call& call, std::string_view run_id) {
     static_cast<step_record&>(all[at]) = std::move((*records)[at]);
   mark_unread_signals(all);
   return store::read_children(call.tables(), run_id)
-    .map([&all](std::vector<child_status> children) {
+    .and_then([&](std::vector<store::stored_child> children) {
       std::ranges::stable_sort(children, {}, listing_rank);
-      for (auto& child : children)
-        add_child(all, std::move(child));
-      return std::move(all);
-    });
+      return add_children_to_steps(call.tables(), all, children);
+    })
+    .map([&all] { return std::move(all); });
 }
 
 } // namespace

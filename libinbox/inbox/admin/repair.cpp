@@ -41,9 +41,9 @@ settled_fan_outs(const std::vector<step_record>& records,
 }
 
 /// Refuses a repair of children that would leave all dead ones alone.
-expected<void> check_has_effect(const std::vector<child_status>& children,
-                                const std::vector<std::string>& settled,
-                                const value& id) {
+expected<void>
+check_has_effect(const std::vector<store::stored_child>& children,
+                 const std::vector<std::string>& settled, const value& id) {
   std::optional<std::string> left;
   for (const auto& child : children) {
     if (child.state != child_state::dead

@@ -84,7 +84,10 @@ expected<std::vector<child_status>> admin::children(const subscription& queue,
   if (!run_id)
     return std::vector<child_status>{};
   return run(queue, [&](const detail::admin_call& call) {
-    return store::read_children(call.tables(), *run_id);
+    return store::read_children(call.tables(), *run_id)
+      .and_then([&call](const auto& children) {
+        return store::read_child_results(call.tables(), children);
+      });
   });
 }
 

@@ -1,6 +1,7 @@
 #include "inbox/statements/status.hpp"
 
 #include "inbox/statements/conditions.hpp"
+#include "inbox/statements/value_size.hpp"
 #include "inbox/table/detail/status_values.hpp"
 
 namespace inbox::sql {
@@ -57,7 +58,7 @@ fragment reset_running(const table& t) {
 
 fragment as_claimed(const table& t, const table_column& c) {
   if (c.role != column_role::status || t.kind() == form::row_lock)
-    return named(&c);
+    return unless_deferred(t, c);
   return expression(&c, "? AS $", status_text(t.status_values().running));
 }
 

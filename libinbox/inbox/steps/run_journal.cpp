@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "inbox/store/children.hpp"
 #include "inbox/store/jobs.hpp"
 #include "inbox/values/fault_point.hpp"
 
@@ -45,7 +44,7 @@ expected<std::vector<step_record>> run_journal::load() const {
     [this](const auto& stored) { return store::read_steps(stored, run_id_); });
 }
 
-expected<std::vector<child_status>>
+expected<std::vector<store::stored_child>>
 run_journal::load_children(const std::string& step) const {
   return read([&](const auto& stored) {
     return store::read_children(stored, run_id_, step);
@@ -77,6 +76,7 @@ void run_journal::begin_with(loaded_run& loaded) {
 expected<void> run_journal::read_page(const std::string& topic,
                                       bool takes_requests) {
   constexpr std::size_t page = 50;
+  constexpr std::size_t max_bytes = 16384;
   auto& reader = topics_[topic];
   // The messages that were read ahead have not been checked for replies.
   if (takes_requests && !reader.takes_requests && !reader.next.empty()) {
@@ -88,7 +88,7 @@ expected<void> run_journal::read_page(const std::string& topic,
     return {};
   return read([&](const store::executor& stored) {
            return store::read_messages(stored, run_id_, topic, reader.last,
-                                       page)
+                                       page, max_bytes)
              .and_then([&](std::vector<store::stored_message> loaded) {
                reader.has_more = loaded.size() == page;
                std::ranges::move(loaded, std::back_inserter(reader.next));
@@ -98,6 +98,23 @@ expected<void> run_journal::read_page(const std::string& topic,
              .map([] { return true; });
          })
     .map([](bool) {});
+}
+
+/// A page leaves out the JSON of long messages.
+expected<void> run_journal::complete(const std::string& topic,
+                                     store::stored_message& message) const {
+  if (!message.json.empty() || message.earlier_reply)
+    return {};
+  auto found = read([&](const store::executor& stored) {
+    return store::read_messages(stored, run_id_, topic, message.ordinal - 1, 1,
+                                INT32_MAX);
+  });
+  if (!found)
+    return tl::make_unexpected(found.error());
+  if (found->empty() || found->front().ordinal != message.ordinal)
+    return refuse(errc::interrupted, "its next message was removed");
+  message.json = std::move(found->front().json);
+  return {};
 }
 
 /// A message that comes after the last read is found when the job parks.
@@ -114,6 +131,8 @@ run_journal::take_message(const std::string& topic, bool takes_requests) {
       reader.last = std::max(reader.last, last_ordinal_);
       break;
     }
+    if (auto done = complete(topic, reader.next.front()); !done)
+      return tl::make_unexpected(std::move(done).error());
     auto message = std::move(reader.next.front());
     reader.next.pop_front();
     reader.last = message.ordinal;
@@ -125,13 +144,17 @@ run_journal::take_message(const std::string& topic, bool takes_requests) {
                          .is_open_request = takes_requests});
     if (!message.earlier_reply)
       return message;
-    mail.output.replies.push_back(std::move(*message.earlier_reply));
+    if (store::is_left_out(*message.earlier_reply))
+      mail.read.back().kept_key.clear();
+    else
+      mail.output.replies.push_back(std::move(*message.earlier_reply));
   }
   return std::nullopt;
 }
 
 void run_journal::reply(const std::string& request_key,
                         expected<std::string> json) {
+  add_output_bytes(json ? json->size() : 0);
   auto actor_key = unique_key_of(job_.job());
   if (!actor_key.empty() && !request_key.empty())
     output_.replies.push_back(
@@ -146,6 +169,7 @@ step_write& run_journal::pending() {
 }
 
 std::shared_ptr<step_write> run_journal::take_pending() {
+  output_bytes_ = 0;
   pending().starts_run = run_id_.empty();
   pending_->run_id = run_id_.empty() ? store::new_run_id() : run_id_;
   pending_->mail.output.append(std::exchange(output_, {}));

@@ -2,6 +2,7 @@
 
 #include "inbox/steps/run_loader.hpp"
 #include "inbox/steps/workflow_environment.hpp"
+#include "inbox/store/children.hpp"
 
 namespace inbox {
 
@@ -33,7 +34,7 @@ public:
   }
 
   expected<std::vector<step_record>> load() const;
-  expected<std::vector<child_status>>
+  expected<std::vector<store::stored_child>>
   load_children(const std::string& step) const;
 
   expected<std::string> load_payload() const;
@@ -55,6 +56,11 @@ public:
   /// first.
   mail_output& output() noexcept { return output_; }
   void reply(const std::string& request_key, expected<std::string> json);
+  void add_output_bytes(std::size_t bytes) noexcept { output_bytes_ += bytes; }
+  /// Whether the output is too large to wait for that of further messages.
+  bool is_output_full() const noexcept {
+    return output_bytes_ > max_output_bytes;
+  }
 
   /// The next write, which collects what need not commit at once.
   step_write& pending();
@@ -79,6 +85,10 @@ public:
   expected<void> write_in(connection& database, step_record record);
 
 private:
+  static constexpr std::size_t max_output_bytes = std::size_t{256} << 10;
+
+  expected<void> complete(const std::string& topic,
+                          store::stored_message& message) const;
   expected<void> read_page(const std::string& topic, bool takes_requests);
   store::executor tables(connection& database) const;
 
@@ -89,6 +99,7 @@ private:
   std::shared_ptr<step_write> pending_;
   std::map<std::string, topic_reader> topics_;
   mail_output output_;
+  std::size_t output_bytes_ = 0; ///< since the last write
   std::int64_t last_ordinal_
     = 0; ///< of the mailbox, before any message was read
   std::int64_t taken_ = 0;

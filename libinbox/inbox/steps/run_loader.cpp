@@ -36,16 +36,22 @@ expected<void> load_mail(const store::executor& tables,
                          loaded_runs& runs) {
   std::vector<const delivery*> waiting;
   std::vector<value> ranges;
+  std::int64_t unread = 0;
   for (const auto& job : jobs)
     if (const auto run = runs.find(job->number());
         run != runs.end() && run->second.mail) {
       const auto& mail = *run->second.mail;
+      unread += std::clamp<std::int64_t>(
+        last_ordinal_of(run->second.records) - mail.last, 0,
+        messages_per_claim);
       waiting.push_back(job.get());
       ranges.insert(ranges.end(),
                     {role_text_of(*job, column_role::run_id), mail.topic,
                      mail.last + 1, mail.last + messages_per_claim});
     }
-  return store::read_message_ranges(tables, ranges)
+  // Either limit keeps the result within 12 MiB.
+  return store::read_message_ranges(tables, ranges,
+                                    unread <= 3072 ? 4096 : 1024)
     .and_then([&](auto messages) {
       std::vector<std::pair<std::string, topic_reader*>> readers;
       for (const auto* job : waiting) {
@@ -126,7 +132,7 @@ expected<void> find_earlier_replies(
           {.actor_key = actor_key, .request_key = message.key});
         messages[requests.back()] = &message;
       }
-  return store::read_replies(tables, requests)
+  return store::read_replies(tables, requests, store::max_repeated_reply)
     .map([&](std::vector<store::stored_reply> replies) {
       for (auto& reply : replies)
         if (auto* message = messages[reply.to])

@@ -38,6 +38,22 @@ tl::unexpected<failure> undecodable_record(const step_record& record) {
                          + " \"" + record.name + "\" does not decode: "));
 }
 
+/// No change of the workflow's types can read a result that is not JSON, so
+/// that is the child's failure.
+expected<void> decode_child_page(detail::operation& awaited,
+                                 const step_record& record,
+                                 std::span<const child_status> children) {
+  for (const auto& child : children)
+    try {
+      awaited.accept_child(result_of_child(child, awaited.reads_results));
+    } catch (...) {
+      if (child.result && nlohmann::json::accept(*child.result))
+        return undecodable_record(record);
+      awaited.accept_child(child_failure(child, "it returned no JSON"));
+    }
+  return {};
+}
+
 /// The savepoint is gone if the transaction has ended during the step. MySQL
 /// then begins another one silently, which holds only the step's later writes.
 expected<void> release_step_savepoint(connection& database) {
@@ -227,19 +243,23 @@ expected<void> decode_record(detail::operation& awaited,
   }
 }
 
-/// No change of the workflow's types can read a result that is not JSON, so
-/// that is the child's failure.
-expected<void> decode_children(detail::operation& awaited,
+expected<void> decode_children(const run_journal& journal,
+                               detail::operation& awaited,
                                const step_record& record,
-                               std::span<const child_status> children) {
-  for (const auto& child : children)
-    try {
-      awaited.accept_child(result_of_child(child, awaited.reads_results));
-    } catch (...) {
-      if (child.result && nlohmann::json::accept(*child.result))
-        return undecodable_record(record);
-      awaited.accept_child(child_failure(child, "it returned no JSON"));
-    }
+                               std::span<const store::stored_child> children) {
+  while (!children.empty()) {
+    expected<std::vector<child_status>> page{tl::in_place, 1U,
+                                             children.front()};
+    if (awaited.reads_results && children.front().unread_bytes > 0)
+      page = journal.read([children](const store::executor& tables) {
+        return store::read_result_page(tables, children);
+      });
+    if (!page)
+      return tl::make_unexpected(attempt_failure(page.error(), record.name));
+    if (auto decoded = decode_child_page(awaited, record, *page); !decoded)
+      return decoded;
+    children = children.subspan(page->size());
+  }
   return {};
 }
 

@@ -70,8 +70,10 @@ expected<void> decode_record(detail::operation& awaited,
                              const step_record& record);
 
 /// Gives the results of finished children to the operation that awaits them.
-expected<void> decode_children(detail::operation& awaited,
+/// Long results are read a page at a time, and only if it takes results.
+expected<void> decode_children(const run_journal& journal,
+                               detail::operation& awaited,
                                const step_record& record,
-                               std::span<const child_status> children);
+                               std::span<const store::stored_child> children);
 
 } // namespace inbox

@@ -127,6 +127,7 @@ detail::actor_loop::try_message(const actor_behavior& behavior,
 
 void detail::actor_loop::add_effects(effects& out, steps& recorder) {
   const auto& job = recorder.job().job();
+  recorder.run_.journal_.add_output_bytes(follow_up_codec::size(out.added_));
   handled added{std::move(out.added_)};
   pass_publish_layers(added, job.of());
   if (carries_follow_ups(added))
@@ -150,8 +151,10 @@ bool detail::actor_loop::tell_sender(const nlohmann::json& sender,
 
 void detail::actor_loop::set_aside(const nlohmann::json& message,
                                    const std::string& reason, steps& recorder) {
+  auto json = message.dump();
+  recorder.run_.journal_.add_output_bytes(json.size());
   recorder.run_.journal_.output().set_aside.push_back(
-    {.topic = actor_topic, .json = message.dump(), .reason = reason});
+    {.topic = actor_topic, .json = std::move(json), .reason = reason});
   const auto& job = recorder.job();
   if (const auto& log = recorder.run_.environment_.log)
     log({.level = log_level::warning,

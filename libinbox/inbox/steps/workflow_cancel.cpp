@@ -135,7 +135,7 @@ expected<next_move> workflow_cancel::read_outcomes(detail::operation& awaited) {
                          &child_status::state)
       > 0)
     return waits_.park(record);
-  return decode_children(awaited, record, *children).map([] {
+  return decode_children(journal_, awaited, record, *children).map([] {
     return next_move{};
   });
 }

@@ -223,7 +223,7 @@ workflow_run::turn workflow_run::restart() {
       || environment_.clock() - begun_at_ > longest_claim
       || !runner_.may_begin("restart"))
     return end(snooze(duration::zero()));
-  if (!has_signals)
+  if (!has_signals && !journal_.is_output_full())
     return std::nullopt;
   return follow(next_move::commit_and_resume());
 }

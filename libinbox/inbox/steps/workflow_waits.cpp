@@ -276,7 +276,7 @@ wait_move workflow_waits::collect_children(detail::operation& wait,
         record.result = record.result.value_or("") + " " + std::to_string(at);
     end(record, step_state::timed_out);
     return commit_and([this, &wait, record, ended = std::move(*children)] {
-      return decode_children(wait, record, ended).map([] {
+      return decode_children(journal_, wait, record, ended).map([] {
         return next_move{};
       });
     });
@@ -291,7 +291,7 @@ wait_move workflow_waits::collect_children(detail::operation& wait,
       record.due_at.reset();
     return park(std::move(record));
   }
-  return decode_children(wait, record, *children).map([&] {
+  return decode_children(journal_, wait, record, *children).map([&] {
     if (record.state == step_state::waiting)
       end(record, step_state::done);
     return next_move{};

@@ -2,7 +2,10 @@
 
 #include <algorithm>
 #include <charconv>
+#include <map>
 
+#include "inbox/statements/value_size.hpp"
+#include "inbox/store/key_match.hpp"
 #include "inbox/store/parent_address.hpp"
 
 namespace inbox {
@@ -12,7 +15,19 @@ namespace {
 constexpr std::array<std::string_view, 7> child_state_names{
   "unfinished", "done", "dropped", "dead", "cancelled", "moved", "pruned"};
 
-child_status to_child(const row& stored) {
+/// The results that come with a list of `max_children` then take 25 MB at most.
+constexpr std::size_t max_listed_result = 256;
+constexpr std::size_t result_page_bytes = std::size_t{1} << 20;
+
+void set_child_outcome(child_status& child, std::string outcome) {
+  if (child.state != child_state::done
+      || outcome.starts_with(result_not_stored))
+    child.error = std::move(outcome);
+  else if (!outcome.empty())
+    child.result = std::move(outcome);
+}
+
+store::stored_child to_child(const row& stored) {
   using store::text_at;
   child_status child{.fan_out = text_at(stored, 0),
                      .queue = text_at(stored, 1),
@@ -20,13 +35,11 @@ child_status to_child(const row& stored) {
                      .id = text_at(stored, 3),
                      .state = to_child_state(text_at(stored, 4))};
   child.link = text_at(stored, 6) + ":" + id_text(stored.at(7));
-  auto outcome = text_at(stored, 5);
-  if (child.state != child_state::done
-      || outcome.starts_with(result_not_stored))
-    child.error = std::move(outcome);
-  else if (!outcome.empty())
-    child.result = std::move(outcome);
-  return child;
+  set_child_outcome(child, text_at(stored, 5));
+  const auto unread = stored.at(5).is_null()
+                        ? stored.at(8).as_integer().value_or(0)
+                        : 0;
+  return {std::move(child), static_cast<std::size_t>(unread)};
 }
 
 /// A condition for the fan-out `f` of that name; empty without one.
@@ -104,31 +117,81 @@ expected<bool> waits_for_children(const executor& tables,
                     {run_id, and_named(name)});
 }
 
-expected<std::vector<child_status>>
+expected<std::vector<stored_child>>
 read_children(const executor& tables, std::string_view run_id,
               std::optional<std::string_view> name) {
   return tables
-    .rows("SELECT f.name, c.queue, c.job_table, c.job_id, c.state, c.outcome, "
-          "c.fan_out_key, c.ordinal "
-          "FROM {inbox_fan_outs} AS f JOIN {inbox_children} AS c "
-          "ON c.fan_out_key = f.fan_out_key WHERE f.run_id = ?? "
-          "ORDER BY f.added_us, f.name, c.ordinal",
+    .rows("SELECT f.name, c.queue, c.job_table, c.job_id, c.state, "
+          "CASE WHEN c.state = 'done' THEN "
+            + sql::if_at_most(tables.sql, "c.outcome", max_listed_result)
+            + " ELSE c.outcome END, c.fan_out_key, c.ordinal, "
+            + sql::byte_size(tables.sql, "c.outcome")
+            + " FROM {inbox_fan_outs} AS f JOIN {inbox_children} AS c "
+              "ON c.fan_out_key = f.fan_out_key WHERE f.run_id = ?? "
+              "ORDER BY f.added_us, f.name, c.ordinal",
           {run_id, and_named(name)})
     .map([](const std::vector<row>& found) {
-      std::vector<child_status> children(found.size());
+      std::vector<stored_child> children(found.size());
       std::ranges::transform(found, children.begin(), to_child);
       return children;
     });
 }
 
 expected<std::vector<child_status>>
+read_result_page(const executor& tables,
+                 std::span<const stored_child> children) {
+  std::vector<child_status> page;
+  std::vector<value> keys;
+  std::map<std::string, std::size_t> places; // by link
+  for (std::size_t bytes = 0;
+       page.size() < children.size() && bytes < result_page_bytes;) {
+    const auto& child = children[page.size()];
+    if (const auto link = parse_link(child.link);
+        link && child.unread_bytes > 0) {
+      keys.insert(keys.end(), {link->first, link->second});
+      places[child.link] = page.size();
+    }
+    bytes += sizeof child + child.unread_bytes;
+    page.push_back(child);
+  }
+  const auto found = select_matching(
+    tables, "fan_out_key, ordinal, outcome",
+    {.table = "{inbox_children}",
+     .condition = "fan_out_key = ? AND ordinal = ?",
+     .values = keys});
+  if (!found)
+    return tl::make_unexpected(found.error());
+  if (found->size() != places.size())
+    return refuse(errc::interrupted,
+                  "the children were deleted while their results were read");
+  for (const auto& one : *found)
+    set_child_outcome(page[places[text_at(one, 0) + ":" + id_text(one.at(1))]],
+                      text_at(one, 2));
+  return page;
+}
+
+expected<std::vector<child_status>>
+read_child_results(const executor& tables,
+                   std::span<const stored_child> children) {
+  std::vector<child_status> all;
+  while (all.size() < children.size()) {
+    auto page = read_result_page(tables, children.subspan(all.size()));
+    if (!page)
+      return page;
+    std::ranges::move(*page, std::back_inserter(all));
+  }
+  return all;
+}
+
+expected<std::vector<child_status>>
 read_unfinished_children(const executor& tables, std::string_view run_id) {
-  auto children = read_children(tables, run_id);
-  if (children)
-    std::erase_if(*children, [](const child_status& child) {
-      return child.state != child_state::unfinished;
-    });
-  return children;
+  return read_children(tables, run_id).map([](const auto& children) {
+    std::vector<child_status> unfinished;
+    for (const auto& child : children)
+      if (child.state == child_state::unfinished)
+        unfinished.push_back(child);
+    return unfinished;
+  });
 }
 
 expected<std::vector<row>> read_child_link(const executor& tables,

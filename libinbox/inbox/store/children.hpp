@@ -54,11 +54,26 @@ expected<bool> waits_for_children(const executor& tables,
                                   std::string_view run_id,
                                   std::optional<std::string_view> name = {});
 
+struct stored_child : child_status {
+  std::size_t unread_bytes = 0; ///< of a result that was left out
+};
+
 /// The children of one fan-out or, without a name, of the whole run, in the
-/// order in which they were added.
-expected<std::vector<child_status>>
+/// order in which they were added. Only short results come with them.
+expected<std::vector<stored_child>>
 read_children(const executor& tables, std::string_view run_id,
               std::optional<std::string_view> name = {});
+
+/// The first of these children with their results: a few megabytes, and at
+/// least one child. @pre `children` is not empty.
+expected<std::vector<child_status>>
+read_result_page(const executor& tables,
+                 std::span<const stored_child> children);
+
+/// These children with their results.
+expected<std::vector<child_status>>
+read_child_results(const executor& tables,
+                   std::span<const stored_child> children);
 
 /// The children of a run that have not ended.
 expected<std::vector<child_status>>

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "inbox/statements/value_size.hpp"
 #include "inbox/store/column_arrays.hpp"
 #include "inbox/store/key_match.hpp"
 
@@ -34,12 +35,14 @@ failure with_mailbox_advice(failure why) {
 
 expected<std::vector<stored_message>>
 read_messages(const executor& tables, std::string_view run_id,
-              std::string_view topic, std::int64_t after, std::size_t most) {
+              std::string_view topic, std::int64_t after, std::size_t most,
+              std::size_t max_bytes) {
   return tables
-    .rows(
-      "SELECT ordinal, body, message_key FROM {inbox_messages} "
-      "WHERE run_id = ? AND topic = ? AND ordinal > ? ORDER BY ordinal LIMIT ?",
-      {run_id, topic, after, sql::literal(std::to_string(most))})
+    .rows("SELECT ordinal, " + sql::if_at_most(tables.sql, "body", max_bytes)
+            + ", message_key FROM {inbox_messages} "
+              "WHERE run_id = ? AND topic = ? AND ordinal > ? ORDER BY ordinal "
+              "LIMIT ?",
+          {run_id, topic, after, sql::literal(std::to_string(most))})
     .map([](const std::vector<row>& found) {
       std::vector<stored_message> messages;
       std::ranges::transform(found, std::back_inserter(messages),
@@ -50,10 +53,12 @@ read_messages(const executor& tables, std::string_view run_id,
 }
 
 expected<std::map<std::string, std::vector<stored_message>>>
-read_message_ranges(const executor& tables, std::span<const value> ranges) {
+read_message_ranges(const executor& tables, std::span<const value> ranges,
+                    std::size_t max_bytes) {
   return select_matching(tables,
-                         "ordinal, CASE WHEN length(body) <= 4096 THEN body "
-                         "END, message_key, run_id",
+                         "ordinal, "
+                           + sql::if_at_most(tables.sql, "body", max_bytes)
+                           + ", message_key, run_id",
                          message_ranges(ranges))
     .map([](const std::vector<row>& found) {
       std::map<std::string, std::vector<stored_message>> by_run;
@@ -120,7 +125,7 @@ expected<void> overwrite_steps(const executor& tables,
        {"state", "position", "started_at", "due_at", "ended_at"}) {
     std::string choice = ", ";
     choice.append(column)
-      .append(" = CASE inbox_steps.kind WHEN 'mailbox' THEN inbox_steps.")
+      .append(" = CASE WHEN inbox_steps.kind = 'mailbox' THEN inbox_steps.")
       .append(column);
     mysql.append(choice).append(" ELSE VALUES(").append(column).append(") END");
     others.append(choice)

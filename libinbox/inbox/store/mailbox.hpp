@@ -36,15 +36,18 @@ struct read_message {
 failure with_mailbox_advice(failure why);
 
 /// Up to `most` messages of a topic with an ordinal above `after`, in order.
+/// Those of more than `max_bytes` come without their JSON.
 expected<std::vector<stored_message>>
 read_messages(const executor& tables, std::string_view run_id,
-              std::string_view topic, std::int64_t after, std::size_t most);
+              std::string_view topic, std::int64_t after, std::size_t most,
+              std::size_t max_bytes);
 
 /// The messages in ranges of ordinals, in order and by run id. Those of more
-/// than 4096 characters come without their JSON.
+/// than `max_bytes` come without their JSON.
 /// @param ranges the run id, topic, first and last ordinal of each.
 expected<std::map<std::string, std::vector<stored_message>>>
-read_message_ranges(const executor& tables, std::span<const value> ranges);
+read_message_ranges(const executor& tables, std::span<const value> ranges,
+                    std::size_t max_bytes);
 
 expected<void> remove_messages(const executor& tables,
                                std::span<const read_message> read);

@@ -102,8 +102,10 @@ expected<void> store_failures(write_batch& batch, const std::string& run_id,
                             "AND topic = '' AND body = 'open'",
                             {run_id});
     })
-    .and_then([&] { return read_replies(tables, requests); })
+    .and_then(
+      [&] { return read_replies(tables, requests, max_repeated_reply); })
     .map([&batch](std::vector<stored_reply> stored) {
+      std::erase_if(stored, is_left_out);
       std::ranges::move(stored, std::back_inserter(batch.replies));
     });
 }

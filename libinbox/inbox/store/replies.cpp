@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "inbox/statements/value_size.hpp"
 #include "inbox/store/column_arrays.hpp"
 #include "inbox/store/key_match.hpp"
 #include "inbox/store/steps.hpp"
@@ -33,7 +34,7 @@ stored_reply to_stored_reply(const row& found) {
   stored_reply reply{
     .to = {.actor_key = text_at(found, 0), .request_key = text_at(found, 1)},
     .json = text_at(found, 2)};
-  if (found.at(2).is_null())
+  if (found.at(2).is_null() && !found.at(4).is_null())
     reply.json = refuse(parse_reply_code(text_at(found, 4)), text_at(found, 3));
   return reply;
 }
@@ -80,14 +81,17 @@ expected<void> insert_replies(const executor& tables,
 }
 
 expected<std::vector<stored_reply>>
-read_replies(const executor& tables,
-             std::span<const request_address> requests) {
+read_replies(const executor& tables, std::span<const request_address> requests,
+             std::size_t max_bytes) {
   std::vector<value> keys;
   for (const auto& request : requests)
     keys.insert(keys.end(), {request.request_key, request.actor_key,
                              tables.of.name->name()});
   return select_matching(
-           tables, "actor_key, request_key, reply, error, error_code",
+           tables,
+           "actor_key, request_key, "
+             + sql::if_at_most(tables.sql, "reply", max_bytes)
+             + ", error, error_code",
            {.table = "{inbox_replies}",
             .condition = "request_key = ? AND actor_key = ? AND job_table = ?",
             .values = keys})
@@ -98,6 +102,10 @@ read_replies(const executor& tables,
       return replies;
     })
     .map_error(with_replies_advice);
+}
+
+bool is_left_out(const stored_reply& reply) noexcept {
+  return reply.json && reply.json->empty();
 }
 
 /// A service whose workflows never reply needs neither the table nor a grant.

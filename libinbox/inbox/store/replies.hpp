@@ -12,6 +12,10 @@ inline constexpr duration reply_window = 24h;
 /// The window for a key of `new_request_key`, which no caller repeats.
 inline constexpr duration short_reply_window = 1min;
 
+/// A stored reply of up to this many bytes is passed to a caller that repeats
+/// its request in this process. That caller finds a longer one by polling.
+inline constexpr std::size_t max_repeated_reply = 1024;
+
 /// A key that is unique in every database, for a request that has none.
 std::string new_request_key();
 bool is_generated_key(std::string_view request_key) noexcept;
@@ -21,9 +25,12 @@ expected<void> insert_replies(const executor& tables,
                               std::span<const stored_reply> replies,
                               time_point now);
 
-/// The replies that exist, in any order.
+/// The replies that exist, in any order. Those of more than `max_bytes` come
+/// without their JSON.
 expected<std::vector<stored_reply>>
-read_replies(const executor& tables, std::span<const request_address> requests);
+read_replies(const executor& tables, std::span<const request_address> requests,
+             std::size_t max_bytes = INT32_MAX);
+bool is_left_out(const stored_reply& reply) noexcept;
 
 /// Deletes a batch of replies whose window has ended between `from` and `now`.
 /// @param from is moved past the deleted replies.

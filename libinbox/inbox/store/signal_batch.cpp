@@ -75,7 +75,7 @@ private:
     };
     return in_savepoint(
              tables_.database,
-             [&] { return read_replies(tables_, requests).map(remove); })
+             [&] { return read_replies(tables_, requests, 0).map(remove); })
       .map([](bool) {});
   }
 

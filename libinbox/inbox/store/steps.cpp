@@ -4,6 +4,7 @@
 #include <random>
 
 #include "inbox/statements/conditions.hpp"
+#include "inbox/statements/value_size.hpp"
 #include "inbox/store/children.hpp"
 #include "inbox/store/key_match.hpp"
 #include "inbox/store/mailbox_end.hpp"
@@ -96,9 +97,14 @@ expected<std::vector<step_record>> read_steps(const executor& tables,
 expected<std::map<std::string, std::vector<step_record>>>
 read_runs(const executor& tables, std::span<const value> run_ids,
           std::size_t most) {
+  constexpr std::size_t max_bytes = 8192;
   const auto found = tables.rows(
-    "SELECT run_id, kind, name, state, position, result, started_at, due_at, "
-    "ended_at FROM {inbox_steps} WHERE run_id IN (?) LIMIT ?",
+    "SELECT run_id, kind, name, state, position, "
+      + sql::if_at_most(tables.sql, "result", max_bytes)
+      + ", started_at, due_at, "
+        "ended_at, "
+      + sql::byte_size(tables.sql, "result")
+      + " FROM {inbox_steps} WHERE run_id IN (?) LIMIT ?",
     {run_ids, sql::literal(std::to_string(most + 1))});
   if (!found)
     return tl::make_unexpected(found.error());
@@ -111,6 +117,9 @@ read_runs(const executor& tables, std::span<const value> run_ids,
       return tl::make_unexpected(std::move(record).error());
     by_run[text_at(stored, 0)].push_back(std::move(*record));
   }
+  for (const auto& stored : *found)
+    if (stored.at(5).is_null() && !stored.at(9).is_null())
+      by_run.erase(text_at(stored, 0));
   return by_run;
 }
 

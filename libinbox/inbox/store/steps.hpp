@@ -19,6 +19,7 @@ expected<std::vector<step_record>> read_steps(const executor& tables,
                                               std::string_view run_id);
 
 /// The records of many runs, by run id; none if they are more than `most`.
+/// A run with a large value is left out.
 expected<std::map<std::string, std::vector<step_record>>>
 read_runs(const executor& tables, std::span<const value> run_ids,
           std::size_t most);

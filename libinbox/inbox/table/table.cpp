@@ -302,6 +302,19 @@ table table::with_row_alone(value id) const {
   return made;
 }
 
+table table::with_deferred_payloads() const {
+  auto made = *this;
+  made.defers_payloads_ = true;
+  return made;
+}
+
+bool table::defers_payloads() const noexcept {
+  // SQLite may store a time in another spelling than the one that is bound.
+  return defers_payloads_ && has(column_role::payload)
+         && id().type != column_type::time && !has_custom(event::claim)
+         && !has_custom(event::fetch);
+}
+
 // Out of line: a span from a vector is slow to compile in each source.
 std::span<const table_column> table::columns() const noexcept {
   return columns_;

@@ -142,6 +142,14 @@ public:
   /// The id of that row; nothing for a whole table.
   const std::optional<value>& only_row() const noexcept { return only_row_; }
 
+  /// The same table with `defers_payloads`, for a queue that a function or a
+  /// batch handler serves.
+  table with_deferred_payloads() const;
+  /// Whether claims leave out large payloads. The service reads them right
+  /// before each call, and splits a batch that is large in bytes. Never with a
+  /// custom claim or fetch.
+  bool defers_payloads() const noexcept;
+
   friend bool operator==(const table&, const table&) = default;
 
 private:
@@ -166,6 +174,7 @@ private:
   job_statuses status_values_;
   std::int64_t attempts_from_ = 1;
   table_layout layout_ = table_layout::described;
+  bool defers_payloads_ = false;
 };
 
 } // namespace inbox

@@ -29,6 +29,10 @@ struct detail::follow_up_codec {
   static void add(outcome& answer, follow_up item);
   /// Makes `read` fail. The first reason stays.
   static void fail(outcome& answer, std::string_view why) { answer.fail(why); }
+  /// The bytes that they take.
+  static std::size_t size(const outcome& answer) {
+    return answer.reason_.size();
+  }
   /// @pre `answer.has_follow_ups()`
   /// @returns them in the order in which they were added.
   static expected<std::vector<follow_up>> read(const outcome& answer);

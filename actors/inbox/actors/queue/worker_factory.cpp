@@ -1,6 +1,7 @@
 #include "inbox/actors/queue/worker_factory.hpp"
 
 #include "inbox/actors/locks/session_threads.hpp"
+#include "inbox/actors/queue/payload_loader.hpp"
 #include "inbox/actors/workers/actor_workers.hpp"
 #include "inbox/actors/workers/async_line.hpp"
 #include "inbox/actors/workflow/workflow_workers.hpp"
@@ -75,7 +76,7 @@ void worker_factory::take_remote(line_factory line) {
 
 handler_call worker_factory::function(std::function<void()> on_capacity) {
   if (function_)
-    return path_->around(*function_);
+    return with_loaded_payloads(path_->around(*function_), settings_);
   remote_ = remote_calls::open(remote_line_, std::move(on_capacity));
   return path_->around(remote_->as_handler());
 }
@@ -91,8 +92,10 @@ worker_factory::make_line(std::shared_ptr<call_ends> ends) {
   if (remote_)
     return hire<remote_threads>(std::move(call), queue_.workers,
                                 std::move(ends), remote_);
+  const auto* batch = std::get_if<batch_handler>(&settings_.target);
   return hire<thread_workers>(std::move(call), queue_.workers, queue_.batch,
-                              std::move(ends));
+                              std::move(ends),
+                              batch ? batch->runs_alone : nullptr);
 }
 
 std::shared_ptr<session_threads> worker_factory::make_threads() {

@@ -231,8 +231,10 @@ signals_queue_beside(const subscription& workflows,
   }
   auto signals = standard_queue(std::string{signals_queue}, settings,
                                 table.qualified());
-  if (signals)
-    signals->has_waiting_callers = settings.keep_finished.has_value();
+  if (!signals)
+    return signals;
+  signals->has_waiting_callers = settings.keep_finished.has_value();
+  signals->description = signals->description.with_deferred_payloads();
   return signals;
 }
 
