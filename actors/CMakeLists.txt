@@ -45,6 +45,7 @@ inbox_library(actors
     inbox/actors/workers/actor_call_book.cpp
     inbox/actors/workers/actor_caller.cpp
     inbox/actors/queue/claimer.cpp
+    inbox/actors/queue/payload_loader.cpp
     inbox/actors/queue/claim_surveyor.cpp
     inbox/actors/workers/rate_table.cpp
     inbox/actors/queue/queue_runtime.cpp
@@ -64,6 +65,7 @@ inbox_library(actors
     inbox/actors/service/job_writer.cpp
     inbox/actors/service/queue_commands.cpp
     inbox/actors/service/queue_set.cpp
+    inbox/actors/service/queue_set_connect.cpp
     inbox/actors/service/queue_wakeups.cpp
     inbox/actors/service/router.cpp
     inbox/actors/service/signal_watch.cpp
@@ -71,6 +73,7 @@ inbox_library(actors
     inbox/actors/sessions/connection_pool.cpp
     inbox/actors/sessions/session.cpp
     inbox/actors/sessions/session_pool.cpp
+    inbox/actors/sessions/shard_pools.cpp
     inbox/actors/sessions/shared_session.cpp
     inbox/actors/spawn_service.cpp
     inbox/actors/workers/actor_workers.cpp
@@ -101,7 +104,8 @@ inbox_library(actors
     inbox/actors/workers/async_line.cpp
     inbox/actors/outbox/broker_link.cpp
     inbox/actors/outbox/message_id.cpp
-    inbox/actors/outbox/outage_gate.cpp
+    inbox/actors/outbox/send_policy.cpp
+    inbox/actors/outbox/send_policy_window.cpp
     inbox/actors/outbox/record_message.cpp
     inbox/actors/locks/session_cursor.cpp
   HEADERS

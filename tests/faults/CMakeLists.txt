@@ -77,6 +77,7 @@ if(TARGET inbox::stand AND INBOX_MYSQL)
       workflow_mail_repair_test.cpp
       workflow_guards_test.cpp
       workflow_mailbox_test.cpp
+      workflow_memory_test.cpp
       workflow_sagas_test.cpp
       workflow_signals_test.cpp
       workflows_test.cpp
@@ -88,6 +89,7 @@ if(TARGET inbox::stand AND TARGET inboxctl AND INBOX_MYSQL AND TARGET inbox::nod
     AND TARGET inbox::monitor AND TARGET inbox::http)
   inbox_suites(faults_durable_actors
     SOURCES ask_test.cpp durable_handle_test.cpp typed_actors_test.cpp
+      citus_test.cpp
     LINK inbox::stand inbox::mysql inbox::nodes inbox::testing
       MySQLConnector::MySQLConnector SQLiteCpp
     LABELS faults

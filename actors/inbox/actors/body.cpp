@@ -77,6 +77,11 @@ expected<void> service::body::start_parts() {
     done = done.and_then([part] { return part->check(); });
   done = done.and_then([this] { return check_connection_limit(); })
            .and_then([this] { return queues.connect(); });
+  // Only now are the distributed schemas known, which have their own pools.
+  done = done.and_then([this] {
+    return check_connection_limit().or_else(
+      [this](const failure&) { queues.disconnect(); });
+  });
   has_started_ = done.has_value(); // until here a start may be tried again
   if (done)
     actors::route_follow_ups(queues.declared(), router);

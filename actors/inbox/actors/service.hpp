@@ -383,6 +383,11 @@ public:
   /// them.
   std::vector<subscription> queues() const;
 
+  /// The name that calls such as `pause` take for a queue, and that its metrics
+  /// have. If an earlier queue of another table has the same name, the table is
+  /// appended: "mails.tenant_b.inbox_jobs".
+  std::string served_name(const subscription& queue) const;
+
   /// The pool that the service was constructed with.
   const pool& database_pool() const;
 
@@ -424,7 +429,7 @@ struct job_target<service> {
                                            const subscription& queue,
                                            std::span<const new_row> rows,
                                            const job_options&) {
-    return server.enqueue_many(queue.name, rows);
+    return server.enqueue_many(server.served_name(queue), rows);
   }
 };
 
@@ -434,7 +439,7 @@ struct signal_target<service> {
   /// Calls `service::signal`.
   static expected<signal_result>
   send(service& server, const subscription& queue, const job_signal& signal) {
-    return server.signal(queue.name, signal);
+    return server.signal(server.served_name(queue), signal);
   }
 };
 

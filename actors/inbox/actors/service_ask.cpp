@@ -21,11 +21,11 @@ expected<signal_result> service_ask::send() {
   return queues_.declared()
     .source()
     .to.and_then([&](const auto&) { return writer->may_write(); })
-    .and_then([&] { return queues_.pool().run(work); });
+    .and_then([&] { return queues_.pool_of(queue_)->run(work); });
 }
 
 expected<void> service_ask::read(const table_reader& reader) {
-  return queues_.pool().run([&](connection& link) {
+  return queues_.pool_of(queue_)->run([&](connection& link) {
     return reader({link, database_->speaks(), queue_});
   });
 }

@@ -2,12 +2,14 @@
 
 #include <iostream>
 #include <map>
+#include <set>
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
 
 #include "inbox/migrate.hpp"
 #include "inbox/statements/schema_source.hpp"
+#include "inbox/table/standard_table.hpp"
 
 #include "commands/migrate_queues.hpp"
 #include "workspace.hpp"
@@ -30,6 +32,19 @@ auto standard_outboxes(const inbox::configuration& config) {
     if (const auto& records = outbox.records.queue;
         inbox::is_standard_outbox(records.description))
       tables.emplace(records.description.name().qualified(), records);
+  return tables;
+}
+
+/// The standard tables of the queues that set `schema`.
+std::set<std::string>
+other_standard_tables(const inbox::configuration& config) {
+  std::set<std::string> tables;
+  for (const auto& declared : config.queues)
+    if (const auto& jobs = declared.queue.description;
+        config.standard && inbox::is_standard_table(jobs)
+        && jobs.name().name() == config.standard->declared.name
+        && jobs.name().schema() != config.standard->declared.schema)
+      tables.insert(jobs.name().qualified());
   return tables;
 }
 
@@ -58,6 +73,13 @@ inbox::expected<exit_code> migrate_tables(const inbox::configuration& config,
       return tl::unexpected{result.error()};
     report = migration_json(table, *result);
     lines = migration_line(table, *result);
+  }
+  for (const auto& table : other_standard_tables(config)) {
+    const auto result = admin().migrate(table);
+    if (!result)
+      return tl::unexpected{result.error()};
+    report["other_tables"].push_back(migration_json(table, *result));
+    lines += migration_line(table, *result);
   }
   for (const auto& [table, outbox] : standard_outboxes(config)) {
     if (const auto created = admin().create_tables(outbox); !created)

@@ -1,5 +1,6 @@
 #include "inbox/postgres/claim.hpp"
 
+#include "inbox/postgres/dialect.hpp"
 #include "inbox/postgres/key_claim.hpp"
 #include "inbox/sql/lock_key.hpp"
 
@@ -10,6 +11,20 @@ using namespace sql;
 namespace {
 
 constexpr std::string_view key_name = "inbox_lock_key";
+
+constexpr auto held_keys
+  = "SELECT (classid::bigint << 32) | objid::bigint FROM pg_locks WHERE "
+    "locktype = 'advisory' AND objsubid = 1 AND mode = 'ExclusiveLock' AND "
+    "granted AND database = (SELECT oid FROM pg_database WHERE datname = "
+    "current_database())";
+
+/// On Citus the keys are locked on the entry node, but the candidates are
+/// selected on the table's node. A setting carries the keys there.
+statement note_held_keys() {
+  return {std::string{"SELECT set_config('inbox.held_keys', ARRAY("} + held_keys
+            + ")::text, true)",
+          {}};
+}
 
 fragment key_of(const table& t) {
   return lock_key(t, {.quote = quoted_text,
@@ -48,7 +63,11 @@ statement candidates(const inbox::dialect& speaks, const subscription& s,
   else
     due_rows(w, t, what, names, {.each = " OFFSET 0", .all = ""}, from::start);
   w.text(") AS found");
-  if (skips_locked)
+  if (skips_locked && dialect::is_citus(speaks))
+    w.text(" WHERE hashtextextended(" + speaks.quote(key_name)
+           + ", 0) NOT IN (SELECT unnest(NULLIF(current_setting("
+             "'inbox.held_keys', true), '')::bigint[]))");
+  else if (skips_locked)
     w.text(
       " WHERE "
       + lock_call("pg_try_advisory_xact_lock_shared", speaks.quote(key_name)));
@@ -65,7 +84,7 @@ statement take(const inbox::dialect& speaks, const table& t) {
     return w.where(conditions).finish();
   }
   w.text("UPDATE ").name(t.name()).set(
-    {assign(attempt, next_attempt(t)), set_running(t)});
+    {assign(attempt, next_attempt(speaks, t)), set_running(t)});
   return w.where(conditions).text(" RETURNING ").list(before_claim(t)).finish();
 }
 
@@ -85,6 +104,8 @@ void put_advisory(statement_set& to, const inbox::dialect& speaks) {
   sql::put_claims(to, [&](std::uint32_t limit, from) {
     return candidates(speaks, to.of(), limit, skips_locked);
   });
+  if (skips_locked && dialect::is_citus(speaks))
+    to.put(event::guard, {note_held_keys()});
   to.put_acquire({take(speaks, t)});
   to.put(event::lock, {on_bound_key("pg_try_advisory_lock")});
   to.put(event::unlock, {on_bound_key("pg_advisory_unlock")});
@@ -93,11 +114,8 @@ void put_advisory(statement_set& to, const inbox::dialect& speaks) {
 /// Reads once who holds which keys, instead of asking for the lock of each row.
 fragment key_is_held(const table& t) {
   return [&t](writer& w) {
-    w.text("hashtextextended(").put(key_of(t)).text(", 0) IN (SELECT ");
-    w.text("(classid::bigint << 32) | objid::bigint FROM pg_locks WHERE "
-           "locktype = 'advisory' AND objsubid = 1 AND mode = "
-           "'ExclusiveLock' AND granted AND database = (SELECT oid FROM "
-           "pg_database WHERE datname = current_database()))");
+    w.text("hashtextextended(").put(key_of(t)).text(", 0) IN (");
+    w.text(held_keys).text(")");
   };
 }
 

@@ -20,8 +20,14 @@ public:
 
   expected<shared_rows> read(const keyed_call& call) override {
     const auto id = call.id ? std::optional{call.id->view()} : std::nullopt;
-    auto came = run(call.texts, {.of = set_.of(), .now = now_, .key = call.key},
-                    id);
+    std::vector<statement> guarded;
+    if (const auto guard = set_.at(event::guard);
+        on_.on.is_citus() && !id && call.key.empty()) {
+      guarded.assign(guard.begin(), guard.end());
+      guarded.insert(guarded.end(), call.texts.begin(), call.texts.end());
+    }
+    auto came = run(guarded.empty() ? call.texts : guarded,
+                    {.of = set_.of(), .now = now_, .key = call.key}, id);
     if (!came)
       return tl::make_unexpected(came.error());
     if (!came->is_done())

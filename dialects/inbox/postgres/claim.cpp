@@ -1,5 +1,7 @@
 #include "inbox/postgres/claim.hpp"
 
+#include "inbox/postgres/dialect.hpp"
+#include "inbox/statements/value_size.hpp"
 #include "inbox/table/standard_table.hpp"
 
 namespace inbox::postgres {
@@ -17,7 +19,7 @@ fragment column_before_claim(const table& t, const table_column& c) {
         first_attempt(t));
     // The row was free, or its lease had ended.
     case column_role::locked_until: return expression(&c, "NULL AS $");
-    default: return named(&c);
+    default: return unless_deferred(t, c);
   }
 }
 
@@ -119,7 +121,7 @@ statement update_and_return(writer& w, const table& t, const fragment& which) {
   w.text("claimed AS (UPDATE ").name(t.name());
   w.set({assign(t.find(column_role::locked_until),
                 bound(placeholder::meaning::token)),
-         assign(t.find(column_role::attempt), next_attempt(t)),
+         assign(t.find(column_role::attempt), next_attempt(w.speaks(), t)),
          set_running(t)});
   w.text(" WHERE ")
     .put(which)
@@ -173,7 +175,15 @@ fragment now(const table& t) {
                   literal("statement_timestamp()"));
 }
 
-fragment next_attempt(const table& t) {
+fragment next_attempt(const inbox::dialect& speaks, const table& t) {
+  // Citus refuses pg_column_size here, so a column of unknown size stops at the
+  // first maximum that it meets.
+  if (dialect::is_citus(speaks))
+    return sql::next_attempt(
+      t, expression(t.find(column_role::attempt),
+                    is_standard_table(t)
+                      ? "$ < 2147483647"
+                      : "$ NOT IN (32767, 2147483647, 9223372036854775807)"));
   return sql::next_attempt(
     t, expression(t.find(column_role::attempt),
                   "$ < CASE pg_column_size($) WHEN 2 THEN 32767 "
@@ -185,6 +195,12 @@ fragment next_attempt(const table& t) {
 /// again by their ctid, which takes no second search of an index.
 statement lease_claim(const inbox::dialect& speaks, const table& t,
                       std::uint32_t limit, from begin) {
+  // The rows of a shard have another tableoid than their table.
+  if (dialect::is_citus(speaks))
+    return lease_claim_of(speaks, t, [&](writer& to) {
+      due_rows(to, t, {named(&t.id())}, {named(&t.id())}, locking(limit),
+               begin);
+    });
   const auto is_own = "tableoid = " + quoted_text(speaks.quote_table(t.name()))
                       + "::regclass";
   const fragment checked_address = [&](writer& to) {

@@ -10,7 +10,7 @@ namespace inbox::postgres {
 sql::fragment now(const table& t);
 
 /// The attempt plus one, up to the largest number that its column holds.
-sql::fragment next_attempt(const table& t);
+sql::fragment next_attempt(const inbox::dialect& speaks, const table& t);
 
 /// The row has no due time, or it has come. Empty where every row is due.
 sql::fragment is_due(const table& t);

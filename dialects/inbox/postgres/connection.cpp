@@ -1,6 +1,7 @@
 #include "inbox/postgres/connection.hpp"
 
 #include "inbox/postgres/bind.hpp"
+#include "inbox/postgres/citus_transactions.hpp"
 #include "inbox/postgres/client.hpp"
 #include "inbox/postgres/dialect.hpp"
 #include "inbox/postgres/errors.hpp"
@@ -11,6 +12,7 @@
 #include "inbox/sql/answers.hpp"
 #include "inbox/sql/fetch.hpp"
 #include "inbox/sql/writing_trip.hpp"
+#include "inbox/store/executor.hpp"
 
 namespace inbox::postgres {
 
@@ -68,31 +70,50 @@ expected<execution> to_execution(const result_ptr& result,
   return execution{std::move(*rows), affected_by(result.get())};
 }
 
+/// Runs all in one transaction. @returns the result of the last.
+expected<execution> execute_each(inbox::connection& database,
+                                 std::span<const std::string> texts,
+                                 bool is_in_transaction) {
+  const auto run = [&] {
+    expected<execution> last;
+    for (const auto& text : texts)
+      if (last)
+        last = database.execute(text, {});
+    return last;
+  };
+  return is_in_transaction ? run() : store::transact(database, run);
+}
+
 } // namespace
 
 connection::connection(address where, session_settings settings,
-                       shared_pooling through, server_rules rules)
+                       shared_pooling through, server_rules rules,
+                       std::shared_ptr<citus_cluster> cluster)
   : where_{std::move(where)},
     through_{std::move(through)},
-    rules_{std::move(rules)} {
+    rules_{std::move(rules)},
+    cluster_{std::move(cluster)} {
   session_.settings = settings;
   session_.owner = this;
   if (through_->is_expected)
     session_.statements.go_unnamed();
-  for (const auto& secret : where_.secrets)
-    session_.on.hide(secret);
 }
 
 connection::~connection() = default;
 
 expected<server_facts> connection::open() {
   const auto timeout = session_.settings.connect_timeout;
-  if (auto ok = session_.on.open(parameters_of(where_), timeout); !ok)
+  if (auto ok = session_.on.open(where_, timeout); !ok)
     return tl::make_unexpected(sql::not_opened(ok.error(), where_.description));
   // The pooler first: behind one, settings would be left to other sessions.
   auto facts = check_pooler(*through_, session_.on, where_, timeout)
                  .and_then([this] {
                    return set_up(session_, through_->is_expected, rules_);
+                 })
+                 .and_then([&](const server_facts& server) {
+                   return cluster_->read(session_.on, within(timeout)).map([&] {
+                     return server;
+                   });
                  })
                  .map_error([this](const failure& why) {
                    return sql::not_opened(not_answered(why),
@@ -159,8 +180,7 @@ trip_result connection::run_parts(const trip& request, time_point now) {
         auto text = *dialect{}.begin(set.description());
         if (through_->is_expected)
           text.append("; ").append(lift_transaction_limits);
-        return session_.on.ask(text.c_str(), session_.until())
-          .map([](const auto&) {});
+        return begin_by(text);
       },
     .write =
       [&](const settlement& s) { return write_row(session_, set, s, now); },
@@ -171,8 +191,8 @@ trip_result connection::run_parts(const trip& request, time_point now) {
     .now = now};
   if (!has_writes)
     return sql::run_lending(*this, request, steps);
-  return sql::run_writing(*this, dialect{}, request, steps,
-                          [&](std::span<const settlement> rows) {
+  return sql::run_writing(*this, dialect{session_.on.is_citus()}, request,
+                          steps, [&](std::span<const settlement> rows) {
                             return write_rows(session_, set, rows, now);
                           });
 }
@@ -198,6 +218,10 @@ expected<execution> connection::execute(std::string_view text,
                                         std::span<const value> values) {
   if (auto ok = session_.on.usable(); !ok)
     return tl::make_unexpected(ok.error());
+  if (session_.on.is_citus() && values.empty())
+    if (const auto parts = split_schema_changes(text); parts.size() > 1)
+      return execute_each(*this, parts,
+                          session_.in_transaction() || is_pipelining_);
   is_pipelining_ = is_pipelining_ && !values.empty();
   if (!session_.deferred.empty()) {
     segment next;
@@ -211,7 +235,8 @@ expected<execution> connection::execute(std::string_view text,
   }
   const bool may_have_committed = !session_.in_transaction()
                                   && !sql::only_reads(text);
-  auto result = send(text, values);
+  auto result = session_.on.is_citus() ? send_to_citus(text, values)
+                                       : send(text, values);
   if (!result) {
     auto why = result.error();
     if (session_.on.is_lost() && may_have_committed)
@@ -264,6 +289,33 @@ expected<void> connection::deallocate() {
   session_.statements.forget_all();
   lent_.reset();
   return {};
+}
+
+expected<void> connection::begin_by(const std::string& text) {
+  return session_.on.ask(text.c_str(), session_.until())
+    .and_then([&](const result_ptr&) {
+      return session_.on.is_citus()
+               ? adapt_transaction(share_settings_after(text))
+               : expected<void>{};
+    });
+}
+
+expected<void> connection::adapt_transaction(const std::string& text) {
+  if (text.empty() || PQtransactionStatus(session_.on.raw()) != PQTRANS_INTRANS)
+    return {};
+  return session_.on.ask(text.c_str(), session_.until())
+    .map([](const result_ptr&) {});
+}
+
+expected<result_ptr> connection::send_to_citus(std::string_view text,
+                                               std::span<const value> values) {
+  return adapt_transaction(hold_shard_before(text))
+    .and_then([&] { return send(text, values); })
+    .and_then([&](result_ptr result) {
+      return adapt_transaction(share_settings_after(text)).map([&] {
+        return std::move(result);
+      });
+    });
 }
 
 expected<result_ptr> connection::send(std::string_view text,
@@ -319,7 +371,7 @@ expected<result_ptr> connection::send_prepared(std::string_view text,
 expected<void> connection::begin() {
   if (auto ok = session_.on.usable(); !ok)
     return ok;
-  if (auto done = session_.on.ask("BEGIN", session_.until()); !done)
+  if (auto done = begin_by("BEGIN"); !done)
     return tl::make_unexpected(std::move(done.error()).at("BEGIN"));
   return {};
 }
@@ -390,7 +442,7 @@ expected<time_point> connection::clock() {
 
 expected<table_facts> connection::examine(const subscription& of,
                                           const table_name& which) {
-  const dialect speaks{};
+  const dialect speaks{session_.on.is_citus()};
   return look_at({*this, speaks, of}, which);
 }
 

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "inbox/postgres/address.hpp"
+#include "inbox/postgres/citus.hpp"
 #include "inbox/postgres/pooler.hpp"
 #include "inbox/postgres/session.hpp"
 #include "inbox/statements/driver.hpp"
@@ -22,7 +23,9 @@ class connection final : public inbox::connection {
 public:
   connection(address where, session_settings settings,
              shared_pooling through = std::make_shared<pooling>(),
-             server_rules rules = {});
+             server_rules rules = {},
+             std::shared_ptr<citus_cluster> cluster
+             = std::make_shared<citus_cluster>());
   ~connection() override;
 
   expected<server_facts> open() override;
@@ -70,6 +73,11 @@ private:
   expected<segment_result> flush(const segment& next = {});
   /// Gives up all that is prepared, by handlers too.
   expected<void> deallocate();
+  expected<void> begin_by(const std::string& text);
+  /// Runs a statement of `citus_transactions.hpp`, if a transaction is open.
+  expected<void> adapt_transaction(const std::string& text);
+  expected<result_ptr> send_to_citus(std::string_view text,
+                                     std::span<const value> values);
   expected<result_ptr> send(std::string_view text,
                             std::span<const value> values);
   expected<result_ptr> send_prepared(std::string_view text,
@@ -78,6 +86,7 @@ private:
   address where_;
   shared_pooling through_;
   server_rules rules_;
+  std::shared_ptr<citus_cluster> cluster_;
   session session_;
   bool is_pipelining_ = false;
   std::unique_ptr<lent_session> lent_; ///< null until a handler needs it

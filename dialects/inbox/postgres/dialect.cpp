@@ -75,6 +75,17 @@ constexpr history_style history_lines{
   .now = "to_char(statement_timestamp() AT TIME ZONE "
          "'UTC', 'YYYY-MM-DD\"T\"HH24:MI:SS\"Z\"')"};
 
+/// In a write, Citus lets only immutable functions read a column.
+history_style history_of(const inbox::dialect& speaks) {
+  if (!dialect::is_citus(speaks))
+    return history_lines;
+  return {.begin = "right((COALESCE(",
+          .behind_old = ", '')",
+          .between = ")::text || (",
+          .end = ")::text || chr(10), ",
+          .now = history_lines.now};
+}
+
 spelling spell(const inbox::dialect& speaks, const subscription& s) {
   const auto& t = s.description;
   const bool takes_many = t.kind() == form::lease || s.shares_commits();
@@ -84,10 +95,10 @@ spelling spell(const inbox::dialect& speaks, const subscription& s) {
                    has_attempt(t)},
           .now = now(t),
           .due_later = due_later(t),
-          .next_attempt = next_attempt(t),
+          .next_attempt = next_attempt(speaks, t),
           .locking = " FOR NO KEY UPDATE",
           .gives = takes_many ? returning::all : returning::none,
-          .history = history_lines,
+          .history = history_of(speaks),
           .move_at_once = to_table,
           .held_and_unlocked = held_and_unlocked};
 }
@@ -211,7 +222,7 @@ dialect::insert_unique(const table& t,
                      {.unless_there = unless_key_is_there(t)})
     .map([&](statement s) {
       auto made = sql::insert_unique(*this, t, std::move(s), by_hand(t),
-                                     history_lines, not_leased(t));
+                                     history_of(*this), not_leased(t));
       if (made.other_queue)
         made.other_queue->is_allowed = may_read_queue(*this, t);
       return made;

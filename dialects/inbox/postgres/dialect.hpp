@@ -1,5 +1,6 @@
 #pragma once
 
+#include "inbox/statements/citus_option.hpp"
 #include "inbox/statements/dialect.hpp"
 #include "inbox/statements/key_indexes.hpp"
 
@@ -8,8 +9,15 @@ namespace inbox::postgres {
 /// The statements of Postgres. In the lease form a settlement takes an array of
 /// ids that share a lease, and answers the ids of the rows that it changed. In
 /// the row lock form it takes one id, in the transaction of the claim.
-class dialect : public inbox::dialect, public key_index_source {
+class dialect : public inbox::dialect,
+                public key_index_source,
+                public citus_option {
 public:
+  dialect() = default;
+  /// @param for_citus avoids what Citus cannot run on a distributed schema. The
+  ///        statements are also correct for other tables.
+  explicit dialect(bool for_citus) : citus_option{for_citus} {}
+
   std::string_view name() const noexcept override { return "postgres"; }
   std::string quote(std::string_view identifier) const override;
   std::string placeholder(std::size_t n) const override;

@@ -147,8 +147,9 @@ failure failure_of(const PGresult* refused,
   auto message = scrub(field(refused, PG_DIAG_MESSAGE_PRIMARY), secrets);
   if (message.empty())
     message = scrub(PQresultErrorMessage(refused), secrets);
-  const auto code = state.empty() || is_fatal(refused) ? errc::connection_lost
-                                                       : classify(state);
+  const auto code = state.empty() || is_fatal(refused) || is_node_lost(refused)
+                      ? errc::connection_lost
+                      : classify(state);
   const bool waited = code == errc::timed_out && waited_for_row(refused);
   message += advice(waited ? errc::busy : code);
   return failure{code, std::move(message)}.with_native(state);
@@ -182,6 +183,12 @@ failure login_failure(std::string_view message, bool needs_password,
 bool is_fatal(const PGresult* refused) noexcept {
   const auto severity = field(refused, PG_DIAG_SEVERITY_NONLOCALIZED);
   return severity == "FATAL" || severity == "PANIC";
+}
+
+bool is_node_lost(const PGresult* refused) noexcept {
+  return classify(field(refused, PG_DIAG_SQLSTATE)) == errc::connection_lost
+         || field(refused, PG_DIAG_SOURCE_FUNCTION)
+              == "ErrorIfPostCommitFailedShardPlacements";
 }
 
 bool is_stale(const PGresult* refused) noexcept {

@@ -41,4 +41,7 @@ bool is_stale(const PGresult* refused) noexcept;
 /// attempt prepares it again.
 failure as_retryable(const failure& stale);
 
+/// Whether Citus lost the table's node, which may have committed all the same.
+bool is_node_lost(const PGresult* refused) noexcept;
+
 } // namespace inbox::postgres

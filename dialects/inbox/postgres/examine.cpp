@@ -6,6 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "inbox/postgres/citus.hpp"
 #include "inbox/postgres/dialect.hpp"
 #include "inbox/postgres/hazards.hpp"
 #include "inbox/sql/schema.hpp"
@@ -113,6 +114,8 @@ expected<plan> explain(const check_context& p, const statement& claim) {
 }
 
 findings check_claim(const check_context& p) {
+  if (dialect::is_citus(p.speaks)) // the plan is made on the table's node
+    return find_unusable_indexes(p, "");
   const auto seen
     = p.speaks.build(without_key_order(p.of)).and_then([&](const auto& set) {
         return explain(p, set->claim(1).text);
@@ -248,6 +251,8 @@ findings dialect::diagnose(inbox::connection& link,
          "at this level may fail with serialization errors"),
        check_fillfactor(p), check_settlements(p), look_at_announcements(p)});
   add(check_times(p));
+  if (is_citus(*this))
+    add(check_citus_ids(p));
   add(check_hazards(p, s.description.name()));
   if (const auto dead = s.dead_letter_table())
     add(check_hazards(p, *dead));

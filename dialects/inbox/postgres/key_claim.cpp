@@ -220,7 +220,7 @@ statement lease_by_key(const inbox::dialect& speaks, const table& jobs,
   out.text("WITH claimed AS (UPDATE ").name(jobs.name());
   out.set({assign(jobs.find(column_role::locked_until),
                   bound(placeholder::meaning::token)),
-           assign(jobs.find(column_role::attempt), next_attempt(jobs)),
+           assign(jobs.find(column_role::attempt), next_attempt(speaks, jobs)),
            set_running(jobs),
            is_standard_table(jobs)
              ? literal("key_claimed = partition_key IS NOT NULL")

@@ -84,7 +84,8 @@ expected<result_ptr> link::next(deadline until) {
   }
   result_ptr result{PQgetResult(raw())};
   if (result && PQresultStatus(result.get()) == PGRES_FATAL_ERROR
-      && (PQstatus(raw()) == CONNECTION_BAD || is_fatal(result.get())))
+      && (PQstatus(raw()) == CONNECTION_BAD || is_fatal(result.get())
+          || (is_citus() && is_node_lost(result.get()))))
     return tl::make_unexpected(lose(failure_of(result.get(), secrets_)));
   return result;
 }

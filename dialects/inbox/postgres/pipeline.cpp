@@ -1,7 +1,9 @@
 #include "inbox/postgres/pipeline.hpp"
 
 #include <algorithm>
+#include <forward_list>
 
+#include "inbox/postgres/citus_transactions.hpp"
 #include "inbox/postgres/errors.hpp"
 
 namespace inbox::postgres {
@@ -159,15 +161,85 @@ private:
   segment_results results_;
 };
 
+bool controls_transaction(const segment& steps) {
+  return std::ranges::any_of(steps, [](const step& s) {
+    return s.text.starts_with("BEGIN") || s.text == "COMMIT"
+           || s.text == "ROLLBACK";
+  });
+}
+
+/// A segment with the statements that Citus needs between its own.
+class citus_segment {
+public:
+  void add(const step& next, bool is_wanted) {
+    add_extra(hold_shard_before(next.text));
+    steps.push_back(next);
+    is_wanted_.push_back(is_wanted);
+    add_extra(share_settings_after(next.text));
+  }
+
+  void drop_extra_results(std::pmr::vector<result_ptr>& results) const {
+    for (std::size_t at = 0; at < results.size(); ++at)
+      if (!is_wanted_[at])
+        results[at].reset();
+    std::erase(results, nullptr);
+  }
+
+  segment steps;
+
+private:
+  void add_extra(std::string text) {
+    if (text.empty())
+      return;
+    steps.push_back({.text = texts_.emplace_front(std::move(text))});
+    is_wanted_.push_back(false);
+  }
+
+  std::vector<bool> is_wanted_; ///< by step
+  std::forward_list<std::string> texts_;
+};
+
+/// Without BEGIN, Citus commits each statement by itself, even before a Sync.
+segment_results run_on_citus(link& on, std::span<const segment> segments,
+                             deadline until, std::pmr::memory_resource* room) {
+  const bool begins = PQtransactionStatus(on.raw()) == PQTRANS_IDLE
+                      && std::ranges::none_of(segments, controls_transaction);
+  std::vector<citus_segment> extended(segments.size());
+  std::vector<segment> sent;
+  for (std::size_t i = 0; i < segments.size(); ++i) {
+    if (begins && i == 0)
+      extended[i].add({.text = "BEGIN"}, false);
+    for (const auto& next : segments[i])
+      extended[i].add(next, true);
+    if (begins && i + 1 == segments.size())
+      extended[i].add({.text = "COMMIT"}, false);
+    sent.push_back(std::move(extended[i].steps));
+  }
+  auto results = pipeline{on, sent, until, pipeline::commits::once, room}.run();
+  for (std::size_t i = 0; i < segments.size(); ++i)
+    extended[i].drop_extra_results(results[i].results);
+  if (begins && !on.is_lost() && PQtransactionStatus(on.raw()) != PQTRANS_IDLE)
+    on.run("ROLLBACK", until);
+  return results;
+}
+
 } // namespace
 
 segment_results run_segments(link& on, std::span<const segment> segments,
                              deadline until, std::pmr::memory_resource* room) {
-  return pipeline{on, segments, until, pipeline::commits::each, room}.run();
+  if (!on.is_citus())
+    return pipeline{on, segments, until, pipeline::commits::each, room}.run();
+  segment_results results{room};
+  for (const auto& one : segments)
+    results.push_back(
+      std::move(run_on_citus(on, {&one, 1}, until, room).front()));
+  return results;
 }
 
 segment_results run_as_one(link& on, std::span<const segment> segments,
                            deadline until, std::pmr::memory_resource* room) {
+  if (on.is_citus())
+    return run_on_citus(on, segments, until, room);
   return pipeline{on, segments, until, pipeline::commits::once, room}.run();
 }
 

@@ -11,6 +11,7 @@
 #include "inbox/postgres/surveyor.hpp"
 #include "inbox/sql/detail/spoken_dialect.hpp"
 #include "inbox/statements/schema_versions.hpp"
+#include "inbox/statements/sharded_schemas.hpp"
 
 namespace inbox::postgres {
 
@@ -33,21 +34,30 @@ class database final : public inbox::database,
                        public standard_schemas,
                        public online_changes,
                        public surveyor,
-                       public schema_versions {
+                       public schema_versions,
+                       public sharded_schemas {
 public:
   database(address where, const pool_settings& how,
            const std::optional<dialect_words>& speaks)
     : where_{std::move(where)},
       settings_{how.sessions},
       rules_{speaks ? speaks->server : server_rules{}},
-      dialect_{sql::make_dialect<dialect>(speaks)} {
+      dialect_{sql::make_dialect<dialect>(speaks)},
+      citus_dialect_{sql::make_dialect<dialect>(speaks, true)} {
     through_->is_expected = !how.prepared_statements;
   }
 
-  const inbox::dialect& speaks() const noexcept override { return *dialect_; }
+  const inbox::dialect& speaks() const noexcept override {
+    return cluster_->is_found() ? *citus_dialect_ : *dialect_;
+  }
+
+  bool is_distributed(const std::string& schema) const override {
+    return cluster_->is_distributed(schema);
+  }
 
   std::unique_ptr<inbox::connection> connect() const override {
-    return std::make_unique<connection>(where_, settings_, through_, rules_);
+    return std::make_unique<connection>(where_, settings_, through_, rules_,
+                                        cluster_);
   }
 
   std::unique_ptr<inbox::listener> listen() const override {
@@ -56,7 +66,7 @@ public:
 
   std::unique_ptr<inbox::connection> connect_for_changes() const override {
     return std::make_unique<connection>(where_, without_time_limit(settings_),
-                                        through_, rules_);
+                                        through_, rules_, cluster_);
   }
 
   /// Behind a pooler, the setting would be left to other clients.
@@ -75,6 +85,10 @@ public:
         "setting");
     return std::make_unique<bounded_locks>(connect(),
                                            sql::lock_words{lock_one, unlock});
+  }
+
+  duration logins_refused_for() const override {
+    return where_.login.refused_for();
   }
 
   bool shares_commits() const noexcept override { return true; }
@@ -98,6 +112,8 @@ private:
   shared_pooling through_ = std::make_shared<pooling>();
   server_rules rules_;
   std::unique_ptr<const inbox::dialect> dialect_;
+  std::unique_ptr<const inbox::dialect> citus_dialect_;
+  std::shared_ptr<citus_cluster> cluster_ = std::make_shared<citus_cluster>();
 };
 
 inbox::pool make_pool(std::string url, const pool_settings& settings,
@@ -112,6 +128,7 @@ inbox::pool make_pool(std::string url, const pool_settings& settings,
         "prepared_statements = false is for a transaction pooler, which does "
         "not support LISTEN; leave listen_notify out: queues are polled"),
       settings.size};
+  where->login.read_from(settings.password);
   return {shared_database{std::make_shared<const database>(std::move(*where),
                                                            settings, speaks)},
           settings.size, settings.listen_notify};

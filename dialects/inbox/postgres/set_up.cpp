@@ -1,5 +1,7 @@
 #include "inbox/postgres/set_up.hpp"
 
+#include "inbox/postgres/citus.hpp"
+
 namespace inbox::postgres {
 
 namespace {
@@ -92,12 +94,24 @@ expected<void> adapt_to_encoding(session& s) {
     .map([](const result_ptr&) {});
 }
 
+/// Citus cannot run an INSERT ... SELECT by a generic plan. By default it waits
+/// 30 seconds for a node that hangs.
+expected<void> adapt_to_citus(session& s) {
+  const auto timeout = std::clamp<duration>(s.settings.connect_timeout, 10ms,
+                                            1h);
+  const auto text
+    = "SET plan_cache_mode = auto; SET citus.node_connection_timeout = "
+      + std::to_string(timeout / 1ms);
+  return s.on.ask(text.c_str(), within(timeout)).map([](const result_ptr&) {});
+}
+
 std::string set_up_sql(const session& s, bool is_pooled,
                        const server_rules& rules) {
   if (!rules.set_up)
-    return is_pooled ? set_up_pooled
-                     : bound_lock_waits(s.settings.statement_timeout)
-                         + probe_client(s.on.raw()) + set_up_text;
+    return (is_pooled ? set_up_pooled
+                      : bound_lock_waits(s.settings.statement_timeout)
+                          + probe_client(s.on.raw()) + set_up_text)
+           + ", " + has_citus;
   std::string text;
   for (const auto& statement : *rules.set_up)
     text += statement + "\n;";
@@ -143,6 +157,9 @@ expected<server_facts> set_up(session& s, bool is_pooled,
   auto adapted = adapt_to_encoding(s);
   if (adapted && !is_pooled && !rules.set_up)
     adapted = check_client_during_statements(s);
+  s.on.set_citus(!rules.set_up && *PQgetvalue(result->get(), 0, 2) == 't');
+  if (adapted && !is_pooled && s.on.is_citus())
+    adapted = adapt_to_citus(s);
   if (!adapted)
     return tl::make_unexpected(adapted.error());
   const char* version = PQparameterStatus(s.on.raw(), "server_version");

@@ -1,5 +1,6 @@
 #include "inbox/postgres/examine.hpp"
 
+#include "inbox/postgres/citus.hpp"
 #include "inbox/postgres/dialect.hpp"
 #include "inbox/postgres/hazards.hpp"
 #include "inbox/sql/tables.hpp"
@@ -212,9 +213,18 @@ expected<table_facts> look_at(const check_context& p, const table_name& which) {
     return tl::make_unexpected(hazards.error());
   table_facts facts{columns_from(*columns->rows, types),
                     table_judge{*told->rows, which, use}.judge()};
+  if (use.is_queue && dialect::is_citus(p.speaks)) {
+    const auto placement = check_citus_placement(p);
+    if (!placement)
+      return tl::make_unexpected(placement.error());
+    facts.found.insert(facts.found.begin(), placement->begin(),
+                       placement->end());
+  }
+  // On Citus no rows are read, because the table's node may be down.
   if (use.is_queue && is_healthy(facts.found))
-    std::ranges::move(check_first_attempt(p, facts.columns),
-                      std::back_inserter(facts.found));
+    std::ranges::move(
+      check_first_attempt(p, facts.columns, !dialect::is_citus(p.speaks)),
+      std::back_inserter(facts.found));
   std::ranges::copy(*hazards, std::back_inserter(facts.found));
   return facts;
 }

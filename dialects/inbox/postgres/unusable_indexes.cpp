@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "inbox/postgres/dialect.hpp"
 #include "inbox/postgres/hazards.hpp"
 #include "inbox/sql/schema.hpp"
 #include "inbox/statements/conditions.hpp"
@@ -53,7 +54,8 @@ index_list indexes_from(const execution& result) {
 bool covers_unfinished_jobs(const sql::check_context& context,
                             const stored_index& index,
                             const table_column* not_null) {
-  if (index.predicate.empty())
+  // Citus plans on another node, without the setting below.
+  if (index.predicate.empty() || dialect::is_citus(context.speaks))
     return true;
   const auto& queue_table = context.of.description;
   sql::writer query{context.speaks};

@@ -85,7 +85,8 @@ findings check_references(const table_name& of, const std::string& referring) {
 }
 
 findings check_first_attempt(const check_context& p,
-                             std::span<const stored_column> there) {
+                             std::span<const stored_column> there,
+                             bool reads_rows) {
   const auto* attempt = p.of.description.find(column_role::attempt);
   if (!attempt)
     return {};
@@ -96,7 +97,8 @@ findings check_first_attempt(const check_context& p,
   const auto& t = p.of.description;
   const bool from_zero = t.attempts_from() == 0;
   if (from_zero ? !is_digit(seen->initial, '1')
-                : !is_digit(seen->initial, '0') && !has_row_without_attempt(p))
+                : !is_digit(seen->initial, '0')
+                    && !(reads_rows && has_row_without_attempt(p)))
     return {};
   const std::string first = from_zero ? "1" : "0";
   return {{"attempts", level::advice,

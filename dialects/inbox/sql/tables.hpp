@@ -21,7 +21,8 @@ findings check_references(const table_name& of, const std::string& referring);
 /// Advises on attempts that do not begin at 1, as the column's default or the
 /// newest rows show.
 findings check_first_attempt(const check_context& p,
-                             std::span<const stored_column> there);
+                             std::span<const stored_column> there,
+                             bool reads_rows = true);
 
 /// A type as the database calls it, and how its values read.
 struct type_name {

@@ -174,6 +174,8 @@ expected<queue_settings> read_queue(section& in,
     standard = nullptr;
   bool all_columns = false;
   auto spec = standard ? standard->declared : read_table(in, all_columns);
+  if (standard)
+    in.read("schema", spec.schema);
   const auto how = read_settings(in, standard ? standard->queue.settings
                                               : subscription_settings{});
   auto exec = read_exec(in);

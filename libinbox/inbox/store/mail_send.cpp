@@ -8,9 +8,10 @@ namespace inbox::store {
 
 namespace {
 
-/// The counter goes on in due_at, where position cannot hold it.
+/// The counter goes on in due_at, where position cannot hold it. Citus
+/// fails on the short form of CASE in an INSERT.
 std::string count_message(const std::string& box) {
-  const auto when_full = "CASE " + box + "position WHEN 2147483647 THEN ";
+  const auto when_full = "CASE WHEN " + box + "position = 2147483647 THEN ";
   return "due_at = " + when_full + "COALESCE(" + box
          + "due_at, 0) + 1 END, position = " + box + "position + " + when_full
          + "0 ELSE 1 END";

@@ -51,10 +51,11 @@ expected<std::uint32_t> read_start_version(connection& link,
   if (!stored)
     return tl::make_unexpected(stored.error());
   if (!*stored)
-    return refuse(errc::schema,
-                  "a table of this name exists and is not a standard table, so "
-                  "it was left unchanged; give the standard table another name "
-                  "(inboxctl init URL --name NAME)");
+    return refuse(
+      errc::schema,
+      "a table of this name exists and is not a standard table, so "
+      "it was left unchanged; give the standard table another name "
+      "(inboxctl init URL --name NAME); on Citus, migrate on the coordinator");
   if (**stored > schema.migrations.size())
     return version_mismatch(**stored, schema.migrations.size());
   return **stored;

@@ -5,6 +5,7 @@
 #include <charconv>
 #include <map>
 
+#include "inbox/statements/citus_option.hpp"
 #include "inbox/statements/conditions.hpp"
 #include "inbox/store/column_arrays.hpp"
 #include "inbox/store/key_match.hpp"
@@ -112,7 +113,8 @@ expected<std::vector<row>> swap_rates(const executor& tables,
                                       std::vector<value> values,
                                       const sql::fragment& ending) {
   const std::string head = insert_rates;
-  if (tables.sql.name() == "postgres")
+  // Citus cannot bind a value in the ON CONFLICT of an INSERT ... SELECT.
+  if (tables.sql.name() == "postgres" && !citus_option::is_citus(tables.sql))
     return tables.rows(
       head + " SELECT * FROM unnest(?)? RETURNING id, stamp, free_at",
       {column_arrays("iiiiit", values), ending});

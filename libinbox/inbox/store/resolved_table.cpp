@@ -47,4 +47,11 @@ expected<std::optional<resolved_table>> resolve_table(connection& database,
     });
 }
 
+expected<void> reach_table(connection& link, const dialect& sql,
+                           const table_name& table) {
+  return link
+    .execute("SELECT 1 FROM " + sql.quote_table(table) + " LIMIT 0", {})
+    .map([](const execution&) {});
+}
+
 } // namespace inbox

@@ -38,4 +38,8 @@ struct resolved_table {
 expected<std::optional<resolved_table>>
 resolve_table(connection& database, const dialect& sql, const table_name& name);
 
+/// Runs a query that needs the table's node, and reads no rows.
+expected<void> reach_table(connection& link, const dialect& sql,
+                           const table_name& table);
+
 } // namespace inbox

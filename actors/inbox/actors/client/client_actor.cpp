@@ -4,6 +4,7 @@
 
 #include "inbox/actors/caf_error.hpp"
 #include "inbox/actors/caf_lifetime.hpp"
+#include "inbox/statements/sharded_schemas.hpp"
 
 namespace inbox::actors {
 
@@ -13,7 +14,10 @@ client_actor::for_queue(const pool& source, expected<subscription> queue) {
     return {std::make_shared<client_actor>(
               pool{.to = tl::make_unexpected(queue.error())}),
             nullptr};
-  return {std::make_shared<client_actor>(source),
+  const auto shard = source.to
+                       ? shard_of(**source.to, queue->description.name())
+                       : "";
+  return {std::make_shared<client_actor>(source, shard),
           std::make_shared<const subscription>(std::move(*queue))};
 }
 

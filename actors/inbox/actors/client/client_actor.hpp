@@ -20,8 +20,8 @@ public:
   using request = std::list<open_request>::iterator;
   using shared_queue = batch_writer::shared_queue;
 
-  explicit client_actor(const pool& source)
-    : client_{database_client::of(source)} {}
+  explicit client_actor(const pool& source, const std::string& shard = {})
+    : client_{database_client::of(source, shard)} {}
 
   /// An invalid queue is null, and its actor returns the error to each request.
   static std::pair<std::shared_ptr<client_actor>, shared_queue>

@@ -11,7 +11,9 @@ namespace inbox::actors {
 class database_client {
 public:
   /// The client that copies of this pool are using, or a new one.
-  static expected<std::shared_ptr<database_client>> of(const pool& source);
+  /// @param shard see `shard_of`; each has its own client.
+  static expected<std::shared_ptr<database_client>>
+  of(const pool& source, const std::string& shard);
 
   /// @pre the pool has a database.
   explicit database_client(const pool& source);

@@ -21,7 +21,7 @@ public:
     settings_ = std::move(settings);
     tables_ = std::move(tables);
     watch_ = std::move(watch);
-    is_paused_.resize(settings_.queues.size());
+    is_paused_.resize(settings_.queues.size(), settings_.starts_paused);
     cancelled_.resize(settings_.queues.size());
     return {
       [this](const read_controls& request) { on_request(request); },
@@ -190,8 +190,12 @@ private:
 queue_control spawn_control(caf::actor_system& system,
                             control_settings settings) {
   std::vector<shared_statements> queues;
-  for (const auto& queue : settings.queues)
+  for (const auto& queue : settings.queues) {
     queues.push_back(queue.statements);
+    if (settings.starts_paused)
+      for (const auto& claimer : queue.claimers)
+        tell_anonymously(claimer, set_paused{.paused = true});
+  }
   const auto tables = std::make_shared<control_tables>(settings.database,
                                                        queues, settings.log);
   const auto watch = std::make_shared<queue_watch>();

@@ -58,6 +58,7 @@ struct control_settings {
   duration interval{}; ///< between two polls; zero reads only on request
   clock_source clock;
   log_sink log;
+  bool starts_paused = false; ///< until the control table has been read
 };
 
 /// A running control actor.

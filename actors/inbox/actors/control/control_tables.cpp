@@ -36,6 +36,10 @@ std::vector<queue_orders> control_tables::read(connection& database) {
           {.queue = watched.queue,
            .paused_since = paused_since(*found.rows, queue),
            .cancelled = cancelled_rows(*found.rows, queue, database)});
+      else if (found.is_refused && !watched.has_orders) // ends `starts_paused`
+        orders.push_back(
+          {.queue = watched.queue, .paused_since = {}, .cancelled = {}});
+      watched.has_orders |= found.rows || found.is_refused;
     }
   }
   return orders;

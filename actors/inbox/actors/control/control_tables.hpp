@@ -43,6 +43,7 @@ private:
     std::size_t queue = 0;
     std::size_t table = 0; ///< its position in the reader's results
     access logged = access::readable;
+    bool has_orders = false;
   };
 
   struct watched_table {

@@ -82,7 +82,7 @@ expected<void> ingest_part::start_one(const declared& ingest) {
   if (!prepared)
     return prepared;
   auto reader = std::make_shared<ingest_reader>(
-    *ingest.from, store, ingest.settings, queues_.shared_pool(),
+    *ingest.from, store, ingest.settings, queues_.pool_of(*ingest.queue),
     context_.settings.log);
   const std::lock_guard lock{mutex_};
   auto& added = running_.emplace_back();
@@ -107,6 +107,7 @@ duration ingest_part::longest_keep(const subscription& queue) const {
 std::unique_ptr<periodic_job>
 ingest_part::prune_ids(std::shared_ptr<const ingest_reader> reader,
                        duration keep) const {
+  const auto pool = queues_.pool_of(reader->store().queue());
   auto job = [reader = std::move(reader), keep, pace = store::prune_pace{},
               clock = context_.settings.clock](connection* link,
                                                const failure*) mutable {
@@ -119,12 +120,11 @@ ingest_part::prune_ids(std::shared_ptr<const ingest_reader> reader,
                           interval);
   };
   return std::make_unique<periodic_job>(
-    context_.system, periodic_job::settings{
-                       .name = "ingest pruning",
-                       .pool = [pool = queues_.shared_pool()] { return pool; },
-                       .job = std::move(job),
-                       .first_delay = {},
-                       .on_death = context_.on_death});
+    context_.system, periodic_job::settings{.name = "ingest pruning",
+                                            .pool = [pool] { return pool; },
+                                            .job = std::move(job),
+                                            .first_delay = {},
+                                            .on_death = context_.on_death});
 }
 
 void ingest_part::stop() {

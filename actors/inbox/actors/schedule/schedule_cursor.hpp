@@ -28,6 +28,7 @@ public:
       writer_{std::move(writer)} {}
 
   const std::string& name() const noexcept { return schedule_.settings.name; }
+  const subscription& queue() const noexcept { return queue_; }
 
   /// Whether the queue's table can hold the schedule's jobs. No I/O.
   expected<void> check() const;

@@ -71,14 +71,21 @@ expected<void> scheduler::start() {
                               .log = context_.settings.log};
   std::vector<schedule_snapshot> times;
   for (const auto& cursor : cursors_) {
-    const auto run = [cursor](connection& database) {
-      return cursor->enqueue_due(database);
-    };
-    const auto next = queues_.pool().run(
-      [&cursor](connection& database) { return cursor->start(database); });
+    const auto run =
+      [cursor, has_started = std::make_shared<bool>()](connection& database) {
+        auto next = *has_started ? cursor->enqueue_due(database)
+                                 : cursor->start(database);
+        *has_started |= next.has_value();
+        return next;
+      };
+    const auto pool = queues_.pool_of(cursor->queue());
+    const auto next = queues_.was_reachable(cursor->queue())
+                        ? pool->run(run)
+                        : context_.settings.clock();
     if (!next)
       return tl::make_unexpected(next.error());
-    settings.schedules.push_back({*next, run});
+    settings.schedules.push_back(
+      {.next = *next, .run = run, .pool = pool->actor()});
     times.push_back({cursor->name(), *next});
   }
   times_->set(std::move(times));

@@ -120,6 +120,7 @@ private:
   /// loan that waits briefly for the pool to reconnect.
   void submit(write_backlog::batch batch,
               const std::optional<failure>& lost = {}) {
+    const auto& pool = jobs_->pool_of(*batch.requests.front().queue);
     auto running = std::make_shared<transaction>();
     running->writer = shared_from_this();
     running->batch = std::move(batch);
@@ -128,9 +129,8 @@ private:
     std::unique_lock lock{mutex_};
     submitted_.emplace(instant::clock::now() + wait, running);
     wake(std::move(lock));
-    jobs_->pool().submit(
-      {.job = std::bind_front(&core::run, this, running),
-       .purpose = lost ? loan_purpose::settle : loan_purpose::other});
+    pool.submit({.job = std::bind_front(&core::run, this, running),
+                 .purpose = lost ? loan_purpose::settle : loan_purpose::other});
   }
 
   void run(const std::shared_ptr<transaction>& running, connection* database,
@@ -227,10 +227,21 @@ private:
 
 batch_writer::batch_writer(caf::actor_system& system,
                            std::shared_ptr<const job_writer> jobs,
-                           failure_sink on_death, write_budget budget)
-  : core_{std::make_shared<core>(std::move(jobs), budget)} {
-  core_->actor.reset(spawn_state<core::actor_state>(system, core_));
-  monitor_actor(core_->actor.get(), "writer", std::move(on_death));
+                           const failure_sink& on_death, write_budget budget)
+  : jobs_{std::move(jobs)} {
+  for (const auto& pool : jobs_->pools()) {
+    const auto writer = std::make_shared<core>(jobs_, budget);
+    writer->actor.reset(spawn_state<core::actor_state>(system, writer));
+    monitor_actor(writer->actor.get(), "writer", on_death);
+    cores_.emplace(pool.get(), writer);
+  }
+}
+
+void batch_writer::submit(write_request request) const {
+  const auto writer = cores_.size() == 1
+                        ? cores_.begin()
+                        : cores_.find(&jobs_->pool_of(*request.queue));
+  writer->second->add(std::move(request));
 }
 
 void batch_writer::add(shared_queue queue, std::vector<new_row> rows,
@@ -240,10 +251,10 @@ void batch_writer::add(shared_queue queue, std::vector<new_row> rows,
   std::size_t bytes = 0;
   for (const auto& row : rows)
     bytes += content_bytes(row);
-  core_->add({.queue = std::move(queue),
-              .rows = std::move(rows),
-              .done = std::move(done),
-              .bytes = bytes});
+  submit({.queue = std::move(queue),
+          .rows = std::move(rows),
+          .done = std::move(done),
+          .bytes = bytes});
 }
 
 void batch_writer::signal(shared_queue queue, job_signal signal,
@@ -253,16 +264,18 @@ void batch_writer::signal(shared_queue queue, job_signal signal,
   auto report = [write, done = std::move(done)](const auto& written) {
     done(written.and_then([&write](const auto&) { return write->result; }));
   };
-  core_->add({.queue = std::move(queue),
-              .signal = write,
-              .done = std::move(report),
-              .bytes = content_bytes(write->signal)});
+  submit({.queue = std::move(queue),
+          .signal = write,
+          .done = std::move(report),
+          .bytes = content_bytes(write->signal)});
 }
 
 void batch_writer::close() const {
-  core_->close();
-  stop_actor(core_->actor.get());
-  core_->actor.reset();
+  for (const auto& [pool, writer] : cores_) {
+    writer->close();
+    stop_actor(writer->actor.get());
+    writer->actor.reset();
+  }
 }
 
 } // namespace inbox::actors

@@ -6,6 +6,8 @@
 
 namespace inbox::actors {
 
+struct write_request;
+
 /// Runs the writer actor, which commits together what arrives during a round
 /// trip; `write_backlog` has the rules. Thread-safe, and no call blocks. Once
 /// it is closed, it may outlive the actor system.
@@ -21,8 +23,8 @@ public:
   /// @param jobs supplies the pool, and announces new jobs.
   /// @param on_death may be empty.
   batch_writer(caf::actor_system& system,
-               std::shared_ptr<const job_writer> jobs, failure_sink on_death,
-               write_budget budget = {});
+               std::shared_ptr<const job_writer> jobs,
+               const failure_sink& on_death, write_budget budget = {});
   ~batch_writer() { close(); }
   batch_writer(const batch_writer&) = delete;
   batch_writer& operator=(const batch_writer&) = delete;
@@ -41,7 +43,11 @@ public:
 
 private:
   class core;
-  std::shared_ptr<core> core_;
+  void submit(write_request request) const;
+
+  std::shared_ptr<const job_writer> jobs_;
+  /// One for each pool, so that no transaction waits for two nodes.
+  std::map<const connection_pool*, std::shared_ptr<core>> cores_;
 };
 
 } // namespace inbox::actors

@@ -43,6 +43,10 @@ std::optional<std::string> find_mismatch(const subscription& queue,
   return std::nullopt;
 }
 
+std::string name_with_table(const subscription& queue) {
+  return queue.name + "." + queue.description.name().qualified();
+}
+
 } // namespace
 
 void declared_queues::add(expected<subscription> queue, handler_target target) {
@@ -65,6 +69,13 @@ void declared_queues::add(expected<subscription> queue, handler_target target) {
   if (!asked_by(target).empty())
     settings.handler_pool = settings.handler_pool.value_or(settings.workers);
   job_channel::install(*queue);
+  auto& served = as_served_.emplace_back(*queue);
+  if (const auto first = find(queue->name);
+      first && queue->description.has(column_role::group)
+      && (*first)->description.name() != queue->description.name()) {
+    served.settings.group = queue->group();
+    served.name = name_with_table(*queue);
+  }
   queues_.push_back({std::move(*queue), std::move(target)});
 }
 
@@ -75,11 +86,24 @@ std::vector<subscription> declared_queues::subscriptions() const {
   return all;
 }
 
+std::string declared_queues::served_name(const subscription& queue) const {
+  const auto first = find(queue.name);
+  const auto& table = queue.description.name();
+  if (!first || (*first)->description.name() == table)
+    return queue.name;
+  // A table without a schema may be another spelling of the served one.
+  const auto& schema = (*first)->description.name().schema();
+  const bool is_elsewhere = !schema.empty() && !table.schema().empty()
+                            && schema != table.schema();
+  const auto name = name_with_table(queue);
+  return is_elsewhere || find(name) ? name : queue.name;
+}
+
 expected<const subscription*>
 declared_queues::find(std::string_view name) const {
-  for (const auto& declared : queues_)
-    if (declared.queue.name == name)
-      return &declared.queue;
+  for (std::size_t i = 0; i < queues_.size(); ++i)
+    if (as_served_[i].name == name)
+      return &queues_[i].queue;
   return refuse(errc::unknown_queue,
                 "the service serves no queue \"" + std::string{name} + "\"");
 }
@@ -117,7 +141,8 @@ bool declared_queues::crowd_the_pool() const {
   return leased > pool_size();
 }
 
-std::vector<connection_use> declared_queues::connections() const {
+std::vector<connection_use>
+declared_queues::connections(std::size_t pools) const {
   std::vector<connection_use> uses{
     {.count = pool_size(), .purpose = "for the pool"}};
   for (const auto& declared : queues_) {
@@ -130,6 +155,9 @@ std::vector<connection_use> declared_queues::connections() const {
   }
   if (pool_.listen_notify)
     uses.push_back({1, "for notifications"});
+  if (const auto shards = static_cast<std::uint32_t>(pools - 1); shards > 0)
+    uses.push_back({shards * (pool_size() + (pool_.listen_notify ? 1 : 0)),
+                    "for " + std::to_string(shards) + " distributed schemas"});
   return uses;
 }
 

@@ -28,6 +28,10 @@ public:
   std::span<const declared_queue> all() const noexcept { return queues_; }
   const std::vector<handler_layer>& layers() const noexcept { return layers_; }
   std::vector<subscription> subscriptions() const;
+  /// See `service::served_name`.
+  std::string served_name(const subscription& queue) const;
+  /// The queues under those names, for metrics and the web UI.
+  const std::vector<subscription>& as_served() const { return as_served_; }
   /// @returns `errc::unknown_queue`.
   expected<const subscription*> find(std::string_view name) const;
 
@@ -39,13 +43,15 @@ public:
   std::uint32_t pool_size() const;
   /// Whether there are more lease queues than connections.
   bool crowd_the_pool() const;
-  std::vector<connection_use> connections() const;
+  /// @param pools the main one, and those of distributed schemas.
+  std::vector<connection_use> connections(std::size_t pools = 1) const;
   /// The statements of each queue, in the order of `all`.
   expected<std::vector<shared_statements>> build() const;
 
 private:
   pool pool_;
   std::vector<declared_queue> queues_;
+  std::vector<subscription> as_served_; ///< by queue
   std::vector<handler_layer> layers_;
   std::optional<failure> invalid_; ///< the first
 };

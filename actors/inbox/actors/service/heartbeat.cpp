@@ -39,66 +39,77 @@ void apply_metrics(const queue_snapshot& now, const queue_snapshot& before,
 expected<void> heartbeat::start() {
   for (const auto& [queue, target, wrappers] : queues_.declared().all()) {
     const auto& table = queue.description.name();
-    if (std::ranges::none_of(schemas_, [&](const schema& known) {
+    auto& schemas = shards_[queues_.pool_of(queue)].schemas;
+    if (std::ranges::none_of(schemas, [&](const schema& known) {
           return known.beside.schema() == table.schema();
         }))
-      schemas_.push_back({.beside = table, .id = store::new_run_id()});
+      schemas.push_back({.beside = table, .id = store::new_run_id()});
   }
-  if (schemas_.empty() || (*queues_.declared().source().to)->messages())
+  if (shards_.empty() || (*queues_.declared().source().to)->messages())
     return {};
   process_ = {.host = heartbeat_host(),
               .pid = getpid(),
               .version = INBOX_VERSION_STRING,
               .started_at = host_now()};
-  repeat([this](connection* database) {
-    earlier_metrics_ = metrics_;
-    for (const auto& queue : queues_.snapshot().queues) {
-      metrics_[queue.name] = queue;
-      earlier_metrics_.try_emplace(queue.name, queue);
-    }
-    for (auto& in : schemas_)
-      if (const auto done = database ? write(*database, in) : expected<void>{};
-          !done && done.error().code() == errc::statement
-          && !std::exchange(has_warned_, true))
-        context_.settings.log(
-          {.level = log_level::warning,
-           .text = "doctor and the web UI cannot show this process; check its "
-                   "privileges on inbox_processes",
-           .fields = {{"error", done.error().message()}}});
-    return store::heartbeat_interval;
-  });
+  repeat(&heartbeat::beat);
   return {};
 }
 
-void heartbeat::repeat(std::function<duration(connection*)> job) {
-  job_.emplace(
-    context_.system,
-    periodic_job::settings{
-      .name = "heartbeat",
-      .pool = [pool = queues_.shared_pool()] { return pool; },
-      .job = [job = std::move(job)](connection* database,
-                                    const failure*) { return job(database); },
-      .on_death = context_.on_death});
+duration heartbeat::beat(shard& part, connection* database) {
+  part.earlier_metrics = part.metrics;
+  for (const auto& queue : queues_.snapshot().queues) {
+    part.metrics[queue.name] = queue;
+    part.earlier_metrics.try_emplace(queue.name, queue);
+  }
+  for (auto& in : part.schemas)
+    if (const auto done = database ? write(*database, part, in)
+                                   : expected<void>{};
+        !done && done.error().code() == errc::statement
+        && !has_warned_.exchange(true))
+      context_.settings.log(
+        {.level = log_level::warning,
+         .text = "doctor and the web UI cannot show this process; check its "
+                 "privileges on inbox_processes",
+         .fields = {{"error", done.error().message()}}});
+  return store::heartbeat_interval;
 }
 
-served_queue heartbeat::describe(const declared_queue& declared) const {
-  const auto& name = declared.queue.name;
+void heartbeat::repeat(duration (heartbeat::*job)(shard&, connection*)) {
+  for (auto& [connections, part] : shards_) {
+    const auto run = [this, job, &of = part](connection* database,
+                                             const failure*) {
+      return (this->*job)(of, database);
+    };
+    if (!part.schemas.empty())
+      part.job.emplace(
+        context_.system,
+        periodic_job::settings{.name = "heartbeat",
+                               .pool = [pool = connections] { return pool; },
+                               .job = run,
+                               .on_death = context_.on_death});
+  }
+}
+
+served_queue heartbeat::describe(const shard& part,
+                                 const declared_queue& declared) const {
+  const auto name = queues_.declared().served_name(declared.queue);
   auto served = as_served(declared.queue);
   served.capacity = store::capacity_of(declared.queue,
                                        queues_.declared().source());
-  if (metrics_.contains(name))
-    apply_metrics(metrics_.at(name), earlier_metrics_.at(name),
+  if (part.metrics.contains(name))
+    apply_metrics(part.metrics.at(name), part.earlier_metrics.at(name),
                   *served.capacity);
   if (const auto* remote = std::get_if<own_workers>(&declared.target);
       remote && remote->nodes) {
-    served.nodes = remote->nodes(name);
+    served.nodes = remote->nodes(declared.queue.name);
     if (served.nodes.empty())
       served.capacity->jobs = 0;
   }
   return served;
 }
 
-expected<void> heartbeat::write(connection& database, schema& in) const {
+expected<void> heartbeat::write(connection& database, const shard& part,
+                                schema& in) const {
   const store::executor tables{database, queues_.writer()->sql(), in.beside};
   in.has_table = in.has_table || tables.exists("inbox_processes") == true;
   if (!in.has_table)
@@ -107,30 +118,35 @@ expected<void> heartbeat::write(connection& database, schema& in) const {
   process.id = in.id;
   for (const auto& declared : queues_.declared().all())
     if (declared.queue.description.name().schema() == in.beside.schema())
-      process.queues.push_back(describe(declared));
+      process.queues.push_back(describe(part, declared));
   for (const auto& schedule : schedules_())
     process.schedules.push_back(schedule.name);
   return store::write_heartbeat(tables, process);
 }
 
 void heartbeat::drain() {
-  job_.reset();
-  std::erase_if(schemas_, [](const schema& in) { return !in.has_table; });
-  if (!schemas_.empty())
-    repeat([this](connection* database) {
-      for (const auto& in : schemas_)
-        if (database)
-          std::ignore = store::delete_heartbeat(
-            {*database, queues_.writer()->sql(), in.beside}, in.id);
-      has_left_.release();
-      return periodic_job::never;
-    });
+  for (auto& [pool, part] : shards_) {
+    part.job.reset();
+    std::erase_if(part.schemas, [](const schema& in) { return !in.has_table; });
+  }
+  repeat(&heartbeat::leave);
+}
+
+duration heartbeat::leave(shard& part, connection* database) {
+  for (const auto& in : part.schemas)
+    if (database)
+      std::ignore = store::delete_heartbeat(
+        {*database, queues_.writer()->sql(), in.beside}, in.id);
+  has_left_.release();
+  return periodic_job::never;
 }
 
 void heartbeat::stop() {
-  if (job_)
-    std::ignore = has_left_.try_acquire_for(longest_leave);
-  job_.reset();
+  const auto deadline = instant::clock::now() + longest_leave;
+  for (const auto& [pool, part] : shards_)
+    if (part.job)
+      std::ignore = has_left_.try_acquire_until(deadline);
+  shards_.clear();
 }
 
 } // namespace inbox::actors

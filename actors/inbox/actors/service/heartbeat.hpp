@@ -31,20 +31,30 @@ private:
     bool has_table = false;
   };
 
-  void repeat(std::function<duration(connection*)> job);
-  served_queue describe(const declared_queue& declared) const;
-  expected<void> write(connection& database, schema& in) const;
+  /// The schemas that use one pool.
+  struct shard {
+    std::vector<schema> schemas;
+    /// By queue: at this heartbeat, and at the one before.
+    std::map<std::string, queue_snapshot> metrics, earlier_metrics;
+    std::optional<periodic_job> job; ///< Last: it uses the others.
+  };
+
+  /// Replaces the job of each shard that has schemas.
+  void repeat(duration (heartbeat::*job)(shard&, connection*));
+  duration beat(shard& part, connection* database);
+  duration leave(shard& part, connection* database);
+  served_queue describe(const shard& part,
+                        const declared_queue& declared) const;
+  expected<void> write(connection& database, const shard& part,
+                       schema& in) const;
 
   const service_context& context_;
   const queue_set& queues_;
   std::function<std::vector<schedule_snapshot>()> schedules_;
   process_status process_;
-  std::vector<schema> schemas_;
-  /// By queue: at this heartbeat, and at the one before.
-  std::map<std::string, queue_snapshot> metrics_, earlier_metrics_;
-  bool has_warned_ = false;
-  std::binary_semaphore has_left_{0};
-  std::optional<periodic_job> job_; ///< Last: it uses the others.
+  std::atomic<bool> has_warned_{false};
+  std::counting_semaphore<> has_left_{0};
+  std::map<shard_pools::shared_pool, shard> shards_; ///< Last, for their jobs.
 };
 
 } // namespace inbox::actors

@@ -63,7 +63,7 @@ expected<void> job_writer::may_write() const {
 void job_writer::announce(connection& database, const subscription& queue,
                           const announcer::groups& groups) const {
   if (const auto sender = announcer_.load())
-    sender->announce(database, queue, groups, pool_->actor());
+    sender->announce(database, queue, groups, pool_of(queue).actor());
 }
 
 void job_writer::wake(connection& database, const subscription& queue,
@@ -117,7 +117,7 @@ expected<std::vector<row_id>> job_writer::write(const subscription& queue,
                                  .in_subscription(queue.name)
                                  .on_table(target.name().qualified()));
   return insert(queue, target, rows, {},
-                [this](const auto& work) { return pool_->run(work); });
+                [&](const auto& work) { return pool_of(queue).run(work); });
 }
 
 expected<std::vector<row_id>>

@@ -2,7 +2,7 @@
 
 #include "inbox/actors/notify/announcer.hpp"
 #include "inbox/actors/service/part.hpp"
-#include "inbox/actors/sessions/connection_pool.hpp"
+#include "inbox/actors/sessions/shard_pools.hpp"
 #include "inbox/actors/shared_slot.hpp"
 #include "inbox/table/new_rows.hpp"
 #include "inbox/workflow/job_signal.hpp"
@@ -19,11 +19,12 @@ public:
   /// Runs before the insert, in the same transaction. A failure cancels both.
   using precondition = std::function<expected<void>(connection&)>;
 
-  job_writer(shared_database database,
-             std::shared_ptr<const connection_pool> pool,
+  job_writer(shared_database database, std::shared_ptr<const shard_pools> pools,
              const service_context& context)
-    : job_writer{std::move(database), std::move(pool), context.settings.clock,
-                 context.added} {}
+    : job_writer{std::move(database), pools->main(), context.settings.clock,
+                 context.added} {
+    shards_ = std::move(pools);
+  }
 
   /// For use without a service.
   job_writer(shared_database database,
@@ -41,7 +42,12 @@ public:
 
   time_point now() const { return clock_(); }
   const dialect& sql() const noexcept { return database_->speaks(); }
-  const connection_pool& pool() const noexcept { return *pool_; }
+  const connection_pool& pool_of(const subscription& queue) const {
+    return shards_ ? *shards_->of(queue.description.name()) : *pool_;
+  }
+  std::vector<shard_pools::shared_pool> pools() const {
+    return shards_ ? shards_->all() : std::vector{pool_};
+  }
   duration statement_timeout() const { return database_->statement_timeout(); }
 
   /// Refuses a write that would wait for the handler that asks for it.
@@ -81,6 +87,7 @@ private:
 
   shared_database database_;
   std::shared_ptr<const connection_pool> pool_;
+  std::shared_ptr<const shard_pools> shards_; ///< null without a service
   clock_source clock_;
   std::shared_ptr<const added_signal> added_;
   shared_slot<announcer> announcer_;

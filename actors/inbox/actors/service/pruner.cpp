@@ -106,8 +106,10 @@ prune_task rate_prune_task(const dialect& sql, const subscription& queue) {
 
 expected<void> pruner::check() {
   tasks_.clear();
+  task_queues_.clear();
   const auto& settings = context_.settings;
-  const auto add = [&](prune_task task) {
+  const auto add = [&](const subscription& queue, prune_task task) {
+    task_queues_.push_back(&queue);
     const auto run = [shared = std::make_shared<prune_task>(std::move(task)),
                       settings](connection& database) {
       return shared->run(database, settings);
@@ -121,16 +123,16 @@ expected<void> pruner::check() {
     const auto& sql = queues_.writer()->sql();
     const auto table = queue.description.name().qualified();
     if (queue.runs_workflows && workflow_tables.insert(table).second)
-      add(reply_prune_task(sql, queue, settings.clock));
+      add(queue, reply_prune_task(sql, queue, settings.clock));
     if (queue.settings.most_a_minute && rate_tables.insert(table).second)
-      add(rate_prune_task(sql, queue));
+      add(queue, rate_prune_task(sql, queue));
     if (!queue.settings.keep_finished)
       continue;
     auto jobs = inbox::check(queue).and_then(
       [&] { return finished_jobs::make(sql, queue); });
     if (!jobs)
       return tl::make_unexpected(std::move(jobs.error()));
-    add(job_prune_task(std::move(*jobs), queue, settings.clock));
+    add(queue, job_prune_task(std::move(*jobs), queue, settings.clock));
   }
   return {};
 }
@@ -139,6 +141,8 @@ expected<void> pruner::check() {
 expected<void> pruner::start() {
   if (tasks_.empty())
     return {};
+  for (std::size_t i = 0; i < tasks_.size(); ++i)
+    tasks_[i].pool = queues_.pool_of(*task_queues_[i])->actor();
   // The actor would only log that it got no connection, as the pool does.
   const auto no_log = [](const log_entry&) {};
   actor_.reset(spawn_scheduler(context_.system,

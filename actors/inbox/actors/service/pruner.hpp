@@ -22,6 +22,7 @@ private:
   const service_context& context_;
   const queue_set& queues_;
   std::vector<timed_schedule> tasks_;
+  std::vector<const subscription*> task_queues_; ///< by task
   guarded_handle<scheduler_actor> actor_;
 };
 

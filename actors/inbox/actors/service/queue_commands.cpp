@@ -55,7 +55,7 @@ expected<bool> set_queue_paused(const queue_set& queues, std::string_view queue,
   if (!served)
     return tl::make_unexpected(served.error());
   const auto writer = queues.writer();
-  auto changed = queues.pool().run([&](connection& database) {
+  auto changed = queues.pool_of(**served)->run([&](connection& database) {
     return paused_by ? pause(database, writer->sql(), **served, *paused_by,
                              writer->now())
                      : resume(database, writer->sql(), **served);
@@ -63,7 +63,7 @@ expected<bool> set_queue_paused(const queue_set& queues, std::string_view queue,
   if (!changed)
     return tl::make_unexpected(
       std::move(changed.error()).in_subscription(queue));
-  queues.refresh_controls();
+  queues.refresh_controls(**served);
   return changed;
 }
 
@@ -79,7 +79,7 @@ expected<std::uint64_t> redrive_queue(const queue_set& queues,
           **served, queues.declared().subscriptions(), "set with_others");
         !own)
       return tl::make_unexpected(std::move(own.error()));
-  const auto done = queues.pool().run([&](connection& database) {
+  const auto done = queues.pool_of(**served)->run([&](connection& database) {
     return redrive_on(database, *queues.writer(), **served, options);
   });
   if (!done)

@@ -2,7 +2,7 @@
 
 #include "inbox/actors/service/declared_queues.hpp"
 #include "inbox/actors/service/job_writer.hpp"
-#include "inbox/actors/service/queue_wakeups.hpp"
+#include "inbox/actors/service/queue_shard.hpp"
 #include "inbox/actors/service/service_table.hpp"
 #include "inbox/actors/service_snapshot.hpp"
 
@@ -16,8 +16,15 @@ public:
 
   declared_queues& declared() noexcept { return declared_; }
   const declared_queues& declared() const noexcept { return declared_; }
-  const connection_pool& pool() const noexcept { return *pool_; }
-  std::shared_ptr<const connection_pool> shared_pool() const { return pool_; }
+  const connection_pool& pool() const noexcept { return *pools_->main(); }
+  /// The pool for work on a queue's tables.
+  shard_pools::shared_pool pool_of(const subscription& queue) const {
+    return pools_->of(queue.description.name());
+  }
+  /// False if the node of the queue's schema did not respond to `connect`.
+  bool was_reachable(const subscription& queue) const {
+    return !pools_->unreachable().contains(queue.description.name().schema());
+  }
   std::shared_ptr<const job_writer> writer() const { return writer_; }
   /// Under a `connection_limit` the monitor and the page borrow from the pool.
   /// Empty without a limit.
@@ -31,11 +38,13 @@ public:
 
   expected<void> check() override { return declared_.check(); }
   std::vector<connection_use> connections() const override {
-    return declared_.connections();
+    return declared_.connections(pools_->all().size());
   }
   /// Opens the pool and checks the tables. After a failure nothing is open, and
   /// it may be called again.
   expected<void> connect();
+  /// Undoes `connect`.
+  void disconnect();
   /// @pre `connect` succeeded.
   expected<void> start() override;
   void stop() override;
@@ -44,31 +53,33 @@ public:
 
   /// @param queue every queue when it is empty.
   void wake(std::string_view queue) const;
-  /// Returns once the queues obey what their control tables say now.
-  void refresh_controls() const { wakeups_.refresh_controls(); }
+  /// Returns once the queue obeys what its control table says now.
+  void refresh_controls(const subscription& queue) const;
   service_snapshot snapshot() const;
 
 private:
   const database& source() const { return **declared_.source().to; }
-  expected<void> examine_when_reachable();
+  expected<void> examine_when_reachable(const dialect& assumed);
   expected<void> examine(connection& database, const dialect& assumed);
   expected<void> open_limits();
   void log_notes() const;
-  queue_settings settings_for(std::size_t queue) const;
+  queue_shard& shard_for(const subscription& queue);
+  void spawn_queue(std::size_t position);
+  queue_settings settings_for(std::size_t queue,
+                              const queue_shard& shard) const;
   expected<void> begin_claiming(expected<void> ready);
 
   service_context context_;
   declared_queues declared_;
-  std::shared_ptr<connection_pool> pool_ = std::make_shared<connection_pool>();
+  std::shared_ptr<shard_pools> pools_ = std::make_shared<shard_pools>();
   std::shared_ptr<job_writer> writer_;
   std::optional<publisher> publisher_;
   std::vector<shared_statements> statements_;       ///< by queue
   std::vector<std::shared_ptr<key_limits>> limits_; ///< by queue; may be null
   std::vector<std::string> notes_; ///< warnings about the tables
-  shared_session shared_commits_;  ///< null where the database has none
-  queue_wakeups wakeups_;
 
   mutable std::mutex mutex_; ///< guards the members below
+  std::list<queue_shard> shards_;
   std::vector<std::unique_ptr<queue_runtime>> running_;
   std::vector<queue_snapshot> final_metrics_; ///< from the stop on
   duration clock_skew_{};

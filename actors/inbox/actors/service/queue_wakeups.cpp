@@ -14,34 +14,42 @@ bool serves(const subscription& queue, const added_rows& rows) {
              || rows.groups.contains(queue.group()));
 }
 
+std::vector<shared_statements>
+statements_of(const queue_wakeups::queues& running) {
+  std::vector<shared_statements> statements;
+  for (const auto* queue : running)
+    statements.push_back(queue->statements());
+  return statements;
+}
+
 } // namespace
 
-expected<void>
-queue_wakeups::prepare(const std::vector<shared_statements>& statements) {
-  channels_ = {};
-  if (!pool_.listen_notify || statements.empty())
-    return {};
+expected<wake_list>
+channels_of(const pool& source,
+            const std::vector<shared_statements>& statements) {
+  wake_list channels;
+  if (!source.listen_notify)
+    return channels;
   for (const auto& queue : statements) {
-    auto channel = (*pool_.to)->speaks().channel(queue->description());
+    auto channel = (*source.to)->speaks().channel(queue->description());
     if (!channel)
       return tl::make_unexpected(
         std::move(channel.error()).in_subscription(queue->of().name));
     const bool has_groups = queue->description().has(column_role::group);
-    channels_.add(std::move(*channel), has_groups
-                                         ? std::optional{queue->of().group()}
-                                         : std::nullopt);
+    channels.add(std::move(*channel), has_groups
+                                        ? std::optional{queue->of().group()}
+                                        : std::nullopt);
   }
-  announcer_ = std::make_shared<announcer>(
-    *pool_.to, context_.settings.announce_interval, context_.settings.log);
-  return {};
+  return channels;
 }
 
 expected<void> queue_wakeups::attach(const queues& running,
-                                     const session_pool& connections) {
+                                     const session_pool& connections,
+                                     bool is_reachable) {
   wake_on_added_jobs(running);
   for (const auto& queue : running)
     report_replies(queue->of());
-  start_control(running, connections);
+  start_control(running, connections, is_reachable);
   return subscribe_to_broker(running);
 }
 
@@ -71,22 +79,29 @@ void queue_wakeups::report_replies(const subscription& queue) {
 }
 
 void queue_wakeups::start_control(const queues& running,
-                                  const session_pool& connections) {
+                                  const session_pool& connections,
+                                  bool is_reachable) {
   const auto& service = context_.settings;
   control_settings settings{.database = *pool_.to,
                             .queues = {},
                             .pool = connections,
                             .interval = service.control_interval,
                             .clock = service.clock,
-                            .log = service.log};
+                            .log = service.log,
+                            .starts_paused = !is_reachable
+                                             && service.control_interval > 0s};
   for (const auto& queue : running)
     settings.queues.push_back(queue->controlled());
   auto control = spawn_control(context_.system, std::move(settings));
   monitor_actor(control.actor, "control", context_.on_death);
   control_.reset(std::move(control.actor));
   control_posts_ = std::move(control.posts);
-  if (!control_posts_.empty())
+  if (control_posts_.empty())
+    return;
+  if (is_reachable)
     refresh_controls();
+  else
+    control_.send(read_controls{});
 }
 
 /// A read that fails changes nothing, and the next poll tries again.
@@ -100,11 +115,8 @@ expected<void> queue_wakeups::subscribe_to_broker(const queues& running) {
   const auto& broker = **pool_.to;
   if (!broker.messages())
     return {};
-  std::vector<shared_statements> statements;
-  for (const auto& queue : running)
-    statements.push_back(queue->statements());
   return broker
-    .subscribe(statements,
+    .subscribe(statements_of(running),
                [added = context_.added,
                 table = broker.messages()->name()](const std::string& name) {
                  added->notify({.to = table, .groups = {name}});
@@ -115,9 +127,10 @@ expected<void> queue_wakeups::subscribe_to_broker(const queues& running) {
 
 /// A shared poll only pays where one round trip replaces two. So it takes the
 /// queues that poll no more often than the control actor, or none.
-void queue_wakeups::start_polling(const queues& running) {
-  if (announcer_)
-    return listen(running);
+void queue_wakeups::start_polling(const queues& running,
+                                  const announcer* sender) {
+  if (sender)
+    return listen(running, *sender);
   auto posts = control_posts_;
   for (const auto& queue : running)
     if (auto jobs = queue->awaited();
@@ -127,12 +140,13 @@ void queue_wakeups::start_polling(const queues& running) {
     control_.send(share_polls{std::move(posts)});
 }
 
-void queue_wakeups::listen(const queues& running) {
+void queue_wakeups::listen(const queues& running, const announcer& sender) {
   listener_settings settings;
   settings.database = *pool_.to;
-  settings.channels = channels_;
+  settings.channels
+    = channels_of(pool_, statements_of(running)).value_or(wake_list{});
   settings.clock = context_.settings.clock;
-  settings.own = announcer_->own();
+  settings.own = sender.own();
   settings.log = context_.settings.log;
   settings.on_death = context_.on_death;
   settings.posts = control_posts_;

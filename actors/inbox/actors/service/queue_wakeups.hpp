@@ -10,28 +10,31 @@
 
 namespace inbox::actors {
 
+/// The channels to listen on; none without `listen_notify`. No I/O.
+expected<wake_list>
+channels_of(const pool& source,
+            const std::vector<shared_statements>& statements);
+
 /// Connects running queues to what wakes or pauses them: jobs that this process
 /// adds, a broker's messages, the listener and the control actor.
 class queue_wakeups {
 public:
-  using queues = std::vector<std::unique_ptr<queue_runtime>>;
+  using queues = std::vector<const queue_runtime*>;
 
   /// @param context outlives this.
   queue_wakeups(const service_context& context, pool source)
     : context_{context}, pool_{std::move(source)} {}
 
-  /// Works out the channels to listen on. No I/O.
-  expected<void> prepare(const std::vector<shared_statements>& statements);
-
-  /// Null unless the service listens.
-  std::shared_ptr<announcer> announcements() const { return announcer_; }
-
   /// Call before the queues begin, so that a paused one claims nothing.
+  /// @param is_reachable false returns at once, and pauses the queues until
+  ///        their control table has been read.
   /// @returns why the broker's messages cannot be received.
-  expected<void> attach(const queues& running, const session_pool& connections);
+  expected<void> attach(const queues& running, const session_pool& connections,
+                        bool is_reachable);
 
   /// Starts the listener, or lets idle queues share the control actor's poll.
-  void start_polling(const queues& running);
+  /// @param sender null unless the service listens.
+  void start_polling(const queues& running, const announcer* sender);
 
   void stop();
 
@@ -44,14 +47,13 @@ public:
 private:
   void wake_on_added_jobs(const queues& running);
   void report_replies(const subscription& queue);
-  void start_control(const queues& running, const session_pool& connections);
+  void start_control(const queues& running, const session_pool& connections,
+                     bool is_reachable);
   expected<void> subscribe_to_broker(const queues& running);
-  void listen(const queues& running);
+  void listen(const queues& running, const announcer& sender);
 
   const service_context& context_;
   pool pool_;
-  wake_list channels_;
-  std::shared_ptr<announcer> announcer_;
   guarded_handle<control_actor> control_;
   std::vector<post> control_posts_;
   std::list<local_server> served_workflows_;

@@ -35,16 +35,21 @@ private:
   }
 
   void advance() {
-    if (is_running_)
-      return;
     auto wait = longest_wait;
     for (std::size_t i = 0; i < settings_.schedules.size(); ++i) {
-      const auto left = time_left(i);
-      if (left <= duration::zero())
-        return run(i);
-      wait = std::min(wait, left);
+      if (std::ranges::count(busy_pools_, pool_of(i)) > 0)
+        continue;
+      if (const auto left = time_left(i); left > duration::zero())
+        wait = std::min(wait, left);
+      else
+        run(i);
     }
     arm(wait);
+  }
+
+  const session_pool& pool_of(std::size_t schedule) const {
+    const auto& own = settings_.schedules[schedule].pool;
+    return own ? own : settings_.pool;
   }
 
   duration time_left(std::size_t schedule) const {
@@ -65,7 +70,7 @@ private:
   }
 
   void run(std::size_t schedule) {
-    is_running_ = true;
+    busy_pools_.push_back(pool_of(schedule));
     auto job = [me = scheduler_actor{self_}, schedule,
                 run = settings_.schedules[schedule].run](connection* database,
                                                          const failure* why) {
@@ -74,11 +79,11 @@ private:
                                                   ? run(*database)
                                                   : tl::make_unexpected(*why)});
     };
-    tell(self_, settings_.pool, do_job{.job = std::move(job)});
+    tell(self_, pool_of(schedule), do_job{.job = std::move(job)});
   }
 
   void on_ran(const schedule_ran& result) {
-    is_running_ = false;
+    std::erase(busy_pools_, pool_of(result.schedule));
     if (result.next) {
       settings_.schedules[result.schedule].next = *result.next;
       settings_.times->set_next(result.schedule, *result.next);
@@ -106,7 +111,7 @@ private:
   std::vector<instant> retry_at_; ///< by schedule
   std::set<std::size_t> failing_;
   std::multiset<instant> timers_; ///< when the armed ones fire
-  bool is_running_ = false;
+  std::vector<session_pool> busy_pools_;
 };
 
 } // namespace

@@ -55,6 +55,7 @@ struct timed_schedule {
   time_point next;
   /// Enqueues the jobs that are due. @returns the time of the next slot.
   std::function<expected<time_point>(connection&)> run;
+  session_pool pool{}; ///< null for that of `scheduler_settings`
 };
 
 struct scheduler_settings {
@@ -65,7 +66,8 @@ struct scheduler_settings {
   log_sink log;
 };
 
-/// Schedules run one at a time. One that fails is tried again every second.
+/// The schedules of a pool run one at a time. One that fails is tried again
+/// every second.
 scheduler_actor spawn_scheduler(caf::actor_system& system,
                                 scheduler_settings settings);
 

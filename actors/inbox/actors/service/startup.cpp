@@ -58,16 +58,17 @@ expected<void> judge(const findings& found, std::vector<std::string>& notes) {
 /// Builds the statements anew where a look at the tables says more than their
 /// description.
 expected<void> examine_and_prepare(connection& on, const dialect& speaks,
-                                   shared_statements& queue,
+                                   shared_statements& queue, bool reads_rows,
                                    std::vector<std::string>& notes) {
   auto seen = examine(on, queue->of());
   if (!seen)
     return tl::make_unexpected(seen.error());
   if (auto good = judge(seen->found, notes); !good)
     return good;
-  for (const auto& f :
-       find_unmapped_status(on, speaks, seen->of, seen->columns))
-    note(notes, f);
+  if (reads_rows)
+    for (const auto& f :
+         find_unmapped_status(on, speaks, seen->of, seen->columns))
+      note(notes, f);
   if (!seen->of.moved.columns.empty()
       || seen->of.description.id().type != queue->description().id().type) {
     auto again = speaks.build(seen->of);
@@ -120,12 +121,15 @@ expected<void> check_unique(const std::vector<shared_statements>& earlier,
   return {};
 }
 
-expected<start_report> check_on(connection& on, const dialect& speaks,
-                                std::vector<shared_statements>& queues,
-                                const clock_source& clock) {
+expected<start_report>
+check_on(connection& on, const dialect& speaks,
+         std::vector<shared_statements>& queues, const clock_source& clock,
+         const std::function<bool(const subscription&)>& reads_rows) {
   start_report report;
   for (auto& q : queues)
-    if (auto served = examine_and_prepare(on, speaks, q, report.notes); !served)
+    if (auto served = examine_and_prepare(on, speaks, q, reads_rows(q->of()),
+                                          report.notes);
+        !served)
       return in_queue(std::move(served.error()), q->of());
   const auto skew = measure_skew(on, clock);
   if (!skew)

@@ -26,11 +26,13 @@ struct start_report {
 /// compares the clocks; runs on that session's thread, before anything is
 /// claimed.
 /// @param queues built anew where the tables say more than their description.
+/// @param reads_rows false limits the checks of a queue to the catalog.
 /// @returns `errc::schema`, also for a table that would lose a row or run one
 ///          twice, or `errc::clock_skew` when the clocks differ by more than a
 ///          third of a lease.
-expected<start_report> check_on(connection& on, const dialect& speaks,
-                                std::vector<shared_statements>& queues,
-                                const clock_source& clock);
+expected<start_report>
+check_on(connection& on, const dialect& speaks,
+         std::vector<shared_statements>& queues, const clock_source& clock,
+         const std::function<bool(const subscription&)>& reads_rows);
 
 } // namespace inbox::actors

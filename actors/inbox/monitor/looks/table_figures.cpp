@@ -1,6 +1,7 @@
 #include "inbox/monitor/looks/table_figures.hpp"
 
 #include "inbox/admin/admin.hpp"
+#include "inbox/statements/sharded_schemas.hpp"
 #include "inbox/store/mail_view.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -14,18 +15,26 @@ constexpr std::size_t longest_note = 500;
 
 table_figures::table_figures(const std::vector<service_table>& tables,
                              duration after) {
-  std::map<shared_database, std::vector<look_loop::look>> looks;
+  using place = std::pair<const database*, std::string>;
+  std::map<place, std::vector<const service_table*>> places;
   for (const auto& t : tables)
-    t.has_records ? add_records(t, looks[t.in]) : add_queue(t, looks[t.in]);
-  // The first table of a database decides whose pool is used.
-  for (const auto& t : tables)
-    if (auto all = std::exchange(looks[t.in], {}); !all.empty()) {
-      add_vacuum(t, all);
-      loops_.emplace_back(
-        connection_source{t.in, t.pool}, std::move(all),
-        [this, gone = t.in.get()](const failure& why) { forget(gone, why); },
-        after);
-    }
+    places[{t.in.get(), shard_of(*t.in, t.of.description.name())}].push_back(
+      &t);
+  const std::lock_guard lock{mutex_}; // the first loops run during this one
+  for (const auto& [where, together] : places) {
+    std::vector<look_loop::look> all;
+    for (const auto* t : together)
+      t->has_records ? add_records(*t, all) : add_queue(*t, all);
+    if (all.empty())
+      continue;
+    // The first table decides whose pool is used.
+    const auto& first = *together.front();
+    add_vacuum(first, all);
+    loops_.emplace_back(
+      connection_source{first.in, first.pool}, std::move(all),
+      std::bind_front(&table_figures::forget, this, where.first, where.second),
+      after);
+  }
 }
 
 void table_figures::add_queue(const service_table& table,
@@ -79,16 +88,20 @@ void table_figures::add_vacuum(const service_table& table,
   });
 }
 
-void table_figures::forget(const database* in, const failure& why) {
+void table_figures::forget(const database* in, const std::string& shard,
+                           const failure& why) {
+  const auto is_in_shard = [&](const subscription& queue) {
+    return shard_of(*in, queue.description.name()) == shard;
+  };
   const std::lock_guard lock{mutex_};
   holders_.erase(in);
   for (auto& q : queues_)
-    if (q.in == in) {
+    if (q.in == in && is_in_shard(q.counter.queue())) {
       q.now = {};
       q.trouble = {{std::nullopt, why.message()}};
     }
   for (auto& o : outboxes_)
-    if (o.in.get() == in) {
+    if (o.in.get() == in && is_in_shard(o.of)) {
       o.now.reset();
       o.trouble = why.message();
     }

@@ -45,7 +45,7 @@ private:
   void add_records(const service_table& table,
                    std::vector<look_loop::look>& to);
   void add_vacuum(const service_table& table, std::vector<look_loop::look>& to);
-  void forget(const database* in, const failure& why);
+  void forget(const database* in, const std::string& shard, const failure& why);
   expected<void> look(connection& on, seen_queue& at, count_scope scope);
   expected<void> count(connection& on, seen_records& at);
 

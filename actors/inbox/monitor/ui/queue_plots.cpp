@@ -3,6 +3,7 @@
 #include <set>
 
 #include "inbox/admin/admin.hpp"
+#include "inbox/statements/sharded_schemas.hpp"
 #include "inbox/store/jobs.hpp"
 #include "inbox/store/pause.hpp"
 
@@ -35,6 +36,9 @@ queue_plots::queue_plots(const connection_source& source,
     services_{std::move(services)},
     loop_{source, first_looks(std::move(queues)),
           [this](const failure& why) { lose_sight(why); }} {
+  // A node that hangs must not delay the counts of other schemas.
+  for (auto& [shard, looks] : std::exchange(shard_looks_, {}))
+    shard_loops_.emplace_back(source, std::move(looks), [](const failure&) {});
   is_constructed_.count_down();
 }
 
@@ -93,8 +97,10 @@ bool queue_plots::is_connected() const {
 std::vector<look_loop::look>
 queue_plots::first_looks(std::vector<job_counter> queues) {
   std::vector<look_loop::look> all;
-  for (auto& counter : queues)
-    add(std::move(counter), all);
+  for (auto& counter : queues) {
+    const auto shard = shard_of(*where_, counter.queue().description.name());
+    add(std::move(counter), shard.empty() ? all : shard_looks_[shard]);
+  }
   const bool has_queues = !all.empty();
   if (!standard_table_.empty())
     all.emplace_back(

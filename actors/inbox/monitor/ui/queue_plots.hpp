@@ -2,6 +2,7 @@
 
 #include <deque>
 #include <latch>
+#include <list>
 #include <map>
 #include <mutex>
 #include <vector>
@@ -70,8 +71,11 @@ private:
   std::deque<seen_queue> seen_; ///< only the loop adds to it
   std::string trouble_ = "the database has not responded yet";
 
+  /// By distributed schema, until their loops start.
+  std::map<std::string, std::vector<look_loop::look>> shard_looks_;
   std::latch is_constructed_{1}; ///< The loop may run before `loop_` is set.
-  look_loop loop_;               ///< Last: it uses the others.
+  look_loop loop_;               ///< The loops use the members above.
+  std::list<look_loop> shard_loops_;
 };
 
 } // namespace inbox::actors

@@ -1,0 +1,122 @@
+// How a queue set opens its pools and checks its tables.
+
+#include "inbox/actors/service/queue_set.hpp"
+#include "inbox/actors/service/startup.hpp"
+#include "inbox/actors/sessions/watched_database.hpp"
+#include "inbox/actors/workflow/workflow_calls.hpp"
+#include "inbox/store/limit_scope.hpp"
+#include "inbox/store/migrations.hpp"
+
+namespace inbox::actors {
+
+expected<void> queue_set::connect() {
+  const auto& assumed = source().speaks();
+  auto prepared = declared_.build().and_then([this](auto built) {
+    statements_ = std::move(built);
+    return channels_of(declared_.source(), statements_)
+      .map([](const wake_list&) {});
+  });
+  if (!prepared)
+    return prepared;
+  const auto& settings = context_.settings;
+  pools_->open(context_.system,
+               {.database = watch_schemas(*declared_.source().to, settings.log),
+                .book = {.size = declared_.pool_size(),
+                         .one_writer = source().has_one_writer()},
+                .clock = settings.clock,
+                .log = settings.log,
+                .on_death = context_.on_death});
+  return examine_when_reachable(assumed)
+    .and_then([this] { return open_limits(); })
+    .map_error([this](failure why) {
+      disconnect();
+      return why;
+    });
+}
+
+void queue_set::disconnect() {
+  limits_.clear();
+  pools_->close();
+}
+
+expected<void> queue_set::examine_when_reachable(const dialect& assumed) {
+  while (true) {
+    auto examined
+      = pools_->split(source(), declared_.subscriptions()).and_then([&] {
+          return pool().run(
+            [&](connection& database) { return examine(database, assumed); },
+            60s);
+        });
+    const auto is_outage = [](errc code) {
+      return code == errc::connect || code == errc::connection_lost
+             || code == errc::outcome_unknown;
+    };
+    const bool waits = !examined && is_outage(examined.error().code())
+                       && context_.settings.wait_for_database;
+    if (!waits || context_.end->wait(500ms, true))
+      return examined;
+  }
+}
+
+/// @param assumed the dialect that the statements were built for. A server may
+///        turn out to be another product of its family than the URL says.
+expected<void> queue_set::examine(connection& database,
+                                  const dialect& assumed) {
+  const auto& actual = source().speaks();
+  if (&actual != &assumed) {
+    auto rebuilt = declared_.build();
+    if (!rebuilt)
+      return tl::make_unexpected(rebuilt.error());
+    statements_ = std::move(*rebuilt);
+  }
+  for (const auto& declared : declared_.all())
+    if (auto current = check_standard_version(database, source(),
+                                              declared.queue.description);
+        !current)
+      return current;
+  for (const auto& declared : declared_.all())
+    if (std::holds_alternative<workflow_handler>(declared.target)
+        && was_reachable(declared.queue))
+      if (auto found = check_steps_table(database, actual, declared.queue);
+          !found)
+        return found;
+  return check_on(database, actual, statements_, context_.settings.clock,
+                  std::bind_front(&queue_set::was_reachable, this))
+    .map([this](start_report report) {
+      notes_ = std::move(report.notes);
+      const std::lock_guard lock{mutex_};
+      clock_skew_ = report.clock_skew;
+    });
+}
+
+expected<void> queue_set::open_limits() {
+  for (const auto& declared : declared_.all()) {
+    auto& limits = limits_.emplace_back();
+    if (!key_limits::are_set(declared.queue.settings))
+      continue;
+    const auto scope = pool().run([&](connection& database) {
+      return find_limit_scope(database, *declared_.source().to,
+                              declared.queue.description.name());
+    });
+    if (!scope)
+      return tl::make_unexpected(scope.error());
+    // A count in rows would wait for the write lock that its own job holds.
+    const bool holds_write_lock
+      = source().has_one_writer() && declared.queue.transactional
+        && (declared.queue.description.opens() >= transaction_mode::immediate
+            || statements_[limits_.size() - 1]->has_calls());
+    limits = std::make_shared<key_limits>(
+      declared.queue, *scope,
+      holds_write_lock ? nullptr : pool_of(declared.queue),
+      context_.settings.log);
+    if (auto opened = limits->open(context_.system, context_.on_death); !opened)
+      return tl::make_unexpected(
+        failure{opened.error().code(),
+                "most_at_once and most_a_minute cannot be enforced: "
+                  + opened.error().message()}
+          .in_subscription(declared.queue.name));
+  }
+  return {};
+}
+
+} // namespace inbox::actors
