@@ -8,7 +8,7 @@
 #include <cppconn/driver.h>
 
 #include "inbox/actors/outbox/message_id.hpp"
-#include "inbox/actors/outbox/outage_gate.hpp"
+#include "inbox/actors/pass_time.hpp"
 #include "inbox/delivery/seen.hpp"
 #include "inbox/mysql/address.hpp"
 #include "inbox/mysql/jobs.hpp"
@@ -135,35 +135,6 @@ CAF_TEST(a derived message id never changes and depends on each part) {
   for (const auto& variant : variants)
     ids.insert(derive_message_id(variant));
   CAF_CHECK_EQUAL(ids.size(), variants.size());
-}
-
-CAF_TEST(one batch probes an outage and obeys the wait that the broker asks for) {
-  using change = actors::outage_gate::change;
-  const std::vector<send_result> fine{{.status = send_status::confirmed}};
-  const std::vector<send_result> away{
-    {.status = send_status::unavailable, .retry_after = 1min}};
-  const time_point start{1h};
-  actors::outage_gate gate;
-  const auto first = gate.enter(start).value_or(actors::outage_gate::ticket{});
-  CAF_CHECK(gate.leave(first, away, start) == change::outage_began);
-  // A batch that was in flight at the same time does not end the outage.
-  CAF_CHECK(gate.leave(first, fine, start) == change::none);
-  CAF_CHECK(!gate.enter(start + 59s));
-  CAF_CHECK(gate.is_blocking(start + 89s));
-  CAF_CHECK(!gate.is_blocking(start + 90s)); // nothing waits to be sent
-  const auto probe = gate.enter(start + 1min);
-  CAF_REQUIRE(probe.has_value());
-  CAF_CHECK(!gate.enter(start + 1min));
-  CAF_CHECK(gate.is_blocking(start + 1h));
-  CAF_CHECK(gate.leave(probe.value_or(first), fine, start + 1min)
-            == change::outage_ended);
-  CAF_CHECK(gate.enter(start + 1min) && gate.enter(start + 1min));
-  // One unavailable message is no outage while others are confirmed.
-  const std::vector<send_result> mixed{{.status = send_status::confirmed},
-                                       {.status = send_status::unavailable}};
-  const auto next = gate.enter(start + 1min).value_or(first);
-  CAF_CHECK(gate.leave(next, mixed, start + 1min) == change::none);
-  CAF_CHECK(!gate.is_outage());
 }
 
 CONFORMANCE("B60", "a sink's outage costs no attempt and is logged once") {
@@ -309,6 +280,28 @@ CONFORMANCE("T-80", "a failing message holds back its own key and no other") {
   INBOX_UNTIL(s, s.count("inbox_outbox") == 0);
   unbox(relay.stop());
   CAF_CHECK(confirmed.all() == (texts{"b1", "b2", "a1", "a2"}));
+}
+
+CAF_TEST(a job that runs alone keeps no other job waiting) {
+  stand s{cell::sqlite_lease};
+  s.add();
+  const auto hanging = s.add();
+  s.add();
+  const auto hangs = [hanging](const delivery& job) {
+    return job.id().as_integer() == hanging;
+  };
+  std::stop_source reply;
+  const auto send = [hangs, reply](auto jobs, const auto&) {
+    for (const auto& job : jobs)
+      if (hangs(*job))
+        actors::pass_time(5min, reply.get_token());
+    return std::vector(jobs.size(), handled{ack()});
+  };
+  s.serve(s.queue({.workers = 2, .batch = 10}),
+          batch_handler{.call = send, .runs_alone = hangs});
+  INBOX_UNTIL(s, s.count() == 1);
+  reply.request_stop();
+  INBOX_UNTIL(s, s.count() == 0);
 }
 
 CAF_TEST(a consumer that changes over to message ids runs each message once) {

@@ -219,7 +219,8 @@ endif()
 # Services over brokers.
 set(brokers inbox::memory)
 set(broker_tests
-  actors/outbox_switch_test.cpp actors/send_window_test.cpp memory/broker_test.cpp)
+  actors/outbox_switch_test.cpp actors/send_window_test.cpp actors/send_models_test.cpp
+  memory/broker_test.cpp)
 if(INBOX_REDIS)
   list(APPEND brokers inbox::redis Hiredis::hiredis)
   list(APPEND broker_tests

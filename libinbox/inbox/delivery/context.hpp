@@ -186,6 +186,9 @@ struct batch_handler {
   std::string_view asks{};
   /// What its types say of its messages.
   handler_types types{};
+  /// Optional. In the lease form, a job for which it returns true gets a batch
+  /// of its own. It must be quick and thread-safe, and must not throw.
+  std::function<bool(const delivery&)> runs_alone{};
 
   /// @returns an answer for each row; a row without one has failed.
   std::vector<handled>

@@ -1,79 +1,144 @@
 #define CAF_SUITE send_window
 #include "inbox/test/unit.hpp"
 
-#include "inbox/actors/outbox/send_window.hpp"
+#include "inbox/actors/outbox/send_policy.hpp"
 
 using namespace inbox;
-using inbox::actors::send_window;
+using inbox::actors::send_policy;
 
 namespace {
 
-constexpr duration sink_timeout = 15s;
-
-/// A destination that works off all it was sent, one message after another.
-struct serial_destination {
-  /// Sends what fits, and returns how many messages that was.
-  std::size_t round(duration each, duration latency = {}) {
-    const auto part = window.fit(backlog);
-    window.on_sent(part);
-    const auto needed = latency + each * static_cast<int>(part.count);
-    late += needed > sink_timeout ? part.count : 0;
-    const std::array results{send_result{.status = needed > sink_timeout
-                                                     ? send_status::unknown
-                                                     : send_status::confirmed}};
-    window.on_answered(part, results, std::min(needed, sink_timeout));
-    return part.count;
+/// Steps a policy by hand.
+struct policy_driver {
+  /// Adds a batch of new messages, or of those that had this name before.
+  send_policy::batch_id add(const std::string& name, std::size_t count = 1,
+                            std::size_t bytes = 0) {
+    auto& messages = batches.emplace_back();
+    for (std::size_t n = 0; n < count; ++n)
+      messages.push_back({.name = name,
+                          .payload = std::string(bytes, 'x'),
+                          .message_id = name + std::to_string(n)});
+    return policy.add(messages, now);
   }
 
-  std::size_t settle(duration each, duration latency = {}) {
-    for (int n = 0; n < 20; ++n)
-      round(each, latency);
-    return round(each, latency);
+  std::size_t start(send_policy::batch_id id) {
+    return policy.next(id, now).send.size();
   }
 
-  send_window window{sink_timeout};
-  std::vector<outgoing> backlog = std::vector<outgoing>(400);
-  std::size_t late = 0;
+  /// Ends a batch of one message. @returns the wait of that message.
+  duration end(send_policy::batch_id id, const send_result& result,
+               duration latency = 1ms) {
+    policy.on_results(id, {&result, 1}, now += latency);
+    return policy.finish(id, now).front().retry_after;
+  }
+
+  duration send(const std::string& name, send_status status,
+                duration latency = 1ms) {
+    const auto id = add(name);
+    CAF_REQUIRE_EQUAL(start(id), 1U);
+    return end(id, {.status = status}, latency);
+  }
+
+  bool may_send() {
+    const auto id = add("other");
+    const bool has_started = start(id) > 0;
+    policy.finish(id, now);
+    return has_started;
+  }
+
+  send_policy policy{{.timeout = 15s}};
+  instant now{1h};
+  std::list<std::vector<outgoing>> batches{};
 };
 
 } // namespace
 
-CAF_TEST(a slow destination answers every message in time) {
-  for (const duration each : {100ms, 300ms, 1000ms, 3000ms, 5000ms}) {
-    serial_destination slow;
-    CAF_CHECK(each * static_cast<int>(slow.settle(each)) >= 3s);
-    CAF_CHECK_EQUAL(slow.late, 0U);
+CAF_TEST(a fast destination gets whole batches after four round trips) {
+  policy_driver relay;
+  for (const std::size_t count : {2, 8, 32, 100}) {
+    const auto id = relay.add("fast", 100);
+    CAF_REQUIRE_EQUAL(relay.start(id), count);
+    relay.policy.on_results(
+      id, std::vector(count, send_result{.status = send_status::confirmed}),
+      relay.now += 1ms);
+    relay.policy.finish(id, relay.now);
+  }
+  for (int worker = 0; worker < 4; ++worker)
+    CAF_CHECK_EQUAL(relay.start(relay.add("fast", 100)), 100U);
+}
+
+CAF_TEST(bytes count and a large message keeps its turn) {
+  policy_driver relay;
+  const auto small = relay.add("small");
+  CAF_CHECK_EQUAL(relay.start(small), 1U);
+  const auto large = relay.add("large", 3, 2 << 20);
+  CAF_CHECK_EQUAL(relay.start(large), 0U);
+  CAF_CHECK(!relay.may_send());
+  relay.end(small, {.status = send_status::confirmed});
+  CAF_CHECK_EQUAL(relay.start(large), 1U);
+  policy_driver unlimited{.policy = send_policy{send_policy::settings{}}};
+  CAF_CHECK_EQUAL(unlimited.start(unlimited.add("large", 3, 2 << 20)), 3U);
+}
+
+CAF_TEST(one batch probes an outage and obeys the wait that the broker asks for) {
+  policy_driver relay{.policy = send_policy{send_policy::settings{}}};
+  const auto first = relay.add("first");
+  const auto second = relay.add("second");
+  CAF_REQUIRE(relay.start(first) == 1 && relay.start(second) == 1);
+  relay.end(first, {.status = send_status::unavailable, .retry_after = 1min});
+  // A batch that was in flight at the same time does not end the outage.
+  relay.end(second, {.status = send_status::confirmed});
+  CAF_CHECK(relay.policy.is_blocking(relay.now + 89s));
+  CAF_CHECK(!relay.policy.is_blocking(relay.now + 90s)); // nothing waits
+  relay.now += 59s;
+  CAF_CHECK(!relay.may_send());
+  relay.now += 1s;
+  const auto probe = relay.add("probe");
+  CAF_REQUIRE_EQUAL(relay.start(probe), 1U);
+  CAF_CHECK(!relay.may_send());
+  CAF_CHECK(relay.policy.is_blocking(relay.now + 1h));
+  relay.end(probe, {.status = send_status::confirmed});
+  CAF_CHECK(!relay.policy.is_outage());
+  CAF_CHECK(relay.may_send());
+}
+
+CAF_TEST(a message that always fails is one outage at most) {
+  policy_driver relay;
+  CAF_CHECK(relay.send("poison", send_status::unavailable) == 200ms);
+  CAF_CHECK(relay.policy.is_outage());
+  relay.now += 200ms;
+  relay.send("healthy", send_status::confirmed);
+  relay.now += 1min;
+  CAF_CHECK(relay.send("poison", send_status::unavailable) == 5s);
+  CAF_CHECK(!relay.policy.is_outage());
+  CAF_CHECK(relay.may_send());
+}
+
+CAF_TEST(other messages pass each retry of a hanging message) {
+  policy_driver relay;
+  // Without other traffic, its first time-out looks like an outage.
+  relay.send("hanging", send_status::unknown, 15s);
+  CAF_CHECK(relay.policy.is_outage());
+  for (int retry = 0; retry < 4; ++retry) {
+    relay.now += 5s;
+    const auto hanging = relay.add("hanging", 1, 2 << 20);
+    CAF_REQUIRE_EQUAL(relay.start(hanging), 1U);
+    relay.now += 1s;
+    relay.send("healthy", send_status::confirmed);
+    relay.end(hanging, {.status = send_status::unknown}, 14s);
+    CAF_CHECK(!relay.policy.is_outage());
   }
 }
 
-CAF_TEST(a destination with time for one message is rarely sent two) {
-  serial_destination slowest;
-  std::size_t sent = 0;
-  while (sent < 200)
-    sent += slowest.round(9s);
-  CAF_CHECK_LESS(slowest.late, 30U);
-}
-
-CAF_TEST(the window follows a destination that slows down and recovers) {
-  serial_destination changing;
-  CAF_CHECK_EQUAL(changing.settle(1ms), 400U);
-  CAF_CHECK_LESS(changing.settle(1s), 15U);
-  CAF_CHECK_LESS(changing.late, 500U);
-  CAF_CHECK_EQUAL(changing.settle(1ms), 400U);
-}
-
-CAF_TEST(latency alone does not keep the window at one message) {
-  serial_destination distant;
-  CAF_CHECK_GREATER(distant.settle(1ms, 8s), 100U);
-}
-
-CAF_TEST(bytes count and one message always fits) {
-  const std::vector<outgoing> large(
-    3, {.name = "a", .payload = std::string(2 << 20, 'x')});
-  send_window window{sink_timeout};
-  const auto first = window.fit(large);
-  CAF_CHECK_EQUAL(first.count, 1U);
-  window.on_sent(first);
-  CAF_CHECK_EQUAL(window.fit(large).count, 0U);
-  CAF_CHECK_EQUAL(send_window{0s}.fit(large).count, 3U);
+CAF_TEST(a hanging message is recognized while its batch holds all keys) {
+  policy_driver relay;
+  relay.send("first", send_status::confirmed);
+  const auto id = relay.add("mixed", 4);
+  CAF_REQUIRE_EQUAL(relay.start(id), 4U);
+  std::vector results(4, send_result{.status = send_status::confirmed});
+  results.back().status = send_status::unknown;
+  relay.policy.on_results(id, results, relay.now += 15s);
+  relay.policy.finish(id, relay.now);
+  CAF_CHECK(relay.policy.hangs(relay.batches.back().back()));
+  CAF_CHECK_EQUAL(relay.start(relay.add("healthy", 3)), 3U);
 }

@@ -1,26 +1,25 @@
 #pragma once
 
+#include <condition_variable>
 #include <mutex>
 
 #include "inbox/actors/outbox.hpp"
-#include "inbox/actors/outbox/failing_messages.hpp"
-#include "inbox/actors/outbox/outage_gate.hpp"
-#include "inbox/actors/outbox/send_window.hpp"
+#include "inbox/actors/outbox/send_policy.hpp"
+#include "inbox/values/login_refusals.hpp"
 
 namespace inbox::actors {
 
-/// A sink and the state of its outages, shared by all relays that send to it.
+/// Carries out a `send_policy` on a sink, for all relays that send to it.
 /// Thread-safe.
 class broker_link {
 public:
   broker_link(shared_sink target, const outbox_settings& settings,
-              outage_gate::partial_failure policy)
+              bool stops_at_outage)
     : sink_{std::move(target)},
       log_{settings.log},
       clock_{settings.clock},
-      tracks_failures_{policy == outage_gate::partial_failure::no_outage},
-      gate_{policy},
-      window_{sink_->timeout()} {}
+      policy_{
+        {.timeout = sink_->timeout(), .stops_at_outage = stops_at_outage}} {}
 
   /// Sends the batch in as many parts as the window asks for, and begins none
   /// after a few seconds or after an outage.
@@ -30,36 +29,28 @@ public:
 
   bool is_available() const;
 
-private:
-  struct turn {
-    outage_gate::ticket ticket;
-    send_window::part part;
-  };
+  duration logins_refused_for() const {
+    return logins_.refused_for(instant::clock::now());
+  }
 
-  std::optional<turn> wait_for_turn(std::span<const outgoing> batch,
-                                    instant until, const std::stop_token& stop);
-  std::vector<send_result> send_first(std::size_t count,
-                                      std::span<const outgoing> batch,
-                                      instant until,
-                                      const std::stop_token& stop) const;
+  /// Whether the message is likely to keep its batch waiting again.
+  bool hangs(const outgoing& message) const;
+
+private:
   std::vector<send_result> call_sink(std::span<const outgoing> batch,
                                      const std::stop_token& stop) const;
-  void report(outage_gate::change change, std::span<const send_result> results);
+  void report(bool was_outage, std::span<const send_result> results);
   void warn_of_retry(std::span<const outgoing> batch,
-                     std::span<const send_result> results, bool is_at_fault);
+                     std::span<const send_result> results);
   void log(log_level level, const char* text, const send_result* cause) const;
 
   shared_sink sink_;
   log_sink log_;
   clock_source clock_;
-  bool tracks_failures_;
+  login_refusals logins_;
   mutable std::mutex mutex_; ///< guards the members below
-  outage_gate gate_;
-  send_window window_;
-  /// The call that waits for room. Otherwise a large message might never fit.
-  const void* first_in_line_ = nullptr;
-  failing_messages failing_;
-  std::size_t untried_waiting_ = 0; ///< batches with a message that is new
+  std::condition_variable changed_;
+  send_policy policy_;
   time_point next_retry_warning_;
 };
 

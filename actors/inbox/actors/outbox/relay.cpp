@@ -17,7 +17,8 @@ namespace {
 /// The waits of a message for which a sink returns `retry_later`.
 constexpr backoff message_backoff{.first = 1s, .cap = 5min, .jitter = 0};
 
-constexpr duration wait_after_probe = 200ms;
+/// Forgetting bounds the memory, and delays one batch for each hanging record.
+constexpr std::size_t most_hanging_records = 10'000;
 
 failure_policy policy_of(unsent how) {
   switch (how) {
@@ -32,23 +33,12 @@ handled not_sent() {
   return refuse(errc::not_started, "cannot publish messages");
 }
 
-bool lacks_verdict(const send_result& result) {
-  return result.status == send_status::unavailable
-         || result.status == send_status::unknown;
-}
-
 /// Moves a record behind the others, at no attempt. It would otherwise be in
 /// every batch, and a batch of such records would look like a lasting outage.
-handled postpone(const delivery& record, const send_result& result,
-                 bool is_sink_up) {
-  // During an outage the gate sets the pace, and the record must be ready when
-  // the sink is back.
-  const auto wait = is_sink_up ? std::clamp<duration>(result.retry_after,
-                                                      postponement, 1h)
-                               : wait_after_probe;
+handled postpone(const delivery& record, const send_result& result) {
   if (!record.of().description.has(column_role::retry_after))
-    return tl::make_unexpected(postponed(result.reason, wait));
-  return snooze(wait, result.reason);
+    return tl::make_unexpected(postponed(result.reason, result.retry_after));
+  return snooze(result.retry_after, result.reason);
 }
 
 /// A table without due times cannot store the wait. The record then waits in
@@ -102,11 +92,13 @@ relay::send(std::span<const std::shared_ptr<const delivery>> records,
       // Without due times, claims get past only a whole batch.
       answer = may_postpone && !is_sink_up && !results.empty()
                    && !record.of().description.has(column_role::retry_after)
-                 ? postpone(record, results.back(), false)
+                 ? postpone(record, results.back())
                  : not_sent();
     } else if (may_postpone && lacks_verdict(results[at])) {
       retried_ += is_sink_up ? 1 : 0;
-      answer = postpone(record, results[at], is_sink_up);
+      answer = postpone(record, results[at]);
+      if (link_->hangs(batch[at]))
+        isolate(record);
     } else {
       answer = settle(record, results[at]);
     }
@@ -135,17 +127,30 @@ handled relay::settle(const delivery& record, const send_result& result) {
   return not_sent();
 }
 
+void relay::isolate(const delivery& record) {
+  const std::scoped_lock lock{mutex_};
+  if (hanging_.size() >= most_hanging_records)
+    hanging_.clear();
+  hanging_.insert(value::copy_of(record.id()));
+}
+
+bool relay::hangs(const delivery& record) const {
+  const std::scoped_lock lock{mutex_};
+  return !hanging_.empty() && hanging_.contains(value::copy_of(record.id()));
+}
+
 relay_snapshot relay::snapshot() const {
   return {.name = name_,
           .is_available = link_->is_available(),
           .confirmed = confirmed_,
           .retried = retried_,
-          .rejected = rejected_};
+          .rejected = rejected_,
+          .logins_refused_for = link_->logins_refused_for()};
 }
 
 std::shared_ptr<broker_link> link_to_sink(const outbox_settings& how) {
   return std::make_shared<broker_link>(how.sink, how,
-                                       outage_gate::partial_failure::no_outage);
+                                       /*stops_at_outage=*/false);
 }
 
 std::shared_ptr<broker_link> link_to_publisher(publisher to,
@@ -153,14 +158,16 @@ std::shared_ptr<broker_link> link_to_publisher(publisher to,
   // Routes are called in order, so a failure is the latest news of a batch.
   return std::make_shared<broker_link>(
     std::make_shared<publisher_sink>(std::move(to)), how,
-    outage_gate::partial_failure::outage);
+    /*stops_at_outage=*/true);
 }
 
 batch_handler handler_of(std::shared_ptr<relay> sender) {
-  return {
-    .call = [sender = std::move(sender)](auto records, const auto& signal) {
-      return sender->send(records, signal->token());
-    }};
+  return {.call =
+            [sender](auto records, const auto& signal) {
+              return sender->send(records, signal->token());
+            },
+          .runs_alone =
+            [sender](const delivery& record) { return sender->hangs(record); }};
 }
 
 relay_queue relay_factory::make(subscription records,
@@ -173,6 +180,7 @@ relay_queue relay_factory::make(subscription records,
   const auto sender = std::make_shared<relay>(records.name, link, how);
   records.settings = relayed(records.description, how);
   records.ended_by_others = how.when == processed::when_handled;
+  records.description = records.description.with_deferred_payloads();
   return {.queue = std::move(records),
           .handler = handler_of(sender),
           .snapshot = [sender] { return sender->snapshot(); }};

@@ -1,6 +1,8 @@
 #pragma once
 
 #include <atomic>
+#include <mutex>
+#include <unordered_set>
 
 #include "inbox/actors/relay_factory.hpp"
 
@@ -26,7 +28,11 @@ public:
   /// Its metrics at this moment.
   relay_snapshot snapshot() const;
 
+  /// Whether the record has kept a batch waiting for its reply.
+  bool hangs(const delivery& record) const;
+
 private:
+  void isolate(const delivery& record);
   handled settle(const delivery& record, const send_result& result);
 
   std::string name_;
@@ -35,6 +41,8 @@ private:
   std::atomic<std::uint64_t> confirmed_{0};
   std::atomic<std::uint64_t> retried_{0};
   std::atomic<std::uint64_t> rejected_{0};
+  mutable std::mutex mutex_;                      ///< guards `hanging_`
+  std::unordered_set<value, value_hash> hanging_; ///< ids of records
 };
 
 /// Relays that share the result log each outage of the sink once.

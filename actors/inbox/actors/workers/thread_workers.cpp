@@ -50,8 +50,13 @@ bool thread_workers::wait(guard& lock) {
 
 void thread_workers::take(worker_place& at) {
   while (at.rows.size() < batch_ && !line_.empty()) {
+    const bool is_alone = runs_alone_ && runs_alone_(*line_.front());
+    if (is_alone && !at.rows.empty())
+      break;
     at.rows.push_back(std::move(line_.front()));
     line_.pop_front();
+    if (is_alone)
+      break;
   }
   ++busy_;
   ++taken_;

@@ -15,10 +15,12 @@ class thread_workers : public thread_team, public worker_line {
 public:
   /// @param batch rows that one call of a batch handler takes.
   thread_workers(handler_call with, std::size_t threads, std::uint32_t batch,
-                 std::shared_ptr<call_ends> out)
+                 std::shared_ptr<call_ends> out,
+                 std::function<bool(const delivery&)> runs_alone = {})
     : thread_team{std::move(with), threads},
       batch_{batch},
-      out_{std::move(out)} {}
+      out_{std::move(out)},
+      runs_alone_{std::move(runs_alone)} {}
 
   std::uint32_t room(std::uint32_t line) const override;
   void run(std::vector<shared_delivery> rows) override;
@@ -41,6 +43,7 @@ private:
 
   std::uint32_t batch_; ///< rows a call takes at most
   std::shared_ptr<call_ends> out_;
+  std::function<bool(const delivery&)> runs_alone_; ///< may be empty
   std::deque<shared_delivery> line_;
   std::uint32_t idle_ = 0;     ///< threads that wait
   std::uint32_t busy_ = 0;     ///< threads that run a call
