@@ -55,12 +55,16 @@ inbox::environment_lookup variables_for(const std::string& url) {
 }
 
 inbox::expected<inbox::any::pool_settings>
-find_pool_settings(const std::string& url, const std::string& file) {
+find_pool_settings(const std::string& url, const std::string& file,
+                   bool replaces_file) {
   const auto config = inbox::read_configuration(file, variables_for(url));
-  if (config && config->database.url == url && url.starts_with("postgres")
-      && !config->database.prepared_statements)
-    return inbox::any::pool_settings{.prepared_statements = false};
-  return inbox::any::detect_pooler(url);
+  if (!config || config->database.url != url)
+    return inbox::any::detect_pooler(url);
+  const auto password = replaces_file ? nullptr : config->database.password;
+  if (url.starts_with("postgres") && !config->database.prepared_statements)
+    return inbox::any::pool_settings{.prepared_statements = false,
+                                     .password = password};
+  return inbox::any::detect_pooler(url, password);
 }
 
 std::string database_section(const std::string& url,

@@ -21,8 +21,11 @@ inbox::environment_lookup variables_for(const std::string& url);
 
 /// The settings that `url` needs: no prepared statements if `file` says so for
 /// this URL, or if a connection finds a transaction pooler.
+/// @param replaces_file ignore its `password_file`, which the new one will
+/// lack.
 inbox::expected<inbox::any::pool_settings>
-find_pool_settings(const std::string& url, const std::string& file);
+find_pool_settings(const std::string& url, const std::string& file,
+                   bool replaces_file);
 
 /// The section [database] of a new configuration, with comments.
 std::string database_section(const std::string& url,

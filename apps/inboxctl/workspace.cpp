@@ -178,7 +178,9 @@ expected<inbox::pool> find_database(const inbox::configuration& config,
      .listen_notify = config.database.listen_notify,
      .prepared_statements = config.database.prepared_statements,
      .wal = config.database.wal && (!options.url || url.starts_with("sqlite")),
-     .log = with.tell.sink()});
+     .log = with.tell.sink(),
+     // The server of --db must not receive another server's password.
+     .password = options.url ? nullptr : config.database.password});
   if (made.to)
     return made;
   const auto& why = made.to.error();

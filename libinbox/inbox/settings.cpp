@@ -95,6 +95,10 @@ database_settings settings::read_database_keys(section& in) {
   in.read("listen_notify", database.listen_notify);
   in.read("prepared_statements", database.prepared_statements);
   in.read("wal", database.wal);
+  std::optional<std::string> password_file;
+  in.read("password_file", password_file);
+  if (password_file)
+    database.password = password_from_file(*password_file);
   database.where = in.where("url");
   return database;
 }

@@ -14,6 +14,7 @@
 #include "inbox/transport/relay_settings.hpp"
 #include "inbox/transport/settings.hpp"
 #include "inbox/values/outgoing.hpp"
+#include "inbox/values/password.hpp"
 
 namespace inbox {
 
@@ -32,6 +33,8 @@ struct database_settings {
   bool wal = false;
   /// "inboxctl.toml:3", for messages about the URL.
   std::string where;
+  /// Reads the key `password_file`, if it is set. A program may replace it.
+  password_source password{};
 };
 
 /// The keys `url` and `secrets` of a queue whose jobs are posted over HTTP.

@@ -96,7 +96,7 @@ endif()
 
 if(INBOX_MONITOR AND INBOX_POSTGRES AND INBOX_SQLITE)
   inbox_suites(conformance_monitor
-    SOURCES monitor_test.cpp ui_test.cpp
+    SOURCES logins_test.cpp monitor_test.cpp ui_test.cpp
     LINK inbox::stand inbox::any inbox::monitor Httplib::httplib
     LABELS conformance
     TIMEOUT 120)

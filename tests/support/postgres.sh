@@ -71,8 +71,8 @@ max_connections = 100
 log_min_messages = fatal
 password_encryption = scram-sha-256
 CONF
-  # "locked" alone needs a password: for the tests of a refused login.
-  sed -i '1i host all locked all scram-sha-256\nlocal all locked scram-sha-256' \
+  # Only "locked" and "rotating" need a password: for the tests of logins.
+  sed -i '1i host all locked,rotating all scram-sha-256\nlocal all locked scram-sha-256' \
     "$data/pg_hba.conf"
 }
 

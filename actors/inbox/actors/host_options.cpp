@@ -81,6 +81,7 @@ host_options::host_options(caf::actor_system_config& config,
   configure(config);
   caf::config_option_adder{options, "inbox"}
     .add<std::string>("url", "postgres://..., mysql://... or sqlite:FILE")
+    .add<std::string>("password_file", "is read for each new connection")
     .add<std::int64_t>("pool", "most connections")
     .add<bool>("listen_notify", "Postgres: wake other processes by NOTIFY")
     .add<bool>("prepared_statements", "Postgres: false behind PgBouncer")

@@ -110,7 +110,8 @@ expected<signal_result> service::signal(std::string_view queue,
   const auto send = [&](connection& database) {
     return writer->signal_on(database, **served, signal);
   };
-  return writer->may_write().and_then([&] { return queues.pool().run(send); });
+  return writer->may_write().and_then(
+    [&] { return queues.pool_of(**served)->run(send); });
 }
 
 std::string service::asyncapi(const service_title& title) const {
@@ -283,12 +284,36 @@ std::vector<actors::service_table> service::tables() const {
 }
 
 std::vector<subscription> service::queues() const {
-  return body_->queues.declared().subscriptions();
+  return body_->queues.declared().as_served();
+}
+
+std::string service::served_name(const subscription& queue) const {
+  return body_->queues.declared().served_name(queue);
 }
 
 const pool& service::database_pool() const {
   return body_->queues.declared().source();
 }
+
+namespace {
+
+/// A restart would interrupt the work of any broker that accepts its login.
+duration all_brokers_refused_for(const service_snapshot& snapshot) {
+  auto shortest = duration::max();
+  for (const auto& relay : snapshot.relays)
+    shortest = std::min(shortest, relay.logins_refused_for);
+  for (const auto& ingest : snapshot.ingests)
+    shortest = std::min(shortest, ingest.logins_refused_for);
+  return shortest == duration::max() ? duration{} : shortest;
+}
+
+void add_refused_logins(const pool& source, service_snapshot& snapshot) {
+  if (source.to && *source.to)
+    snapshot.logins_refused_for = std::max(snapshot.logins_refused_for,
+                                           (*source.to)->logins_refused_for());
+}
+
+} // namespace
 
 service_snapshot service::snapshot() const {
   auto now = body_->queues.snapshot();
@@ -307,6 +332,12 @@ service_snapshot service::snapshot() const {
                    && std::ranges::all_of(now.relays,
                                           &relay_snapshot::is_available);
   body_->ingests.add_to(now);
+  if (only_relays)
+    now.logins_refused_for = all_brokers_refused_for(now);
+  add_refused_logins(database_pool(), now);
+  for (const auto& records : body_->outboxes)
+    if (const auto source = records->core()->source())
+      add_refused_logins(*source, now);
   return now;
 }
 

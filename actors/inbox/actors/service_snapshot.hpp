@@ -22,6 +22,8 @@ struct ingest_snapshot {
   std::uint64_t errors = 0;     ///< failed calls of the broker or the database
   bool is_failing = false;      ///< nothing is copied at the moment
   std::uint64_t warnings = 0; ///< that the broker has dropped messages, or may
+  /// How long the broker has kept refusing logins; zero if it does not.
+  duration logins_refused_for{};
 };
 
 /// The relay of one message name at this moment.
@@ -31,6 +33,8 @@ struct relay_snapshot {
   std::uint64_t confirmed = 0; ///< messages that the destination has stored
   std::uint64_t retried = 0;   ///< attempts that failed for one message
   std::uint64_t rejected = 0;  ///< attempts that were refused permanently
+  /// How long the broker has kept refusing logins; zero if it does not.
+  duration logins_refused_for{};
 };
 
 /// What a service has done, and holds at this moment.
@@ -52,6 +56,9 @@ struct service_snapshot {
   std::vector<ingest_snapshot> ingests{}; ///< in the order they were declared
   /// A service that only relays is not ready while a destination is down.
   std::vector<relay_snapshot> relays{};
+  /// How long a database has kept refusing logins; zero if none does. In a
+  /// service that only relays or ingests, it also counts if all brokers refuse.
+  duration logins_refused_for{};
 };
 
 } // namespace inbox

@@ -24,7 +24,11 @@ public:
       answer.set_content(is_good ? "yes\n" : "no\n", "text/plain");
     };
     answers.Get("/health/live", [=, &of](const auto&, auto& answer) {
-      health(answer, !of.snapshot().has_failed);
+      const auto now = of.snapshot();
+      const bool is_refused = now.logins_refused_for > how.refused_login_limit;
+      health(answer, !now.has_failed && !is_refused);
+      if (is_refused)
+        answer.body += "logins keep being refused; check the password\n";
     });
     answers.Get("/health/ready", [=, &of](const auto&, auto& answer) {
       const auto now = of.snapshot();

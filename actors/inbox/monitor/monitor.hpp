@@ -22,12 +22,16 @@ struct monitor_settings {
   /// The first time so long after somebody has asked a service that has
   /// started. Counting a long queue then has had its hundredth of the time.
   duration counts_after = 30s;
+  /// /health/live fails once logins have been refused for longer than this, so
+  /// that a restart can supply a new password.
+  duration refused_login_limit = 30s;
 };
 
 /// Tells a service's figures and health over HTTP, on threads of its own:
 /// - /metrics for Prometheus: what `service::snapshot` tells and, once it has
 ///   started, what its tables hold;
-/// - /health/live answers 200 until the service has ended by itself;
+/// - /health/live answers 200 until the service has ended by itself, and 503
+///   while its logins keep being refused;
 /// - /health/ready answers 200 while it takes rows into work, and 503
 ///   before its start, while it drains, while it has no connection to the
 ///   database and while the claims of any queue fail.

@@ -49,6 +49,9 @@ struct ui_settings {
   /// If set, the page also shows each queue that gets jobs in this standard
   /// table.
   std::string standard_table = {};
+  /// /health/live fails once logins have been refused for longer than this, so
+  /// that a restart can supply a new password.
+  duration refused_login_limit = 30s;
 };
 
 /// A page to look at queues, for any browser: how many rows are in which state,

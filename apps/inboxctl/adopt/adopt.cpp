@@ -32,7 +32,7 @@ public:
     const auto choices = choices_of(options_);
     if (!choices)
       return tl::unexpected{choices.error()};
-    const auto found = find_pool_settings(url_, file());
+    const auto found = find_pool_settings(url_, file(), force_);
     if (!found)
       return tl::unexpected{found.error()};
     settings_ = *found;

@@ -33,7 +33,8 @@ inbox::expected<exit_code> check(const check_options& how,
     tables.push_back({"[queue." + q.queue.name + "]", q.queue.description});
   const auto url = with.options.url.value_or(work->config.database.url);
   const auto wrong = inbox::any::check_statements(
-    tables, {how.is_offline ? std::string{} : url, how.saved});
+    tables, {how.is_offline ? std::string{} : url, how.saved,
+             with.options.url ? nullptr : work->config.database.password});
   if (!wrong)
     return tl::unexpected{wrong.error()};
   if (with.options.json)

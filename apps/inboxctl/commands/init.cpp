@@ -132,7 +132,7 @@ expected<exit_code> init_standard_table(const init_options& options,
                           && std::filesystem::exists(file, unreadable);
   if (keeps_file && !is_configured(file, options))
     return refuse_to_overwrite(file);
-  const auto settings = find_pool_settings(options.url, file);
+  const auto settings = find_pool_settings(options.url, file, options.force);
   if (!settings)
     return tl::unexpected{settings.error()};
   const auto pool = inbox::any::pool(options.url, *settings);

@@ -55,7 +55,8 @@ inbox::pool postgres_pool([[maybe_unused]] const std::string& url,
   return postgres::pool(url, {.size = how.size,
                               .sessions = how.sessions,
                               .listen_notify = how.listen_notify,
-                              .prepared_statements = how.prepared_statements});
+                              .prepared_statements = how.prepared_statements,
+                              .password = how.password});
 #else
   return {not_built("Postgres", "libpqxx"), how.size};
 #endif
@@ -70,7 +71,9 @@ inbox::pool mysql_pool([[maybe_unused]] const std::string& url,
   if (how.listen_notify)
     return {announced_elsewhere("MySQL's"), how.size};
 #ifdef INBOX_WITH_MYSQL
-  return mysql::pool(url, {.size = how.size, .sessions = how.sessions});
+  return mysql::pool(
+    url,
+    {.size = how.size, .sessions = how.sessions, .password = how.password});
 #else
   return {not_built("MySQL", "mysql-connector-c++"), how.size};
 #endif
@@ -82,6 +85,11 @@ inbox::pool sqlite_pool([[maybe_unused]] const std::string& url,
     return {pooled_elsewhere(), how.size};
   if (how.listen_notify)
     return {announced_elsewhere("SQLite's"), how.size};
+  if (how.password)
+    return {refuse(errc::invalid_setting,
+                   "SQLite has no password; leave out "
+                   "password_file or the password callback"),
+            how.size};
 #ifdef INBOX_WITH_SQLITE
   return sqlite::pool(url, {.size = how.size,
                             .wal = how.wal,
@@ -124,7 +132,8 @@ inbox::pool pool_for(const database_settings& database) {
               {.size = database.pool,
                .listen_notify = database.listen_notify,
                .prepared_statements = database.prepared_statements,
-               .wal = database.wal});
+               .wal = database.wal,
+               .password = database.password});
 }
 
 } // namespace inbox::any

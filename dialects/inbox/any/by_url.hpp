@@ -6,6 +6,7 @@
 #include "inbox/statements/driver.hpp"
 #include "inbox/statements/pool.hpp"
 #include "inbox/values/log.hpp"
+#include "inbox/values/password.hpp"
 
 namespace inbox {
 struct database_settings; // "inbox/settings.hpp"
@@ -25,6 +26,8 @@ struct pool_settings {
   bool wal = false; ///< SQLite: switch the file to WAL.
   /// SQLite: hears of due times that cannot be read. Any thread.
   log_sink log{};
+  /// Supplies the password of each new connection, in place of the URL's.
+  password_source password{};
 };
 
 /// A pool over the database that `url` names: postgres://, postgresql://,

@@ -53,7 +53,7 @@ expected<void> look(connection& on, const dialect& speaks,
 
 expected<lines> check_there(std::span<const described_table> tables,
                             const check_source& from) {
-  const auto settings = detect_pooler(from.url);
+  const auto settings = detect_pooler(from.url, from.password);
   if (!settings)
     return tl::make_unexpected(settings.error());
   const auto over = pool(from.url, *settings);

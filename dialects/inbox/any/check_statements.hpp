@@ -6,6 +6,7 @@
 
 #include "inbox/describe/describe.hpp"
 #include "inbox/table/subscription.hpp"
+#include "inbox/values/password.hpp"
 #include "inbox/values/type_name.hpp"
 
 namespace inbox::any {
@@ -23,6 +24,8 @@ struct check_source {
   std::string url;
   /// Where the tables are saved, or read from; empty for nowhere.
   std::string saved;
+  /// Supplies the password of each new connection, in place of the URL's.
+  password_source password{};
 };
 
 /// Looks at every table of a description, and prepares each statement that a

@@ -62,8 +62,11 @@ std::vector<send_result> producer::send(std::span<const outgoing> batch,
     }
   }
   std::vector<send_result> results;
-  for (auto& entry : slots_)
+  for (auto& entry : slots_) {
+    entry.result.is_login_refused = error_
+                                    && error_->code() == errc::login_refused;
     results.push_back(std::move(entry.result));
+  }
   return results;
 }
 

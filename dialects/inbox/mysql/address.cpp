@@ -73,6 +73,8 @@ expected<void> read_setting(std::string_view text, address& into) {
     return unreadable("a setting that cannot be read");
   if (name == "socket")
     into.socket = *value;
+  else if (name == "password_file")
+    into.login.read_from(password_from_file(*value));
   else if (name == "ca")
     into.ca = *value;
   else if (name == "cert")
@@ -86,9 +88,10 @@ expected<void> read_setting(std::string_view text, address& into) {
   else if (name == "single_writer")
     return unreadable("a single_writer that is neither true nor false");
   else
-    return refuse(errc::invalid_setting,
-                  "the MySQL URL has a setting that is not known; there are "
-                  "socket, tls, ca, cert, key and single_writer");
+    return refuse(
+      errc::invalid_setting,
+      "the MySQL URL has a setting that is not known; there are "
+      "socket, tls, ca, cert, key, password_file and single_writer");
   return {};
 }
 

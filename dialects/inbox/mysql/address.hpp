@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "inbox/mysql/product.hpp"
+#include "inbox/sql/login.hpp"
 #include "inbox/values/error.hpp"
 
 namespace inbox::mysql {
@@ -28,12 +29,13 @@ struct address {
   std::string key;         ///< Its private key; empty if `cert` contains it.
   /// All processes connect to the same node of a cluster.
   bool single_writer = false;
+  sql::login login{}; ///< May supply a password in place of `password`.
 };
 
 /// Reads `mysql://user:password@host:port/database?setting=value`; the scheme
-/// may be mariadb, too. The settings are `socket`, a path; `tls`, which is
-/// true, false or verify; `ca`, `cert` and `key`, PEM files; and
-/// `single_writer`, true or false.
+/// may be mariadb, too. The settings are `socket` and `password_file`, paths;
+/// `tls`, which is true, false or verify; `ca`, `cert` and `key`, PEM files;
+/// and `single_writer`, true or false.
 /// @returns `errc::unknown_database` for another scheme or without a database's
 ///          name, and `errc::invalid_setting` for what cannot be read. The
 ///          message shows nothing that may be a password.

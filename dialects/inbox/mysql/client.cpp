@@ -113,7 +113,9 @@ void kill_session(const address& where, session_settings bounds,
                   const std::string& identity_lock) noexcept {
   bounds.statement_timeout = bounds.connect_timeout;
   try {
-    const auto other = open_client(where, bounds);
+    auto current = where;
+    current.password = where.login.password_or(where.password);
+    const auto other = open_client(current, bounds);
     const statement_ptr text{other->createStatement()};
     text->execute("KILL CONNECTION IS_USED_LOCK('" + identity_lock + "')");
   } catch (const std::exception&) {

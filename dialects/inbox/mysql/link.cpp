@@ -121,6 +121,13 @@ expected<void> link::usable() const {
 }
 
 expected<server> link::open(const server_rules& rules) {
+  return where_.login.attempt(where_.password, [&](const std::string& current) {
+    where_.password = current;
+    return log_in(rules);
+  });
+}
+
+expected<server> link::log_in(const server_rules& rules) {
   try {
     client_ = open_client(where_, bounds_);
     plain_.reset(client_->createStatement());

@@ -137,10 +137,11 @@ private:
   failure caught(const std::exception& thrown);
   expected<void> end_transaction(std::string_view text);
   expected<void> take_back();
+  expected<server> log_in(const server_rules& rules);
   expected<void> identify();
   void kill() noexcept;
 
-  const address where_;
+  address where_; ///< `open` sets the password; constant afterwards
   const session_settings bounds_;
   connection_ptr client_;
   statement_ptr plain_; ///< runs texts without placeholders

@@ -105,6 +105,10 @@ public:
     return where_.description;
   }
 
+  duration logins_refused_for() const override {
+    return where_.login.refused_for();
+  }
+
   duration statement_timeout() const noexcept override {
     return settings_.statement_timeout;
   }
@@ -129,6 +133,7 @@ inbox::pool make_pool(std::string_view url, const pool_settings& settings,
   auto where = read_address(url);
   if (!where)
     return {tl::make_unexpected(where.error()), settings.size};
+  where->login.read_from(settings.password);
   return {shared_database{std::make_shared<const database>(
             std::move(*where), settings.sessions, speaks)},
           settings.size};

@@ -5,6 +5,7 @@
 #include "inbox/statements/driver.hpp"
 #include "inbox/statements/pool.hpp"
 #include "inbox/table/own_dialect.hpp"
+#include "inbox/values/password.hpp"
 
 /// MariaDB and MySQL, over mysql-connector-c++.
 namespace inbox::mysql {
@@ -15,6 +16,8 @@ struct pool_settings {
   std::uint32_t size = 8;
   /// How each is opened and bounded.
   session_settings sessions{};
+  /// Supplies the password of each new connection, in place of the URL's.
+  password_source password{};
 };
 
 /// A MySQL or MariaDB database by its URL:

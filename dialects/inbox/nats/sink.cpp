@@ -18,9 +18,11 @@ public:
       return {};
     auto publisher = find_publisher(stop);
     if (!publisher)
-      return std::vector<send_result>(batch.size(),
-                                      {.status = send_status::unavailable,
-                                       .reason = publisher.error().message()});
+      return std::vector<send_result>(
+        batch.size(),
+        {.status = send_status::unavailable,
+         .reason = publisher.error().message(),
+         .is_login_refused = publisher.error().code() == errc::login_refused});
     auto results = (*publisher)->send(batch, stop);
     if ((*publisher)->is_open())
       idle_.put_back(std::move(*publisher));

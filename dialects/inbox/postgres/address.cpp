@@ -5,6 +5,7 @@
 #include <libpq-fe.h>
 
 #include "inbox/postgres/errors.hpp"
+#include "inbox/values/hex.hpp"
 
 namespace inbox::postgres {
 
@@ -99,6 +100,27 @@ std::string server_location(const PQconninfoOption* options) {
   return all;
 }
 
+/// Removes the parameter `password_file`, which libpq does not know. An invalid
+/// one stays, so that libpq refuses the URL.
+password_source take_password_file(std::string& url) {
+  constexpr std::string_view name = "password_file=";
+  // Before the @, libpq reads a ? as a part of the password.
+  const auto login_end = url.find_first_of("@/", url.find("://") + 3);
+  const bool has_login = login_end != url.npos && url[login_end] == '@';
+  auto at = url.find('?', has_login ? login_end : 0);
+  while (at != url.npos && url.compare(at + 1, name.size(), name) != 0)
+    at = url.find('&', at + 1);
+  if (at == url.npos)
+    return {};
+  const auto begin = at + 1 + name.size();
+  const auto end = std::min(url.find('&', begin), url.size());
+  const auto path = decode_url_part(url.substr(begin, end - begin));
+  if (!path)
+    return {};
+  url.erase(end == url.size() ? at : at + 1, end - at);
+  return password_from_file(*path);
+}
+
 } // namespace
 
 expected<address> read_address(std::string url) {
@@ -106,6 +128,7 @@ expected<address> read_address(std::string url) {
     return refuse(
       errc::unknown_database,
       "not a Postgres URL; it must start with postgres:// or postgresql://");
+  auto password_file = take_password_file(url);
   std::string complaint;
   const auto options = parse(url, complaint);
   if (!options)
@@ -122,6 +145,7 @@ expected<address> read_address(std::string url) {
       !password.empty())
     a.secrets.push_back(password);
   a.secrets.push_back(std::move(url));
+  a.login.read_from(std::move(password_file));
   return a;
 }
 

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "inbox/sql/login.hpp"
 #include "inbox/values/error.hpp"
 
 namespace inbox::postgres {
@@ -15,9 +16,11 @@ struct address {
   std::string description; ///< "postgres at db:5432" (C-117)
   bool has_several_hosts = false;
   std::vector<std::string> secrets; ///< Texts that no message may show.
+  sql::login login{};
 };
 
-/// Reads a "postgres://" or "postgresql://" URL.
+/// Reads a "postgres://" or "postgresql://" URL, which may have the parameter
+/// `password_file` beside those of libpq.
 /// @returns `errc::unknown_database` for another scheme and
 ///          `errc::invalid_setting` for a URL that libpq does not read. The
 ///          message shows nothing that may be a password.

@@ -10,6 +10,7 @@
 
 #include <libpq-fe.h>
 
+#include "inbox/postgres/address.hpp"
 #include "inbox/postgres/endpoints.hpp"
 #include "inbox/values/error.hpp"
 #include "inbox/values/time.hpp"
@@ -47,6 +48,11 @@ public:
   /// @param timeout for each address, unless the parameters have a
   ///        `connect_timeout`. It does not bound the resolver of host names.
   expected<void> open(const parameter_list& parameters, duration timeout);
+
+  /// Connects to a server with its current password.
+  /// @param defaults parameters that the URL may override.
+  expected<void> open(const address& server, duration timeout,
+                      parameter_list defaults = {});
 
   /// The connection for calls of libpq; null before `open`.
   PGconn* raw() const noexcept { return conn_.get(); }
@@ -102,6 +108,10 @@ public:
   /// Why a call of libpq's failed. Marks the link as lost.
   tl::unexpected<failure> broken();
 
+  /// Whether the database has Citus; `set_up` finds that out.
+  bool is_citus() const noexcept { return is_citus_; }
+  void set_citus(bool is_so) noexcept { is_citus_ = is_so; }
+
 private:
   struct finish {
     void operator()(PGconn* c) const noexcept { PQfinish(c); }
@@ -124,6 +134,7 @@ private:
   std::vector<std::string> secrets_;
   std::optional<failure> lost_;
   bool expects_time_outs_ = false;
+  bool is_citus_ = false;
   std::atomic<bool> is_lost_{false};
   std::atomic<bool> interrupted_{false};
   int wake_ = -1; ///< an eventfd by which `interrupt` ends waits

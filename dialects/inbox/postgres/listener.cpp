@@ -25,12 +25,11 @@ listener::listener(address where, session_settings settings)
 }
 
 expected<void> listener::open(std::span<const std::string> channels) {
-  for (const auto& secret : where_.secrets)
-    session_.on.hide(secret);
-  auto with = parameters_of(where_);
   // Ends a connection whose other end is dead and acknowledges nothing.
-  with.insert(with.begin(), {"tcp_user_timeout", "20000"});
-  if (auto in = session_.on.open(with, session_.settings.connect_timeout); !in)
+  const parameter_list defaults{{"tcp_user_timeout", "20000"}};
+  if (auto in = session_.on.open(where_, session_.settings.connect_timeout,
+                                 defaults);
+      !in)
     return tl::make_unexpected(sql::not_opened(in.error(), where_.description));
   if (auto ready = set_up(session_, false); !ready)
     return tl::make_unexpected(ready.error());

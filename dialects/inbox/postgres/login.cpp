@@ -47,6 +47,18 @@ std::vector<endpoint> untried_endpoints(PGconn* failed, const failure& why) {
 
 } // namespace
 
+expected<void> link::open(const address& server, duration timeout,
+                          parameter_list defaults) {
+  for (const auto& secret : server.secrets)
+    hide(secret);
+  auto parameters = parameters_of(server);
+  parameters.insert(parameters.begin(), defaults.begin(), defaults.end());
+  return server.login.attempt({}, [&](const std::string& password) {
+    parameters.emplace_back("password", password); // ignored if it is empty
+    return open(parameters, timeout);
+  });
+}
+
 expected<void> link::open(const parameter_list& parameters, duration timeout) {
   auto done = reach(parameters, timeout).and_then([&] {
     return prefer_primary(parameters, timeout);

@@ -5,6 +5,7 @@
 #include "inbox/statements/driver.hpp"
 #include "inbox/statements/pool.hpp"
 #include "inbox/table/own_dialect.hpp"
+#include "inbox/values/password.hpp"
 
 /// PostgreSQL, over libpqxx.
 namespace inbox::postgres {
@@ -23,6 +24,8 @@ struct pool_settings {
   /// lock form and the lease form. The advisory form is refused at start, and
   /// `listen_notify` here.
   bool prepared_statements = true;
+  /// Supplies the password of each new connection, in place of the URL's.
+  password_source password{};
 };
 
 /// A Postgres database by its URL, as libpq reads it:

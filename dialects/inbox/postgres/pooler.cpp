@@ -48,9 +48,7 @@ expected<pooler> find_pooler(link& on, const address& where, duration timeout) {
   if (*process == PQbackendPID(on.raw()))
     return pooler::none;
   link other;
-  for (const auto& secret : where.secrets)
-    other.hide(secret);
-  if (auto in = other.open(parameters_of(where), timeout); !in)
+  if (auto in = other.open(where, timeout); !in)
     return tl::make_unexpected(in.error());
   const auto until = within(timeout);
   for (int look = 0; look < looks; ++look) {

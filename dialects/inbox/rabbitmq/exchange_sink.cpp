@@ -27,7 +27,9 @@ public:
       if (!done.outcome && !done.has_culprit) {
         std::ranges::fill(
           rest, send_result{.status = send_status::unavailable,
-                            .reason = done.outcome.error().message()});
+                            .reason = done.outcome.error().message(),
+                            .is_login_refused = done.outcome.error().code()
+                                                == errc::login_refused});
         break;
       }
     }

@@ -177,6 +177,10 @@ public:
   virtual expected<std::shared_ptr<void>>
   subscribe(std::span<const shared_statements> queues,
             const std::function<void(const std::string& name)>& wake) const;
+
+  /// How long every login has been refused; zero if logins are not being
+  /// refused. An unreachable server does not count.
+  virtual duration logins_refused_for() const { return {}; }
 };
 
 } // namespace inbox

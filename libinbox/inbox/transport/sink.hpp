@@ -26,6 +26,8 @@ struct send_result {
   send_status status = send_status::unknown; ///< what became of it
   std::string reason{};   ///< why it was not confirmed; never a credential
   duration retry_after{}; ///< the shortest wait that the broker asked for
+  /// The broker refused the login. A series of these fails the liveness check.
+  bool is_login_refused = false;
 };
 
 /// Sends batches of messages to a broker. Derive from it to add a transport.

@@ -32,6 +32,7 @@ CAF_TEST(flags override the file and the file overrides the program) {
   const config host{R"(inbox {
       url = "sqlite:shop.db"
       pool = 3
+      password_file = "no-such-secret"
       prepared_statements = false
       queue {
         orders {
@@ -46,6 +47,8 @@ CAF_TEST(flags override the file and the file overrides the program) {
                     {"--inbox.queue.orders.workers=6",
                      "--inbox.queue.mails_eu.timeout=5s", "--inbox.wal"}};
   const auto database = unbox(host.options.database());
+  CAF_CHECK(database.password().error().message().find("no-such-secret")
+            != std::string::npos);
   CAF_CHECK_EQUAL(database.url, "sqlite:shop.db");
   CAF_CHECK_EQUAL(database.pool, 3U);
   CAF_CHECK(!database.prepared_statements && database.wal);

@@ -37,6 +37,9 @@ public:
   bool has_one_writer() const noexcept override {
     return inner_->has_one_writer();
   }
+  duration logins_refused_for() const override {
+    return inner_->logins_refused_for();
+  }
 
 private:
   shared_database inner_;

@@ -122,7 +122,9 @@ void page_routes::add_overviews(page_server& server) {
   server.get("/api/processes", [this](const page_request&) {
     return questions_.read([this](admin& api) { return processes(api); });
   });
-  server.probe("/health/live", [] { return true; });
+  server.probe("/health/live", [this] {
+    return questions_.logins_refused_for() <= settings_.refused_login_limit;
+  });
   server.probe("/health/ready", [this] { return history_.is_connected(); });
   server.get("/api/outbox", [this](const page_request& request) {
     return outbox(request.parameter("name"));

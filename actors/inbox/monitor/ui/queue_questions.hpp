@@ -18,6 +18,10 @@ public:
   queue_questions(pool over, const look_loop& connections)
     : over_{std::move(over)}, connections_{connections} {}
 
+  duration logins_refused_for() const {
+    return (*over_.to)->logins_refused_for();
+  }
+
   /// Up to a hundred rows of a state.
   /// @param state "ready", "in-work", "delayed", "processed" or "dead"
   /// @returns `errc::invalid_setting` for another one.

@@ -40,7 +40,7 @@ CAF_TEST(each refusal names file and line and what to do) {
      "standard_table, queue"},
     {"[database]\nulr = \"x\"\n", errc::invalid_config,
      "jobs.toml:2: [database] unknown key \"ulr\"; legal keys: url, pool, "
-     "listen_notify, prepared_statements, wal"},
+     "listen_notify, prepared_statements, wal, password_file"},
     {"[!]\n", errc::invalid_config, "jobs.toml:1: not readable as TOML"},
     {"\u0436 = 1\n", errc::invalid_config, "jobs.toml:1: not readable as TOML"},
     {"a = \"\"\"\\\n \u00e9\"\"\"\n", errc::invalid_config,
