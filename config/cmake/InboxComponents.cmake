@@ -75,6 +75,12 @@ macro(inbox_find_dependencies)
   inbox_settle_component(INBOX_SQLITE sqlite SQLiteCpp libsqlitecpp-dev
     -lSQLiteCpp sqlite3)
   inbox_settle_component(INBOX_REDIS redis Hiredis libhiredis-dev hiredis)
+  if(INBOX_REDIS AND HIREDIS_HAS_TLS)
+    set_property(GLOBAL APPEND PROPERTY INBOX_PKG_CONFIG_redis -lhiredis_ssl openssl)
+    set_property(GLOBAL APPEND PROPERTY INBOX_DEBIAN_PACKAGES libssl-dev)
+  elseif(INBOX_REDIS)
+    message(STATUS "inbox: hiredis_ssl or OpenSSL was not found, so rediss:// is refused")
+  endif()
   inbox_settle_component(INBOX_NATS nats Nats libnats-dev libnats)
   inbox_settle_component(INBOX_RABBITMQ rabbitmq Rabbitmq librabbitmq-dev
     librabbitmq)

@@ -31,6 +31,7 @@ Serves and operates queues and outboxes that a service keeps in its own tables
 of PostgreSQL, MariaDB, MySQL or SQLite, with any program as the handler.")
 
   get_property(needed GLOBAL PROPERTY INBOX_DEBIAN_PACKAGES)
+  list(REMOVE_DUPLICATES needed)
   list(JOIN needed ", " needed)
   set(CPACK_DEBIAN_LIBINBOX-DEV_PACKAGE_NAME libinbox-dev)
   set(CPACK_DEBIAN_LIBINBOX-DEV_PACKAGE_SECTION libdevel)

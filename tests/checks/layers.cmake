@@ -73,7 +73,7 @@ layer(dialects/inbox/sqlite "${core};sql;sqlite"
   "${core_foreign}|${posix}|^SQLiteCpp/|^sqlite3\\.h$")
 layer(dialects/inbox/memory "${core};memory" "${core_foreign}")
 layer(dialects/inbox/redis "${core};memory;redis"
-  "${core_foreign}|${posix}|^hiredis/")
+  "${core_foreign}|${posix}|^(hiredis|openssl)/")
 layer(dialects/inbox/nats "${core};nats" "${core_foreign}|${posix}|^nats/")
 layer(dialects/inbox/rabbitmq "${core};rabbitmq"
   "${core_foreign}|${posix}|^amqp[a-z_]*\\.h$|^rabbitmq-c/")

@@ -8,6 +8,10 @@ foreach(transport IN ITEMS rabbitmq kafka http)
     list(APPEND libraries inbox::${transport})
   endif()
 endforeach()
+if(TARGET inbox_redis)
+  list(APPEND sources rediss_test.cpp)
+  list(APPEND libraries inbox::redis)
+endif()
 inbox_test_program(transport_tests SOURCES ${sources} LINK ${libraries})
 target_compile_definitions(transport_tests PRIVATE
   INBOX_BROKER_SCRIPTS="${PROJECT_SOURCE_DIR}/tests/support/brokers")
@@ -28,6 +32,10 @@ foreach(transport IN ITEMS redis nats rabbitmq kafka http)
 endforeach()
 inbox_long_tests(110 transport_kafka)
 inbox_long_tests(30 transport_nats transport_rabbitmq)
+
+if(TARGET inbox_redis AND TARGET inboxctl AND INBOX_SQLITE)
+  include(redis_tls.cmake)
+endif()
 
 if(TARGET inbox_rabbitmq AND NOT INBOX_SANITIZE)
   add_test(NAME transport_rabbitmq_4

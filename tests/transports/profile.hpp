@@ -18,7 +18,7 @@ struct transport_profile {
   /// URL options under which missing topics and oversized payloads fail.
   std::string strict_options{};
   /// The URL option that names the trusted certificate. It is empty if the
-  /// client has no TLS.
+  /// test broker has no TLS.
   std::string ca_option = "ca_file";
   /// Whether the test broker can ask for a password and serve TLS.
   bool has_secure_mode = true;

@@ -14,6 +14,8 @@ std::vector<transport_profile> all_profiles() {
     {.name = "redis",
      .strict_options = "create_streams=false&max_message_bytes=1048576",
      .ca_option = ""},
+    {.name = "rediss",
+     .strict_options = "create_streams=false&max_message_bytes=1048576"},
     {.name = "nats"},
     {.name = "rabbitmq"},
     {.name = "kafka", .has_secure_mode = false},

@@ -4,6 +4,7 @@
 #include <charconv>
 #include <optional>
 
+#include "inbox/redis/tls.hpp"
 #include "inbox/values/hex.hpp"
 
 namespace inbox::redis {
@@ -88,44 +89,70 @@ expected<void> read_place(std::string_view text, address& into) {
   });
 }
 
-expected<void> read_setting(std::string_view text, address& into) {
-  const auto [name, value] = split(text, '=');
-  auto path = decode_url_part(value.value_or(""));
-  if (name != "socket" || !path || path->empty())
-    return unreadable("a setting other than the path of a socket");
-  into.socket = std::move(*path);
-  into.host.clear();
+std::string* path_option(std::string_view name, address& server) {
+  return name == "socket"      ? &server.socket
+         : name == "ca_file"   ? &server.ca_file
+         : name == "cert_file" ? &server.cert_file
+         : name == "key_file"  ? &server.key_file
+                               : nullptr;
+}
+
+expected<void> read_paths(std::optional<std::string_view> query,
+                          bool has_other_options, address& into) {
+  for (; query; query = split(*query, '&').after) {
+    const auto [name, value] = split(split(*query, '&').before, '=');
+    auto* target = path_option(decode_url_part(name).value_or(""), into);
+    auto path = decode_url_part(value.value_or("")).value_or("");
+    if (target && !path.empty())
+      *target = std::move(path);
+    else if (!has_other_options)
+      return unreadable("a setting other than the path of a socket, ca_file, "
+                        "cert_file or key_file");
+  }
+  if (!into.socket.empty())
+    into.host.clear();
   return {};
+}
+
+expected<void> check_tls_options(const address& server) {
+  if (server.cert_file.empty() != server.key_file.empty())
+    return refuse(
+      errc::unknown_database,
+      "the Redis URL needs both cert_file and key_file, or neither");
+  if (!server.uses_tls && !(server.ca_file + server.cert_file).empty())
+    return refuse(errc::unknown_database,
+                  "the Redis URL names a certificate, but redis:// does not "
+                  "use TLS; write rediss://");
+  if (server.uses_tls && !server.socket.empty())
+    return refuse(errc::unknown_database,
+                  "Redis has no TLS on a local socket; write redis://");
+  return server.uses_tls ? tls_channel::check_support() : expected<void>{};
 }
 
 } // namespace
 
-expected<address> read_address(std::string_view url) {
+expected<address> read_address(std::string_view url, bool has_other_options) {
   const auto [scheme, rest] = split(url, ':');
-  if (scheme == "rediss")
+  if ((scheme != "redis" && scheme != "rediss") || !rest)
     return refuse(errc::unknown_database,
-                  "rediss:// is not supported, because the Redis client has no "
-                  "TLS; use redis:// through a local TLS proxy");
-  if (scheme != "redis" || !rest)
-    return refuse(errc::unknown_database,
-                  "not a Redis URL; it must start with redis://");
+                  "not a Redis URL; it must start with redis:// or rediss://");
   auto [place, setting] = split(*rest, '?');
   if (place.starts_with("//"))
     place.remove_prefix(2);
   else if (!place.empty())
     return unreadable("no // before its host");
   address a;
+  a.uses_tls = scheme == "rediss";
   if (auto read = read_place(place, a); !read)
     return tl::make_unexpected(read.error());
-  if (setting)
-    if (auto read = read_setting(*setting, a); !read)
-      return tl::make_unexpected(read.error());
+  if (auto read = read_paths(setting, has_other_options, a); !read)
+    return tl::make_unexpected(read.error());
   if (a.host.empty() && a.socket.empty())
     return unreadable("no host");
   a.description = a.socket.empty()
                     ? "redis at " + a.host + ":" + std::to_string(a.port)
                     : "redis at a local socket";
-  return a;
+  return check_tls_options(a).map([&a] { return std::move(a); });
 }
 
 } // namespace inbox::redis

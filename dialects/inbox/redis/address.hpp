@@ -1,10 +1,12 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 
 #include "inbox/values/error.hpp"
+#include "inbox/values/login_refusals.hpp"
 
 namespace inbox::redis {
 
@@ -17,13 +19,22 @@ struct address {
   std::string socket;      ///< a path; empty for TCP
   std::string description; ///< "redis at db:6379" (C-117)
   std::uint32_t database = 0;
+  bool uses_tls = false;
+  std::string ca_file{};   ///< empty for the system's authorities
+  std::string cert_file{}; ///< the client certificate, if any
+  std::string key_file{};  ///< its private key
+  /// Shared by all connections to this server.
+  std::shared_ptr<login_refusals> refusals = std::make_shared<login_refusals>();
 };
 
 /// Reads `redis://user:password@host:port/number`, where all but the host may
 /// be missing, or `redis:?socket=/path`. The number of a database applies
 /// to streams only: Pub/Sub channels are shared by the whole server.
+/// `rediss://` uses TLS, and takes `ca_file`, `cert_file` and `key_file`.
+/// @param has_other_options whether the caller checks for unknown options.
 /// @returns `errc::unknown_database` for anything else. The message shows
 ///          nothing that may be a password.
-expected<address> read_address(std::string_view url);
+expected<address> read_address(std::string_view url,
+                               bool has_other_options = false);
 
 } // namespace inbox::redis

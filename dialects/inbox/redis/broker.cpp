@@ -39,6 +39,9 @@ public:
   const std::string& description() const noexcept override {
     return where_.description;
   }
+  duration logins_refused_for() const override {
+    return where_.refusals->refused_for(instant::clock::now());
+  }
   const table* messages() const noexcept override {
     return &memory::messages();
   }

@@ -41,6 +41,7 @@ struct broker_settings {
 class broker {
 public:
   /// @param url `redis://user:password@host:port` or `redis:?socket=/path`.
+  ///        `rediss://` uses TLS, with `ca_file`, `cert_file` and `key_file`.
   ///        What cannot be read is refused by whoever uses the broker, with
   ///        `errc::unknown_database`.
   explicit broker(std::string_view url, broker_settings settings = {});

@@ -55,13 +55,19 @@ expected<link> link::open(const address& to, instant until, int wake) {
   link l{wake};
   const auto in = l.connect(to, until).and_then(
     [&] { return l.log_in(to, until); });
+  to.refusals->record(in, instant::clock::now());
   if (in)
     return l;
   const auto& why = in.error();
   if (why.code() == errc::closed || why.code() == errc::login_refused)
     return tl::make_unexpected(why);
-  return refuse(errc::connect,
-                to.description + " cannot be reached: " + why.message());
+  auto text = to.description + " cannot be reached: " + why.message();
+  // A server that expects another protocol is silent, or only disconnects.
+  if (to.uses_tls && why.code() != errc::connect)
+    text += "; check that the port serves TLS, and whether it needs cert_file";
+  else if (why.code() == errc::connection_lost && to.socket.empty())
+    text += "; if the server requires TLS, write rediss://";
+  return refuse(errc::connect, std::move(text));
 }
 
 expected<void> link::connect(const address& to, instant until) {
@@ -81,7 +87,12 @@ expected<void> link::connect(const address& to, instant until) {
   ::getsockopt(context_->fd, SOL_SOCKET, SO_ERROR, &error, &size);
   if (error != 0)
     return lose(errc::connect, text_of(error));
-  return {};
+  if (!to.uses_tls)
+    return {};
+  return tls_channel::start(*context_, to)
+    .map([this](std::unique_ptr<tls_channel> channel) {
+      tls_ = std::move(channel);
+    });
 }
 
 /// Asks for something in any case, since a server may take a connection and
@@ -124,21 +135,36 @@ expected<void> link::send(const std::vector<std::string_view>& words,
 }
 
 expected<void> link::send_encoded(std::string_view rest, instant until) {
-  while (!rest.empty()) {
-    const auto sent = ::send(context_->fd, rest.data(), rest.size(),
-                             MSG_NOSIGNAL | MSG_DONTWAIT);
-    if (sent >= 0)
-      rest.remove_prefix(static_cast<std::size_t>(sent));
-    else if (errno != EAGAIN && errno != EINTR)
-      return lose(errc::connection_lost, text_of(errno));
-    else if (auto ready = wait(POLLOUT, until); !ready)
+  for (;;) {
+    const auto events = tls_ ? tls_->write(rest) : write(rest);
+    if (!events)
+      return lose(events.error().code(), events.error().message());
+    if (rest.empty())
+      return {};
+    if (auto ready = wait(*events, until); !ready)
       return ready;
   }
+}
+
+/// @returns the events to wait for, if a part of `rest` is left.
+expected<short> link::write(std::string_view& rest) {
+  const auto sent = ::send(context_->fd, rest.data(), rest.size(),
+                           MSG_NOSIGNAL | MSG_DONTWAIT);
+  if (sent >= 0)
+    rest.remove_prefix(static_cast<std::size_t>(sent));
+  else if (errno != EAGAIN && errno != EINTR)
+    return refuse(errc::connection_lost, text_of(errno));
+  return short{POLLOUT};
+}
+
+expected<void> link::read() {
+  if (redisBufferRead(context_.get()) != REDIS_OK)
+    return refuse(errc::connection_lost, context_->errstr);
   return {};
 }
 
-expected<reply> link::receive(instant until) {
-  for (;;) {
+expected<reply> link::receive(instant until, std::size_t max_bytes) {
+  for (std::size_t bytes = 0;;) {
     void* next = nullptr;
     if (redisGetReplyFromReader(context_.get(), &next) != REDIS_OK)
       return lose(errc::connection_lost, context_->errstr);
@@ -147,10 +173,14 @@ expected<reply> link::receive(instant until) {
         return refusal_of({said->str, static_cast<std::size_t>(said->len)});
       return said;
     }
+    if (bytes > max_bytes)
+      return lose(errc::too_large, "the reply is too long");
+    const auto buffered = context_->reader->len;
     if (auto ready = wait(POLLIN, until); !ready)
       return tl::make_unexpected(ready.error());
-    if (redisBufferRead(context_.get()) != REDIS_OK)
-      return lose(errc::connection_lost, context_->errstr);
+    if (auto done = tls_ ? tls_->read() : read(); !done)
+      return lose(errc::connection_lost, done.error().message());
+    bytes += context_->reader->len - buffered;
   }
 }
 
@@ -170,6 +200,7 @@ expected<void> link::wait(short events, instant until) {
 }
 
 tl::unexpected<failure> link::lose(errc code, std::string why) {
+  tls_.reset();
   context_.reset();
   return refuse(code, std::move(why));
 }

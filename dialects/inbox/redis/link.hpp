@@ -6,6 +6,7 @@
 #include <hiredis/hiredis.h>
 
 #include "inbox/redis/address.hpp"
+#include "inbox/redis/tls.hpp"
 #include "inbox/values/time.hpp"
 
 namespace inbox::redis {
@@ -39,8 +40,10 @@ public:
   expected<void> send_encoded(std::string_view rest, instant until);
 
   /// The next thing that the server says.
+  /// @param max_bytes a longer reply ends the connection with
+  /// `errc::too_large`.
   /// @returns as `send`; `errc::statement` when it is a refusal.
-  expected<reply> receive(instant until);
+  expected<reply> receive(instant until, std::size_t max_bytes = SIZE_MAX);
 
   /// Whether the connection is of no more use: closed by either side, or with
   /// something in it that nobody asked for. Only between command and answer.
@@ -54,10 +57,13 @@ private:
   explicit link(int wake) : wake_{wake} {}
   expected<void> connect(const address& to, instant until);
   expected<void> log_in(const address& to, instant until);
+  expected<short> write(std::string_view& rest);
+  expected<void> read();
   expected<void> wait(short events, instant until);
   tl::unexpected<failure> lose(errc code, std::string why);
 
   std::unique_ptr<redisContext, close> context_;
+  std::unique_ptr<tls_channel> tls_; ///< null without TLS
   int wake_;
 };
 

@@ -82,9 +82,11 @@ private:
                                    const std::stop_token& stop) const {
     const auto interruption = connection.interrupt_on(stop);
     if (auto ready = connection.connect(target_.server, deadline()); !ready)
-      return std::vector<send_result>(batch.size(),
-                                      {.status = send_status::unavailable,
-                                       .reason = ready.error().message()});
+      return std::vector<send_result>(
+        batch.size(),
+        {.status = send_status::unavailable,
+         .reason = ready.error().message(),
+         .is_login_refused = ready.error().code() == errc::login_refused});
     std::vector<send_result> results(batch.size());
     const auto until = deadline();
     auto intact = connection.wire().send_encoded(pipeline_of(batch, results),

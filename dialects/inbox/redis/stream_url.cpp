@@ -33,7 +33,8 @@ expected<void> read_options(const broker_url& url, stream_url& into) {
     return invalid_option("create_streams", "true or false");
   into.create_streams = create == "true";
   return url
-    .allow_only({"socket", "create_streams", "max_length", "max_message_bytes"})
+    .allow_only({"socket", "create_streams", "max_length", "max_message_bytes",
+                 "ca_file", "cert_file", "key_file"})
     .and_then([&] { return read_count(url, "max_length", into.max_length); })
     .and_then([&] {
       return read_count(url, "max_message_bytes", into.max_message_bytes);
@@ -50,14 +51,10 @@ expected<stream_url> read_stream_url(std::string_view url) {
   const auto parts = broker_url::parse(text);
   if (!parts)
     return tl::make_unexpected(parts.error());
-  // `read_address` knows no other option, and needs a socket without a host.
-  const auto socket = parts->option("socket");
-  auto server = read_address(
-    parts->scheme + text.substr(0, text.find('?')).substr(parts->scheme.size())
-    + (socket.empty() ? "" : "?socket=-"));
+  auto server = read_address(parts->scheme + text.substr(parts->scheme.size()),
+                             true);
   if (!server)
     return refuse(errc::invalid_setting, server.error().message());
-  server->socket = socket;
   stream_url result{.server = std::move(*server)};
   return read_options(*parts, result).map([&] { return result; });
 }

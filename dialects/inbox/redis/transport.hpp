@@ -11,8 +11,9 @@ namespace inbox::redis {
 /// Appends each message to the Redis stream of its name.
 /// @param url `redis://user:password@host:6379/database`. The options are
 ///        `socket`, `create_streams`, `max_length` and `max_message_bytes`.
-/// @returns `errc::invalid_setting` for an invalid URL, and for `rediss://`:
-///          this transport has no TLS.
+///        `rediss://` uses TLS, and adds `ca_file`, `cert_file` and `key_file`.
+/// @returns `errc::invalid_setting` for an invalid URL, and for `rediss://` if
+///          the library was built with a hiredis that has no TLS.
 expected<shared_sink> make_sink(std::string_view url,
                                 const sink_settings& settings = {});
 

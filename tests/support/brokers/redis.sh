@@ -1,9 +1,11 @@
 #!/usr/bin/env bash
 # A Redis server for tests of Redis Streams; see common.sh. Beside the common
-# verbs, `cli DIR COMMAND...` runs redis-cli.
+# verbs, `cli DIR COMMAND...` runs redis-cli. rediss.sh adds TLS.
 set -euo pipefail
 # shellcheck source=tests/support/brokers/common.sh
 source "$(dirname "$0")/common.sh"
+
+tls=${INBOX_TEST_REDIS_TLS:+s}
 
 # Redis writes the append-only file before it replies, so a confirmed entry
 # survives SIGKILL without fsync.
@@ -16,17 +18,30 @@ save ""
 appendonly yes
 ${secure:+requirepass $password}
 CONF
+  [[ -n $tls ]] || return 0
+  make_certificate
+  cat >>"$dir/conf" <<CONF
+port 0
+tls-port $port
+tls-cert-file "$dir/cert.pem"
+tls-key-file "$dir/key.pem"
+tls-ca-cert-file "$dir/cert.pem"
+tls-auth-clients no
+CONF
 }
 
 launch() { exec redis-server "$dir/conf"; }
 
 cli() {
-  redis-cli -h 127.0.0.1 -p "$port" ${secure:+--no-auth-warning -a "$password"} "$@"
+  redis-cli -h 127.0.0.1 -p "$port" ${secure:+--no-auth-warning -a "$password"} \
+    ${tls:+--tls --insecure --cert "$dir/cert.pem" --key "$dir/key.pem"} "$@"
 }
 
 answers() { [[ $(cli PING) == PONG ]]; }
 
-url() { echo "redis://${secure:+default:$password@}127.0.0.1:$port"; }
+url() {
+  echo "redis$tls://${secure:+default:$password@}127.0.0.1:$port${tls:+?ca_file=$dir/cert.pem}"
+}
 
 # Only XGROUP CREATE makes an empty stream.
 topic() {
@@ -35,6 +50,7 @@ topic() {
 }
 
 if [[ ${1:-} == cli ]]; then
+  dir=$2
   read -r port secure <"$2/port"
   cli "${@:3}"
 else

@@ -37,6 +37,15 @@ CAF_TEST(a URL says where the server is and who logs in) {
   }
 }
 
+CAF_TEST(TLS is refused with the reason unless hiredis has it) {
+  const auto server = read_address("rediss://db");
+#ifdef INBOX_HIREDIS_HAS_TLS
+  CAF_CHECK(unbox(server).uses_tls);
+#else
+  CAF_CHECK(refusal(server).message().find("hiredis_ssl") != std::string::npos);
+#endif
+}
+
 CAF_TEST(a description holds no credential and no path - C-117) {
   CAF_CHECK_EQUAL(unbox(read_address("redis://me:s3cret@db:1")).description,
                   "redis at db:1");
@@ -52,7 +61,9 @@ CAF_TEST(what is no URL of a server is refused without a password in the words) 
     "redis://",
     "redis://me:s3cret@",
     "redis:me:s3cret@db",
-    "rediss://me:s3cret@db",
+    "rediss://me:s3cret@db?socket=/s",
+    "rediss://me:s3cret@db?cert_file=c",
+    "redis://me:s3cret@db?ca_file=c",
     "mysql://me:s3cret@db",
     "redis://me:s3cret@db:x",
     "redis://me:s3cret@db:",
