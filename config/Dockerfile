@@ -6,7 +6,7 @@
 #
 # An image with programs of your own starts FROM this one.
 
-FROM debian:bookworm AS build
+FROM debian:trixie AS build
 WORKDIR /source
 COPY config/packages config/packages
 RUN config/packages/install build
@@ -20,26 +20,26 @@ RUN cmake -S . -B /build -G Ninja -DCMAKE_BUILD_TYPE=Release -DINBOX_TESTS=OFF \
   && cmake --build /build --target inboxctl \
   && DESTDIR=/made cmake --install /build --component inboxctl --strip
 
-FROM debian:bookworm-slim
+FROM debian:trixie-slim
 RUN apt-get update \
   && apt-get install -y --no-install-recommends \
     ca-certificates \
-    libcaf-core0.17 \
-    libcaf-io0.17 \
-    libcaf-openssl0.17 \
-    libcpp-httplib0.11 \
-    libcurl4 \
+    libcaf-core0.17t64 \
+    libcaf-io0.17t64 \
+    libcaf-openssl0.17t64 \
+    libcpp-httplib0.18 \
+    libcurl4t64 \
     libdate-tz3 \
-    libfmt9 \
-    libhiredis0.14 \
-    libmysqlcppconn7v5 \
-    libnats3.4 \
+    libfmt10 \
+    libhiredis1.1.0 \
+    libmysqlcppconn7t64 \
+    libnats3.10 \
     libpq5 \
-    libpqxx-6.4 \
+    libpqxx-7.10 \
     librabbitmq4 \
     librdkafka1 \
     libsqlite3-0 \
-    libssl3 \
+    libssl3t64 \
   && rm -rf /var/lib/apt/lists/* \
   && useradd --uid 10001 --home-dir /srv inboxctl \
   && chown inboxctl /srv

@@ -49,18 +49,20 @@ needed_packages() {
 }
 
 installed_packages() {
-  sed -n '/^FROM debian:bookworm-slim/,$ s/^    \([a-z0-9.+-]*\) \\$/\1/p' \
+  sed -n '/^FROM debian:.*-slim/,$ s/^    \([a-z0-9.+-]*\) \\$/\1/p' \
     config/Dockerfile | grep -vx ca-certificates
 }
 
-# Another Debian than the Dockerfile's names some of them another way.
+# Another Debian than the Dockerfile's has other versions in their names.
 check_packages() {
+  local normalize=
   grep -q "^FROM debian:$(. /etc/os-release; echo "$VERSION_CODENAME")-slim" \
-    config/Dockerfile || return 0
+    config/Dockerfile || normalize='s/-\?[0-9].*//'
   # A build with its own CAF does not need Debian's.
   local unused='^$'
   [[ $(needed_packages) == *libcaf-* ]] || unused='^libcaf-'
-  diff <(installed_packages | grep -v "$unused") <(needed_packages) \
+  diff <(installed_packages | grep -v "$unused" | sed "$normalize") \
+    <(needed_packages | sed "$normalize") \
     || complain "the packages above: < config/Dockerfile has, > inboxctl needs"
 }
 
