@@ -59,10 +59,10 @@ expected<lines> check_there(std::span<const described_table> tables,
   const auto over = pool(from.url, *settings);
   if (!over.to)
     return tl::make_unexpected(over.to.error());
-  const auto& speaks = (*over.to)->speaks();
   const auto on = (*over.to)->connect();
   if (const auto opened = on->open(); !opened)
     return tl::make_unexpected(opened.error());
+  const auto& speaks = (*over.to)->speaks();
   lines wrong;
   saved_tables seen{std::string{speaks.name()}, {}};
   for (const auto& [by, of] : tables)
