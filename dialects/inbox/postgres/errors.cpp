@@ -186,9 +186,12 @@ bool is_fatal(const PGresult* refused) noexcept {
 }
 
 bool is_node_lost(const PGresult* refused) noexcept {
+  // These functions of Citus report it as an internal error.
+  const auto source = field(refused, PG_DIAG_SOURCE_FUNCTION);
   return classify(field(refused, PG_DIAG_SQLSTATE)) == errc::connection_lost
-         || field(refused, PG_DIAG_SOURCE_FUNCTION)
-              == "ErrorIfPostCommitFailedShardPlacements";
+         || source == "ErrorIfPostCommitFailedShardPlacements"
+         || source == "CheckRemoteTransactionsHealth"
+         || source == "MarkRemoteTransactionFailed";
 }
 
 bool is_stale(const PGresult* refused) noexcept {

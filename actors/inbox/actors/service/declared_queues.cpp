@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "inbox/actors/service/startup.hpp"
+#include "inbox/statements/sharded_schemas.hpp"
 #include "inbox/workflow/job_channel.hpp"
 
 namespace inbox::actors {
@@ -71,9 +72,9 @@ void declared_queues::add(expected<subscription> queue, handler_target target) {
   job_channel::install(*queue);
   auto& served = as_served_.emplace_back(*queue);
   if (const auto first = find(queue->name);
-      first && queue->description.has(column_role::group)
-      && (*first)->description.name() != queue->description.name()) {
-    served.settings.group = queue->group();
+      first && (*first)->description.name() != queue->description.name()) {
+    if (queue->description.has(column_role::group))
+      served.settings.group = queue->group();
     served.name = name_with_table(*queue);
   }
   queues_.push_back({std::move(*queue), std::move(target)});
@@ -91,10 +92,14 @@ std::string declared_queues::served_name(const subscription& queue) const {
   const auto& table = queue.description.name();
   if (!first || (*first)->description.name() == table)
     return queue.name;
-  // A table without a schema may be another spelling of the served one.
-  const auto& schema = (*first)->description.name().schema();
-  const bool is_elsewhere = !schema.empty() && !table.schema().empty()
-                            && schema != table.schema();
+  // A table without a schema may be another spelling of the served one. Among
+  // shards, that guess could give a job to another tenant.
+  const auto& served = (*first)->description.name();
+  const bool is_elsewhere = served.schema().empty() || table.schema().empty()
+                              ? pool_.to
+                                  && shard_of(**pool_.to, served)
+                                       != shard_of(**pool_.to, table)
+                              : served.schema() != table.schema();
   const auto name = name_with_table(queue);
   return is_elsewhere || find(name) ? name : queue.name;
 }
