@@ -46,13 +46,14 @@ inbox::handler noting(inbox::handler by, std::shared_ptr<left_records> in) {
 
 inbox::batch_handler noting(inbox::batch_handler by,
                             std::shared_ptr<left_records> in) {
-  return {[call = std::move(by.call), in = std::move(in)](auto rows,
-                                                          const auto& asked) {
+  by.call = [call = std::move(by.call), in = std::move(in)](auto rows,
+                                                            const auto& asked) {
     auto answers = call(rows, asked);
     for (std::size_t at = 0; at < answers.size(); ++at)
       in->note(*rows[at], answers[at]);
     return answers;
-  }};
+  };
+  return by;
 }
 
 } // namespace inboxctl

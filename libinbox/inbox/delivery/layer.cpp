@@ -124,11 +124,10 @@ handler wrap(const std::vector<handler_layer>& layers, handler to) {
 batch_handler wrap(const std::vector<handler_layer>& layers, batch_handler to) {
   if (layers.empty())
     return to;
-  const auto asks = to.asks;
-  return {[layers, to = std::move(to)](auto rows, const auto& signal) {
-            return passing_batch{layers, to, rows, signal}.run();
-          },
-          asks};
+  to.call = [layers, to](auto rows, const auto& signal) {
+    return passing_batch{layers, to, rows, signal}.run();
+  };
+  return to;
 }
 
 } // namespace inbox

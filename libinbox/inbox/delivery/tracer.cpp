@@ -80,22 +80,20 @@ handler traced(handler to, tracer by) {
 }
 
 batch_handler traced(batch_handler to, tracer by) {
-  const auto asks = to.asks;
-  return {
-    [to = std::move(to), by = std::move(by)](auto rows, const auto& signal) {
-      std::vector<row_trace> traces;
-      if (by || rows.size() == 1)
-        for (const auto& d : rows)
-          traces.emplace_back(by, *d);
-      std::optional<trace_scope> here;
-      if (rows.size() == 1)
-        here.emplace([&traces] { return traces.front().headers(); });
-      auto answers = to(rows, signal);
-      for (auto i = traces.size(); i-- > 0;)
-        traces[i].end(answers[i]);
-      return answers;
-    },
-    asks};
+  to.call = [to, by = std::move(by)](auto rows, const auto& signal) {
+    std::vector<row_trace> traces;
+    if (by || rows.size() == 1)
+      for (const auto& d : rows)
+        traces.emplace_back(by, *d);
+    std::optional<trace_scope> here;
+    if (rows.size() == 1)
+      here.emplace([&traces] { return traces.front().headers(); });
+    auto answers = to(rows, signal);
+    for (auto i = traces.size(); i-- > 0;)
+      traces[i].end(answers[i]);
+    return answers;
+  };
+  return to;
 }
 
 expected<void> detail::trace_step(const tracer& by, const delivery& job,
