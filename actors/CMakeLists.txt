@@ -105,7 +105,7 @@ inbox_library(actors
     inbox/actors/outbox/broker_link.cpp
     inbox/actors/outbox/message_id.cpp
     inbox/actors/outbox/send_policy.cpp
-    inbox/actors/outbox/send_policy_window.cpp
+    inbox/actors/outbox/send_window.cpp
     inbox/actors/outbox/record_message.cpp
     inbox/actors/locks/session_cursor.cpp
   HEADERS

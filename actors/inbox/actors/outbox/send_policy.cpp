@@ -35,7 +35,8 @@ constexpr std::size_t most_failing_messages = 10'000;
 send_policy::batch_id send_policy::add(std::span<const outgoing> messages,
                                        instant now) {
   if (batches_.empty())
-    period_.idle += now - std::min(now, std::max(last_finished_, resumes_at()));
+    window_.add_idle_time(
+      now - std::min(now, std::max(last_finished_, resumes_at())));
   return batches_.insert(
     batches_.end(), {.unsent = messages, .deadline = now + longest_turn_wait});
 }
@@ -94,12 +95,71 @@ bool send_policy::has_turn(const batch& waiting, instant now) const {
   return first == &waiting;
 }
 
+/// What is in flight, without the overdue parts, which probably hang. While the
+/// destination may be at fault, only a new message gets past a retry.
+send_policy::amount send_policy::load(bool is_retry, instant now) const {
+  const bool is_healthy = last_confirmed_ && !failing_since_;
+  amount total;
+  for (const auto& other : batches_) {
+    const auto& sent = other.in_flight;
+    if (!sent
+        || (now - sent->sent_at > window_.overdue_after()
+            && (is_healthy || sent->has_hanging
+                || (sent->is_retry && !is_retry))))
+      continue;
+    total.messages += static_cast<double>(sent->messages.size());
+    total.bytes += sent->bytes;
+  }
+  return total;
+}
+
+/// The first unsent messages that fit. One always fits an empty window.
+send_policy::part send_policy::fit(const batch& waiting, instant now) const {
+  part taken{.sent_at = now,
+             .load = load(have_failed(waiting.unsent), now),
+             .confirmed_before = confirmed_,
+             .is_probe = failing_since_.has_value()};
+  if (taken.is_probe && taken.load.messages > 0)
+    return taken;
+  const auto window = taken.is_probe ? static_cast<double>(waiting.probe_size)
+                                     : window_.messages();
+  // A sink may limit the parallel requests of a call, so all workers get some.
+  const auto share = taken.is_probe
+                       ? window
+                       : window / static_cast<double>(batches_.size());
+  std::size_t count = 0;
+  for (const auto& message : waiting.unsent) {
+    const auto bytes = static_cast<double>(message.payload.size());
+    const amount total{.messages = taken.load.messages + 1,
+                       .bytes = taken.load.bytes + bytes};
+    const bool fits = total.messages <= window && total.bytes <= window_.bytes()
+                      && static_cast<double>(count) < share;
+    if (window_.is_limited() && total.messages > 1 && !fits)
+      break;
+    if (count == 0)
+      taken.has_hanging = hangs(message);
+    else if (!taken.has_hanging && hangs(message))
+      break; // It may have to be skipped.
+    ++count;
+    taken.bytes += bytes;
+    taken.load = total;
+  }
+  taken.messages = waiting.unsent.first(count);
+  taken.is_retry = have_failed(taken.messages);
+  return taken;
+}
+
+void send_policy::pause(seconds length, instant now) {
+  paused_until_ = std::max(paused_until_,
+                           now + std::chrono::ceil<duration>(length));
+}
+
 void send_policy::on_results(batch_id id, std::span<const send_result> results,
                              instant now) {
   const auto sent = *std::exchange(id->in_flight, std::nullopt);
   const auto outcome = summarize(sent, results, now);
   const bool was_outage = is_outage_;
-  update_window(sent, outcome);
+  pause(window_.update(sent, outcome), now);
   update_outage(sent, outcome);
   for (std::size_t at = 0; at < results.size(); ++at) {
     auto& result = id->results.emplace_back(results[at]);
@@ -118,8 +178,9 @@ void send_policy::on_results(batch_id id, std::span<const send_result> results,
   const bool continues = is_outage_
                          && (was_outage ? sent.is_probe : !last_confirmed_)
                          && !outcome.is_timed_out
-                         && (ceiling_ >= 1
-                             || now - *failing_since_ > longest_pacing_pause)
+                         && (window_.ceiling() >= 1
+                             || now - *failing_since_
+                                  > send_window::longest_pacing_pause)
                          && outcome.pause == duration::zero();
   id->probe_size = continues ? 4 * results.size() : 1;
   if (is_outage_ && !continues)
@@ -147,11 +208,12 @@ send_policy::summarize(const part& sent, std::span<const send_result> results,
       ++outcome.refused;
     outcome.is_at_fault = outcome.is_at_fault && is_at_fault(sent.messages[at]);
   }
-  outcome.is_timed_out = has_window()
+  outcome.is_timed_out = window_.is_limited()
                          && outcome.elapsed > 0.9 * settings_.timeout;
   outcome.is_overdue = outcome.is_timed_out
-                       || outcome.elapsed > overdue_after();
-  outcome.has_stragglers = last_confirmed_ && outcome.elapsed > overdue_after()
+                       || outcome.elapsed > window_.overdue_after();
+  outcome.has_stragglers = last_confirmed_
+                           && outcome.elapsed > window_.overdue_after()
                            && outcome.confirmed > 0 && outcome.failed > 0
                            && outcome.failed <= 1 + (outcome.confirmed / 4);
   return outcome;
@@ -175,18 +237,18 @@ void send_policy::update_outage(const part& sent, const summary& outcome) {
   }
   // So few refusals in a row are likely even while the destination is up.
   const bool is_noise = !outcome.is_overdue
-                        && std::pow(noise_, failures_in_a_row_) > 0.1;
+                        && std::pow(window_.noise(), failures_in_a_row_) > 0.1;
   if (is_alive || ((outcome.is_at_fault || is_noise) && !failing_since_))
     return;
   failing_since_ = failing_since_.value_or(sent.sent_at);
-  const auto interval = latency_ / std::min(ceiling_, 1.0);
+  const auto interval = window_.latency() / std::min(window_.ceiling(), 1.0);
   const bool is_silent = !last_confirmed_
                          || now + outcome.pause - *last_confirmed_
                               > shortest_outage + (2 * interval);
-  is_outage_ = is_outage_ || !has_window()
+  is_outage_ = is_outage_ || !window_.is_limited()
                || (is_silent && load(false, now).messages == 0);
   const auto wait = std::max<seconds>({now - *failing_since_,
-                                       interval - (0.75 * latency_),
+                                       interval - (0.75 * window_.latency()),
                                        is_outage_ ? short_retry_wait : 5ms});
   probe_at_ = now
               + std::min(std::chrono::ceil<duration>(wait), long_retry_wait);
@@ -209,7 +271,7 @@ duration send_policy::record_failure(const outgoing& message, const part& sent,
   if (failing_since_)
     return short_retry_wait;
   const bool is_exception = outcome.failed <= 1 + (outcome.confirmed / 4)
-                            && affordable_share(sent, outcome) >= 1;
+                            && window_.affordable_share(sent, outcome) >= 1;
   known.hangs = outcome.is_overdue
                 && (outcome.has_stragglers || is_exception
                     || (is_repeat && was_overdue));

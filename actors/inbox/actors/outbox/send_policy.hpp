@@ -1,13 +1,12 @@
 #pragma once
 
 #include <algorithm>
-#include <limits>
 #include <list>
 #include <optional>
 #include <span>
 #include <unordered_map>
 
-#include "inbox/transport/sink.hpp"
+#include "inbox/actors/outbox/send_window.hpp"
 
 namespace inbox::actors {
 
@@ -28,22 +27,7 @@ public:
     bool stops_at_outage = false;
   };
 
-  struct amount {
-    double messages = 0;
-    double bytes = 0;
-  };
-
-  /// The messages of one call of the sink.
-  struct part {
-    std::span<const outgoing> messages{};
-    instant sent_at{};
-    double bytes = 0;
-    amount load{}; ///< all that was in flight at `sent_at`, with this part
-    std::uint64_t confirmed_before = 0;
-    bool is_probe = false;
-    bool is_retry = false;    ///< Each message has failed before.
-    bool has_hanging = false; ///< A message is known to hang.
-  };
+  using part = send_window::part;
 
   /// One worker's batch.
   struct batch {
@@ -62,7 +46,8 @@ public:
     std::optional<instant> wait_until{};
   };
 
-  explicit send_policy(settings options) : settings_{options} {}
+  explicit send_policy(settings options)
+    : settings_{options}, window_{options.timeout} {}
 
   /// @param messages outlive the call of `finish`.
   batch_id add(std::span<const outgoing> messages, instant now);
@@ -90,25 +75,9 @@ public:
   bool hangs(const outgoing& message) const;
 
 private:
-  using seconds = std::chrono::duration<double>;
-
-  static constexpr duration longest_pacing_pause = 30s;
-
-  /// The results of a part, counted.
-  struct summary {
-    instant now{};
-    seconds elapsed{};
-    double confirmed = 0;
-    double failed = 0;           ///< unavailable or unknown
-    double refused = 0;          ///< failed, without those that always do
-    double others_confirmed = 0; ///< in other parts, during this one
-    duration pause{};            ///< that the destination asked for
-    bool is_at_fault = true;     ///< each failed message
-    bool is_overdue = false;
-    bool is_timed_out = false;
-    /// A few messages failed, much later than the destination usually replies.
-    bool has_stragglers = false;
-  };
+  using amount = send_window::amount;
+  using seconds = send_window::seconds;
+  using summary = send_window::summary;
 
   struct failing_message {
     std::uint64_t confirmed_before = 0; ///< its first failure
@@ -117,19 +86,6 @@ private:
     bool hangs = false;
   };
 
-  /// What has happened since overload last lowered the ceiling.
-  struct period {
-    instant start{};
-    seconds length{}; ///< without `idle`, until the last result
-    double finished = 0;
-    seconds idle{}; ///< without any batch
-    double peak_load = 0;
-    double rounds = 0; ///< confirmed windows
-    seconds busy{};    ///< summed latencies of the confirmed messages
-    double excess_refusals = 0;
-  };
-
-  // send_policy.cpp: turns, outages and failing messages
   instant resumes_at() const { return std::max(paused_until_, probe_at_); }
   void skip_hanging(batch& waiting) const;
   bool has_turn(const batch& waiting, instant now) const;
@@ -140,24 +96,12 @@ private:
   void update_outage(const part& sent, const summary& outcome);
   duration record_failure(const outgoing& message, const part& sent,
                           const summary& outcome);
-
-  // send_policy_window.cpp
-  bool has_window() const { return settings_.timeout > duration::zero(); }
-  seconds overdue_after() const;
-  seconds late_after() const;
-  seconds target_latency() const;
   amount load(bool is_retry, instant now) const;
   part fit(const batch& waiting, instant now) const;
-  double affordable_share(const part& sent, const summary& outcome) const;
-  void update_window(const part& sent, const summary& outcome);
-  void grow(const part& sent, const summary& outcome);
-  void shrink(const part& sent, const summary& outcome);
-  void count_refusals(const part& sent, const summary& outcome);
-  void lower_ceiling(instant now);
-  void sample_noise(const part& sent, const summary& outcome);
   void pause(seconds length, instant now);
 
   settings settings_;
+  send_window window_;
   std::list<batch> batches_; ///< in the order of their turns
   instant last_finished_;
   std::uint64_t confirmed_ = 0;
@@ -170,20 +114,6 @@ private:
   bool is_outage_ = false;
   instant probe_at_;
   instant paused_until_; ///< for pacing, or because the destination asked
-
-  /// The window is the lower of `limit_`, which follows the latency, and
-  /// `ceiling_`, which remembers the last overload. A ceiling below one is the
-  /// share of the time in which one message is in flight.
-  amount limit_{.messages = 2, .bytes = 1 << 20};
-  double ceiling_ = std::numeric_limits<double>::infinity();
-  period period_;
-  double accepted_load_ = 0; ///< on average, before the last cut for refusals
-  double accepted_rate_ = 0; ///< in messages a second
-  seconds latency_{};        ///< of recent parts
-  seconds base_latency_{};   ///< without queueing
-  double calm_messages_ = 0; ///< recent samples for `noise_`
-  double calm_refusals_ = 0;
-  double noise_ = 0; ///< the share of refusals that load does not cause
 };
 
 /// Whether the destination has neither stored nor judged the message.

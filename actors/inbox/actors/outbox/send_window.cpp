@@ -1,9 +1,8 @@
-// The part of `send_policy` that sizes the window.
+#include "inbox/actors/outbox/send_window.hpp"
+
 #include <algorithm>
 #include <cmath>
 #include <utility>
-
-#include "inbox/actors/outbox/send_policy.hpp"
 
 namespace inbox::actors {
 
@@ -28,108 +27,58 @@ constexpr double noise_memory = 0.8;
 
 } // namespace
 
-send_policy::seconds send_policy::overdue_after() const {
+send_window::seconds send_window::overdue_after() const {
   return std::max<seconds>(500ms, 4 * latency_);
 }
 
 /// The time that even a lone message takes is no sign of overload.
-send_policy::seconds send_policy::target_latency() const {
-  return base_latency_ + ((settings_.timeout - base_latency_) / 3);
+send_window::seconds send_window::target_latency() const {
+  return base_latency_ + ((timeout_ - base_latency_) / 3);
 }
 
-send_policy::seconds send_policy::late_after() const {
-  return (target_latency() + settings_.timeout) / 2;
-}
-
-/// What is in flight, without the overdue parts, which probably hang. While the
-/// destination may be at fault, only a new message gets past a retry.
-send_policy::amount send_policy::load(bool is_retry, instant now) const {
-  const bool is_healthy = last_confirmed_ && !failing_since_;
-  amount total;
-  for (const auto& other : batches_) {
-    const auto& sent = other.in_flight;
-    if (!sent
-        || (now - sent->sent_at > overdue_after()
-            && (is_healthy || sent->has_hanging
-                || (sent->is_retry && !is_retry))))
-      continue;
-    total.messages += static_cast<double>(sent->messages.size());
-    total.bytes += sent->bytes;
-  }
-  return total;
-}
-
-/// The first unsent messages that fit. One always fits an empty window.
-send_policy::part send_policy::fit(const batch& waiting, instant now) const {
-  part taken{.sent_at = now,
-             .load = load(have_failed(waiting.unsent), now),
-             .confirmed_before = confirmed_,
-             .is_probe = failing_since_.has_value()};
-  if (taken.is_probe && taken.load.messages > 0)
-    return taken;
-  const auto window = taken.is_probe ? static_cast<double>(waiting.probe_size)
-                                     : std::min(limit_.messages, ceiling_);
-  // A sink may limit the parallel requests of a call, so all workers get some.
-  const auto share = taken.is_probe
-                       ? window
-                       : window / static_cast<double>(batches_.size());
-  std::size_t count = 0;
-  for (const auto& message : waiting.unsent) {
-    const auto bytes = static_cast<double>(message.payload.size());
-    const amount total{.messages = taken.load.messages + 1,
-                       .bytes = taken.load.bytes + bytes};
-    const bool fits = total.messages <= window && total.bytes <= limit_.bytes
-                      && static_cast<double>(count) < share;
-    if (has_window() && total.messages > 1 && !fits)
-      break;
-    if (count == 0)
-      taken.has_hanging = hangs(message);
-    else if (!taken.has_hanging && hangs(message))
-      break; // It may have to be skipped.
-    ++count;
-    taken.bytes += bytes;
-    taken.load = total;
-  }
-  taken.messages = waiting.unsent.first(count);
-  taken.is_retry = have_failed(taken.messages);
-  return taken;
+send_window::seconds send_window::late_after() const {
+  return (target_latency() + timeout_) / 2;
 }
 
 /// The share of a part's load that the destination finishes in good time. It is
 /// over one if a few messages were slow, and many others passed them.
-double send_policy::affordable_share(const part& sent,
+double send_window::affordable_share(const part& sent,
                                      const summary& outcome) const {
   const auto finished = static_cast<double>(sent.messages.size())
                         - outcome.failed + outcome.others_confirmed;
-  const auto scale = has_window() && !outcome.has_stragglers
+  const auto scale = is_limited() && !outcome.has_stragglers
                        ? target_latency() / outcome.elapsed
                        : 1;
   return finished * scale / sent.load.messages;
 }
 
-void send_policy::update_window(const part& sent, const summary& outcome) {
+send_window::seconds send_window::update(const part& sent,
+                                         const summary& outcome) {
+  const bool is_first = !std::exchange(has_confirmed_,
+                                       has_confirmed_ || outcome.confirmed > 0);
   if (outcome.confirmed > 0 && (outcome.failed == 0 || !outcome.is_overdue)) {
-    latency_ += (outcome.elapsed - latency_) / (last_confirmed_ ? 4 : 1);
-    if (!last_confirmed_ || sent.load.messages == 1
-        || outcome.elapsed < base_latency_)
-      base_latency_ = std::min<seconds>(outcome.elapsed, settings_.timeout);
+    latency_ += (outcome.elapsed - latency_) / (is_first ? 1 : 4);
+    if (is_first || sent.load.messages == 1 || outcome.elapsed < base_latency_)
+      base_latency_ = std::min<seconds>(outcome.elapsed, timeout_);
   }
-  if (!has_window() || (sent.has_hanging && outcome.failed > 0))
-    return;
+  if (!is_limited() || (sent.has_hanging && outcome.failed > 0))
+    return {};
   if (outcome.elapsed > late_after()) {
     shrink(sent, outcome);
-    return;
+    return {};
   }
+  if (is_first)
+    period_ = {.start = sent.sent_at};
   grow(sent, outcome);
   if (sent.sent_at >= period_.start && !sent.is_probe)
     count_refusals(sent, outcome);
-  if (ceiling_ < 1 && outcome.confirmed > 0)
-    pause(std::min<seconds>(outcome.elapsed * ((1 / ceiling_) - 1),
-                            longest_pacing_pause),
-          outcome.now);
+  if (ceiling_ >= 1 || outcome.confirmed == 0)
+    return {};
+  return std::min<seconds>(outcome.elapsed * ((1 / ceiling_) - 1),
+                           longest_pacing_pause);
 }
 
-void send_policy::grow(const part& sent, const summary& outcome) {
+void send_window::grow(const part& sent, const summary& outcome) {
   const auto finished = static_cast<double>(sent.messages.size())
                         - outcome.failed;
   if (finished == 0)
@@ -142,8 +91,6 @@ void send_policy::grow(const part& sent, const summary& outcome) {
     safe, is_queueing ? 1.2 + (1 / sent.load.messages) : 2.5);
   limit_.messages = std::max(limit_.messages, sent.load.messages * factor);
   limit_.bytes = std::max(limit_.bytes, sent.load.bytes * factor);
-  if (!last_confirmed_)
-    period_ = {.start = sent.sent_at};
   if (sent.sent_at < period_.start)
     return;
   const auto rounds = finished / (sent.load.messages + 0.25);
@@ -160,7 +107,7 @@ void send_policy::grow(const part& sent, const summary& outcome) {
 
 /// A request that times out is usually processed all the same, so the window
 /// shrinks as soon as replies are late.
-void send_policy::shrink(const part& sent, const summary& outcome) {
+void send_window::shrink(const part& sent, const summary& outcome) {
   const auto share = std::max(
     affordable_share(sent, outcome),
     outcome.failed > 0 ? 0 : 0.95 * late_after() / outcome.elapsed);
@@ -179,7 +126,7 @@ void send_policy::shrink(const part& sent, const summary& outcome) {
 /// A cumulative sum test: it cuts once the refusals clearly exceed their
 /// tolerated share. Noise varies, so it raises both the share and the
 /// threshold.
-void send_policy::count_refusals(const part& sent, const summary& outcome) {
+void send_window::count_refusals(const part& sent, const summary& outcome) {
   const auto count = static_cast<double>(sent.messages.size());
   const auto tolerance = tolerated_refusals + (noise_ * (1.3 - (noise_ / 2)));
   noise_ *= std::pow(0.999, count / sent.load.messages);
@@ -195,7 +142,7 @@ void send_policy::count_refusals(const part& sent, const summary& outcome) {
 }
 
 /// Cuts the ceiling to about the load that the destination has accepted.
-void send_policy::lower_ceiling(instant now) {
+void send_window::lower_ceiling(instant now) {
   const auto level = std::min(ceiling_, period_.peak_load);
   const auto accepted = period_.busy / period_.length; // the average load
   const bool is_first = accepted_load_ == 0;
@@ -224,7 +171,7 @@ void send_policy::lower_ceiling(instant now) {
 
 /// Refusals at a load and a rate that the destination has accepted have another
 /// cause, such as one broken server of several. No cut would end them.
-void send_policy::sample_noise(const part& sent, const summary& outcome) {
+void send_window::sample_noise(const part& sent, const summary& outcome) {
   if (sent.load.messages > std::max(1.0, accepted_load_)
       || period_.finished >= 0.95 * accepted_rate_
                                * seconds{outcome.now - period_.start}.count())
@@ -233,11 +180,6 @@ void send_policy::sample_noise(const part& sent, const summary& outcome) {
   const auto weight = std::min(count, 4.0);
   calm_messages_ += weight;
   calm_refusals_ += weight * outcome.refused / count;
-}
-
-void send_policy::pause(seconds length, instant now) {
-  paused_until_ = std::max(paused_until_,
-                           now + std::chrono::ceil<duration>(length));
 }
 
 } // namespace inbox::actors
