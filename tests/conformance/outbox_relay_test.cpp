@@ -37,7 +37,7 @@ CONFORMANCE("B78", "a message that is recorded with its order leaves after the c
 }
 
 CONFORMANCE("B78", "large records between small ones leave whole and in order") {
-  recorded s{where};
+  recorded s{where, true, true};
   texts left;
   for (const std::size_t size : {1, 32'768, 32'769, 2, 100'000, 0})
     s.leave(left.emplace_back(size, 'x'));

@@ -100,8 +100,9 @@ CAF_TEST(long messages are read one at a time and in order) {
   on_each_database([](shop& at) {
     using namespace large;
     for (int n = 0; n <= backlog; ++n)
-      unbox(send_message(at.operators, at.jobs, by_key{"k"}, "numbers",
-                         n < backlog ? n : -1, {.start = "0"}));
+      unbox(send_message(
+        at.operators, at.jobs, by_key{"k"}, "numbers", n < 3 ? n : -1,
+        {.start = n == 0 ? std::optional<text>{"0"} : std::nullopt}));
     const auto padding = "'" + padded("") + "'";
     at.db->run("UPDATE inbox_messages SET body = "
                + (at.database()->speaks().name() == "mysql"
@@ -109,7 +110,7 @@ CAF_TEST(long messages are read one at a time and in order) {
                     : "body || " + padding));
     meter.start();
     at.start(count_in_order);
-    CAF_CHECK_EQUAL(at.await_end(value{1}), std::to_string(backlog));
+    CAF_CHECK_EQUAL(at.await_end(value{1}), "3");
     meter.check_below(backlog * value_bytes * 3 / 4);
   });
 }

@@ -1,3 +1,5 @@
+#include <malloc.h>
+
 #include <algorithm>
 
 #include <CLI/CLI.hpp>
@@ -99,7 +101,16 @@ pruning(const workspace& work) {
   return prune;
 }
 
+/// By default, glibc keeps the freed copies of a large record for each thread.
+void release_large_buffers() {
+#ifdef M_MMAP_THRESHOLD
+  ::mallopt(M_MMAP_THRESHOLD, 4 << 20);
+  ::mallopt(M_TRIM_THRESHOLD, 8 << 20);
+#endif
+}
+
 expected<exit_code> relay(const relay_options& how, const surroundings& with) {
+  release_large_buffers();
   auto work = open_workspace(with, how.names, sections::outboxes);
   if (!work)
     return tl::unexpected{std::move(work.error())};

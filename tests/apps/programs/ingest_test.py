@@ -59,7 +59,7 @@ class Ingest(unittest.TestCase):
         self.project.start("ingest")
         self.expect_jobs(2)
 
-    def test_a_redis_stream_that_is_created_again_is_read_from_its_start(self):
+    def test_a_recreated_redis_stream_is_read_from_its_start(self):
         self.configure(a=(self.start_broker("redis"), "orders", "q"))
         self.project.start("ingest")
         for number in (1, 2):

@@ -8,7 +8,7 @@ from project import HERE, Project
 
 KAFKA = HERE.parent.parent / "support" / "brokers" / "kafka.sh"
 FETCH = "1"
-TOPIC_AUTHORIZATION_FAILED = "29"
+NOT_AUTHORIZED = "29"
 
 
 class KafkaIngest(unittest.TestCase):
@@ -57,9 +57,9 @@ class KafkaIngest(unittest.TestCase):
     def test_a_missing_right_is_reported_until_a_read_succeeds(self):
         self.produce("first")
         self.project.configure("[ingest.q]", f'from = "{self.url}"')
-        self.broker("control", "fail", FETCH, TOPIC_AUTHORIZATION_FAILED)
+        self.broker("control", "fail", FETCH, NOT_AUTHORIZED)
         self.assertIn("authorization", self.project.run("doctor", code=1))
-        self.broker("control", "fail", FETCH, *[TOPIC_AUTHORIZATION_FAILED] * 2)
+        self.broker("control", "fail", FETCH, *[NOT_AUTHORIZED] * 2)
         ingest = self.project.start("ingest")
         ingest.expect(r"(?s)authorization.*copying messages again")
         self.assertEqual(self.project.jobs("payload"), [("first",)])

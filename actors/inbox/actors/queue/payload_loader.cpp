@@ -15,7 +15,7 @@ namespace inbox::actors {
 namespace {
 
 /// One call gets no more than this, or else one large payload.
-constexpr std::size_t payload_bytes_per_worker = std::size_t{6} << 20;
+constexpr std::size_t payload_bytes_per_worker = std::size_t{4} << 20;
 
 class payload_loader {
 public:
