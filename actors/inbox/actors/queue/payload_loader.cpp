@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "inbox/actors/pass_time.hpp"
+#include "inbox/actors/sessions/connection_pool.hpp"
 #include "inbox/actors/workers/byte_budget.hpp"
-#include "inbox/actors/workflow/workflow_calls.hpp"
 #include "inbox/decisions/job_history.hpp"
 #include "inbox/decisions/postponed.hpp"
 #include "inbox/statements/value_size.hpp"
@@ -22,14 +22,12 @@ public:
   using job_list = std::span<const shared_delivery>;
   using call_type = std::function<std::vector<handled>(job_list)>;
 
-  explicit payload_loader(const queue_settings& settings)
+  payload_loader(const queue_settings& settings, std::size_t max_bytes)
     : database_{settings.database},
-      with_connection_{
-        borrowing_from(settings.connections, settings.one_writer)},
+      pool_{settings.connections},
       is_draining_{settings.is_draining},
       log_{settings.log},
-      budget_{payload_bytes_per_worker
-              * settings.statements->of().settings.workers} {}
+      budget_{max_bytes} {}
 
   /// The jobs that it does not get to return to their queue, at no attempt.
   std::vector<handled> run(job_list jobs, const std::stop_token& stop,
@@ -38,7 +36,8 @@ public:
       return call(jobs);
     std::vector<handled> answers(
       jobs.size(), refuse(errc::not_started, "the payload was not read"));
-    if (const auto done = run_parts(jobs, answers, stop, call); !done) {
+    if (const auto done = run_parts(jobs, answers, stop, call);
+        !done && !stop.stop_requested()) {
       log_(
         {.level = log_level::warning,
          .text = "cannot read large payloads; their jobs return to the queue",
@@ -99,17 +98,22 @@ private:
 
   expected<void> run_parts(job_list jobs, std::span<handled> answers,
                            const std::stop_token& stop, const call_type& call) {
-    const auto sizes = read(jobs, store::read_payload_sizes);
+    const auto begun = instant::clock::now();
+    const auto sizes = read(jobs, store::read_payload_sizes, stop);
+    // Nothing is settled before the batch ends, so it ends early. Claiming the
+    // rest again costs about as much as reading the sizes.
+    const auto until = begun + 3s + (20 * (instant::clock::now() - begun));
     while (sizes && !jobs.empty()) {
       const auto [count, bytes] = first_part(jobs, *sizes);
       const byte_budget::share held{budget_, bytes, stop};
       if (stop.stop_requested() || (is_draining_ && is_draining_()))
         break;
-      const auto loaded = load(jobs.first(count));
+      const auto loaded = load(jobs.first(count), stop);
       if (!loaded || loaded->empty())
         return loaded.map([](const auto&) {});
       std::ranges::move(call(*loaded), answers.begin());
-      if (std::ranges::any_of(answers.first(count), is_returned))
+      if (std::ranges::any_of(answers.first(count), is_returned)
+          || instant::clock::now() > until)
         break;
       jobs = jobs.subspan(count);
       answers = answers.subspan(count);
@@ -118,40 +122,45 @@ private:
   }
 
   /// The jobs with their payloads, up to the first that was deleted.
-  expected<std::vector<shared_delivery>> load(job_list jobs) const {
-    return read(jobs, store::read_payloads).map([jobs](const auto& payloads) {
-      std::vector<shared_delivery> loaded;
-      for (const auto& job : jobs) {
-        auto whole = completed(job, payloads);
-        if (!whole)
-          break;
-        loaded.push_back(std::move(whole));
-      }
-      return loaded;
-    });
+  expected<std::vector<shared_delivery>>
+  load(job_list jobs, const std::stop_token& stop) const {
+    return read(jobs, store::read_payloads, stop)
+      .map([jobs](const auto& payloads) {
+        std::vector<shared_delivery> loaded;
+        for (const auto& job : jobs) {
+          auto whole = completed(job, payloads);
+          if (!whole)
+            break;
+          loaded.push_back(std::move(whole));
+        }
+        return loaded;
+      });
   }
 
-  expected<store::rows_by_id>
-  read(job_list jobs, decltype(store::read_payloads)& query) const {
+  expected<store::rows_by_id> read(job_list jobs,
+                                   decltype(store::read_payloads)& query,
+                                   const std::stop_token& stop) const {
     std::vector<value> ids;
     for (const auto& job : jobs)
       if (lacks_payload(job))
         ids.push_back(job->shared_id());
-    store::rows_by_id found;
     if (ids.empty())
-      return found;
-    const auto work = [&](connection& database) {
-      return query({database, database_->speaks(), jobs.front()->of()}, ids)
-        .map([&found](store::rows_by_id rows) { found = std::move(rows); });
-    };
-    // With a context, the loan leaves a connection free for extending leases.
-    const context first{*jobs.front(), std::make_shared<stop_signal>()};
-    return with_connection_(work, first.job().held() ? &first : nullptr)
-      .map([&found] { return std::move(found); });
+      return {};
+    const std::scoped_lock lock{read_mutex_};
+    return pool_->take(30s, loan_purpose::other, stop)
+      .and_then([&](connection_loan loan) {
+        auto found = query(
+          {*loan.database, database_->speaks(), jobs.front()->of()}, ids);
+        const bool is_usable = !loan.database->is_lost();
+        pool_->give_back(std::move(loan), is_usable);
+        return found;
+      });
   }
 
   shared_database database_;
-  connection_lender with_connection_;
+  std::shared_ptr<const connection_pool> pool_;
+  /// Workers read in turn, which leaves connections free for extending leases.
+  mutable std::mutex read_mutex_;
   std::function<bool()> is_draining_;
   log_sink log_;
   byte_budget budget_;
@@ -177,9 +186,13 @@ handler_call with_loaded_payloads(handler_call inner,
   if (!jobs.defers_payloads() || !settings.connections
       || !sql::defers_payloads(settings.database->speaks(), jobs))
     return inner;
-  const auto loader = std::make_shared<payload_loader>(settings);
+  // A call holds one payload, and a wait would count against its time-out.
   if (auto* one = std::get_if<handler>(&inner))
-    return loading_payload(loader, std::move(*one));
+    return loading_payload(std::make_shared<payload_loader>(settings, SIZE_MAX),
+                           std::move(*one));
+  const auto loader = std::make_shared<payload_loader>(
+    settings,
+    payload_bytes_per_worker * settings.statements->of().settings.workers);
   return batch_handler{
     .call = [loader, call = std::get<batch_handler>(std::move(inner))](
               auto batch, const auto& signal) {
