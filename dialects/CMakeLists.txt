@@ -290,7 +290,7 @@ if(INBOX_KAFKA)
       inbox/kafka/client.cpp
       inbox/kafka/configuration.cpp
       inbox/kafka/consumer.cpp
-      inbox/kafka/consumer_offsets.cpp
+      inbox/kafka/group_offsets.cpp
       inbox/kafka/group_source.cpp
       inbox/kafka/producer.cpp
       inbox/kafka/records.cpp

@@ -64,6 +64,12 @@ failure failure_of(rd_kafka_resp_err_t code, std::string_view text) {
   return {errc_of(code), "Kafka: " + to_printable(text, 400)};
 }
 
+expected<void> outcome_of(rd_kafka_resp_err_t code) {
+  if (code == RD_KAFKA_RESP_ERR_NO_ERROR)
+    return {};
+  return tl::unexpected{failure_of(code, rd_kafka_err2str(code))};
+}
+
 expected<void> client::open(rd_kafka_type_t type, conf_ptr conf) {
   rd_kafka_conf_set_opaque(conf.get(), this);
   rd_kafka_conf_set_error_cb(conf.get(), on_error);

@@ -20,6 +20,9 @@ int poll_slice(instant deadline);
 /// An error of librdkafka as `login_refused`, `no_route` or `connect`.
 failure failure_of(rd_kafka_resp_err_t code, std::string_view text);
 
+/// Success, or the code as a failure with librdkafka's text.
+expected<void> outcome_of(rd_kafka_resp_err_t code);
+
 /// A producer or consumer of librdkafka, and the errors that it has reported.
 /// One thread uses it at a time. Callbacks point to it, so it does not move.
 class client {

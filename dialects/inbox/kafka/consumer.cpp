@@ -25,22 +25,6 @@ property_map consumer_properties(const std::string& group) {
 
 } // namespace
 
-expected<void> consumer::outcome_of(rd_kafka_resp_err_t code) {
-  if (code == RD_KAFKA_RESP_ERR_NO_ERROR)
-    return {};
-  return tl::unexpected{failure_of(code, rd_kafka_err2str(code))};
-}
-
-/// After these errors the group delivers the batch again, to its new owner.
-/// Leaving the group because of them would only start another rebalance.
-bool consumer::is_rebalance(rd_kafka_resp_err_t code) {
-  return code == RD_KAFKA_RESP_ERR_REBALANCE_IN_PROGRESS
-         || code == RD_KAFKA_RESP_ERR_ILLEGAL_GENERATION
-         || code == RD_KAFKA_RESP_ERR_UNKNOWN_MEMBER_ID
-         || code == RD_KAFKA_RESP_ERR__ASSIGNMENT_LOST
-         || code == RD_KAFKA_RESP_ERR__MAX_POLL_EXCEEDED;
-}
-
 consumer::~consumer() {
   if (!handle() || !is_subscribed_)
     return;
@@ -63,7 +47,8 @@ expected<void> consumer::open(configuration cluster,
                               const std::stop_token& stop) {
   const auto deadline = instant::clock::now() + settings.timeout;
   topic_ = settings.topic;
-  starts_at_end_ = cluster.take_start_at_end() && !history_.has_subscribed;
+  const bool starts_at_end = cluster.take_start_at_end()
+                             && !history_.has_subscribed;
   prints_log_ = cluster.has("debug");
   // A rebalance waits for the session of a member that was killed.
   join_limit_ = settings.timeout + 15s;
@@ -79,35 +64,24 @@ expected<void> consumer::open(configuration cluster,
       rd_kafka_set_log_queue(handle(), nullptr);
       return await_metadata(&topic_, deadline, stop);
     })
-    .and_then([&] { return read_offsets(deadline, stop); });
+    .and_then(
+      [&] { return offsets_.read(topic_, starts_at_end, deadline, stop); });
 }
 
 expected<void> consumer::subscribe(instant deadline) {
-  if (!unread_.empty())
-    history_.notices.push_back(
-      {.level = log_level::info,
-       .text = starts_at_end_
-                 ? "the group has no offsets, and starts at the topic's end"
-                 : "the group has no offsets, and starts at the oldest record; "
-                   "if it had some that have expired, records older than "
-                   "keep_ids become jobs again",
-       .fields = {{"topic", topic_}}});
-  return (starts_at_end_ ? start_at_end(deadline) : expected<void>{})
-    .and_then([this] {
-      is_subscribed_ = history_.has_subscribed = true;
-      join_by_ = instant::clock::now() + join_limit_;
-      rd_kafka_poll_set_consumer(handle());
-      const list_ptr topics{rd_kafka_topic_partition_list_new(1)};
-      rd_kafka_topic_partition_list_add(topics.get(), topic_.c_str(), -1);
-      return outcome_of(rd_kafka_subscribe(handle(), topics.get()));
-    });
+  return offsets_.start(deadline).and_then([this] {
+    is_subscribed_ = history_.has_subscribed = true;
+    join_by_ = instant::clock::now() + join_limit_;
+    rd_kafka_poll_set_consumer(handle());
+    const list_ptr topics{rd_kafka_topic_partition_list_new(1)};
+    rd_kafka_topic_partition_list_add(topics.get(), topic_.c_str(), -1);
+    return outcome_of(rd_kafka_subscribe(handle(), topics.get()));
+  });
 }
 
 expected<void> consumer::try_fetch(instant deadline,
                                    const std::stop_token& stop) {
-  const auto ends = all_partitions();
-  for (auto& partition : entries_of(*ends))
-    partition.offset = RD_KAFKA_OFFSET_TAIL(1);
+  const auto ends = offsets_.all_partitions(RD_KAFKA_OFFSET_TAIL(1));
   is_subscribed_ = true;
   auto polled = outcome_of(rd_kafka_assign(handle(), ends.get())).map([] {
     return false;
@@ -138,8 +112,9 @@ expected<std::vector<outgoing>> consumer::receive(std::size_t limit,
     if (!batch_.empty() || instant::clock::now() >= deadline)
       break;
   }
-  if (auto same = check_topic_if_due(stop); !same)
-    return tl::unexpected{same.error()};
+  if (has_read_ && !stop.stop_requested())
+    if (auto same = offsets_.check_topic_if_due(); !same)
+      return tl::unexpected{same.error()};
   has_failed_ = false;
   if (is_overdue())
     return refuse(errc::connect,
@@ -163,7 +138,7 @@ expected<bool> consumer::poll_one(int timeout_ms) {
     return true;
   batch_.push_back(message_of(*record));
   batch_bytes_ += detail::message_bytes(batch_.back());
-  next_offsets_[record->partition] = record->offset + 1;
+  offsets_.advance(*record);
   return true;
 }
 
@@ -174,7 +149,7 @@ void consumer::on_rebalance(rd_kafka_t* handle, rd_kafka_resp_err_t event,
                             void* self) {
   auto& owner = static_cast<consumer&>(*static_cast<client*>(self));
   owner.batch_.clear();
-  owner.next_offsets_.clear();
+  owner.offsets_.discard_uncommitted();
   const bool assigned = event == RD_KAFKA_RESP_ERR__ASSIGN_PARTITIONS;
   owner.join_by_ = assigned ? instant::max()
                             : instant::clock::now() + owner.join_limit_;

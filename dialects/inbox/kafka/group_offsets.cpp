@@ -1,30 +1,50 @@
-// The parts of a consumer that read and commit its group's offsets.
+#include "inbox/kafka/group_offsets.hpp"
 
 #include <algorithm>
 #include <utility>
 
-#include "inbox/kafka/consumer.hpp"
-
 namespace inbox::kafka {
 
-consumer::list_ptr consumer::all_partitions() const {
+namespace {
+
+std::span<rd_kafka_topic_partition_t>
+entries_of(const rd_kafka_topic_partition_list_t& list) {
+  return {list.elems, static_cast<std::size_t>(list.cnt)};
+}
+
+} // namespace
+
+bool is_rebalance(rd_kafka_resp_err_t code) {
+  return code == RD_KAFKA_RESP_ERR_REBALANCE_IN_PROGRESS
+         || code == RD_KAFKA_RESP_ERR_ILLEGAL_GENERATION
+         || code == RD_KAFKA_RESP_ERR_UNKNOWN_MEMBER_ID
+         || code == RD_KAFKA_RESP_ERR__ASSIGNMENT_LOST
+         || code == RD_KAFKA_RESP_ERR__MAX_POLL_EXCEEDED;
+}
+
+list_ptr group_offsets::all_partitions(std::int64_t offset) const {
   list_ptr all{rd_kafka_topic_partition_list_new(partition_count_)};
   rd_kafka_topic_partition_list_add_range(all.get(), topic_.c_str(), 0,
                                           partition_count_ - 1);
+  for (auto& partition : entries_of(*all))
+    partition.offset = offset;
   return all;
 }
 
-expected<void> consumer::read_offsets(instant deadline,
-                                      const std::stop_token& stop) {
-  const owned<rd_kafka_topic_t, rd_kafka_topic_destroy> topic{
+expected<void> group_offsets::read(std::string topic, bool starts_at_end,
+                                   instant deadline,
+                                   const std::stop_token& stop) {
+  topic_ = std::move(topic);
+  starts_at_end_ = starts_at_end;
+  const owned<rd_kafka_topic_t, rd_kafka_topic_destroy> opened{
     rd_kafka_topic_new(handle(), topic_.c_str(), nullptr)};
   const rd_kafka_metadata_t* reply = nullptr;
-  if (const auto code = rd_kafka_metadata(handle(), 0, topic.get(), &reply,
+  if (const auto code = rd_kafka_metadata(handle(), 0, opened.get(), &reply,
                                           milliseconds_until(deadline, 1min)))
     return outcome_of(code);
   partition_count_ = reply->topic_cnt > 0 ? reply->topics[0].partition_cnt : 0;
   rd_kafka_metadata_destroy(reply);
-  const auto offsets = all_partitions();
+  const auto offsets = all_partitions(RD_KAFKA_OFFSET_INVALID);
   auto code = RD_KAFKA_RESP_ERR__TIMED_OUT;
   while (code == RD_KAFKA_RESP_ERR__TIMED_OUT && !stop.stop_requested()
          && instant::clock::now() < deadline)
@@ -54,9 +74,22 @@ expected<void> consumer::read_offsets(instant deadline,
   return {};
 }
 
+expected<void> group_offsets::start(instant deadline) {
+  if (!unread_.empty())
+    history_.notices.push_back(
+      {.level = log_level::info,
+       .text = starts_at_end_
+                 ? "the group has no offsets, and starts at the topic's end"
+                 : "the group has no offsets, and starts at the oldest record; "
+                   "if it had some that have expired, records older than "
+                   "keep_ids become jobs again",
+       .fields = {{"topic", topic_}}});
+  return starts_at_end_ ? start_at_end(deadline) : expected<void>{};
+}
+
 /// Every partition gets an offset now, also one that stays quiet. Later ones
 /// start at their oldest record.
-expected<void> consumer::start_at_end(instant deadline) {
+expected<void> group_offsets::start_at_end(instant deadline) {
   for (const auto partition : unread_) {
     std::int64_t oldest = 0;
     if (const auto code = rd_kafka_query_watermark_offsets(
@@ -69,7 +102,8 @@ expected<void> consumer::start_at_end(instant deadline) {
 
 /// Kafka deletes a group's offsets with their topic. Nothing else shows that a
 /// topic is new: librdkafka goes on at the old position, if the topic has it.
-bool consumer::has_lost_offsets(const rd_kafka_topic_partition_list_t& stored) {
+bool group_offsets::has_lost_offsets(
+  const rd_kafka_topic_partition_list_t& stored) {
   for (const auto& one : entries_of(stored)) {
     if (one.offset >= 0) {
       history_.committed.insert(one.partition);
@@ -86,8 +120,7 @@ bool consumer::has_lost_offsets(const rd_kafka_topic_partition_list_t& stored) {
   return false;
 }
 
-/// @returns `errc::no_route` if the topic was created again.
-expected<void> consumer::check_topic(instant deadline) {
+expected<void> group_offsets::check_topic(instant deadline) {
   if (history_.committed.empty())
     return {};
   const list_ptr stored{rd_kafka_topic_partition_list_new(1)};
@@ -104,10 +137,9 @@ expected<void> consumer::check_topic(instant deadline) {
 
 /// Keeps a new topic's later records from being stored first. A check that gets
 /// no answer is no error, since one more precedes the commit.
-expected<void> consumer::check_topic_if_due(const std::stop_token& stop) {
+expected<void> group_offsets::check_topic_if_due() {
   const auto now = instant::clock::now();
-  if (!has_read_ || stop.stop_requested()
-      || now < checked_at_ + (batch_.empty() ? 2000ms : 100ms))
+  if (now < checked_at_ + (next_offsets_.empty() ? 2000ms : 100ms))
     return {};
   const auto checked = check_topic(now + 1s);
   return !checked && checked.error().code() == errc::no_route
@@ -115,7 +147,7 @@ expected<void> consumer::check_topic_if_due(const std::stop_token& stop) {
            : expected<void>{};
 }
 
-expected<void> consumer::commit(instant deadline) {
+expected<void> group_offsets::commit(instant deadline) {
   if (next_offsets_.empty())
     return {};
   if (auto same = check_topic(deadline); !same)
@@ -132,8 +164,8 @@ expected<void> consumer::commit(instant deadline) {
     .and_then([&] { return await_commit(replies.get(), deadline); });
 }
 
-expected<void> consumer::await_commit(rd_kafka_queue_t* replies,
-                                      instant deadline) {
+expected<void> group_offsets::await_commit(rd_kafka_queue_t* replies,
+                                           instant deadline) {
   do {
     const owned<rd_kafka_event_t, rd_kafka_event_destroy> reply{
       rd_kafka_queue_poll(replies, poll_slice(deadline))};
@@ -145,8 +177,8 @@ expected<void> consumer::await_commit(rd_kafka_queue_t* replies,
           if (!one.err)
             history_.committed.insert(one.partition);
       // After a rebalance a batch is delivered again, but a start is lost.
-      return is_subscribed_ && is_rebalance(code) ? expected<void>{}
-                                                  : outcome_of(code);
+      return history_.has_subscribed && is_rebalance(code) ? expected<void>{}
+                                                           : outcome_of(code);
     }
   } while (instant::clock::now() < deadline);
   return refuse(errc::connect, "Kafka did not commit the offsets in time");
