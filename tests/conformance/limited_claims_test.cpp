@@ -118,6 +118,23 @@ CAF_TEST(a rate counts behind a pooler and beside a transaction) {
   CAF_CHECK_EQUAL(s.logged("inbox_rates"), 0U);
 }
 
+CAF_TEST(a job that waits for its rate does not block a schema change) {
+  stand s{cell::postgres_row_lock};
+  s.how_connected = waits_for_ever;
+  const auto queue = s.queue({.poll_interval = 50ms, .most_a_minute = 6000});
+  unbox(admin{s.make_pool()}.create_tables(queue));
+  const auto& served = s.serve(queue, ack());
+  const auto change = s.client();
+  change->run("BEGIN; SET LOCAL lock_timeout = '1min'; LOCK inbox_rates");
+  s.add();
+  INBOX_UNTIL(s, stand::figures(served).in_work == 1);
+  change->run("LOCK jobs");
+  CAF_CHECK_EQUAL(s.seen.size(), 0U);
+  change->run("COMMIT");
+  INBOX_UNTIL(s, s.count() == 0);
+  CAF_CHECK_EQUAL(s.seen.size(), 1U);
+}
+
 CAF_TEST(without the index a large backlog is claimed without turns) {
   for (const auto where : lease_cells)
     for (const bool has_many_keys : {false, true}) {

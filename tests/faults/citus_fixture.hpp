@@ -42,12 +42,10 @@ public:
   }
 
   [[nodiscard]] pool make_pool(const std::string& options = "") const {
-    // A move can wait for a job that waits for a blocked connection.
-    const duration timeout = real_url() ? 30s : 3600s;
     return postgres::pool(
       url_ + (url_.find('?') == std::string::npos ? "?" : "&") + entry_node_
         + "options=-csearch_path%3D" + home + options,
-      {.size = 3, .sessions = {.statement_timeout = timeout}});
+      {.size = 3, .sessions = {.statement_timeout = 1h}});
   }
 
   [[nodiscard]] service make_service() const {

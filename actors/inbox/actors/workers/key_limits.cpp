@@ -14,6 +14,10 @@ using std::chrono::steady_clock;
 
 constexpr duration limits_tick = 50ms;
 constexpr duration rate_table_check = 30s;
+/// A job that keeps a transaction open waits no longer for its permit. The
+/// count may be blocked by a schema change, which in turn waits for that
+/// transaction.
+constexpr duration longest_wait_in_session = 3s;
 
 log_sink naming_queue(log_sink log, std::string queue) {
   return [log = std::move(log), queue = std::move(queue)](log_entry entry) {
@@ -107,12 +111,16 @@ handled key_limits::pass(const delivery& d, context& about,
     return next(d, about);
   on_waiting(*key);
   std::optional<claims::job_permit> permit;
+  const auto deadline = queue_.keeps_session()
+                          ? steady_clock::now() + longest_wait_in_session
+                          : instant::max();
   for (std::uint64_t seen = 0;
        admit(*key, permit) != in_work::admission::refused && !permit;) {
     std::unique_lock lock{mutex_};
-    changed_.wait(lock, [&] { return is_stopped_ || changes_ != seen; });
+    changed_.wait_until(lock, deadline,
+                        [&] { return is_stopped_ || changes_ != seen; });
     seen = changes_;
-    if (is_stopped_)
+    if (is_stopped_ || steady_clock::now() >= deadline)
       break;
   }
   if (!permit) {
