@@ -154,6 +154,13 @@ CAF_TEST(expired jobs share commits and are not counted as done) {
     CAF_CHECK_EQUAL(stats.discarded, 500U);
     const auto page = unbox(s.api.list(queue, {.state = job_state::processed}));
     CAF_CHECK(page.jobs.at(1).is_discarded);
+    const auto warnings = [&] {
+      return std::ranges::count(unbox(s.api.doctor(queue)), "expired",
+                                &finding::check);
+    };
+    CAF_CHECK_EQUAL(warnings(), 1);
+    update_jobs(s, "finished_at = " + s.db().instant(host_now() - 2h));
+    CAF_CHECK_EQUAL(warnings(), 0);
   }
 }
 

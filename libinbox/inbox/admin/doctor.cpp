@@ -8,6 +8,7 @@
 #include "inbox/admin/diagnosis.hpp"
 #include "inbox/admin/mail_checks.hpp"
 #include "inbox/admin/old_snapshot.hpp"
+#include "inbox/admin/recent_expiry.hpp"
 #include "inbox/admin/service_needs.hpp"
 #include "inbox/admin/stuck_waits.hpp"
 #include "inbox/admin/table_risks.hpp"
@@ -128,6 +129,17 @@ void find_waiting(admin& api, const subscription& queue, const job_page& first,
            wait.reason == wait_reason::workers
              ? "a process serves this queue; check its log and its workers"
              : "check that a service is running for this queue");
+}
+
+/// A described table may have no index of its finished jobs, so it is only read
+/// if the queue has a deadline.
+void find_expired(admin& api, const subscription& queue, findings& into) {
+  if (!is_standard_table(queue.description) && !queue.settings.expires_after)
+    return;
+  if (read_recent_expiry(api, queue) > host_now() - expiry_report_period)
+    advise(into, "expired",
+           "jobs have expired within the last hour, before they could start",
+           "add workers, raise a limit, or give the jobs a later expiry");
 }
 
 /// Whether the examined queue or one of `others` reads that group of its table,
@@ -280,6 +292,7 @@ expected<findings> admin::doctor(const subscription& queue,
     if (queue.description.has(column_role::group)
         && !is_standard_table(queue.description))
       find_unknown_groups(call, all);
+    find_expired(same, queue, all);
     find_stuck_waits(call, all);
     check_mail(call.tables(), all);
     adopt::find_table_risks(call.link, **pool_.to, queue, all);

@@ -1,6 +1,7 @@
 """Tests that users' text and values pass through inboxctl unchanged."""
 
 import unittest
+import urllib.request
 
 from project import LONG_RUNNING, Project
 
@@ -46,6 +47,21 @@ class Values(unittest.TestCase):
                      echo '{"call":1,"outcome":"ack"}'; cat""")
         line = (self.project.folder / "line").read_text("utf-8")
         self.assertTrue(line.isascii() and "a\\u2028b\\u0085" in line, line)
+
+    def test_error_is_cut_to_1000_bytes_between_characters(self):
+        self.answer_with('"outcome":"drop","reason":"' + "\\u00e4" * 2000 + '"')
+        self.assertEqual(self.project.jobs("last_error"),
+                         [("\u00e4" * 498 + "...",)])
+
+    def test_expired_jobs_are_reported(self):
+        self.project.run("enqueue", "q", "--payload", "x", "--header",
+                         "inbox-expires=2020-01-01T00:00:00Z")
+        self.project.run("serve", "q", "--until-empty", "--exec", "true")
+        self.assertIn("jobs have expired", self.project.run("doctor"))
+        page = self.project.start("ui", "--listen", "0")
+        url = page.expect(r"(http://127.0.0.1:\d+)/")[1] + "/api/queues"
+        self.project.wait_until(
+            lambda: b"Jobs have expired" in urllib.request.urlopen(url).read())
 
     def test_numbers_are_decimal(self):
         self.project.run("enqueue", "q", "--payload", "x", "--priority", "010")

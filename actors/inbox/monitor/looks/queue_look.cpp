@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "inbox/admin/recent_expiry.hpp"
 #include "inbox/values/in_words.hpp"
 
 namespace inbox::actors {
@@ -165,6 +166,10 @@ queue_look::verdict queue_look::judge(bool hides_work) const {
   if (dead() > 0 && at_ - died_at_ < std::chrono::hours{1})
     return {"fails", "A job has become a dead letter within the last hour."
                        + (is_held_back ? " " + cause : "")};
+  if (expired_at_ > at_ - expiry_report_period)
+    return {"fails",
+            "Jobs have expired within the last hour, before they could start."
+              + (is_held_back ? " " + cause : "")};
   if (is_held_back)
     return {wait_->reason == wait_reason::blocked ? "blocked" : "limited",
             cause};

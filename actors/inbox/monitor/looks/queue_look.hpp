@@ -36,6 +36,8 @@ public:
   bool has_counted_dead() const noexcept { return dead_.has_value(); }
   void take_mail(std::optional<mail_counts> counts) noexcept { mail_ = counts; }
   void take_last_death(time_point at) noexcept { died_at_ = at; }
+  std::uint64_t discarded() const noexcept { return discarded_; }
+  void take_last_expiry(time_point at) noexcept { expired_at_ = at; }
 
   std::uint64_t ready() const noexcept { return due_ - in_locks(); }
   std::uint64_t in_work() const noexcept { return leased_ + in_locks(); }
@@ -106,6 +108,7 @@ private:
   std::optional<mail_counts> mail_;
   std::optional<wait_report> wait_;
   time_point died_at_{}; ///< of the latest dead letter
+  std::optional<time_point> expired_at_;
 };
 
 } // namespace inbox::actors

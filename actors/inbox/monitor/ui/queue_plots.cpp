@@ -3,6 +3,7 @@
 #include <set>
 
 #include "inbox/admin/admin.hpp"
+#include "inbox/admin/recent_expiry.hpp"
 #include "inbox/statements/sharded_schemas.hpp"
 #include "inbox/store/jobs.hpp"
 #include "inbox/store/pause.hpp"
@@ -139,6 +140,11 @@ expected<void> queue_plots::look(connection& on, seen_queue& queue,
   // The table does not say when.
   if (!died && seen.has_counted_dead() && dead > seen.dead())
     died = now;
+  admin api{{.to = where_}, on};
+  std::optional<time_point> expired;
+  if (answer && scope == count_scope::processed
+      && answer->discarded != seen.discarded())
+    expired = read_recent_expiry(api, counter.queue());
   const auto at = in_milliseconds(now);
   std::unique_lock lock{mutex_};
   // The counts appear with their reason, or the queue would seem stalled first.
@@ -146,13 +152,14 @@ expected<void> queue_plots::look(connection& on, seen_queue& queue,
     auto next = seen;
     lock.unlock();
     next.take(scope, &*answer, now);
-    const auto wait = admin{{.to = where_}, on}.explain_wait(counter.queue(),
-                                                             next.backlog());
+    const auto wait = api.explain_wait(counter.queue(), next.backlog());
     lock.lock();
     seen.take_wait(wait);
   }
   if (died)
     seen.take_last_death(*died);
+  if (expired)
+    seen.take_last_expiry(*expired);
   trouble_.clear();
   trouble.erase(scope);
   if (!answer) {
