@@ -54,6 +54,8 @@ read_node_queues(const node_options& options, const surroundings& with) {
     return inbox::refuse(inbox::errc::unknown_queue,
                          "name the queues to work on, as in inboxctl node "
                          "mails --join HOST:PORT --exec ./send");
+  if (options.queues.empty())
+    skip_queues_without_handler(config->queues, false, with.tell);
   return prepare_queues(config->queues, config->folder(), options.overrides);
 }
 

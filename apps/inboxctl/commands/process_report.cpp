@@ -19,6 +19,9 @@ std::string process_line(const inbox::process_status& process) {
   for (const auto& queue : process.queues)
     parts.push_back(
       queue.name()
+      + (inbox::can_start_jobs(queue)
+           ? ""
+           : " (cannot start jobs; check its log and its nodes)")
       + (queue.nodes.empty()
            ? ""
            : fmt::format(" (nodes: {})", fmt::join(queue.nodes, ", "))));

@@ -110,21 +110,6 @@ expected<void> serve_on_nodes(const std::vector<served_queue>& queues,
     });
 }
 
-/// Whether the configuration leaves the queue's jobs to another program.
-bool has_no_handler(const inbox::queue_settings& queue) {
-  return queue.exec.empty() && queue.endpoint.url.empty();
-}
-
-/// Takes the queues out that are only named because a schedule adds their jobs.
-void leave_scheduled_queues(workspace& work) {
-  std::erase_if(work.queues, [&work](const inbox::queue_settings& queue) {
-    return has_no_handler(queue)
-           && std::ranges::any_of(work.schedules, [&](const auto& schedule) {
-                return schedule.message.name == queue.queue.name;
-              });
-  });
-}
-
 /// No inboxctl serves a queue without a handler, so each runs its schedules.
 expected<void> add_schedules(const workspace& work, serving& run) {
   std::set<std::string> routed;
@@ -166,7 +151,8 @@ expected<exit_code> serve(const serve_options& how, const surroundings& with) {
   if (!work)
     return tl::unexpected{work.error()};
   if (how.queues.empty() && !how.nodes && !how.instead.exec)
-    leave_scheduled_queues(*work);
+    skip_queues_without_handler(work->queues, !work->schedules.empty(),
+                                with.tell);
   auto queues = prepare_queues(*work, how.instead);
   if (!queues)
     return tl::unexpected{std::move(queues.error())};
@@ -202,7 +188,8 @@ void add_serve(CLI::App& to, action& chosen,
   how->instead.exec = rest;
   auto* command = to.add_subcommand("serve",
                                     "Run a program for each job that is due");
-  command->add_option("QUEUE", how->queues, "Queues (default: all)");
+  command->add_option("QUEUE", how->queues,
+                      "Queues (default: all that have a handler)");
   command->add_flag("--until-empty", how->until_empty,
                     "Exit when no job is ready or running");
   command->add_flag("--wait", how->wait,

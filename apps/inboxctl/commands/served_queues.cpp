@@ -86,6 +86,21 @@ expected<std::string> find_helper(const char* name) {
 
 } // namespace
 
+bool has_no_handler(const inbox::queue_settings& queue) {
+  return queue.exec.empty() && queue.endpoint.url.empty();
+}
+
+void skip_queues_without_handler(std::vector<inbox::queue_settings>& queues,
+                                 bool has_schedules, const reporter& output) {
+  if (!has_schedules && std::ranges::all_of(queues, has_no_handler))
+    return;
+  for (const auto& configured : queues)
+    if (has_no_handler(configured))
+      output.say("skipping the queue " + configured.queue.name
+                 + ": it has no exec or url");
+  std::erase_if(queues, has_no_handler);
+}
+
 expected<std::vector<served_queue>>
 prepare_queues(const workspace& work, const serve_overrides& instead) {
   if (work.has_only_placeholder)

@@ -56,6 +56,14 @@ inbox::expected<queue_handler>
 make_handler(const served_queue& served,
              const handler_environment& environment);
 
+/// Whether the configuration leaves the queue's jobs to another program.
+bool has_no_handler(const inbox::queue_settings& queue);
+
+/// Removes those queues, and reports each. If that would leave the process
+/// without work, they stay, so that `prepare_queues` refuses them.
+void skip_queues_without_handler(std::vector<inbox::queue_settings>& queues,
+                                 bool has_schedules, const reporter& output);
+
 /// Finds each queue's program and checks what only `serve` refuses.
 /// @returns `errc::invalid_setting` for a queue without a program or with more
 ///          than `most_workers`, and `errc::handler_failed` for a missing one.

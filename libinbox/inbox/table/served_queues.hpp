@@ -15,13 +15,20 @@ inline served_queue as_served(const subscription& queue) {
                      : ""};
 }
 
-/// Whether that process serves the queue.
+/// False if the process reports that it has no worker node, no working handler
+/// or only failing claims.
+inline bool can_start_jobs(const served_queue& served) {
+  return !served.capacity || served.capacity->jobs > 0;
+}
+
+/// Whether that process serves the queue, and can start its jobs.
 inline bool serves_queue(const process_status& process,
                          const subscription& queue) {
   const auto wanted = as_served(queue);
   return std::ranges::any_of(
     process.queues, [&wanted](const served_queue& served) {
-      return served.table == wanted.table && served.group == wanted.group;
+      return served.table == wanted.table && served.group == wanted.group
+             && can_start_jobs(served);
     });
 }
 

@@ -184,14 +184,37 @@ class Node(unittest.TestCase):
     def test_secret(self):
         (self.project.folder / "secret").write_text("open sesame\n")
         self.project.enqueue("ok")
-        _, address = self.project.start_service("--secret-file", "secret")
+        service, address = self.project.start_service("--secret-file", "secret")
         stranger = self.join(address, "--exec", "true",
                              INBOXCTL_NODE_SECRET="another")
         stranger.expect("give both the same secret")
+        service.expect("a node was refused")
         self.assertEqual(self.project.jobs("attempts"), [(0,)])
         self.join(address, *LONG_RUNNING, INBOXCTL_NODE_SECRET="open sesame")
         self.project.wait_for_jobs()
         self.assertEqual(self.project.events("secret"), ["unset"])
+        self.assertEqual(service.log().count("a node was refused"), 1)
+
+    def test_service_without_a_node_does_not_serve_its_queue(self):
+        self.project.start_service()
+        self.project.wait_until(lambda: self.project.database.execute(
+            "SELECT id FROM inbox_processes").fetchall())
+        self.assertRegex(self.project.run("doctor", "q"),
+                         r"q \(cannot start jobs.*\n.*no process .* queue q")
+
+    def test_queue_without_a_handler_is_skipped_unless_it_is_named(self):
+        self.project.configure("[queue.r]")
+        self.assertIn("no program", self.project.run("serve", code=2))
+        self.project.configure('[queue.r]\n[queue.q]\nexec = ["true"]')
+        self.assertIn("no program", self.project.run("serve", "q", "r", code=2))
+        self.project.enqueue("here")
+        self.assertIn("skipping",
+                      self.project.run("serve", "--until-empty"))
+        self.assertEqual(self.project.jobs("status"), [("done",)])
+        self.project.enqueue("on a node")
+        _, address = self.project.start_service()
+        self.project.start("node", "--join", address).expect("skipping")
+        self.project.wait_for_jobs()
 
     def test_tls(self):
         subprocess.run(

@@ -53,6 +53,7 @@ public:
       [this](const answer_batch& b) { settings_.hub->on_batch(b); },
       [this](tick) {
         settings_.hub->look(steady_now(self_) - settings_.lost_after);
+        check_handshakes();
         look_again();
       },
     };
@@ -62,22 +63,52 @@ private:
   /// Nonces that were given and not used yet; older ones are forgotten.
   static constexpr std::size_t most_guests = 1000;
 
+  struct handshake {
+    std::string node_nonce;
+    instant deadline; ///< the maximum, once it has been reported
+  };
+
+  /// A node with another secret sees that from the challenge, and sends no
+  /// offer.
+  void check_handshakes() {
+    for (auto& [nonce, guest] : guests_)
+      if (guest.deadline < steady_now(self_)) {
+        guest.deadline = instant::max();
+        warn_of_refusal();
+      }
+  }
+
+  /// At most once a minute, because a refused node keeps trying.
+  void warn_of_refusal() {
+    const auto now = steady_now(self_);
+    if (now < next_warning_)
+      return;
+    next_warning_ = now + std::chrono::minutes{1};
+    settings_.log({.level = log_level::warning,
+                   .text = "a node was refused: it did not prove that it has "
+                           "the service's secret; give both the same secret",
+                   .fields = {}});
+  }
+
   void look_again() { tell_after(self_, gate{self_}, 1s, tick{}); }
 
   challenge answer(const greeting& g) {
     const auto ours = draw_nonce();
     if (guests_.size() >= most_guests)
       guests_.erase(guests_.begin());
-    guests_[ours] = g.nonce;
+    guests_[ours] = {.node_nonce = g.nonce,
+                     .deadline = steady_now(self_) + settings_.lost_after};
     return {ours, prove(settings_.secret, "port", g.nonce, ours)};
   }
 
   admission admit(const slot_offer& o) {
     const auto guest = guests_.extract(o.nonce);
     if (guest.empty()
-        || !is_same(o.proof,
-                    prove(settings_.secret, "node", guest.mapped(), o.nonce)))
+        || !is_same(o.proof, prove(settings_.secret, "node",
+                                   guest.mapped().node_nonce, o.nonce))) {
+      warn_of_refusal();
       return {0, "the secret does not match the service's"};
+    }
     const auto node = caf::actor_cast<node_link>(self_->current_sender());
     node_ticket ticket = 0;
     while (ticket == 0) {
@@ -96,7 +127,8 @@ private:
 
   gate::pointer self_;
   gate_settings settings_;
-  std::map<std::string, std::string> guests_; ///< their nonces, by ours
+  std::map<std::string, handshake> guests_; ///< by our nonce
+  instant next_warning_{};
 };
 
 /// CAF delivers any message of any peer to a published actor, and ends the

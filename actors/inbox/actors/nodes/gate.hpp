@@ -12,6 +12,7 @@ struct gate_settings {
   duration lost_after = 5s; ///< of a node's silence
   /// Until this is set, the gate ignores exit messages: any peer can send one.
   std::shared_ptr<const std::atomic<bool>> is_closing;
+  log_sink log;
 };
 
 /// Lets worker nodes in that know the secret, and passes on what they say.

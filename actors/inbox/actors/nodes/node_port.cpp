@@ -39,7 +39,8 @@ public:
       hub_{std::make_shared<actors::node_hub>(sink_)},
       in_{how.access.tls},
       gate_{actors::spawn_gate(
-        in_.system(), {hub_, how.access.secret, how.lost_after, is_closing_})} {
+        in_.system(),
+        {hub_, how.access.secret, how.lost_after, is_closing_, sink_})} {
     actors::monitor_actor(gate_, "node port",
                           [log = sink_](const failure& why) {
                             log({log_level::error, why.to_string(), {}});
