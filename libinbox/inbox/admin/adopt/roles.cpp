@@ -182,6 +182,9 @@ void planner::add_missing_columns() {
         && (is_needed || chosen(choice::kind::add, to_string(role))))
       add_column(role);
   }
+  if (is_open(last_error))
+    plan_.notes.emplace_back(
+      "No column records why a job failed. --add last_error adds one.");
 }
 
 void planner::choose_attempts() {

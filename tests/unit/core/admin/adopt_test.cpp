@@ -150,6 +150,17 @@ CAF_TEST(one job with a low limit does not set the limit of the queue) {
   }));
 }
 
+CAF_TEST(a column for errors is suggested if the table has none) {
+  const auto suggests = [](const plan& proposed) {
+    return std::ranges::any_of(proposed.notes, [](const std::string& note) {
+      return note.find("--add last_error") != std::string::npos;
+    });
+  };
+  CAF_CHECK(suggests(plan_for({})));
+  CAF_CHECK(!suggests(
+    plan_for({}, {{.what = choice::kind::add, .name = "last_error"}})));
+}
+
 CAF_TEST(a new status differs from a status that is left in more than case) {
   const auto proposed = plan_for(
     {text_column("status", {"Pending", "Running"})},
