@@ -3,6 +3,7 @@
 #include <iostream>
 
 #include "inbox/values/escape.hpp"
+#include "inbox/values/time.hpp"
 
 namespace inbox {
 
@@ -16,7 +17,7 @@ std::string to_line(const log_entry& e) {
 
 void log_to_stderr(const log_entry& e) {
   if (e.level >= log_level::warning)
-    std::cerr << to_line(e) + "\n";
+    std::cerr << to_rfc3339(host_now()) + " " + to_line(e) + "\n";
 }
 
 } // namespace inbox

@@ -1,10 +1,12 @@
 #define CAF_SUITE error
 #include "inbox/test/unit.hpp"
 
+#include <iostream>
 #include <set>
 #include <sstream>
 
 #include "inbox/values/error.hpp"
+#include "inbox/values/log.hpp"
 
 using namespace inbox;
 
@@ -13,6 +15,15 @@ CAF_TEST(every code has a name of its own) {
   for (int code = 0; code <= static_cast<int>(errc::internal); ++code)
     CAF_CHECK(names.insert(to_string(static_cast<errc>(code))).second);
   CAF_CHECK(!names.contains("unknown"));
+}
+
+CAF_TEST(a line of the default log begins with the time) {
+  const std::ostringstream output;
+  auto* const original = std::cerr.rdbuf(output.rdbuf());
+  log_to_stderr({.level = log_level::warning, .text = "slow", .fields = {}});
+  std::cerr.rdbuf(original);
+  CAF_CHECK_EQUAL(output.str().find("Z warning: slow\n"),
+                  std::string_view{"2026-01-02T03:04:05.678901"}.size());
 }
 
 CAF_TEST(the place nearest to the fault names it) {
