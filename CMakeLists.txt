@@ -7,6 +7,13 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS
 project(inbox VERSION ${version} LANGUAGES CXX
   DESCRIPTION "Task queues and a transactional outbox in a service's own SQL tables")
 
+# A parent project sets this for its own libraries, which can link to ours.
+if(BUILD_SHARED_LIBS AND PROJECT_IS_TOP_LEVEL)
+  message(FATAL_ERROR "libinbox builds only static libraries, because it has no "
+    "stable ABI. Configure with -DBUILD_SHARED_LIBS=OFF. The libraries are "
+    "position-independent, so a shared library can link to them.")
+endif()
+
 include(GNUInstallDirs)
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME libinbox-dev)
 list(APPEND CMAKE_MODULE_PATH "${PROJECT_SOURCE_DIR}/config/cmake")

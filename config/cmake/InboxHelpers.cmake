@@ -61,7 +61,7 @@ endif()
 function(inbox_library name)
   cmake_parse_arguments(ARG "" "" "SOURCES;HEADERS;PUBLIC;PRIVATE" ${ARGN})
   set(target inbox_${name})
-  add_library(${target} ${ARG_SOURCES})
+  add_library(${target} STATIC ${ARG_SOURCES})
   add_library(inbox::${name} ALIAS ${target})
   target_compile_features(${target} PUBLIC cxx_std_20)
   set_target_properties(${target} PROPERTIES

@@ -56,6 +56,12 @@ if(NOT INBOX_SANITIZE)
     FIXTURES_REQUIRED installed LABELS package TIMEOUT 300)
 endif()
 
+add_test(NAME shared_libraries COMMAND "${CMAKE_COMMAND}" -S "${PROJECT_SOURCE_DIR}"
+  -B "${CMAKE_CURRENT_BINARY_DIR}/shared" -G "${CMAKE_GENERATOR}"
+  "-DCMAKE_CXX_COMPILER=${CMAKE_CXX_COMPILER}" -DBUILD_SHARED_LIBS=ON)
+set_tests_properties(shared_libraries PROPERTIES
+  LABELS package TIMEOUT 120 PASS_REGULAR_EXPRESSION "builds only static libraries")
+
 # These two compile for minutes, so only `tests/run --long` runs them.
 if(NOT INBOX_SANITIZE)
   add_test(NAME fetch_content COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/fetch_content.sh"

@@ -15,8 +15,10 @@ manual=$(<"$source/config/site/installing.md")
 [[ $manual == *"$(sed -n '/^include/,$p' "$work/project/CMakeLists.txt")"* ]] \
   || { echo "installing.md does not show what this project does"; exit 1; }
 
-cmake -S "$work/project" -B "$work/build" -G Ninja "$@" \
+cmake -S "$work/project" -B "$work/build" -G Ninja "$@" -DBUILD_SHARED_LIBS=ON \
   -DLIBINBOX_URL="file://$source" -DLIBINBOX_TAG="$(git -C "$source" rev-parse HEAD)"
+grep -q 'libinbox_core\.a' "$work/build/build.ninja" \
+  || { echo "the project's BUILD_SHARED_LIBS made libinbox shared"; exit 1; }
 cmake --build "$work/build" --target my_service --parallel 2
 
 cd "$work"
