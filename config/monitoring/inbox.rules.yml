@@ -120,3 +120,27 @@ groups:
         annotations:
           summary: "Records of {{ $labels.outbox }} have waited for {{ $value | humanizeDuration }}"
           description: "inboxctl outbox list {{ $labels.outbox }} shows why."
+      - alert: InboxRelayFails
+        expr: |
+          min by (outbox) (inbox_relay_available) == 0
+            or sum by (outbox) (increase(inbox_relay_rejected_total[15m])) > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The destination of {{ $labels.outbox }} is down, or rejects messages"
+          description: "The relay's log and inboxctl outbox list {{ $labels.outbox }} show why."
+      - alert: InboxIngestFails
+        expr: max by (ingest) (inbox_ingest_failing) > 0
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.ingest }} cannot copy messages from its broker"
+          description: "Its log shows whether the broker or the database fails."
+      - alert: InboxIngestDrops
+        expr: |
+          sum by (ingest) (increase(inbox_ingest_rejected_total[15m])
+            + increase(inbox_ingest_warnings_total[15m])) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "Messages of {{ $labels.ingest }} were dropped, or may be"
+          description: "The table refused them, or the broker deletes them before they are read. The log shows which."

@@ -73,6 +73,8 @@ promtool check metrics <<<"$figures"
 
 # An alert on a figure that nobody tells would be silent for ever.
 echo "$figures" >>told
+# Relays and ingest need a broker, so their names are taken from the source.
+sed -nE 's/.*"(inbox_(relay|ingest)_[a-z_]+)".*/\1 /p' "$1/actors/inbox/monitor/metrics.cpp" >>told
 grep 'query:' "$1/config/kubernetes.yaml" >scaler
 for name in $(grep -oh 'inbox_[a-z_]*' "$folder"/*.{yml,json} scaler | sort -u); do
   grep -q "^$name[{ ]" told || { echo "nobody tells $name"; exit 1; }

@@ -1,4 +1,4 @@
-# Which alert fires for each reason why jobs wait. monitoring.sh runs this.
+# Which alert fires for each reason why jobs or messages wait. monitoring.sh runs this.
 rule_files: [../../config/monitoring/inbox.rules.yml]
 tests:
   - interval: 1m
@@ -47,3 +47,21 @@ tests:
           - {labels: '{alertname="InboxQueueAtLimit",queue="at_once"}', value: 1}
           - {labels: '{alertname="InboxQueueBlocked",queue="key"}', value: 1}
           - {labels: '{alertname="InboxQueuePaused",queue="paused"}', value: 1}
+  - interval: 1m
+    input_series:
+      - {series: 'inbox_relay_available{outbox="down"}', values: 0+0x10}
+      - {series: 'inbox_relay_available{outbox="healthy"}', values: 1+0x10}
+      - {series: 'inbox_relay_rejected_total{outbox="healthy"}', values: 3+0x10}
+      - {series: 'inbox_relay_rejected_total{outbox="rejects"}', values: 0+1x10}
+      - {series: 'inbox_ingest_failing{ingest="down"}', values: 1+0x10}
+      - {series: 'inbox_ingest_failing{ingest="drops"}', values: 0+0x10}
+      - {series: 'inbox_ingest_rejected_total{ingest="drops"}', values: 0+0x10}
+      - {series: 'inbox_ingest_warnings_total{ingest="drops"}', values: 0+0x8 1 1}
+    promql_expr_test:
+      - expr: count by (alertname, outbox, ingest) (ALERTS{alertstate="firing",alertname!="InboxNoService"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="InboxRelayFails",outbox="down"}', value: 1}
+          - {labels: '{alertname="InboxRelayFails",outbox="rejects"}', value: 1}
+          - {labels: '{alertname="InboxIngestFails",ingest="down"}', value: 1}
+          - {labels: '{alertname="InboxIngestDrops",ingest="drops"}', value: 1}
