@@ -10,7 +10,7 @@ perl - <<'PERL'
 use strict;
 sub slurp { open my $in, '<', $_[0] or die "$_[0]: $!\n"; local $/; <$in> }
 my $readme = slurp('README.md');
-my @demos = map { slurp($_) } glob 'apps/demos/*.cpp';
+my @demos = map { slurp($_) } glob 'apps/demos/*.cpp apps/demos/*/*.[ch]pp';
 my @bad;
 my @blocks = $readme =~ /^```cpp\n(.*?)^```$/msg;
 push @bad, 'no C++ block at all' unless @blocks;
