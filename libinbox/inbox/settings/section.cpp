@@ -22,9 +22,28 @@ std::string needs_unit(std::string_view key, const node& given) {
   if (number && *number >= 0)
     return name + " needs a unit; for seconds, write " + name + " = \""
            + std::to_string(*number)
-           + "s\" (the units are us, ms, s, m, h and d)";
+           + "s\" (the units are us, ms, s, m, h, d and w)";
   return name + " must be a whole number and a unit in quotes, as in " + name
          + " = \"30s\"";
+}
+
+/// TOML reads [outbox.video.uploaded] as the table "uploaded" in the outbox
+/// "video". Empty if the unknown key cannot be a part of the section's name.
+std::string quoting_hint(const std::string& path, const std::string& name,
+                         const node::member& unknown) {
+  const auto kind = path.substr(0, path.find('.'));
+  const auto* inside = std::get_if<node::members>(&unknown.value.held);
+  if (!inside || kind == "standard_table" || path != kind + "." + name)
+    return {};
+  auto dotted = name + "." + unknown.key;
+  while (inside->size() == 1) {
+    const auto& only = inside->front();
+    inside = std::get_if<node::members>(&only.value.held);
+    if (!inside)
+      break;
+    dotted += "." + only.key;
+  }
+  return "if it is part of the name, write [" + kind + ".\"" + dotted + "\"]; ";
 }
 
 } // namespace
@@ -189,11 +208,13 @@ expected<void> section::finish() const {
 }
 
 expected<void> section::check_keys() const {
-  for (const auto& [key, member] : *members_)
-    if (std::find(legal_.begin(), legal_.end(), key) == legal_.end())
-      return tl::make_unexpected(fault_at(
-        *file_, member.line,
-        named("unknown key \"" + key + "\"; legal keys: " + listed(legal_))));
+  for (const auto& member : *members_)
+    if (std::find(legal_.begin(), legal_.end(), member.key) == legal_.end())
+      return tl::make_unexpected(
+        fault_at(*file_, member.value.line,
+                 named("unknown key \"" + member.key + "\"; "
+                       + quoting_hint(name_, key_, member)
+                       + "legal keys: " + listed(legal_))));
   return {};
 }
 

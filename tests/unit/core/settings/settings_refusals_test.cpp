@@ -216,6 +216,12 @@ CAF_TEST(C-012 custom events of a file are refused with their line) {
 
 CAF_TEST(an outbox and a route are refused with their line) {
   const refused cases[] = {
+    {"[outbox.video.uploaded]\n", errc::invalid_config,
+     "jobs.toml:1: [outbox.video] unknown key \"uploaded\"; if it is part of "
+     "the name, write [outbox.\"video.uploaded\"]; legal keys: "},
+    {"[queue.a.b.c]\nworkers = 2\n", errc::invalid_config,
+     "jobs.toml:1: [queue.a] unknown key \"b\"; if it is part of the name, "
+     "write [queue.\"a.b.c\"]; "},
     {outbox_text("prefetch = 4"), errc::invalid_config,
      "jobs.toml:3: [outbox.o] unknown key \"prefetch\"; legal keys: table, "
      "columns, custom, processed, resend_after, unsent, keep, timeout, exec, "
