@@ -61,6 +61,12 @@ std::vector<std::string> fields_of(std::string_view text) {
   return words;
 }
 
+/// Whether the word in the time zone's place is a day of the week or a year.
+bool is_sixth_field(std::string_view word) {
+  return word.find_first_of("*?0123456789") == 0
+         || read_cron_field(field_rules.back(), word).has_value();
+}
+
 tl::unexpected<failure> wrong(std::string_view text, const std::string& why) {
   return refuse(errc::invalid_setting,
                 "\"" + to_printable(text, 80) + "\": " + why);
@@ -75,6 +81,11 @@ shown_time shown(time_point when, const time_zone::span& now) {
 
 expected<cron_expression> cron_expression::parse(std::string_view text) {
   const auto words = fields_of(text);
+  if (words_of(text).size() > parts && is_sixth_field(words[parts]))
+    return wrong(
+      text,
+      "it has more than five fields, and seconds and years are not supported; "
+      "keep only minute, hour, day, month and day of the week");
   if (words.size() != parts && words.size() != parts + 1)
     return wrong(
       text,

@@ -33,7 +33,7 @@ class field_reader {
 public:
   explicit field_reader(const cron_field_rule& rule) : rule_{rule} {}
 
-  /// Adds the values of "7", "mon-fri" or "8-18/2".
+  /// Adds the values of "7", "mon-fri", "8-18/2" or "5/15".
   expected<void> add(std::string_view part, cron_field& to) const {
     const auto slash = std::min(part.find('/'), part.size());
     const auto step = slash == part.size() ? 1U
@@ -42,10 +42,13 @@ public:
     if (!step || *step == 0 || *step > most)
       return wrong(part,
                    "has a step that is not from 1 to " + std::to_string(most));
-    if (slash < part.size() && part.find_first_of("*-") > slash)
-      return wrong(part, "has a step, which only * and a range may have");
+    const bool is_open = slash < part.size()
+                         && part.find_first_of("*-") > slash;
+    // "mon/2" ends with Saturday, and does not reach the next Sunday.
+    const auto open_end = rule_.most == sunday ? sunday - 1 : rule_.most;
     return range(part.substr(0, slash)).map([&](const auto& between) {
-      for (auto v = between.first; v <= between.second; v += *step)
+      const auto last = std::max(between.second, is_open ? open_end : 0U);
+      for (auto v = between.first; v <= last; v += *step)
         to.values |= std::uint64_t{1} << v;
     });
   }

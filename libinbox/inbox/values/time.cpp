@@ -144,6 +144,42 @@ bool read_zone(time_reader& in, time_point& out) {
   return in.done();
 }
 
+/// Removes the leading characters that are in `set`, and returns them.
+std::string_view take_leading(std::string_view& text, std::string_view set) {
+  const auto taken = text.substr(0, text.find_first_not_of(set));
+  text.remove_prefix(taken.size());
+  return taken;
+}
+
+/// Zero for an unknown unit.
+duration duration_unit(std::string_view name) {
+  constexpr std::pair<std::string_view, duration> units[] = {
+    {"us", 1us},   {"ms", 1ms}, {"s", 1s},      {"m", 1min},
+    {"min", 1min}, {"h", 1h},   {"d", days{1}}, {"w", days{7}},
+  };
+  for (const auto& [known, unit] : units)
+    if (known == name)
+      return unit;
+  return {};
+}
+
+/// Multiplies a unit by "5" or "1.5". Rounds up, because zero turns many
+/// settings off. A huge number gives more than `max_delay`, without overflow.
+std::optional<duration> times_unit(std::string_view number, duration unit) {
+  const auto whole = take_leading(number, "0123456789");
+  if (whole.empty() || number == "." || std::ranges::count(number, '.') > 1)
+    return std::nullopt;
+  std::int64_t count = 0;
+  const auto read = std::from_chars(whole.data(), whole.data() + whole.size(),
+                                    count);
+  if (read.ec != std::errc{} || count > max_delay / unit)
+    return 2 * max_delay;
+  duration fraction{};
+  for (; number.size() > 1; number.remove_suffix(1))
+    fraction = (fraction + (number.back() - '0') * unit + 9us) / 10;
+  return count * unit + fraction;
+}
+
 } // namespace
 
 time_point host_now() {
@@ -181,31 +217,32 @@ std::optional<time_point> parse_time(std::string_view text) {
 }
 
 expected<duration> parse_duration(std::string_view text) {
-  const auto refused = [text] {
+  const auto refused = [text](const std::string& why) {
     return refuse(errc::invalid_setting,
-                  "\"" + to_printable(text, 40)
-                    + "\" is not a duration; write a whole number and a unit: "
-                      "us, ms, s, m, h or d, as in \"30s\"");
+                  "\"" + to_printable(text, 40) + "\" " + why);
   };
-  std::int64_t count = 0;
-  const auto* end = text.data() + text.size();
-  const auto [stop, error] = std::from_chars(text.data(), end, count);
-  if (error != std::errc{} || count < 0)
-    return refused();
-  const std::string_view unit{stop, static_cast<std::size_t>(end - stop)};
-  constexpr std::pair<std::string_view, std::int64_t> units[] = {
-    {"us", 1},         {"ms", 1'000},          {"s", 1'000'000},
-    {"m", 60'000'000}, {"h", 3'600'000'000LL}, {"d", 86'400'000'000LL},
-  };
-  for (const auto& [name, micros] : units)
-    if (name == unit) {
-      if (count > max_delay.count() / micros)
-        return refuse(errc::invalid_setting,
-                      "\"" + to_printable(text, 40) + "\" is longer than "
-                        + to_string(max_delay) + ", the longest duration");
-      return duration{count * micros};
-    }
-  return refused();
+  duration sum{};
+  auto previous_unit = duration::max();
+  auto rest = text;
+  do {
+    const auto number = take_leading(rest, "0123456789.");
+    const auto unit = duration_unit(
+      take_leading(rest, "abcdefghijklmnopqrstuvwxyz"));
+    // The order keeps "1m15d" from being read with minutes for months.
+    const auto part = unit > 0s && unit < previous_unit
+                        ? times_unit(number, unit)
+                        : std::nullopt;
+    if (!part)
+      return refused("is not a duration; write numbers with the units w, d, h, "
+                     "m or min, s, ms and us, largest first, as in \"30s\", "
+                     "\"1.5h\" or \"1h30m\"");
+    sum += *part;
+    previous_unit = unit;
+  } while (!rest.empty());
+  if (sum > max_delay)
+    return refused("is longer than " + to_string(max_delay)
+                   + ", the longest duration");
+  return sum;
 }
 
 std::string to_string(duration d) {

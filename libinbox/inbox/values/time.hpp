@@ -52,7 +52,7 @@ std::string to_sql_text(time_point t);
 /// @returns nothing when `text` is none of them.
 std::optional<time_point> parse_time(std::string_view text);
 
-/// Reads "500ms", "30s", "5m", "2h", "1d" or "0s".
+/// Reads "500ms", "30s", "5m", "5min", "1.5h", "1h30m", "1d" or "1w".
 /// @returns `errc::invalid_setting`, naming the text and the units.
 expected<duration> parse_duration(std::string_view text);
 

@@ -162,8 +162,10 @@ CAF_TEST(what does not read is refused with its field and an example) {
     {"*/0 7 * * *", "the minute \"*/0\" has a step that is not from 1 to 59"},
     {"*/90 7 * * *", "has a step that is not from 1 to 59"},
     {"*/ 7 * * *", "has a step that is not from 1 to 59"},
-    {"5/15 7 * * *",
-     "the minute \"5/15\" has a step, which only * and a range "},
+    {"60/15 7 * * *", "the minute \"60\" is not from 0 to 59"},
+    {"0 0 7 * * *", "seconds and years are not supported"},
+    {"0 0 7 ? * MON-FRI UTC", "more than five fields"},
+    {"0 7 * * ? 2030", "more than five fields"},
     {"0 0 30 2 *", "none of its months has that day"},
     {"0 0 31 4,6,9,11 *", "none of its months has that day"},
   };
@@ -221,6 +223,8 @@ CAF_TEST(spellings of an expression have one normal form) {
   CAF_CHECK_EQUAL(form("@midnight"), form("0 0 * * * UTC"));
   CAF_CHECK_EQUAL(form("@annually"), form("0 0 1 jan *"));
   CAF_CHECK_EQUAL(form("0 0 * * 7"), form("0 0 * * sun"));
+  CAF_CHECK_EQUAL(form("0/15 5/9 * * *"), form("0,15,30,45 5,14,23 * * *"));
+  CAF_CHECK_EQUAL(form("0 0 * feb/5 mon/2"), form("0 0 * 2,7,12 1,3,5"));
   CAF_CHECK_NOT_EQUAL(form("@daily"), form("@daily Asia/Tokyo"));
   CAF_CHECK_EQUAL(form("@daily"), "1 1 4294967294* 8190* 127* UTC");
 }

@@ -115,9 +115,21 @@ CAF_TEST(durations are read with their units) {
   CAF_CHECK(unbox(parse_duration("3650d")) == max_delay);
 }
 
+CAF_TEST(a duration may have a fraction or several units) {
+  const std::pair<const char*, duration> cases[] = {
+    {"5min", 5min},       {"1h30m", 90min}, {"1.5h", 90min}, {"1w", 168h},
+    {"1m0.07s", 60070ms}, {"0.0s", 0s},     {"0.1us", 1us},
+  };
+  for (const auto& [text, span] : cases)
+    CAF_CHECK_EQUAL(unbox(parse_duration(text)).count(), span.count());
+}
+
 CAF_TEST(what is no duration is refused with the units) {
-  for (const auto* text : {"", "5", "s", "-1s", "1.5s", "5 s", "5min", "+5s",
-                           "3651d", "99999999999999999999s"}) {
+  for (const auto* text :
+       {"",        "5",      "s",      "-1s",   "1.s",
+        ".s",      "1.2.3s", "1,5h",   "1e3s",  "5 s",
+        "1h30",    "1m15d",  "1m1min", "1M",    "3650d1us",
+        "3650.1d", "522w",   "+5s",    "3651d", "99999999999999999999s"}) {
     const auto why = refusal(parse_duration(text));
     CAF_CHECK(why.code() == errc::invalid_setting);
   }
