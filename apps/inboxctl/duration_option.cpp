@@ -30,4 +30,19 @@ CLI::Option* add_duration(CLI::App& to, const std::string& name,
   return add_span(to, name, into, about);
 }
 
+CLI::Option* add_date(CLI::App& to, const std::string& name,
+                      std::optional<inbox::time_point>& into,
+                      const std::string& about) {
+  const auto read = [name, &into](const std::string& text) {
+    into = inbox::parse_time(text);
+    if (!into)
+      throw CLI::ValidationError(
+        name, '"' + text
+                + "\" is not a date and time; write \"2030-01-02 09:00\" for "
+                  "UTC, or \"2030-01-02T09:00+01:00\"");
+  };
+  return to.add_option_function<std::string>(name, read, about)
+    ->type_name("DATE");
+}
+
 } // namespace inboxctl

@@ -17,4 +17,9 @@ CLI::Option* add_duration(CLI::App& to, const std::string& name,
                           std::optional<inbox::duration>& into,
                           const std::string& about);
 
+/// An option that takes a date and time, in UTC unless it has an offset.
+CLI::Option* add_date(CLI::App& to, const std::string& name,
+                      std::optional<inbox::time_point>& into,
+                      const std::string& about);
+
 } // namespace inboxctl

@@ -27,7 +27,8 @@ expected<new_row> to_job_row(const expected<subscription>& queue,
                  .unique_key = options.unique_key,
                  .on_duplicate = options.on_duplicate,
                  .longest_wait = options.longest_wait,
-                 .expires = options.expires};
+                 .expires = options.expires,
+                 .run_at = options.run_at};
 }
 
 expected<row_id> only_id(expected<std::vector<row_id>>&& ids) {

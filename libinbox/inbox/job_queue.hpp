@@ -31,6 +31,8 @@ struct job_options {
   std::optional<duration> longest_wait{};
   /// The job is discarded unless it starts within this time from now.
   std::optional<duration> expires{};
+  /// When the job is due, instead of a `delay`. A time in the past means now.
+  std::optional<time_point> run_at{};
 };
 
 /// The job is done, and this is its result, which is stored as JSON.

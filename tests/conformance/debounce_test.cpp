@@ -169,6 +169,18 @@ CONFORMANCE("U-20", "a finished job gives its key to a replacement") {
                   "v2v3");
 }
 
+CAF_TEST(a job or a follow-up is due exactly at its time to run) {
+  for (const auto where : lease_cells) {
+    standard_stand s{where};
+    const auto due = host_now() + 5h;
+    s.enqueue("later", {.run_at = due});
+    s.enqueue("past", {.run_at = time_point::min()});
+    s.serve(s.standard(), ack().then(s.jobs, "next", {.run_at = due}));
+    INBOX_UNTIL(s, s.jobs_where("payload = 'next'") > 0);
+    CAF_CHECK_EQUAL(s.jobs_where("run_at = " + s.db().instant(due)), 2);
+  }
+}
+
 CAF_TEST(options that contradict each other are refused) {
   standard_stand s{cell::sqlite_lease};
   const auto check = [&s](const job_options& options, std::string_view says) {
@@ -183,6 +195,9 @@ CAF_TEST(options that contradict each other are refused) {
          .longest_wait = 1s},
         "exceeds");
   check({.delay = 2s, .expires = 1s}, "expire before");
+  check({.expires = 1s, .run_at = host_now() + 1h}, "expire before");
+  check({.delay = 1s, .run_at = host_now()}, "both a delay and a time");
+  check({.run_at = time_point::max()}, "3650d ahead");
   CAF_CHECK_EQUAL(s.jobs_where("1 = 1"), 0);
 }
 

@@ -103,6 +103,8 @@ CAF_TEST(options cross nodes and a duplicate is reported) {
   CAF_CHECK(again.at(0).id == first.id && !again.at(0).is_new());
   serve_orders(shop);
   options.on_duplicate = duplicate::replace;
+  options.run_at = host_now();
+  CAF_CHECK(!node.put<enqueued_job>(out, order{}, options)); // beside a delay
   options.delay = 0s;
   CAF_CHECK_EQUAL(unbox(node.put<receipt>(out, caf::get_atom_v,
                                           order{.number = 7}, options, hour))

@@ -30,6 +30,7 @@ std::vector<role_option> given_options(const row_options& how,
     {"a payload", column_role::payload, takes_payload},
     {"--header", column_role::headers, !how.headers.empty()},
     {"--delay", column_role::retry_after, how.delay.has_value()},
+    {"--run-at", column_role::retry_after, how.run_at.has_value()},
     {"--priority", column_role::priority, how.priority.has_value()},
     {"--key", column_role::partition_key, how.key.has_value()},
     {"--group", column_role::group, how.group.has_value()},
@@ -68,6 +69,10 @@ void add_row_options(CLI::App& to, row_options& how) {
     ->type_name("K=V")
     ->allow_extra_args(false);
   add_duration(to, "--delay", how.delay, "Delay the job, as in 10s");
+  add_date(
+    to, "--run-at", how.run_at,
+    "When the job is due, as in 2030-01-02T09:00+01:00; UTC without an offset")
+    ->excludes("--delay");
   to.add_option("--priority", how.priority, "Lower values are claimed first")
     ->type_name("N")
     ->transform(decimal_number());
@@ -132,6 +137,7 @@ inbox::new_row row_of(const row_options& how) {
                          : inbox::duplicate::throttle;
   row.longest_wait = how.longest_wait;
   row.expires = how.expires;
+  row.run_at = how.run_at;
   return row;
 }
 

@@ -25,6 +25,7 @@ struct row_options {
   std::string on_duplicate = "keep";
   std::optional<inbox::duration> longest_wait;
   std::optional<inbox::duration> expires;
+  std::optional<inbox::time_point> run_at;
 };
 
 /// Declares the options for the roles beside the payload.

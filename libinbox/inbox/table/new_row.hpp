@@ -40,6 +40,8 @@ struct new_row {
   std::optional<duration> longest_wait{};
   /// The job is discarded unless it starts within this time from now.
   std::optional<duration> expires{};
+  /// When the job is due, instead of a `delay`. A time in the past means now.
+  std::optional<time_point> run_at{};
 };
 
 /// The id of a row that was to be added, or of the one that has its unique key.

@@ -206,10 +206,29 @@ new_row with_expiry_header(new_row row, time_point now) {
   return row;
 }
 
+expected<new_row> with_delay_until(time_point due, new_row row,
+                                   time_point now) {
+  if (row.delay != duration::zero())
+    return refuse(errc::invalid_setting,
+                  "the job has both a delay and a time to run; remove one");
+  if (due > now + max_delay)
+    return refuse(errc::invalid_setting, "the job's time to run is more than "
+                                           + to_string(max_delay)
+                                           + " ahead; choose an earlier one");
+  row.delay = std::max(due, now) - now;
+  row.run_at.reset();
+  return row;
+}
+
 } // namespace
 
 expected<void> put_values(const subscription& queue, const new_row& row,
                           time_point now, row_values& to) {
+  if (row.run_at)
+    return with_delay_until(*row.run_at, row, now)
+      .and_then([&](const new_row& delayed) {
+        return put_values(queue, delayed, now, to);
+      });
   const auto rule = debounce_rule_of(queue.description, row, now);
   if (!rule)
     return tl::make_unexpected(rule.error());

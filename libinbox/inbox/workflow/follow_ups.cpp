@@ -19,6 +19,10 @@ constexpr std::string_view ack_mark
     "upgrade the service. Content: ";
 constexpr std::string_view failed_mark = "the follow-ups cannot be written: ";
 
+/// Each follow-up begins with its index in the variant, or with this tag and
+/// its `run_at`. Jobs without that time stay readable for older services.
+constexpr std::size_t timed_job_tag = 2;
+
 struct field_writer {
   void field(std::int64_t number) { bytes += std::to_string(number) + ','; }
   void field(duration span) { field(span.count()); }
@@ -159,7 +163,12 @@ void detail::follow_up_codec::add(outcome& answer, follow_up item) {
     answer = retry_after(outcome::packed_delay, std::move(reason));
   }
   field_writer writer{answer.reason_};
-  writer.field(static_cast<std::int64_t>(item.index()));
+  const auto* job = std::get_if<follow_up_job>(&item);
+  const auto run_at = job != nullptr ? job->row.run_at : std::nullopt;
+  writer.field(
+    static_cast<std::int64_t>(run_at ? timed_job_tag : item.index()));
+  if (run_at)
+    writer.field(run_at->time_since_epoch());
   visit_follow_up(writer, item);
 }
 
@@ -172,7 +181,11 @@ detail::follow_up_codec::read(const outcome& answer) {
   std::vector<follow_up> all;
   while (reader.is_valid && !reader.rest.empty()) {
     auto& item = all.emplace_back();
-    if (reader.at_most(1) == 1)
+    const auto tag = reader.at_most(timed_job_tag);
+    if (tag == timed_job_tag)
+      std::get<follow_up_job>(item).row.run_at.emplace(
+        duration{reader.number()});
+    else if (tag == 1)
       item.emplace<outgoing>();
     visit_follow_up(reader, item);
   }

@@ -44,6 +44,9 @@ option_fields to_option_fields(const job_options& options) {
     fields["longest_wait"] = std::to_string(options.longest_wait->count());
   if (options.expires)
     fields["expires"] = std::to_string(options.expires->count());
+  if (options.run_at)
+    fields["run_at"] = std::to_string(
+      options.run_at->time_since_epoch().count());
   for (const auto& [name, text] : options.headers)
     fields[std::string{header_field_prefix} + name] = text;
   return fields;
@@ -60,6 +63,8 @@ job_options from_option_fields(const option_fields& fields) {
                       .value_or(duplicate::keep),
     .longest_wait = number_option<duration>(fields, "longest_wait"),
     .expires = number_option<duration>(fields, "expires")};
+  if (const auto since_epoch = number_option<duration>(fields, "run_at"))
+    options.run_at.emplace(*since_epoch);
   for (const auto& [name, text] : fields)
     if (name.starts_with(header_field_prefix))
       options.headers.emplace(name.substr(header_field_prefix.size()), text);
