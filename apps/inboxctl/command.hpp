@@ -18,6 +18,8 @@ struct common_options {
   std::string config = "inboxctl.toml";
   std::optional<std::string> url; ///< Instead of the configuration's.
   bool json = false;              ///< Results as one JSON document.
+  /// The command is about existing queues, so an unknown name may be a typo.
+  bool expects_known_queues = false;
 };
 
 /// What a command works with.

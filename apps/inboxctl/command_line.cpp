@@ -60,6 +60,28 @@ std::string one_line(std::string text) {
   return text;
 }
 
+std::string without_word_guard(const std::string& word) {
+  return word.substr(0, word.find('\0'));
+}
+
+void remove_word_guards(CLI::App& command) {
+  for (auto* option : command.get_options())
+    option->transform(without_word_guard);
+  for (auto* inner : command.get_subcommands({}))
+    remove_word_guards(*inner);
+}
+
+/// CLI11 reads the word "[a,b]" as the list of a and b, and has no switch for
+/// that. So such a word is guarded with a NUL, which no argument can contain.
+void parse_literally(CLI::App& app, std::vector<std::string> words) {
+  for (auto& word : words)
+    if (word.starts_with('[') && word.ends_with(']'))
+      word += '\0';
+  remove_word_guards(app);
+  // CLI11 takes the words from the back.
+  app.parse(std::vector(words.rbegin(), words.rend()));
+}
+
 /// What is wrong with a command line.
 int refuse_line(const CLI::App& app, const CLI::ParseError& wrong,
                 const reporter& tell) {
@@ -67,7 +89,8 @@ int refuse_line(const CLI::App& app, const CLI::ParseError& wrong,
   auto text = one_line(wrong.what());
   // CLI11 misses a command before it looks at the words that are none.
   if (const auto words = app.remaining(); chosen.empty() && !words.empty())
-    text = "there is no command \"" + one_line(words.front()) + "\"";
+    text = "there is no command \""
+           + one_line(without_word_guard(words.front())) + "\"";
   tell.complain(text + "; see inboxctl "
                 + (chosen.empty() ? "" : chosen.front()->get_name() + " ")
                 + "--help");
@@ -114,12 +137,19 @@ bool answer_tools(const CLI::App& app, const split_line& line) {
   return true;
 }
 
-/// Whether standard output is SQL or another format that a program reads, in
-/// which names must stay exact.
-bool is_output_exact(const std::string& command) {
+bool is_command_in(const CLI::App& parsed,
+                   std::initializer_list<std::string_view> names) {
+  return std::ranges::count(names, parsed.get_subcommands().front()->get_name())
+         > 0;
+}
+
+/// Whether standard output is SQL, a result or another format that a program
+/// reads, which must stay exact. Escapes in JSON do not change its value.
+bool is_output_exact(const CLI::App& parsed, bool is_json) {
   return isatty(STDOUT_FILENO) != 1
-         && (command == "ddl" || command == "statements" || command == "metrics"
-             || command == "asyncapi");
+         && (is_command_in(parsed, {"ddl", "statements", "metrics", "asyncapi"})
+             || (!is_json
+                 && is_command_in(parsed, {"result", "enqueue", "message"})));
 }
 
 int carry_out(const action& chosen, const common_options& common,
@@ -203,16 +233,19 @@ int run_command_line(std::vector<std::string> words) {
   if (answer_tools(app, line))
     return static_cast<int>(exit_code::success);
   try {
-    // CLI11 takes the words from the back.
-    app.parse(std::vector(line.words.rbegin(), line.words.rend()));
+    parse_literally(app, line.words);
     check_values(app, line.words);
   } catch (const CLI::Success& told) { // --help or --version
     return app.exit(told);
   } catch (const CLI::ParseError& wrong) {
     return refuse_line(app, wrong, reporter{read(logs)});
   }
+  // Producers and workers create queues, and should not pay for the query.
+  common.expects_known_queues = is_command_in(
+    app, {"pause", "resume", "stats", "doctor", "list", "show", "cancel",
+          "redrive", "release", "wake", "move"});
   std::optional<escaped_output> escaped;
-  if (!is_output_exact(app.get_subcommands().front()->get_name()))
+  if (!is_output_exact(app, common.json))
     escaped.emplace(std::cout, common.json);
   return carry_out(chosen, common, logs);
 }

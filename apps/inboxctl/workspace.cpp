@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <set>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include "inbox/any/by_url.hpp"
+#include "inbox/values/utf8.hpp"
 
 #include "undeclared_outboxes.hpp"
 
@@ -159,6 +161,22 @@ expected<void> pick(workspace& into, const std::vector<std::string>& names,
                                    into.config.file, section, section));
 }
 
+/// The queues that have a section, a job or a running service.
+std::set<std::string>
+known_queue_names(const workspace& work, inbox::admin& admin,
+                  const std::vector<std::string>& stored) {
+  std::set<std::string> known{stored.begin(), stored.end()};
+  for (const auto& q : work.config.queues)
+    if (std::ranges::count(work.undeclared_names, name_of(q)) == 0)
+      known.insert(name_of(q));
+  const auto& standard = work.config.find(work.undeclared_names.front())->queue;
+  if (const auto running = admin.processes(standard); running && *running)
+    for (const auto& process : **running)
+      for (const auto& served : process.queues)
+        known.insert(served.name());
+  return known;
+}
+
 } // namespace
 
 expected<inbox::pool> find_database(const inbox::configuration& config,
@@ -212,6 +230,10 @@ expected<workspace> open_workspace(const surroundings& with,
     return tl::unexpected{std::move(config.error())};
   workspace work{
     std::move(*config), {}, {}, {}, {inbox::refuse(errc::closed, "")}};
+  for (const auto& name : names)
+    if (with.options.expects_known_queues && !has(work.config.queues, name)
+        && !has(work.config.outboxes, name))
+      work.undeclared_names.push_back(name);
   if (auto picked = pick(work, names, of); !picked)
     return tl::unexpected{std::move(picked.error())};
   auto pool = find_database(work.config, with);
@@ -240,7 +262,10 @@ inbox::admin admin_of(const workspace& work) {
 
 expected<inbox::admin> open_admin(const workspace& work) {
   auto admin = admin_of(work);
-  return admin.connect().map([&] { return std::move(admin); });
+  return admin.connect().map([&] {
+    warn_of_unknown_queues(work, admin);
+    return std::move(admin);
+  });
 }
 
 inbox::failure explain(const inbox::failure& why,
@@ -276,6 +301,34 @@ void warn_of_stranger(const workspace& work, const inbox::table& in,
     work.log({inbox::log_level::warning,
               "no configured queue reads this group",
               {{"group", group}}});
+}
+
+void warn_of_unknown_queues(const workspace& work, inbox::admin& admin) {
+  if (work.undeclared_names.empty() || !work.config.standard)
+    return;
+  const auto stored = admin.standard_queue_names(
+    work.config.standard->queue.description.name().qualified());
+  if (!stored)
+    return; // The command reports what is wrong with the table.
+  const auto known = known_queue_names(work, admin, *stored);
+  const auto listed = inbox::to_printable(
+    fmt::format("{}", fmt::join(known, ", ")), 200);
+  for (const auto& name : work.undeclared_names)
+    if (!known.contains(name))
+      work.log({.level = inbox::log_level::warning,
+                .text = "no job, running service or configuration section has "
+                        "this queue's name; check its spelling",
+                .fields = {{"queue", name}, {"known_queues", listed}}});
+}
+
+void warn_of_empty_key(const workspace& work,
+                       const std::optional<std::string>& key) {
+  if (key == "")
+    work.log(
+      {.level = inbox::log_level::warning,
+       .text = "the unique key is empty, and all jobs with an empty key are "
+               "duplicates of each other; check for an unset variable",
+       .fields = {}});
 }
 
 std::string records_in_words(std::uint64_t count) {

@@ -34,6 +34,8 @@ struct workspace {
   inbox::log_sink log{};
   /// True if there was no queue, so that "default" stands for the table.
   bool has_only_placeholder = false;
+  /// Names without a section, if the command expects queues that exist.
+  std::vector<std::string> undeclared_names{};
 
   const inbox::database& database() const { return **pool.to; }
 };
@@ -63,7 +65,7 @@ inbox::expected<inbox::pool> find_database(const inbox::configuration& config,
 /// The admin API over the workspace's database; it has not connected yet.
 inbox::admin admin_of(const workspace& work);
 
-/// The same, connected.
+/// The same, connected. Calls `warn_of_unknown_queues`.
 inbox::expected<inbox::admin> open_admin(const workspace& work);
 
 /// The same failure as one readable line: without a statement's whole text,
@@ -84,6 +86,14 @@ inline auto explaining(const inbox::subscription& queue,
 /// Warns if no queue of the configuration reads that group, as after a typo.
 void warn_of_stranger(const workspace& work, const inbox::table& in,
                       const std::string& group);
+
+/// Warns of each of the `undeclared_names` that has no job and no service. It
+/// is no error: a queue may be paused before its first job.
+void warn_of_unknown_queues(const workspace& work, inbox::admin& admin);
+
+/// Warns if a unique key is the empty string, as from an unset variable.
+void warn_of_empty_key(const workspace& work,
+                       const std::optional<std::string>& key);
 
 /// Ids from the command line, as the admin API takes them.
 inline std::vector<inbox::value>

@@ -201,3 +201,54 @@ CAF_TEST(ddl prints a shared table once with the columns of all queues) {
   CAF_CHECK(ddl.says("is the empty string"));
   output(*at, {"enqueue", "b", "--payload", "x"});
 }
+
+CAF_TEST(a misspelled queue gets a warning that lists the known ones) {
+  with_standard_table("[queue.idle]\n", [](const place& at) {
+    CAF_CHECK_EQUAL(at.run({"enqueue", "mail", "--payload", "x"}).err, "");
+    for (const auto* command : {"pause", "resume", "list", "redrive", "doctor"})
+      check_refusal(at.run({command, "mial"}), 0, "\"idle, mail\"");
+    CAF_CHECK(!at.run({"pause", "mail", "idle"}).says("spelling"));
+  });
+}
+
+CAF_TEST(brackets are part of a name) {
+  const auto at = sqlite_place();
+  output(*at, init_line(*at));
+  output(*at, {"enqueue", "[eu]", "--payload", "[1,2]"});
+  CAF_CHECK_EQUAL(output(*at, {"pause", "[eu]", "[a,b]", "[]"}),
+                  "paused [eu]\npaused [a,b]\npaused []\n");
+  CAF_CHECK_EQUAL(at->run({"show", "[eu]", "1", "--json"}).json()["payload"],
+                  "[1,2]");
+}
+
+CAF_TEST(an empty unique key gets a warning) {
+  const auto at = sqlite_place();
+  output(*at, init_line(*at));
+  check_refusal(at->run({"enqueue", "q", "--unique", ""}, "x"), 0,
+                "the unique key is empty");
+}
+
+CAF_TEST(enqueue takes a time to run) {
+  const auto at = sqlite_place();
+  output(*at, init_line(*at));
+  const auto day
+    = inbox::to_rfc3339(inbox::host_now() + std::chrono::days{2}).substr(0, 10);
+  output(*at,
+         {"enqueue", "q", "--payload=x", "--run-at", day + " 09:00+01:00"});
+  CAF_CHECK_EQUAL(
+    at->run({"list", "q", "--json"}).json()["rows"][0]["retry_after"],
+    day + "T08:00:00.000000Z");
+  check_refusal(at->run({"enqueue", "q", "--run-at", "noon"}, "x"), 2,
+                "is not a date and time");
+}
+
+CAF_TEST(a pipe gets results and keys as they are stored) {
+  const auto at = sqlite_place();
+  output(*at, init_line(*at));
+  const auto text = "\ufeffx,y\r\n" + std::string(1000, 'z') + "\x1b\n";
+  output(*at, {"enqueue", "q", "--payload", text, "--key", text});
+  CAF_CHECK(queues(*at)[0]["top_keys"][0]["key"] == text);
+  output(*at, {"serve", "q", "--until-empty", "--exec",
+               at->script("echo", "{ printf 'result '; cat; } >&3\n")});
+  CAF_CHECK(output(*at, {"result", "q", "1"}) == text);
+}

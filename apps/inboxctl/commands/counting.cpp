@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 
 #include "inbox/values/in_words.hpp"
-#include "inbox/values/utf8.hpp"
 
 namespace inboxctl {
 
@@ -107,7 +106,7 @@ json queues_json(const std::vector<counted>& all) {
       queues.back()["paused"] = true;
     for (const auto& [key, ready, waited] : c.top_keys.keys) {
       queues.back()["top_keys"].push_back(
-        {{"key", key ? json(inbox::to_printable(*key, 1000)) : json(nullptr)},
+        {{"key", key ? json(*key) : json(nullptr)},
          {"ready", ready},
          {"oldest_ready_seconds", seconds_json(waited)}});
       queues.back()["top_keys_sampled"] = c.top_keys.is_sampled;

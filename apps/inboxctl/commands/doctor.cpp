@@ -300,6 +300,7 @@ expected<exit_code> doctor(const std::vector<std::string>& names,
   if (!all)
     return tl::unexpected{all.error()};
   auto admin = admin_of(*work);
+  warn_of_unknown_queues(*work, admin);
   const process_report processes{admin, *work};
   with.options.json ? print_json(*all, processes) : print_text(*all, processes);
   return is_healthy(*all) ? exit_code::success : exit_code::failed;

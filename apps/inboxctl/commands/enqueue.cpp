@@ -153,6 +153,7 @@ expected<exit_code> enqueue(const enqueue_options& how,
                              || !how.file.empty();
   if (auto fits = check_roles(queue, how.row, takes_payload); !fits)
     return tl::unexpected{std::move(fits.error())};
+  warn_of_empty_key(*work, how.row.unique);
   inbox::set_json_depth_limit(how.max_depth);
   // No transaction is open yet, so slow input holds no locks.
   auto payloads = read_payloads(source_of(how, queue.queue.description),

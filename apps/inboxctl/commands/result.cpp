@@ -5,7 +5,6 @@
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
-#include <unistd.h>
 
 #include "commands/job_status.hpp"
 #include "duration_option.hpp"
@@ -65,9 +64,10 @@ void print_children(const std::vector<inbox::child_status>& children) {
   std::cout << aligned(lines);
 }
 
-/// A terminal gets escapes, and a pipe gets the result as it is stored.
+/// `escaped_output` protects a terminal. A pipe gets the result as it is
+/// stored.
 void print_result_text(const std::string& result) {
-  std::cout << (isatty(STDOUT_FILENO) != 0 ? printable_lines(result) : result);
+  std::cout << result;
   if (!result.ends_with('\n'))
     std::cout << '\n';
 }

@@ -1,7 +1,6 @@
 #include <iostream>
 
 #include <CLI/CLI.hpp>
-#include <unistd.h>
 
 #include "commands/job_status.hpp"
 #include "duration_option.hpp"
@@ -108,8 +107,7 @@ exit_code print_reply(const inbox::expected<std::string>& reply,
        {"error", reply ? json() : json(reply.error().message())},
        {"error_code", reply ? json() : json(to_string(reply.error().code()))}});
   else if (reply)
-    std::cout << (isatty(STDOUT_FILENO) != 0 ? printable_lines(*reply) : *reply)
-              << '\n';
+    std::cout << *reply << '\n';
   if (reply)
     return exit_code::success;
   with.tell.complain(printable(reply.error().to_string()));
@@ -129,6 +127,8 @@ inbox::expected<exit_code> run_signal(const signal_arguments& given,
     signal.key = given.id;
   else
     signal.job = given.id;
+  if (given.is_by_key)
+    warn_of_empty_key(*work, given.id);
   const auto with_open_wait = [&](inbox::failure why) {
     if (why.code() == inbox::errc::timed_out)
       if (const auto wait = read_receiver(*work, admin, given).wait)
