@@ -102,6 +102,7 @@ add_library(inboxctl_parts STATIC
   program/worker_protocol.cpp
   program/worker_supervisor.cpp
   commands/outbox_broker.cpp
+  commands/job_filter.cpp
   commands/job_status.cpp
   commands/start_checks.cpp
   undeclared_outboxes.cpp)

@@ -9,7 +9,125 @@ namespace {
 
 constexpr auto to_group = "max_attempts = 5\ndead_letter = \"emails.dead\"\n";
 
+using words = std::vector<std::string>;
+
+/// Runs a test at each place, with this many jobs in the standard queue "q".
+void with_jobs(int count, const std::function<void(const place&)>& test) {
+  for (const auto& at : places()) {
+    CAF_MESSAGE(at->product());
+    at->configure("[standard_table]\nname = \"@inbox_jobs\"\n");
+    at->run({"migrate"});
+    at->run(
+      {"enqueue", "q", "--payload", "x", "--count", std::to_string(count)});
+    test(*at);
+  }
+}
+
+void update(const place& at, const std::string& change) {
+  at.sql("UPDATE @inbox_jobs SET " + change);
+}
+
+std::size_t jobs_where(const place& at, const std::string& condition) {
+  return at.sql("SELECT id FROM @inbox_jobs WHERE " + condition)->size();
+}
+
+std::string listed_ids(const place& at, words filter) {
+  filter.insert(filter.begin(), {"list", "q", "--json"});
+  const auto listed = at.run(filter).json();
+  std::string ids;
+  for (const auto& job : listed["rows"])
+    ids += (ids.empty() ? "" : " ") + job["id"].dump();
+  return ids;
+}
+
 } // namespace
+
+CAF_TEST(dead letters are listed and redriven by their cause) {
+  with_jobs(1210, [](const place& at) {
+    update(at, "status = 'failed', finished_at = '2020-01-02 00:00:00', "
+               "last_error = 'a Timeout' WHERE id > 1");
+    update(at, "last_error = '100%', partition_key = 'ada' WHERE id IN (2, 3)");
+    update(at, "finished_at = '2020-01-04 00:00:00' WHERE id = 3");
+    update(at, "unique_key = 'taken' WHERE id IN (1, 500)");
+    CAF_CHECK_EQUAL(listed_ids(at, {"--error", "%"}), "3 2");
+    CAF_CHECK_EQUAL(listed_ids(at, {"--key", "ada", "--limit", "1"}), "3");
+    CAF_CHECK_EQUAL(listed_ids(at, {"--since", "2020-01-03", "--until", "1d"}),
+                    "3");
+    CAF_CHECK_EQUAL(at.run({"redrive", "q", "--error", "other"}).out,
+                    "redrove 0 dead letters into q\n");
+    CAF_CHECK_EQUAL(at.run({"redrive", "q", "--until", "1d", "--dry-run"}).out,
+                    "would redrive 1209 dead letters into q\n");
+    const auto ended = at.run({"redrive", "q", "--error", "timeout"});
+    CAF_CHECK_EQUAL(ended.out, "redrove 1206 dead letters into q\n");
+    CAF_CHECK(ended.says("1 dead letter stays"));
+    CAF_CHECK_EQUAL(jobs_where(at, "status = 'failed'"), 3u);
+  });
+}
+
+CAF_TEST(a cancel of many jobs ends only unclaimed ones of its queue at once) {
+  with_jobs(300, [](const place& at) {
+    update(at, "partition_key = 'ada' WHERE id > 120");
+    update(at, "status = 'failed' WHERE id = 200");
+    CAF_CHECK_EQUAL(at.run({"cancel", "q", "--key", "bob"}).out,
+                    "cancelled 0 jobs of q\n");
+    CAF_CHECK_EQUAL(at.run({"cancel", "q", "--key", "ada", "--dry-run"}).out,
+                    "would cancel 179 jobs of q\n");
+    CAF_CHECK_EQUAL(at.run({"cancel", "q", "--key", "ada"}).out,
+                    "cancelled 179 jobs of q\n");
+    update(at, "queue = 'other' WHERE id = 1");
+    update(
+      at,
+      "status = 'running', locked_until = '2099-01-01 00:00:00' WHERE id = 2");
+    words line{"cancel", "q", "--wait", "0s"};
+    for (int id = 1; id <= 110; ++id)
+      line.push_back(std::to_string(id));
+    const auto ended = at.run(line);
+    CAF_CHECK(ended.says("no such unfinished job: 1\n"));
+    CAF_CHECK(ended.says("asked to stop: 2\n"));
+    CAF_CHECK_EQUAL(jobs_where(at, "status = 'discarded'"), 179u + 108u);
+  });
+}
+
+CAF_TEST(each state that is printed selects its jobs) {
+  with_jobs(4, [](const place& at) {
+    at.run({"cancel", "q", "1"});
+    update(at, "status = 'discarded', finished_at = '2020-01-02 00:00:00', "
+               "last_error = 'expired at noon' WHERE id = 2");
+    update(at, "status = 'done', finished_at = run_at WHERE id = 3");
+    update(at, "run_at = '2099-01-01 00:00:00' WHERE id = 4");
+    at.run({"enqueue", "parts", "--payload", "x", "--then", "q"});
+    const auto parent = at.sql(
+                            "SELECT max(id) FROM @inbox_jobs WHERE queue = 'q'")
+                          ->at(0, 0)
+                          .to_display();
+    CAF_CHECK_EQUAL(listed_ids(at, {"--state", "cancelled"}), "1");
+    CAF_CHECK_EQUAL(listed_ids(at, {"--state", "expired"}), "2");
+    CAF_CHECK_EQUAL(listed_ids(at, {"--state", "dropped"}), "2");
+    CAF_CHECK_EQUAL(listed_ids(at, {"--state", "discarded"}), "1 2");
+    CAF_CHECK_EQUAL(listed_ids(at, {"--state", "waiting"}), parent);
+    CAF_CHECK_EQUAL(listed_ids(at, {"--state", "unfinished"}), parent + " 4");
+    CAF_CHECK_EQUAL(
+      at.run({"move", "q", "--to", "r", "--state", "waiting"}).out,
+      "moved 1 job of q into r\n");
+  });
+}
+
+CAF_TEST(a mistaken filter is refused with its cause) {
+  const auto at = sqlite_place(lease_queue(to_group));
+  const std::vector<std::pair<words, std::string>> mistakes{
+    {{"cancel", "emails"}, "or one of --state"},
+    {{"cancel", "emails", "1", "--key", "k"}, "excludes"},
+    {{"cancel", "emails", "--since", "noon"}, "an age such as 2h"},
+    {{"redrive", "emails", "--key", ""}, "is a variable unset?"},
+    {{"redrive", "emails", "--id", "1", "--key", "k"}, "excludes"},
+    {{"redrive", "emails", "--error", "x"}, "no last_error column"}};
+  for (const auto& [line, cause] : mistakes) {
+    const auto ended = at->run(line);
+    CAF_MESSAGE(ended.err);
+    CAF_CHECK_EQUAL(ended.code, 2);
+    CAF_CHECK(ended.says(cause));
+  }
+}
 
 CAF_TEST(dead letters of a group are listed and go back) {
   for_each_place(lease_queue(to_group), [](const place& at) {

@@ -7,6 +7,7 @@
 
 #include "inbox/actors/service/signal_watch.hpp"
 
+#include "commands/job_filter.hpp"
 #include "duration_option.hpp"
 #include "json_text.hpp"
 #include "progress.hpp"
@@ -28,7 +29,8 @@ constexpr auto cancel_example
     "An actor gets no successor, and its unread messages are not handled.\n"
     "Example:\n"
     "  inboxctl list emails --state running\n"
-    "  inboxctl cancel emails 17 --wait 1m";
+    "  inboxctl cancel emails 17 --wait 1m\n"
+    "  inboxctl cancel emails --key customer-7 --dry-run";
 
 struct cancel_options {
   std::string queue;
@@ -36,10 +38,12 @@ struct cancel_options {
   inbox::duration wait = std::chrono::seconds{30};
   bool dry_run = false;
   bool force = false;
+  job_filter filter{.search = {.only_unfinished = true}};
 };
 
 /// A row and its state as `list` names it, or else "ended", "due" (ready or in
-/// work), "unknown" or "untouched" (the command was interrupted first).
+/// work), "unknown" or "untouched" (the command was interrupted first). A dry
+/// run with a filter has only "unfinished".
 struct row_found {
   inbox::value id;
   std::string state;
@@ -84,6 +88,13 @@ find_rows(inbox::admin& admin, const inbox::subscription& queue,
   return rows;
 }
 
+std::vector<row_found> as_unfinished(const std::vector<inbox::value>& ids) {
+  std::vector<row_found> rows;
+  for (const auto& id : ids)
+    rows.push_back({id, "unfinished"});
+  return rows;
+}
+
 expected<std::vector<row_found>>
 cancel_rows(inbox::admin& admin, const inbox::subscription& queue,
             const std::vector<inbox::value>& ids, const cancel_options& how,
@@ -116,6 +127,14 @@ cancel(const cancel_options& how, const workspace& work, const reporter& tell) {
   if (!admin)
     return tl::unexpected{admin.error()};
   const auto& queue = work.queues.front().queue;
+  if (how.ids.empty())
+    return job_finder{work, queue, tell}
+      .ids(how.filter)
+      .and_then([&](const std::vector<inbox::value>& ids) {
+        return how.dry_run ? as_unfinished(ids)
+                           : cancel_rows(*admin, queue, ids, how, tell)
+                               .map_error(explaining(queue));
+      });
   return admin->parse_ids(queue, ids_given(how.ids))
     .and_then([&](const std::vector<inbox::value>& ids) {
       return how.dry_run ? find_rows(*admin, queue, ids)
@@ -138,10 +157,15 @@ void print_json(const cancel_options& how, const std::vector<row_found>& rows) {
 }
 
 void print_text(const cancel_options& how, const std::vector<row_found>& rows) {
+  // A filter may match many jobs, so only unusual ones get a line each.
+  const bool sums_up = how.ids.empty();
+  std::size_t total = 0;
   for (const auto& r : rows) {
     const auto id = id_text(r.id);
     if (r.report.has_completed)
       std::cout << id << " ended by itself before it could be cancelled\n";
+    else if (sums_up && (how.dry_run || r.state == "ended"))
+      ++total;
     else if (r.handles_cancel && !how.force)
       std::cout << id << " would be asked to clean up\n";
     else if (r.state == "ended")
@@ -166,6 +190,10 @@ void print_text(const cancel_options& how, const std::vector<row_found>& rows) {
                                id, unread, unread == 1 ? "" : "s",
                                unread == 1 ? "it" : "them");
   }
+  if (sums_up)
+    std::cout << fmt::format("{} {} job{} of {}\n",
+                             how.dry_run ? "would cancel" : "cancelled", total,
+                             total == 1 ? "" : "s", how.queue);
 }
 
 /// Tells of the rows that are in this state. @returns whether there are any.
@@ -181,6 +209,11 @@ bool complain(const std::vector<row_found>& rows, const std::string& state,
 }
 
 expected<exit_code> run(const cancel_options& how, const surroundings& with) {
+  if (how.ids.empty() && how.filter.state.empty()
+      && !how.filter.has_conditions())
+    return inbox::refuse(inbox::errc::invalid_setting,
+                         "an ID is required, or one of --state, --error, "
+                         "--key, --since and --until");
   const auto rows
     = open_workspace(with, {how.queue}).and_then([&](const workspace& work) {
         return cancel(how, work, with.tell);
@@ -188,8 +221,13 @@ expected<exit_code> run(const cancel_options& how, const surroundings& with) {
   if (!rows)
     return tl::unexpected{rows.error()};
   with.options.json ? print_json(how, *rows) : print_text(how, *rows);
-  bool is_good = !complain(
-    *rows, "unknown", how.queue + " has no such unfinished job", with.tell);
+  if (const auto gone = std::ranges::count(*rows, "unknown", &row_found::state);
+      gone > 0 && how.ids.empty())
+    with.tell.say(fmt::format("skipped {} that ended after the search", gone));
+  bool is_good = how.ids.empty()
+                 || !complain(*rows, "unknown",
+                              how.queue + " has no such unfinished job",
+                              with.tell);
   if (!how.dry_run
       && complain(*rows, "in-work", "still running, although asked to stop",
                   with.tell)) {
@@ -209,9 +247,8 @@ expected<exit_code> run(const cancel_options& how, const surroundings& with) {
   }
   const auto left = std::ranges::count(*rows, "untouched", &row_found::state);
   if (left > 0)
-    with.tell.complain(
-      fmt::format("interrupted; the last {} of the {} jobs are unchanged", left,
-                  rows->size()));
+    with.tell.complain(fmt::format(
+      "interrupted; {} of the {} jobs are unchanged", left, rows->size()));
   return is_good && left == 0 ? exit_code::success : exit_code::failed;
 }
 
@@ -222,7 +259,9 @@ void add_cancel(CLI::App& to, action& chosen) {
   auto* command = to.add_subcommand("cancel",
                                     "Cancel jobs, including running ones");
   command->add_option("QUEUE", how->queue, "The queue")->required();
-  command->add_option("ID", how->ids, "Job ids")->required();
+  auto* ids = command->add_option("ID", how->ids, "Job ids");
+  add_state(*command, how->filter)->excludes(ids);
+  add_conditions(*command, how->filter);
   add_duration(*command, "--wait", how->wait, "How long to wait for handlers")
     ->default_str(inbox::to_string(how->wait));
   command->add_flag("--force", how->force, "Do not let a workflow clean up");

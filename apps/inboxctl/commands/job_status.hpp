@@ -17,6 +17,14 @@ inbox::workflow_status read_status(const workspace& work, inbox::admin& admin,
                                    const inbox::subscription& queue,
                                    const inbox::value& id);
 
+/// The statuses of listed jobs of the workspace's first queue.
+inbox::workflow_statuses
+statuses_of(const workspace& work, const std::vector<inbox::job_summary>& jobs);
+
+/// The state as `list` prints it.
+std::string state_name(const inbox::job_summary& job,
+                       const inbox::workflow_status& status);
+
 /// `waiting for signal "approved"`, with the deadline if the wait has one.
 std::string wait_text(const inbox::job_wait& wait);
 

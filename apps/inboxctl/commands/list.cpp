@@ -1,10 +1,10 @@
 #include <iostream>
-#include <map>
 
 #include <CLI/CLI.hpp>
 
 #include "inbox/values/utf8.hpp"
 
+#include "commands/job_filter.hpp"
 #include "commands/job_status.hpp"
 #include "json_text.hpp"
 #include "text_table.hpp"
@@ -19,16 +19,18 @@ using inbox::job_summary;
 namespace {
 
 constexpr auto list_example
-  = "Dead letters are listed only with --state dead.\n"
+  = "Dead letters are listed with --state dead, or by error, key or time.\n"
+    "Those filters list ended jobs last, and newest first.\n"
     "The column attempts shows how often a job was started. With --json that\n"
     "is attempts_made, and attempt is the value that the table stores.\n"
     "The column payload shows the start of the payload; inboxctl show prints\n"
     "all of it.\n"
     "A delayed job that waits for a signal, a sleep or children is shown as\n"
-    "waiting, and a job that was cancelled as cancelled; --state done lists "
-    "it.\n"
+    "waiting. --state done includes discarded jobs, which were cancelled,\n"
+    "have expired or were dropped.\n"
     "Example:\n"
-    "  inboxctl list emails --state delayed --limit 10";
+    "  inboxctl list emails --state delayed --limit 10\n"
+    "  inboxctl list emails --error timeout --since 2h";
 
 /// Characters of a payload that are shown.
 constexpr std::size_t text_preview_length = 40;
@@ -36,24 +38,9 @@ constexpr std::size_t json_preview_length = 120;
 
 struct list_options {
   std::string queue;
-  std::string state;
+  job_filter filter;
   std::uint32_t limit = 50;
 };
-
-/// Accepts the usual words of a status column for the states, too.
-std::string state_named(std::string& word) {
-  static const std::map<std::string, std::string> synonyms{
-    {"pending", "ready"},
-    {"running", "in-work"},
-    {"done", "processed"},
-    {"failed", "dead"}};
-  if (const auto found = synonyms.find(word); found != synonyms.end())
-    word = found->second;
-  if (inbox::parse_job_state(word))
-    return {};
-  return "choose ready, delayed (also waiting jobs), running, done (also "
-         "cancelled jobs) or dead";
-}
 
 /// A list without a state leaves dead letters out, which would hide them.
 void mention_dead_letters(inbox::admin& admin, const inbox::subscription& queue,
@@ -107,38 +94,10 @@ std::string payload_start(const inbox::value_view& payload,
          + (end < bytes->size() ? "..." : "");
 }
 
-/// Only delayed jobs wait, and only processed ones are shown as cancelled.
-inbox::workflow_statuses statuses_of(const workspace& work,
-                                     const std::vector<job_summary>& jobs) {
-  std::vector<inbox::value> ids;
-  for (const auto& job : jobs)
-    if (job.state == inbox::job_state::delayed
-        || (job.state == inbox::job_state::processed
-            && !job.last_error.is_null()))
-      ids.push_back(job.id);
-  return read_statuses(work, work.queues.front().queue, ids);
-}
-
 inbox::workflow_status status_in(const inbox::workflow_statuses& all,
                                  const job_summary& job) {
   const auto found = all.find(id_text(job.id));
   return found == all.end() ? inbox::workflow_status{} : found->second;
-}
-
-std::string state_cell(const job_summary& job,
-                       const inbox::workflow_status& status) {
-  if (status.wait)
-    return "waiting";
-  if (job.state == inbox::job_state::processed
-      && id_text(job.last_error).starts_with("expired at "))
-    return "expired";
-  if (job.is_discarded && !status.is_cancelled)
-    return "discarded";
-  if (job.state == inbox::job_state::processed)
-    return status.is_cancelled ? "cancelled" : "done";
-  return job.state == inbox::job_state::in_work
-           ? "running"
-           : std::string{to_string(job.state)};
 }
 
 json to_json(const job_summary& r, bool has_errors,
@@ -186,7 +145,7 @@ void print_text(const list_options& how, const std::vector<job_summary>& rows,
     // A wait without a deadline is stored as a delay of ten years.
     const bool is_never_due = (status.wait && !status.wait->until)
                               || status.is_cancelled;
-    lines.push_back({cell(r.id), cell(r.group), state_cell(r, status),
+    lines.push_back({cell(r.id), cell(r.group), state_name(r, status),
                      cell(r.attempts_made),
                      is_never_due ? "-" : cell(r.retry_after),
                      cell(r.locked_until), cell(r.processed_at)});
@@ -205,28 +164,38 @@ void print_text(const list_options& how, const std::vector<job_summary>& rows,
     std::cout << "There may be more: raise --limit, or filter with --state.\n";
 }
 
+expected<std::vector<job_summary>>
+list_by_state(inbox::admin& admin, const inbox::subscription& queue,
+              const list_options& options) {
+  auto page = admin.list(queue, {.state = options.filter.stored_state(),
+                                 .limit = options.limit,
+                                 .order = inbox::job_order::claim});
+  if (page)
+    return std::move(page->jobs);
+  const auto& why = page.error();
+  return tl::unexpected{
+    why.code() == inbox::errc::declaration ? why : explain(why, queue)};
+}
+
 expected<exit_code> list(const list_options& how, const surroundings& with) {
   const auto work = open_workspace(with, {how.queue});
   auto admin = work.and_then(open_admin);
   if (!admin)
     return tl::unexpected{admin.error()};
   const auto& queue = work->queues.front().queue;
-  const auto page = admin->list(queue,
-                                {.state = inbox::parse_job_state(how.state),
-                                 .limit = how.limit,
-                                 .order = inbox::job_order::claim});
-  if (!page) {
-    const auto& why = page.error();
-    return tl::unexpected{
-      why.code() == inbox::errc::declaration ? why : explain(why, queue)};
-  }
+  const job_finder finder{*work, queue, with.tell};
+  const auto jobs = how.filter.needs_search()
+                      ? finder.first(how.filter, how.limit)
+                      : list_by_state(*admin, queue, how);
+  if (!jobs)
+    return tl::unexpected{jobs.error()};
   const bool has_errors = queue.description.has(inbox::column_role::last_error);
-  const auto payloads = read_payloads(*admin, queue, page->jobs, with.tell);
-  const auto statuses = statuses_of(*work, page->jobs);
-  with.options.json
-    ? print_json(how, page->jobs, has_errors, payloads, statuses)
-    : print_text(how, page->jobs, has_errors, payloads, statuses);
-  if (how.state.empty() && !with.options.json)
+  const auto payloads = read_payloads(*admin, queue, *jobs, with.tell);
+  const auto statuses = statuses_of(*work, *jobs);
+  with.options.json ? print_json(how, *jobs, has_errors, payloads, statuses)
+                    : print_text(how, *jobs, has_errors, payloads, statuses);
+  if (how.filter.state.empty() && !how.filter.has_conditions()
+      && !with.options.json)
     mention_dead_letters(*admin, queue, with.tell);
   return exit_code::success;
 }
@@ -238,11 +207,8 @@ void add_list(CLI::App& to, action& chosen) {
   auto* command = to.add_subcommand("list",
                                     "List a queue's jobs in claim order");
   command->add_option("QUEUE", how->queue, "The queue")->required();
-  command
-    ->add_option("--state", how->state,
-                 "Only jobs in this state; the last two mean running and done")
-    ->transform(CLI::Validator{
-      state_named, "{ready,delayed,running,done,dead,in-work,processed}"});
+  add_state(*command, how->filter);
+  add_conditions(*command, how->filter);
   command->add_option("--limit", how->limit, "Maximum number of jobs")
     ->capture_default_str()
     ->type_name("N")

@@ -1,5 +1,6 @@
 #include <CLI/CLI.hpp>
 
+#include "commands/job_filter.hpp"
 #include "commands/mending.hpp"
 
 namespace inboxctl {
@@ -12,6 +13,7 @@ constexpr auto redrive_example
   = "Example:\n"
     "  inboxctl list emails --state dead\n"
     "  inboxctl redrive emails --id 17 --id 23\n"
+    "  inboxctl redrive emails --error timeout --since 2h --dry-run\n"
     "  inboxctl redrive books --id 5 --children\n"
     "  inboxctl redrive orders --id 9 --from-step charge\n"
     "  inboxctl redrive accounts --id 4 --skip-message";
@@ -49,12 +51,13 @@ struct redrive_line : rows_named {
   bool children = false;
   std::optional<std::string> from_step;
   bool skip_message = false;
+  job_filter filter{.state = "dead"};
 };
 
 struct move_line : rows_named {
   std::string to;
   std::optional<std::string> group;
-  std::string state;
+  job_filter filter;
 };
 
 expected<exit_code> redrive(const redrive_line& line,
@@ -67,22 +70,29 @@ expected<exit_code> redrive(const redrive_line& line,
           return tl::unexpected{own.error()};
       if (line.to)
         warn_of_stranger(work, queue.description, *line.to);
+      const bool searches = line.filter.needs_search();
+      const job_finder finder{work, queue, with.tell};
+      const auto ids = searches ? finder.ids(line.filter) : ids_given(line.ids);
+      if (!ids)
+        return tl::unexpected{ids.error()};
       const auto run = [&](inbox::admin& admin, const auto& options) {
         return admin.redrive(queue,
-                             {ids_given(line.ids), line.to, true, line.children,
+                             {*ids, line.to, true, line.children,
                               line.from_step, line.skip_message},
                              options);
       };
-      return mend({.of = queue,
-                   .run = run,
-                   .would = "redrive",
-                   .did = "redrove",
-                   .figure = "redriven",
-                   .row = "dead letter",
-                   .where = "into " + line.to.value_or(line.queue),
-                   .other = "is not a dead letter of " + line.queue,
-                   .destination = queue.description.name().qualified()},
-                  line, work, with);
+      return mend(
+        {.of = queue,
+         .run = run,
+         .would = "redrive",
+         .did = "redrove",
+         .figure = "redriven",
+         .row = "dead letter",
+         .where = "into " + line.to.value_or(line.queue),
+         .other = "is not a dead letter of " + line.queue,
+         .destination = queue.description.name().qualified(),
+         .matches = searches ? std::optional{ids->size()} : std::nullopt},
+        line, work, with);
     });
 }
 
@@ -136,11 +146,18 @@ expected<exit_code> move(const move_line& line, const surroundings& with) {
         return inbox::refuse(inbox::errc::declaration,
                              "the table of " + line.queue
                                + " has no group column; leave --group out");
+      const bool searches = line.filter.needs_search();
+      if (searches && (line.group || !line.ids.empty()))
+        return inbox::refuse(inbox::errc::invalid_setting,
+                             "with ids or --group, use --state delayed, which "
+                             "includes waiting jobs");
+      const job_finder finder{work, from, with.tell};
+      const auto ids = searches ? finder.ids(line.filter) : ids_given(line.ids);
+      if (!ids)
+        return tl::unexpected{ids.error()};
       const auto run = [&](inbox::admin& admin, const auto& options) {
         return admin.move(
-          from, to,
-          {ids_given(line.ids), inbox::parse_job_state(line.state), line.group},
-          options);
+          from, to, {*ids, line.filter.stored_state(), line.group}, options);
       };
       return mend(
         {.of = from,
@@ -151,7 +168,8 @@ expected<exit_code> move(const move_line& line, const surroundings& with) {
          .row = "job",
          .where = "of " + line.group.value_or(line.queue) + " into " + line.to,
          .other = "is not waiting in " + line.group.value_or(line.queue),
-         .destination = to.description.name().qualified()},
+         .destination = to.description.name().qualified(),
+         .matches = searches ? std::optional{ids->size()} : std::nullopt},
         line, work, with);
     });
 }
@@ -189,6 +207,7 @@ void add_redrive(CLI::App& to, action& chosen) {
     ->type_name("NAME");
   command->add_flag("--skip-message", line->skip_message,
                     "Set the message that each workflow received last aside");
+  add_conditions(*command, line->filter);
   add_with_others(*command, line->with_others);
   command->footer(redrive_example);
 }
@@ -215,8 +234,8 @@ void add_move(CLI::App& to, action& chosen) {
       "--group", line->group,
       "Move the jobs of this group, which need not belong to a queue")
     ->type_name("GROUP");
-  command->add_option("--state", line->state, "Only jobs in this state")
-    ->check(CLI::IsMember({"ready", "delayed"}));
+  command->add_option("--state", line->filter.state, "Only jobs in this state")
+    ->check(CLI::IsMember({"ready", "pending", "delayed", "waiting"}));
   command->footer(move_example);
 }
 

@@ -75,6 +75,26 @@ expected<change_result> change_all(const row_change& how, inbox::admin& admin,
                  }});
 }
 
+/// A match that has left its state since the search is no error.
+expected<change_result> change_matches(const row_change& change,
+                                       inbox::admin& admin, bool dry_run,
+                                       const reporter& output) {
+  if (*change.matches == 0) // to the admin API, no ids mean all jobs
+    return change_result{};
+  progress bar{output, change.row + "s", *change.matches};
+  const auto show = [&bar](std::uint64_t rows) {
+    bar.at(rows);
+    return true;
+  };
+  auto done = change.run(admin, {.dry_run = dry_run, .progress = show});
+  if (done && !done->missing.empty()) {
+    output.say(fmt::format("skipped {} that changed after the search",
+                           amount(done->missing.size(), change)));
+    done->missing.clear();
+  }
+  return done;
+}
+
 } // namespace
 
 void add_rows(CLI::App& to, rows_named& which) {
@@ -109,7 +129,8 @@ expected<change_result> change_rows(const row_change& how,
   auto admin = open_admin(work);
   if (!admin)
     return tl::unexpected{admin.error()};
-  auto done = (which.dry_run || !which.ids.empty()
+  auto done = (how.matches ? change_matches(how, *admin, which.dry_run, tell)
+               : which.dry_run || !which.ids.empty()
                  ? how.run(*admin, {.dry_run = which.dry_run})
                  : change_all(how, *admin, tell))
                 .map_error(explaining(how.of, how.section));

@@ -40,6 +40,8 @@ struct row_change {
   std::string destination{}; ///< the table that the rows go to
   bool deletes = false;
   std::string section = "queue";
+  /// The number of jobs that a filter has selected, if there is a filter.
+  std::optional<std::size_t> matches{};
 };
 
 /// Changes the rows, and tells what it does not change or cannot take along.

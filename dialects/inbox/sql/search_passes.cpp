@@ -19,6 +19,8 @@ public:
   std::vector<search_pass> plan() && {
     if (state_ != job_state::processed && state_ != job_state::dead)
       add_unfinished();
+    if (query_.only_unfinished)
+      return std::move(passes_);
     if (includes(job_state::dead) && queue_.of.has_dead_letters()
         && (queue_.of.dead_letter_table() || !jobs_.has(column_role::status)))
       add_moved_dead_letters();

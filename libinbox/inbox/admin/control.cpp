@@ -1,10 +1,12 @@
 // The calls of `admin` that use the control table.
 
+#include <algorithm>
 #include <condition_variable>
 
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/family_cancel.hpp"
 #include "inbox/schedule/cron_expression.hpp"
+#include "inbox/store/jobs.hpp"
 #include "inbox/store/migrations.hpp"
 #include "inbox/store/pause.hpp"
 #include "inbox/store/rates.hpp"
@@ -26,43 +28,93 @@ bool wait_for_next_poll(const std::stop_token& stop) {
   return !stop.stop_requested();
 }
 
+/// Cancels the plain, unclaimed jobs among many of a standard table, with one
+/// transaction for each chunk. After an error the rest are left as they are.
+/// @param on_cancelled gets the place of each such job among the ids.
+void cancel_plain_jobs(const admin_call& call, std::span<const value> ids,
+                       const std::stop_token& stop,
+                       const std::function<void(std::size_t)>& on_cancelled) {
+  constexpr std::size_t fewest_in_bulk = 100;
+  const auto& jobs = call.queue.description;
+  if (ids.size() < fewest_in_bulk || !is_standard_table(jobs)
+      || jobs.has_custom(event::discard))
+    return;
+  (void)store::in_chunks(ids, [&](std::span<const value> some, std::size_t at) {
+    if (stop.stop_requested())
+      return expected<void>{};
+    write_batch batch{.database = call.link,
+                      .sql = call.sql,
+                      .queue = call.queue,
+                      .now = host_now()};
+    expected<std::vector<value>> locked;
+    const auto cancel_locked = [&] {
+      locked = store::lock_plain_jobs(call.tables(), some);
+      return locked.and_then([&batch](const std::vector<value>& found) {
+        return found.empty() ? expected<void>{}
+                             : store::cancel_unclaimed(batch, found);
+      });
+    };
+    return store::transact(call.link, cancel_locked).map([&] {
+      for (const auto& id : *locked)
+        if (const auto place = std::ranges::find(some, id); place != some.end())
+          on_cancelled(at + static_cast<std::size_t>(place - some.begin()));
+    });
+  });
+}
+
 expected<std::vector<cancel_state>> cancel_jobs(const admin_call& call,
                                                 const std::vector<value>& ids,
                                                 const cancel_options& options) {
-  const auto begun = std::chrono::steady_clock::now();
   std::vector states(ids.size(), cancel_state::not_tried);
   const family_cancel::context shared{.database = call.link,
                                       .sql = call.sql,
                                       .queues = call.settings.queues,
                                       .options = options};
-  std::map<std::size_t, family_cancel> open;
-  for (std::size_t at = 0; at < ids.size(); ++at)
-    open.try_emplace(at, shared, call.queue, ids[at]);
-  const auto report = [&options](const auto& job) {
+  std::uint64_t ended = 0;
+  const auto report = [&options](const cancel_report& job) {
     if (options.report)
-      options.report(job.second.report(job.first));
+      options.report(job);
   };
+  cancel_plain_jobs(call, ids, options.stop, [&](std::size_t at) {
+    states[at] = cancel_state::cancelled;
+    report({.index = at});
+    if (options.progress)
+      options.progress(++ended);
+  });
+  // An entry takes kilobytes, so only jobs that are still running keep one.
+  std::map<std::size_t, family_cancel> open;
+  std::optional<instant> all_asked;
   do {
-    for (auto job = open.begin();
-         job != open.end() && !options.stop.stop_requested();) {
-      const auto state = job->second.look();
+    for (std::size_t at = 0; at < ids.size() && !options.stop.stop_requested();
+         ++at) {
+      if (states[at] != cancel_state::not_tried && !open.contains(at))
+        continue;
+      auto& job
+        = open.try_emplace(at, shared, call.queue, ids[at]).first->second;
+      const auto state = job.look();
       if (!state)
         return tl::make_unexpected(state.error());
-      states[job->first] = *state;
-      if (!job->second.is_open())
-        report(*job);
-      // Erasing withdraws the request, before a new job can get the same id.
-      job = job->second.is_open() ? std::next(job) : open.erase(job);
+      states[at] = *state;
+      if (!job.is_open()) {
+        report(job.report(at));
+        // Erasing withdraws the request, before a new job can get the same id.
+        open.erase(at);
+        ++ended;
+      }
       if (options.progress)
-        options.progress(ids.size() - open.size());
+        options.progress(ended);
     }
-  } while (
-    !open.empty()
-    && std::chrono::floor<duration>(std::chrono::steady_clock::now() - begun)
-         < options.wait
-    && wait_for_next_poll(options.stop));
-  for (const auto& job : open)
-    report(job);
+    all_asked = all_asked.value_or(std::chrono::steady_clock::now());
+  } while (!open.empty()
+           && std::chrono::floor<duration>(std::chrono::steady_clock::now()
+                                           - *all_asked)
+                < options.wait
+           && wait_for_next_poll(options.stop));
+  for (const auto& [at, job] : open)
+    report(job.report(at));
+  for (std::size_t at = 0; at < ids.size(); ++at)
+    if (states[at] == cancel_state::not_tried)
+      report({.index = at});
   return states;
 }
 

@@ -23,6 +23,7 @@ struct search_options {
   /// After this time the search starts no further scan, and returns what it
   /// has found.
   duration time_limit = std::chrono::seconds{2};
+  bool only_unfinished = false; ///< Leaves out processed and dead jobs.
 };
 
 /// A job with the start of its payload. A value is NULL if the table lacks its

@@ -92,7 +92,8 @@ search_reader::set_conditions(const search_options& options,
   query_ = {.has_id = options.id.has_value(),
             .has_error = !options.error.empty(),
             .has_from = options.from.has_value(),
-            .has_until = options.until.has_value()};
+            .has_until = options.until.has_value(),
+            .only_unfinished = options.only_unfinished};
   for (const auto* column : {stored(priority), stored(retry_after)})
     query_.has_nullable_order |= column && column->may_be_null;
   query_.has_binary_payload = stored(payload)

@@ -38,6 +38,7 @@ struct search_query {
   bool has_until = false;
   bool has_nullable_order = false; ///< The priority or due time may be NULL.
   bool has_binary_payload = false;
+  bool only_unfinished = false;
 };
 
 } // namespace inbox

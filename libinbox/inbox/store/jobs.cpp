@@ -6,6 +6,7 @@
 #include "inbox/statements/insertion.hpp"
 #include "inbox/statements/plan_hints.hpp"
 #include "inbox/store/children.hpp"
+#include "inbox/store/lock_waits.hpp"
 
 namespace inbox::store {
 
@@ -188,6 +189,15 @@ expected<void> set_due_time(const executor& tables, const value& id,
                             time_point due) {
   return tables.execute("UPDATE {jobs} SET {retry_after} = ? WHERE {id} = ?",
                         {due, id});
+}
+
+expected<std::vector<value>> lock_plain_jobs(const executor& tables,
+                                             std::span<const value> ids) {
+  return tables
+    .run("SELECT id FROM {jobs}? WHERE id IN (?) AND {filter:in_queue} AND "
+         "(status = 'pending' AND run_id IS NULL AND parent IS NULL) IS TRUE?",
+         {by_primary_key(tables.sql), ids, for_update(tables.sql, true)})
+    .map([](const execution& found) { return first_values(*found.rows); });
 }
 
 /// A claim sets the status, so a job that is still pending has no holder.

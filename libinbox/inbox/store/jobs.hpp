@@ -87,6 +87,11 @@ expected<bool> lock_unfinished(const executor& tables, const value& id);
 expected<void> set_due_time(const executor& tables, const value& id,
                             time_point due);
 
+/// Locks those of the queue's jobs that are not claimed and have neither a run
+/// nor a parent. Skips locked rows. @pre they lie in a standard table.
+expected<std::vector<value>> lock_plain_jobs(const executor& tables,
+                                             std::span<const value> ids);
+
 /// Cancels those of the jobs that are not claimed and have no run, and tells
 /// their parents. @pre they lie in a standard table.
 expected<void> cancel_unclaimed(write_batch& batch, std::span<const value> ids);

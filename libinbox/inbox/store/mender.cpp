@@ -1,6 +1,7 @@
 #include "inbox/store/mender.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "inbox/statements/bindings.hpp"
 #include "inbox/statements/insertion.hpp"
@@ -105,13 +106,32 @@ expected<void> mender::change_page(const statement& find, ids by,
   return done ? done : each_alone(found, done.error());
 }
 
+/// A full page of ids shares a transaction. The jobs that it skips as locked,
+/// or fails to change, are then tried one by one.
 expected<mended> mender::named(ids rows) {
-  for (const auto& id : rows) {
-    const auto found = alone(id);
-    if (!found)
-      return ended(found.error());
-    if (!*found)
-      sum_.missing.push_back(id);
+  while (!rows.empty()) {
+    const auto page = rows.first(
+      std::clamp<std::size_t>(by_.page, 1, rows.size()));
+    rows = rows.subspan(page.size());
+    std::vector<value> changed;
+    if (page.size() == by_.page)
+      if (const auto done = change_found(by_.some, page, changed); !done) {
+        if (done.error().is_session_lost())
+          return ended(done.error());
+        changed.clear();
+      }
+    std::set<std::string> changed_ids;
+    for (const auto& id : changed)
+      changed_ids.insert(id_text(id));
+    for (const auto& id : page) {
+      const auto found = changed_ids.erase(id_text(id)) > 0 ? true : alone(id);
+      if (!found)
+        return ended(found.error());
+      if (!*found)
+        sum_.missing.push_back(id);
+    }
+    if (!rows.empty() && how_.goes_on && !how_.goes_on(sum_.rows))
+      break;
   }
   return std::move(sum_);
 }

@@ -154,6 +154,8 @@ def manage(app):
                         "redrive", "prune --dead --older-than 1d",
                         "prune --older-than 1d --dry-run"):
             app.run(f"{command} {queue}")
+    app.run("enqueue small --payload x --count 130 --key bulk")
+    app.run("cancel small --key bulk")
     app.run("move mails --to small --state delayed")
     app.run("move small --to mails")
 

@@ -1,0 +1,208 @@
+#include "commands/job_filter.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include <CLI/CLI.hpp>
+
+#include "commands/job_status.hpp"
+#include "progress.hpp"
+
+namespace inboxctl {
+
+using inbox::expected;
+using inbox::job_state;
+using inbox::job_summary;
+
+namespace {
+
+constexpr std::uint32_t matches_per_page = 1000;
+
+/// The names that commands print, and those of the status column.
+const std::map<std::string, std::optional<job_state>>& states_by_name() {
+  using enum job_state;
+  static const std::map<std::string, std::optional<job_state>> states{
+    {"ready", ready},
+    {"pending", ready},
+    {"delayed", delayed},
+    {"waiting", delayed},
+    {"running", in_work},
+    {"in-work", in_work},
+    {"unfinished", std::nullopt},
+    {"done", processed},
+    {"processed", processed},
+    {"discarded", processed},
+    {"dropped", processed},
+    {"cancelled", processed},
+    {"expired", processed},
+    {"dead", dead},
+    {"failed", dead}};
+  return states;
+}
+
+/// Whether the name covers only some jobs of its stored state.
+bool is_substate(const std::string& name) {
+  return name == "waiting" || name == "discarded" || name == "dropped"
+         || name == "cancelled" || name == "expired";
+}
+
+/// Follows `stats` for "discarded", `result` for "dropped", and else `list`.
+bool is_in_substate(const std::string& name, const job_summary& job,
+                    const inbox::workflow_status& status) {
+  if (name == "discarded")
+    return job.is_discarded;
+  if (name == "dropped")
+    return job.is_discarded && !status.is_cancelled;
+  return state_name(job, status) == name;
+}
+
+inbox::search_options search_of(const job_filter& filter,
+                                const inbox::table& jobs) {
+  auto search = filter.search;
+  search.state = filter.stored_state();
+  search.only_unfinished |= filter.state == "unfinished";
+  search.limit = matches_per_page;
+  search.time_limit = std::chrono::milliseconds{250};
+  // These jobs have the word in their error, so the database skips the others.
+  if ((filter.state == "cancelled" || filter.state == "expired")
+      && search.error.empty() && jobs.has(inbox::column_role::last_error))
+    search.error = filter.state;
+  return search;
+}
+
+/// Calls `visit` for each match until it returns false.
+expected<void> visit_matches(const job_finder& finder, const job_filter& filter,
+                             const std::function<bool(job_summary&)>& visit) {
+  auto search = search_of(filter, finder.queue.description);
+  if (search.state == job_state::dead && !finder.queue.has_dead_letters())
+    return inbox::refuse(
+      inbox::errc::declaration,
+      finder.queue.name
+        + " has no dead letters; set dead_letter and max_attempts");
+  auto admin = admin_of(finder.work);
+  progress bar{finder.output, "jobs searched", 0};
+  std::uint64_t scanned = 0;
+  do {
+    auto page = admin.search(finder.queue, search);
+    if (!page)
+      return tl::unexpected{explain(page.error(), finder.queue)};
+    std::vector<job_summary> jobs;
+    for (auto& job : page->jobs)
+      jobs.push_back(std::move(job.summary));
+    if (is_substate(filter.state)) {
+      auto statuses = statuses_of(finder.work, jobs);
+      std::erase_if(jobs, [&](const job_summary& job) {
+        return !is_in_substate(filter.state, job, statuses[id_text(job.id)]);
+      });
+    }
+    if (!std::ranges::all_of(jobs, visit))
+      break;
+    bar.at(scanned += page->scanned);
+    search.cursor = page->next;
+  } while (!search.cursor.empty());
+  return {};
+}
+
+CLI::Option* add_text_condition(CLI::App& command, const std::string& name,
+                                std::string& target, const std::string& about) {
+  const auto read = [name, &target](const std::string& text) {
+    if (text.empty())
+      throw CLI::ValidationError(
+        name,
+        "the text is empty, and would match every job; is a variable unset?");
+    target = text;
+  };
+  return command.add_option_function<std::string>(name, read, about);
+}
+
+CLI::Option* add_time_condition(CLI::App& command, const std::string& name,
+                                std::optional<inbox::time_point>& target,
+                                const std::string& about) {
+  const auto read = [name, &target](const std::string& text) {
+    const auto age = inbox::parse_duration(text);
+    // A time before 1970 does not fit every database's columns.
+    target = age ? std::max(inbox::host_now() - *age, inbox::time_point{})
+                 : inbox::parse_time(text);
+    if (!target)
+      throw CLI::ValidationError(
+        name, "give a time such as 2026-01-02T03:04:05Z, or an age such as 2h");
+  };
+  return command.add_option_function<std::string>(name, read, about)
+    ->type_name("TIME");
+}
+
+} // namespace
+
+bool job_filter::has_conditions() const {
+  return !search.error.empty() || !search.key.empty() || search.from
+         || search.until;
+}
+
+std::optional<job_state> job_filter::stored_state() const {
+  return state.empty() ? std::nullopt : states_by_name().at(state);
+}
+
+bool job_filter::needs_search() const {
+  return has_conditions() || is_substate(state) || state == "unfinished";
+}
+
+void add_conditions(CLI::App& command, job_filter& filter) {
+  auto& search = filter.search;
+  const std::array options{
+    add_text_condition(
+      command, "--error", search.error,
+      "Only jobs whose last error contains this, ignoring case"),
+    add_text_condition(command, "--key", search.key,
+                       "Only jobs with this unique key or partition key"),
+    add_time_condition(command, "--since", search.from,
+                       "Only jobs that ended, or are due, from this time on: "
+                       "2h (ago), 2026-01-02T03:04 (UTC)"),
+    add_time_condition(command, "--until", search.until,
+                       "Only jobs that ended, or are due, before this time")};
+  for (const auto* name : {"ID", "--id"})
+    if (auto* ids = command.get_option_no_throw(name))
+      for (auto* option : options)
+        option->excludes(ids);
+}
+
+CLI::Option* add_state(CLI::App& command, job_filter& filter) {
+  std::vector<std::string> names;
+  for (const auto& [name, state] : states_by_name())
+    if (!filter.search.only_unfinished
+        || (state != job_state::processed && state != job_state::dead))
+      names.push_back(name);
+  return command.add_option("--state", filter.state, "Only jobs in this state")
+    ->check(CLI::IsMember(names));
+}
+
+expected<std::vector<job_summary>> job_finder::first(const job_filter& filter,
+                                                     std::size_t limit) const {
+  std::vector<job_summary> jobs;
+  const auto keep = [&](job_summary& job) {
+    jobs.push_back(std::move(job));
+    return jobs.size() < limit;
+  };
+  return visit_matches(*this, filter, keep).map([&] {
+    return std::move(jobs);
+  });
+}
+
+expected<std::vector<inbox::value>>
+job_finder::ids(const job_filter& filter) const {
+  std::vector<inbox::value> found;
+  const auto keep = [&found](job_summary& job) {
+    found.push_back(std::move(job.id));
+    return true;
+  };
+  return visit_matches(*this, filter, keep).map([&found] {
+    std::ranges::sort(found, {}, [](const inbox::value& id) {
+      const auto number = id.view().as_integer();
+      return std::pair{number.value_or(0), number ? "" : id_text(id)};
+    });
+    // A job whose due time changes during the search can be found twice.
+    found.erase(std::ranges::unique(found).begin(), found.end());
+    return std::move(found);
+  });
+}
+
+} // namespace inboxctl
