@@ -182,7 +182,7 @@ if(INBOX_MONITOR)
   set(page_files "")
   foreach(name IN ITEMS index.html page.css
       actions.js ask.js drawing.js job.js job_parts.js job_table.js outboxes.js
-      keys.js page.js plots.js processes.js
+      keys.js matches.js page.js plots.js processes.js
       route.js rows.js schedules.js search.js timeline.js
       words.js)
     set(file "${CMAKE_CURRENT_SOURCE_DIR}/inbox/monitor/ui/page/${name}")

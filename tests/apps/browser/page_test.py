@@ -73,6 +73,7 @@ class PageTest(unittest.TestCase):
         browser.click(button)
         for name, text in fields.items():
             browser.click(f"#confirm [name={name}]")
+            browser.each(f"#confirm [name={name}]", "e.select()")
             browser.type(text)
         browser.click("#confirm-yes")
 
@@ -110,6 +111,69 @@ class PageTest(unittest.TestCase):
         browser.see("#job-said", "Returned 1 job to mail.")
         browser.see("#job-state", "Done")
         self.assertEqual(self.statuses(), ["done"] * 4)
+
+    def test_an_action_changes_all_matches_that_were_counted(self):
+        self.site.add(450, last_error="timeout", **DEAD)
+        self.site.add(60, last_error="refused", **DEAD)
+        self.site.add(210, last_error="timeout", **LATER)
+        browser.emulate(390)
+        self.open("queue=mail&state=all&error=timeout")
+        browser.see("#matches", "660 jobs match.")
+        self.assert_fits()
+        self.confirm("#cancel-matches", "Cancel 210 jobs?")
+        browser.see("#said", "Cancelled 210 jobs.")
+        browser.see("#matches", "450 jobs match.")
+        self.site.add(last_error="timeout", **DEAD)
+        self.site.run("redrive", "mail", "7")
+        self.confirm("#redrive-matches", "Redrive 450 jobs?")
+        browser.see("#said", "Returned 449 jobs to mail. Skipped 1 job:")
+        self.assertEqual(self.statuses(), ["pending"] * 450 + ["failed"] * 60
+                         + ["discarded"] * 210 + ["failed"])
+
+    def test_many_matches_are_counted_on_request(self):
+        self.site.add(5100, partition_key="k")
+        self.open("queue=mail&state=all&key=k", "--read-only")
+        browser.click("#count-matches")
+        browser.see("#matches", "5,100 jobs match.")
+        self.assertEqual(browser.texts("#matches button"), [])
+
+    def test_one_of_many_queues_is_found_and_brought_into_view(self):
+        for number in range(10, 50):
+            self.site.add(queue=f"tenant-{number}", **LATER)
+        self.open("queue=tenant-10")
+        browser.click("#queue-filter")
+        browser.type("ANT-17")
+        browser.see("#queue-total", "1 of 4")
+        self.assertEqual(browser.texts("#queues a"), ["tenant-17"])
+        browser.each("#queue-filter", "e.select()")
+        browser.type("tenant")
+        browser.click("#queues a")
+        self.assertTrue(browser.has_focus("#name"))
+        self.assertLess(
+            browser.each("#name", "e.getBoundingClientRect().top")[0], 450)
+
+    def test_a_reload_keeps_the_token_until_the_server_refuses_it(self):
+        self.site.add()
+        self.open("queue=mail")
+        self.see_jobs(1)
+        address = browser.evaluate("location.href")
+        browser.open(address)
+        self.confirm("#pause", "Pause mail?")
+        browser.see("#pause-said", "Paused mail.")
+        browser.evaluate("sessionStorage[sessionStorage.key(0)] = 'outdated'")
+        browser.open(address)
+        self.see_jobs(1)
+
+    def test_the_signal_form_offers_the_awaited_name_and_explains_json(self):
+        self.site.add(run_id="r", **LATER)
+        self.site.sql(
+            "INSERT INTO inbox_steps (run_id, kind, name, state, position, "
+            "started_at) VALUES ('r', 'signal', 'approved', 'waiting', 1, 1)")
+        self.open("queue=mail&job=1")
+        self.fill("#signal-job", value="ada")
+        browser.see("#confirm-error", "Put text in double quotes")
+        self.fill("#confirm-error", value='"ada"')
+        browser.see("#job-said", "Delivered.")
 
     def test_a_queue_is_paused_and_resumed(self):
         self.site.add()

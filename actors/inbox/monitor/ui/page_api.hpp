@@ -30,6 +30,10 @@ page_json previews_json(connection& database, const dialect& sql,
 page_json parent_json(connection& database, const dialect& sql,
                       const subscription& queue, const row& child);
 
+/// The names of the signals that a job waits for; empty if they cannot be read.
+page_json awaited_signals(connection& database, const dialect& sql,
+                          const subscription& queue, const row& job);
+
 /// What the page can offer for a queue, given its columns and settings.
 /// @param all every known queue of the database.
 page_json queue_features(const subscription& queue,

@@ -72,10 +72,9 @@ expected<page_json> send_from_page(admin& api, const subscription& queue,
 page_json top_keys_json(const key_report& report) {
   auto keys = page_json::array();
   for (const auto& [key, ready, waited] : report.keys)
-    keys.push_back(
-      {{"key", key ? page_json(to_printable(*key, 1000)) : page_json{}},
-       {"ready", ready},
-       {"oldest_ready_seconds", waited}});
+    keys.push_back({{"key", key ? page_json(*key) : page_json{}},
+                    {"ready", ready},
+                    {"oldest_ready_seconds", waited}});
   return {{"keys", std::move(keys)}, {"sampled", report.is_sampled}};
 }
 

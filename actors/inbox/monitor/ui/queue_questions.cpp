@@ -205,6 +205,7 @@ expected<page_json> queue_questions::job(const subscription& queue,
     const auto& sql = (*over_.to)->speaks();
     return with_steps(
       {{"job", previews_json(*link_, sql, queue, {&found, 1}).front()},
+       {"awaited_signals", awaited_signals(*link_, sql, queue, **whole)},
        {"parent", parent_json(*link_, sql, queue, **whole)},
        {"columns", columns_of(queue.description, **whole)},
        {"history", history_of(queue.description, **whole)}},

@@ -2,6 +2,7 @@
 
 #include "inbox/admin/workflow_status.hpp"
 #include "inbox/monitor/ui/page_api.hpp"
+#include "inbox/store/steps.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox::actors {
@@ -65,7 +66,8 @@ void add_status(page_json& job, const workflow_status& status) {
   job["is_cancelled"] = status.is_cancelled;
   if (const auto& wait = status.wait)
     job["wait"] = {{"for", to_string(*wait)},
-                   {"until", time_or_null(wait->until)}};
+                   {"until", time_or_null(wait->until)},
+                   {"topic", wait->topic}};
 }
 
 } // namespace
@@ -101,6 +103,21 @@ page_json parent_json(connection& database, const dialect& sql,
   return {{"queue", parent->queue},
           {"id", parent->id},
           {"seen_as", to_string(parent->seen_as)}};
+}
+
+page_json awaited_signals(connection& database, const dialect& sql,
+                          const subscription& queue, const row& job) {
+  auto names = page_json::array();
+  const auto* column = queue.description.find(column_role::run_id);
+  const auto at = column ? job.find(column->name) : std::nullopt;
+  if (!at || job.at(*at).is_null())
+    return names;
+  if (const auto steps = store::read_steps({database, sql, queue},
+                                           store::text_at(job, *at)))
+    for (const auto& step : *steps)
+      if (step.kind == step_kind::signal && step.state == step_state::waiting)
+        names.push_back(step.name);
+  return names;
 }
 
 page_json with_steps(page_json view, admin& api, const subscription& queue,

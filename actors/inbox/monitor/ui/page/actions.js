@@ -2,13 +2,22 @@
 // the server did.
 
 import {ask} from "./ask.js";
+import {parseJson} from "./job_parts.js";
 import {byId} from "./route.js";
 import {count, element, say} from "./words.js";
 
 /** @typedef {import("./job_parts.js").Job} Job */
 /** @typedef {import("./job_parts.js").Queue} Queue */
+/** @typedef {Partial<Job> & {id: string}} Target a job that an action changes */
 
-/** @typedef {{name: string, label: string, type?: string}} Field a further choice of the user */
+/**
+ * @typedef {object} Field a further choice of the user
+ * @property {string} name
+ * @property {string} label
+ * @property {string} [type]
+ * @property {boolean} [checked]
+ * @property {string[]} [choices] suggested texts; a single one is filled in.
+ */
 
 /**
  * @typedef {object} Action
@@ -16,8 +25,8 @@ import {count, element, say} from "./words.js";
  * @property {string} label
  * @property {string[]} states those in which a job accepts the action.
  * @property {(amount: string) => string} question
- * @property {(queue: Queue, selected: Job[]) => string} effect
- * @property {(selected: Job[]) => Field[]} [fields]
+ * @property {(queue: Queue, selected: Target[]) => string} effect
+ * @property {(selected: Target[]) => Field[]} [fields]
  * @property {(result: any, asked: number, queue: Queue) => string} report
  */
 
@@ -30,6 +39,10 @@ const jobs = (amount) => `${count(amount)} ${amount === 1 ? "job" : "jobs"}`;
  */
 const skipped = (amount, reason) =>
   amount > 0 ? ` Skipped ${jobs(amount)}: ${reason}.` : "";
+
+/** @param {string[]} ids */
+const someIds = (ids) =>
+  ids.slice(0, 10).join(", ") + (ids.length > 10 ? ` and ${count(ids.length - 10)} more` : "");
 
 /** @type {Action[]} */
 export const jobActions = [{
@@ -53,7 +66,7 @@ export const jobActions = [{
     `Returned ${jobs(redriven)} to ${name}.` + skipped(kept, why)
     + skipped(asked - redriven - kept, "no longer among the dead letters")
     + (unrepaired ? ` Will probably fail again, because of a dead child, a failed step or a rejected value: ${
-      unrepaired.join(", ")}. Open such a job to redrive it with its children, or from a step.` : ""),
+      someIds(unrepaired)}. Open such a job to redrive it with its children, or from a step.` : ""),
 }, {
   path: "retry",
   label: "Retry now",
@@ -84,31 +97,47 @@ export const jobActions = [{
   report: ({cancelled, running, missing, cleaning_up: cleaningUp, requested, too_late: tooLate,
             unread_messages: unread = 0, completed = 0}) =>
     `Cancelled ${jobs(cancelled.length - completed)}.` + skipped(missing.length + completed, "already finished")
-    + (cleaningUp?.length > 0 ? ` Cleaning up first: ${cleaningUp.join(", ")}.` : "")
-    + (requested ? ` Not received yet, so they may still finish: ${requested.join(", ")}.` : "")
-    + (tooLate ? ` Ended without a clean-up: ${tooLate.join(", ")}.` : "")
+    + (cleaningUp?.length > 0 ? ` Cleaning up first: ${someIds(cleaningUp)}.` : "")
+    + (requested ? ` Not received yet, so they may still finish: ${someIds(requested)}.` : "")
+    + (tooLate ? ` Ended without a clean-up: ${someIds(tooLate)}.` : "")
     + (unread > 0 ? ` Unread messages that will not be handled: ${count(unread)}.` : "")
-    + (running.length > 0 ? ` Still running after 10 s: ${running.join(", ")}.` : ""),
+    + (running.length > 0 ? ` Still running after 10 s: ${someIds(running)}.` : ""),
 }];
 
 const dialog = /** @type {HTMLDialogElement} */ (byId("confirm"));
 
+/** @param {Field} field */
+function fieldElement({name, label, type = "text", checked = false, choices = []}) {
+  if (type === "checkbox")
+    return element("label", {}, element("input", {name, type, checked}), " ", label);
+  const list = `${name}-choices`;
+  return element("label", {}, label,
+    element("input", {name, list, autocomplete: "off", value: choices.length === 1 && choices[0],
+                      placeholder: choices.join(", ")}),
+    element("datalist", {id: list}, ...choices.map((value) => element("option", {value}))));
+}
+
 /**
- * @param {{question: string, effect: string, label: string, ids?: string[], fields?: Field[]}} texts
+ * @param {{question: string, effect: string, label: string, ids?: string[], fields?: Field[],
+ *   check?: (given: Record<string, any>) => string}} texts An error from `check` keeps the dialog open.
  * @returns {Promise<Record<string, any> | null>} the fields that were set; null if the user declined.
  */
-function confirmed({question, effect, label, ids = [], fields = []}) {
-  const inputs = fields.map(({name, type = "text"}) =>
-    /** @type {HTMLInputElement} */ (element("input", {name, type})));
-  byId("confirm-fields").replaceChildren(...inputs.map((input, i) => input.type === "checkbox"
-    ? element("label", {}, input, " ", fields[i].label) : element("label", {}, fields[i].label, input)));
+function confirmed({question, effect, label, ids = [], fields = [], check = () => ""}) {
+  byId("confirm-fields").replaceChildren(...fields.map(fieldElement));
+  const inputs = [...dialog.querySelectorAll("input")];
   const chosen = () => Object.fromEntries(inputs
     .map((input) => [input.name, input.type === "checkbox" ? input.checked : input.value])
     .filter(([, given]) => given));
-  const more = ids.length > 10 ? ` and ${count(ids.length - 10)} more` : "";
+  byId("confirm-yes").onclick = (event) => {
+    const error = check(chosen());
+    say(byId("confirm-error"), error);
+    if (error)
+      event.preventDefault();
+  };
+  say(byId("confirm-error"), "");
   say(byId("confirm-question"), question);
   say(byId("confirm-effect"), effect);
-  say(byId("confirm-ids"), ids.length > 0 ? `Ids: ${ids.slice(0, 10).join(", ")}${more}` : "");
+  say(byId("confirm-ids"), ids.length > 0 ? `Ids: ${someIds(ids)}` : "");
   say(byId("confirm-yes"), label);
   dialog.returnValue = "";
   dialog.showModal();
@@ -133,10 +162,26 @@ async function report(status, change) {
   }
 }
 
+/** As many as a redrive changes in one transaction. */
+const idsPerRequest = 200;
+
+/**
+ * Adds counts, joins lists, and keeps the first reason.
+ * @param {Record<string, any>} total
+ * @param {Record<string, any>} result
+ */
+function addResult(total, result) {
+  for (const [key, value] of Object.entries(result))
+    if (Array.isArray(value))
+      (total[key] ??= []).push(...value);
+    else
+      total[key] = typeof value === "number" ? (total[key] ?? 0) + value : total[key] || value;
+}
+
 /**
  * @param {Action} action
  * @param {Queue} queue
- * @param {Job[]} selected
+ * @param {Target[]} selected
  * @param {HTMLElement} status
  * @returns {Promise<boolean>} false if the user declined.
  */
@@ -148,8 +193,19 @@ export async function changeJobs(action, queue, selected, status) {
                                    label: question.slice(0, -1), ids, fields: action.fields?.(selected)});
   if (!options)
     return false;
-  await report(status, async () =>
-    action.report(await ask(action.path, {queue: queue.name}, {ids, ...options}), ids.length, queue));
+  await report(status, async () => {
+    const total = {};
+    for (let done = 0; done < ids.length; done += idsPerRequest) {
+      if (done > 0)
+        say(status, `Working: ${count(done)} of ${amount}. To stop, reload the page.`);
+      const body = {ids: ids.slice(done, done + idsPerRequest), ...options};
+      addResult(total, await ask(action.path, {queue: queue.name}, body).catch((error) => {
+        throw done === 0 ? error
+          : new Error(`${action.report(total, done, queue)} Then a request failed: ${error.message}`);
+      }));
+    }
+    return action.report(total, ids.length, queue);
+  });
   return true;
 }
 
@@ -161,22 +217,32 @@ const signalReports = {
   too_late: "Not sent: the wait has timed out, or the job has finished.",
 };
 
+/** @param {Record<string, any>} given */
+function checkSignal({name, value = "null"}) {
+  if (!name)
+    return "Enter the name of the signal.";
+  return parseJson(value) !== undefined ? ""
+    : 'The value is not JSON. Put text in double quotes, as in "ada" or {"name": "ada"}.';
+}
+
 /**
  * @param {Queue} queue
- * @param {string} id
+ * @param {Job} job
  * @param {HTMLElement} status
  * @returns {Promise<boolean>} false if the user declined.
  */
-export async function sendSignal(queue, id, status) {
+export async function sendSignal(queue, {id, wait, awaited_signals: awaited}, status) {
   const given = await confirmed({
     question: `Send a signal to job ${id}?`, effect: "This cannot be undone.", label: "Send",
-    fields: [{name: "name", label: "Name"}, {name: "value", label: "Value as JSON (optional)"},
-             {name: "message", label: "It is a message, and the name is its topic", type: "checkbox"}]});
+    check: checkSignal,
+    fields: [{name: "name", label: "Name", choices: wait?.topic ? [wait.topic] : awaited},
+             {name: "value", label: "Value as JSON (optional)"},
+             {name: "message", label: "It is a message, and the name is its topic", type: "checkbox",
+              checked: Boolean(wait?.topic)}]});
   if (given)
     await report(status, async () => {
-      const value = given.value ?? "null";
-      JSON.parse(value); // only checks it: the text is sent, so that large numbers stay exact
-      const address = JSON.stringify({id, [given.message ? "topic" : "signal"]: given.name ?? ""});
+      const value = given.value ?? "null"; // sent as text, so that large numbers stay exact
+      const address = JSON.stringify({id, [given.message ? "topic" : "signal"]: given.name});
       const {result} = await ask("signal", {queue: queue.name}, `${address.slice(0, -1)},"value":${value}}`);
       return signalReports[result];
     });

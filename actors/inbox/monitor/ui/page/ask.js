@@ -1,13 +1,31 @@
-// Asks the page's own server. The token stays in memory: it leaves the address
-// at once, and a reload asks for it again.
+// Asks the page's own server. The token leaves the address at once, and stays
+// in the tab's session storage, so that it survives a reload.
 
-let token = null;
+const tokenKey = `inbox-token ${location.pathname}`;
+
+/// @returns null if the browser's settings forbid storage.
+function withStorage(use) {
+  try {
+    return use(sessionStorage);
+  } catch {
+    return null;
+  }
+}
+
+const restored = withStorage((storage) => storage.getItem(tokenKey));
+let token = restored;
+
+function setToken(text) {
+  token = text;
+  // A text that no header can carry would fail every request, also after a reload.
+  withStorage((storage) => storage.setItem(tokenKey, /^[ -~]*$/.test(text) ? text : ""));
+}
 
 function takeToken() {
   const given = new URLSearchParams(location.hash.slice(1));
   if (!given.has("token"))
     return;
-  token = given.get("token");
+  setToken(given.get("token"));
   given.delete("token");
   history.replaceState(null, "", `#${given}`);
 }
@@ -27,7 +45,7 @@ function askForToken(why) {
     dialog.addEventListener("close", () => {
       asking = null;
       if (dialog.returnValue)
-        token = field.value.trim();
+        setToken(field.value.trim());
       done(dialog.returnValue !== "");
     }, {once: true});
     dialog.returnValue = "";
@@ -40,6 +58,7 @@ function askForToken(why) {
 /// Throws its reason, in words for people, where it tells nothing.
 /** @param {object | string | null} change JSON text, or what to write as JSON */
 export async function ask(path, parameters = {}, change = null) {
+  const sent = token;
   const asked = await fetch(`api/${path}?${new URLSearchParams(parameters)}`, {
     method: change ? "POST" : "GET",
     headers: token ? {Authorization: `Bearer ${token}`} : {},
@@ -48,6 +67,12 @@ export async function ask(path, parameters = {}, change = null) {
     throw new Error("The page's server does not respond. Is it still running?");
   });
   const told = await asked.json();
+  // A restarted server has a new token, and may allow reading without one.
+  if (asked.status === 401 && sent && sent === restored) {
+    if (token === sent)
+      setToken("");
+    return ask(path, parameters, change);
+  }
   if (asked.status === 401 && await askForToken(told.error))
     return ask(path, parameters, change);
   if (!asked.ok)

@@ -13,7 +13,7 @@ import {count, element, moment, say} from "./words.js";
 /** @typedef {{queue: string, id: string, seen_as: string}} Parent */
 /** @typedef {{job: import("./job_parts.js").Job, parent: Parent | null, columns: Column[],
  *   history: HistoryEvent[], steps?: import("./timeline.js").Step[],
- *   steps_error?: string, mail?: import("./timeline.js").Mail}} Details */
+ *   awaited_signals: string[], steps_error?: string, mail?: import("./timeline.js").Mail}} Details */
 
 const dialog = /** @type {HTMLDialogElement} */ (byId("job"));
 const body = byId("job-body");
@@ -40,7 +40,7 @@ const buttons = jobActions.map((action) => {
 
 const signalButton = element("button", {id: "signal-job", hidden: true}, "Send signal");
 signalButton.addEventListener("click", async () => {
-  if (shown && await sendSignal(shown.queue, shown.id, byId("job-said"))) {
+  if (shown && shownJob && await sendSignal(shown.queue, shownJob, byId("job-said"))) {
     hasChanged = true;
     await load();
   }
@@ -156,6 +156,7 @@ async function load() {
   drawn = text;
   const failed = details instanceof Error;
   shownJob = failed ? null : {...details.job, is_child: Boolean(details.parent),
+    awaited_signals: details.awaited_signals,
     has_received: details.mail?.messages.some(({state}) => state === "received"),
     has_steps: Boolean(details.steps?.length), handles_cancel: details.steps?.some(({kind}) => kind === "cancel")};
   offerActions(shownJob && stateOf(shownJob));

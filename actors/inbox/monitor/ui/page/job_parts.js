@@ -23,7 +23,8 @@ import {count, element, moment} from "./words.js";
  * @property {boolean} [has_received]
  * @property {boolean} [handles_cancel]
  * @property {boolean} [is_cancelled]
- * @property {{for: string, until: string | null}} [wait] what a delayed job waits for.
+ * @property {string[]} [awaited_signals]
+ * @property {{for: string, until: string | null, topic: string}} [wait] what a delayed job waits for.
  */
 
 /**
@@ -93,7 +94,7 @@ export function jobLink(job, queue) {
  * @param {string} text
  * @returns {any} undefined if the text is not JSON.
  */
-function parseJson(text) {
+export function parseJson(text) {
   try {
     return JSON.parse(text);
   } catch {

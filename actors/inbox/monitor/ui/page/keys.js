@@ -18,7 +18,7 @@ let shown = {queue: "", at: 0};
  */
 function tableRow(queue, {key, ready, oldest_ready_seconds}, sampled) {
   const name = key === null ? element("em", {}, "no key")
-    : element("a", {href: linkTo({queue, state: "ready", key})}, key);
+    : element("a", {href: linkTo({queue, state: "ready", key})}, key.slice(0, 1000));
   return element("tr", {},
     element("th", {scope: "row"}, name),
     element("td", {class: "number"}, count(ready) + (sampled ? "+" : "")),

@@ -115,6 +115,28 @@ function isPlaceholder({name, now}) {
     && !["ready", "in_work", "delayed", "processed", "dead"].some((state) => now?.[state]);
 }
 
+function filterQueues() {
+  const text = byId("queue-filter").value.trim().toLowerCase();
+  const rows = [...document.querySelector("#queues tbody").rows];
+  for (const row of rows)
+    row.hidden = !row.cells[0].textContent.toLowerCase().includes(text);
+  const matches = rows.filter((row) => !row.hidden).length;
+  say(byId("queue-total"), text ? `${count(matches)} of ${count(rows.length)}` : "");
+}
+
+/// Follows a click on a queue. A short list stays where it is.
+function openQueue(event) {
+  const link = event.target.closest("a");
+  if (!link || event.ctrlKey || event.metaKey || event.shiftKey)
+    return;
+  event.preventDefault();
+  location.hash = link.hash;
+  showAll(seen);
+  byId("name").focus({preventScroll: true});
+  if (byId("queue").getBoundingClientRect().top > innerHeight / 2)
+    byId("queue").scrollIntoView();
+}
+
 function showQueues({queues: all, read_only}) {
   const queues = all.filter((queue) =>
     all.length === 1 || queue.name === route().queue || !isPlaceholder(queue));
@@ -122,7 +144,7 @@ function showQueues({queues: all, read_only}) {
     if (queue.trouble)
       queue.is = "blind";
     else if (queue.is === "runs" && unserved.includes(queue.name) && !isPlaceholder(queue))
-      Object.assign(queue, {is: "unserved", why: "No process of version 0.2 or later serves this queue."});
+      Object.assign(queue, {is: "unserved", why: "No process of version 0.2 or later serves this queue, or none has a worker node or a working handler."});
   queues.sort((a, b) => order.indexOf(a.is) - order.indexOf(b.is));
   const chosen = choose(queues);
   const rows = queues.map((queue) => showLine(queue, queue === chosen));
@@ -131,6 +153,9 @@ function showQueues({queues: all, read_only}) {
   if (rows.some((row, i) => row !== body.children[i]))
     body.replaceChildren(...rows);
   byId("queue").hidden = !chosen;
+  filterQueues();
+  if (chosen && chosen.name !== shownQueue?.name)
+    lines.get(chosen.name).row.scrollIntoView({block: "nearest"});
   if (chosen)
     showQueue(chosen, read_only);
   return chosen;
@@ -188,6 +213,8 @@ async function look() {
     timer = setTimeout(look, 2000);
 }
 
+byId("queue-filter").addEventListener("input", filterQueues);
+byId("queues").addEventListener("click", openQueue);
 byId("pause").addEventListener("click", async () => {
   await togglePause(shownQueue, byId("pause-said"));
   look();

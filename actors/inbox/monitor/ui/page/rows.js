@@ -2,6 +2,7 @@
 // it is until the user asks for another, so that a selection does not move.
 
 import {appendJobs, showJobs} from "./job_table.js";
+import {hideMatches, showMatches} from "./matches.js";
 import {byId, navigate, route} from "./route.js";
 import {conditionsOf, readPage, showSearch} from "./search.js";
 import {count, element, say} from "./words.js";
@@ -77,7 +78,7 @@ function describe(page) {
     return `Found ${found} among ${count(page.scanned)}. The search stopped at its `
       + "time limit, and more jobs may match.";
   if (page.jobs.length > 0)
-    return found;
+    return page.next || query.cursor ? `${found} on this page` : found;
   return query.cursor ? "No more jobs." : isSearch() ? "No job matches." : "No jobs.";
 }
 
@@ -101,6 +102,7 @@ function showSharing(jobs) {
 async function list() {
   const request = ++requests;
   let shown = null; ///< jobs of the quick first response
+  hideMatches();
   summary.className = "";
   say(summary, "Loading…");
   byId("jobs").setAttribute("aria-busy", "true");
@@ -120,6 +122,8 @@ async function list() {
     say(summary, describe(page));
     showPager(page);
     showSharing(page.jobs);
+    if (isSearch())
+      showMatches(query, page, queue, readOnly);
   } catch (why) {
     if (request !== requests)
       return;

@@ -1,0 +1,116 @@
+// The total of a search, and the actions on all of its matches. An action
+// changes the jobs that were counted, and none that came to match later.
+
+import {changeJobs, jobActions} from "./actions.js";
+import {ask} from "./ask.js";
+import {stateOf} from "./job_parts.js";
+import {byId} from "./route.js";
+import {count, element, say} from "./words.js";
+
+/** @typedef {import("./search.js").Page} Page */
+
+/**
+ * @typedef {object} Search
+ * @property {Record<string, string | undefined>} query
+ * @property {import("./job_parts.js").Queue} queue
+ * @property {boolean} readOnly
+ * @property {Map<string, import("./actions.js").Target & {state: string}>} jobs
+ * @property {string | null} cursor where the count continues; null when it is complete.
+ */
+
+/** A larger count loads the database, so it waits until the user asks for it. */
+const automaticPages = 5;
+
+/** @type {Search | null} */
+let shown = null;
+
+/**
+ * @param {Search} search
+ * @param {Page} page
+ */
+function addPage(search, {jobs, next}) {
+  // A dead letter in a separate table may have the id of another job.
+  for (const job of jobs)
+    search.jobs.set(`${job.state === "dead"} ${job.id}`,
+                    {id: job.id, state: stateOf(job), is_child: job.is_child});
+  search.cursor = next || null;
+}
+
+/**
+ * @param {string} text
+ * @param {HTMLElement[]} buttons
+ */
+function draw(text, buttons = []) {
+  say(byId("match-total"), text);
+  byId("match-actions").replaceChildren(...buttons);
+}
+
+/**
+ * @param {string} id
+ * @param {string} label
+ * @param {() => void} onClick
+ */
+function button(id, label, onClick) {
+  const made = element("button", {id}, label);
+  made.addEventListener("click", onClick);
+  return made;
+}
+
+/** @param {Search} search */
+function actionButtons({jobs, queue}) {
+  // Lowest id first, so that the jobs of an ordered key change in order.
+  const all = [...jobs.values()].sort((a, b) => a.id.length - b.id.length || (a.id < b.id ? -1 : 1));
+  return jobActions.flatMap((action) => {
+    const targets = all.filter(({state}) => action.states.includes(state));
+    const change = async () => {
+      if (await changeJobs(action, queue, targets, byId("said")))
+        byId("refresh").click();
+    };
+    return targets.length === 0 ? []
+      : [button(`${action.path}-matches`, `${action.label}: all ${count(targets.length)}`, change)];
+  });
+}
+
+/**
+ * @param {Search} search
+ * @param {number} pages the most to read.
+ */
+async function countMatches(search, pages) {
+  let failure = "";
+  try {
+    for (; pages > 0 && search.cursor !== null && search === shown; --pages) {
+      draw(`Counting matches: ${count(search.jobs.size)}…`);
+      addPage(search, await ask("jobs", {...search.query, cursor: search.cursor, limit: 1000, deep: 1}));
+    }
+  } catch (error) {
+    failure = ` The count failed: ${/** @type {Error} */ (error).message}`;
+  }
+  if (search !== shown)
+    return;
+  const total = search.jobs.size === 1 ? "1 job matches" : `${count(search.jobs.size)} jobs match`;
+  if (search.cursor === null)
+    draw(`${total}.`, search.readOnly ? [] : actionButtons(search));
+  else
+    draw(`${total} so far.${failure}`,
+         [button("count-matches", "Count all", () => countMatches(search, Infinity))]);
+}
+
+/** Also ends a count that is running. */
+export function hideMatches() {
+  shown = null;
+  byId("matches").hidden = true;
+}
+
+/**
+ * @param {Search["query"]} query
+ * @param {Page} page the page of the search that is shown.
+ * @param {Search["queue"]} queue
+ * @param {boolean} readOnly
+ */
+export function showMatches(query, page, queue, readOnly) {
+  shown = {query, queue, readOnly, jobs: new Map(), cursor: ""};
+  if (!query.cursor)
+    addPage(shown, page);
+  byId("matches").hidden = shown.cursor === null && shown.jobs.size === 0;
+  countMatches(shown, page.timed_out ? 0 : automaticPages);
+}
