@@ -54,7 +54,7 @@ bool run_customer(caf::actor_system& system) {
 
 void caf_main(caf::actor_system& system, const config& cfg) {
   if (!cfg.url.empty())
-    run_server(system, inbox::any::pool(cfg.url, {.wal = true}));
+    run_server(system, inbox::any::pool(cfg.url, {.wal = cfg.url.starts_with("sqlite:")}));
   else if (!run_customer(system))
     or_exit(inbox::expected<void>{inbox::refuse(inbox::errc::internal, "the audit has failed")});
 }
