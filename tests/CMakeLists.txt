@@ -34,7 +34,8 @@ endif()
 set(INBOX_TEST_PREFIX "${CMAKE_CURRENT_BINARY_DIR}/an installed inbox")
 
 foreach(folder IN ITEMS unit simulation conformance costs faults apps apps/bench demos checks
-                        compile_fail package compat fuzz transports servers migrate writes)
+                        compile_fail package compat fuzz transports servers migrate writes
+                        manual)
   if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt")
     add_subdirectory(${folder})
   endif()
