@@ -111,11 +111,11 @@ private:
         add_record("healthy");
         continue;
       }
-      clock_.after(seconds{results[at].retry_after}.count(),
-                   [this, message = self.batch[at]] {
-                     due_.push_back(message);
-                     wake_after(0);
-                   });
+      const auto& message = self.batch[at];
+      clock_.after(seconds{results[at].retry_after}.count(), [this, message] {
+        due_.push_back(message);
+        wake_after(0);
+      });
     }
     self.batch.clear();
   }

@@ -55,6 +55,7 @@ send_policy::step send_policy::next(batch_id id, instant now) {
   if (has_turn(*id, now))
     if (const auto taken = fit(*id, now); !taken.messages.empty()) {
       id->in_flight = taken;
+      pause(window_.gap_after(taken), now);
       id->unsent = id->unsent.subspan(taken.messages.size());
       return {.send = taken.messages};
     }
@@ -201,11 +202,12 @@ send_policy::summarize(const part& sent, std::span<const send_result> results,
                                  longest_broker_pause);
     if (results[at].status == send_status::confirmed)
       ++outcome.confirmed;
+    const int weight = keeps_failing(sent.messages[at]) ? 0 : 1;
+    outcome.sampled += weight;
     if (!lacks_verdict(results[at]))
       continue;
     ++outcome.failed;
-    if (!keeps_failing(sent.messages[at]))
-      ++outcome.refused;
+    outcome.refused += weight;
     outcome.is_at_fault = outcome.is_at_fault && is_at_fault(sent.messages[at]);
   }
   outcome.is_timed_out = window_.is_limited()
@@ -237,7 +239,7 @@ void send_policy::update_outage(const part& sent, const summary& outcome) {
   }
   // So few refusals in a row are likely even while the destination is up.
   const bool is_noise = !outcome.is_overdue
-                        && std::pow(window_.noise(), failures_in_a_row_) > 0.1;
+                        && std::pow(window_.noise(), failures_in_a_row_) > 0.03;
   if (is_alive || ((outcome.is_at_fault || is_noise) && !failing_since_))
     return;
   failing_since_ = failing_since_.value_or(sent.sent_at);
@@ -247,7 +249,9 @@ void send_policy::update_outage(const part& sent, const summary& outcome) {
                               > shortest_outage + (2 * interval);
   is_outage_ = is_outage_ || !window_.is_limited()
                || (is_silent && load(false, now).messages == 0);
-  const auto wait = std::max<seconds>({now - *failing_since_,
+  // Waits that doubled at once would make random refusals look like a low rate.
+  const auto lag = window_.knows_noise() || is_outage_ ? 0s : 2 * interval;
+  const auto wait = std::max<seconds>({now - *failing_since_ - lag,
                                        interval - (0.75 * window_.latency()),
                                        is_outage_ ? short_retry_wait : 5ms});
   probe_at_ = now
@@ -263,8 +267,9 @@ duration send_policy::record_failure(const outgoing& message, const part& sent,
     failing_.clear();
   const bool is_repeat = is_at_fault(message);
   auto& known = failing_
-                  .try_emplace(message.message_id,
-                               failing_message{sent.confirmed_before})
+                  .try_emplace(
+                    message.message_id,
+                    failing_message{.confirmed_before = sent.confirmed_before})
                   .first->second;
   const bool was_overdue = std::exchange(known.was_overdue, outcome.is_overdue);
   // The probes set the pace, and the message must be due when one succeeds.

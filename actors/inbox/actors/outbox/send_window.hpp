@@ -38,7 +38,8 @@ public:
     seconds elapsed{};
     double confirmed = 0;
     double failed = 0;           ///< unavailable or unknown
-    double refused = 0;          ///< failed, without those that always do
+    double sampled = 0;          ///< all messages but those that always fail
+    double refused = 0;          ///< sampled and failed
     double others_confirmed = 0; ///< in other parts, during this one
     duration pause{};            ///< that the destination asked for
     bool is_at_fault = true;     ///< each failed message
@@ -60,8 +61,11 @@ public:
   double bytes() const { return limit_.bytes; }
   double ceiling() const { return ceiling_; }
   double noise() const { return noise_; }
+  /// Whether `noise` rests on enough samples.
+  bool knows_noise() const { return noise_samples_ > 30; }
   seconds latency() const { return latency_; }
   seconds overdue_after() const;
+  seconds gap_after(const part& sent) const;
   double affordable_share(const part& sent, const summary& outcome) const;
 
 private:
@@ -75,6 +79,7 @@ private:
     double rounds = 0; ///< confirmed windows
     seconds busy{};    ///< summed latencies of the confirmed messages
     double excess_refusals = 0;
+    bool was_calm = false; ///< A part was sent within `accepted_rate_`.
   };
 
   seconds late_after() const;
@@ -82,7 +87,9 @@ private:
   void grow(const part& sent, const summary& outcome);
   void shrink(const part& sent, const summary& outcome);
   void count_refusals(const part& sent, const summary& outcome);
+  double refusal_threshold() const;
   void lower_ceiling(instant now);
+  void record_rate(double rate);
   void sample_noise(const part& sent, const summary& outcome);
 
   duration timeout_;
@@ -97,9 +104,8 @@ private:
   double accepted_rate_ = 0; ///< in messages a second
   seconds latency_{};        ///< of recent parts
   seconds base_latency_{};   ///< without queueing
-  double calm_messages_ = 0; ///< recent samples for `noise_`
-  double calm_refusals_ = 0;
-  double noise_ = 0; ///< the share of refusals that load does not cause
+  double noise_samples_ = 2; ///< the weight of `noise_`, in messages
+  double noise_ = 0;         ///< the share of refusals that load does not cause
 };
 
 } // namespace inbox::actors
