@@ -229,7 +229,8 @@ if(INBOX_REDIS)
     redis/envelope_test.cpp
     redis/outage_test.cpp)
 endif()
+find_package(fmt REQUIRED)
 inbox_suites(unit_brokers
   SOURCES ${broker_tests}
-  LINK inbox::actors ${brokers}
+  LINK inbox::actors ${brokers} fmt::fmt
   LABELS unit)

@@ -172,8 +172,10 @@ CAF_TEST(the relay adapts to most random mixes of failures) {
   for (unsigned seed = 1; seed <= 30; ++seed) {
     // Known misses: 5 is a rate limit with a large burst. 6 and 24 have 20 or
     // more workers, and refuse almost half of the messages at random.
+    const auto miss = missed_bounds(inbox::test::random_mix(seed), seed);
     if (seed == 5 || seed == 6 || seed == 24)
-      continue;
-    CAF_CHECK_EQUAL(missed_bounds(inbox::test::random_mix(seed), seed), "");
+      CAF_MESSAGE("known miss: " << miss);
+    else
+      CAF_CHECK_EQUAL(miss, "");
   }
 }
