@@ -248,6 +248,8 @@ CAF_TEST(a pipe gets results and keys as they are stored) {
   const auto text = "\ufeffx,y\r\n" + std::string(1000, 'z') + "\x1b\n";
   output(*at, {"enqueue", "q", "--payload", text, "--key", text});
   CAF_CHECK(queues(*at)[0]["top_keys"][0]["key"] == text);
+  at->sql("UPDATE inbox_jobs SET partition_key = CAST(x'61ff' AS TEXT)");
+  CAF_CHECK(queues(*at)[0]["top_keys"][0]["key"] == "a\ufffd");
   output(*at, {"serve", "q", "--until-empty", "--exec",
                at->script("echo", "{ printf 'result '; cat; } >&3\n")});
   CAF_CHECK(output(*at, {"result", "q", "1"}) == text);

@@ -35,7 +35,7 @@ void print_json(const all_counted& all) {
   json whole{{"queues", queues_json(all.queues)}};
   if (!all.outboxes.empty())
     whole["outbox"] = outbox_json(all.outboxes);
-  std::cout << whole.dump() << '\n';
+  std::cout << document(whole);
 }
 
 void print_outboxes(const std::vector<counted_records>& all) {
