@@ -3,6 +3,9 @@
 #include "samples.hpp"
 #include "user.hpp"
 
+#include "inbox/admin.hpp"
+#include "inbox/any/by_url.hpp"
+
 using namespace inbox::test;
 
 namespace {
@@ -74,17 +77,20 @@ CAF_TEST(a cancel of many jobs ends only unclaimed ones of its queue at once) {
                     "would cancel 179 jobs of q\n");
     CAF_CHECK_EQUAL(at.run({"cancel", "q", "--key", "ada"}).out,
                     "cancelled 179 jobs of q\n");
+    // These jobs change between a search and its cancel.
     update(at, "queue = 'other' WHERE id = 1");
     update(
       at,
       "status = 'running', locked_until = '2099-01-01 00:00:00' WHERE id = 2");
-    words line{"cancel", "q", "--wait", "0s"};
-    for (int id = 1; id <= 110; ++id)
-      line.push_back(std::to_string(id));
-    const auto ended = at.run(line);
-    CAF_CHECK(ended.says("no such unfinished job: 1\n"));
-    CAF_CHECK(ended.says("asked to stop: 2\n"));
-    CAF_CHECK_EQUAL(jobs_where(at, "status = 'discarded'"), 179u + 108u);
+    inbox::admin admin{inbox::any::pool(at.url())};
+    const auto queue = unbox(
+      inbox::standard_queue("q", {}, at.table("inbox_jobs")));
+    const auto states = unbox(admin.cancel(
+      queue, {1, 2, 3}, {.wait = {}, .in_bulk = true, .skips_running = true}));
+    using enum inbox::cancel_state;
+    CAF_CHECK((states == std::vector{not_found, not_found, cancelled}));
+    CAF_CHECK_EQUAL(jobs_where(at, "status = 'discarded' AND attempts = 0"),
+                    180u);
   });
 }
 
@@ -118,6 +124,8 @@ CAF_TEST(a mistaken filter is refused with its cause) {
     {{"cancel", "emails"}, "or one of --state"},
     {{"cancel", "emails", "1", "--key", "k"}, "excludes"},
     {{"cancel", "emails", "--since", "noon"}, "an age such as 2h"},
+    {{"cancel", "emails", "--since", "1h"}, "add --until"},
+    {{"redrive", "emails", "--children", "--key", "k"}, "excludes"},
     {{"redrive", "emails", "--key", ""}, "is a variable unset?"},
     {{"redrive", "emails", "--id", "1", "--key", "k"}, "excludes"},
     {{"redrive", "emails", "--error", "x"}, "no last_error column"}};

@@ -103,6 +103,7 @@ cancel_rows(inbox::admin& admin, const inbox::subscription& queue,
                                    "untouched", "cleaning-up", "requested",
                                    "too-late"};
   std::vector<inbox::cancel_report> reports(ids.size());
+  const auto state = how.filter.stored_state();
   std::stop_source stop;
   const inbox::actors::signal_watch signals{
     [&stop](int) { stop.request_stop(); }};
@@ -111,7 +112,8 @@ cancel_rows(inbox::admin& admin, const inbox::subscription& queue,
     .cancel(queue, ids,
             {how.wait, who_asks(), stop.get_token(),
              [&bar](std::uint64_t done) { bar.at(done); }, how.force,
-             [&reports](const auto& job) { reports[job.index] = job; }})
+             [&reports](const auto& job) { reports[job.index] = job; },
+             how.ids.empty(), state && state != inbox::job_state::in_work})
     .map([&](const std::vector<inbox::cancel_state>& states) {
       std::vector<row_found> rows;
       for (std::size_t at = 0; at < ids.size(); ++at)
@@ -214,6 +216,11 @@ expected<exit_code> run(const cancel_options& how, const surroundings& with) {
     return inbox::refuse(inbox::errc::invalid_setting,
                          "an ID is required, or one of --state, --error, "
                          "--key, --since and --until");
+  if (how.filter.search.from && !how.filter.search.until)
+    return inbox::refuse(
+      inbox::errc::invalid_setting,
+      "--since compares due times, so alone it matches every delayed job and "
+      "waiting workflow; add --until, such as --until 0s for now");
   const auto rows
     = open_workspace(with, {how.queue}).and_then([&](const workspace& work) {
         return cancel(how, work, with.tell);
@@ -223,7 +230,8 @@ expected<exit_code> run(const cancel_options& how, const surroundings& with) {
   with.options.json ? print_json(how, *rows) : print_text(how, *rows);
   if (const auto gone = std::ranges::count(*rows, "unknown", &row_found::state);
       gone > 0 && how.ids.empty())
-    with.tell.say(fmt::format("skipped {} that ended after the search", gone));
+    with.tell.say(
+      fmt::format("skipped {} that started or ended after the search", gone));
   bool is_good = how.ids.empty()
                  || !complain(*rows, "unknown",
                               how.queue + " has no such unfinished job",

@@ -159,10 +159,11 @@ void add_conditions(CLI::App& command, job_filter& filter) {
                        "2h (ago), 2026-01-02T03:04 (UTC)"),
     add_time_condition(command, "--until", search.until,
                        "Only jobs that ended, or are due, before this time")};
-  for (const auto* name : {"ID", "--id"})
-    if (auto* ids = command.get_option_no_throw(name))
+  for (const auto* name :
+       {"ID", "--id", "--children", "--from-step", "--skip-message"})
+    if (auto* other = command.get_option_no_throw(name))
       for (auto* option : options)
-        option->excludes(ids);
+        option->excludes(other);
 }
 
 CLI::Option* add_state(CLI::App& command, job_filter& filter) {

@@ -17,8 +17,8 @@ struct job_filter {
   bool needs_search() const;
 };
 
-/// Declares --error, --key, --since and --until. They exclude the ids that the
-/// command has declared before.
+/// Declares --error, --key, --since and --until. They exclude the ids and the
+/// repairs of workflows that the command has declared before.
 void add_conditions(CLI::App& command, job_filter& filter);
 
 /// Declares --state, without the finished states if `filter` leaves those out.

@@ -47,7 +47,7 @@ row_cancel::~row_cancel() {
     (void)scope_->remove(on_, line_);
 }
 
-expected<row_cancel::state> row_cancel::look() {
+expected<row_cancel::state> row_cancel::end_unclaimed() {
   if (!control_table{speaks_, of_.description.name()}.is_possible())
     return refuse(errc::declaration,
                   std::string{speaks_.name()}
@@ -60,6 +60,11 @@ expected<row_cancel::state> row_cancel::look() {
   // On SQLite the process that serves a file may keep its lock keys to itself.
   if (!is && is.error().code() == errc::busy)
     is = find();
+  return is;
+}
+
+expected<row_cancel::state> row_cancel::look() {
+  auto is = end_unclaimed();
   if (is == state::unknown && is_told_)
     return state::ended; // by who held it
   if (is != state::in_work)

@@ -41,6 +41,9 @@ public:
   /// Ends the row if nobody holds it, and has its handler told otherwise.
   expected<state> look();
 
+  /// In place of `look`: ends the row if nobody holds it, and stops no handler.
+  expected<state> end_unclaimed();
+
   /// In place of `look`: asks a workflow's step to stop for its clean-up.
   expected<void> stop_step();
 

@@ -28,24 +28,23 @@ bool wait_for_next_poll(const std::stop_token& stop) {
   return !stop.stop_requested();
 }
 
-/// Cancels the plain, unclaimed jobs among many of a standard table, with one
+/// Cancels the plain, unclaimed jobs of a standard table, with one
 /// transaction for each chunk. After an error the rest are left as they are.
 /// @param on_cancelled gets the place of each such job among the ids.
 void cancel_plain_jobs(const admin_call& call, std::span<const value> ids,
-                       const std::stop_token& stop,
+                       const cancel_options& options,
                        const std::function<void(std::size_t)>& on_cancelled) {
-  constexpr std::size_t fewest_in_bulk = 100;
   const auto& jobs = call.queue.description;
-  if (ids.size() < fewest_in_bulk || !is_standard_table(jobs)
+  if (!options.in_bulk || !is_standard_table(jobs)
       || jobs.has_custom(event::discard))
     return;
   (void)store::in_chunks(ids, [&](std::span<const value> some, std::size_t at) {
-    if (stop.stop_requested())
+    if (options.stop.stop_requested())
       return expected<void>{};
     write_batch batch{.database = call.link,
                       .sql = call.sql,
                       .queue = call.queue,
-                      .now = host_now()};
+                      .now = call.link.clock().value_or(host_now())};
     expected<std::vector<value>> locked;
     const auto cancel_locked = [&] {
       locked = store::lock_plain_jobs(call.tables(), some);
@@ -75,7 +74,7 @@ expected<std::vector<cancel_state>> cancel_jobs(const admin_call& call,
     if (options.report)
       options.report(job);
   };
-  cancel_plain_jobs(call, ids, options.stop, [&](std::size_t at) {
+  cancel_plain_jobs(call, ids, options, [&](std::size_t at) {
     states[at] = cancel_state::cancelled;
     report({.index = at});
     if (options.progress)
@@ -89,8 +88,10 @@ expected<std::vector<cancel_state>> cancel_jobs(const admin_call& call,
          ++at) {
       if (states[at] != cancel_state::not_tried && !open.contains(at))
         continue;
-      auto& job
-        = open.try_emplace(at, shared, call.queue, ids[at]).first->second;
+      auto& job = open
+                    .try_emplace(at, shared, call.queue, ids[at],
+                                 options.skips_running)
+                    .first->second;
       const auto state = job.look();
       if (!state)
         return tl::make_unexpected(state.error());

@@ -57,8 +57,11 @@ cancel_in_bulk(const family_cancel::context& shared, const subscription& queue,
 } // namespace
 
 family_cancel::family_cancel(const context& shared, const subscription& queue,
-                             value id)
-  : context_{shared}, queue_{queue}, id_{std::move(id)} {
+                             value id, bool skips_running)
+  : context_{shared},
+    queue_{queue},
+    id_{std::move(id)},
+    skips_running_{skips_running} {
   renew_parent();
 }
 
@@ -121,7 +124,12 @@ expected<void> family_cancel::cancel_parent() {
 }
 
 expected<void> family_cancel::end_parent() {
-  const auto state = parent_->look();
+  const bool skips = skips_running_ && stage_ == store::cancel_stage::unhandled;
+  const auto state = skips ? parent_->end_unclaimed() : parent_->look();
+  if (skips && state == row_cancel::state::in_work) {
+    parent_.reset();
+    state_ = cancel_state::not_found;
+  }
   if (!state || *state == row_cancel::state::in_work)
     return state.map([](auto) {});
   parent_.reset();

@@ -27,7 +27,8 @@ public:
     const cancel_options& options;
   };
 
-  family_cancel(const context& shared, const subscription& queue, value id);
+  family_cancel(const context& shared, const subscription& queue, value id,
+                bool skips_running = false);
 
   /// Reports `in_work` while the job or one of its children is still running.
   expected<cancel_state> look();
@@ -62,6 +63,7 @@ private:
   context context_;
   subscription queue_;
   value id_;
+  bool skips_running_;
   std::optional<row_cancel> parent_; ///< empty once its end is known
   cancel_state state_ = cancel_state::in_work;
   store::cancel_stage stage_ = store::cancel_stage::unhandled;

@@ -92,6 +92,12 @@ struct cancel_options {
   bool force = false;
   /// Called once for each job.
   std::function<void(const cancel_report&)> report{};
+  /// Cancels plain, unclaimed jobs of a standard table in shared transactions.
+  /// Their attempts and their history of errors stay as they are.
+  bool in_bulk = false;
+  /// Leaves a claimed job alone, and reports it as `not_found`. Does not apply
+  /// to children, or to a workflow that handles cancels.
+  bool skips_running = false;
 };
 
 /// How `admin::doctor` runs.

@@ -45,19 +45,17 @@ expected<page_json> set_paused(admin& api, const subscription& queue,
 }
 
 expected<page_json> cancel_jobs(admin& api, const subscription& queue,
-                                const std::vector<value>& ids, bool force) {
+                                const std::vector<value>& ids,
+                                cancel_options options) {
   std::uint64_t unread = 0;
   std::size_t completed = 0;
-  const auto note = [&](const cancel_report& job) {
+  options.wait = cancel_wait;
+  options.by = operator_name;
+  options.report = [&](const cancel_report& job) {
     unread += job.unread_messages;
     completed += job.has_completed ? 1 : 0;
   };
-  return api
-    .cancel(queue, ids,
-            {.wait = cancel_wait,
-             .by = operator_name,
-             .force = force,
-             .report = note})
+  return api.cancel(queue, ids, options)
     .map([&](const std::vector<cancel_state>& states) {
       page_json result{{"cancelled", page_json::array()},
                        {"running", page_json::array()},

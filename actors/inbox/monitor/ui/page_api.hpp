@@ -45,7 +45,8 @@ expected<page_json> set_paused(admin& api, const subscription& queue,
 
 /// Waits some seconds for running handlers to stop.
 expected<page_json> cancel_jobs(admin& api, const subscription& queue,
-                                const std::vector<value>& ids, bool force);
+                                const std::vector<value>& ids,
+                                cancel_options options);
 
 expected<page_json> retry_jobs(admin& api, const subscription& queue,
                                const std::vector<value>& ids);

@@ -50,7 +50,8 @@ public:
 
   /// Cancels jobs, and waits some seconds for those that are running.
   expected<page_json> cancel(const subscription& queue,
-                             const std::vector<value>& ids, bool force);
+                             const std::vector<value>& ids,
+                             const cancel_options& options);
 
   /// Puts dead letters back into their queue.
   expected<page_json> redrive(const subscription& queue,

@@ -91,12 +91,12 @@ export const jobActions = [{
   question: (amount) => `Cancel ${amount}?`,
   effect: ({features}) =>
     `Each ${features.keeps_finished ? "ends" : "is deleted"} without another attempt. `
-    + "If one is running, its handler is asked to stop. This cannot be undone.",
+    + "If one is running, its handler may be asked to stop. This cannot be undone.",
   fields: (selected) => selected.some((job) => job.handles_cancel)
     ? [{name: "force", label: "Do not let the workflow clean up", type: "checkbox"}] : [],
   report: ({cancelled, running, missing, cleaning_up: cleaningUp, requested, too_late: tooLate,
             unread_messages: unread = 0, completed = 0}) =>
-    `Cancelled ${jobs(cancelled.length - completed)}.` + skipped(missing.length + completed, "already finished")
+    `Cancelled ${jobs(cancelled.length - completed)}.` + skipped(missing.length + completed, "finished or started meanwhile")
     + (cleaningUp?.length > 0 ? ` Cleaning up first: ${someIds(cleaningUp)}.` : "")
     + (requested ? ` Not received yet, so they may still finish: ${someIds(requested)}.` : "")
     + (tooLate ? ` Ended without a clean-up: ${someIds(tooLate)}.` : "")
@@ -183,9 +183,10 @@ function addResult(total, result) {
  * @param {Queue} queue
  * @param {Target[]} selected
  * @param {HTMLElement} status
+ * @param {object} settings further fields of each request.
  * @returns {Promise<boolean>} false if the user declined.
  */
-export async function changeJobs(action, queue, selected, status) {
+export async function changeJobs(action, queue, selected, status, settings = {}) {
   const ids = selected.map((job) => job.id);
   const amount = jobs(ids.length);
   const question = action.question(amount);
@@ -198,7 +199,7 @@ export async function changeJobs(action, queue, selected, status) {
     for (let done = 0; done < ids.length; done += idsPerRequest) {
       if (done > 0)
         say(status, `Working: ${count(done)} of ${amount}. To stop, reload the page.`);
-      const body = {ids: ids.slice(done, done + idsPerRequest), ...options};
+      const body = {ids: ids.slice(done, done + idsPerRequest), ...options, ...settings};
       addResult(total, await ask(action.path, {queue: queue.name}, body).catch((error) => {
         throw done === 0 ? error
           : new Error(`${action.report(total, done, queue)} Then a request failed: ${error.message}`);

@@ -57,13 +57,14 @@ function button(id, label, onClick) {
 }
 
 /** @param {Search} search */
-function actionButtons({jobs, queue}) {
+function actionButtons({jobs, queue, query}) {
+  const settings = {in_bulk: true, skips_running: query.state === "ready" || query.state === "delayed"};
   // Lowest id first, so that the jobs of an ordered key change in order.
   const all = [...jobs.values()].sort((a, b) => a.id.length - b.id.length || (a.id < b.id ? -1 : 1));
   return jobActions.flatMap((action) => {
     const targets = all.filter(({state}) => action.states.includes(state));
     const change = async () => {
-      if (await changeJobs(action, queue, targets, byId("said")))
+      if (await changeJobs(action, queue, targets, byId("said"), settings))
         byId("refresh").click();
     };
     return targets.length === 0 ? []
