@@ -154,8 +154,6 @@ function showQueues({queues: all, read_only}) {
     body.replaceChildren(...rows);
   byId("queue").hidden = !chosen;
   filterQueues();
-  if (chosen && chosen.name !== shownQueue?.name)
-    lines.get(chosen.name).row.scrollIntoView({block: "nearest"});
   if (chosen)
     showQueue(chosen, read_only);
   return chosen;
