@@ -56,7 +56,7 @@ process_report::process_report(inbox::admin& admin, const workspace& work) {
       processes_.insert(processes_.end(), living->begin(), living->end());
     if (!work.has_only_placeholder
         && std::ranges::none_of(*living, [&](const auto& process) {
-             return inbox::serves_queue(process, queue);
+             return inbox::can_run_queue(process, queue);
            }))
       unserved_.emplace_back("queue", queue.name);
     for (const auto& schedule : work.schedules)

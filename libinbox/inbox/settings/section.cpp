@@ -23,7 +23,7 @@ std::string needs_unit(std::string_view key, const node& given) {
     return name + " needs a unit; for seconds, write " + name + " = \""
            + std::to_string(*number)
            + "s\" (the units are us, ms, s, m, h, d and w)";
-  return name + " must be a whole number and a unit in quotes, as in " + name
+  return name + " must be a number and a unit in quotes, as in " + name
          + " = \"30s\"";
 }
 

@@ -21,9 +21,19 @@ inline bool can_start_jobs(const served_queue& served) {
   return !served.capacity || served.capacity->jobs > 0;
 }
 
-/// Whether that process serves the queue, and can start its jobs.
+/// Whether that process serves the queue.
 inline bool serves_queue(const process_status& process,
                          const subscription& queue) {
+  const auto wanted = as_served(queue);
+  return std::ranges::any_of(
+    process.queues, [&wanted](const served_queue& served) {
+      return served.table == wanted.table && served.group == wanted.group;
+    });
+}
+
+/// Whether that process serves the queue, and can start its jobs.
+inline bool can_run_queue(const process_status& process,
+                          const subscription& queue) {
   const auto wanted = as_served(queue);
   return std::ranges::any_of(
     process.queues, [&wanted](const served_queue& served) {

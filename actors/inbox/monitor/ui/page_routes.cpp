@@ -271,7 +271,7 @@ expected<page_json> page_routes::processes(admin& api) const {
       std::ranges::transform(*living, std::back_inserter(all["processes"]),
                              process_json<page_json>);
     if (std::ranges::none_of(*living, [queue](const auto& process) {
-          return serves_queue(process, *queue);
+          return can_run_queue(process, *queue);
         }))
       all["unserved"].push_back(queue->name);
   }
