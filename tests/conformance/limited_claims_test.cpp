@@ -121,7 +121,7 @@ CAF_TEST(a rate counts behind a pooler and beside a transaction) {
 CAF_TEST(a job that waits for its rate does not block a schema change) {
   stand s{cell::postgres_row_lock};
   s.how_connected = waits_for_ever;
-  const auto queue = s.queue({.poll_interval = 50ms, .most_a_minute = 6000});
+  const auto queue = s.queue({.most_a_minute = 6000, .poll_interval = 50ms});
   unbox(admin{s.make_pool()}.create_tables(queue));
   const auto& served = s.serve(queue, ack());
   const auto change = s.client();
