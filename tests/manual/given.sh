@@ -25,13 +25,26 @@ has_row() { [[ -n $(sql "SELECT 1 FROM $1") ]]; }
 
 start_bank() { start '^[0-9]+$' bank --database="$DATABASE_URL"; }
 
+# Later pages copy the first page's tables, which is faster than `init`.
+create_shop() {
+  if [[ -e /tmp/initialized.toml ]]; then
+    createdb --template initialized shop
+    cp /tmp/initialized.toml inboxctl.toml
+  else
+    createdb shop
+    inboxctl init "$DATABASE_URL"
+    createdb --template shop initialized
+    cp inboxctl.toml /tmp/initialized.toml
+  fi
+}
+
 dead="status = 'failed', finished_at = now(), last_error = 'timeout'"
 export DATABASE_URL=postgres://app@db/shop
 program send send-mail handle-order publish-order
 dropdb --if-exists --force shop 2>/dev/null
 case $1 in
   README | actors | adopting | standard-table | tutorial) ;;
-  *) createdb shop; inboxctl init "$DATABASE_URL" >/dev/null ;;
+  *) create_shop ;;
 esac
 
 case $1 in
@@ -41,7 +54,9 @@ case $1 in
     inboxctl message accounts accounts/ada call '{"deposit": {"cents": 5}}' \
       --by-key --start '{}' --message-key first --wait
     stop_services
-    sql "UPDATE inbox_jobs SET $dead" ;;
+    # As if the actor had received another message, and then failed.
+    sql "UPDATE inbox_jobs SET $dead;
+         UPDATE inbox_steps SET state = 'done', result = '{}' WHERE kind = 'message'" ;;
   actors)
     # A reader waits for the shop before starting its clients.
     is_open() { [[ -n $(ss -Hltn 'sport = 4710') ]]; }
