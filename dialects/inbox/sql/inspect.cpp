@@ -396,6 +396,11 @@ statement list_with_columns(const inspection& queue, bool dead_letters,
                    : listed(queue, state(queue), lease(queue));
   columns.insert(columns.end(), more.begin(), more.end());
   writer w{queue.speaks};
+  // The ids must choose the index: that of finished jobs has the whole history.
+  if (dead_letters && is_standard_table(t) && !queue.of.dead_letter_table()) {
+    w.text("SELECT ").list(columns).text(" FROM ").name(t.name());
+    return w.where({queue.after, as_filter(is_dead_here(t))}).finish();
+  }
   if (dead_letters)
     return from_dead(w.text("SELECT ").list(columns), queue).finish();
   free_rows(w, queue);
