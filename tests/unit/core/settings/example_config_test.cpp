@@ -74,7 +74,8 @@ CAF_TEST(what the example shows as a default is the default) {
     if (key == "lock_key" || key == "isolation" || key == "mode"
         || key == "data" || key == "header_columns" || key == "most_at_once"
         || key == "most_a_minute" || key == "keep_finished" || key == "status"
-        || key == "status_values" || key == "expires_after")
+        || key == "status_values" || key == "expires_after"
+        || key == "password_file")
       continue;
     CAF_MESSAGE(key);
     auto changed = all;
@@ -89,7 +90,7 @@ CAF_TEST(what the example shows as a default is the default) {
               == plain.queues[0].queue.settings.on_decode_failure);
   }
   CAF_CHECK_EQUAL(
-    shown, "pool listen_notify prepared_statements wal group "
+    shown, "password_file pool listen_notify prepared_statements wal group "
            "lock_key clock isolation mode batch workers_by_key "
            "ordered_by_key fair_by_key expires_after most_at_once "
            "most_a_minute commit_every prefetch handler_pool data "
