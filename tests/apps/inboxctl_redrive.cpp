@@ -71,6 +71,8 @@ CAF_TEST(a cancel of many jobs ends only unclaimed ones of its queue at once) {
   with_jobs(300, [](const place& at) {
     update(at, "partition_key = 'ada' WHERE id > 120");
     update(at, "status = 'failed' WHERE id = 200");
+    update(at, "unique_key = 'ada' WHERE id = 7");
+    CAF_CHECK_EQUAL(listed_ids(at, {"--unique", "ada"}), "7");
     CAF_CHECK_EQUAL(at.run({"cancel", "q", "--key", "bob"}).out,
                     "cancelled 0 jobs of q\n");
     CAF_CHECK_EQUAL(at.run({"cancel", "q", "--key", "ada", "--dry-run"}).out,

@@ -215,7 +215,7 @@ expected<exit_code> run(const cancel_options& how, const surroundings& with) {
       && !how.filter.has_conditions())
     return inbox::refuse(inbox::errc::invalid_setting,
                          "an ID is required, or one of --state, --error, "
-                         "--key, --since and --until");
+                         "--key, --unique, --since and --until");
   if (how.filter.search.from && !how.filter.search.until)
     return inbox::refuse(
       inbox::errc::invalid_setting,
@@ -273,8 +273,9 @@ void add_cancel(CLI::App& to, action& chosen) {
   add_duration(*command, "--wait", how->wait, "How long to wait for handlers")
     ->default_str(inbox::to_string(how->wait));
   command->add_flag("--force", how->force, "Do not let a workflow clean up");
-  command->add_flag("--dry-run", how->dry_run,
-                    "Show the state of the jobs, and change nothing");
+  command->add_flag(
+    "--dry-run", how->dry_run,
+    "Show the jobs' states or count the matches, and change nothing");
   command->footer(cancel_example);
   command->callback([how, &chosen] {
     chosen = [how](const surroundings& with) { return run(*how, with); };

@@ -70,6 +70,17 @@ inbox::search_options search_of(const job_filter& filter,
   return search;
 }
 
+/// A search finds either key, but one job's unique key may equal another job's
+/// partition key.
+bool has_wanted_key(const job_filter& filter, const inbox::job_preview& job) {
+  if (filter.search.key.empty())
+    return true;
+  const auto key
+    = (filter.is_unique_key ? job.unique_key : job.partition_key).view();
+  return key.as_octets() == filter.search.key
+         || (!key.is_null() && id_text(key) == filter.search.key);
+}
+
 /// Calls `visit` for each match until it returns false.
 expected<void> visit_matches(const job_finder& finder, const job_filter& filter,
                              const std::function<bool(job_summary&)>& visit) {
@@ -88,7 +99,8 @@ expected<void> visit_matches(const job_finder& finder, const job_filter& filter,
       return tl::unexpected{explain(page.error(), finder.queue)};
     std::vector<job_summary> jobs;
     for (auto& job : page->jobs)
-      jobs.push_back(std::move(job.summary));
+      if (has_wanted_key(filter, job))
+        jobs.push_back(std::move(job.summary));
     if (is_substate(filter.state)) {
       auto statuses = statuses_of(finder.work, jobs);
       std::erase_if(jobs, [&](const job_summary& job) {
@@ -153,7 +165,11 @@ void add_conditions(CLI::App& command, job_filter& filter) {
       command, "--error", search.error,
       "Only jobs whose last error contains this, ignoring case"),
     add_text_condition(command, "--key", search.key,
-                       "Only jobs with this unique key or partition key"),
+                       "Only jobs with this partition key"),
+    add_text_condition(command, "--unique", search.key,
+                       "Only jobs with this unique key, or this durable actor")
+      ->excludes("--key")
+      ->each([&filter](const std::string&) { filter.is_unique_key = true; }),
     add_time_condition(command, "--since", search.from,
                        "Only jobs that ended, or are due, from this time on: "
                        "2h (ago), 2026-01-02T03:04 (UTC)"),

@@ -4,10 +4,11 @@
 
 namespace inboxctl {
 
-/// The jobs that --state, --error, --key, --since and --until select.
+/// The jobs that --state, --error, --key, --unique, --since and --until select.
 struct job_filter {
   std::string state{}; ///< Any name of a state; empty for all states.
   inbox::search_options search{};
+  bool is_unique_key = false; ///< Otherwise `search.key` is a partition key.
 
   /// Whether an error, a key or a time is given.
   bool has_conditions() const;
@@ -17,8 +18,8 @@ struct job_filter {
   bool needs_search() const;
 };
 
-/// Declares --error, --key, --since and --until. They exclude the ids and the
-/// repairs of workflows that the command has declared before.
+/// Declares --error, --key, --unique, --since and --until. They exclude the ids
+/// and the repairs of workflows that the command has declared before.
 void add_conditions(CLI::App& command, job_filter& filter);
 
 /// Declares --state, without the finished states if `filter` leaves those out.
