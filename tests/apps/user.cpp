@@ -207,7 +207,9 @@ finished place::run(std::vector<std::string> words,
 }
 
 shared_rows place::sql(const std::string& text) const {
-  const auto pool = any::pool(url_);
+  // The server finishes a killed command's statement, which a DROP must await.
+  const auto pool = any::pool(
+    url_, {.sessions = {.statement_timeout = 3min, .busy_timeout = 2min}});
   if (!pool.to)
     CAF_FAIL(pool.to.error().to_string());
   const auto on = (*pool.to)->connect();
