@@ -194,6 +194,7 @@ CAF_TEST(a statement is cancelled after a rotation) {
     user.rotate("hunter-2");
     link->interrupt();
     INBOX_UNTIL(s, running() == 0);
+    call.wait();
   });
 }
 

@@ -316,7 +316,7 @@ CAF_TEST(a batch is limited in bytes when large messages follow small ones) {
         ids.push_back(id);
     unbox(reader->acknowledge());
   }
-  CAF_CHECK_EQUAL(ids, ids_of(large));
+  CAF_CHECK(ids == ids_of(large));
 }
 
 CAF_TEST(a source has read once the broker reports an empty topic) {

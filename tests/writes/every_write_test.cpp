@@ -57,7 +57,7 @@ void check_cell(write_shop& shop, const write_target& target,
     std::string answer;
     target.run([&](const writer& calls) { answer = row.write(calls, input); },
                commits);
-    CAF_REQUIRE_EQUAL(std::string_view{answer}, wanted);
+    CAF_REQUIRE_EQUAL(std::string_view{answer}, std::string_view{wanted});
   };
   if (target.can_roll_back) {
     write(false);

@@ -113,7 +113,7 @@ void check_texts(const client_case& test) {
                                               .headers = headers,
                                               .notify = true}));
     CAF_CHECK_EQUAL(test.text("payload"), text);
-    CAF_CHECK_EQUAL(test.text("unique_key"), key);
+    CAF_CHECK(test.text("unique_key") == key);
     CAF_CHECK_EQUAL(test.text("partition_key"), text);
     CAF_CHECK(test.newest("priority") == value{-3});
     CAF_CHECK(parse_headers(test.text("headers")) == headers);

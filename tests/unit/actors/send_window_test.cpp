@@ -176,6 +176,6 @@ CAF_TEST(the relay adapts to most random mixes of failures) {
     if (seed == 5 || seed == 6 || seed == 24)
       CAF_MESSAGE("known miss: " << miss);
     else
-      CAF_CHECK_EQUAL(miss, "");
+      CAF_CHECK_EQUAL(std::string{miss}, "");
   }
 }

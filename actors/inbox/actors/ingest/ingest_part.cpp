@@ -120,11 +120,12 @@ ingest_part::prune_ids(std::shared_ptr<const ingest_reader> reader,
                           interval);
   };
   return std::make_unique<periodic_job>(
-    context_.system, periodic_job::settings{.name = "ingest pruning",
-                                            .pool = [pool] { return pool; },
-                                            .job = std::move(job),
-                                            .first_delay = {},
-                                            .on_death = context_.on_death});
+    context_.system,
+    periodic_job::settings{.name = "ingest pruning",
+                           .pool = [pool = pool] { return pool; },
+                           .job = std::move(job),
+                           .first_delay = {},
+                           .on_death = context_.on_death});
 }
 
 void ingest_part::stop() {
