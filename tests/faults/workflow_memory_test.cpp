@@ -92,7 +92,7 @@ CAF_TEST(a relay does not hold the large records that it has claimed) {
     meter.start();
     unbox(at.server->start());
     CAF_REQUIRE(eventually([&] { return sent >= backlog; }));
-    meter.check_below(2 * backlog * value_bytes);
+    meter.check_below(2 * value_bytes * backlog);
   });
 }
 
