@@ -221,6 +221,32 @@ CAF_TEST(a repair runs dead children again and accepts those that succeeded) {
   });
 }
 
+CAF_TEST(a redrive does not report what was rolled back) {
+  run_in(
+    cell::postgres_lease, +[](shop& at) {
+      std::atomic<bool> is_fixed = false;
+      std::atomic<int> runs = 0;
+      const stops_first guard{at};
+      const auto accepted = at.add();
+      const auto refused = at.add();
+      serve_helpers(at, is_fixed, runs);
+      at.start([&at](text part, steps& s) -> workflow<text> {
+        co_return (co_await s.child<text>("part", at.helpers, part)).value();
+      });
+      at.await_end(accepted);
+      at.await_end(refused);
+      at.db->run("CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql "
+                 "AS 'BEGIN RAISE ''no''; END'");
+      at.db->run("CREATE CONSTRAINT TRIGGER refuse AFTER UPDATE ON inbox_jobs "
+                 "INITIALLY DEFERRED FOR EACH ROW WHEN (NEW.id = "
+                 + id_text(refused) + ") EXECUTE FUNCTION refuse()");
+      const auto done = unbox(at.operators.redrive(at.queue, {}));
+      CAF_CHECK_EQUAL(done.rows, 1U);
+      CAF_CHECK_EQUAL(done.kept, 1U);
+      CAF_CHECK(done.may_fail_again == std::vector{accepted});
+    });
+}
+
 // The last child of a repair locks its dead parent in that way.
 CAF_TEST(a redrive waits for a dead parent whose row is locked) {
   on_each_database([](shop& at) {

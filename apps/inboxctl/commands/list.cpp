@@ -161,7 +161,7 @@ void print_text(const list_options& how, const std::vector<job_summary>& rows,
         : payload_start(payloads[at], text_preview_length));
   std::cout << aligned(lines);
   if (rows.size() == how.limit)
-    std::cout << "There may be more: raise --limit, or filter with --state.\n";
+    std::cout << "There may be more: raise --limit, or add a filter.\n";
 }
 
 expected<std::vector<job_summary>>

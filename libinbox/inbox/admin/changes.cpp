@@ -24,9 +24,12 @@ expected<change_result> change_jobs(const admin_call& call, const mending& what,
     = read_ids(ids, call.link, what.of).and_then([&](const auto& typed) {
         mending_options how{
           .dry_run = options.dry_run, .now = now, .goes_on = options.progress};
-        if (repair)
+        if (repair) {
           how.before_commit = std::bind_front(&workflow_repair::on_redriven,
                                               repair);
+          how.after_transaction = std::bind_front(
+            &workflow_repair::after_transaction, repair);
+        }
         return mend(call.link, call.sql, what, typed, how);
       });
   if (done && done->rows > 0 && !options.dry_run && !what.deletes())

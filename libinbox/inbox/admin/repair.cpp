@@ -249,6 +249,16 @@ expected<void> workflow_repair::on_redriven(std::span<const value> ids) {
     });
 }
 
+void workflow_repair::after_transaction(bool is_committed) {
+  if (is_committed) {
+    committed_redrives_ = redriven_.size();
+    committed_set_aside_ = messages_set_aside_;
+    return;
+  }
+  redriven_.resize(committed_redrives_);
+  messages_set_aside_ = committed_set_aside_;
+}
+
 /// A rejected message is only deleted if the user may not use inbox_messages.
 expected<void> workflow_repair::forget_steps(const value& id,
                                              const std::string& run_id) {

@@ -17,6 +17,8 @@ public:
 
   /// For `mending_options::before_commit`.
   expected<void> on_redriven(std::span<const value> ids);
+  /// Leaves what was rolled back out of the report.
+  void after_transaction(bool is_committed);
 
   /// See `change_result::may_fail_again`. A job that cannot be read is left
   /// out.
@@ -39,6 +41,8 @@ private:
   const redrive_options& which_;
   std::vector<std::pair<value, std::string>> redriven_; ///< ids and run ids
   std::uint64_t messages_set_aside_ = 0;
+  std::size_t committed_redrives_ = 0;
+  std::uint64_t committed_set_aside_ = 0;
 };
 
 } // namespace inbox

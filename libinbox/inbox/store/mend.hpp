@@ -22,6 +22,8 @@ struct mending_options {
   std::function<bool(std::uint64_t rows)> goes_on{};
   /// Runs in each transaction, after it has changed these rows. May be empty.
   std::function<expected<void>(std::span<const value>)> before_commit{};
+  /// Runs after each transaction. May be empty.
+  std::function<void(bool is_committed)> after_transaction{};
 };
 
 using mended = change_result;

@@ -178,7 +178,10 @@ expected<void> mender::change_found(const statement& find, ids by,
                             : change_with_links(check.allowed);
       });
   };
-  return store::transact(on_, change).map([&](std::uint64_t rows) {
+  const auto changed = store::transact(on_, change);
+  if (how_.after_transaction)
+    how_.after_transaction(changed.has_value());
+  return changed.map([&](std::uint64_t rows) {
     sum_.kept += found.size() - check.allowed.size();
     if (!sum_.why)
       sum_.why = std::move(check.why);
