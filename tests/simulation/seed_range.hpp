@@ -3,8 +3,8 @@
 // Which seeds a simulation runs.
 //
 // INBOX_TEST_SEED           runs this seed alone
-// INBOX_TEST_SEEDS          the last seed of a queue's simulation; 1000 if
-// unset INBOX_TEST_SKIPPED_SEEDS  leaves out that many of the first seeds
+// INBOX_TEST_SEEDS          the last seed of a queue's simulation, or 1000
+// INBOX_TEST_SKIPPED_SEEDS  leaves out that many of the first seeds
 //
 // Slower simulations scale both counts down.
 

@@ -19,16 +19,16 @@ ROOT = Path(__file__).resolve().parents[2]
 Part = namedtuple("Part", "preset minutes pattern")
 
 # A test belongs to the first part of its preset whose pattern matches the start
-# of FOLDER/NAME. The last part of each preset takes the rest, so no test is
-# left out. The minutes are estimates for 2 cores and an empty build folder.
+# of FOLDER/NAME. The last part of a debug or sanitized build takes the rest, so
+# no test is left out.
+# The minutes are estimates for 2 cores and an empty build folder.
 PARTS = {
     "fault-run-postgres": Part("debug", 35, "faults/fault_run_long_postgres"),
     "fault-run-mariadb": Part("debug", 35, "faults/fault_run_long_mariadb"),
     "fault-run-sqlite": Part("debug", 35, "faults/fault_run_long_sqlite"),
     "upgrade": Part("debug", 30, "faults/fault_run_(upgrade|release)"),
-    # tests/run gives each of these 20,000 seeds.
-    **{f"seeds-{number}": Part("debug", 35, "simulation/")
-       for number in range(1, 6)},
+    # tests/run gives it 100,000 seeds, which need an optimized build.
+    "seeds": Part("release", 35, "simulation/"),
     "headers": Part("debug", 30, "package/headers_alone"),
     "package": Part("debug", 20, "package/"),
     "compat": Part("debug", 30, "compat/"),
@@ -89,9 +89,9 @@ def definitions(build):
 
 
 def part_of(preset, path):
-    return next(part for part in PARTS.values()
-                if part.preset == preset and part.pattern is not None
-                and re.match(part.pattern, path))
+    return next((part for part in PARTS.values()
+                 if part.preset == preset and part.pattern is not None
+                 and re.match(part.pattern, path)), None)
 
 
 def tests_of(name, regex=""):
