@@ -117,3 +117,8 @@ inbox_program(bench_actors
   SOURCES durable_actors.cpp
   LINK inbox::actors inbox::any fmt::fmt)
 target_include_directories(bench_actors SYSTEM PRIVATE "${CLI11_INCLUDE_DIR}")
+
+inbox_program(bench_jobs
+  SOURCES steady_jobs.cpp
+  LINK inbox::actors inbox::any inbox::transports fmt::fmt)
+target_include_directories(bench_jobs SYSTEM PRIVATE "${CLI11_INCLUDE_DIR}")

@@ -1,8 +1,6 @@
 // Measures requests to durable actors, each from the caller to its reply. The
 // script beside this file runs the rounds.
 
-#include <sys/resource.h>
-
 #include <CLI/CLI.hpp>
 #include <caf/event_based_actor.hpp>
 #include <caf/scoped_actor.hpp>
@@ -12,6 +10,8 @@
 #include "inbox/actors/durable_handle.hpp"
 #include "inbox/any/by_url.hpp"
 #include "inbox/store/replies.hpp"
+
+#include "meter.hpp"
 
 namespace bench {
 
@@ -50,50 +50,24 @@ const inbox::durable<counter, bench::add> counters{"counters"};
 struct load {
   std::size_t actors = 1000;
   std::size_t in_flight = 200;
-  double warm_up = 2;
-  double seconds = 4;
+  bench::period measured;
   bool has_keys = false;
 };
 
-/// Collects the delays of the replies that arrive after the warm-up.
-class meter {
+/// Names the actors in turn, and a key for each request.
+class addresses {
 public:
-  explicit meter(const load& wanted) : load_{wanted} {}
+  explicit addresses(std::size_t actors) : actors_{actors} {}
 
-  [[nodiscard]] bool is_running() const {
-    return seconds_since(begin_) < load_.warm_up + load_.seconds;
-  }
-  std::string next_actor() { return std::to_string(sent_++ % load_.actors); }
+  std::string next_actor() { return std::to_string(sent_++ % actors_); }
   [[nodiscard]] std::string request_key() const {
     return fmt::format("{}-{}", begin_.time_since_epoch().count(), sent_);
   }
-  void on_reply(steady_clock::time_point sent) {
-    if (seconds_since(begin_) > load_.warm_up && is_running())
-      delays_.push_back(seconds_since(sent));
-  }
-
-  /// Prints replies a second, the median delay in ms, and peak memory in MB.
-  int report() {
-    if (delays_.empty())
-      return 1;
-    std::ranges::sort(delays_);
-    rusage usage{};
-    getrusage(RUSAGE_SELF, &usage);
-    fmt::print("{:.0f} {:.2f} {}\n",
-               static_cast<double>(delays_.size()) / load_.seconds,
-               delays_[delays_.size() / 2] * 1000, usage.ru_maxrss / 1024);
-    return 0;
-  }
 
 private:
-  static double seconds_since(steady_clock::time_point then) {
-    return std::chrono::duration<double>{steady_clock::now() - then}.count();
-  }
-
-  load load_;
+  std::size_t actors_;
   steady_clock::time_point begin_ = steady_clock::now();
   std::size_t sent_ = 0;
-  std::vector<double> delays_;
 };
 
 int ask_by_handle(const inbox::pool& pool, const load& wanted) {
@@ -102,14 +76,15 @@ int ask_by_handle(const inbox::pool& pool, const load& wanted) {
   inbox::add_types<caf::id_block::bench_actors>(config);
   caf::actor_system system{config};
   const auto handle = inbox::spawn_handle(system, pool, counters);
-  meter replies{wanted};
+  addresses names{wanted.actors};
+  bench::meter replies{wanted.measured};
   std::function<void(caf::event_based_actor*)> next = [&](auto* self) {
     const auto send = [&](auto... key) {
-      inbox::actors::ask(self, handle, caf::infinite, replies.next_actor(),
+      inbox::actors::ask(self, handle, caf::infinite, names.next_actor(),
                          bench::add{}, key...)
         .then(
           [&replies, &next, self, sent = steady_clock::now()](std::int64_t) {
-            replies.on_reply(sent);
+            replies.on_done(sent);
             if (replies.is_running())
               next(self);
           },
@@ -118,7 +93,7 @@ int ask_by_handle(const inbox::pool& pool, const load& wanted) {
               inbox::expected<void>{tl::unexpect, inbox::to_failure(why)});
           });
     };
-    wanted.has_keys ? send(replies.request_key()) : send();
+    wanted.has_keys ? send(names.request_key()) : send();
   };
   const caf::scoped_actor waiter{system};
   waiter->wait_for(system.spawn([&](caf::event_based_actor* self) {
@@ -137,12 +112,13 @@ int ask_by_insert(const inbox::pool& pool, const load& wanted) {
   const auto queue = or_exit(counters.to_subscription());
   const inbox::store::executor tables{*connection, database->speaks(), queue};
   std::map<inbox::store::request_address, steady_clock::time_point> open;
-  meter replies{wanted};
+  addresses names{wanted.actors};
+  bench::meter replies{wanted.measured};
   while (replies.is_running() || !open.empty()) {
     auto requests = nlohmann::json::array();
     while (replies.is_running() && open.size() < wanted.in_flight) {
-      const auto actor = "counters/" + replies.next_actor();
-      const auto key = replies.request_key();
+      const auto actor = "counters/" + names.next_actor();
+      const auto key = names.request_key();
       open[{.actor_key = actor, .request_key = key}] = steady_clock::now();
       requests.push_back({{"queue", "counters"},
                           {"key", actor},
@@ -165,7 +141,7 @@ int ask_by_insert(const inbox::pool& pool, const load& wanted) {
     for (const auto& reply :
          or_exit(inbox::store::read_replies(tables, waiting))) {
       or_exit(reply.json);
-      replies.on_reply(open.extract(reply.to).mapped());
+      replies.on_done(open.extract(reply.to).mapped());
     }
   }
   return replies.report();
@@ -184,8 +160,8 @@ int main(int argc, char** argv) {
     ->check(CLI::IsMember({"handle", "insert", "caller", "server"}));
   options.add_option("--actors", wanted.actors)->check(CLI::PositiveNumber);
   options.add_option("--in-flight", wanted.in_flight);
-  options.add_option("--warm-up", wanted.warm_up);
-  options.add_option("--seconds", wanted.seconds);
+  options.add_option("--warm-up", wanted.measured.warm_up);
+  options.add_option("--seconds", wanted.measured.seconds);
   options.add_flag("--request-keys", wanted.has_keys);
   options.add_flag("--listen", listens, "turns listen_notify on");
   CLI11_PARSE(options, argc, argv);

@@ -5,5 +5,5 @@ import globals from "globals";
 export default [
   js.configs.recommended,
   { languageOptions: { globals: globals.browser } },
-  { files: ["tests/**", "apps/demos/**"], languageOptions: { globals: globals.node } },
+  { files: ["tests/**", "apps/**"], languageOptions: { globals: globals.node } },
 ];

@@ -14,7 +14,9 @@ if(INBOX_SQLITE)
   bench_test(sqlite)
   add_test(NAME bench_actors COMMAND sh -c "rm -f actors.db* && exec \"$@\"" sh
     $<TARGET_FILE:bench_actors> sqlite:actors.db --in-flight 2 --warm-up 0 --seconds 10)
-  set_tests_properties(bench_actors PROPERTIES LABELS apps TIMEOUT 300)
+  add_test(NAME bench_jobs COMMAND sh -c "rm -f jobs.db* && exec \"$@\"" sh
+    $<TARGET_FILE:bench_jobs> sqlite:jobs.db paced --warm-up 0 --seconds 10)
+  set_tests_properties(bench_actors bench_jobs PROPERTIES LABELS apps TIMEOUT 300)
 endif()
 if(INBOX_POSTGRES)
   bench_test(postgres)

@@ -1,0 +1,17 @@
+// DBOS workflows of three steps, started directly and not through a queue.
+import { Run, require, url } from "./load.mjs";
+
+const { DBOS } = require("@dbos-inc/dbos-sdk");
+const workflow = DBOS.registerWorkflow(async () => {
+  for (const name of ["one", "two", "three"]) await DBOS.runStep(async () => 1, { name });
+}, { name: "three_steps" });
+DBOS.setConfig({
+  name: "bench",
+  systemDatabaseUrl: url,
+  systemDatabasePoolSize: 16,
+  runAdminServer: false,
+  enableOTLP: false,
+  logLevel: "error",
+});
+await DBOS.launch();
+await new Run().requests(workflow);

@@ -1,0 +1,80 @@
+// The loads of ../steady_jobs.cpp and ../durable_actors.cpp, for other systems.
+import { createRequire } from "node:module";
+import { setTimeout as sleep } from "node:timers/promises";
+import { parseArgs } from "node:util";
+
+/** @typedef {{sent: number, padding: string}} Job */
+
+const batchSize = 500;
+const backlog = 5000;
+
+/** Finds packages through NODE_PATH, which `import` ignores. */
+export const require = createRequire(import.meta.url);
+
+export const { values: options, positionals: [url, load] } = parseArgs({
+  allowPositionals: true,
+  options: {
+    "warm-up": { type: "string", default: "2" },
+    seconds: { type: "string", default: "4" },
+    actors: { type: "string", default: "1000" },
+    "in-flight": { type: "string", default: "200" },
+    tuned: { type: "boolean", default: false },
+  },
+});
+
+/** @returns {Job} */
+const newJob = () => ({ sent: performance.now(), padding: "x".repeat(100) });
+
+/** One measurement. Each load prints its rate and median delay, and exits. */
+export class Run {
+  #begin = performance.now() + 1000 * Number(options["warm-up"]);
+  #end = this.#begin + 1000 * Number(options.seconds);
+  #done = 0;
+  /** @type {number[]} */
+  #delays = [];
+
+  /** @param {Job} job */
+  handle = (job) => {
+    const now = performance.now();
+    this.#done += 1;
+    if (now > this.#begin && now < this.#end) this.#delays.push(now - job.sent);
+  };
+
+  /** @param {(jobs: Job[]) => Promise<unknown>} add */
+  batches(add) {
+    let added = 0;
+    return this.#repeat(1, () => {
+      if (added >= this.#done + backlog) return sleep(5);
+      added += batchSize;
+      return add(Array.from({ length: batchSize }, newJob));
+    });
+  }
+
+  /** @param {(job: Job) => Promise<unknown>} add */
+  paced(add) {
+    return this.#repeat(1, () => add(newJob()).then(() => sleep(10)));
+  }
+
+  /** @param {(job: Job) => Promise<unknown>} ask */
+  requests(ask) {
+    return this.#repeat(Number(options["in-flight"]), async () => {
+      const job = newJob();
+      await ask(job);
+      this.handle(job);
+    });
+  }
+
+  /**
+   * @param {number} loops
+   * @param {() => Promise<unknown>} step
+   */
+  async #repeat(loops, step) {
+    await Promise.all(Array.from({ length: loops }, async () => {
+      while (performance.now() < this.#end) await step();
+    }));
+    const delays = this.#delays.sort((a, b) => a - b);
+    if (delays.length === 0) throw new Error("no work ended after the warm-up");
+    console.log((delays.length / Number(options.seconds)).toFixed(0), delays[delays.length >> 1].toFixed(2));
+    process.exit(0);
+  }
+}

@@ -1,0 +1,210 @@
+// Measures a steady load on the standard tables, from the producer to the
+// handler or broker. peers/load.mjs puts the same loads on other systems, and
+// the script `compare` runs the rounds.
+
+#include <CLI/CLI.hpp>
+#include <caf/event_based_actor.hpp>
+#include <caf/scoped_actor.hpp>
+#include <caf/type_id.hpp>
+
+#include "inbox/actors/actor_handler.hpp"
+#include "inbox/actors/outbox.hpp"
+#include "inbox/actors/queue_actor.hpp"
+#include "inbox/actors/service.hpp"
+#include "inbox/any/by_url.hpp"
+#include "inbox/migrate.hpp"
+#include "inbox/transports/by_url.hpp"
+#include "inbox/workflow.hpp"
+
+#include "meter.hpp"
+
+namespace bench {
+
+struct timed_job {
+  std::int64_t sent = meter::clock::now().time_since_epoch().count();
+  std::string padding = std::string(100, 'x');
+
+  template <class Inspector>
+  friend auto inspect(Inspector& f, timed_job& job) {
+    return inbox::inspect_fields(f, "timed_job", job.sent, job.padding);
+  }
+  NLOHMANN_DEFINE_TYPE_INTRUSIVE(timed_job, sent, padding)
+};
+
+} // namespace bench
+
+CAF_BEGIN_TYPE_ID_BLOCK(steady_jobs, caf::first_custom_type_id)
+CAF_ADD_TYPE_ID(steady_jobs, (bench::timed_job))
+CAF_ADD_TYPE_ID(steady_jobs, (std::vector<bench::timed_job>))
+CAF_END_TYPE_ID_BLOCK(steady_jobs)
+
+namespace {
+
+using bench::meter;
+using bench::timed_job;
+using inbox::or_exit;
+using namespace std::chrono_literals;
+
+constexpr std::size_t batch_size = 500;
+constexpr std::size_t backlog = 5000;
+
+struct load_options {
+  std::string url;
+  std::string broker;
+  bool listens = false;
+  inbox::subscription_settings queue;
+  bench::period measured;
+};
+
+/// One measurement. Each public function is a load.
+class steady_run {
+public:
+  explicit steady_run(load_options given) : given_{std::move(given)} {
+    or_exit(inbox::migrate(pool_));
+  }
+
+  int batches() {
+    serve([this](const timed_job& job) { return handle(job); });
+    return keep_backlog([this] { add_batch(); });
+  }
+
+  int workflows() {
+    serve([this](timed_job job, inbox::steps& steps) {
+      return three_steps(std::move(job), steps);
+    });
+    return keep_backlog([this] { add_batch(); });
+  }
+
+  int paced() {
+    serve([this](const timed_job& job) { return handle(job); });
+    while (meter_.is_running()) {
+      or_exit(jobs_.enqueue(producer_, {}));
+      std::this_thread::sleep_for(10ms);
+    }
+    return finish();
+  }
+
+  /// One actor sends a request for each job, and another handles the jobs.
+  int actors() {
+    inbox::configure(config_);
+    inbox::add_types<caf::id_block::steady_jobs>(config_);
+    auto& system = system_.emplace(config_);
+    using worker = inbox::job_handler<timed_job>;
+    serve(worker{system.spawn([this]() -> worker::behavior_type {
+      return {[this](const timed_job& job, const inbox::job_info&) {
+        return handle(job);
+      }};
+    })});
+    const auto queue = inbox::spawn_queue(system, pool_, jobs_);
+    const caf::scoped_actor waiter{system};
+    return keep_backlog([&] {
+      waiter->wait_for(system.spawn([&queue](caf::event_based_actor* self) {
+        for (std::size_t count = 0; count < batch_size; ++count)
+          inbox::actors::ask(self, queue, caf::infinite, caf::put_atom_v,
+                             timed_job{})
+            .then([](std::int64_t) {});
+      }));
+    });
+  }
+
+  /// Counts the broker's confirmations, and measures no delay.
+  int relay() {
+    or_exit(inbox::create_outbox(pool_));
+    outbox_.track("bench").relay_to(inbox::make_sink(given_.broker));
+    or_exit(service_.use(outbox_).start());
+    const std::jthread counter{[this] {
+      for (; meter_.is_running(); std::this_thread::sleep_for(10ms))
+        for (const auto& sent : service_.snapshot().relays)
+          while (meter_.done() < sent.confirmed)
+            meter_.on_done(meter::clock::now());
+    }};
+    const inbox::subscription records{
+      "bench", or_exit(inbox::standard_outbox()), {}};
+    const std::vector<inbox::new_row> rows(
+      batch_size, {.payload = nlohmann::json(timed_job{}).dump()});
+    return keep_backlog([&] {
+      or_exit(producer_.enqueue(
+        records, inbox::rows_of(records, rows, inbox::host_now())));
+    });
+  }
+
+private:
+  [[nodiscard]] inbox::pool open_pool() const {
+    return inbox::any::pool(given_.url,
+                            {.listen_notify = given_.listens,
+                             .wal = given_.url.starts_with("sqlite:")});
+  }
+
+  void serve(auto handler) {
+    or_exit(service_.serve(jobs_, std::move(handler), given_.queue).start());
+  }
+
+  inbox::outcome handle(const timed_job& job) {
+    meter_.on_done(meter::clock::time_point{meter::clock::duration{job.sent}});
+    return inbox::ack();
+  }
+
+  inbox::workflow<> three_steps(timed_job job, inbox::steps& steps) {
+    co_await steps.step("one", [] { return 1; });
+    co_await steps.step("two", [] { return 2; });
+    co_await steps.step("three", [] { return 3; });
+    handle(job);
+  }
+
+  void add_batch() {
+    or_exit(jobs_.enqueue_many(service_, std::vector<timed_job>(batch_size)));
+  }
+
+  int keep_backlog(const std::function<void()>& add) {
+    for (std::size_t added = 0; meter_.is_running();) {
+      if (added >= meter_.done() + backlog) {
+        std::this_thread::sleep_for(5ms);
+        continue;
+      }
+      add();
+      added += batch_size;
+    }
+    return finish();
+  }
+
+  int finish() {
+    or_exit(service_.stop());
+    return meter_.report();
+  }
+
+  load_options given_;
+  inbox::pool pool_ = open_pool();
+  /// With a pool of its own, it reaches the service only through the database.
+  inbox::admin producer_{open_pool()};
+  inbox::job_queue<timed_job> jobs_{"jobs"};
+  meter meter_{given_.measured};
+  caf::actor_system_config config_;
+  std::optional<caf::actor_system> system_; ///< outlives the service
+  inbox::outbox outbox_{pool_};
+  inbox::service service_{pool_};
+};
+
+} // namespace
+
+int main(int argc, char** argv) {
+  const std::map<std::string, int (steady_run::*)()> loads{
+    {"actors", &steady_run::actors},
+    {"batches", &steady_run::batches},
+    {"paced", &steady_run::paced},
+    {"relay", &steady_run::relay},
+    {"workflows", &steady_run::workflows}};
+  load_options given;
+  std::string load;
+  CLI::App options{"Measures a steady load of jobs, workflows or messages"};
+  options.add_option("url", given.url, "a throw-away database")->required();
+  options.add_option("load", load)->required()->check(CLI::IsMember(loads));
+  options.add_option("--broker", given.broker, "the relay's destination");
+  options.add_option("--warm-up", given.measured.warm_up);
+  options.add_option("--seconds", given.measured.seconds);
+  options.add_option("--workers", given.queue.workers);
+  options.add_option("--prefetch", given.queue.prefetch);
+  options.add_flag("--delete-when-done", given.queue.delete_when_done);
+  options.add_flag("--listen", given.listens, "turns listen_notify on");
+  CLI11_PARSE(options, argc, argv);
+  return std::invoke(loads.at(load), steady_run{given});
+}
