@@ -127,7 +127,8 @@ inbox::findings check_ingests(const workspace& work, const std::string& queue) {
        = reached
            ? ""
            : fmt::format(
-             "check that the broker runs, and from and topic in [ingest.{}]",
+             "check that the broker runs and lets this user read, and from "
+             "and topic in [ingest.{}]",
              ingest.settings.name)});
     if (from)
       for (auto& notice : (*from)->take_notices())

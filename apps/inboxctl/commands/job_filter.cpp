@@ -166,8 +166,9 @@ void add_conditions(CLI::App& command, job_filter& filter) {
       "Only jobs whose last error contains this, ignoring case"),
     add_text_condition(command, "--key", search.key,
                        "Only jobs with this partition key"),
-    add_text_condition(command, "--unique", search.key,
-                       "Only jobs with this unique key, or this durable actor")
+    add_text_condition(
+      command, "--unique", search.key,
+      "Only jobs with this unique key; an actor's is QUEUE/KEY")
       ->excludes("--key")
       ->each([&filter](const std::string&) { filter.is_unique_key = true; }),
     add_time_condition(command, "--since", search.from,
