@@ -75,8 +75,12 @@ void queue_look::growth::take(std::optional<std::uint64_t> now,
   const std::chrono::duration<double> since = when - at;
   a_second.reset();
   // Somebody may delete old rows meanwhile, or start a service anew.
-  if (count && now >= count && since.count() > 0)
-    a_second = static_cast<double>(*now - *count) / since.count();
+  if (count && now >= count && since.count() > 0) {
+    const auto added = static_cast<double>(*now - *count);
+    a_second = added / since.count();
+    unplotted.count += added;
+    unplotted.seconds += since.count();
+  }
   count = now;
   at = when;
 }
@@ -112,8 +116,11 @@ page_json queue_look::to_json() const {
 }
 
 page_json queue_look::to_point(std::int64_t milliseconds) const {
+  const auto [count, seconds]
+    = (processed_.count ? processed_ : finished_).unplotted;
+  const auto rate = seconds > 0 ? count / seconds : finished_a_second();
   return page_json::array({milliseconds, ready(), in_work(), delayed_,
-                           or_null(waits()), or_null(finished_a_second())});
+                           or_null(waits()), or_null(rate)});
 }
 
 std::chrono::duration<double> queue_look::waited() const {

@@ -54,6 +54,10 @@ public:
   /// One point of the plots: the time, then ready, in work, delayed, seconds
   /// that the oldest ready row has waited, and rows finished a second.
   page_json to_point(std::int64_t milliseconds) const;
+  /// The rate of the next point is the mean of the counts after this call.
+  void begin_point() noexcept {
+    processed_.unplotted = finished_.unplotted = {};
+  }
 
   /// Whether somebody has to look after the queue, and why.
   struct verdict {
@@ -71,6 +75,9 @@ private:
     std::optional<std::uint64_t> count;
     std::optional<double> a_second;
     time_point at{};
+    struct {
+      double count, seconds;
+    } unplotted{};
 
     void take(std::optional<std::uint64_t> now, time_point when);
   };

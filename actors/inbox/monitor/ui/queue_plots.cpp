@@ -167,8 +167,10 @@ expected<void> queue_plots::look(connection& on, seen_queue& queue,
     return tl::make_unexpected(answer.error());
   }
   seen.take(scope, &*answer, now);
-  if (points.empty() || at - time_of(points.back()) >= point_every)
+  if (points.empty() || at - time_of(points.back()) >= point_every) {
     points.push_back(seen.to_point(at));
+    seen.begin_point();
+  }
   while (at - time_of(points.front()) > kept_for)
     points.pop_front();
   return {};

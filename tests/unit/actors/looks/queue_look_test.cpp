@@ -164,3 +164,14 @@ CAF_TEST(without due times a queue stands still once nothing moves) {
   CAF_CHECK_EQUAL(later(9, 150s), "runs");
   CAF_CHECK_EQUAL(later(10, 190s), "stands");
 }
+
+CAF_TEST(a point has the mean rate since the point before it) {
+  queue_look seen;
+  seen.take_finished(0, noon);
+  seen.take_finished(12, noon + 2s);
+  seen.take_finished(12, noon + 6s);
+  CAF_CHECK_EQUAL(seen.to_point(0).back().dump(), "2.0");
+  seen.begin_point();
+  seen.take_finished(18, noon + 12s);
+  CAF_CHECK_EQUAL(seen.to_point(0).back().dump(), "1.0");
+}
