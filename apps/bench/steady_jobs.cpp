@@ -1,5 +1,5 @@
 // Measures a steady load on the standard tables, from the producer to the
-// handler or broker. peers/load.mjs puts the same loads on other systems, and
+// handler or broker. peers/load.mjs has the loads for other systems, and
 // the script `compare` runs the rounds.
 
 #include <CLI/CLI.hpp>

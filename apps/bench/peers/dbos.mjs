@@ -1,7 +1,7 @@
 // DBOS workflows of three steps, started directly and not through a queue.
-import { Run, require, url } from "./load.mjs";
+import { Run, fromNodePath, url } from "./load.mjs";
 
-const { DBOS } = require("@dbos-inc/dbos-sdk");
+const { DBOS } = fromNodePath("@dbos-inc/dbos-sdk");
 const workflow = DBOS.registerWorkflow(async () => {
   for (const name of ["one", "two", "three"]) await DBOS.runStep(async () => 1, { name });
 }, { name: "three_steps" });

@@ -1,7 +1,7 @@
 // graphile-worker. --tuned turns on its local queue and batched completion.
-import { Run, load, options, require, url } from "./load.mjs";
+import { Run, load, options, fromNodePath, url } from "./load.mjs";
 
-const graphile = require("graphile-worker");
+const graphile = fromNodePath("graphile-worker");
 const common = { connectionString: url, logger: new graphile.Logger(() => () => {}) };
 const tuned = {
   concurrentJobs: 24,

@@ -9,7 +9,7 @@ const batchSize = 500;
 const backlog = 5000;
 
 /** Finds packages through NODE_PATH, which `import` ignores. */
-export const require = createRequire(import.meta.url);
+export const fromNodePath = createRequire(import.meta.url);
 
 export const { values: options, positionals: [url, load] } = parseArgs({
   allowPositionals: true,

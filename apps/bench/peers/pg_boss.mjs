@@ -1,7 +1,7 @@
 // pg-boss, with large batches and no wait after a full one.
-import { Run, require, url } from "./load.mjs";
+import { Run, fromNodePath, url } from "./load.mjs";
 
-const { PgBoss } = require("pg-boss");
+const { PgBoss } = fromNodePath("pg-boss");
 const boss = await new PgBoss({ connectionString: url, useListenNotify: true }).start();
 await boss.createQueue("jobs", { notify: true });
 const run = new Run();

@@ -7,7 +7,7 @@ import http2 from "node:http2";
 import net from "node:net";
 import os from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Run, options, require } from "./load.mjs";
+import { Run, options, fromNodePath } from "./load.mjs";
 
 const host = "127.0.0.1";
 const ports = { ingress: 8080, admin: 9070, handler: 9080 };
@@ -21,7 +21,7 @@ async function startServer() {
     await once(probe.close(), "close");
   }
   const folder = fs.mkdtempSync(`${os.tmpdir()}/restate`);
-  const server = spawn(require.resolve(`@restatedev/restate-server-linux-${os.arch()}/bin/restate-server`), {
+  const server = spawn(fromNodePath.resolve(`@restatedev/restate-server-linux-${os.arch()}/bin/restate-server`), {
     cwd: folder,
     stdio: "ignore",
     env: {
@@ -50,7 +50,7 @@ async function add(state, amount) {
 }
 
 async function deployCounter() {
-  const restate = require("@restatedev/restate-sdk");
+  const restate = fromNodePath("@restatedev/restate-sdk");
   const services = [restate.object({ name: "counter", handlers: { add } })];
   http2.createServer(restate.createEndpointHandler({ services, logger: () => {} })).listen(ports.handler, host);
   const body = JSON.stringify({ uri: `http://${host}:${ports.handler}` });
