@@ -119,7 +119,9 @@ public:
             meter_.on_done(meter::clock::now());
     }};
     const inbox::subscription records{
-      "bench", or_exit(inbox::standard_outbox()), {}};
+      .name = "bench",
+      .description = or_exit(inbox::standard_outbox()),
+      .settings = {}};
     const std::vector<inbox::new_row> rows(
       batch_size, {.payload = nlohmann::json(timed_job{}).dump()});
     return keep_backlog([&] {
