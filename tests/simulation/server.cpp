@@ -126,15 +126,15 @@ void server::free(backend& on) {
 
 void server::stall(shared_backend on, std::vector<int> rows,
                    std::function<void()> write) {
-  const auto lock = [this, rows = std::move(rows)](bool is) {
+  const auto lock = [this, rows = std::move(rows)](int change) {
     for (const auto id : rows)
       if (const auto at = rows_.find(id); at != rows_.end())
-        at->second.in_commit = is;
+        at->second.stalled_commits += change;
   };
-  lock(true);
+  lock(1);
   on->leaving = true;
   after_(any_.within(3s), [this, on, lock, write = std::move(write)] {
-    lock(false);
+    lock(-1);
     if (!on->ended) // or the commit was undone
       write();
     end(*on);
@@ -166,7 +166,7 @@ bool server::refuses(const settlement& end) {
 
 settled server::settle(const settlement& end, time_point now) {
   const auto at = find(end.id);
-  if (at != rows_.end() && at->second.in_commit)
+  if (at != rows_.end() && at->second.stalled_commits > 0)
     return busy(end.delivery);
   if (at == rows_.end() || !is_held(at->second, *end.held))
     return {end.delivery, how::lost, {}, {}};
@@ -205,7 +205,7 @@ void server::write(place at, const settlement& end, time_point now) {
 
 settled server::extend(const extension& e, time_point now) {
   const auto at = find(e.id);
-  if (at != rows_.end() && at->second.in_commit)
+  if (at != rows_.end() && at->second.stalled_commits > 0)
     return busy(e.delivery);
   if (at == rows_.end() || !is_held(at->second, e.held))
     return {e.delivery, how::lost, {}, {}};
@@ -217,7 +217,7 @@ settled server::extend(const extension& e, time_point now) {
 
 settled server::read_back(const settlement& end) {
   const auto at = find(end.id);
-  if (at != rows_.end() && at->second.in_commit)
+  if (at != rows_.end() && at->second.stalled_commits > 0)
     return busy(end.delivery);
   const bool held = at != rows_.end() && is_held(at->second, *end.held);
   return {end.delivery,

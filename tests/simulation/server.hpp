@@ -130,8 +130,8 @@ private:
     std::int64_t attempt = 1;
     std::optional<time_point> locked_until{};
     const backend* kept_by = nullptr;
-    bool in_commit = false;
-    int refusals = 0; ///< of its end, yet to come
+    int stalled_commits = 0; ///< Each has its lock, or waits for it.
+    int refusals = 0;        ///< of its end, yet to come
   };
   using place = std::map<int, stored_row>::iterator;
 

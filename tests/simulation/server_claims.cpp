@@ -25,7 +25,8 @@ bool server::is_to_be_had(const stored_row& r, const claim_order& order,
 }
 
 bool server::is_in_work(const stored_row& r, time_point now) {
-  return r.in_commit || r.kept_by || (r.locked_until && *r.locked_until > now);
+  return r.stalled_commits > 0 || r.kept_by
+         || (r.locked_until && *r.locked_until > now);
 }
 
 std::vector<int> server::due_rows(const claim_order& order, std::uint32_t most,
