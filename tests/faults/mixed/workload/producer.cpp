@@ -39,8 +39,9 @@ struct mysql_client {
     connection->setAutoCommit(false);
   }
   sql::Connection& begin() const { return *connection; }
+  /// The connector's `commit()` returns normally when the commit has failed.
   void end(bool commits) const {
-    commits ? connection->commit() : connection->rollback();
+    execute(*connection, commits ? "COMMIT" : "ROLLBACK");
   }
 
   std::unique_ptr<sql::Connection> connection;
