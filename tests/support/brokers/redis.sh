@@ -7,8 +7,9 @@ source "$(dirname "$0")/common.sh"
 
 tls=${INBOX_TEST_REDIS_TLS:+s}
 
-# Redis writes the append-only file before it replies, so a confirmed entry
-# survives SIGKILL without fsync.
+# Without fsync, Redis writes the append-only file before it replies, so a
+# confirmed entry survives SIGKILL. With the default, everysec, it postpones the
+# write for up to 2 seconds while an fsync is running.
 configure() {
   cat >"$dir/conf" <<CONF
 bind 127.0.0.1
@@ -16,6 +17,7 @@ port $port
 dir "$dir"
 save ""
 appendonly yes
+appendfsync no
 ${secure:+requirepass $password}
 CONF
   [[ -n $tls ]] || return 0
