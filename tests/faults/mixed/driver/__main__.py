@@ -19,8 +19,8 @@ from . import bank, configuration, faults, operations, processes, rules
 from .history import History, Tables, read_events, record
 from .mistakes import (MISTAKES, NEWER_MISTAKES, lose_a_message,
                        unnoticed_mistakes)
-from .servers import (DATABASES, Broker, Failure, pause, run, save_server_logs,
-                      wait_until)
+from .servers import (DATABASES, Broker, Failure, pause, run, save_server_files,
+                      save_server_logs, wait_until)
 
 MISSED_MINUTES = 10
 ROUNDS_PER_BURST = 4
@@ -231,10 +231,13 @@ def main():
         save_server_logs()
     Path("tables").write_text(repr(tables), encoding="utf-8")
     print_summary(history, tables)
-    problems = find_problems(history, tables, builds[-1].get("release"))
+    problems = [f"the database has damaged its files: {text}"
+                for text in database.find_damage()]
+    problems += find_problems(history, tables, builds[-1].get("release"))
     print(*problems or ["every rule holds, and notices its planted mistakes"],
           sep="\n")
     if problems:
+        save_server_files()
         raise Failure(f"see {work}; INBOX_TEST_SEED={options.seed} repeats "
                       "the faults")
 

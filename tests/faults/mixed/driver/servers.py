@@ -52,6 +52,12 @@ def save_server_logs():
         shutil.copyfile(log, f"server-{number}.log")
 
 
+def save_server_files():
+    """The copy is as consistent as the files after a crash."""
+    subprocess.run(["cp", "-r", "--sparse=always", DISK, "disk"], check=False,
+                   stderr=subprocess.DEVNULL)
+
+
 def free_port():
     return next(PORTS)
 
@@ -95,6 +101,10 @@ class Database:
         """Starts the servers that are down. Returns whether all are ready."""
         return True
 
+    def find_damage(self):
+        """Returns what the server's own check reports about its tables."""
+        return []
+
 
 class Sqlite(Database):
     forms = ("advisory",)
@@ -113,6 +123,10 @@ class Sqlite(Database):
     def client(self):
         return ["sqlite3", "-bail", "-tabs", "-cmd", ".timeout 60000",
                 self.file]
+
+    def find_damage(self):
+        return [line for line, in self.sql("PRAGMA integrity_check(5)")
+                if line != "ok"]
 
 
 class Mariadb(Database):
@@ -142,6 +156,11 @@ class Mariadb(Database):
         self.sql("SET GLOBAL innodb_file_per_table = OFF;"
                  "CREATE TABLE filler SELECT repeat('x', 200) AS x "
                  "FROM seq_1_to_80000; DROP TABLE filler;")
+
+    def find_damage(self):
+        tables = ", ".join(name for name, in self.sql("SHOW TABLES"))
+        return [f"{table}: {text}" for table, _, _, text
+                in self.sql(f"CHECK TABLE {tables}") if text != "OK"]
 
     def server(self):
         """The server's process in /proc."""
