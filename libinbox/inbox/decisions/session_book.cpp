@@ -6,6 +6,12 @@
 
 namespace inbox {
 
+namespace {
+
+constexpr std::uint32_t max_overtakes = 3;
+
+} // namespace
+
 session_book::session_book(settings s)
   : settings_{s}, sessions_(std::max(s.size, 1u)) {}
 
@@ -85,19 +91,43 @@ std::vector<session_book::step> session_book::next(instant now,
 }
 
 void session_book::lend(std::vector<step>& steps, const has_ended& ended) {
-  std::erase_if(waiting_, [&](const request& r) {
-    auto slot = slot_for(r.purpose);
-    for (; slot && ended && ended(*slot); slot = slot_for(r.purpose)) {
-      sessions_[*slot].is = state::closed;
-      steps.push_back({step::kind::drop, *slot});
+  for (auto r = next_request(); r != waiting_.end(); r = next_request()) {
+    auto slot = range_of(r->purpose).first;
+    while (sessions_[slot].is != state::free)
+      ++slot;
+    if (ended && ended(slot)) {
+      sessions_[slot].is = state::closed;
+      steps.push_back({step::kind::drop, slot});
+      continue;
     }
-    if (!slot)
-      return false;
-    sessions_[*slot].is = state::lent;
-    sessions_[*slot].loan = r.loan;
-    steps.push_back({step::kind::lend, *slot, r.loan});
-    return true;
+    count_overtake(*r);
+    sessions_[slot].is = state::lent;
+    sessions_[slot].loan = r->loan;
+    sessions_[slot].purpose = r->purpose;
+    steps.push_back({step::kind::lend, slot, r->loan});
+    waiting_.erase(r);
+  }
+}
+
+std::deque<session_book::request>::iterator session_book::next_request() {
+  auto oldest = waiting_.end();
+  for (auto r = waiting_.begin(); r != waiting_.end(); ++r)
+    if ((oldest == waiting_.end() || r->loan < oldest->loan)
+        && can_lend_overdue(r->purpose))
+      oldest = r;
+  if (oldest != waiting_.end())
+    return oldest;
+  return std::ranges::find_if(
+    waiting_, [this](const request& r) { return can_lend(r.purpose); });
+}
+
+void session_book::count_overtake(const request& lent) {
+  const auto in = range_of(lent.purpose);
+  const bool overtakes = std::ranges::any_of(waiting_, [&](const request& r) {
+    return r.loan < lent.loan && range_of(r.purpose) == in;
   });
+  auto& count = overtakes_[in.first];
+  count = overtakes && count < max_overtakes ? count + 1 : 0;
 }
 
 void session_book::open(std::vector<step>& steps) {
@@ -168,15 +198,20 @@ bool session_book::can_be_had(loan_purpose p) const noexcept {
   return in.last - in.first - count(in, state::closed) > kept_free(p);
 }
 
-std::optional<std::uint32_t>
-session_book::slot_for(loan_purpose p) const noexcept {
+bool session_book::can_lend(loan_purpose p) const noexcept {
+  return count(range_of(p), state::free) > kept_free(p);
+}
+
+bool session_book::can_lend_overdue(loan_purpose p) const noexcept {
   const auto in = range_of(p);
-  if (count(in, state::free) <= kept_free(p))
-    return std::nullopt;
-  auto slot = in.first;
-  while (sessions_[slot].is != state::free)
-    ++slot;
-  return slot;
+  if (overtakes_[in.first] < max_overtakes || count(in, state::free) == 0)
+    return false;
+  return can_lend(p)
+         || std::any_of(sessions_.begin() + in.first,
+                        sessions_.begin() + in.last, [this](const session& s) {
+                          return s.is == state::lent
+                                 && s.purpose <= loan_purpose::quick_claim;
+                        });
 }
 
 } // namespace inbox

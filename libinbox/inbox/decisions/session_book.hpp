@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <deque>
 #include <functional>
@@ -32,6 +33,11 @@ enum class loan_purpose : std::uint8_t {
 /// deliveries hold sessions can always settle. Where one session does all the
 /// writing, slot 0 is that one, `hold` and `other` loans take the rest, and a
 /// claim may take it, since it is given back at once.
+///
+/// After three loans have overtaken older requests, the oldest request is next.
+/// Busy queues therefore cannot starve a less urgent purpose. Their sessions
+/// come back one at a time, so that request may take the last free one while
+/// another is lent for a settlement, an extension or a quick claim.
 class session_book {
 public:
   struct settings {
@@ -99,7 +105,8 @@ private:
   struct session {
     state is = state::closed;
     loan_number loan = 0;
-    bool proven = false; ///< gave a loan back usable since it was opened
+    loan_purpose purpose{}; ///< of the loan
+    bool proven = false;    ///< gave a loan back usable since it was opened
   };
   struct request {
     loan_number loan;
@@ -122,7 +129,12 @@ private:
   /// Free sessions it would take to lend to all who wait.
   std::uint32_t demand(range in) const noexcept;
   bool can_be_had(loan_purpose p) const noexcept;
-  std::optional<std::uint32_t> slot_for(loan_purpose p) const noexcept;
+  bool can_lend(loan_purpose p) const noexcept;
+  /// Whether the request has waited long enough to go out of order, and can.
+  bool can_lend_overdue(loan_purpose p) const noexcept;
+  /// @returns `waiting_.end()` if no request can have a session now.
+  std::deque<request>::iterator next_request();
+  void count_overtake(const request& lent);
   void lend(std::vector<step>& steps, const has_ended& ended);
   void open(std::vector<step>& steps);
   void back_off(instant now, double random);
@@ -130,6 +142,8 @@ private:
   settings settings_;
   std::vector<session> sessions_;
   std::deque<request> waiting_; ///< by purpose, then by age
+  /// Loans that passed older requests, by the first slot of their range.
+  std::array<std::uint32_t, 2> overtakes_{};
   loan_number loans_ = 0;
   std::uint32_t failures_ = 0; ///< in a row
   std::optional<instant> not_before_;

@@ -70,6 +70,7 @@ private:
       return;
     const auto [loan, slot] = *lent_.begin();
     lent_.erase(lent_.begin());
+    back_soon_.erase(slot);
     if (usable)
       free_.insert(slot);
     book_.end_loan(loan, usable, now_, dice_.unit());
@@ -92,7 +93,9 @@ private:
     const auto left = free_.size()
                       - (settings_.one_writer ? free_.count(0) : 0);
     if (p == purpose::hold || (p == purpose::claim && !settings_.one_writer))
-      CAF_CHECK(left > 0);
+      CAF_CHECK(left > 0 || !back_soon_.empty());
+    else if (!settings_.one_writer && p <= purpose::quick_claim)
+      back_soon_.insert(s.slot);
     asked_.erase(s.loan);
     CAF_CHECK(lent_.emplace(s.loan, s.slot).second);
   }
@@ -108,6 +111,7 @@ private:
   session_book book_;
   instant now_{std::chrono::hours{1}};
   std::map<loan_number, purpose> asked_;
+  std::set<std::uint32_t> back_soon_; ///< slots lent for short work
   std::map<loan_number, std::uint32_t> lent_;
   std::set<std::uint32_t> free_;
   std::set<std::uint32_t> opening_;

@@ -77,15 +77,47 @@ CAF_TEST(loans go out by purpose and then by age) {
       lent.push_back(s.loan);
   };
   CAF_REQUIRE_EQUAL(serve(book).size(), 3u);
-  const auto other = book.ask(purpose::other);
-  const auto claim = book.ask(purpose::claim);
   const auto extend = book.ask(purpose::extend);
   const auto settle_1 = book.ask(purpose::settle);
   const auto settle_2 = book.ask(purpose::settle);
   end_loans();
   CAF_CHECK(lent == (std::vector{settle_1, settle_2, extend}));
+  const auto other = book.ask(purpose::other);
+  const auto claim = book.ask(purpose::claim);
+  const auto last_extend = book.ask(purpose::extend);
   end_loans();
-  CAF_CHECK(lent == (std::vector{claim, other}));
+  CAF_CHECK(lent == (std::vector{last_extend, claim, other}));
+}
+
+CAF_TEST(no request waits for ever behind more urgent ones) {
+  for (const bool one_writer : {false, true})
+    for (const auto urgent : {purpose::settle, purpose::quick_claim})
+      for (const auto late : {purpose::claim, purpose::hold, purpose::other}) {
+        session_book book{{.size = 3, .one_writer = one_writer}};
+        ask(book, 6, urgent);
+        auto lent = serve(book);
+        const auto waiting = book.ask(late);
+        for (int round = 0; round < 10; ++round) {
+          book.end_loan(lent.front().loan, true, start, 0);
+          lent.erase(lent.begin());
+          book.ask(urgent);
+          std::ranges::copy(serve(book), std::back_inserter(lent));
+        }
+        CAF_CHECK(!book.withdraw(waiting));
+      }
+}
+
+CAF_TEST(a backlog of other work takes one session in four from extensions) {
+  session_book book{{.size = 1}};
+  const auto last_other = ask(book, 100, purpose::other).back();
+  ask(book, 100, purpose::extend);
+  std::string order;
+  for (int round = 0; round < 8; ++round) {
+    const auto loan = serve(book).at(0).loan;
+    order += loan <= last_other ? 'o' : 'e';
+    book.end_loan(loan, true, start, 0);
+  }
+  CAF_CHECK_EQUAL(order, "eeeoeeeo");
 }
 
 CAF_TEST(B69 the last free session is never lent for a claim) {
