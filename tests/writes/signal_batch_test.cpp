@@ -222,6 +222,23 @@ CAF_TEST(a start that cannot be read blocks no key) {
   });
 }
 
+CAF_TEST(a lost connection costs a request no attempt) {
+  on_each_database([](shop& at) {
+    const auto flaky = std::make_shared<counted_database>(at.database());
+    at.server.emplace(pool{.to = flaky},
+                      service_settings{.log = [](const log_entry&) {}});
+    at.start(add_up);
+    flaky->loses_commits = true;
+    insert_mail(at, "a");
+    const text request = "inbox_jobs WHERE queue = 'inbox.signals' AND ";
+    CAF_REQUIRE(eventually(
+      [&] { return count_rows(at, request + "status = 'done'") == 1; }));
+    CAF_CHECK_EQUAL(count_rows(at, request + "attempts = 1"), 1);
+    flaky->loses_commits = false;
+    CAF_CHECK(sums_to(at, "a", 1));
+  });
+}
+
 CAF_TEST(a locked actor or key delays only its own messages) {
   with_row_locks([](shop& at) {
     send_together(at, {mail_for("a"), mail_for("b")});

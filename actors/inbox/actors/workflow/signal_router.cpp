@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "inbox/actors/random.hpp"
+#include "inbox/steps/run_journal.hpp"
 #include "inbox/store/jobs.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/processes.hpp"
@@ -16,7 +17,8 @@ namespace inbox::actors {
 
 namespace {
 
-/// A request that can never succeed becomes a dead letter at once.
+/// A request that can never succeed becomes a dead letter at once. An outage
+/// costs it no attempt, because the backoff would hold back its whole key.
 failure as_routing_failure(const failure& why) {
   switch (why.code()) {
     case errc::no_such_job:
@@ -24,9 +26,7 @@ failure as_routing_failure(const failure& why) {
     case errc::wrong_type:
     case errc::too_large:
     case errc::undecodable: return {errc::undecodable, why.message()};
-    case errc::conflict:
-    case errc::interrupted: return {errc::interrupted, why.message()};
-    default: return {errc::handler_failed, why.message()};
+    default: return {attempt_failure(why, {}).code(), why.message()};
   }
 }
 
