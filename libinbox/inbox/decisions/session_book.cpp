@@ -1,6 +1,7 @@
 #include "inbox/decisions/session_book.hpp"
 
 #include <algorithm>
+#include <span>
 
 #include "inbox/table/policy.hpp"
 
@@ -100,10 +101,9 @@ void session_book::lend(std::vector<step>& steps, const has_ended& ended) {
       steps.push_back({step::kind::drop, slot});
       continue;
     }
-    count_overtake(*r);
+    count_overtake(*r, sessions_[slot]);
     sessions_[slot].is = state::lent;
     sessions_[slot].loan = r->loan;
-    sessions_[slot].purpose = r->purpose;
     steps.push_back({step::kind::lend, slot, r->loan});
     waiting_.erase(r);
   }
@@ -121,13 +121,16 @@ std::deque<session_book::request>::iterator session_book::next_request() {
     waiting_, [this](const request& r) { return can_lend(r.purpose); });
 }
 
-void session_book::count_overtake(const request& lent) {
+void session_book::count_overtake(const request& lent, session& to) {
   const auto in = range_of(lent.purpose);
   const bool overtakes = std::ranges::any_of(waiting_, [&](const request& r) {
     return r.loan < lent.loan && range_of(r.purpose) == in;
   });
   auto& count = overtakes_[in.first];
   count = overtakes && count < max_overtakes ? count + 1 : 0;
+  to.has_overtaken = kept_free(lent.purpose) == 0;
+  for (auto slot = in.first; count == 0 && slot < in.last; ++slot)
+    sessions_[slot].has_overtaken = false;
 }
 
 void session_book::open(std::vector<step>& steps) {
@@ -206,12 +209,10 @@ bool session_book::can_lend_overdue(loan_purpose p) const noexcept {
   const auto in = range_of(p);
   if (overtakes_[in.first] < max_overtakes || count(in, state::free) == 0)
     return false;
-  return can_lend(p)
-         || std::any_of(sessions_.begin() + in.first,
-                        sessions_.begin() + in.last, [this](const session& s) {
-                          return s.is == state::lent
-                                 && s.purpose <= loan_purpose::quick_claim;
-                        });
+  const auto slots = std::span{sessions_}.subspan(in.first, in.last - in.first);
+  return can_lend(p) || std::ranges::any_of(slots, [](const session& s) {
+           return s.is == state::lent && s.has_overtaken;
+         });
 }
 
 } // namespace inbox

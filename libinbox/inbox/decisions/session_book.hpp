@@ -29,15 +29,16 @@ enum class loan_purpose : std::uint8_t {
 /// Decides which session goes to whom, when to open another and when to try
 /// again after a failure. Not thread-safe; kept by the session pool alone.
 ///
-/// The last free session is never lent for a claim, so that a pool whose
+/// The last free session is not lent for a claim, so that a pool whose
 /// deliveries hold sessions can always settle. Where one session does all the
 /// writing, slot 0 is that one, `hold` and `other` loans take the rest, and a
 /// claim may take it, since it is given back at once.
 ///
-/// After three loans have overtaken older requests, the oldest request is next.
-/// Busy queues therefore cannot starve a less urgent purpose. Their sessions
-/// come back one at a time, so that request may take the last free one while
-/// another is lent for a settlement, an extension or a quick claim.
+/// After three loans have overtaken older requests, the oldest request that can
+/// be served is next. Connections of a busy pool come back one at a time, so
+/// even a claim may then take the last free one, but only while one of those
+/// three loans is out and is no such claim itself. A loan that was out before
+/// does not count, because it may be waiting for a lock.
 class session_book {
 public:
   struct settings {
@@ -105,8 +106,9 @@ private:
   struct session {
     state is = state::closed;
     loan_number loan = 0;
-    loan_purpose purpose{}; ///< of the loan
-    bool proven = false;    ///< gave a loan back usable since it was opened
+    /// Its loan counts in `overtakes_`, and may take the last free connection.
+    bool has_overtaken = false;
+    bool proven = false; ///< gave a loan back usable since it was opened
   };
   struct request {
     loan_number loan;
@@ -130,11 +132,11 @@ private:
   std::uint32_t demand(range in) const noexcept;
   bool can_be_had(loan_purpose p) const noexcept;
   bool can_lend(loan_purpose p) const noexcept;
-  /// Whether the request has waited long enough to go out of order, and can.
+  /// Whether the oldest request is next, and this purpose can be served then.
   bool can_lend_overdue(loan_purpose p) const noexcept;
-  /// @returns `waiting_.end()` if no request can have a session now.
+  /// @returns `waiting_.end()` if no request can be served now.
   std::deque<request>::iterator next_request();
-  void count_overtake(const request& lent);
+  void count_overtake(const request& lent, session& to);
   void lend(std::vector<step>& steps, const has_ended& ended);
   void open(std::vector<step>& steps);
   void back_off(instant now, double random);

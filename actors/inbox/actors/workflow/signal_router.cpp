@@ -4,7 +4,6 @@
 #include <charconv>
 
 #include "inbox/actors/random.hpp"
-#include "inbox/steps/run_journal.hpp"
 #include "inbox/store/jobs.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/processes.hpp"
@@ -17,8 +16,7 @@ namespace inbox::actors {
 
 namespace {
 
-/// A request that can never succeed becomes a dead letter at once. An outage
-/// costs it no attempt, because the backoff would hold back its whole key.
+/// A request that can never succeed becomes a dead letter at once.
 failure as_routing_failure(const failure& why) {
   switch (why.code()) {
     case errc::no_such_job:
@@ -26,8 +24,19 @@ failure as_routing_failure(const failure& why) {
     case errc::wrong_type:
     case errc::too_large:
     case errc::undecodable: return {errc::undecodable, why.message()};
-    default: return {attempt_failure(why, {}).code(), why.message()};
+    case errc::conflict:
+    case errc::interrupted: return {errc::interrupted, why.message()};
+    default: return {errc::handler_failed, why.message()};
   }
+}
+
+/// An outage costs no attempt, because the backoff would hold back the whole
+/// key. A timeout counts, since the request itself may be its cause.
+handled outcome_of_failure(const failure& why) {
+  if ((why.is_session_lost() && why.code() != errc::timed_out)
+      || why.code() == errc::no_session)
+    return snooze(1s);
+  return tl::make_unexpected(as_routing_failure(why));
 }
 
 expected<signal_request> request_in(const delivery& job) {
@@ -97,7 +106,7 @@ public:
       });
     });
     if (!added)
-      answer = tl::make_unexpected(as_routing_failure(added.error()));
+      answer = outcome_of_failure(added.error());
   }
 
   void run() {
@@ -197,7 +206,7 @@ private:
   /// A locked receiver costs no attempt.
   static handled after_error(const delivery& job, const failure& why) {
     if (why.code() != errc::busy)
-      return tl::make_unexpected(as_routing_failure(why));
+      return outcome_of_failure(why);
     return snooze(std::clamp<duration>(job.age().value_or(0s) / 8, 0ms, 100ms));
   }
 
@@ -252,8 +261,7 @@ std::vector<handled> signal_router::operator()(
     return {};
   };
   if (const auto done = with_connection(route_all, &first); !done)
-    answers.assign(jobs.size(),
-                   tl::make_unexpected(as_routing_failure(done.error())));
+    answers.assign(jobs.size(), outcome_of_failure(done.error()));
   return answers;
 }
 

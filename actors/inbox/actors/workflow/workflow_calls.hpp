@@ -9,7 +9,7 @@ using shared_workflows = std::shared_ptr<const workflow_environment>;
 
 using connection_lender = decltype(workflow_environment::with_connection);
 
-/// Borrows from this pool. A step never gets the last free connection, which
+/// Borrows from this pool. A step leaves one connection to the queues, which
 /// the service needs to extend leases.
 connection_lender borrowing_from(std::shared_ptr<const connection_pool> pool,
                                  bool has_one_writer);

@@ -94,7 +94,7 @@ private:
                       - (settings_.one_writer ? free_.count(0) : 0);
     if (p == purpose::hold || (p == purpose::claim && !settings_.one_writer))
       CAF_CHECK(left > 0 || !back_soon_.empty());
-    else if (!settings_.one_writer && p <= purpose::quick_claim)
+    else if (!settings_.one_writer || s.slot != 0)
       back_soon_.insert(s.slot);
     asked_.erase(s.loan);
     CAF_CHECK(lent_.emplace(s.loan, s.slot).second);

@@ -89,25 +89,40 @@ CAF_TEST(loans go out by purpose and then by age) {
   CAF_CHECK(lent == (std::vector{last_extend, claim, other}));
 }
 
-CAF_TEST(no request waits for ever behind more urgent ones) {
+CAF_TEST(no request waits for ever in a busy pool) {
   for (const bool one_writer : {false, true})
-    for (const auto urgent : {purpose::settle, purpose::quick_claim})
+    for (const auto busy :
+         {purpose::settle, purpose::quick_claim, purpose::other})
       for (const auto late : {purpose::claim, purpose::hold, purpose::other}) {
         session_book book{{.size = 3, .one_writer = one_writer}};
-        ask(book, 6, urgent);
+        ask(book, 6, busy);
         auto lent = serve(book);
         const auto waiting = book.ask(late);
         for (int round = 0; round < 10; ++round) {
           book.end_loan(lent.front().loan, true, start, 0);
           lent.erase(lent.begin());
-          book.ask(urgent);
+          book.ask(busy);
           std::ranges::copy(serve(book), std::back_inserter(lent));
         }
         CAF_CHECK(!book.withdraw(waiting));
       }
 }
 
-CAF_TEST(a backlog of other work takes one session in four from extensions) {
+CAF_TEST(the last connection stays free beside a blocked settlement) {
+  session_book book{{.size = 2}};
+  book.ask(purpose::settle);
+  serve(book);
+  const auto step = book.ask(purpose::hold);
+  for (int round = 0; round < 10; ++round) {
+    const auto extension = book.ask(purpose::extend);
+    CAF_REQUIRE_EQUAL(serve(book).at(0).loan, extension);
+    book.end_loan(extension, true, start, 0);
+    CAF_REQUIRE(serve(book).empty());
+  }
+  CAF_CHECK(book.withdraw(step));
+}
+
+CAF_TEST(a backlog of other work takes one loan in four from extensions) {
   session_book book{{.size = 1}};
   const auto last_other = ask(book, 100, purpose::other).back();
   ask(book, 100, purpose::extend);
