@@ -219,6 +219,8 @@ void produce_with(const inbox::configuration& config) {
     static_cast<std::uint32_t>(std::stoul(variable("FAULT_SEED")))};
   std::optional<Client> client;
   record("ready");
+  // Some jobs are only in certain turns, so a turn repeats until it commits.
+  int turn = 1;
   for (int number = 1; !std::filesystem::exists("enough"); ++number) {
     const auto name = owner + "." + std::to_string(number);
     const bool commits = random() % 10 != 0;
@@ -227,13 +229,14 @@ void produce_with(const inbox::configuration& config) {
       if (!client)
         client.emplace(config.database.url);
       offer next{client->begin(), name, random};
-      const auto jobs = std::filesystem::remove("burst")
-                          ? next.fill_burst(owner)
-                          : next.fill(config, owner, number);
+      const bool is_burst = std::filesystem::remove("burst");
+      const auto jobs = is_burst ? next.fill_burst(owner)
+                                 : next.fill(config, owner, turn);
       record("offer", {{"offer", name}, {"jobs", jobs}});
       result = commits ? "unknown" : result;
       client->end(commits);
       result = commits ? "confirmed" : result;
+      turn += commits && !is_burst ? 1 : 0;
     } catch (const std::exception& error) {
       std::cerr << name << ": " << error.what() << '\n';
       client.reset();
