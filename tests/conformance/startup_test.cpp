@@ -1,14 +1,29 @@
 #define CAF_SUITE conformance_startup
-#include "inbox/test/conformance.hpp"
+#include "operators.hpp"
 
 #include <cstdlib>
 #include <filesystem>
 #include <future>
+#include <thread>
 
 #include "inbox/test/proxy.hpp"
 
 using namespace inbox;
 using namespace inbox::test;
+
+namespace {
+
+struct empty_source final : source {
+  expected<std::vector<outgoing>> receive(std::size_t, duration,
+                                          const std::stop_token&) override {
+    std::this_thread::sleep_for(10ms);
+    return std::vector<outgoing>{};
+  }
+  expected<void> acknowledge() override { return {}; }
+  std::string description() const override { return "empty"; }
+};
+
+} // namespace
 
 CONFORMANCE("C-100", "an unreachable database ends the start with a reason") {
   stand s{where};
@@ -48,20 +63,29 @@ CONFORMANCE("C-100", "a service that may wait starts when the database comes") {
 }
 
 CONFORMANCE("C-100", "a start that waits outlives a connection lost in its checks") {
-  stand s{where};
-  s.add();
-  s.how_served.wait_for_database = true;
-  proxy between{s.server_port()};
-  s.other_url = s.over_tcp(between.port());
-  between.arm(fault::cut_before, "jobs");
-  auto& served = s.make_service();
-  served.serve(s.queue({.poll_interval = 10ms}), s.seen.answering(ack()));
-  auto started = std::async(std::launch::async, [&] { return served.start(); });
-  CAF_CHECK(started.wait_for(900ms) == std::future_status::timeout);
-  between.heal();
-  unbox(started.get());
-  INBOX_UNTIL(s, s.count() == 0);
-  s.stop(served);
+  // The words occur in the checks of the queue, the schedule and the ingest.
+  for (const auto* word : {"jobs", "reports", "inbox_ingested"}) {
+    stand s{where};
+    s.add();
+    s.db().run(control_table{operator_beside{s}.speaks(),
+                             s.queue().description.name()}
+                 .ddl());
+    s.how_served.wait_for_database = true;
+    proxy between{s.server_port()};
+    s.other_url = s.over_tcp(between.port());
+    between.arm(fault::cut_before, word);
+    auto& served = s.make_service();
+    served.serve(s.queue({.poll_interval = 10ms}), s.seen.answering(ack()));
+    served.schedule("@yearly", {.name = "emails"}, {.name = "reports"});
+    served.ingest(shared_source{std::make_shared<empty_source>()}, s.queue());
+    auto started
+      = std::async(std::launch::async, [&] { return served.start(); });
+    CAF_CHECK(started.wait_for(900ms) == std::future_status::timeout);
+    between.heal();
+    unbox(started.get());
+    INBOX_UNTIL(s, s.count() == 0);
+    s.stop(served);
+  }
 }
 
 CONFORMANCE("B69", "workers that never get a session are told of at start") {

@@ -74,11 +74,13 @@ expected<void> ingest_part::start() {
 
 expected<void> ingest_part::start_one(const declared& ingest) {
   const ingest_store store{*ingest.queue, queues_.writer()};
-  auto prepared = queues_.pool().run([&](connection& link) {
+  const auto prepare = [&](connection& link) {
     return check_standard_version(link, **queues_.declared().source().to,
                                   store.queue().description)
       .and_then([&] { return store.prepare(link); });
-  });
+  };
+  auto prepared
+    = context_.when_reachable([&] { return queues_.pool().run(prepare); });
   if (!prepared)
     return prepared;
   auto reader = std::make_shared<ingest_reader>(

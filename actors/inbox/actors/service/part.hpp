@@ -41,6 +41,24 @@ struct service_context {
   std::shared_ptr<service_end> end;
   failure_sink on_death; ///< an actor died, which ends the service
   std::shared_ptr<added_signal> added = std::make_shared<added_signal>();
+
+  /// Runs a step of the start that needs the database. With
+  /// `wait_for_database`, repeats it until an outage is over.
+  /// @pre the step is safe to repeat, even if its outcome was unknown.
+  template <class Step>
+  auto when_reachable(Step step) const {
+    const auto is_outage = [](errc code) {
+      return code == errc::connect || code == errc::connection_lost
+             || code == errc::outcome_unknown;
+    };
+    while (true) {
+      auto result = step();
+      if (result || !settings.wait_for_database
+          || !is_outage(result.error().code())
+          || end->wait(std::chrono::milliseconds{500}, true))
+        return result;
+    }
+  }
 };
 
 /// Connections that a part may have open at once.

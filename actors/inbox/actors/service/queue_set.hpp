@@ -59,7 +59,6 @@ public:
 
 private:
   const database& source() const { return **declared_.source().to; }
-  expected<void> examine_when_reachable(const dialect& assumed);
   expected<void> examine(connection& database, const dialect& assumed);
   expected<void> open_limits();
   void log_notes() const;

@@ -26,7 +26,13 @@ expected<void> queue_set::connect() {
                 .clock = settings.clock,
                 .log = settings.log,
                 .on_death = context_.on_death});
-  return examine_when_reachable(assumed)
+  const auto check_tables = [&] {
+    return pools_->split(source(), declared_.subscriptions()).and_then([&] {
+      return pool().run(
+        [&](connection& database) { return examine(database, assumed); }, 60s);
+    });
+  };
+  return context_.when_reachable(check_tables)
     .and_then([this] { return open_limits(); })
     .map_error([this](failure why) {
       disconnect();
@@ -37,25 +43,6 @@ expected<void> queue_set::connect() {
 void queue_set::disconnect() {
   limits_.clear();
   pools_->close();
-}
-
-expected<void> queue_set::examine_when_reachable(const dialect& assumed) {
-  while (true) {
-    auto examined
-      = pools_->split(source(), declared_.subscriptions()).and_then([&] {
-          return pool().run(
-            [&](connection& database) { return examine(database, assumed); },
-            60s);
-        });
-    const auto is_outage = [](errc code) {
-      return code == errc::connect || code == errc::connection_lost
-             || code == errc::outcome_unknown;
-    };
-    const bool waits = !examined && is_outage(examined.error().code())
-                       && context_.settings.wait_for_database;
-    if (!waits || context_.end->wait(500ms, true))
-      return examined;
-  }
 }
 
 /// @param assumed the dialect that the statements were built for. A server may
@@ -94,10 +81,12 @@ expected<void> queue_set::open_limits() {
     auto& limits = limits_.emplace_back();
     if (!key_limits::are_set(declared.queue.settings))
       continue;
-    const auto scope = pool().run([&](connection& database) {
+    const auto find_scope = [&](connection& database) {
       return find_limit_scope(database, *declared_.source().to,
                               declared.queue.description.name());
-    });
+    };
+    const auto scope
+      = context_.when_reachable([&] { return pool().run(find_scope); });
     if (!scope)
       return tl::make_unexpected(scope.error());
     // A count in rows would wait for the write lock that its own job holds.
