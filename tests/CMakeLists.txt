@@ -12,7 +12,7 @@ target_link_libraries(inbox_test_main
 target_compile_features(inbox_test_main PRIVATE cxx_std_20)
 set_target_properties(inbox_test_main PROPERTIES CXX_EXTENSIONS OFF)
 target_precompile_headers(inbox_test_main PRIVATE <inbox/test/precompiled.hpp>)
-if(INBOX_SANITIZE)
+if(INBOX_SANITIZE AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # As for the programs; here it is the framework's regular expressions.
   target_compile_options(inbox_test_main PRIVATE -Wno-maybe-uninitialized)
 endif()

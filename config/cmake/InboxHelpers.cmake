@@ -18,6 +18,9 @@ elseif(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # std::string.
   target_compile_options(inbox_warnings INTERFACE
     "$<$<NOT:$<CONFIG:Debug>>:-Wno-maybe-uninitialized;-Wno-array-bounds>")
+elseif(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 19)
+  # It reports a deprecated call inside std::stable_sort of libstdc++ 12.
+  target_compile_options(inbox_warnings INTERFACE -Wno-deprecated-declarations)
 endif()
 
 # CAF binds a reference to nothing where it starts an actor from a function
@@ -35,7 +38,7 @@ include(CheckLinkerFlag)
 check_linker_flag(CXX -fuse-ld=lld INBOX_HAS_LLD)
 check_linker_flag(CXX -fuse-ld=gold INBOX_HAS_GOLD)
 if(PROJECT_IS_TOP_LEVEL AND INBOX_HAS_LLD AND CMAKE_BUILD_TYPE STREQUAL "Debug"
-   AND NOT INBOX_SANITIZE)
+   AND NOT (INBOX_SANITIZE AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU"))
   add_link_options(-fuse-ld=lld)
 elseif(PROJECT_IS_TOP_LEVEL AND INBOX_HAS_GOLD)
   add_link_options(-fuse-ld=gold)
@@ -101,7 +104,7 @@ function(inbox_program name)
   target_compile_features(${name} PRIVATE cxx_std_20)
   set_target_properties(${name} PROPERTIES CXX_EXTENSIONS OFF)
   target_link_libraries(${name} PRIVATE ${ARG_LINK} inbox::warnings)
-  if(INBOX_SANITIZE)
+  if(INBOX_SANITIZE AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # A sanitizer hides from GCC's analysis what is initialized.
     target_compile_options(${name} PRIVATE -Wno-maybe-uninitialized)
   endif()

@@ -4,12 +4,13 @@
 #include "inbox/values/detail/json_instances.hpp"
 
 #ifdef INBOX_HAS_JSON_INSTANCES
-template nlohmann::json nlohmann::json::parse(const char*, const char*,
-                                              nlohmann::json::parser_callback_t,
-                                              bool, bool);
+template nlohmann::json
+nlohmann::basic_json<>::parse(const char*, const char*,
+                              nlohmann::json::parser_callback_t, bool, bool);
 template std::string
-nlohmann::json::dump(int, char, bool, nlohmann::json::error_handler_t) const;
-template nlohmann::json& nlohmann::json::operator[](std::string);
+nlohmann::basic_json<>::dump(int, char, bool,
+                             nlohmann::json::error_handler_t) const;
+template nlohmann::json& nlohmann::basic_json<>::operator[](std::string);
 #endif
 
 namespace inbox::detail {

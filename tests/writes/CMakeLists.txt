@@ -9,6 +9,8 @@ if(TARGET inbox::stand AND INBOX_MYSQL)
     target_compile_definitions(inbox_other_clients PRIVATE INBOX_TEST_OTHER_CLIENTS)
     target_link_libraries(inbox_other_clients PRIVATE
       Qt6::Sql ${SOCI_CORE} soci_mysql soci_postgresql soci_sqlite3)
+    # The check needs type information that SOCI does not export.
+    target_compile_options(inbox_other_clients PRIVATE -fno-sanitize=vptr)
   endif()
 
   inbox_suites(writes

@@ -104,9 +104,8 @@ expected<next_move> step_tries::fail(detail::operation& step,
   journal.pending().added.push_back(record);
   if (!is_last)
     return waits.park(std::move(record));
-  return next_move{
-    .what = next_move::kind::commit,
-    .then = [this, &step, record] { return use_step(step, record); }};
+  return next_move{.what = next_move::kind::commit,
+                   .then = [&step, record] { return use_step(step, record); }};
 }
 
 } // namespace inbox

@@ -13,11 +13,12 @@
 #define INBOX_HAS_JSON_INSTANCES
 
 extern template __attribute__((noinline)) nlohmann::json
-nlohmann::json::parse(const char*, const char*,
-                      nlohmann::json::parser_callback_t, bool, bool);
+nlohmann::basic_json<>::parse(const char*, const char*,
+                              nlohmann::json::parser_callback_t, bool, bool);
 extern template __attribute__((noinline)) std::string
-nlohmann::json::dump(int, char, bool, nlohmann::json::error_handler_t) const;
+nlohmann::basic_json<>::dump(int, char, bool,
+                             nlohmann::json::error_handler_t) const;
 extern template __attribute__((noinline))
-nlohmann::json& nlohmann::json::operator[](std::string);
+nlohmann::json& nlohmann::basic_json<>::operator[](std::string);
 
 #endif

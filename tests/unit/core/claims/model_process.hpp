@@ -49,7 +49,7 @@ private:
           claim(loop_.order());
         else
           sleeps_until_ = table_.now + poll_interval;
-    } while (std::visit([this](const auto& step) { return take(step); },
+    } while (std::visit([&](const auto& step) { return take(step); },
                         policy_.next(table_.now)));
   }
 
