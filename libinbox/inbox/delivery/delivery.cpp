@@ -164,7 +164,10 @@ expected<delivery> delivery::from_row(shared_statements of,
 
 std::optional<duration> delivery::age() const noexcept {
   const auto created = at(column_role::created_at).as_time();
-  return created ? std::optional{claimed_at_ - *created} : std::nullopt;
+  if (!created)
+    return std::nullopt;
+  // Postgres has the time -infinity.
+  return claimed_at_ - std::max(*created, time_point{});
 }
 
 expected<header_map> delivery::headers() const {

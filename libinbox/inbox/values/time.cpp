@@ -187,7 +187,8 @@ time_point host_now() {
 }
 
 time_point after_delay(time_point from, duration delay) noexcept {
-  return from + std::clamp(delay, duration::zero(), max_delay);
+  delay = std::clamp(delay, duration::zero(), max_delay);
+  return std::min(from, time_point::max() - delay) + delay;
 }
 
 time_point lease_end(time_point from, duration lease) noexcept {

@@ -79,8 +79,8 @@ expected<void> ingest_part::start_one(const declared& ingest) {
                                   store.queue().description)
       .and_then([&] { return store.prepare(link); });
   };
-  auto prepared
-    = context_.when_reachable([&] { return queues_.pool().run(prepare); });
+  auto prepared = context_.when_reachable(
+    [&] { return queues_.pool().run(prepare); });
   if (!prepared)
     return prepared;
   auto reader = std::make_shared<ingest_reader>(

@@ -85,8 +85,8 @@ expected<void> queue_set::open_limits() {
       return find_limit_scope(database, *declared_.source().to,
                               declared.queue.description.name());
     };
-    const auto scope
-      = context_.when_reachable([&] { return pool().run(find_scope); });
+    const auto scope = context_.when_reachable(
+      [&] { return pool().run(find_scope); });
     if (!scope)
       return tl::make_unexpected(scope.error());
     // A count in rows would wait for the write lock that its own job holds.

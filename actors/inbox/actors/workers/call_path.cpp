@@ -133,11 +133,13 @@ void call_path::on_end(instant started) const {
     std::chrono::steady_clock::now() - started));
 }
 
-/// A job waits from its due time, or else from its creation.
+/// A job waits from its due time, or else from its creation. A time such as
+/// -infinity only puts a job first, and does not say how long it has waited.
 void call_path::record_wait(const delivery& job, time_point now) const {
   for (const auto role : {column_role::retry_after, column_role::created_at})
     if (const auto column = job.of().description.position(role))
-      if (const auto due = job.columns().at(*column).as_time())
+      if (const auto due = job.columns().at(*column).as_time();
+          due > time_point{})
         return parts_.counters->waits.add(
           std::max(now - *due, duration::zero()));
 }

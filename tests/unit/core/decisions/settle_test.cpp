@@ -96,6 +96,7 @@ CAF_TEST(a failing row that has grown too old is moved whatever its attempts) {
   };
   const auto old = aged(time_point{8h});
   CAF_CHECK(old.age() == 2h);
+  CAF_CHECK(aged(time_point::min()).age() == 10h);
   CAF_CHECK(settle(old, retry()).end.what == event::dead_letter);
   CAF_CHECK(settle(old, retry()).note == settle_note::too_old);
   CAF_CHECK(end_of(old, ack()) == event::ack);

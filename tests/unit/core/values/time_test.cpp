@@ -97,6 +97,7 @@ CAF_TEST(delays are clamped to the longest one and never run backwards) {
   CAF_CHECK(after_delay(when(5), -1s) == when(5));
   CAF_CHECK(after_delay(when(5), 2s) == when(7));
   CAF_CHECK(after_delay(when(5), duration::max()) == when(5) + max_delay);
+  CAF_CHECK(after_delay(time_point::max(), 2s) == time_point::max());
 }
 
 CAF_TEST(a lease ends at the first whole second not before it) {
