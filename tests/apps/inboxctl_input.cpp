@@ -2,6 +2,7 @@
 #define CAF_SUITE inboxctl_input
 #include "inbox/test/unit.hpp"
 
+#include "inbox/test/sanitizer.hpp"
 #include "samples.hpp"
 #include "user.hpp"
 
@@ -40,14 +41,12 @@ texts take_payloads(const place& at) {
 }
 
 /// Runs a shell command, in which $0 is inboxctl, with limited memory.
-finished run_within(const place& at, [[maybe_unused]] const std::string& limit,
+finished run_within(const place& at, const std::string& limit,
                     const std::string& command) {
-#ifdef __SANITIZE_ADDRESS__ // which reserves terabytes
-  return at.start_by_shell(command)->wait();
-#else
+  if (has_address_sanitizer) // which reserves terabytes
+    return at.start_by_shell(command)->wait();
   return at.start_by_shell("ulimit -s 8192; ulimit " + limit + "; " + command)
     ->wait();
-#endif
 }
 
 void check_escaped(const std::string& output) {

@@ -2,6 +2,7 @@
 #define CAF_SUITE inboxctl_ui
 #include "inbox/test/unit.hpp"
 
+#include "inbox/test/sanitizer.hpp"
 #include "samples.hpp"
 #include "ui_page.hpp"
 
@@ -389,7 +390,8 @@ CAF_TEST(a million rows do not slow the page) {
                               std::chrono::steady_clock::now() - begun));
       }
       CAF_MESSAGE(path << ": " << quickest.count() << " ms");
-      CAF_CHECK_LESS_OR_EQUAL(quickest.count(), 100);
+      CAF_CHECK_LESS_OR_EQUAL(quickest.count(),
+                              has_address_sanitizer ? 500 : 100);
     }
   });
 }

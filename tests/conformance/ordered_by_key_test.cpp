@@ -108,7 +108,7 @@ CONFORMANCE("K-2", "a running job holds back its own key and no other") {
   s.add_to("b");
   s.add_to("b");
   s.serve(s.ordered({.workers = 3, .poll_interval = 20ms}),
-          [&](const call& job, context& about) {
+          [&gate, slow](const call& job, context& about) {
             if (job.id == slow)
               gate.wait(about);
             return job.id == slow ? retry_after(1h) : ack();

@@ -99,15 +99,16 @@ CONFORMANCE("B60", "a dead broker loses nothing, however long it is dead") {
   CAF_CHECK_EQUAL(all.size(), 20u);
   CAF_CHECK_EQUAL(
     s.logged("cannot publish the outbox's messages", log_level::warning), 1u);
+  s.stop(shop);
 }
 
 CONFORMANCE("B56", "two relays share the work, and resend what is not processed") {
+  payloads sent;
+  std::atomic<int> ignored{0};
   recorded s{where, true, true};
   constexpr std::size_t count = 300;
   for (std::size_t i = 0; i < count; ++i)
     s.leave(std::to_string(i));
-  payloads sent;
-  std::atomic<int> ignored{0};
   for (int i = 0; i < 2; ++i) {
     auto& shop = s.make_service(s.bus);
     shop.use(s.make_outbox({.relay = true, .resend_after = 3s}));

@@ -67,9 +67,9 @@ CONFORMANCE("C-100", "a start that waits outlives a connection lost in its check
   for (const auto* word : {"jobs", "reports", "inbox_ingested"}) {
     stand s{where};
     s.add();
-    s.db().run(control_table{operator_beside{s}.speaks(),
-                             s.queue().description.name()}
-                 .ddl());
+    s.db().run(
+      control_table{operator_beside{s}.speaks(), s.queue().description.name()}
+        .ddl());
     s.how_served.wait_for_database = true;
     proxy between{s.server_port()};
     s.other_url = s.over_tcp(between.port());
@@ -78,8 +78,8 @@ CONFORMANCE("C-100", "a start that waits outlives a connection lost in its check
     served.serve(s.queue({.poll_interval = 10ms}), s.seen.answering(ack()));
     served.schedule("@yearly", {.name = "emails"}, {.name = "reports"});
     served.ingest(shared_source{std::make_shared<empty_source>()}, s.queue());
-    auto started
-      = std::async(std::launch::async, [&] { return served.start(); });
+    auto started = std::async(std::launch::async,
+                              [&] { return served.start(); });
     CAF_CHECK(started.wait_for(900ms) == std::future_status::timeout);
     between.heal();
     unbox(started.get());

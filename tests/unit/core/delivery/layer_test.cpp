@@ -4,6 +4,7 @@
 #include <stdexcept>
 
 #include "inbox/delivery/layer.hpp"
+#include "inbox/test/sanitizer.hpp"
 
 using namespace inbox;
 using plays = column_role;
@@ -94,10 +95,12 @@ CAF_TEST(a batch of the largest size passes its layers) {
     count = passed.size();
     return std::vector<handled>(passed.size(), handled{ack()});
   }};
+  // The sanitizer makes stack frames several times as large.
+  const auto size = most_layered_rows / (test::has_address_sanitizer ? 4 : 1);
   std::string seen;
   run(wrap({noting(seen, 'a'), noting(seen, 'b'), keeping(-1)}, all),
-      make_rows(most_layered_rows));
-  CAF_CHECK_EQUAL(count, most_layered_rows);
+      make_rows(size));
+  CAF_CHECK_EQUAL(count, size);
 }
 
 CAF_TEST(a message passes its layers on the way out) {
