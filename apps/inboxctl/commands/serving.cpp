@@ -78,7 +78,10 @@ expected<exit_code> serving::run() {
 }
 
 expected<exit_code> serving::not_started(const inbox::failure& why) const {
-  if (signals_seen_ == 1 && why.code() == errc::connect)
+  const bool is_outage = why.code() == errc::connect
+                         || why.code() == errc::connection_lost
+                         || why.code() == errc::outcome_unknown;
+  if (signals_seen_ == 1 && is_outage)
     return exit_code::success;
   for (const auto& q : work_.queues)
     if (q.queue.name == why.subscription())

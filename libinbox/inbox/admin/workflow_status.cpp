@@ -34,7 +34,8 @@ struct stored_state {
   bool is_delayed_by(const job_wait& wait, time_point now) const {
     constexpr std::chrono::seconds tolerance{2};
     return is_unfinished && due && *due > now
-           && *due + tolerance >= wait.until.value_or(now + (max_delay / 2));
+           && after_delay(*due, tolerance)
+                >= wait.until.value_or(now + (max_delay / 2));
   }
 
   std::string id;

@@ -56,8 +56,11 @@ optional_expiry due_since(const delivery& job) {
   const auto error = role_text(job, column_role::last_error);
   if (error.starts_with(due_since_mark))
     return parse_time(error.substr(due_since_mark.size()));
-  const auto due = role_cell(job, column_role::retry_after).as_time();
-  return due ? due : role_cell(job, column_role::created_at).as_time();
+  for (const auto role : {column_role::retry_after, column_role::created_at})
+    if (const auto since = role_cell(job, role).as_time();
+        since > time_point::min()) // Postgres's -infinity has no age
+      return since;
+  return std::nullopt;
 }
 
 } // namespace

@@ -91,6 +91,10 @@ due_times_may_be_infinite() {
     exits 0 serve --until-empty
     expect infinity 'SELECT due FROM jobs'
   done
+  queue jobs 'touch ran' 'expires_after = "1h"' "$lease" | configure
+  sql "INSERT INTO jobs (due, body) VALUES ('-infinity', '')"
+  exits 0 serve --until-empty
+  [[ -e ran ]] || die 'a job without an age has expired'
 }
 
 # as ROLE ARGUMENT...: inboxctl succeeds with the rights of that role.

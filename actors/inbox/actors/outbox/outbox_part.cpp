@@ -183,7 +183,9 @@ expected<void> outbox_part::resending_part::start() {
   if (!outbox_.settings_.enabled)
     return {};
   return outbox_.core_->when_open(this, [this] {
-    return outbox_.settings_.relay ? start_relay() : republish();
+    if (outbox_.settings_.relay)
+      return start_relay();
+    return outbox_.context_.when_reachable([this] { return republish(); });
   });
 }
 

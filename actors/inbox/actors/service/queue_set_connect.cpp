@@ -94,11 +94,14 @@ expected<void> queue_set::open_limits() {
       = source().has_one_writer() && declared.queue.transactional
         && (declared.queue.description.opens() >= transaction_mode::immediate
             || statements_[limits_.size() - 1]->has_calls());
-    limits = std::make_shared<key_limits>(
-      declared.queue, *scope,
-      holds_write_lock ? nullptr : pool_of(declared.queue),
-      context_.settings.log);
-    if (auto opened = limits->open(context_.system, context_.on_death); !opened)
+    const auto opened = context_.when_reachable([&] {
+      limits = std::make_shared<key_limits>(
+        declared.queue, *scope,
+        holds_write_lock ? nullptr : pool_of(declared.queue),
+        context_.settings.log);
+      return limits->open(context_.system, context_.on_death);
+    });
+    if (!opened)
       return tl::make_unexpected(
         failure{opened.error().code(),
                 "most_at_once and most_a_minute cannot be enforced: "

@@ -6,7 +6,7 @@ import datetime
 import itertools
 import math
 
-from .configuration import MOST_AT_ONCE, SCHEDULES, STARTS_A_SECOND
+from .configuration import LEASE, MOST_AT_ONCE, SCHEDULES, STARTS_A_SECOND
 from .processes import NODE_SERVICES, NODES
 
 TRANSACTIONAL = {"booked", "row_lock_booked", "advisory_booked", "received",
@@ -19,7 +19,7 @@ AT_ONCE = {"limited": MOST_AT_ONCE, "ordered": 1, "advisory": 1}
 KILLS = {"kill", "kill_program"}
 OF_ONE_PROCESS = {*KILLS, "freeze", "cut", "silence"}
 OF_ALL_PROCESSES = {"crash", "promote", "fill_disk", "lock_rows", "shift_clock",
-                    "stall"}
+                    "stall", "long_write"}
 SECONDS_TO_SETTLE = 1.5
 SECONDS_TO_RECOVER = 3
 SECONDS_TO_FREE_A_KEY = 15
@@ -31,7 +31,13 @@ class Excuses:
 
     def __init__(self, history):
         self.database = history.events["setup"][0]["database"]
-        self.faults = sorted(history.events["fault"], key=lambda f: f["time"])
+        # No lease can be extended while a producer has SQLite's write lock.
+        long_writes = [
+            {**offer, "kind": "long_write", "target": offer["process"]}
+            for offer in history.events["offer"] if self.database == "sqlite"
+            and offer["time"] - offer.get("begun", math.inf) > LEASE / 3]
+        self.faults = sorted([*history.events["fault"], *long_writes],
+                             key=lambda f: f["time"])
         self.ends = [fault["time"] for fault in self.faults]
         self.longest = max((f["time"] - f["begun"] for f in self.faults),
                            default=0)

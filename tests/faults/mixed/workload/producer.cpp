@@ -229,10 +229,11 @@ void produce_with(const inbox::configuration& config) {
       if (!client)
         client.emplace(config.database.url);
       offer next{client->begin(), name, random};
+      const auto begun = monotonic_seconds();
       const bool is_burst = std::filesystem::remove("burst");
       const auto jobs = is_burst ? next.fill_burst(owner)
                                  : next.fill(config, owner, turn);
-      record("offer", {{"offer", name}, {"jobs", jobs}});
+      record("offer", {{"offer", name}, {"jobs", jobs}, {"begun", begun}});
       result = commits ? "unknown" : result;
       client->end(commits);
       result = commits ? "confirmed" : result;
