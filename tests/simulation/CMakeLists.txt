@@ -30,6 +30,11 @@ if(INBOX_SQLITE)
     LINK inbox::sqlite
     LABELS simulation
     TIMEOUT 7200)
+  # Their SQLite files need no disk, whose syncs can take most of the time.
+  if(IS_DIRECTORY /dev/shm)
+    set_tests_properties(simulation_outbox simulation_durable simulation_workflows
+      PROPERTIES ENVIRONMENT TMPDIR=/dev/shm)
+  endif()
 endif()
 
 inbox_suites(simulation
