@@ -30,6 +30,7 @@ if(TARGET inboxctl AND INBOX_SQLITE)
       inboxctl_slips.cpp
       inboxctl_sqlite.cpp
       inboxctl_standard.cpp
+      inboxctl_startup.cpp
       inboxctl_stopping.cpp
       inboxctl_top.cpp
       user.cpp

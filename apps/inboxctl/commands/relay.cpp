@@ -8,6 +8,7 @@
 #include "commands/monitored.hpp"
 #include "commands/relay_checks.hpp"
 #include "commands/relaying.hpp"
+#include "inbox/values/outage.hpp"
 
 namespace inboxctl {
 
@@ -128,7 +129,7 @@ expected<exit_code> relay(const relay_options& how, const surroundings& with) {
   relaying all{*work, run, with.tell};
   for (const auto& o : work->outboxes)
     if (auto added = run.when_reachable([&] { return all.add(o); }); !added)
-      return added.error().code() == errc::connect
+      return is_outage(added.error())
                ? run.not_started(added.error())
                : tl::unexpected{std::move(added.error())};
   const auto seen = monitored(run.service(), how.monitor, !how.leaves_counting);

@@ -2,11 +2,11 @@
 
 #include <fmt/format.h>
 
+#include "inbox/values/outage.hpp"
 #include "program/orphans.hpp"
 
 namespace inboxctl {
 
-using inbox::errc;
 using inbox::expected;
 using namespace std::chrono_literals;
 
@@ -42,12 +42,12 @@ expected<void>
 serving::when_reachable(const std::function<expected<void>()>& what) {
   for (bool told = false;; told = true) {
     auto done = what();
-    if (done || !how_.wait || done.error().code() != errc::connect)
+    if (done || !how_.wait || !is_outage(done.error()))
       return done;
     if (!told)
       tell_.log({inbox::log_level::warning,
                  "waiting for the database",
-                 {{"error", done.error().to_string()}}});
+                 {{"error", done.error().message()}}});
     if (!pause(500ms))
       return done;
   }
@@ -78,10 +78,7 @@ expected<exit_code> serving::run() {
 }
 
 expected<exit_code> serving::not_started(const inbox::failure& why) const {
-  const bool is_outage = why.code() == errc::connect
-                         || why.code() == errc::connection_lost
-                         || why.code() == errc::outcome_unknown;
-  if (signals_seen_ == 1 && is_outage)
+  if (signals_seen_ == 1 && is_outage(why))
     return exit_code::success;
   for (const auto& q : work_.queues)
     if (q.queue.name == why.subscription())

@@ -6,6 +6,7 @@
 #include "inbox/actors/service/end.hpp"
 #include "inbox/actors/service_settings.hpp"
 #include "inbox/actors/supervision.hpp"
+#include "inbox/values/outage.hpp"
 
 namespace inbox::actors {
 
@@ -47,14 +48,9 @@ struct service_context {
   /// @pre the step is safe to repeat, even if its outcome was unknown.
   template <class Step>
   auto when_reachable(Step step) const {
-    const auto is_outage = [](errc code) {
-      return code == errc::connect || code == errc::connection_lost
-             || code == errc::outcome_unknown;
-    };
     while (true) {
       auto result = step();
-      if (result || !settings.wait_for_database
-          || !is_outage(result.error().code())
+      if (result || !settings.wait_for_database || !is_outage(result.error())
           || end->wait(std::chrono::milliseconds{500}, true))
         return result;
     }
