@@ -211,12 +211,21 @@ def concurrency_limit(history, tables):
                 yield f"{key} had these at once: {running}"
 
 
+def paced_runs(history, tables):
+    """Older releases count starts in locks, and so apart from today's."""
+    for key, runs in runs_by_key(history, tables, {"paced"}):
+        by_program = collections.defaultdict(list)
+        for run in runs:
+            by_program[history.program_of(run)].append(run)
+        yield from ((key, some) for some in by_program.values())
+
+
 def rate_limit(history, tables):
     """Three seconds' starts take two at least: a handler may start late."""
     excuses = Excuses(history)
     drains = [f for f in history.events["fault"] if f["kind"] == "drain"]
     count = 3 * STARTS_A_SECOND
-    for key, runs in runs_by_key(history, tables, {"paced"}):
+    for key, runs in paced_runs(history, tables):
         for at, (first, last) in enumerate(zip(runs, runs[count:])):
             # A process that stops takes its recent starts with it.
             if (last.start - first.start < 2
