@@ -85,6 +85,7 @@ standard "UPDATE inbox_steps SET due_at = 1000000 * unixepoch('now', '+59 minute
 expect 1 'waiting for signal "approved" until 2' "$inboxctl" result orders 200
 expect 0 delivered "$inboxctl" message carts ada events 1 --by-key --start '{}' --message-key a
 expect 0 'not stored' "$inboxctl" message carts ada events 1 --by-key --message-key a
+expect 1 "check the queue's name" "$inboxctl" message crats ada events 1 --by-key --start '{}'
 expect 1 'no job with the unique key' "$inboxctl" signal carts bob go --by-key
 expect 0 '{"unread":{"events":1}}' "$inboxctl" show carts 201
 expect 2 'add --by-key' "$inboxctl" signal carts ada go

@@ -119,7 +119,7 @@ expected<keyed_job> search_by_key(const signal_statements& tables,
     errc::no_such_job,
     starts ? "no job can start with the unique key \"" + to_printable(key, 100)
                + "\", because a job of another queue has it, or one that "
-                 "the table keeps; cancel that job"
+                 "the table keeps; check the queue's name, or use another key"
            : "there is no job with the unique key \"" + to_printable(key, 100)
                + "\"");
 }
