@@ -8,7 +8,6 @@
 #include "commands/monitored.hpp"
 #include "commands/relay_checks.hpp"
 #include "commands/relaying.hpp"
-#include "inbox/values/outage.hpp"
 
 namespace inboxctl {
 

@@ -2,11 +2,11 @@
 
 #include <fmt/format.h>
 
-#include "inbox/values/outage.hpp"
 #include "program/orphans.hpp"
 
 namespace inboxctl {
 
+using inbox::errc;
 using inbox::expected;
 using namespace std::chrono_literals;
 
@@ -30,6 +30,11 @@ std::string summary(const inbox::queue_snapshot& q) {
 }
 
 } // namespace
+
+bool is_outage(const inbox::failure& why) {
+  return why.code() == errc::connect || why.code() == errc::connection_lost
+         || why.code() == errc::outcome_unknown;
+}
 
 serving::serving(const workspace& work, settings how, const reporter& tell)
   : work_{work},

@@ -13,6 +13,9 @@
 
 namespace inboxctl {
 
+/// Whether `--wait` repeats a step of the start after this error.
+bool is_outage(const inbox::failure& why);
+
 /// One run of a command that serves queues, from the start to the last
 /// settlement. It stops at a signal; and by itself, where that is asked for,
 /// once no row is left.

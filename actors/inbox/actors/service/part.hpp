@@ -6,7 +6,6 @@
 #include "inbox/actors/service/end.hpp"
 #include "inbox/actors/service_settings.hpp"
 #include "inbox/actors/supervision.hpp"
-#include "inbox/values/outage.hpp"
 
 namespace inbox::actors {
 
@@ -48,9 +47,14 @@ struct service_context {
   /// @pre the step is safe to repeat, even if its outcome was unknown.
   template <class Step>
   auto when_reachable(Step step) const {
+    const auto is_outage = [](errc code) {
+      return code == errc::connect || code == errc::connection_lost
+             || code == errc::outcome_unknown;
+    };
     while (true) {
       auto result = step();
-      if (result || !settings.wait_for_database || !is_outage(result.error())
+      if (result || !settings.wait_for_database
+          || !is_outage(result.error().code())
           || end->wait(std::chrono::milliseconds{500}, true))
         return result;
     }
