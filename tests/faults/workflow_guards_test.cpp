@@ -67,7 +67,63 @@ void stop_before_children(
   at.db->run("DELETE FROM inbox_jobs");
 }
 
+/// An attempt stalls in the state `stall_at` and loses its lease. Another
+/// service restarts the workflow, which resets its attempts. A claim within the
+/// same second then takes the token that the stalled attempt still has.
+void repeat_a_token(shop& at, const text& stall_at, bool has_step) {
+  std::atomic<bool> has_stalled{false};
+  std::atomic<bool> may_go_on{false};
+  const auto body = [&](text state, steps& s) -> workflow<> {
+    if (state == "second")
+      co_await s.step("commit the restart", [] {});
+    if (state == stall_at && !has_stalled.exchange(true)) {
+      eventually([&] { return may_go_on.load(); });
+      if (has_step)
+        co_await s.step("stale", [] {});
+      co_await s.restart(text{"stale"});
+    }
+    if (state == stall_at)
+      co_await s.restart(text{"fresh"});
+    if (state == "first")
+      co_await s.restart(text{"second"});
+    co_await s.sleep("nap", 1h);
+  };
+  const subscription_settings one_job{
+    .prefetch = 1, .poll_interval = 10ms, .lease = 1h};
+  at.restart();
+  const stops_first guard{at};
+  const auto id = at.add("first");
+  unbox(at.server->serve(at.jobs, body, one_job).start());
+  CAF_REQUIRE(eventually([&] { return has_stalled.load(); }));
+  const auto lease = at.column(id, "locked_until");
+  unbox(at.operators.release(at.queue, {id}));
+  {
+    service other{at.make_pool(), {.log = [](const log_entry&) {}}};
+    unbox(other.serve(at.jobs, body, one_job).start());
+    at.await_steps(id, "restart:done nap:waiting");
+  }
+  CAF_REQUIRE_EQUAL(at.column(id, "attempts"), "0");
+  at.db->run("UPDATE inbox_jobs SET status = 'running', attempts = 1, "
+             "locked_until = '"
+             + lease + "'");
+  may_go_on = true;
+  CAF_REQUIRE(eventually(
+    [&] { return at.server->snapshot().queues.front().in_work == 0; }));
+  at.server.reset();
+  CAF_CHECK_EQUAL(at.column(id, "payload"), "fresh");
+  CAF_CHECK_EQUAL(at.steps_of(id), "restart:done nap:waiting");
+  at.db->run("DELETE FROM inbox_jobs");
+}
+
 } // namespace
+
+CAF_TEST(a lost attempt writes nothing when a later claim repeats its token) {
+  on_each_database([](shop& at) {
+    for (const text stall_at : {"first", "second"})
+      for (const bool has_step : {false, true})
+        repeat_a_token(at, stall_at, has_step);
+  });
+}
 
 CAF_TEST(transactional steps never take the last connection) {
   run_in(cell::postgres_lease, steps_leave_a_connection_free<postgres_db>);

@@ -1,7 +1,6 @@
 #include "inbox/admin/forgotten_steps.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include <nlohmann/json.hpp>
 
@@ -51,16 +50,15 @@ mail_item to_received(std::span<const step_record> records,
 /// take the next message's steps for repeats.
 expected<void> begin_next_round(const store::executor& tables,
                                 const std::string& run_id) {
-  return store::read_round(tables, run_id)
-    .and_then([&](const std::string& last) {
-      std::int64_t round = 0;
-      std::from_chars(last.data(), last.data() + last.size(), round);
+  const value run{run_id};
+  return store::read_rounds(tables, {&run, 1})
+    .and_then([&](std::map<std::string, std::int64_t> rounds) {
       const auto now = host_now();
       const step_record next{.name = "restart",
                              .kind = step_kind::restart,
                              .started_at = now,
                              .ended_at = now,
-                             .result = std::to_string(round + 1)};
+                             .result = std::to_string(rounds[run_id] + 1)};
       std::vector<value> values;
       store::append_step(run_id, next, values);
       return store::delete_step(tables, run_id, next).and_then([&] {

@@ -172,6 +172,7 @@ std::shared_ptr<step_write> run_journal::take_pending() {
   output_bytes_ = 0;
   pending().starts_run = run_id_.empty();
   pending_->run_id = run_id_.empty() ? store::new_run_id() : run_id_;
+  pending_->stored_round = stored_round_;
   pending_->mail.output.append(std::exchange(output_, {}));
   const auto only_wait = std::exchange(only_wait_, std::nullopt);
   if (auto& restart = pending_->restart;
@@ -208,9 +209,7 @@ void run_journal::restart(step_write::restarted next, std::int64_t round) {
 }
 
 /// The job's row is locked last, so that its lease can be extended while the
-/// step runs. The record's primary key lets only one attempt commit. A restart
-/// deletes that record and resets the attempt, and so the round is compared
-/// too.
+/// step runs. The record's primary key lets only one attempt of a round commit.
 expected<void> run_journal::write_in(connection& database, step_record record) {
   const auto id = job_.job().shared_id();
   write_batch batch{.database = database,
@@ -219,12 +218,9 @@ expected<void> run_journal::write_in(connection& database, step_record record) {
                     .now = environment_.clock()};
   const auto is_held = store::lock_if_held(
     batch.tables(), id, run_id_, *job_.job().held()->attempt, batch.now);
-  const auto round = is_held.and_then(
-    [&](bool) { return store::read_round(batch.tables(), run_id_); });
-  if (!round)
-    return tl::make_unexpected(round.error());
-  if (!*is_held || *round != std::to_string(stored_round_)
-      || job_.why() == stop_reason::lease_lost)
+  if (!is_held)
+    return tl::make_unexpected(is_held.error());
+  if (!*is_held || job_.why() == stop_reason::lease_lost)
     return refuse(errc::interrupted, "the job has lost its lease");
   pending().added.push_back(std::move(record));
   const auto write = take_pending();

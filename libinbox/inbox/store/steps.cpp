@@ -1,6 +1,7 @@
 #include "inbox/store/steps.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <random>
 
 #include "inbox/statements/conditions.hpp"
@@ -233,14 +234,21 @@ expected<void> delete_step(const executor& tables, const value& run_id,
     });
 }
 
-expected<std::string> read_round(const executor& tables,
-                                 std::string_view run_id) {
-  return tables
-    .rows(
-      "SELECT result FROM {inbox_steps} WHERE run_id = ? AND kind = 'restart'",
-      {run_id})
+expected<std::map<std::string, std::int64_t>>
+read_rounds(const executor& tables, std::span<const value> run_ids) {
+  return select_matching(
+           tables, "run_id, result",
+           {.table = "{inbox_steps}",
+            .condition = "run_id = ? AND kind = 'restart' AND name = 'restart'",
+            .values = run_ids})
     .map([](const std::vector<row>& found) {
-      return found.empty() ? "0" : text_at(found.front(), 0);
+      std::map<std::string, std::int64_t> by_run;
+      for (const auto& restart : found) {
+        const auto round = text_at(restart, 1);
+        std::from_chars(round.data(), round.data() + round.size(),
+                        by_run[text_at(restart, 0)]);
+      }
+      return by_run;
     });
 }
 

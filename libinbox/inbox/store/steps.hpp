@@ -57,9 +57,9 @@ expected<void> delete_step(const executor& tables, const value& run_id,
 expected<void> delete_round(const executor& tables, std::string_view run_id,
                             std::span<const value> read_signals);
 
-/// How often the run has restarted, in decimal.
-expected<std::string> read_round(const executor& tables,
-                                 std::string_view run_id);
+/// How often each run has restarted. Leaves out those that never have.
+expected<std::map<std::string, std::int64_t>>
+read_rounds(const executor& tables, std::span<const value> run_ids);
 
 /// Whether the run has a dead child, a step that failed for good, or a value
 /// that was rejected.

@@ -4,6 +4,7 @@
 #include "inbox/store/steps.hpp"
 #include "inbox/table/standard_table.hpp"
 #include "inbox/workflow/fan_out.hpp"
+#include "inbox/workflow/job_channel.hpp"
 
 namespace inbox {
 
@@ -23,8 +24,12 @@ void make_due_now(write_batch& batch, const pending_write& job) {
 
 expected<void> step_write::apply(write_batch& batch,
                                  std::span<const pending_write> writes) const {
-  if (auto started = start_runs(batch, writes); !started)
-    return started;
+  const auto tables = batch.tables();
+  if (auto checked = start_runs(batch, writes).and_then([&] {
+        return check_rounds(tables, writes);
+      });
+      !checked)
+    return checked;
   std::vector<value> inserted;
   std::vector<value> overwritten;
   std::vector<value> raised;
@@ -39,7 +44,6 @@ expected<void> step_write::apply(write_batch& batch,
     if (write.raises_priority)
       raised.push_back(*job.id);
   }
-  const auto tables = batch.tables();
   return store_states(tables, writes)
     .and_then([&] { return write_mail(batch, mail); })
     .and_then([&] { return park_for_mail(batch, writes, overwritten); })
@@ -64,6 +68,26 @@ expected<void> step_write::start_runs(write_batch& batch,
       for (std::size_t at = 0; at < actual.size(); ++at)
         starting[at]->stored_run_id_ = std::move(actual[at]);
     });
+}
+
+/// A restart resets the job's attempts, so a later claim can take the same
+/// token as an attempt that has lost its lease. The round never repeats.
+expected<void> step_write::check_rounds(const store::executor& tables,
+                                        std::span<const pending_write> writes) {
+  std::vector<value> run_ids;
+  for (const auto& job : writes)
+    if (const auto& write = job.as<step_write>();
+        !write.starts_run || write.stored_run_id_ != write.run_id)
+      run_ids.emplace_back(write.stored_run_id());
+  return store::read_rounds(tables, run_ids)
+    .and_then(
+      [&](std::map<std::string, std::int64_t> rounds) -> expected<void> {
+        for (const auto& job : writes)
+          if (const auto& write = job.as<step_write>();
+              rounds[write.stored_run_id()] != write.stored_round)
+            return tl::make_unexpected(lease_lost_error());
+        return {};
+      });
 }
 
 expected<void> step_write::apply_one(write_batch& batch,

@@ -24,6 +24,8 @@ public:
   std::string run_id;
   /// The job had no run id when it was claimed, and `run_id` is a proposal.
   bool starts_run = false;
+  /// The write is refused if the run has restarted since this round.
+  std::int64_t stored_round = 0;
   // In the order in which they are applied.
 
   /// The workflow has restarted, once or more, since the last write.
@@ -59,6 +61,8 @@ public:
 private:
   static expected<void> start_runs(write_batch& batch,
                                    std::span<const pending_write> writes);
+  static expected<void> check_rounds(const store::executor& tables,
+                                     std::span<const pending_write> writes);
   static expected<void> store_states(const store::executor& tables,
                                      std::span<const pending_write> writes);
   static expected<void> park_for_mail(write_batch& batch,
