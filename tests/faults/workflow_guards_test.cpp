@@ -4,6 +4,7 @@
 #include "inbox/mysql/transaction.hpp"
 #include "inbox/postgres/transaction.hpp"
 #include "inbox/sqlite/pool.hpp"
+#include "inbox/steps/run_loader.hpp"
 #include "inbox/test/handler_sql.hpp"
 #include "workflow_checks.hpp"
 
@@ -122,6 +123,39 @@ CAF_TEST(a lost attempt writes nothing when a later claim repeats its token) {
     for (const text stall_at : {"first", "second"})
       for (const bool has_step : {false, true})
         repeat_a_token(at, stall_at, has_step);
+  });
+}
+
+CAF_TEST(a job that waited for a worker is not loaded with an outdated state) {
+  on_each_database([](shop& at) {
+    const auto id = at.add("first");
+    const auto nap = [](text, steps& s) -> workflow<> {
+      co_await s.sleep("nap", 1h);
+    };
+    at.start(nap);
+    at.await_steps(id, "nap:waiting");
+    at.server.reset();
+    const auto database = at.database();
+    const auto link = database->connect();
+    unbox(link->open());
+    trip request;
+    request.statements = unbox(database->speaks().build(at.queue));
+    request.claim = claim_order{};
+    unbox(link->prepare(request.statements));
+    const auto claimed = unbox(*link->run(request, host_now() + 2h).claim);
+    const auto job = std::make_shared<const delivery>(
+      unbox(delivery::from_row(request.statements, claimed, 0, 1)));
+    const workflow_environment environment{
+      .function = nap,
+      .database = database,
+      .clock = host_now,
+      .with_connection = [&link](const auto& work, const context*) {
+        return work(*link);
+      }};
+    CAF_CHECK_EQUAL(load_actors(environment, {&job, 1}).size(), 1U);
+    // As after a release, and a restart in another process.
+    at.db->run("UPDATE inbox_jobs SET payload = 'second'");
+    CAF_CHECK(load_actors(environment, {&job, 1}).empty());
   });
 }
 

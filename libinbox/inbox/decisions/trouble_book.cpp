@@ -102,6 +102,9 @@ duration trouble_book::on_settled(const delivery& d, const settlement& end,
   // A row that goes back unrun has no end yet that could be tried again.
   if (end.what == event::release)
     return wait;
+  // The outcome is outdated, and could never be written.
+  if (went.why && went.why->code() == errc::interrupted)
+    forget(end.id.view());
   if (went.why && went.why->is_refusal())
     return on_refused(d, end, *went.why);
   // The handler need not run again, unless it wrote in what was undone.

@@ -5,6 +5,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "inbox/store/payloads.hpp"
+
 namespace inbox {
 
 namespace {
@@ -64,6 +66,24 @@ expected<void> load_mail(const store::executor& tables,
     });
 }
 
+/// A job may have lost its lease while it waited, and restarted elsewhere. Its
+/// payload is then of an earlier round than the records that were just read.
+expected<void> drop_outdated(const store::executor& tables,
+                             std::span<const shared_delivery> jobs,
+                             loaded_runs& runs) {
+  std::vector<value> ids;
+  for (const auto& job : jobs)
+    ids.push_back(job->shared_id());
+  return store::read_payloads(tables, ids)
+    .map([&](const store::rows_by_id& stored) {
+      for (const auto& job : jobs)
+        if (const auto now = stored.find(id_text(job->id()));
+            now == stored.end()
+            || now->second.at(1).as_octets().value_or("") != job->payload())
+          runs.erase(job->number());
+    });
+}
+
 expected<void> load_runs(const store::executor& tables,
                          std::span<const shared_delivery> jobs,
                          loaded_runs& runs) {
@@ -80,8 +100,9 @@ expected<void> load_runs(const store::executor& tables,
           run.records = std::move(found.mapped());
           run.mail = topic_reader::resume(run.records);
         }
-      return load_mail(tables, jobs, runs);
-    });
+      return drop_outdated(tables, jobs, runs);
+    })
+    .and_then([&] { return load_mail(tables, jobs, runs); });
 }
 
 } // namespace
@@ -155,11 +176,6 @@ loaded_runs load_actors(const workflow_environment& environment,
   };
   if (!environment.with_connection(load, nullptr))
     return {};
-  // Another process may have had such a job since, and changed its payload.
-  const auto oldest = environment.clock() - (queue.settings.lease / 3);
-  for (const auto& job : jobs)
-    if (job->claimed_at() < oldest)
-      runs.erase(job->number());
   return runs;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
-// Reads the payloads that a claim has left out; see `table::defers_payloads`.
+// Reads the payloads of claimed jobs: those that a claim has left out (see
+// `table::defers_payloads`), and those that may have changed since.
 
 #include <map>
 

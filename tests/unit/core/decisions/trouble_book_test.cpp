@@ -132,6 +132,16 @@ CAF_TEST(an end that is written at last is forgotten) {
   CAF_CHECK(!book.end_again(row({.attempt = 3})));
 }
 
+CAF_TEST(an outcome that has become outdated is forgotten) {
+  refuse();
+  written(book.end_again(row()).value());
+  const auto again = row({.attempt = 2});
+  book.on_settled(
+    again, book.end_again(again).value(),
+    {.went = settled::how::failed, .why = failure{errc::interrupted, "stale"}});
+  CAF_CHECK(!book.end_again(row({.attempt = 3})));
+}
+
 CAF_TEST(failures are counted until the row ends) {
   const value id{1};
   book.on_failed(id.view());
