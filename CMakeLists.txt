@@ -5,7 +5,7 @@ list(JOIN version . version)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS
   libinbox/inbox/version.hpp)
 project(inbox VERSION ${version} LANGUAGES CXX
-  DESCRIPTION "Task queues and a transactional outbox in a service's own SQL tables")
+  DESCRIPTION "Durable queues, actors and an outbox in a service's own SQL tables")
 
 # A parent project sets this for its own libraries, which can link to ours.
 if(BUILD_SHARED_LIBS AND PROJECT_IS_TOP_LEVEL)

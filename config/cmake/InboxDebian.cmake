@@ -26,7 +26,7 @@ function(inbox_make_debian_packages)
   set(CPACK_DEBIAN_INBOXCTL_PACKAGE_SECTION database)
   set(CPACK_DEBIAN_INBOXCTL_PACKAGE_SHLIBDEPS ON)
   set(CPACK_DEBIAN_INBOXCTL_DESCRIPTION
-    "programs for the rows of task queues in SQL tables
+    "command line for job queues and outboxes in SQL tables
 Serves and operates queues and outboxes that a service keeps in its own tables
 of PostgreSQL, MariaDB, MySQL or SQLite, with any program as the handler.")
 
@@ -37,7 +37,7 @@ of PostgreSQL, MariaDB, MySQL or SQLite, with any program as the handler.")
   set(CPACK_DEBIAN_LIBINBOX-DEV_PACKAGE_SECTION libdevel)
   set(CPACK_DEBIAN_LIBINBOX-DEV_PACKAGE_DEPENDS "${needed}")
   set(CPACK_DEBIAN_LIBINBOX-DEV_DESCRIPTION
-    "task queues in a service's own SQL tables, for C++ services
+    "durable queues, actors and an outbox in SQL tables, for CAF and C++
 Static libraries, headers, and what CMake and pkg-config find them by.")
   include(CPack)
 endfunction()

@@ -55,7 +55,7 @@ TRANSPORTS = ("http", "kafka", "nats", "rabbitmq", "redis")
 
 class Inbox(ConanFile):
     name = "libinbox"
-    description = "Task queues and an outbox in a service's own SQL tables"
+    description = "Durable queues, actors and an outbox in a service's own SQL tables"
     license = "Apache-2.0"
     package_type = "static-library"
     settings = "os", "arch", "compiler", "build_type"
