@@ -84,6 +84,24 @@ CAF_TEST(without due times failing jobs block no other and need no poll) {
   }
 }
 
+CAF_TEST(without due times a wait that ends during a claim needs no poll) {
+  for (const auto where : {cell::postgres_row_lock, cell::mariadb_row_lock})
+    for (const std::uint32_t workers : {1, 2}) {
+      std::atomic<int> calls{0};
+      stand s{where, {.retry_after = false}};
+      s.add();
+      auto queue = s.queue({.workers = workers, .poll_interval = 1h});
+      // The waits grow in steps that are shorter than a round trip.
+      queue.settings.on_failure = retry_by(backoff{100us, 1.04, 1s, 0});
+      s.serve(queue, [&calls](const call&, context&) -> handled {
+        if (++calls < 100)
+          return refuse(errc::handler_failed, "broken");
+        return ack();
+      });
+      INBOX_UNTIL(s, s.count() == 0);
+    }
+}
+
 CAF_TEST(without due times a failed job is retried before the backlog ends) {
   for (const std::uint32_t workers : {1, 2}) {
     stand s{cell::postgres_row_lock, {.retry_after = false}};

@@ -1,5 +1,6 @@
 #include "inbox/decisions/lock_book.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace inbox {
@@ -79,6 +80,8 @@ void lock_book::unlock_at(const delivery& d, instant until) {
 bool lock_book::on_time(instant now) {
   const auto end = waits_.upper_bound(now);
   const bool any = end != waits_.begin();
+  if (any)
+    last_freed_ = std::max(last_freed_, now);
   for (auto at = waits_.begin(); at != end; at = waits_.erase(at))
     unlock(*at->second);
   return any;

@@ -61,6 +61,9 @@ public:
   /// When `on_time` will free something.
   std::optional<instant> next_due() const noexcept;
 
+  /// When `on_time` last freed something.
+  instant last_freed() const noexcept { return last_freed_; }
+
   /// Rows that wait for their time.
   std::size_t waiting() const noexcept { return waits_.size(); }
 
@@ -94,6 +97,7 @@ private:
   /// Who has a key; the names are views into these deliveries.
   std::pmr::unordered_map<key, shared_delivery, key_hash> held_{&nodes_};
   std::multimap<instant, shared_delivery> waits_;
+  instant last_freed_{};
   std::unordered_map<value, line, value_hash, std::equal_to<>> lines_;
   std::vector<shared_delivery> aside_; ///< claimed while their id was in work
 };

@@ -191,15 +191,18 @@ private:
     free_worker(work);
     tell(self_, pool_, work.end_session());
     --out_;
-    arm_claim();
+    arm_claim(work.since());
     end_if_done();
   }
 
   /// No session holds the rows that claims have skipped, so only a new claim
-  /// finds them when they are due.
-  void arm_claim() {
+  /// finds them when they are due. One may have become due after the session
+  /// that began at `since` had skipped it.
+  void arm_claim(instant since) {
     std::unique_lock guard{of_->book->mutex};
-    const auto due = of_->book->cursor.next_claim(of_->book->locks.next_due());
+    const auto& locks = of_->book->locks;
+    const auto due = of_->book->cursor.next_claim(
+      locks.last_freed() >= since ? locks.last_freed() : locks.next_due());
     guard.unlock();
     const auto now = steady_now(self_);
     if (!due || draining_

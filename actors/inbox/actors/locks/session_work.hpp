@@ -81,6 +81,9 @@ public:
   /// Nothing was claimed yet, and the claimer waits to hear of it.
   bool is_fresh() const noexcept { return claims_ == 0; }
 
+  /// When the session came.
+  instant since() const noexcept { return since_; }
+
   /// Claimed rows are in hand, or have to go back.
   bool has_rows() const noexcept { return !rows_.empty() || rolls_back_; }
 
