@@ -91,7 +91,8 @@ CONFORMANCE("C-634", "announcements may be kept apart, and none is lost") {
 }
 
 CONFORMANCE("C-262", "a queue looks once for a row it is told of twice") {
-  stand s{where};
+  // With due times, a timer would add claims below the low-water mark.
+  stand s{where, {.retry_after = false}};
   auto& served = s.listen(4);
   for (int i = 0; i < 20; ++i) {
     unbox(served.enqueue("emails", new_row{}));
@@ -102,7 +103,8 @@ CONFORMANCE("C-262", "a queue looks once for a row it is told of twice") {
   INBOX_UNTIL(s, s.count() == 0);
   const auto looks = s.figures(served).claims;
   CAF_MESSAGE("looks: " << looks);
-  CAF_CHECK(looks < 40); // twice for each would be more
+  // One at the start, one when the listener connects, and one for each job.
+  CAF_CHECK_LESS_OR_EQUAL(looks, 2u + 21u);
 }
 
 CONFORMANCE("C-263", "without a listener or a control poll a queue polls") {
