@@ -127,6 +127,7 @@ CAF_TEST(a mistaken filter is refused with its cause) {
     {{"cancel", "emails", "1", "--key", "k"}, "excludes"},
     {{"cancel", "emails", "--since", "noon"}, "an age such as 2h"},
     {{"cancel", "emails", "--since", "1h"}, "add --until"},
+    {{"cancel", "emails", "--error", "x", "--since", "1h"}, "omit --since"},
     {{"redrive", "emails", "--children", "--key", "k"}, "excludes"},
     {{"redrive", "emails", "--key", ""}, "is a variable unset?"},
     {{"redrive", "emails", "--id", "1", "--key", "k"}, "excludes"},

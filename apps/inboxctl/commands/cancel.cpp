@@ -220,7 +220,8 @@ expected<exit_code> run(const cancel_options& how, const surroundings& with) {
     return inbox::refuse(
       inbox::errc::invalid_setting,
       "--since compares due times, so alone it matches every delayed job and "
-      "waiting workflow; add --until, such as --until 0s for now");
+      "waiting workflow; add --until, such as --until 0s for now, or omit "
+      "--since to include jobs that wait for a retry");
   const auto rows
     = open_workspace(with, {how.queue}).and_then([&](const workspace& work) {
         return cancel(how, work, with.tell);
