@@ -28,6 +28,8 @@ void steps_leave_a_connection_free(shop& at) {
   settings.lease = 6s;
   const auto body = [&](text, steps& s) -> workflow<int> {
     ++begun;
+    // A claim does not take the last connection either, so all claims go first.
+    eventually([&] { return begun >= pool_size; });
     co_await s.step("long", [&](transaction<Db>&) {
       ++in_step;
       eventually([&] { return may_end.load(); });
