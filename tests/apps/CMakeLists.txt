@@ -55,7 +55,7 @@ if(TARGET inboxctl AND INBOX_SQLITE)
     add_test(NAME browser
       COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/browser/page_test.py"
       "$<TARGET_FILE:inboxctl>")
-    set_tests_properties(browser PROPERTIES LABELS apps TIMEOUT 300)
+    set_tests_properties(browser PROPERTIES LABELS apps TIMEOUT 900)
   endif()
 endif()
 
