@@ -17,7 +17,7 @@ ONLY_WORKER = threading.Lock()
 
 def record(kind, detail):
     with open("events", "a") as events:
-        events.write(f"{kind} {detail}\n")
+        events.write(f"\f{kind} {detail}\n")
 
 
 class Handler(http.server.BaseHTTPRequestHandler):

@@ -143,5 +143,7 @@ class Project(contextlib.ExitStack):
         """The details of each event of that kind that a worker recorded."""
         file = self.folder / "events"
         lines = file.read_text().split("\n")[:-1] if file.exists() else []
-        return [line.partition(" ")[2] for line in lines
+        # A kill can cut a write short, so a form feed marks where each begins.
+        whole = (line.rpartition("\f")[2] for line in lines)
+        return [line.partition(" ")[2] for line in whole
                 if line.startswith(kind + " ")]

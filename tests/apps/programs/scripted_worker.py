@@ -14,7 +14,7 @@ doomed = False
 
 
 def record(kind, detail):
-    os.write(EVENTS, f"{kind} {detail}\n".encode())
+    os.write(EVENTS, f"\f{kind} {detail}\n".encode())
 
 
 def send(job, **members):

@@ -16,7 +16,7 @@ from project import LONG_RUNNING, Project, free_port, is_running
 KILLS = 20
 JOBS_PER_KILL = 40
 WORKERS = ["--workers", "8"]
-ONE_SHOT = ["--exec", "sh", "-c", 'echo "job $INBOX_ID" >> events']
+ONE_SHOT = ["--exec", "sh", "-c", 'echo "\fjob $INBOX_ID" >> events']
 
 AUDIT = """
 CREATE TABLE audit (id INTEGER);
