@@ -12,7 +12,7 @@ HISTORY = os.open("history", os.O_WRONLY | os.O_APPEND)
 def record(event, **fields):
     line = {"event": event, "process": os.environ["FAULT_PROCESS"],
             "pid": os.getpid(), "time": time.monotonic(), **fields}
-    os.write(HISTORY, json.dumps(line).encode() + b"\n")
+    os.write(HISTORY, f"\t{json.dumps(line)}\n".encode())
 
 
 def die_if_asked():

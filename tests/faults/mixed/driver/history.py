@@ -12,14 +12,18 @@ import time
 def record(event, **fields):
     line = {"event": event, "time": time.monotonic(), **fields}
     file = os.open("history", os.O_WRONLY | os.O_APPEND | os.O_CREAT, 0o644)
-    os.write(file, json.dumps(line).encode() + b"\n")
+    os.write(file, f"\t{json.dumps(line)}\n".encode())
     os.close(file)
 
 
 def read_events():
-    """A process may be writing the last line."""
+    """A process may be writing the last line, and a kill can cut a write short.
+
+    Each event therefore begins with a tab, which its JSON does not contain.
+    """
     with open("history", encoding="utf-8") as file:
-        return [json.loads(line) for line in file if line.endswith("\n")]
+        return [json.loads(line.rpartition("\t")[2]) for line in file
+                if line.endswith("\n")]
 
 
 @dataclasses.dataclass

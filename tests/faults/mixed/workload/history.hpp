@@ -39,15 +39,15 @@ inline double monotonic_seconds() {
   return std::chrono::duration<double>{now}.count();
 }
 
-/// Appends to the file "history". One write keeps the line whole, also among
-/// processes and through SIGKILL.
+/// Appends to the file "history". One write keeps the line whole among
+/// processes. A kill can cut it short, so a tab marks where each event begins.
 inline void record(const char* event, json line = json::object()) {
   static const int file = open("history", O_WRONLY | O_APPEND | O_CLOEXEC);
   line.update({{"event", event},
                {"process", variable("FAULT_PROCESS")},
                {"pid", getpid()},
                {"time", monotonic_seconds()}});
-  const auto text = line.dump() + "\n";
+  const auto text = "\t" + line.dump() + "\n";
   if (write(file, text.data(), text.size()) != std::ssize(text))
     std::abort();
 }
