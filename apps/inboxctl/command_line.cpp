@@ -242,8 +242,9 @@ int run_command_line(std::vector<std::string> words) {
   }
   // Producers and workers create queues, and should not pay for the query.
   common.expects_known_queues = is_command_in(
-    app, {"pause", "resume", "stats", "doctor", "list", "show", "cancel",
-          "redrive", "release", "wake", "move"});
+    app, {"pause", "resume", "stats", "top", "doctor", "list", "show", "cancel",
+          "redrive", "release", "wake", "move", "prune", "mail", "result",
+          "signal", "message"});
   std::optional<escaped_output> escaped;
   if (!is_output_exact(app, common.json))
     escaped.emplace(std::cout, common.json);

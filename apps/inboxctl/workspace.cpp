@@ -321,6 +321,12 @@ void warn_of_unknown_queues(const workspace& work, inbox::admin& admin) {
                 .fields = {{"queue", name}, {"known_queues", listed}}});
 }
 
+void warn_of_unknown_queues(const workspace& work, inbox::admin& admin,
+                            const inbox::failure& error) {
+  if (error.code() == errc::no_such_job)
+    warn_of_unknown_queues(work, admin);
+}
+
 void warn_of_empty_key(const workspace& work,
                        const std::optional<std::string>& key) {
   if (key == "")

@@ -91,6 +91,11 @@ void warn_of_stranger(const workspace& work, const inbox::table& in,
 /// is no error: a queue may be paused before its first job.
 void warn_of_unknown_queues(const workspace& work, inbox::admin& admin);
 
+/// The same if `error` is a missing job, so that a call which succeeds does not
+/// pay for the query.
+void warn_of_unknown_queues(const workspace& work, inbox::admin& admin,
+                            const inbox::failure& error);
+
 /// Warns if a unique key is the empty string, as from an unset variable.
 void warn_of_empty_key(const workspace& work,
                        const std::optional<std::string>& key);

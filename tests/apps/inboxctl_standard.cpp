@@ -211,6 +211,28 @@ CAF_TEST(a misspelled queue gets a warning that lists the known ones) {
   });
 }
 
+CAF_TEST(a command warns once of a misspelled queue and keeps its exit code) {
+  const std::vector<std::pair<std::vector<std::string>, int>> typos{
+    {{"prune", "mail", "mial", "--older-than", "1d"}, 0},
+    {{"mail", "mial"}, 0},
+    {{"result", "mial", "1"}, 1},
+    {{"signal", "mial", "1", "go"}, 1},
+    {{"message", "mial", "k", "go", "--by-key"}, 1},
+    {{"message", "mial", "k", "go", "--by-key", "--wait"}, 1}};
+  with_standard_table("", [&](const place& at) {
+    output(at, {"enqueue", "mail", "--payload", "x"});
+    for (const auto& [line, code] : typos) {
+      const auto ended = at.run(line);
+      CAF_CHECK_EQUAL(ended.code, code);
+      CAF_CHECK_EQUAL(count_of(ended.err, "spelling queue=mial"), 1U);
+    }
+    CAF_CHECK(!at.run({"result", "mail", "2"}).says("spelling"));
+    const auto top = at.start({"top", "mial", "--interval", "10ms"});
+    CAF_CHECK(eventually([&] { return count_of(top->out(), "mial") > 2; }));
+    CAF_CHECK_EQUAL(count_of(top->err(), "spelling"), 1U);
+  });
+}
+
 CAF_TEST(brackets are part of a name) {
   const auto at = sqlite_place();
   output(*at, init_line(*at));

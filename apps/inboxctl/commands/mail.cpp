@@ -60,17 +60,17 @@ inbox::expected<std::string> apply_to_mail(inbox::admin& admin,
 inbox::expected<exit_code> run_mail(const mail_arguments& given,
                                     const surroundings& with) {
   const auto work = open_workspace(with, {given.queue});
-  if (!work)
-    return tl::unexpected{work.error()};
+  auto admin = work.and_then(open_admin);
+  if (!admin)
+    return tl::unexpected{admin.error()};
   const auto& queue = work->queues.front().queue;
-  auto admin = admin_of(*work);
   inbox::expected<inbox::value> id;
   if (given.id)
-    id = given.is_by_key ? find_actor(admin, queue, *given.id)
+    id = given.is_by_key ? find_actor(*admin, queue, *given.id)
                          : inbox::value{*given.id};
   return id
     .and_then([&](const inbox::value& job) {
-      return apply_to_mail(admin, queue, job, given, with.options.json)
+      return apply_to_mail(*admin, queue, job, given, with.options.json)
         .map_error(explaining(queue));
     })
     .map([](const std::string& output) {

@@ -58,8 +58,8 @@ std::vector<row_change> prunings(const prune_line& line,
 
 expected<exit_code> prune(const prune_line& line, const surroundings& with) {
   // Records of an outbox wait until somebody takes them: none is a dead letter.
-  const auto work = open_workspace(
-    with, line.names, line.dead ? sections::queues : sections::both);
+  auto work = open_workspace(with, line.names,
+                             line.dead ? sections::queues : sections::both);
   if (!work)
     return tl::unexpected{work.error()};
   if (line.dead && !line.with_others)
@@ -73,6 +73,7 @@ expected<exit_code> prune(const prune_line& line, const surroundings& with) {
       one, {.queue = one.of.name, .dry_run = line.dry_run}, *work, with.tell);
     if (!done)
       return tl::unexpected{done.error()};
+    work->undeclared_names.clear(); // one warning is enough
     ended = std::max(ended, code_of(*done));
     told.push_back(to_json(one, *done, line.dry_run));
     if (!with.options.json)

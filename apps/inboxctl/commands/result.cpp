@@ -104,14 +104,16 @@ expected<inbox::job_result> fetch_result(inbox::admin& admin,
 expected<exit_code> run_result(const result_options& options,
                                const surroundings& with) {
   const auto work = open_workspace(with, {options.queue});
-  auto admin = work.and_then(open_admin);
-  if (!admin)
-    return tl::unexpected{admin.error()};
+  if (!work)
+    return tl::unexpected{work.error()};
+  auto admin = admin_of(*work);
+  if (const auto connected = admin.connect(); !connected)
+    return tl::unexpected{connected.error()};
   const auto& queue = work->queues.front().queue;
-  return admin->parse_ids(queue, ids_given({options.id}))
+  return admin.parse_ids(queue, ids_given({options.id}))
     .map_error(explaining(queue))
     .and_then([&](const std::vector<inbox::value>& ids) {
-      return print_result(*work, *admin, queue, ids.front(), options.request,
+      return print_result(*work, admin, queue, ids.front(), options.request,
                           with);
     });
 }
@@ -143,8 +145,10 @@ expected<exit_code> print_result(const workspace& work, inbox::admin& admin,
     return request.with_children ? admin.children(queue, id)
                                  : std::vector<inbox::child_status>{};
   });
-  if (!children)
+  if (!children) {
+    warn_of_unknown_queues(work, admin, children.error());
     return tl::unexpected{explain(children.error(), queue)};
+  }
   const auto wait = job->has_ended() ? std::nullopt
                                      : read_status(work, admin, queue, id).wait;
   if (with.options.json) {

@@ -130,6 +130,7 @@ inbox::expected<exit_code> run_signal(const signal_arguments& given,
   if (given.is_by_key)
     warn_of_empty_key(*work, given.id);
   const auto with_open_wait = [&](inbox::failure why) {
+    warn_of_unknown_queues(*work, admin, why);
     if (why.code() == inbox::errc::timed_out)
       if (const auto wait = read_receiver(*work, admin, given).wait)
         why = {why.code(), why.message() + "; the job is " + wait_text(*wait)};
@@ -141,8 +142,10 @@ inbox::expected<exit_code> run_signal(const signal_arguments& given,
         .map_error(with_open_wait),
       with);
   const auto result = admin.signal(queue, signal);
-  if (!result)
+  if (!result) {
+    warn_of_unknown_queues(*work, admin, result.error());
     return tl::unexpected{with_key_hint(explain(result.error(), queue), given)};
+  }
   print_signal_result(*result,
                       *result == stored || *result == duplicate
                         ? read_receiver(*work, admin, given)

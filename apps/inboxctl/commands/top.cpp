@@ -202,6 +202,7 @@ expected<exit_code> top(const top_line& line, const surroundings& with) {
       return tl::unexpected{std::move(all.error())};
     if (all->queues.empty() && !all->failures.empty())
       return tl::unexpected{std::move(all->failures.front())};
+    work->undeclared_names.clear(); // one warning is enough
     now.queues = std::move(all->queues);
     now.failures = std::move(all->failures);
     show_it(now, paces_of(now, before, *work));
