@@ -10,6 +10,9 @@ function(inbox_fault_run name database seconds labels)
   # Other tests could starve it until leases expire, which no fault explains.
   set_tests_properties(${name} PROPERTIES
     TIMEOUT ${timeout} LABELS "faults;${labels}" RUN_SERIAL ON)
+  if(INBOX_SANITIZE)
+    set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT FAULT_SLOWDOWN=2)
+  endif()
 endfunction()
 
 set(databases postgres mariadb sqlite)

@@ -1,10 +1,12 @@
 """The queues of the workload, as the text of inboxctl.toml."""
 
 import json
+import os
 import sys
 from pathlib import Path
 
-LEASE = 4
+SLOWDOWN = int(os.environ.get("FAULT_SLOWDOWN", "1"))
+LEASE = 4 * SLOWDOWN
 MOST_AT_ONCE = 2
 STARTS_A_SECOND = 10
 SCHEDULES = [f"every-minute-{n}" for n in range(5)]

@@ -6,7 +6,8 @@ import datetime
 import itertools
 import math
 
-from .configuration import LEASE, MOST_AT_ONCE, SCHEDULES, STARTS_A_SECOND
+from .configuration import (LEASE, MOST_AT_ONCE, SCHEDULES, SLOWDOWN,
+                            STARTS_A_SECOND)
 from .processes import NODE_SERVICES, NODES
 
 TRANSACTIONAL = {"booked", "row_lock_booked", "advisory_booked", "received",
@@ -20,9 +21,9 @@ KILLS = {"kill", "kill_program"}
 OF_ONE_PROCESS = {*KILLS, "freeze", "cut", "silence"}
 OF_ALL_PROCESSES = {"crash", "promote", "fill_disk", "lock_rows", "shift_clock",
                     "stall", "long_write"}
-SECONDS_TO_SETTLE = 1.5
+SECONDS_TO_SETTLE = 1.5 * SLOWDOWN
 SECONDS_TO_RECOVER = 3
-SECONDS_TO_FREE_A_KEY = 15
+SECONDS_TO_FREE_A_KEY = 15 * SLOWDOWN
 MOST_PASSING = 200  # half of the backlog that a producer adds at once
 
 
