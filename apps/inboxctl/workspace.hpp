@@ -91,8 +91,8 @@ void warn_of_stranger(const workspace& work, const inbox::table& in,
 /// is no error: a queue may be paused before its first job.
 void warn_of_unknown_queues(const workspace& work, inbox::admin& admin);
 
-/// The same if `error` is a missing job, so that a call which succeeds does not
-/// pay for the query.
+/// Warns only if `error` is `no_such_job`, so that a successful call runs no
+/// extra query.
 void warn_of_unknown_queues(const workspace& work, inbox::admin& admin,
                             const inbox::failure& error);
 

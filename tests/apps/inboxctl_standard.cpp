@@ -215,6 +215,7 @@ CAF_TEST(a command warns once of a misspelled queue and keeps its exit code) {
   const std::vector<std::pair<std::vector<std::string>, int>> typos{
     {{"prune", "mail", "mial", "--older-than", "1d"}, 0},
     {{"mail", "mial"}, 0},
+    {{"mail", "mial", "k", "--by-key"}, 1},
     {{"result", "mial", "1"}, 1},
     {{"signal", "mial", "1", "go"}, 1},
     {{"message", "mial", "k", "go", "--by-key"}, 1},

@@ -92,6 +92,14 @@ CAF_TEST(a terminal is as it was after Ctrl-C) {
   CAF_CHECK(shown.ends_with("\x1b[?25h\x1b[?1049l"));
 }
 
+CAF_TEST(a terminal shows a misspelled queue below each table) {
+  const auto at = sqlite_place("[standard_table]\n");
+  CAF_REQUIRE_EQUAL(at->run({"migrate"}).code, 0);
+  terminal on{*at, {"top", "mial", "--interval", "10ms"}};
+  CAF_REQUIRE(on.shows("growth/s", 4));
+  CAF_CHECK_GREATER(count_of(on.interrupt(), "check its spelling"), 2U);
+}
+
 CAF_TEST(a file gets one table after the other and no codes) {
   const auto at = sqlite_place(lease_queue());
   const auto shown = at->start({"top", "emails", "--interval", "10ms"});

@@ -32,11 +32,12 @@ struct mail_arguments {
 };
 
 /// @returns what the command prints.
-inbox::expected<std::string> apply_to_mail(inbox::admin& admin,
-                                           const inbox::subscription& queue,
+inbox::expected<std::string> apply_to_mail(const workspace& work,
+                                           inbox::admin& admin,
                                            const inbox::value& id,
                                            const mail_arguments& given,
                                            bool as_json) {
+  const auto& queue = work.queues.front().queue;
   const auto report = [as_json](const char* result, const char* text) {
     return [=](const auto&...) {
       return as_json ? document({{"result", result}}) : std::string{text};
@@ -52,7 +53,9 @@ inbox::expected<std::string> apply_to_mail(inbox::admin& admin,
     return admin.discard_message(queue, id, *given.discard)
       .map(report("discarded", "discarded the message\n"));
   return admin.mail(queue, id, given.listing)
-    .map([as_json](const inbox::mail_page& page) {
+    .map([&](const inbox::mail_page& page) {
+      if (page.messages.empty()) // messages can outlive all jobs of a queue
+        warn_of_unknown_queues(work, admin);
       return as_json ? document(mail_json(page)) : mail_text(page);
     });
 }
@@ -60,18 +63,21 @@ inbox::expected<std::string> apply_to_mail(inbox::admin& admin,
 inbox::expected<exit_code> run_mail(const mail_arguments& given,
                                     const surroundings& with) {
   const auto work = open_workspace(with, {given.queue});
-  auto admin = work.and_then(open_admin);
-  if (!admin)
-    return tl::unexpected{admin.error()};
+  if (!work)
+    return tl::unexpected{work.error()};
   const auto& queue = work->queues.front().queue;
+  auto admin = admin_of(*work);
   inbox::expected<inbox::value> id;
   if (given.id)
-    id = given.is_by_key ? find_actor(*admin, queue, *given.id)
+    id = given.is_by_key ? find_actor(admin, queue, *given.id)
                          : inbox::value{*given.id};
   return id
     .and_then([&](const inbox::value& job) {
-      return apply_to_mail(*admin, queue, job, given, with.options.json)
+      return apply_to_mail(*work, admin, job, given, with.options.json)
         .map_error(explaining(queue));
+    })
+    .or_else([&](const inbox::failure& error) {
+      warn_of_unknown_queues(*work, admin, error);
     })
     .map([](const std::string& output) {
       std::cout << output;

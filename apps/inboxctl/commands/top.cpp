@@ -167,9 +167,20 @@ std::string document_of(const look& now, const paces& all) {
   return document({{"queues", std::move(queues)}});
 }
 
+/// The warnings of unknown queues as text, because the screen hides the log.
+std::string queue_warnings(workspace work) {
+  auto admin = admin_of(work);
+  std::string text;
+  work.log = [&text](const inbox::log_entry& entry) {
+    text += inbox::to_line(entry) + '\n';
+  };
+  warn_of_unknown_queues(work, admin);
+  return text;
+}
+
 using display = std::function<void(const look& now, const paces& all)>;
 
-display choose(bool as_json) {
+display choose(const workspace& work, bool as_json) {
   if (as_json)
     return [](const look& now, const paces& all) {
       std::cout << document_of(now, all) << std::flush;
@@ -178,11 +189,11 @@ display choose(bool as_json) {
     return [](const look& now, const paces& all) {
       std::cout << table_of(now, all) << std::endl;
     };
-  return [on = std::shared_ptr<screen>{}](const look& now,
-                                          const paces& all) mutable {
+  return [work, on = std::shared_ptr<screen>{}](const look& now,
+                                                const paces& all) mutable {
     if (!on)
       on = std::make_shared<screen>();
-    on->draw(table_of(now, all));
+    on->draw(table_of(now, all) + queue_warnings(work));
   };
 }
 
@@ -193,7 +204,7 @@ expected<exit_code> top(const top_line& line, const surroundings& with) {
     return tl::unexpected{work.error()};
   std::signal(SIGINT, end);
   std::signal(SIGTERM, end);
-  const auto show_it = choose(with.options.json);
+  const auto show_it = choose(*work, with.options.json);
   std::chrono::nanoseconds pause = line.interval;
   for (look before; std::cout;) {
     look now{std::chrono::steady_clock::now(), {}, {}};
