@@ -8,19 +8,6 @@ using namespace inbox::test;
 
 namespace {
 
-std::int64_t rows_with(write_shop& shop, const std::string& table,
-                       const std::string& column, const std::string& text) {
-  return shop.db->count("SELECT count(*) FROM " + table + " WHERE " + column
-                        + " LIKE '%" + text + "%'");
-}
-
-std::int64_t stored_copies(write_shop& shop, const std::string& text) {
-  return rows_with(shop, "inbox_jobs", "payload", text)
-         + rows_with(shop, "inbox_steps", "result", text)
-         + rows_with(shop, "inbox_messages", "body", text)
-         + rows_with(shop, "inbox_outbox", "payload", text);
-}
-
 /// The write reaches one job, which returns the text as its result.
 void check_arrival(write_shop& shop, const write_input& input) {
   const value id = shop.db->count(

@@ -21,6 +21,9 @@ struct writer {
   std::function<std::string(const std::string&)> record;
   /// Set for a caller's transaction only.
   std::function<std::string(const std::string&)> remember{};
+  /// Adds rows to any queue. Set for a `faulty_client` only.
+  std::function<std::string(const subscription&, std::span<const new_row>)>
+    add_rows{};
 };
 
 using write_body = std::function<void(const writer&)>;
@@ -67,10 +70,14 @@ inline std::string result_text(bool was_seen) {
   return was_seen ? "seen" : "new";
 }
 
+inline std::string error_text(const failure& error) {
+  return std::string{to_string(error.code())} + ": " + error.to_string();
+}
+
 template <class T>
 std::string result_text(const expected<T>& result) {
   if (!result)
-    return result.error().to_string();
+    return error_text(result.error());
   if constexpr (std::is_void_v<T> || std::is_same_v<T, value>)
     return "recorded";
   else

@@ -127,6 +127,20 @@ inline std::vector<write_case> all_writes() {
   return all;
 }
 
+inline std::int64_t rows_with(write_shop& shop, const std::string& table,
+                              const std::string& column,
+                              const std::string& text) {
+  return shop.db->count("SELECT count(*) FROM " + table + " WHERE " + column
+                        + " LIKE '%" + text + "%'");
+}
+
+inline std::int64_t stored_copies(write_shop& shop, const std::string& text) {
+  return rows_with(shop, "inbox_jobs", "payload", text)
+         + rows_with(shop, "inbox_steps", "result", text)
+         + rows_with(shop, "inbox_messages", "body", text)
+         + rows_with(shop, "inbox_outbox", "payload", text);
+}
+
 /// Commits what the write expects to find. Its job is not due yet.
 inline write_input prepare(write_shop& shop, const write_case& row) {
   write_input input{.key = shop.next_key(), .text = "first"};

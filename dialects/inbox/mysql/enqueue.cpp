@@ -19,11 +19,7 @@ using ids = std::vector<row_id>;
 constexpr int no_savepoint = 1305;
 
 failure ended(const failure& why) {
-  return failure{
-    errc::conflict,
-    why.message()
-      + "; the server has rolled back the transaction: begin it again"}
-    .with_native(why.native());
+  return sql::ended_transaction(errc::conflict, why);
 }
 
 expected<ids> write(lent_session& on, const table& to, const new_rows& rows) {
@@ -42,44 +38,67 @@ failure may_be_written(failure why) {
 expected<ids> write_one(lent_session& on, const table& to,
                         const new_rows& row) {
   return write(on, to, row).map_error([&on](failure why) {
-    return on.has_ended(why) ? ended(why) : may_be_written(std::move(why));
+    if (on.has_ended(why))
+      return ended(why);
+    return on.has_inserted() ? sql::maybe_stored(why)
+                             : may_be_written(std::move(why));
   });
-}
-
-/// The server forgets a savepoint at once when there is no transaction, and so
-/// the rollback to it shows whether there is one.
-expected<void> open_savepoint(lent_session& on) {
-  return on.run("SAVEPOINT inbox_enqueue")
-    .and_then([&on] { return on.run("ROLLBACK TO inbox_enqueue"); })
-    .map_error([](failure why) {
-      return number_of(why) != no_savepoint
-               ? std::move(why)
-               : failure{errc::statement,
-                         "no transaction is open on this connection; begin one "
-                         "with START TRANSACTION"};
-    });
 }
 
 /// Takes the rows back. When the server has ended the transaction, the failure
 /// says so.
 failure take_back(lent_session& on, failure why) {
-  if (auto back = on.run("ROLLBACK TO inbox_enqueue"); !back)
-    return number_of(back.error()) == no_savepoint ? ended(why) : back.error();
-  on.run("RELEASE SAVEPOINT inbox_enqueue");
-  return why;
+  const auto back = on.run("ROLLBACK TO inbox_enqueue").and_then([&on] {
+    return on.run("RELEASE SAVEPOINT inbox_enqueue");
+  });
+  if (back)
+    return why;
+  return number_of(back.error()) == no_savepoint ? ended(why) : back.error();
+}
+
+/// The server forgets a savepoint at once when there is no transaction, and so
+/// the rollback to it shows whether there is one.
+expected<void> open_savepoint(lent_session& on) {
+  if (auto opened = on.run("SAVEPOINT inbox_enqueue"); !opened)
+    return opened;
+  const auto found = on.run("ROLLBACK TO inbox_enqueue");
+  if (found)
+    return {};
+  if (number_of(found.error()) == no_savepoint)
+    return refuse(errc::statement, "no transaction is open on this connection; "
+                                   "begin one with START TRANSACTION");
+  const auto released = on.run("RELEASE SAVEPOINT inbox_enqueue");
+  return released || number_of(released.error()) == no_savepoint ? found
+                                                                 : released;
+}
+
+/// Keeps the writes of `work` only if it succeeds.
+template <class Work>
+auto in_savepoint(lent_session& on, Work work) -> decltype(work()) {
+  if (auto opened = open_savepoint(on); !opened)
+    return tl::make_unexpected(std::move(opened.error()));
+  auto done = work();
+  if (!done)
+    return tl::make_unexpected(take_back(on, done.error()));
+  if (const auto kept = on.run("RELEASE SAVEPOINT inbox_enqueue"); !kept)
+    return tl::make_unexpected(take_back(on, kept.error()));
+  return done;
 }
 
 expected<ids> write_all(lent_session& on, const table& to,
                         const new_rows& rows) {
-  if (auto opened = open_savepoint(on); !opened)
-    return tl::make_unexpected(std::move(opened.error()));
-  return write(on, to, rows)
-    .and_then([&on](ids made) {
-      return on.run("RELEASE SAVEPOINT inbox_enqueue").map([&made] {
-        return std::move(made);
-      });
-    })
-    .map_error([&on](failure why) { return take_back(on, std::move(why)); });
+  return in_savepoint(on, [&] { return write(on, to, rows); });
+}
+
+/// Runs `work` with the library's session settings, and restores the caller's.
+template <class Work>
+auto with_own_settings(lent_session& on, Work work) -> decltype(work()) {
+  auto done = on.enter().and_then(work);
+  const auto left = on.leave();
+  if (left || (!done && done.error().is_session_lost()))
+    return done;
+  return tl::make_unexpected(done ? sql::maybe_stored(left.error())
+                                  : left.error());
 }
 
 /// Adds rows by `write_one` or `write_all`, with the session set up for them
@@ -87,11 +106,8 @@ expected<ids> write_all(lent_session& on, const table& to,
 expected<ids> add(::sql::Connection& in, const table& to, const new_rows& rows,
                   decltype(write_all)& by) {
   lent_session on{in};
-  auto added = on.enter().and_then([&] { return by(on, to, rows); });
-  if (auto left = on.leave(); !left && added)
-    added = tl::make_unexpected(may_be_written(std::move(left.error())));
-  return std::move(added).map_error(
-    [&to](failure why) { return of_insert(std::move(why), to); });
+  return with_own_settings(on, [&] { return by(on, to, rows); })
+    .map_error([&to](failure why) { return of_insert(std::move(why), to); });
 }
 
 /// MariaDB has MySQL's name for it since 11.1.
@@ -153,15 +169,9 @@ expected<signal_result> send_signal(::sql::Connection& transaction,
                          .locking_clause = " FOR UPDATE",
                          .isolation = isolation_variable(on.peer()),
                          .belongs_to = belongs_to},
-                        queue, signal, now)
-      .map_error([&on](failure why) { return take_back(on, std::move(why)); });
+                        queue, signal, now);
   };
-  auto sent = on.enter()
-                .and_then([&on] { return open_savepoint(on); })
-                .and_then(write_it);
-  if (auto left = on.leave(); !left && sent)
-    return tl::make_unexpected(std::move(left.error()));
-  return sent;
+  return with_own_settings(on, [&] { return in_savepoint(on, write_it); });
 }
 
 } // namespace inbox::mysql

@@ -73,7 +73,9 @@ expected<void> lent_session::enter() {
 }
 
 expected<void> lent_session::leave() {
-  return speak_as_before_.empty() ? expected<void>{} : run(speak_as_before_);
+  if (speak_as_before_.empty() || run(speak_as_before_))
+    return {};
+  return run(speak_as_before_); // a KILL QUERY ends only one statement
 }
 
 expected<void> lent_session::run(const std::string& text) {
@@ -177,6 +179,7 @@ std::vector<value> lent_session::answer_of(const statement& what,
   const auto written = prepared_->executeUpdate();
   if (!inserts)
     return {};
+  has_inserted_ = true;
   if (!(substitute_ ? *substitute_ : requested_).ends_with(gives_last_ids))
     return own_ids(what, values, of);
   const auto last = ask("SELECT LAST_INSERT_ID(), @@auto_increment_increment");

@@ -41,6 +41,9 @@ public:
 
   const server& peer() const noexcept { return peer_; }
 
+  /// Whether an insert has succeeded whose ids take another statement to read.
+  bool has_inserted() const noexcept { return has_inserted_; }
+
   /// Whether the server has ended the transaction with this failure.
   bool has_ended(const failure& why) const noexcept;
 
@@ -58,6 +61,7 @@ private:
   ::sql::Connection& of_;
   server peer_;
   bool ends_at_lock_waits_ = false;
+  bool has_inserted_ = false;
   std::string speak_as_before_; ///< restores the settings that were changed
   prepared_ptr prepared_;
   std::string requested_; ///< the text that `prepared_` stands for

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "inbox/postgres/dialect.hpp"
+#include "inbox/sql/answers.hpp"
 #include "inbox/store/signals.hpp"
 #include "inbox/values/hex.hpp"
 #include "inbox/values/utf8.hpp"
@@ -10,6 +11,10 @@
 namespace inbox::postgres {
 
 namespace {
+
+constexpr const char* placeholders_text
+  = "SELECT pg_catalog.unnest(parameter_types)::pg_catalog.oid FROM "
+    "pg_catalog.pg_prepared_statements WHERE name = 'inbox_custom_insert'";
 
 bool has_non_ascii(std::string_view text) {
   unsigned bits = 0;
@@ -83,12 +88,63 @@ caller_connection::with_utf8(const std::function<expected<void>()>& body) {
                    {name, commits_each() ? "false" : "true"}, reuse::no)
       .map([](const auto&) {});
   };
-  return set("UTF8").and_then([&] {
-    const auto done = body();
-    // In a failed transaction, the rollback restores the encoding instead.
-    const auto restored = set(previous);
+  if (auto changed = set("UTF8"); !changed)
+    return changed;
+  auto done = body();
+  auto restored = set(previous);
+  // In a failed transaction, the rollback restores the encoding instead.
+  if (restored || !commits_each())
     return done ? restored : done;
-  });
+  restored = set(previous); // a cancel ends only one statement
+  if (restored || !done)
+    return done;
+  return tl::make_unexpected(sql::maybe_stored(restored.error()));
+}
+
+expected<void>
+caller_connection::in_savepoint(const std::function<expected<void>()>& body) {
+  if (auto opened = command("SAVEPOINT inbox_enqueue"); !opened)
+    return opened;
+  const auto release = [this] {
+    return deallocate_all().and_then(
+      [this] { return command("RELEASE inbox_enqueue"); });
+  };
+  auto done = body().and_then(release);
+  if (done)
+    return {};
+  auto undone = command("ROLLBACK TO inbox_enqueue").and_then(release);
+  // If that has failed too, so has the transaction, and nothing can commit.
+  return undone || done.error().is_session_lost() ? done : undone;
+}
+
+expected<text_result> caller_connection::describe(const std::string& text) {
+  text_result types;
+  const auto read = [&] {
+    return command("PREPARE inbox_custom_insert AS " + text)
+      .and_then([this] {
+        has_described_ = true;
+        return run(placeholders_text);
+      })
+      .map([&types](text_result found) { types = std::move(found); });
+  };
+  auto done = commits_each() ? read() : in_savepoint(read);
+  // A cancel ends only one statement, so a second try is likely to succeed.
+  if (commits_each() && !deallocate_all())
+    if (auto freed = deallocate_all(); !freed && done)
+      done = std::move(freed);
+  return done.map([&types] { return std::move(types); });
+}
+
+expected<void> caller_connection::command(const std::string& text) {
+  return run(text).map([](const text_result&) {});
+}
+
+expected<void> caller_connection::deallocate_all() {
+  if (has_described_)
+    if (auto freed = command("DEALLOCATE inbox_custom_insert"); !freed)
+      return freed;
+  has_described_ = false;
+  return deallocate();
 }
 
 expected<signal_result> insert_signal(caller_connection& caller,

@@ -17,7 +17,8 @@ struct text_result {
 /// The caller's connection, of libpqxx or libpq, for one call of the library.
 class caller_connection {
 public:
-  /// Whether a statement that runs twice in a row may be prepared.
+  /// Whether a statement that runs twice in a row may be prepared. That is
+  /// allowed only within `in_savepoint`.
   enum class reuse : bool { no, yes };
 
   virtual ~caller_connection() = default;
@@ -30,13 +31,18 @@ public:
   /// Sets the connection's encoding to UTF-8 while `body` runs.
   expected<void> with_utf8(const std::function<expected<void>()>& body);
 
+  /// Keeps the writes of `body` only if it succeeds. Either way the transaction
+  /// stays usable, and nothing that `body` has prepared remains.
+  [[nodiscard]] expected<void>
+  in_savepoint(const std::function<expected<void>()>& body);
+
+  /// The OID of each placeholder of a statement, one in each row.
+  [[nodiscard]] expected<text_result> describe(const std::string& text);
+
   /// Whether each statement commits by itself.
   virtual bool commits_each() const = 0;
   /// Ends an error message that begins with "... needs a transaction, and ".
   virtual std::string transaction_advice() const = 0;
-  /// Releases the statement that `reuse::yes` has prepared.
-  /// @pre the transaction has not failed, or has rolled back to a savepoint.
-  virtual expected<void> deallocate() { return {}; }
   /// See `signal_transaction::belongs_to`.
   virtual bool belongs_to(void*) const { return false; }
 
@@ -44,6 +50,15 @@ private:
   virtual expected<text_result>
   execute(const std::string& text, const texts& values, reuse prepared) = 0;
   virtual expected<std::string> encoding() const = 0;
+  /// Releases the statement that `reuse::yes` has prepared.
+  /// @pre the transaction has not failed, or has rolled back to a savepoint.
+  virtual expected<void> deallocate() { return {}; }
+
+  [[nodiscard]] expected<void> command(const std::string& text);
+  /// A rollback does not remove prepared statements.
+  [[nodiscard]] expected<void> deallocate_all();
+
+  bool has_described_ = false; ///< The statement of `describe` is prepared.
 };
 
 /// Adds one row, with a savepoint only if it may replace another.

@@ -31,11 +31,6 @@ constexpr const char* base_text
     "typbasetype <> 0) SELECT type FROM base JOIN pg_catalog.pg_type ON "
     "pg_type.oid = type WHERE typbasetype = 0";
 
-/// A query of the placeholders' types of a custom insert, in their order.
-constexpr const char* placeholders_text
-  = "SELECT pg_catalog.unnest(parameter_types)::pg_catalog.oid FROM "
-    "pg_catalog.pg_prepared_statements WHERE name = 'inbox_custom_insert'";
-
 /// Types that users define, such as domains, have numbers from here on.
 constexpr Oid first_made_by_users = 16'384;
 
@@ -63,13 +58,9 @@ expected<Oid> base_type(caller_connection& in, const std::string& type) {
 /// type.
 expected<std::vector<Oid>> placeholder_types(caller_connection& in,
                                              const std::string& text) {
-  const auto found = in.run("PREPARE inbox_custom_insert AS " + text)
-                       .and_then([&in](const auto&) {
-                         return in.run(placeholders_text);
-                       });
-  if (auto freed = found ? in.run("DEALLOCATE inbox_custom_insert") : found;
-      !freed)
-    return tl::make_unexpected(std::move(freed).error());
+  const auto found = in.describe(text);
+  if (!found)
+    return tl::make_unexpected(found.error());
   std::vector<Oid> types;
   for (const auto& row : found->rows) {
     const auto type = base_type(in, row[0]);
@@ -83,8 +74,9 @@ expected<std::vector<Oid>> placeholder_types(caller_connection& in,
 /// Runs statements about rows.
 class row_writer {
 public:
-  row_writer(caller_connection& in, const table& to)
-    : in_{in}, to_{to}, types_(to.columns().size()) {}
+  row_writer(caller_connection& in, const table& to,
+             caller_connection::reuse prepared)
+    : in_{in}, to_{to}, reuse_{prepared}, types_(to.columns().size()) {}
 
   expected<void> read_types() {
     if (to_.has_custom(event::insert))
@@ -109,6 +101,11 @@ public:
 
   /// @pre `read_types` has run.
   bool is_citus() const noexcept { return is_citus_; }
+
+  /// Set if a statement has failed the caller's transaction.
+  const std::optional<failure>& fatal_error() const noexcept {
+    return fatal_error_;
+  }
 
   expected<std::vector<value>> run(const statement& what,
                                    std::span<const value> values) {
@@ -149,7 +146,9 @@ private:
 
   expected<std::vector<value>> send(const std::string& text,
                                     const texts& values) {
-    const auto answer = in_.run(text, values, caller_connection::reuse::yes);
+    const auto answer = in_.run(text, values, reuse_);
+    if (!answer && !in_.commits_each())
+      fatal_error_ = answer.error();
     if (!answer)
       return tl::make_unexpected(answer.error());
     row_set::builder out{{"id"}};
@@ -163,7 +162,9 @@ private:
 
   caller_connection& in_;
   const table& to_;
+  caller_connection::reuse reuse_;
   bool is_citus_ = false;
+  std::optional<failure> fatal_error_;
   std::vector<Oid> types_; ///< of the table's columns
   std::map<std::string, std::vector<Oid>> custom_types_; ///< by statement
 };
@@ -183,7 +184,8 @@ expected<void> announce(caller_connection& in, const table& to,
 
 expected<std::vector<row_id>> write(caller_connection& in, const table& to,
                                     const new_rows& rows, enqueue_options how) {
-  row_writer writes{in, to};
+  using reuse = caller_connection::reuse;
+  row_writer writes{in, to, rows.count > 1 ? reuse::yes : reuse::no};
   if (auto read = writes.read_types(); !read)
     return tl::make_unexpected(std::move(read.error()));
   written_groups groups{to};
@@ -192,6 +194,9 @@ expected<std::vector<row_id>> write(caller_connection& in, const table& to,
     [&writes](const auto& what, std::span<const value> values) {
       return writes.run(*what, values);
     });
+  // A unique job goes on without a query that the server has refused.
+  if (ids && writes.fatal_error())
+    return tl::make_unexpected(*writes.fatal_error());
   if (ids && how.announce)
     if (auto told = announce(in, to, groups); !told)
       return tl::make_unexpected(std::move(told.error()));
@@ -201,22 +206,13 @@ expected<std::vector<row_id>> write(caller_connection& in, const table& to,
 expected<std::vector<row_id>> write_all(caller_connection& in, const table& to,
                                         const new_rows& rows,
                                         enqueue_options how) {
-  if (auto opened = in.run("SAVEPOINT inbox_enqueue"); !opened)
-    return tl::make_unexpected(std::move(opened.error()));
-  auto ids = write(in, to, rows, how);
-  if (ids)
-    if (auto forgotten = in.deallocate(); !forgotten)
-      ids = tl::make_unexpected(std::move(forgotten.error()));
-  if (ids)
-    return in.run("RELEASE inbox_enqueue").map([&ids](const auto&) {
-      return std::move(*ids);
+  std::vector<row_id> ids;
+  const auto body = [&] {
+    return write(in, to, rows, how).map([&ids](std::vector<row_id> written) {
+      ids = std::move(written);
     });
-  // When this fails, the session is gone, and the rows with it.
-  if (in.run("ROLLBACK TO inbox_enqueue")) {
-    in.run("RELEASE inbox_enqueue");
-    in.deallocate();
-  }
-  return ids;
+  };
+  return in.in_savepoint(body).map([&ids] { return std::move(ids); });
 }
 
 /// An insert outside of a transaction is committed by itself. When the session

@@ -60,13 +60,6 @@ public:
     return "pqxx::nontransaction is not one; use pqxx::work";
   }
 
-  expected<void> deallocate() override {
-    return guarded([this]() -> expected<void> {
-      unprepare();
-      return {};
-    });
-  }
-
   bool belongs_to(void* client) const override {
     return &static_cast<pqxx::transaction_base*>(client)->conn()
            == &transaction_.conn();
@@ -91,6 +84,13 @@ private:
     });
   }
 
+  expected<void> deallocate() override {
+    return guarded([this]() -> expected<void> {
+      unprepare();
+      return {};
+    });
+  }
+
   /// The server takes longer to parse an insert of 1,000 rows than to run it.
   pqxx::result run_reusable(const std::string& text, const texts& values) {
     if (text != last_text_) {
@@ -105,8 +105,9 @@ private:
   }
 
   void unprepare() {
-    if (std::exchange(is_prepared_, false))
+    if (is_prepared_)
       transaction_.conn().unprepare(name);
+    is_prepared_ = false;
   }
 
   pqxx::transaction_base& transaction_;

@@ -50,6 +50,19 @@ failure unknown_after(const failure& loss) {
     .with_native(loss.native());
 }
 
+failure maybe_stored(const failure& cause) {
+  return failure{errc::outcome_unknown,
+                 cause.message() + "; the write may be stored nevertheless"}
+    .with_native(cause.native());
+}
+
+failure ended_transaction(errc code, const failure& cause) {
+  return failure{
+    code, cause.message()
+            + "; the database has rolled back the transaction: begin it again"}
+    .with_native(cause.native());
+}
+
 std::vector<settled> all_ended(const trip& request, how went,
                                const failure& why) {
   std::vector<settled> all;

@@ -25,6 +25,12 @@ bool says_yes(const value_view& answer);
 /// @param loss how the session ended.
 failure unknown_after(const failure& loss);
 
+/// For an error that came after the database may have stored the write.
+[[nodiscard]] failure maybe_stored(const failure& cause);
+
+/// For an error with which the database has ended the caller's transaction.
+[[nodiscard]] failure ended_transaction(errc code, const failure& cause);
+
 /// The answers to all settlements of a trip. They share a transaction, so that
 /// a failure of it concerns each of them.
 std::vector<settled> all_ended(const trip& request, settled::how went,

@@ -1,8 +1,9 @@
 #pragma once
 
 // `sqlite3*` as a target for jobs, outbox records, signals and messages. They
-// commit with the connection's transaction, or at once without one. The handle
-// must come from the SQLite library that libinbox is linked with.
+// commit with the connection's transaction, or at once without one. Threads may
+// share a handle in SQLite's serialized mode. The handle must come from the
+// SQLite library that libinbox is linked with.
 
 #include <concepts>
 

@@ -6,6 +6,7 @@
 #include <SQLiteCpp/Database.h>
 
 #include "inbox/sqlite/c_api.hpp"
+#include "inbox/sqlite/caller_transaction.hpp"
 #include "inbox/sqlite/dialect.hpp"
 #include "inbox/sqlite/errors.hpp"
 #include "inbox/sqlite/signal.hpp"
@@ -21,52 +22,9 @@ struct finalize {
   void operator()(sqlite3_stmt* s) const noexcept { sqlite3_finalize(s); }
 };
 
-struct free_value {
-  void operator()(sqlite3_value* v) const noexcept { sqlite3_value_free(v); }
-};
-
-/// Other threads of the caller may use the connection meanwhile, and so the
-/// value is copied before it is read.
 value first_of(sqlite3_stmt* s) {
-  if (sqlite3_column_type(s, 0) == SQLITE_INTEGER)
-    return static_cast<std::int64_t>(sqlite3_column_int64(s, 0));
-  const std::unique_ptr<sqlite3_value, free_value> copy{
-    sqlite3_value_dup(sqlite3_column_value(s, 0))};
-  return copy ? value::copy_of(value_of(copy.get())) : value{};
+  return value::copy_of(value_of(sqlite3_column_value(s, 0)));
 }
-
-/// A savepoint, which takes back what was written in it unless it is kept.
-class savepoint {
-public:
-  explicit savepoint(sqlite3* db) : db_{db} {}
-  savepoint(const savepoint&) = delete;
-  ~savepoint() {
-    if (is_open_)
-      run("ROLLBACK TO inbox_enqueue; RELEASE inbox_enqueue");
-  }
-
-  expected<void> open() {
-    if (db_ == nullptr)
-      return refuse(errc::invalid_setting,
-                    "the sqlite3 handle is null; open the database first");
-    return run("SAVEPOINT inbox_enqueue").map([this] { is_open_ = true; });
-  }
-
-  expected<void> keep() {
-    return run("RELEASE inbox_enqueue").map([this] { is_open_ = false; });
-  }
-
-private:
-  expected<void> run(const char* text) {
-    const int code = sqlite3_exec(db_, text, nullptr, nullptr, nullptr);
-    if (code != SQLITE_OK)
-      return tl::make_unexpected(to_failure(code, db_));
-    return {};
-  }
-
-  sqlite3* db_;
-  bool is_open_ = false;
-};
 
 /// Runs statements one after the other. One that comes again is prepared only
 /// once.
@@ -76,6 +34,9 @@ public:
 
   expected<std::vector<value>> run(const std::shared_ptr<const statement>& what,
                                    std::span<const value> values) {
+    // A unique job is tried again after an error, and would commit on its own.
+    if (commits_each(db_))
+      return refuse(errc::conflict, "an error has ended the transaction");
     if (auto ready = prepare(what); !ready)
       return tl::make_unexpected(std::move(ready.error()));
     if (const int code = bind_values(statement_.get(), values);
@@ -133,14 +94,20 @@ expected<std::vector<row_id>> write(sqlite3* db, const table& to,
                     });
 }
 
-expected<std::vector<row_id>> write_all(sqlite3* db, const table& to,
-                                        const new_rows& rows) {
-  savepoint all{db};
-  return all.open()
-    .and_then([&] { return write(db, to, rows); })
-    .and_then([&](std::vector<row_id> ids) {
-      return all.keep().map([&ids] { return std::move(ids); });
-    });
+/// Keeps the writes of `work` only if it succeeds.
+template <class Work>
+auto write_atomically(sqlite3* handle, const table& target, Work work)
+  -> decltype(work()) {
+  if (handle == nullptr)
+    return refuse(errc::invalid_setting,
+                  "the sqlite3 handle is null; open the database first");
+  caller_transaction transaction{handle};
+  auto done = transaction.begin(target).and_then(work);
+  if (!done)
+    return tl::make_unexpected(transaction.roll_back(done.error()));
+  if (const auto committed = transaction.commit(); !committed)
+    return tl::make_unexpected(transaction.roll_back(committed.error()));
+  return done;
 }
 
 } // namespace
@@ -163,9 +130,10 @@ expected<std::vector<row_id>> enqueue_many(sqlite3* handle, const table& target,
                                            const new_rows& rows) {
   if (rows.count == 0)
     return std::vector<row_id>{};
-  return write_all(handle, target, rows).map_error([&target](failure why) {
-    return of_insert(std::move(why), target);
-  });
+  return write_atomically(handle, target,
+                          [&] { return write(handle, target, rows); })
+    .map_error(
+      [&target](failure why) { return of_insert(std::move(why), target); });
 }
 
 } // namespace detail
@@ -202,20 +170,16 @@ expected<signal_result> detail::send_signal(sqlite3* handle,
                                             const subscription& queue,
                                             const job_signal& signal,
                                             time_point now) {
-  savepoint all{handle};
-  row_writer writes{handle};
-  const auto run_one = [&](const std::string& text,
-                           std::span<const value> values) {
-    return writes.run(std::make_shared<statement>(statement{text, {}}), values);
-  };
-  const dialect speaks;
-  return all.open()
-    .and_then([&] {
-      return write_signal({.sql = speaks, .run = run_one}, queue, signal, now);
-    })
-    .and_then([&all](signal_result result) {
-      return all.keep().map([result] { return result; });
-    });
+  return write_atomically(handle, queue.description, [&] {
+    row_writer writes{handle};
+    const auto run_one = [&](const std::string& text,
+                             std::span<const value> values) {
+      return writes.run(std::make_shared<statement>(statement{text, {}}),
+                        values);
+    };
+    const dialect speaks;
+    return write_signal({.sql = speaks, .run = run_one}, queue, signal, now);
+  });
 }
 
 } // namespace inbox::sqlite

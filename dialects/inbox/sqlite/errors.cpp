@@ -64,7 +64,9 @@ failure to_failure(int code, sqlite3* db) {
             + std::to_string(sqlite3_limit(db, SQLITE_LIMIT_LENGTH, -1))
             + " bytes at most; store the value elsewhere and put a reference "
               "to it in the job";
-  text += advice(code);
+  text += text.ends_with("SQL statements in progress")
+            ? "; finish or reset the connection's running write first"
+            : advice(code);
   return failure{kind, std::move(text)}.with_native("SQLite "
                                                     + std::to_string(code));
 }

@@ -5,6 +5,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <functional>
 #include <list>
 #include <mutex>
 #include <string>
@@ -14,6 +15,7 @@
 
 #include <arpa/inet.h>
 #include <netinet/in.h>
+#include <netinet/tcp.h>
 #include <poll.h>
 #include <sys/eventfd.h>
 #include <sys/socket.h>
@@ -64,6 +66,18 @@ public:
     const std::lock_guard lock{guard_};
     fault_ = what;
     word_ = std::move(word);
+    is_struck_ = false;
+  }
+
+  /// Sees each request first, on the proxy's thread. It may change the request,
+  /// or return a fault that begins with it.
+  using request_filter = std::function<fault(std::string& request)>;
+
+  /// Also ends the current fault.
+  void filter(request_filter each_request) {
+    const std::lock_guard lock{guard_};
+    filter_ = std::move(each_request);
+    fault_ = fault::none;
     is_struck_ = false;
   }
 
@@ -146,11 +160,13 @@ private:
                                    reinterpret_cast<const sockaddr*>(&to),
                                    sizeof to)
                          == 0;
+    for (const int yes = 1; const int side : {client, server})
+      ::setsockopt(side, IPPROTO_TCP, TCP_NODELAY, &yes, sizeof yes);
     pairs_.push_back({client, server, {}, !reached});
   }
 
   void from_client(pair& p) {
-    const auto octets = receive(p.client, p);
+    auto octets = receive(p.client, p);
     if (p.is_over || p.server < 0)
       return;
     if (strikes(octets) && fault_now() == fault::cut_before)
@@ -180,8 +196,10 @@ private:
     holds_reply_ = false;
   }
 
-  bool strikes(std::string_view octets) {
+  bool strikes(std::string& octets) {
     const std::lock_guard lock{guard_};
+    if (filter_ && fault_ == fault::none)
+      fault_ = filter_(octets);
     if (fault_ == fault::none || octets.find(word_) == std::string_view::npos)
       return false;
     is_struck_ = true;
@@ -221,6 +239,7 @@ private:
   std::mutex guard_;
   fault fault_ = fault::none;
   std::string word_;
+  request_filter filter_;
   bool is_struck_ = false;
   std::thread thread_;
 };

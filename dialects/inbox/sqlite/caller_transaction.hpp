@@ -1,0 +1,43 @@
+#pragma once
+
+#include <sqlite3.h>
+
+#include "inbox/table/table.hpp"
+
+namespace inbox::sqlite {
+
+/// Makes the statements of one call on the caller's connection atomic. They
+/// join the caller's transaction, or commit on their own if there is none.
+///
+/// It holds the connection's mutex while it lives. Otherwise the statements of
+/// another thread would share its commit, or be rolled back with it.
+class caller_transaction {
+public:
+  /// @pre `handle` is not null.
+  explicit caller_transaction(sqlite3* handle);
+  caller_transaction(const caller_transaction&) = delete;
+  ~caller_transaction();
+
+  /// Also waits for the write lock of the file that has `target`.
+  [[nodiscard]] expected<void> begin(const table& target);
+  [[nodiscard]] expected<void> commit();
+  /// Undoes everything since `begin`, also after `begin` or `commit` has
+  /// failed.
+  /// @returns `cause`, or what else the caller has to know.
+  [[nodiscard]] failure roll_back(failure cause);
+
+private:
+  [[nodiscard]] expected<void> lock_for_writing(const table& target);
+  [[nodiscard]] expected<void> undo();
+  [[nodiscard]] expected<void> run(const char* text);
+
+  sqlite3* handle_;
+  bool is_outermost_ = false; ///< The caller has no transaction.
+  bool is_open_ = false;
+};
+
+/// Whether no transaction is open. After some errors, such as a full disk,
+/// SQLite ends the transaction by itself.
+bool commits_each(sqlite3* handle) noexcept;
+
+} // namespace inbox::sqlite
