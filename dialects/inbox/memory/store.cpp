@@ -115,17 +115,24 @@ void store::give(subscriber& to, const letter& l) {
     to.wake(l.what->name);
 }
 
+/// The capacity does not apply: a publisher may have taken its place meanwhile.
+void store::take_back(const shared_statements& queue, outgoing message) {
+  message.name = queue->of().group();
+  // This cannot fail, since these headers were JSON when the message came.
+  const auto written = write(
+    std::make_shared<const outgoing>(std::move(message)));
+  const std::lock_guard lock{mutex_};
+  if (const auto to = all_.find(queue.get()); written && to != all_.end())
+    give(to->second, *written);
+}
+
 trip_result store::run(const trip& request, time_point now) {
   std::vector<outgoing> returned;
   auto result = run(request, now, returned);
   for (auto& message : returned) {
     const auto sent = returns_ ? returns_(message) : deliver(message);
-    if (sent)
-      continue;
-    // A dead letter that nobody takes is tried by its queue again.
-    message.name = request.statements->of().group();
-    (void)deliver_to(request.statements,
-                     std::make_shared<const outgoing>(std::move(message)));
+    if (!sent)
+      take_back(request.statements, std::move(message));
   }
   return result;
 }

@@ -81,6 +81,9 @@ private:
   }
   tl::unexpected<failure> no_room(const std::string& name) const;
   void give(subscriber& to, const letter& l);
+  /// Returns a dead letter that could not be sent to its queue, for another
+  /// try.
+  void take_back(const shared_statements& queue, outgoing message);
 
   broker_settings settings_;
   sender returns_;

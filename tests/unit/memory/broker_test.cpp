@@ -6,6 +6,7 @@
 #include "inbox/actors/service.hpp"
 #include "inbox/json.hpp"
 #include "inbox/memory/broker.hpp"
+#include "inbox/memory/session.hpp"
 #include "inbox/test/calls.hpp"
 #include "inbox/test/eventually.hpp"
 
@@ -103,6 +104,34 @@ CAF_TEST(a message comes back as its handler says and has a last attempt) {
   unbox(shop.publish(shop::order{5}));
   CAF_CHECK(eventually([&] { return dead == 5; }));
   CAF_CHECK_EQUAL(attempts.load(), 123u);
+}
+
+CAF_TEST(a dead letter that cannot be sent returns to a queue that is full) {
+  const auto queue = unbox(memory::dialect{"memory"}.build(
+    {.name = "orders",
+     .description = memory::messages(),
+     .settings = {.max_attempts = 1, .dead_letter = "orders.dead"}}));
+  std::optional<memory::store> bus;
+  bus.emplace(memory::broker_settings{.capacity = 1}, [&bus](const outgoing&) {
+    unbox(bus->deliver({.name = "orders", .payload = "second"}));
+    return expected<void>{refuse(errc::no_receiver, "no queue takes it")};
+  });
+  const auto claim = [&] {
+    trip request;
+    request.statements = queue;
+    request.claim.emplace().limit = 10;
+    return unbox(*bus->run(request, host_now()).claim);
+  };
+  bus->join(queue, {});
+  unbox(bus->deliver({.name = "orders", .payload = "first"}));
+  trip request;
+  request.statements = queue;
+  auto& end = request.settlements.emplace_back();
+  end.what = event::dead_letter;
+  end.id = value{1};
+  end.held = token{*claim().locked_until, 2};
+  bus->run(request, host_now());
+  CAF_CHECK_EQUAL(claim().rows->size(), 2U);
 }
 
 CAF_TEST(what does not fit into every queue of its name is refused) {
