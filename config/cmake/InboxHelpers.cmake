@@ -7,6 +7,13 @@ add_library(inbox::warnings ALIAS inbox_warnings)
 target_compile_options(inbox_warnings INTERFACE -Wall -Wextra -Wpedantic
   $<$<BOOL:${INBOX_WERROR}>:-Werror>)
 
+# Makes a dropped inbox::expected an error in the library's own sources.
+add_library(inbox_checked_errors INTERFACE)
+add_library(inbox::checked_errors ALIAS inbox_checked_errors)
+if(INBOX_WERROR)
+  target_compile_definitions(inbox_checked_errors INTERFACE INBOX_CHECKED_ERRORS)
+endif()
+
 # GCC 12 sees overlapping or endless copies in "text" + std::string where there
 # are none (its bug 105651).
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
@@ -72,7 +79,8 @@ function(inbox_library name)
   target_sources(${target} PUBLIC FILE_SET HEADERS
     BASE_DIRS "${CMAKE_CURRENT_SOURCE_DIR}" FILES ${ARG_HEADERS})
   target_link_libraries(${target} PUBLIC ${ARG_PUBLIC}
-    PRIVATE $<BUILD_INTERFACE:inbox::warnings> ${ARG_PRIVATE})
+    PRIVATE $<BUILD_INTERFACE:inbox::warnings> $<BUILD_INTERFACE:inbox::checked_errors>
+    ${ARG_PRIVATE})
   install(TARGETS ${target} EXPORT inbox-${name}
     FILE_SET HEADERS DESTINATION ${CMAKE_INSTALL_INCLUDEDIR})
   install(EXPORT inbox-${name} NAMESPACE inbox::

@@ -64,7 +64,7 @@ expected<void> service::body::start() {
                    .and_then([this] { return start_parts(); })
                    .and_then([this] { return call_hooks(stage::started); });
   if (!started)
-    (void)stop();
+    (void)stop(); // The error of the start is the one to report.
   log.flush();
   return started;
 }

@@ -15,7 +15,7 @@ namespace inbox {
 class service::body {
 public:
   body(pool source, service_settings settings);
-  ~body() { stop(); }
+  ~body() { (void)stop(); } // A destructor cannot report why it had stopped.
   body(const body&) = delete;
   body& operator=(const body&) = delete;
 

@@ -27,7 +27,7 @@ public:
     if (has_stopper_)
       stopper_.close(std::chrono::years{1});
     messages_->close();
-    (void)served_->stop();
+    (void)served_->stop(); // The actor has its exit reason already.
     replies_->close(stopped_during_request());
   }
 
@@ -206,6 +206,7 @@ private:
       return false;
     phase_ = phase::stopping;
     messages_->close();
+    // The event reads the same error, as the exit reason.
     run_blocking([this] { (void)served_->stop(); }, stopped);
     return true;
   }

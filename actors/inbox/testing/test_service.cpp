@@ -129,7 +129,7 @@ test_service::test_service(pool over)
 }
 
 test_service::~test_service() {
-  (void)body_->runs.stop();
+  (void)body_->runs.stop(); // A destructor cannot report why it had stopped.
 }
 
 service* test_service::operator->() noexcept {

@@ -59,6 +59,7 @@ private:
                           call.what == event::acquire ? with_.counts()
                                                       : std::nullopt);
       // The first statement has committed an attempt that no handler will make.
+      // If it cannot be taken back, the job pays as for a crash.
       if (!done && call.what == event::acquire && &text != call.texts.data())
         for (const auto& undo : set_.at(event::release))
           (void)on_.run(undo, with);

@@ -37,7 +37,9 @@ expected<void> link::commit_and_begin() {
 void link::roll_back() noexcept {
   if (!in_transaction_ || is_lost())
     return;
-  run("ROLLBACK");
+  // The next borrower would otherwise commit these writes.
+  if (const auto ended = run("ROLLBACK"); !ended)
+    lose(ended.error());
   in_transaction_ = false;
 }
 

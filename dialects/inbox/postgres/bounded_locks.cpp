@@ -94,7 +94,7 @@ expected<bool> bounded_locks::reserve_block() {
     return false;
   const auto reserved = count_reserved(**block);
   if (!reserved || *reserved > server_blocks_) {
-    (void)locks_.unlock(**block);
+    (void)locks_.unlock(**block); // A lost connection holds no lock.
     return reserved.map([](std::int64_t) { return false; });
   }
   blocks_.push_back(**block);

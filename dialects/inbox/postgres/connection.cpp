@@ -417,7 +417,7 @@ std::unique_ptr<lent_client> connection::lend() {
 }
 
 std::unique_ptr<handler_client> connection::serve_handlers() {
-  if (!through_->is_expected)
+  if (!through_->is_expected) // After an error, the handler's own queries fail.
     (void)execute(reset_for_handlers, {});
   return std::make_unique<pqxx_session>(session_.on,
                                         session_.settings.statement_timeout);
@@ -426,8 +426,8 @@ std::unique_ptr<handler_client> connection::serve_handlers() {
 void connection::roll_back() noexcept {
   is_pipelining_ = false;
   session_.deferred.clear();
-  if (session_.on.usable() && session_.in_transaction())
-    session_.on.run("ROLLBACK", session_.until());
+  if (session_.on.usable())
+    session_.roll_back();
 }
 
 expected<time_point> connection::clock() {

@@ -58,6 +58,13 @@ expected<result_ptr> link::ask(const char* text, deadline until) {
   return result;
 }
 
+void link::roll_back(deadline until) {
+  if (is_lost() || !raw() || PQtransactionStatus(raw()) == PQTRANS_IDLE)
+    return;
+  if (const auto ended = ask("ROLLBACK", until); !ended)
+    lose(ended.error());
+}
+
 expected<result_ptr> link::last(deadline until) {
   result_ptr kept;
   for (;;) {

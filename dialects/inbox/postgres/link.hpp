@@ -66,6 +66,9 @@ public:
   expected<result_ptr> run(const char* text, deadline until);
   /// The same, and a refused statement is a failure.
   expected<result_ptr> ask(const char* text, deadline until);
+  /// Ends the open transaction, if any. If that fails, the link is lost, so
+  /// that its next user cannot commit those writes.
+  void roll_back(deadline until);
   /// The last result of what was sent, or the first refusal in it.
   expected<result_ptr> last(deadline until);
 

@@ -218,8 +218,8 @@ segment_results run_on_citus(link& on, std::span<const segment> segments,
   auto results = pipeline{on, sent, until, pipeline::commits::once, room}.run();
   for (std::size_t i = 0; i < segments.size(); ++i)
     extended[i].drop_extra_results(results[i].results);
-  if (begins && !on.is_lost() && PQtransactionStatus(on.raw()) != PQTRANS_IDLE)
-    on.run("ROLLBACK", until);
+  if (begins)
+    on.roll_back(until);
   return results;
 }
 

@@ -173,7 +173,7 @@ void prepared_statements::release_forgotten(deadline until) {
   for (const auto& node : std::exchange(forgotten_, {}))
     text += "DEALLOCATE " + node.mapped().name + ";";
   if (is_named_) // refused if the server has dropped them itself
-    link_.run(text.c_str(), until);
+    (void)link_.run(text.c_str(), until);
 }
 
 void compare_result_types(const prepared& how, const PGresult* result) {

@@ -41,10 +41,7 @@ struct session {
   deadline until() const { return within(settings.statement_timeout); }
 
   /// Ends the open transaction, if any. A session that cannot do so is lost.
-  void roll_back() {
-    if (!on.is_lost() && in_transaction())
-      on.run("ROLLBACK", until());
-  }
+  void roll_back() { on.roll_back(until()); }
 
   /// Runs one segment, in one round trip.
   segment_result run(const segment& steps) {

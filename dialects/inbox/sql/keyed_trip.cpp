@@ -98,6 +98,7 @@ private:
   }
 
   /// Nobody will settle rows that could not be read: they go back uncounted.
+  /// If that fails too, they pay an attempt, as for a crash.
   void undo_claim() {
     const auto rows = std::exchange(on_.keyed(), {});
     for (const auto& r : rows)

@@ -22,14 +22,14 @@ expected<bool> book_keys::take(const value_view& id, std::string key) {
 }
 
 void book_keys::undone(const failure&) {
-  drop_claim();
+  (void)drop_claim(); // Keys in memory are always released.
 }
 
 /// This comes after the commit, since others could otherwise claim a row as it
 /// was.
 void book_keys::release() {
   for (const auto& row : std::exchange(held_, {}))
-    unlock(row.key);
+    book_->unlock(this, row.key);
 }
 
 expected<void> book_keys::unlock(const std::string& key) {

@@ -44,7 +44,8 @@ void unreadable_times::look(open_file& in, time_point now) {
   auto& rows = find_->text;
   if (!find_->bind({.of = of_->of(), .now = now}))
     return;
-  rows.each_row([&] { tell(rows.at(0), rows.at(1)); });
+  if (!rows.each_row([&] { tell(rows.at(0), rows.at(1)); }))
+    seen_version_ = {}; // so that the next claim checks again
 }
 
 void unreadable_times::tell(const value_view& id, const value_view& seen) {

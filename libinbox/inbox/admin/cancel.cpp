@@ -43,7 +43,7 @@ row_cancel::row_cancel(connection& on, const dialect& speaks,
     line_{std::string{cancels}, name_of(queue, short_id(id_)), {}} {}
 
 row_cancel::~row_cancel() {
-  if (is_told_ && !on_.is_lost())
+  if (is_told_ && !on_.is_lost()) // A request that stays expires.
     (void)scope_->remove(on_, line_);
 }
 

@@ -36,6 +36,7 @@ cancel_in_bulk(const family_cancel::context& shared, const subscription& queue,
                     .sql = shared.sql,
                     .queue = queue,
                     .now = host_now()};
+  // After an error, the children that remain are cancelled one by one.
   (void)store::in_chunks(ids, [&](std::span<const value> some, std::size_t) {
     if (shared.options.stop.stop_requested())
       return expected<void>{};

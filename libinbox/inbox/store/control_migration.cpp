@@ -154,6 +154,7 @@ void share_control_table(connection& database, const dialect& sql,
     first_grants_query,
     std::vector<value>{sql.quote_table(queue_table),
                        sql.quote_table(control_table_name(queue_table))});
+  // Errors are left to `doctor`: another process may be granting the same.
   for (std::size_t at = 0; grants && at < grants->rows->size(); ++at)
     (void)database.execute(grants->rows->at(at, 0).as_octets().value_or(""),
                            {});

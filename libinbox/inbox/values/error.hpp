@@ -7,6 +7,14 @@
 #include <string_view>
 #include <typeinfo>
 
+// Only for the library's own build: released functions must not begin to warn.
+#ifdef INBOX_CHECKED_ERRORS
+namespace tl {
+template <class T, class E>
+class [[nodiscard]] expected;
+} // namespace tl
+#endif
+
 #include <tl/expected.hpp>
 
 /// All that a service writes against.

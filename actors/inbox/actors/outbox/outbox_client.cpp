@@ -336,6 +336,7 @@ void outbox_client::close() {
     return;
   if (writer_)
     writer_->close();
+  // A record whose mark is not written is sent again by the next process.
   (void)request<void>(close_limit,
                       [](auto done) { return close_outbox{std::move(done)}; });
   stop_actor(actor_->get());

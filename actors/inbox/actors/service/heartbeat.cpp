@@ -134,7 +134,7 @@ void heartbeat::drain() {
 
 duration heartbeat::leave(shard& part, connection* database) {
   for (const auto& in : part.schemas)
-    if (database)
+    if (database) // A heartbeat that stays is soon outdated.
       std::ignore = store::delete_heartbeat(
         {*database, queues_.writer()->sql(), in.beside}, in.id);
   has_left_.release();

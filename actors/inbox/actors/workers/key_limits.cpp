@@ -55,7 +55,7 @@ std::optional<std::string> key_limits::key_of(const delivery& job) {
 expected<void> key_limits::open(caf::actor_system& system,
                                 const failure_sink& on_death) {
   next_table_check_ = steady_clock::now() + rate_table_check;
-  if (pool_)
+  if (pool_) // Without a connection, the next check finds the table.
     (void)pool_->run([this](connection& database) {
       look_for_rate_table(database);
       return expected<void>{};

@@ -160,7 +160,7 @@ void permits::release_due(number_locks& locks) {
   lock.unlock();
   for (const auto& [when, permit] : due) {
     held_.erase(permit);
-    if (unlocked_.erase(permit) == 0)
+    if (unlocked_.erase(permit) == 0) // A lost connection holds no lock.
       (void)locks.unlock(permit);
   }
 }
@@ -183,7 +183,7 @@ void permits::check(number_locks& locks) {
   next_check_ = steady_clock::now() + lock_check_interval;
   retake(locks);
   if (locks.lock_one({&probe_, 1}).value_or(std::nullopt))
-    (void)locks.unlock(probe_);
+    (void)locks.unlock(probe_); // A lost connection holds no lock.
 }
 
 void permits::on_loss() {

@@ -69,9 +69,10 @@ expected<void> queue_plots::find_new_queues(connection& database) {
         known.insert(queue.counter.queue().group());
       }
       std::vector<look_loop::look> looks;
+      // A stored name that no queue can have gets no plot.
       for (const auto& name : names)
         if (!known.contains(name) && seen_.size() < most_found_queues)
-          standard_queue(name, {}, standard_table_)
+          (void)standard_queue(name, {}, standard_table_)
             .and_then([this](const subscription& queue) {
               return job_counter::make(*where_, queue);
             })
