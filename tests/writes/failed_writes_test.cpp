@@ -119,9 +119,11 @@ private:
     require(is_open || !in_transaction || may_end_transaction(answer, passing),
             "the transaction has ended", place);
     if (is_open) {
-      require(!client.ask("RELEASE SAVEPOINT inbox_enqueue"),
-              "a savepoint remains", place);
-      client.ask("ROLLBACK TO probe");
+      for (const std::string name : {"inbox_describe", "inbox_enqueue"}) {
+        require(!client.ask("RELEASE SAVEPOINT " + name), "a savepoint remains",
+                place);
+        client.ask("ROLLBACK TO probe");
+      }
     }
     const auto own = "own " + shop.next_key();
     client.ask("INSERT INTO seen_messages (message_id) VALUES ('" + own + "')");
@@ -160,7 +162,10 @@ void check_table(write_shop& shop, faulty_client& client, statement_fault fault,
                  bool in_transaction) {
   CAF_MESSAGE((in_transaction ? "in a transaction" : "without a transaction"));
   for (const auto& row : caller_writes(shop)) {
-    const attempt cell{shop, client, row, in_transaction};
+    const attempt cell{.shop = shop,
+                       .client = client,
+                       .row = row,
+                       .in_transaction = in_transaction};
     int passing = 0;
     while (cell.check(fault, passing))
       ++passing;

@@ -55,13 +55,8 @@ int commit_other(void* other, int /*calls*/) {
 CAF_TEST_FIXTURE_SCOPE(sqlite_handles_tests, sqlite_handles)
 
 CAF_TEST(a commit that a reader blocks is rolled back) {
-  // The journal mode changes only while one connection has the file open.
-  shop.server.reset();
-  shop.db.reset();
-  shop.operators = admin{shop.make_pool()};
-  CAF_REQUIRE_EQUAL(
-    caller.execAndGet("PRAGMA journal_mode = DELETE").getString(), "delete");
-  shop.db = shop.client();
+  CAF_REQUIRE_EQUAL(caller.execAndGet("PRAGMA journal_mode").getString(),
+                    "delete");
   check_failed_commits(
     [this] { other.exec("BEGIN; SELECT count(*) FROM inbox_jobs"); },
     [this] { other.exec("COMMIT"); });
@@ -74,9 +69,15 @@ CAF_TEST(a commit that breaks a deferred constraint is rolled back) {
   for (const std::string table :
        {"inbox_jobs", "inbox_steps", "inbox_messages", "inbox_outbox"})
     for (const char* change : {"INSERT", "UPDATE"})
-      caller.exec("CREATE TEMP TRIGGER " + table + change + " AFTER " + change
-                  + " ON " + table
-                  + " BEGIN INSERT INTO orphans SELECT -1 FROM armed; END");
+      caller.exec(
+        std::string{"CREATE TEMP TRIGGER "}
+          .append(table)
+          .append(change)
+          .append(" AFTER ")
+          .append(change)
+          .append(" ON ")
+          .append(table)
+          .append(" BEGIN INSERT INTO orphans SELECT -1 FROM armed; END"));
   check_failed_commits([this] { caller.exec("INSERT INTO armed VALUES (1)"); },
                        [this] { caller.exec("DELETE FROM armed"); });
 }
@@ -116,6 +117,74 @@ CAF_TEST(a job is stored while the caller reads a query) {
     CAF_CHECK_EQUAL(stored_copies(shop, "from a row"), ++rows);
   }
   CAF_CHECK_EQUAL(rows, 2);
+}
+
+CAF_TEST(a call that cannot wait says why) {
+  caller.exec("PRAGMA journal_mode = WAL");
+  shop.add();
+  SQLite::Statement query{caller, "SELECT id FROM inbox_jobs"};
+  query.executeStep();
+  shop.add();
+  const auto answer = calls.enqueue("x", {});
+  CAF_CHECK(answer.find("finish its open queries") != std::string::npos);
+  query.reset();
+  CAF_CHECK_EQUAL(calls.enqueue("x", {}), "added");
+}
+
+CAF_TEST(a call keeps the id of the last INSERT) {
+  caller.exec("CREATE TABLE orders (id INTEGER PRIMARY KEY); "
+              "INSERT INTO orders VALUES (777)");
+  CAF_CHECK_EQUAL(calls.enqueue("x", {}), "added");
+  CAF_CHECK_EQUAL(caller.getLastInsertRowid(), 777);
+}
+
+CAF_TEST(a progress handler that stops a call leaves no transaction) {
+  for (int steps = 1;; ++steps) {
+    const auto text = "after " + std::to_string(steps) + " steps";
+    int left = steps;
+    sqlite3_progress_handler(
+      handle, 1,
+      [](void* count) {
+        return static_cast<int>(--*static_cast<int*>(count) == 0);
+      },
+      &left);
+    const auto answer = calls.enqueue(text, {});
+    sqlite3_progress_handler(handle, 0, nullptr, nullptr);
+    CAF_REQUIRE(!has_transaction());
+    if (!answer.starts_with("outcome_unknown"))
+      CAF_CHECK_EQUAL(stored_copies(shop, text), answer == "added" ? 1 : 0);
+    if (left > 0)
+      break;
+  }
+}
+
+CAF_TEST(an interrupt during an open query leaves no transaction) {
+  shop.add();
+  SQLite::Statement query{caller, "SELECT id FROM inbox_jobs"};
+  query.executeStep();
+  // The interrupt comes after the job's INSERT, and fails the commit.
+  const auto on_end = [](unsigned, void* handle, void* statement, void*) {
+    const std::string_view text = sqlite3_sql(
+      static_cast<sqlite3_stmt*>(statement));
+    if (text.find("RETURNING") != std::string_view::npos)
+      sqlite3_interrupt(static_cast<sqlite3*>(handle));
+    return 0;
+  };
+  sqlite3_trace_v2(handle, SQLITE_TRACE_PROFILE, on_end, handle);
+  CAF_CHECK_NOT_EQUAL(calls.enqueue("interrupted", {}), "added");
+  CAF_CHECK(!has_transaction());
+  CAF_CHECK_EQUAL(stored_copies(shop, "interrupted"), 0);
+}
+
+CAF_TEST(a write to an attached file waits although the main one is locked) {
+  SQLite::Database own{":memory:", SQLite::OPEN_READWRITE};
+  own.exec("ATTACH '" + login_of(shop).database
+           + "' AS queues; BEGIN; "
+             "CREATE TABLE orders (n)");
+  sqlite3_busy_handler(own.getHandle(), commit_other, &other);
+  other.exec("BEGIN IMMEDIATE");
+  unbox(shop.jobs.enqueue(
+    own, "x", {.unique_key = "key", .on_duplicate = duplicate::replace}));
 }
 
 CAF_TEST(a job that ends the transaction is not stored outside it) {

@@ -179,7 +179,7 @@ std::vector<value> lent_session::answer_of(const statement& what,
   const auto written = prepared_->executeUpdate();
   if (!inserts)
     return {};
-  has_inserted_ = true;
+  has_inserted_ = has_inserted_ || written > 0;
   if (!(substitute_ ? *substitute_ : requested_).ends_with(gives_last_ids))
     return own_ids(what, values, of);
   const auto last = ask("SELECT LAST_INSERT_ID(), @@auto_increment_increment");

@@ -102,17 +102,18 @@ caller_connection::with_utf8(const std::function<expected<void>()>& body) {
 }
 
 expected<void>
-caller_connection::in_savepoint(const std::function<expected<void>()>& body) {
-  if (auto opened = command("SAVEPOINT inbox_enqueue"); !opened)
+caller_connection::in_savepoint(const std::string& name,
+                                const std::function<expected<void>()>& body) {
+  if (auto opened = command("SAVEPOINT " + name); !opened)
     return opened;
-  const auto release = [this] {
+  const auto release = [&] {
     return deallocate_all().and_then(
-      [this] { return command("RELEASE inbox_enqueue"); });
+      [&] { return command("RELEASE " + name); });
   };
   auto done = body().and_then(release);
   if (done)
     return {};
-  auto undone = command("ROLLBACK TO inbox_enqueue").and_then(release);
+  auto undone = command("ROLLBACK TO " + name).and_then(release);
   // If that has failed too, so has the transaction, and nothing can commit.
   return undone || done.error().is_session_lost() ? done : undone;
 }
@@ -127,7 +128,7 @@ expected<text_result> caller_connection::describe(const std::string& text) {
       })
       .map([&types](text_result found) { types = std::move(found); });
   };
-  auto done = commits_each() ? read() : in_savepoint(read);
+  auto done = commits_each() ? read() : in_savepoint("inbox_describe", read);
   // A cancel ends only one statement, so a second try is likely to succeed.
   if (commits_each() && !deallocate_all())
     if (auto freed = deallocate_all(); !freed && done)

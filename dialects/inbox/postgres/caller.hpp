@@ -33,8 +33,10 @@ public:
 
   /// Keeps the writes of `body` only if it succeeds. Either way the transaction
   /// stays usable, and nothing that `body` has prepared remains.
+  /// @param name differs from that of an enclosing call.
   [[nodiscard]] expected<void>
-  in_savepoint(const std::function<expected<void>()>& body);
+  in_savepoint(const std::string& name,
+               const std::function<expected<void>()>& body);
 
   /// The OID of each placeholder of a statement, one in each row.
   [[nodiscard]] expected<text_result> describe(const std::string& text);

@@ -212,7 +212,9 @@ expected<std::vector<row_id>> write_all(caller_connection& in, const table& to,
       ids = std::move(written);
     });
   };
-  return in.in_savepoint(body).map([&ids] { return std::move(ids); });
+  return in.in_savepoint("inbox_enqueue", body).map([&ids] {
+    return std::move(ids);
+  });
 }
 
 /// An insert outside of a transaction is committed by itself. When the session

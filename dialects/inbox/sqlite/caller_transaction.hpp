@@ -1,5 +1,7 @@
 #pragma once
 
+#include <cstdint>
+
 #include <sqlite3.h>
 
 #include "inbox/table/table.hpp"
@@ -27,12 +29,17 @@ public:
   [[nodiscard]] failure roll_back(failure cause);
 
 private:
-  [[nodiscard]] expected<void> lock_for_writing(const table& target);
+  bool has_write_lock(const table_name& target) const;
+  void prepare_empty_write(const table& target);
+  [[nodiscard]] expected<void> run_empty_write();
   [[nodiscard]] expected<void> undo();
   [[nodiscard]] expected<void> run(const char* text);
 
   sqlite3* handle_;
-  bool is_outermost_ = false; ///< The caller has no transaction.
+  sqlite3_stmt* empty_write_ = nullptr; ///< null if none is needed or possible
+  std::int64_t last_rowid_ = 0;         ///< of the caller's last INSERT
+  bool is_outermost_ = false;           ///< The caller has no transaction.
+  bool has_read_ = false; ///< It has a snapshot, and no write lock.
   bool is_open_ = false;
 };
 
