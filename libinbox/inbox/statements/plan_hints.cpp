@@ -36,6 +36,12 @@ fragment prefer_ordered_index(const table& jobs) {
   };
 }
 
+fragment hidden_offset(std::size_t rows) {
+  return [number = std::to_string(rows)](writer& out) {
+    out.text(writes_postgres(out) ? "(SELECT " + number + ")" : number);
+  };
+}
+
 /// With an equality, the planner would drop the order.
 fragment by_unique_key(const table& jobs, fragment key, fragment column) {
   if (!column)

@@ -17,6 +17,10 @@ fragment as_filter(fragment condition);
 /// the ORDER BY, instead of sorting what another index finds.
 fragment prefer_ordered_index(const table& jobs);
 
+/// The number of a large OFFSET. Postgres cannot see it, and so walks an
+/// ordered index instead of sorting all rows.
+fragment hidden_offset(std::size_t rows);
+
 /// Ends a SELECT with a condition: the job has that unique key.
 /// @param column has the unique index; by default, the role's column.
 fragment by_unique_key(const table& jobs, fragment key, fragment column = {});

@@ -5,6 +5,7 @@
 #include "inbox/statements/bindings.hpp"
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/exact_text.hpp"
+#include "inbox/statements/plan_hints.hpp"
 
 namespace inbox::store {
 
@@ -66,7 +67,7 @@ finished_counts::finished_counts(const dialect& sql, subscription queue,
     out.where(
       {sql::of_group_for_range(jobs), finished_between(from == 1, false)});
     out.text(" ORDER BY queue, finished_at LIMIT 1 OFFSET ");
-    find_span_end_[from] = out.text(std::to_string(jobs_per_span)).finish();
+    find_span_end_[from] = out.put(sql::hidden_offset(jobs_per_span)).finish();
     for (const std::size_t until : {0, 1})
       count_span_[from][until] = count_finished(
         sql, jobs, finished_between(from == 1, until == 1));

@@ -104,6 +104,7 @@ find_first_waiting(const executor& tables, const priority_mark& from,
       out.text(" AND (partition_key IS NULL OR id >= ")
         .bind_value(filter.key_floor)
         .text(")");
+    out.put(sql::prefer_ordered_index(*tables.of.jobs));
   };
   return tables
     .rows("SELECT run_at, id FROM {jobs} WHERE ? AND {unfinished}?? ORDER BY "
