@@ -169,8 +169,15 @@ public:
 
   void cut_sessions(raw_database& by) override {
     const std::string from = " FROM information_schema.processlist WHERE ";
-    for (const auto& r : by.ask("SELECT id" + from + "db = '" + name_
-                                + "' AND id <> CONNECTION_ID()")) {
+    // Another test's connection shows this database while its query of the
+    // catalog reads the triggers here.
+    const auto reads_catalog = [](const raw_row& r) { return r.at(1) == "1"; };
+    std::vector<raw_row> sessions;
+    do {
+      sessions = by.ask("SELECT id, info LIKE '%information_schema%'" + from
+                        + "db = '" + name_ + "' AND id <> CONNECTION_ID()");
+    } while (std::ranges::any_of(sessions, reads_catalog));
+    for (const auto& r : sessions) {
       // One that has ended by itself meanwhile is no failure.
       try {
         by.run("KILL CONNECTION " + *r.at(0));
