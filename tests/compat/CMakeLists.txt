@@ -1,5 +1,5 @@
 # What each release offered still works with the installed package.
-set(releases 1eba503 3c8a5c5 a966f43b c38fb624)
+set(releases 1eba503 3c8a5c5 a966f43b c38fb624 0ae25de7)
 list(GET releases -1 newest)
 
 inbox_suites(compat_aliases SOURCES aliases_test.cpp LINK inbox::actors
@@ -29,14 +29,16 @@ endif()
 function(inbox_compat_test name part release)
   add_test(NAME ${name} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/run" ${part} ${release}
     --prefix "${INBOX_TEST_PREFIX}" --work "${CMAKE_CURRENT_BINARY_DIR}/${name}"
-    --compiler "${CMAKE_CXX_COMPILER}" ${ARGN})
+    --compiler "${INBOX_USER_COMPILER}" ${ARGN})
   set_tests_properties(${name} PROPERTIES
     FIXTURES_REQUIRED installed LABELS compat TIMEOUT 600)
 endfunction()
 
 foreach(release IN LISTS releases)
   # This test reads the release's own headers, and the first needs CAF 0.17.
-  if(CAF_VERSION VERSION_LESS 1 OR NOT release STREQUAL "1eba503")
+  if(release STREQUAL newest)
+    inbox_compat_test(compat_${release}_api api ${release} --newest)
+  elseif(CAF_VERSION VERSION_LESS 1 OR NOT release STREQUAL "1eba503")
     inbox_compat_test(compat_${release}_api api ${release})
   endif()
   inbox_compat_test(compat_${release}_command_line command_line ${release})

@@ -4,6 +4,8 @@
 //
 //   standard CONFIG serve    runs the due workflows, and prints each step
 //   standard CONFIG durable  runs those of durable.hpp, and inbox.signals
+//   standard CONFIG typed    runs the due actors of typed.hpp, and prints
+//   states standard CONFIG ask      serves those actors until it is killed
 //   standard CONFIG record   adds a record to the outbox "shipments"
 
 #include <algorithm>
@@ -17,6 +19,7 @@
 #include "inbox/inbox.hpp"
 #include "inbox/settings.hpp"
 #include "inbox/workflow.hpp"
+#include "typed.hpp"
 
 using namespace std::chrono_literals;
 
@@ -88,6 +91,33 @@ void serve_durable(const inbox::pool& pool,
   run_until_idle(service, pool, {requests, sagas, carts});
 }
 
+void serve_typed(const inbox::pool& pool) {
+  const auto wallets = inbox::or_exit(typed::wallets.to_subscription());
+  std::vector<inbox::subscription> queues{{.name = "inbox.signals",
+                                           .description = wallets.description,
+                                           .settings = {}},
+                                          wallets};
+  inbox::service service{pool};
+  service.serve(typed::wallets);
+  if (!typed::is_recording()) {
+    service.serve(typed::vaults);
+    queues.push_back(inbox::or_exit(typed::vaults.to_subscription()));
+  }
+  run_until_idle(service, pool, queues);
+  inbox::admin admin{pool};
+  for (const auto* key : {"ada", "bob", "eve", "sam", "tim"})
+    if (const auto state = typed::wallets.state(admin, key))
+      std::cout << "wallets/" << key << ' ' << state->items << '\n';
+  if (const auto state = typed::vaults.state(admin, "sam"))
+    std::cout << "vaults/sam " << state->items << '\n';
+}
+
+void answer_requests(const inbox::pool& pool) {
+  inbox::service service{pool};
+  service.serve(typed::wallets);
+  inbox::or_exit(service.run());
+}
+
 void record(const inbox::pool& pool) {
   inbox::admin admin{pool};
   inbox::outbox records;
@@ -103,7 +133,7 @@ void record(const inbox::pool& pool) {
 
 int main(int argc, char** argv) {
   if (argc != 3) {
-    std::cerr << "usage: standard CONFIG serve|durable|record\n";
+    std::cerr << "usage: standard CONFIG serve|durable|typed|ask|record\n";
     return 2;
   }
   const auto config = inbox::or_exit(inbox::read_configuration(argv[1]));
@@ -112,6 +142,10 @@ int main(int argc, char** argv) {
     record(pool);
   else if (std::string_view{argv[2]} == "durable")
     serve_durable(pool, config);
+  else if (std::string_view{argv[2]} == "typed")
+    serve_typed(pool);
+  else if (std::string_view{argv[2]} == "ask")
+    answer_requests(pool);
   else
     serve(pool, config.find("orders")->queue);
 }

@@ -69,6 +69,20 @@ def lost_template_members(promised, current):
             and one.full_name not in names]
 
 
+def misplaced_nodiscard(promised, current, is_newest):
+    """A released function must not begin to warn, and a new one must."""
+    released = {declarations.signature(one): declarations.is_nodiscard(one)
+                for one in promised}
+    for one in current:
+        was_marked = released.get(declarations.signature(one))
+        if declarations.is_nodiscard(one):
+            if was_marked is False:
+                yield f"{one.full_name} has become [[nodiscard]]"
+        elif (was_marked is None and is_newest
+              and declarations.returns_error(one)):
+            yield f"{one.full_name} is new, and must be [[nodiscard]]"
+
+
 def names_by_header(headers, found):
     names = defaultdict(set)
     for one in found:
@@ -102,13 +116,16 @@ def check(release, options):
         raise Failure("these headers are no longer installed; add forwarding "
                       f"headers to libinbox/compat: {', '.join(missing)}")
     flags = dependency_flags(options.prefix)
-    promised = [one for one in declarations.read(released, public, flags)
-                if is_kept(release, one)]
+    declared = declarations.read(released, public, flags)
+    promised = [one for one in declared if is_kept(release, one)]
     if not any(one.full_name == "inbox::service::run" for one in promised):
         raise Failure("clang's syntax tree was not understood")
-    current = declarations.read(installed, public, flags)
+    added = {name for name in installed.files
+             if options.newest and "/detail/" not in name}
+    current = declarations.read(installed, public | added, flags)
     problems = [*unusable_names(options, flags, public, released, promised),
                 *lost_template_members(promised, current),
+                *misplaced_nodiscard(declared, current, options.newest),
                 *lost_includes(public, released, promised, installed, current)]
     if release.has("stored_errors"):
         problems += renumbered_errors(promised, current)

@@ -9,7 +9,7 @@ import re
 import shlex
 
 from . import (configuration, deployment, facts, http_handlers, http_routes,
-               workers)
+               stored_typed, workers)
 from .process import Failure, empty_folder
 
 
@@ -55,6 +55,8 @@ def observe(release, options):
             # it, unless it stays current.
             system.database.sql(
                 "UPDATE inbox_processes SET seen_at = 2 * seen_at")
+        if release.has("typed"):
+            stored_typed.keep_current(system)
         found = dict(observe_help(system))
         if release.has("http"):
             found.update(http_routes.observe_page(system))

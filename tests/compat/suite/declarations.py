@@ -1,6 +1,7 @@
 """Reads the public declarations of headers from clang's syntax tree."""
 
 import json
+import re
 from dataclasses import dataclass
 
 from .headers import including
@@ -103,3 +104,30 @@ def read(headers, names, flags):
             note_files(root, [None])
             found += walk(root, "")
     return found
+
+
+def function_of(declaration):
+    """Returns the node of a function or of a template's pattern, or {}."""
+    nodes = [declaration.node]
+    if declaration.node["kind"] == "FunctionTemplateDecl":
+        nodes = declaration.node["inner"]
+    return next((node for node in nodes
+                 if node["kind"] in ("FunctionDecl", "CXXMethodDecl")), {})
+
+
+def type_of(declaration):
+    return function_of(declaration).get("type", {}).get("qualType", "")
+
+
+def signature(declaration):
+    return declaration.full_name, type_of(declaration)
+
+
+def returns_error(declaration):
+    return bool(re.match(r"(auto .* -> )?(\w+::)*expected<",
+                         type_of(declaration)))
+
+
+def is_nodiscard(declaration):
+    return any(child.get("kind") == "WarnUnusedResultAttr"
+               for child in function_of(declaration).get("inner", []))

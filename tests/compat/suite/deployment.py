@@ -106,6 +106,10 @@ class Deployment:
         return run([self.options.standard, self.config, action],
                    env=self.environment).stdout.splitlines()
 
+    def start_program(self, action):
+        return background([self.options.standard, self.config, action],
+                          env=self.environment)
+
     def take_deliveries(self):
         """Returns what the handler received since the last call."""
         rows = [line.split("\t") for line in

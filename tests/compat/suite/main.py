@@ -35,6 +35,7 @@ def parse_arguments(description):
     add("--database", choices=databases.KINDS, default="sqlite")
     add("--receipts", type=absolute, help="receipts.cpp, compiled")
     add("--standard", type=absolute, help="standard.cpp, compiled")
+    add("--newest", action="store_true", help="no later release exists")
     add("--compiler", default="c++")
     add("--cmake", action="append", default=[], metavar="ARGUMENT",
         help="passed to CMake when it configures the release's programs")

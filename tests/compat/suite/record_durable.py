@@ -5,6 +5,7 @@ The comments give the ids of the jobs.
 
 import json
 
+from . import record_typed
 from .stored_durable import message
 
 
@@ -64,9 +65,11 @@ def write_heartbeat(system):
         system.wait_for_rows("SELECT id FROM inbox_processes")
 
 
-def write(system):
+def write(system, has_typed_actors):
     write_sagas(system)
     write_mailboxes(system)
+    if has_typed_actors:
+        record_typed.write(system)
     # No workflow runs from here on.
     system.inboxctl("cancel", "sagas", *system.database.sql(
         "SELECT id FROM inbox_jobs WHERE unique_key = 'cancelled'"))

@@ -1,6 +1,6 @@
 """Today's inboxctl opens and serves the data that a release stored."""
 
-from . import deployment, stored_durable, stored_standard
+from . import deployment, stored_durable, stored_standard, stored_typed
 from .deployment import READY, Delivery
 from .process import expect
 
@@ -129,11 +129,15 @@ def check_saved_tables(system, saved):
 def check(release, options):
     with deployment.restored(release, options) as system:
         system.inboxctl("check")
+        if release.has("typed"):
+            stored_typed.keep_current(system)
         # First, because any service deletes old heartbeats, and any service
         # with workflows takes the requests in inbox.signals.
         if release.has("durable"):
             with system.standard_tables() as standard:
                 stored_durable.check(standard)
+                if release.has("typed"):
+                    stored_typed.check(standard)
         check_states(system, [3, 6, 8] if release.has("control") else [3, 6])
         check_due_jobs(system)
         check_waiting_jobs(system)

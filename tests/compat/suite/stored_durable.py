@@ -68,7 +68,8 @@ def check_resumed_steps(system):
 
 def check_mailboxes(system):
     expect("the requests", system.database.sql(
-        "SELECT status FROM inbox_jobs WHERE queue = 'inbox.signals'"),
+        "SELECT status FROM inbox_jobs WHERE queue = 'inbox.signals' "
+        "AND partition_key IN ('bob', 'joe', 'racing')"),
         ["done"] * 4)
     for key in ("first", "unread"):
         expect(f'the stored message key "{key}"',

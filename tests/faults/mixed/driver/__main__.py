@@ -197,7 +197,7 @@ def print_summary(history, tables):
 
 def find_problems(history, tables, release):
     checked, mistakes = rules.RULES, MISTAKES
-    if not release:
+    if "accounts" in configuration.standard_queues(release):
         checked = checked + rules.NEWER_RULES + bank.RULES + operations.RULES
         mistakes = mistakes + NEWER_MISTAKES
     elif "carts" in configuration.standard_queues(release):

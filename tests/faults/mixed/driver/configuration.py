@@ -53,7 +53,7 @@ def standard_queues(release):
     """Beside processes of a release, they have no setting that is newer."""
     if release == "c38fb624":
         return STANDARD_QUEUES | {"carts": ""}
-    return STANDARD_QUEUES | ({} if release else NEWER_QUEUES)
+    return STANDARD_QUEUES | ({} if release == "a966f43b" else NEWER_QUEUES)
 
 
 def described_queues(forms):
