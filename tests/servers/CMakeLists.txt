@@ -1,7 +1,7 @@
 # Every feature, with the manual's least privileges, on the oldest and the
 # newest servers and through PgBouncer.
 if(NOT TARGET inboxctl OR NOT TARGET shopping_cart OR NOT TARGET inbox::redis
-   OR NOT TARGET inbox::monitor)
+   OR NOT TARGET inbox::monitor OR NOT TARGET shared_writes)
   return()
 endif()
 
@@ -14,7 +14,7 @@ endif()
 foreach(server IN LISTS servers)
   add_test(NAME servers_${server} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/run"
     ${server} $<TARGET_FILE:inboxctl> $<TARGET_FILE:order_workflow>
-    $<TARGET_FILE:shopping_cart>)
+    $<TARGET_FILE:shopping_cart> $<TARGET_FILE:shared_writes>)
   set_tests_properties(servers_${server} PROPERTIES LABELS servers TIMEOUT 1200)
   inbox_long_tests(60 servers_${server})
 endforeach()

@@ -28,5 +28,8 @@ if(INBOX_MYSQL)
   target_link_libraries(inbox_stand
     PRIVATE inbox::mysql MySQLConnector::MySQLConnector)
 endif()
+
+inbox_program(shared_writes SOURCES shared_writes.cpp LINK inbox::actors inbox::any)
+
 # A program without the test framework uses handler_sql.
 inbox_in_batches(inbox_stand handler_sql "/handler_sql")

@@ -20,6 +20,7 @@ max_attempts = 1
 [queue.mails]
 {mails}
 [queue.flows]
+[queue.notes]
 [queue.small]
 [queue.tasks]
 table = "described"
@@ -102,6 +103,15 @@ class Deployment:
             process.kill()
             self.background = None
         self.measure(action or command)
+
+    def run_program(self, program, arguments, action):
+        process = Process(self.folder, arguments.split(),
+                          self.database.environment, program)
+        try:
+            process.finish()
+        finally:
+            process.kill()
+        self.measure(action)
 
     def value(self, query):
         return self.database.sql(query)[0][0]

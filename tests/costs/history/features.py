@@ -94,6 +94,18 @@ def workflows(app):
     app.run("serve flows --until-empty")
 
 
+def shared_writes(app):
+    """Follow-ups, and the batch writer's jobs, records and messages."""
+    followers = "SELECT count(*) FROM inbox_jobs WHERE queue = 'followers'"
+    before = app.value(followers)
+    pooler = " --pooler" * ("prepared_statements" in app.database.settings)
+    app.run_program(os.environ["SHARED_WRITES"], app.database.url + pooler,
+                    "shared writes")
+    assert app.value(followers) > before
+    # The other features expect only their own records.
+    app.database.sql("DELETE FROM inbox_outbox WHERE name = 'receipts'")
+
+
 def outbox(app):
     last = app.value("SELECT max(id) FROM inbox_outbox")
     app.run("outbox list events")
@@ -115,7 +127,7 @@ def inspect(app):
     app.configure(mails=f"{FAIR}\n{ORDERED}")
     app.run("doctor", codes=[0, 1])
     app.configure()
-    for queue in "mails", "small", "tasks":
+    for queue in "mails", "notes", "small", "tasks":
         app.run(f"stats {queue}")
         app.run(f"list {queue}")
         for state in STATES:
@@ -154,6 +166,7 @@ def manage(app):
                         "redrive", "prune --dead --older-than 1d",
                         "prune --older-than 1d --dry-run"):
             app.run(f"{command} {queue}")
+    app.run("redrive --dry-run notes")
     app.run("enqueue small --payload x --count 130 --key bulk")
     app.run("cancel small --key bulk")
     app.run("move mails --to small --state delayed")
@@ -178,4 +191,5 @@ def prune(app):
             f"SELECT 1 FROM inbox_jobs WHERE id = {last}"))
 
 
-FEATURES = [enqueue, serve, workflows, outbox, inspect, web_ui, manage, prune]
+FEATURES = [enqueue, serve, workflows, shared_writes, outbox, inspect, web_ui,
+            manage, prune]

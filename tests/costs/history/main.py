@@ -26,7 +26,7 @@ def is_acceptable(database, action, cost):
     if cost.is_compiled:
         return False
     return cost.read <= FREE_ROWS + 10 * cost.used or any(
-        database.name in entry.databases and cost.read <= entry.rows
+        cost.read <= entry.most_rows(database.name)
         and re.match(entry.action, action)
         and re.search(entry.statement, shape(cost.text)) for entry in ALLOWED)
 

@@ -16,7 +16,7 @@ def insert(database, table, count, **columns):
 
 
 def add_history(database):
-    """200,000 finished jobs in the standard table, and what they left."""
+    """210,000 finished jobs in the standard table, and what they left."""
     text, past = database.concat, database.time("n / 10.0 - 30000")
     key, run = text("'key'", f"n % {KEYS}"), text("'run'", "n")
     finished = dict(
@@ -27,6 +27,8 @@ def add_history(database):
            **finished)
     insert(database, "inbox_jobs", 60_000, queue="'flows'", run_id=run,
            unique_key=text("'past'", f"n % {KEYS}"), **finished)
+    insert(database, "inbox_jobs", 10_000, queue="'notes'", partition_key=key,
+           **finished)
     insert(database, "inbox_steps", 60_000, run_id=run, kind="'step'",
            name="'pay'", state="'done'", position=1, started_at=0)
     insert(database, "inbox_fan_outs", 20_000, fan_out_key=run, run_id=run,
