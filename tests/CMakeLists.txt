@@ -1,5 +1,10 @@
 include(InboxTests)
 
+# Most users have g++, so it can compile their programs while the faster clang
+# compiles the tests.
+set(INBOX_USER_COMPILER "${CMAKE_CXX_COMPILER}" CACHE STRING
+  "The compiler of the tests that use the library as another project does")
+
 add_library(inbox_test_support INTERFACE)
 add_library(inbox::test_support ALIAS inbox_test_support)
 target_include_directories(inbox_test_support INTERFACE

@@ -88,6 +88,16 @@ function(inbox_library name)
   set_property(GLOBAL APPEND PROPERTY INBOX_COMPONENTS ${name})
 endfunction()
 
+set(INBOX_UNBATCHED "" CACHE STRING
+  "Sources, relative to the project, that are compiled outside their batch")
+
+# Keeps the sources in INBOX_UNBATCHED out of the batches of this directory, so
+# that an edit recompiles only one file.
+function(inbox_skip_unbatched)
+  list(TRANSFORM INBOX_UNBATCHED PREPEND "${PROJECT_SOURCE_DIR}/" OUTPUT_VARIABLE files)
+  set_property(SOURCE ${files} PROPERTY SKIP_UNITY_BUILD_INCLUSION ON)
+endfunction()
+
 # inbox_in_batches(TARGET [NAME REGEX]...): compiles the target's sources as one
 # unit, because most of the time goes into the headers and templates that they
 # share. The sources that match a REGEX form a unit of their own; the last match
@@ -95,6 +105,7 @@ endfunction()
 # Names in unnamed namespaces must be unique within a unit.
 function(inbox_in_batches target)
   set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
+  inbox_skip_unbatched()
   get_target_property(sources ${target} SOURCES)
   set(batches ${target} . ${ARGN})
   while(batches)

@@ -10,6 +10,7 @@ function(inbox_test_program name)
   inbox_program(${name} SOURCES $<TARGET_OBJECTS:inbox_test_main> ${ARG_SOURCES}
     LINK ${ARG_LINK} inbox::test_support inbox::actors CAF::core CAF::io)
   target_precompile_headers(${name} REUSE_FROM inbox_test_main)
+  inbox_skip_unbatched()
   set(suites "")
   set(includes "")
   foreach(source IN LISTS ARG_SOURCES)

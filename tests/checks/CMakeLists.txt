@@ -55,7 +55,7 @@ if(INBOX_CLANG_FORMAT)
   set_tests_properties(format PROPERTIES LABELS checks TIMEOUT 120)
 endif()
 
-# tests/run calls tests/lint itself; this shows that its checks can fail.
+# .ci/run calls tests/lint itself; this shows that its checks can fail.
 find_program(INBOX_CLANG_TIDY NAMES clang-tidy-19 DOC "For the test of tests/lint")
 if(INBOX_CLANG_TIDY AND NOT INBOX_SANITIZE)
   add_test(NAME lint_faults COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint_faults.sh)

@@ -81,6 +81,18 @@ check_exemptions() {
   reports 'git fetch --unshallow'
 }
 
+check_changes() {
+  for name in kept changed; do faulty "$name" >"src/$name.hpp"; done
+  commit "a later release"
+  faulty added >src/added.hpp
+  echo '// edited' | tee -a src/changed.hpp >>src/old.hpp
+  lint 0 --list --since HEAD
+  reports 'clang-tidy src/added.hpp'
+  reports 'clang-tidy src/changed.hpp'
+  omits 'src/kept\|src/old'
+  lint 2 --since 0123456789abcdef
+}
+
 check_clang-tidy() {
   local -x XDG_CACHE_HOME=$work/cache
   echo 'int* used();' >src/used.hpp
@@ -162,7 +174,7 @@ check_tsc() {
   reports 'src/new.js(1,.*TS2345'
 }
 
-for check in exemptions $(tr ' ' '\n' <<<"$checks" | sort -u); do
+for check in exemptions changes $(tr ' ' '\n' <<<"$checks" | sort -u); do
   "check_$check"
   git reset -q --hard release
   git clean -qfd

@@ -16,7 +16,7 @@ foreach(file IN ITEMS
     types
     words)
   add_test(NAME compile_fail_${file} COMMAND "${CMAKE_COMMAND}"
-    "-Dcompiler=${CMAKE_CXX_COMPILER}"
+    "-Dlauncher=${CMAKE_CXX_COMPILER_LAUNCHER}" "-Dcompiler=${INBOX_USER_COMPILER}"
     "-Dincludes=$<TARGET_PROPERTY:inbox_actors,INCLUDE_DIRECTORIES>"
     "-Dfile=${CMAKE_CURRENT_SOURCE_DIR}/${file}.cpp"
     -P "${CMAKE_CURRENT_SOURCE_DIR}/compile.cmake")

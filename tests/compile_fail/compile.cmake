@@ -6,7 +6,7 @@ foreach(folder IN LISTS includes)
     list(APPEND flags "-I${folder}")
   endif()
 endforeach()
-execute_process(COMMAND "${compiler}" ${flags} "${file}" ERROR_VARIABLE said)
+execute_process(COMMAND ${launcher} "${compiler}" ${flags} "${file}" ERROR_VARIABLE said)
 # clang escapes quotes within a message; a semicolon would split a list.
 string(REPLACE "\\\"" "\"" said "${said}")
 string(REPLACE ";" "," said "${said}")

@@ -25,7 +25,7 @@ add_test(NAME package COMMAND "${CMAKE_COMMAND}"
   -D "WORK_DIR=${CMAKE_CURRENT_BINARY_DIR}/a user of inbox"
   -D "CONFIG=$<CONFIG>"
   -D "GENERATOR=${CMAKE_GENERATOR}"
-  -D "COMPILER=${CMAKE_CXX_COMPILER}"
+  -D "COMPILER=${INBOX_USER_COMPILER}"
   -D "LAUNCHER=${CMAKE_CXX_COMPILER_LAUNCHER}"
   -D "FLAGS=${flags}"
   -D "CAF_DIR=${CAF_DIR}"
@@ -37,7 +37,8 @@ inbox_long_tests(60 package)
 if(INBOX_POSTGRES AND NOT INBOX_SANITIZE)
   add_test(NAME tutorial_build COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/tutorial_build.sh"
     "${PROJECT_SOURCE_DIR}" "-DCMAKE_PREFIX_PATH=${INBOX_TEST_PREFIX}"
-    "-DCMAKE_CXX_COMPILER=${CMAKE_CXX_COMPILER}" "-DCAF_DIR=${CAF_DIR}")
+    "-DCMAKE_CXX_COMPILER=${INBOX_USER_COMPILER}" "-DCAF_DIR=${CAF_DIR}"
+    "-DCMAKE_CXX_COMPILER_LAUNCHER=${CMAKE_CXX_COMPILER_LAUNCHER}")
   set_tests_properties(tutorial_build PROPERTIES
     FIXTURES_REQUIRED installed LABELS package TIMEOUT 300 SKIP_REGULAR_EXPRESSION SKIPPED)
 endif()
@@ -51,14 +52,14 @@ endif()
 
 if(NOT INBOX_SANITIZE)
   add_test(NAME host_names COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/host_names.sh"
-    "${CMAKE_CXX_COMPILER}" "${INBOX_TEST_PREFIX}")
+    "${INBOX_USER_COMPILER}" "${INBOX_TEST_PREFIX}")
   set_tests_properties(host_names PROPERTIES
     FIXTURES_REQUIRED installed LABELS package TIMEOUT 300)
 endif()
 
 add_test(NAME shared_libraries COMMAND "${CMAKE_COMMAND}" -S "${PROJECT_SOURCE_DIR}"
   -B "${CMAKE_CURRENT_BINARY_DIR}/shared" -G "${CMAKE_GENERATOR}"
-  "-DCMAKE_CXX_COMPILER=${CMAKE_CXX_COMPILER}" -DBUILD_SHARED_LIBS=ON)
+  "-DCMAKE_CXX_COMPILER=${INBOX_USER_COMPILER}" -DBUILD_SHARED_LIBS=ON)
 set_tests_properties(shared_libraries PROPERTIES
   LABELS package TIMEOUT 120 PASS_REGULAR_EXPRESSION "builds only static libraries")
 
@@ -66,7 +67,7 @@ set_tests_properties(shared_libraries PROPERTIES
 if(NOT INBOX_SANITIZE)
   add_test(NAME fetch_content COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/fetch_content.sh"
     "${PROJECT_SOURCE_DIR}" "${CMAKE_CURRENT_BINARY_DIR}/fetching"
-    "-DCMAKE_CXX_COMPILER=${CMAKE_CXX_COMPILER}"
+    "-DCMAKE_CXX_COMPILER=${INBOX_USER_COMPILER}"
     "-DCMAKE_CXX_COMPILER_LAUNCHER=${CMAKE_CXX_COMPILER_LAUNCHER}"
     "-DCMAKE_PREFIX_PATH=${CMAKE_PREFIX_PATH}")
   set_tests_properties(fetch_content PROPERTIES
@@ -74,7 +75,7 @@ if(NOT INBOX_SANITIZE)
 
   file(GLOB demos CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/apps/demos/*.cpp")
   add_test(NAME headers_alone COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/headers_alone.sh"
-    "${CMAKE_CXX_COMPILER}" "${INBOX_TEST_PREFIX}" ${demos})
+    "${INBOX_USER_COMPILER}" "${INBOX_TEST_PREFIX}" ${demos})
   set_tests_properties(headers_alone PROPERTIES
     FIXTURES_REQUIRED installed LABELS "package;long" TIMEOUT 3600 COST 1000)
 endif()

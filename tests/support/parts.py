@@ -1,10 +1,12 @@
 #!/usr/bin/env python3
-"""The parts of `tests/run --long`.
+"""The parts of `tests/run --long`, and what a selection of tests needs.
 
-parts.py                        lists the parts
-parts.py preset PART            prints its CMake preset
-parts.py tests PART [REGEX]     prints its tests, from the configured build
-parts.py targets PART [REGEX]   prints what those tests need built
+parts.py                           lists the parts
+parts.py preset PART               prints its CMake preset
+parts.py select PRESET PART REGEX  prints three lines: the matching tests of
+                                   the configured build, the targets that they
+                                   need, and whether they need database
+                                   servers. PART and REGEX may be empty.
 """
 
 import json
@@ -19,13 +21,15 @@ ROOT = Path(__file__).resolve().parents[2]
 Part = namedtuple("Part", "preset minutes pattern")
 
 # A test belongs to the first part of its preset whose pattern matches the start
-# of FOLDER/NAME. The last part of a debug or sanitized build takes the rest, so
+# of FOLDER/NAME. The last part of each preset but release takes the rest, so
 # no test is left out.
 # The minutes are estimates for 2 cores and an empty build folder.
 PARTS = {
     "fault-run-postgres": Part("debug", 35, "faults/fault_run_long_postgres"),
     "fault-run-mariadb": Part("debug", 35, "faults/fault_run_long_mariadb"),
     "fault-run-sqlite": Part("debug", 35, "faults/fault_run_long_sqlite"),
+    "upgrade-newest": Part("debug", 30,
+                           "faults/fault_run_(upgrade|release)_0ae25de7"),
     "upgrade": Part("debug", 30, "faults/fault_run_(upgrade|release)"),
     # tests/run gives it 100,000 seeds, which need an optimized build.
     "seeds": Part("release", 35, "simulation/"),
@@ -39,6 +43,9 @@ PARTS = {
     "apps": Part("debug", 20, "(apps|demos)/"),
     "rest": Part("debug", 15, ""),
     "lint": Part("debug", 20, None),
+    "gcc-faults": Part("gcc", 30, "faults/"),
+    "gcc-apps": Part("gcc", 35, "(apps|demos|compat|package|manual)/"),
+    "gcc-rest": Part("gcc", 40, ""),
     "asan-conformance": Part("asan", 35, "conformance/"),
     "asan-kills": Part("asan", 30, "faults/(kill|fault_run|server|pooler)"),
     "asan-faults": Part("asan", 35, "faults/"),
@@ -50,29 +57,29 @@ PARTS = {
     "tsan": Part("tsan", 15, ""),
 }
 
-# What the tests of a folder need, besides the programs that they name.
 INSTALLED = ["libinbox/all", "dialects/all", "actors/all", "inboxctl"]
-FOLDER_TARGETS = {
-    "apps": ["inboxctl"],
-    "compat": INSTALLED,
-    "demos": ["apps/demos/all", "inboxctl"],
-    "package": INSTALLED,
+# What tests need besides the programs that they name, by the start of their
+# names.
+MORE_TARGETS = {
+    "install": INSTALLED,
+    "debian_packages": INSTALLED,
+    "demos": ["apps/demos/all"],
+    "manual_page": ["inboxctl"],
+    "order_pipeline_": ["order_consumer", "inboxctl"],
 }
+WITHOUT_DATABASES = {"checks", "compile_fail", "fuzz", "simulation", "unit"}
 
 
 def output_of(*command):
     return subprocess.check_output(command, cwd=ROOT, text=True)
 
 
-def all_tests(preset):
-    """Returns the folder of each test, by its name."""
+def listed_tests(preset, regex):
+    """Returns the names of the matching tests, and those of their fixtures."""
     listing = json.loads(output_of(
         "ctest", "--preset", "long" if preset == "debug" else preset,
-        "--show-only=json-v1"))
-    build = ROOT / "build" / preset / "tests"
-    folders = {name: file.relative_to(build).parts[0]
-               for file, name, _ in definitions(build)}
-    return {test["name"]: folders[test["name"]] for test in listing["tests"]}
+        "--show-only=json-v1", "-R", regex or "."))
+    return {test["name"] for test in listing["tests"]}
 
 
 def definitions(build):
@@ -94,24 +101,36 @@ def part_of(preset, path):
                  and re.match(part.pattern, path)), None)
 
 
-def tests_of(name, regex=""):
-    preset = PARTS[name].preset
-    return {test: folder for test, folder in all_tests(preset).items()
-            if part_of(preset, f"{folder}/{test}") == PARTS[name]
-            and re.search(regex, test)}
-
-
-def targets_of(name, regex=""):
-    build = ROOT / "build" / PARTS[name].preset
-    tests = tests_of(name, regex)
-    text = "".join(definition for _, test, definition
-                   in definitions(build / "tests") if test in tests)
+def targets_of(build, tests):
+    """`tests` has the definition of each test, by its name."""
+    text = "".join(tests.values())
     programs = re.findall(r"(?m)^(.*): CXX_\w+_LINKER", output_of(
         "ninja", "-C", build, "-t", "targets", "all"))
     named = {program for program in programs
              if re.search(rf'/{re.escape(program)}[";]', text)}
-    return sorted(named.union(*(FOLDER_TARGETS.get(folder, [])
-                                for folder in tests.values())))
+    if re.search(r'FIXTURES_REQUIRED "installed"', text):
+        named.update(INSTALLED)
+    return sorted(named.union(*(
+        targets for start, targets in MORE_TARGETS.items()
+        if any(test.startswith(start) for test in tests))))
+
+
+def print_selection(preset, part, regex):
+    build = ROOT / "build" / preset
+    listed = listed_tests(preset, regex)
+    tests, folders = {}, set()
+    for file, name, definition in definitions(build / "tests"):
+        folder = file.relative_to(build / "tests").parts[0]
+        if name in listed and (
+                not part or part_of(preset, f"{folder}/{name}") == PARTS[part]):
+            tests[name] = definition
+            folders.add(folder)
+    if not tests:
+        sys.exit(f'No test matches "{regex}". To list them, run: '
+                 f"ctest --preset {preset} --show-only")
+    print(*tests)
+    print(*targets_of(build, tests))
+    print("no" if folders <= WITHOUT_DATABASES else "yes")
 
 
 def print_parts():
@@ -127,14 +146,12 @@ def main(arguments):
     match arguments:
         case []:
             print_parts()
-        case [_, name, *_] if name not in PARTS:
+        case ["preset", name] if name not in PARTS:
             sys.exit(f'There is no part "{name}". See tests/run --parts.')
         case ["preset", name]:
             print(PARTS[name].preset)
-        case ["tests", *selection]:
-            print(*tests_of(*selection))
-        case ["targets", *selection]:
-            print(*targets_of(*selection))
+        case ["select", preset, part, regex]:
+            print_selection(preset, part, regex)
         case _:
             sys.exit(__doc__)
 

@@ -1,4 +1,4 @@
-"""Derives clang flags for single files from a Ninja build made for GCC."""
+"""Derives clang flags for single files from a Ninja build."""
 
 import json
 import re
@@ -15,7 +15,7 @@ def includes_of(file):
 
 
 def portable_flags(command):
-    """Keeps what affects parsing. Drops GCC's precompiled headers."""
+    """Keeps what affects parsing. Drops precompiled headers."""
     command = re.sub(r" -isystem +", " -isystem", command)
     return tuple(word for word in shlex.split(command)
                  if word.startswith(("-I", "-isystem", "-D", "-U", "-std=")))

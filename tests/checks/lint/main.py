@@ -35,6 +35,8 @@ def parse_arguments(description):
         help="how many clang-tidy processes run at once (default: cores)")
     add("--base", default=BASE, metavar="COMMIT",
         help="files of this commit are exempt (default: %(default)s)")
+    add("--since", metavar="COMMIT",
+        help="lint only the new files that differ from this commit")
     add("--only", choices=CHECKS, metavar="CHECK",
         help="run only this check: %(choices)s")
     add("--list", action="store_true",
@@ -63,6 +65,8 @@ def lint(arguments):
     build = (arguments.build or root / "build/debug").resolve()
     files = new_files.since(root, arguments.base)
     project = Project(root, build, arguments.jobs, frozenset(files))
+    if arguments.since:
+        files &= new_files.changed_since(root, arguments.since)
     if arguments.files:
         files = select(files, arguments.files)
     failed = False

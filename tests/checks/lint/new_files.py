@@ -32,12 +32,25 @@ def index_with_untracked_files(root, folder):
     return environment
 
 
+def require_commit(root, commit):
+    if run(["git", "cat-file", "-e", commit + "^{commit}"], cwd=root,
+           capture_output=True).returncode != 0:
+        raise LintError(f"commit {commit} is not in this clone; fetch the "
+                        "history with: git fetch --unshallow")
+
+
+def changed_since(root, commit):
+    """Returns the absolute paths of added, moved and edited files."""
+    require_commit(root, commit)
+    with tempfile.TemporaryDirectory() as folder:
+        names = git(root, "diff", "--name-only", "--no-renames", "-z", commit,
+                    env=index_with_untracked_files(root, folder))
+    return {Path(root, name) for name in names}
+
+
 def since(root, base):
     """Returns absolute paths. Includes uncommitted and untracked files."""
-    if run(["git", "cat-file", "-e", base + "^{commit}"], cwd=root,
-           capture_output=True).returncode != 0:
-        raise LintError(f"commit {base} is not in this clone; fetch the "
-                        "history with: git fetch --unshallow")
+    require_commit(root, base)
     exempt = set(git(root, "ls-tree", "-r", "--name-only", "-z", base))
     # Commit by commit, so that a moved file stays exempt after later edits.
     follow(git(root, "log", "--reverse", "--topo-order", "--format=", *MOVES,
