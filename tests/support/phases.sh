@@ -8,9 +8,11 @@ phase() {
   { time "${@:2}" 2>&3; } 3>&2 2>>"${phases:?}"
 }
 
+# Phases may overlap, so the total elapsed time is that of the script.
 print_phases() {
-  awk -F '|' 'function row(name, wall, cpu) { printf "  %-20s %6d s %6d s\n", name, wall, cpu }
+  awk -F '|' -v elapsed="$SECONDS" '
+    function row(name, wall, cpu) { printf "  %-20s %6d s %6d s\n", name, wall, cpu }
     BEGIN { printf "  %-20s %8s %8s\n", "phase", "elapsed", "CPU" }
-    { row($1, $2, $3 + $4); wall += $2; cpu += $3 + $4 }
-    END { row("total", wall, cpu) }' "$phases"
+    { row($1, $2, $3 + $4); cpu += $3 + $4 }
+    END { row("total", elapsed, cpu) }' "$phases"
 }
