@@ -12,7 +12,7 @@ inbox_library(actors
     inbox/actors/client/result_waits.cpp
     inbox/actors/client/result_watcher.cpp
     inbox/actors/client/handle_requests.cpp
-    inbox/actors/service_ask.cpp
+    inbox/actors/blocking_request.cpp
     inbox/actors/control/control_actor.cpp
     inbox/actors/control/control_tables.cpp
     inbox/actors/delivery_log.cpp
@@ -55,14 +55,16 @@ inbox_library(actors
     inbox/actors/schedule/scheduler.cpp
     inbox/actors/service/scheduler_actor.cpp
     inbox/actors/service/request_writer.cpp
-    inbox/actors/service/shared_write.cpp
-    inbox/actors/service/write_backlog.cpp
-    inbox/actors/service/batch_writer.cpp
+    inbox/actors/writer/shared_write.cpp
+    inbox/actors/writer/write_backlog.cpp
+    inbox/actors/writer/batch_writer.cpp
+    inbox/actors/writer/write_transaction.cpp
+    inbox/actors/writer/writer_actor.cpp
     inbox/actors/service.cpp
     inbox/actors/body.cpp
     inbox/actors/service/declared_queues.cpp
     inbox/actors/service/end.cpp
-    inbox/actors/service/job_writer.cpp
+    inbox/actors/writer/job_writer.cpp
     inbox/actors/service/queue_commands.cpp
     inbox/actors/service/queue_set.cpp
     inbox/actors/service/queue_set_connect.cpp
@@ -92,6 +94,7 @@ inbox_library(actors
     inbox/actors/service/heartbeat.cpp
     inbox/actors/sessions/periodic_job.cpp
     inbox/actors/sessions/schema_watch.cpp
+    inbox/actors/sessions/trouble_watch.cpp
     inbox/actors/sessions/watched_connection.cpp
     inbox/actors/sessions/watched_database.cpp
     inbox/actors/ingest/ingest_part.cpp

@@ -125,6 +125,7 @@ if(INBOX_MYSQL)
       inbox/mysql/lent_session.cpp
       inbox/mysql/link.cpp
       inbox/mysql/link_transactions.cpp
+      inbox/mysql/lock_limit.cpp
       inbox/mysql/locked_rows.cpp
       inbox/mysql/pool.cpp
       inbox/mysql/prepared_queue.cpp

@@ -213,6 +213,11 @@ inbox_library(core
     inbox/admin/wake.cpp
     inbox/admin/forgotten_steps.cpp
     inbox/admin/mail_checks.cpp
+    inbox/admin/trouble_checks.cpp
+    inbox/store/job_probes.cpp
+    inbox/store/trouble_reports.cpp
+    inbox/decisions/delayed_outcomes.cpp
+    inbox/decisions/troubled_jobs.cpp
     inbox/store/mail_view.cpp
     inbox/decisions/job_history.cpp
     inbox/store/redrive_check.cpp

@@ -205,6 +205,7 @@ int main(int argc, char** argv) {
   options.add_option("--seconds", given.measured.seconds);
   options.add_option("--workers", given.queue.workers);
   options.add_option("--prefetch", given.queue.prefetch);
+  options.add_option("--max-attempts", given.queue.max_attempts);
   options.add_flag("--delete-when-done", given.queue.delete_when_done);
   options.add_flag("--listen", given.listens, "turns listen_notify on");
   CLI11_PARSE(options, argc, argv);

@@ -41,6 +41,9 @@ public:
     return inner_->is_lost();
   }
   void interrupt() noexcept override { inner_->interrupt(); }
+  void limit_lock_waits(std::optional<duration> limit) override {
+    inner_->limit_lock_waits(limit);
+  }
 
 private:
   std::unique_ptr<connection> inner_;

@@ -9,8 +9,8 @@
 
 #include "inbox/actors/message.hpp"
 #include "inbox/actors/outbox.hpp"
-#include "inbox/actors/service/batch_writer.hpp"
 #include "inbox/actors/spawn_service.hpp"
+#include "inbox/actors/writer/batch_writer.hpp"
 #include "inbox/table/outbox_tables.hpp"
 #include "inbox/transport/sink.hpp"
 #include "inbox/workflow.hpp"

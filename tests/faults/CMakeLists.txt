@@ -94,6 +94,12 @@ if(TARGET inbox::stand AND TARGET inboxctl AND INBOX_MYSQL AND TARGET inbox::nod
       MySQLConnector::MySQLConnector SQLiteCpp
     LABELS faults
     TIMEOUT 600)
+  inbox_suites(faults_trouble
+    SOURCES troubled_jobs_test.cpp troubled_requests_test.cpp
+      unstarted_jobs_test.cpp
+    LINK inbox::stand inbox::mysql inbox::nodes
+    LABELS faults
+    TIMEOUT 600)
   inbox_suites(faults_call_path
     SOURCES call_path_test.cpp call_stops_test.cpp follow_ups_test.cpp
       queue_actor_test.cpp result_waits_test.cpp

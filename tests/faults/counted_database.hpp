@@ -46,6 +46,9 @@ struct counted_database final : database {
     expected<time_point> clock() override { return inner->clock(); }
     bool is_lost() const noexcept override { return inner->is_lost(); }
     void interrupt() noexcept override { inner->interrupt(); }
+    void limit_lock_waits(std::optional<duration> limit) override {
+      inner->limit_lock_waits(limit);
+    }
 
     const counted_database& counts;
     std::unique_ptr<connection> inner;

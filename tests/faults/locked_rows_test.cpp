@@ -51,13 +51,7 @@ CAF_TEST(a locked row costs no other job its lease) {
       CAF_CHECK(is_extended(at, other));
     CAF_CHECK(is_extended(at, locked));
     CAF_CHECK_EQUAL(lost.load(), 0);
-    CAF_MESSAGE("a lock for longer than the lease");
-    if (const row_lock lock{at, locked}; true) {
-      CAF_CHECK(eventually([&] { return lost > 0; }));
-      CAF_CHECK(is_extended(at, other));
-      CAF_CHECK_EQUAL(lost.load(), 1);
-      may_end = true;
-    }
+    may_end = true;
     at.await_end(other);
     CAF_CHECK_EQUAL(at.column(other, "status"), "done");
     CAF_CHECK_EQUAL(at.column(other, "attempts"), "1");

@@ -67,7 +67,7 @@ CAF_TEST(a savepoint in a pipelined transaction undoes only its own statements) 
     const note_writer notes{shop};
     unbox(notes.transact([&] {
       unbox(notes.add({1}));
-      CAF_CHECK(!unbox(store::in_savepoint(*notes.link, [&] {
+      CAF_CHECK(unbox(store::in_savepoint(*notes.link, [&] {
         return notes.add({2, 0});
       })));
       return notes.add({3});

@@ -38,10 +38,9 @@ text send_together(shop& at, const std::vector<job_signal>& signals,
   std::vector<store::batched_signal> batch;
   for (const auto& signal : signals)
     batch.push_back({.queue = &at.queue, .signal = &signal});
-  const auto done = store::transact_without_waiting(
-    *link, database->speaks(), [&] {
-      return store::send_signals(*link, database->speaks(), batch, host_now());
-    });
+  const auto done = store::transact_without_waiting(*link, [&] {
+    return store::send_signals(*link, database->speaks(), batch, host_now());
+  });
   if (!done && done.error().code() == errc::busy)
     return "skipped all";
   unbox(done);

@@ -28,7 +28,7 @@ actors::service_context make_context(caf::actor_system& system,
 service::body::body(pool source, service_settings settings)
   : context{make_context(system.get(), log, std::move(settings))},
     queues{context, source},
-    router{source.to.value_or(nullptr), queues.writer()},
+    router{source.to.value_or(nullptr), queues.requests()},
     scheduler{context, queues, router},
     pruner{context, queues},
     ingests{context, queues},
@@ -83,8 +83,11 @@ expected<void> service::body::start_parts() {
       [this](const failure&) { queues.disconnect(); });
   });
   has_started_ = done.has_value(); // until here a start may be tried again
-  if (done)
+  if (done) {
+    queues.requests()->open(context.system, context.on_death,
+                            actors::write_budget::unlimited());
     actors::route_follow_ups(queues.declared(), router);
+  }
   for (auto* part : parts())
     done = done.and_then([part] { return part->start(); });
   return done;
@@ -98,13 +101,6 @@ expected<void> service::body::stop() {
   if (auto why = context.end->stopped_by())
     return tl::make_unexpected(std::move(*why));
   return {};
-}
-
-std::shared_ptr<const actors::batch_writer> service::body::open_writer() {
-  writer_ = std::make_shared<actors::batch_writer>(
-    context.system, queues.writer(), context.on_death,
-    actors::write_budget::unlimited());
-  return writer_;
 }
 
 void service::body::finish_handlers() {
@@ -126,8 +122,7 @@ void service::body::finish_handlers() {
 
 void service::body::stop_parts() {
   finish_handlers();
-  if (writer_)
-    writer_->close();
+  queues.requests()->close();
   const auto all = parts();
   for (auto* part : all | std::views::reverse)
     part->stop();

@@ -4,7 +4,6 @@
 #include "inbox/actors/outbox/outbox_part.hpp"
 #include "inbox/actors/schedule/scheduler.hpp"
 #include "inbox/actors/service.hpp"
-#include "inbox/actors/service/batch_writer.hpp"
 #include "inbox/actors/service/heartbeat.hpp"
 #include "inbox/actors/service/pruner.hpp"
 #include "inbox/actors/workers/log_queue.hpp"
@@ -29,9 +28,6 @@ public:
   void finish_handlers();
   expected<void> stop();
 
-  /// Spawns the writer for the service's actor; `stop` closes it.
-  std::shared_ptr<const actors::batch_writer> open_writer();
-
   // In this order, because each may use those above it until it is destroyed.
   actors::log_queue log;
   actors::private_system system;
@@ -55,7 +51,6 @@ private:
   void call_hooks_and_log(stage now) const;
 
   std::vector<std::pair<stage, std::function<expected<void>()>>> hooks_;
-  std::shared_ptr<const actors::batch_writer> writer_;
   bool has_started_ = false;
   bool has_drained_ = false;
   bool has_stopped_ = false;

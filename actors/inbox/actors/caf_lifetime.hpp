@@ -28,6 +28,16 @@ inline auto ignore_errors([[maybe_unused]] caf::event_based_actor* self) {
   return [](const caf::error&) {};
 }
 
+/// Ends an actor before it reads the ordinary messages in its mailbox.
+inline void stop_before_mail(const caf::actor& actor) {
+  caf::exit_msg exit{caf::actor_addr{}, caf::exit_reason::user_shutdown};
+#if CAF_MAJOR_VERSION > 0
+  caf::anon_mail(std::move(exit)).urgent().send(actor);
+#else
+  caf::anon_send<caf::message_priority::high>(actor, std::move(exit));
+#endif
+}
+
 /// The name of the middleman's broker that owns its connections.
 inline auto basp_broker_name() {
 #if CAF_MAJOR_VERSION > 0

@@ -61,6 +61,7 @@ struct wake_queue;
 namespace actors {
 
 // Inside a list, `struct tick` would refer to a program's global `tick`.
+struct add_wait;
 struct admission;
 struct alive;
 struct announced;
@@ -70,6 +71,7 @@ struct begin;
 struct begin_work;
 struct borrow;
 struct call_answer;
+struct call_later;
 struct call_order;
 struct calls_ended;
 struct challenge;
@@ -80,6 +82,7 @@ struct claimed;
 struct close_outbox;
 struct close_pool;
 struct close_session;
+struct close_writer;
 struct controls_read;
 struct credit;
 struct do_job;
@@ -87,8 +90,10 @@ struct drain;
 struct drain_work;
 struct end_loan;
 struct finish;
+struct forget_waits;
 struct greeting;
 struct hold;
+struct job_ended;
 struct leases_lost;
 struct leave;
 struct leave_service;
@@ -132,16 +137,19 @@ struct shared_poll_ended;
 struct slot_offer;
 struct stop_order;
 struct stop_work;
+struct submit_write;
 struct supervise;
 struct surveyed;
 struct tick;
 struct trip_done;
+struct waits_read;
 struct wake;
 struct want;
 struct withdraw;
 struct work;
 struct work_ended;
 struct worker_free;
+struct write_ended;
 
 /// Messages and their numbers, which begin with `First`.
 template <std::uint16_t First, class... Each>
@@ -200,7 +208,8 @@ using service_messages = message_list<
   caf_errc, job_info, progress_report, job_options, enqueued_job,
   std::vector<enqueued_job>,
   // none of these leaves its process
-  limits_changed, surveyed>;
+  limits_changed, surveyed, submit_write, write_ended, close_writer, add_wait,
+  waits_read, job_ended, call_later, forget_waits>;
 
 /// A message that never leaves its process carries `using local = void;`.
 template <class T>

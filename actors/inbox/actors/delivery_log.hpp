@@ -37,11 +37,11 @@ public:
   /// that the database refuses for the same reason.
   void settled(const settlement& end, const inbox::settled& result,
                instant now);
+  void refused(const settlement& end, const failure& why);
 
 private:
   void failed(const settlement& end, const std::optional<failure>& why,
               instant now);
-  void refused(const settlement& end, const failure& why);
   void expired(const delivery& job);
   void count(event what);
   /// Whether this row is told of for the first time as one that no handler can

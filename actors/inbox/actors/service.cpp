@@ -102,16 +102,10 @@ service& service::serve(expected<subscription> queue,
 
 expected<signal_result> service::signal(std::string_view queue,
                                         const job_signal& signal) {
-  const auto& queues = body_->queues;
-  const auto writer = queues.writer();
-  const auto served = queues.declared().find(queue);
-  if (!served)
-    return tl::make_unexpected(served.error());
-  const auto send = [&](connection& database) {
-    return writer->signal_on(database, **served, signal);
-  };
-  return writer->may_write().and_then(
-    [&] { return queues.pool_of(**served)->run(send); });
+  return body_->queues.declared().find(queue).and_then(
+    [&](const subscription* served) {
+      return body_->queues.requests()->signal_and_wait(*served, signal);
+    });
 }
 
 std::string service::asyncapi(const service_title& title) const {
@@ -165,11 +159,11 @@ expected<row_id> service::enqueue(std::string_view queue, const new_row& row) {
 
 expected<std::vector<row_id>>
 service::enqueue_many(std::string_view queue, std::span<const new_row> rows) {
-  const auto writer = body_->queues.writer();
+  const auto& writer = *body_->queues.requests();
   return body_->queues.declared().find(queue).and_then(
     [&](const subscription* to) {
-      return writer->write(*to, to->description,
-                           rows_of(*to, rows, writer->now()));
+      return writer.add_and_wait(*to, to->description,
+                                 rows_of(*to, rows, writer.jobs().now()));
     });
 }
 

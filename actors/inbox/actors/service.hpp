@@ -39,7 +39,7 @@ class durable; // "inbox/durable.hpp"
 template <class Target>
 struct ask_target; // "inbox/steps/ask.hpp"
 namespace actors {
-class service_ask;
+class blocking_request;
 struct service_table;
 class service_host_state;
 } // namespace actors
@@ -404,7 +404,7 @@ public:
 private:
   friend class monitor;
   friend class ui;
-  friend class actors::service_ask;
+  friend class actors::blocking_request;
   friend class actors::service_host_state;
 
   /// Calls a function, on any thread, once the service drains.

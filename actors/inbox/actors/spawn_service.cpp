@@ -46,7 +46,7 @@ public:
 
 private:
   enum event : std::uint8_t {
-    results,
+    results, ///< from `posted_calls`
     draining,
     handlers_ended,
     flush_timer,
@@ -63,12 +63,12 @@ private:
   void open(const service_actor_settings& settings) {
     batches_through_layers_ = settings.batches_through_layers;
     handle_->reset(service_host{self_});
-    writer_ = parts().open_writer();
+    writer_ = parts().queues.requests();
     messages_ = std::make_shared<request_writer>(parts().router, writer_,
                                                  parts().context.on_death);
     replies_.emplace(write_budget{.max_requests = settings.max_requests,
                                   .max_bytes = settings.max_bytes},
-                     notifier(results));
+                     caf::actor_cast<caf::actor>(service_host{self_}));
     served_->when_draining(notifier(draining));
   }
 

@@ -6,7 +6,7 @@
 #include <stdexcept>
 #include <thread>
 
-#include "inbox/actors/service_ask.hpp"
+#include "inbox/actors/blocking_request.hpp"
 #include "inbox/delivery/delivery.hpp"
 
 namespace inbox::testing {
@@ -33,32 +33,6 @@ public:
 
 private:
   bool is_first_;
-};
-
-/// A request whose wait passes on the service's clock.
-class virtual_time_ask final : public actors::service_ask {
-public:
-  virtual_time_ask(test_service& server, const subscription& queue,
-                   job_signal request, duration timeout)
-    : service_ask{*server, queue, std::move(request), timeout},
-      server_{server} {}
-
-private:
-  instant now() const override { return instant{} + waited_; }
-
-  store::request_status
-  pause(const inbox::detail::result_polls& polls) override {
-    const auto step = std::min(
-      next_step_, std::chrono::ceil<duration>(polls.deadline() - now()));
-    server_.advance(step);
-    waited_ += step;
-    next_step_ = std::max<duration>(waited_ / 2, 100ms);
-    return local_reply(0s);
-  }
-
-  test_service& server_;
-  duration waited_{};
-  duration next_step_{};
 };
 
 } // namespace
@@ -235,6 +209,19 @@ inbox::expected<std::string>
 inbox::ask_target<inbox::testing::test_service>::ask(
   testing::test_service& server, const subscription& queue, job_signal request,
   duration timeout) {
-  return testing::virtual_time_ask{server, queue, std::move(request), timeout}
-    .run();
+  // The wait passes on the service's clock.
+  duration waited{};
+  duration next_step{};
+  const auto now = [&waited] { return instant{} + waited; };
+  const auto advance = [&](const detail::result_polls& polls) {
+    const auto step = std::min(
+      next_step, std::chrono::ceil<duration>(polls.deadline() - now()));
+    server.advance(step);
+    waited += step;
+    next_step = std::max<duration>(waited / 2, 100ms);
+  };
+  const actors::blocking_request::virtual_clock clock{.now = now,
+                                                      .advance = advance};
+  return actors::blocking_request::run(*server, queue, std::move(request),
+                                       timeout, &clock);
 }

@@ -95,6 +95,7 @@ std::string explained(const inbox::placeholder& p, const inbox::table& t) {
     case mark: return name + ", where claims begin";
     case due_horizon: return name + ", jobs that are due later are not read";
     case turn: return name + ", which keys to claim from, and how many jobs";
+    case skipped: return name + ", the ids that a claim leaves out";
     case only_row: // of a row that is cancelled
     case value: break;
   }

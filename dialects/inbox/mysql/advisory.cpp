@@ -81,7 +81,8 @@ statement candidates(const inbox::dialect& speaks, const table& t,
                      std::uint32_t limit, std::string_view index) {
   writer w{speaks};
   w.text("SELECT ").list(id_and_lock_key(t)).put(from_index(t, index));
-  w.where({of_group(t), is_due(t), not_processed(t), key_is_free(t)});
+  w.where({of_group(t), is_due(t), not_processed(t),
+           unless_skipped(t, key_is_free(t))});
   w.order_by(due_order(t));
   return w.text(" LIMIT " + std::to_string(limit + spare_rows)).finish();
 }

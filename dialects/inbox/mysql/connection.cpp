@@ -7,6 +7,7 @@
 #include "inbox/sql/answers.hpp"
 #include "inbox/sql/fetch.hpp"
 #include "inbox/sql/writing_trip.hpp"
+#include "inbox/store/lock_waits.hpp"
 #include "inbox/store/rates.hpp"
 
 namespace inbox::mysql {
@@ -127,6 +128,7 @@ expected<void> connection::prepare(const shared_statements& statements) {
 }
 
 trip_result connection::run(const trip& request, time_point now) {
+  const store::lock_wait_limit limit{*this, request};
   return sql::with_skipped_rows(
     request, run_parts(request, now), [&](const settlement& row) {
       return session_.queue_of(request.statements)

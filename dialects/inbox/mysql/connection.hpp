@@ -25,6 +25,9 @@ public:
   expected<void> prepare(const shared_statements& statements) override;
   trip_result run(const trip& request, time_point now) override;
   bool resumes_claims() const noexcept override { return true; }
+  void limit_lock_waits(std::optional<duration> limit) override {
+    session_.on.lock_waits().set(limit);
+  }
 
   /// Runs one statement. For a text that ends in `gives_last_ids` it answers
   /// the ids that the server made for the new rows. An insert of many rows that

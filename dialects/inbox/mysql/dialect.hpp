@@ -73,6 +73,10 @@ public:
   }
 
   expected<std::string> ddl(const subscription& s) const override;
+  std::string_view skip_condition() const noexcept override {
+    return "LOCATE(CONCAT('|~|', $, '|~|'), ?) + "
+           "LOCATE(CONCAT('|~|x', LOWER(HEX($)), '|~|'), ?) = 0";
+  }
   std::string table_lookup(const table_name& t) const override;
   std::string name_type(std::size_t characters) const override {
     return inbox::dialect::name_type(characters) + " CHARACTER SET utf8mb4"

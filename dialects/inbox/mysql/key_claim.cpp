@@ -93,8 +93,9 @@ statement take_from(const inbox::dialect& speaks, const key_terms& terms,
   out.text("SELECT ");
   out.list(has_lock_key ? id_and_lock_key(jobs) : before_claim(jobs));
   put_join(out.text(" FROM (").put(candidates).text(") AS inbox_jobs"), jobs);
-  out.where({condition, of_group(jobs), terms.is_due, not_processed(jobs),
-             has_lock_key ? key_is_free(jobs) : terms.is_free});
+  out.where(
+    {condition, of_group(jobs), terms.is_due, not_processed(jobs),
+     has_lock_key ? unless_skipped(jobs, key_is_free(jobs)) : terms.is_free});
   out.text(" LIMIT " + std::to_string(rows));
   return out.text(has_lock_key ? "" : " FOR UPDATE SKIP LOCKED").finish();
 }

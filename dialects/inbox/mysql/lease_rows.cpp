@@ -33,12 +33,14 @@ lease_rows::lease_rows(session& on, prepared_queue& with, time_point now)
     with_{with},
     set_{with.set()},
     now_{now},
-    lease_end_{lease_end(now, set_.of().settings.lease)},
+    lease_end_{lease_end(now, set_.of())},
     answers_{set_, lease_end_} {}
 
 bool lease_rows::is_one_statement(const row_write& r) const {
   return set_.at(r.what).size() == 1 && set_.checks_hold(r.what)
-         && r.what != event::extend;
+         && r.what != event::extend
+         && (r.what == event::held
+             || !on_.on.lock_waits().needs_locking_reads(on_.on.peer()));
 }
 
 expected<void> lease_rows::write(const statement_batch& g) {

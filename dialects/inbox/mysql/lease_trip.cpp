@@ -48,7 +48,9 @@ public:
     return retries_.allow(why);
   }
 
-  bool may_split(const row_batch&, const failure&) { return !on_.on.is_lost(); }
+  bool may_split(const row_batch&, const failure& why) {
+    return !on_.on.is_lost() && !sql::is_left_to_sender(request_, why);
+  }
 
   static auto split(const row_batch& batch) { return sql::parts_of(batch); }
 

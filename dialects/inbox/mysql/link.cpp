@@ -163,28 +163,54 @@ expected<void> link::identify() {
   return {};
 }
 
-/// A statement outside of a transaction commits by itself again.
+/// Applies the lock limit, and lets a statement outside of a transaction commit
+/// by itself again.
 expected<void> link::take_back() {
   auto ready = usable();
+  const auto set = [this](std::string_view text) {
+    return guarded([&]() -> expected<void> {
+      run_text(*plain_, text);
+      return {};
+    });
+  };
+  if (const auto change = lock_limit_.take_change(peer_);
+      ready && !change.empty())
+    ready = set(change).or_else([this](const failure& why) { lose(why); });
   if (!ready || commits_each_ || in_transaction_)
     return ready;
   commits_each_ = true;
-  return guarded([&]() -> expected<void> {
-    run_text(*plain_, "SET autocommit = 1");
-    return {};
-  });
+  return set("SET autocommit = 1");
+}
+
+template <class F>
+expected<answer> link::within_lock_limit(std::string_view text, F run) {
+  if (auto ready = take_back(); !ready)
+    return tl::make_unexpected(ready.error());
+  const auto changed = lock_limit_.without_waiting(text, peer_);
+  if (changed)
+    text = *changed;
+  const auto begun = std::chrono::steady_clock::now();
+  for (duration wait = 250us;; wait = std::min<duration>(wait * 2, 4ms)) {
+    auto done = run(text);
+    if (done
+        || std::chrono::steady_clock::now() - begun
+             >= lock_limit_.patience(text, done.error(), peer_)
+        || !pause(wait))
+      return done;
+  }
 }
 
 expected<answer> link::run(std::string_view text) {
-  if (auto ready = take_back(); !ready)
-    return tl::make_unexpected(ready.error());
-  return guarded([&]() -> expected<answer> { return run_text(*plain_, text); });
+  return within_lock_limit(text, [this](std::string_view sent) {
+    return guarded(
+      [&]() -> expected<answer> { return run_text(*plain_, sent); });
+  });
 }
 
 expected<prepared*> link::prepare(std::string_view text) {
   if (const auto found = prepared_.find(text); found != prepared_.end())
     return &found->second;
-  if (auto ready = usable(); !ready)
+  if (auto ready = take_back(); !ready)
     return tl::make_unexpected(ready.error());
   if (prepared_.size() >= most_prepared)
     prepared_.clear();
@@ -199,24 +225,25 @@ expected<prepared*> link::prepare(std::string_view text) {
 expected<answer> link::run(std::string_view text,
                            std::span<const value_view> values,
                            const std::optional<count_column>& counts) {
-  const auto how = take_back().and_then([&] { return prepare(text); });
-  if (!how)
-    return tl::make_unexpected(how.error());
-  auto& by = **how;
-  if (by.placeholders_ != values.size())
-    return refuse(errc::statement,
-                  "the statement has " + std::to_string(by.placeholders_)
-                    + " placeholders and was given "
-                    + std::to_string(values.size()) + " values");
-  for (unsigned n = 0; n < values.size(); ++n)
-    if (auto bound = by.bind(n + 1, values[n]); !bound)
-      return tl::make_unexpected(bound.error());
-  return by.run(counts);
+  const auto bind_and_run = [&](prepared* by) -> expected<answer> {
+    if (by->placeholders_ != values.size())
+      return refuse(errc::statement,
+                    "the statement has " + std::to_string(by->placeholders_)
+                      + " placeholders and was given "
+                      + std::to_string(values.size()) + " values");
+    for (unsigned n = 0; n < values.size(); ++n)
+      if (auto bound = by->bind(n + 1, values[n]); !bound)
+        return tl::make_unexpected(bound.error());
+    return by->run(counts);
+  };
+  return within_lock_limit(text, [&](std::string_view sent) {
+    return prepare(sent).and_then(bind_and_run);
+  });
 }
 
 void link::forget(std::string_view text) {
-  if (const auto found = prepared_.find(text); found != prepared_.end())
-    prepared_.erase(found);
+  prepared_.erase(
+    lock_limit_.without_waiting(text, peer_).value_or(std::string{text}));
 }
 
 expected<void> link::pause(duration span) {

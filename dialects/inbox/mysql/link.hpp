@@ -11,6 +11,7 @@
 
 #include "inbox/mysql/cells.hpp"
 #include "inbox/mysql/client.hpp"
+#include "inbox/mysql/lock_limit.hpp"
 #include "inbox/mysql/server.hpp"
 
 namespace inbox::mysql {
@@ -102,6 +103,9 @@ public:
   void roll_back() noexcept;
   bool in_transaction() const noexcept { return in_transaction_; }
 
+  /// Applies to the statements that follow.
+  lock_limit& lock_waits() noexcept { return lock_limit_; }
+
   /// Waits without talking to the server.
   /// @returns `errc::connection_lost` when interrupted.
   expected<void> pause(duration span);
@@ -134,6 +138,8 @@ private:
   friend class prepared;
   template <class F>
   auto guarded(F call) -> decltype(call());
+  template <class F>
+  expected<answer> within_lock_limit(std::string_view text, F run);
   failure caught(const std::exception& thrown);
   expected<void> end_transaction(std::string_view text);
   expected<void> take_back();
@@ -147,6 +153,7 @@ private:
   statement_ptr plain_; ///< runs texts without placeholders
   std::map<std::string, prepared, std::less<>> prepared_;
   server peer_;
+  lock_limit lock_limit_;
   bool in_transaction_ = false;
   bool commits_each_ = true; ///< autocommit
   std::optional<failure> lost_;

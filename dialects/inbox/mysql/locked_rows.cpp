@@ -29,17 +29,6 @@ expected<bool> can_refuse_to_wait(link& on) {
     .map([](const answer& a) { return a.rows->at(0, 0).as_integer() == 1; });
 }
 
-expected<bool> is_keyed_by_id(link& on, const table& t, const dialect& speaks) {
-  constexpr std::size_t column_name = 4;
-  return on
-    .run("SHOW INDEX FROM " + speaks.quote_table(t.name())
-         + " WHERE Key_name = 'PRIMARY'")
-    .map([&](const answer& key) {
-      return key.rows->size() == 1
-             && key.rows->at(0, column_name).as_octets() == t.id().name;
-    });
-}
-
 /// Single rows wait for locks, meet a foreign key in claim order, and need no
 /// primary key.
 bool may_go_singly(errc why) {
@@ -63,6 +52,18 @@ expected<bool> delete_all(session& on, const statement& how,
 
 } // namespace
 
+expected<bool> is_keyed_by_id(link& on, const table& t) {
+  const dialect speaks{product::mysql};
+  constexpr std::size_t column_name = 4;
+  return on
+    .run("SHOW INDEX FROM " + speaks.quote_table(t.name())
+         + " WHERE Key_name = 'PRIMARY'")
+    .map([&](const answer& key) {
+      return key.rows->size() == 1
+             && key.rows->at(0, column_name).as_octets() == t.id().name;
+    });
+}
+
 expected<std::optional<statement>> find_ack_of_many(link& on,
                                                     const statement_set& set) {
   const dialect either{product::mysql};
@@ -77,7 +78,7 @@ expected<std::optional<statement>> find_ack_of_many(link& on,
   w.text(" FORCE INDEX (PRIMARY)").where({sql::has_id_in_list(t)});
   return can_refuse_to_wait(on)
     .and_then(
-      [&](bool can) { return can ? is_keyed_by_id(on, t, either) : false; })
+      [&](bool can) { return can ? is_keyed_by_id(on, t) : false; })
     .map(
       [&](bool may) { return may ? std::optional{w.finish()} : std::nullopt; });
 }

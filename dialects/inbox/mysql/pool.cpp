@@ -109,6 +109,9 @@ public:
     return where_.login.refused_for();
   }
 
+  duration lock_timeout() const noexcept override {
+    return settings_.busy_timeout;
+  }
   duration statement_timeout() const noexcept override {
     return settings_.statement_timeout;
   }

@@ -19,6 +19,8 @@ struct server {
   /// refused then.
   bool logs_statements = false;
   bool offers_tls = false;
+  /// A lock wait that times out undoes its whole transaction.
+  bool rolls_back_on_timeout = false;
   /// The kind of cluster, if other nodes accept writes without seeing this
   /// node's locks. Empty otherwise.
   std::string_view cluster;

@@ -5,6 +5,7 @@
 
 #include "inbox/mysql/dialect.hpp"
 #include "inbox/mysql/errors.hpp"
+#include "inbox/mysql/locked_rows.hpp"
 #include "inbox/sql/answers.hpp"
 #include "inbox/sql/contended_jobs.hpp"
 #include "inbox/sql/fetch.hpp"
@@ -104,6 +105,14 @@ session::queue_of(const shared_statements& statements) {
   auto made = prepared_queue::make(on, statements);
   if (!made)
     return tl::make_unexpected(made.error());
+  if (const auto& jobs = statements->description();
+      jobs.kind() == form::lease
+      && (jobs.layout() != table_layout::described
+          || is_keyed_by_id(on, jobs).value_or(false))) {
+    const dialect names{on.peer().which};
+    on.lock_waits().add_keyed_table(names.quote_table(jobs.name()),
+                                    names.quote(jobs.id().name));
+  }
   return &queues.emplace(statements, std::move(*made)).first->second;
 }
 
@@ -266,14 +275,14 @@ expected<claimed_rows> claim_rows(session& on, prepared_queue& with,
                                   const claim_order& order, time_point now) {
   const auto& set = with.set();
   const auto& text = with.claim(order.limit);
-  const sql::bindings values{
-    .of = set.of(),
-    .now = now,
-    .lease_end = lease_end(now, set.of().settings.lease),
-    .limit = order.limit,
-    .since = order.since,
-    .bounds = with.bounds(),
-    .start = order.start.get()};
+  const sql::bindings values{.of = set.of(),
+                             .now = now,
+                             .lease_end = lease_end(now, set.of()),
+                             .limit = order.limit,
+                             .since = order.since,
+                             .bounds = with.bounds(),
+                             .start = order.start.get(),
+                             .skipped = order.skipped.get()};
   const auto has_turn = take_turn(on, set);
   if (!has_turn)
     return tl::make_unexpected(has_turn.error());

@@ -54,7 +54,7 @@ std::string_view cluster_of(const row_set& variables) {
 
 expected<server> find_out(link& on, const server_rules& rules) {
   auto told = on.run("SHOW VARIABLES WHERE Variable_name IN ('version', "
-                     "'max_allowed_packet', "
+                     "'max_allowed_packet', 'innodb_rollback_on_timeout', "
                      "'log_bin', 'binlog_format', 'have_ssl', 'wsrep_on', "
                      "'wsrep_provider', 'group_replication_group_name', "
                      "'group_replication_single_primary_mode')");
@@ -71,6 +71,8 @@ expected<server> find_out(link& on, const server_rules& rules) {
   // MySQL 8.4 dropped the variable, and enables TLS by default.
   const auto has_tls = setting(*rows, "have_ssl");
   found->offers_tls = has_tls.empty() || has_tls == "YES";
+  found->rolls_back_on_timeout = setting(*rows, "innodb_rollback_on_timeout")
+                                 != "OFF";
   found->cluster = cluster_of(*rows);
   return found;
 }

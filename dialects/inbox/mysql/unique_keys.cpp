@@ -19,16 +19,6 @@ statement select_key_holder(const inbox::dialect& speaks, const table& jobs,
   return out.text(ending).finish();
 }
 
-/// The levels at which looking first spares a lock. At SERIALIZABLE it would
-/// lock the gap of a free key. At REPEATABLE READ, MariaDB locks the gap for a
-/// locking read too. The variable does not show a level that was set for one
-/// transaction, so no result may depend on it.
-std::string_view level_condition(product which) {
-  return which == product::mariadb
-           ? " AND @@tx_isolation LIKE 'READ%'"
-           : " AND @@transaction_isolation <> 'SERIALIZABLE'";
-}
-
 /// Without a unique index on the column, a row that has the key does not prove
 /// that the insert would be refused.
 statement select_unique_index(const table_name& table,
@@ -46,6 +36,16 @@ statement select_unique_index(const table_name& table,
 }
 
 } // namespace
+
+/// The levels at which looking first spares a lock. At SERIALIZABLE it would
+/// lock the gap of a free key. At REPEATABLE READ, MariaDB locks the gap for a
+/// locking read too. The variable does not show a level that was set for one
+/// transaction, so no result may depend on it.
+std::string_view level_condition(product which) {
+  return which == product::mariadb
+           ? " AND @@tx_isolation LIKE 'READ%'"
+           : " AND @@transaction_isolation <> 'SERIALIZABLE'";
+}
 
 void avoid_gap_locks(unique_row_statements& statements,
                      const inbox::dialect& speaks, product which,

@@ -12,4 +12,7 @@ void avoid_gap_locks(unique_row_statements& statements,
                      const inbox::dialect& speaks, product which,
                      const table& jobs);
 
+/// Ends the query for a key's job that runs before an insert.
+std::string_view level_condition(product which);
+
 } // namespace inbox::mysql

@@ -26,8 +26,10 @@ public:
       guarded.assign(guard.begin(), guard.end());
       guarded.insert(guarded.end(), call.texts.begin(), call.texts.end());
     }
-    auto came = run(guarded.empty() ? call.texts : guarded,
-                    {.of = set_.of(), .now = now_, .key = call.key}, id);
+    auto came = run(
+      guarded.empty() ? call.texts : guarded,
+      {.of = set_.of(), .now = now_, .key = call.key, .skipped = call.skipped},
+      id);
     if (!came)
       return tl::make_unexpected(came.error());
     if (!came->is_done())

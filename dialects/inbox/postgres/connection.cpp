@@ -6,6 +6,7 @@
 #include "inbox/postgres/dialect.hpp"
 #include "inbox/postgres/errors.hpp"
 #include "inbox/postgres/examine.hpp"
+#include "inbox/postgres/lock_limit.hpp"
 #include "inbox/postgres/probes.hpp"
 #include "inbox/postgres/set_up.hpp"
 #include "inbox/postgres/write_rows.hpp"
@@ -157,7 +158,14 @@ expected<void> connection::prepare(const shared_statements& statements) {
   return {};
 }
 
+void connection::limit_lock_waits(std::optional<duration> limit) {
+  session_.lock_limit = limit ? lock_limit_text(*limit) : "";
+  session_.is_lock_limit_brief = limit == duration{}
+                                 || limit == store::brief_lock_wait;
+}
+
 trip_result connection::run(const trip& request, time_point now) {
+  const store::lock_wait_limit limit{*this, request};
   return sql::with_skipped_rows(
     request, run_parts(request, now), [&](const settlement& row) {
       return write_row(session_, *request.statements, row, now);
@@ -233,6 +241,8 @@ expected<execution> connection::execute(std::string_view text,
     if (!next.empty())
       return to_execution(sent->results.back(), text);
   }
+  if (!session_.lock_limit.empty() && !session_.in_transaction())
+    return execute_limited(text, values);
   const bool may_have_committed = !session_.in_transaction()
                                   && !sql::only_reads(text);
   auto result = session_.on.is_citus() ? send_to_citus(text, values)
@@ -254,10 +264,40 @@ expected<execution> connection::execute(std::string_view text,
   return to_execution(*result, text);
 }
 
+/// The limit lasts for a transaction. A prepared statement shares one with it
+/// in a single round trip.
+expected<execution> connection::execute_limited(std::string_view text,
+                                                std::span<const value> values) {
+  if (auto ready = ready_step(session_, text, values)) {
+    segment steps;
+    session_.limit_lock_waits(steps);
+    steps.push_back(std::move(*ready));
+    const auto came = session_.run(steps);
+    if (came.is_done())
+      return to_execution(came.results.back(), text);
+    if (!came.is_stale) {
+      auto why = sql::only_reads(text) ? *came.why
+                                       : commit_result(came).error();
+      return tl::make_unexpected(std::move(why).at(text));
+    }
+    session_.statements.forget_outdated();
+  }
+  const auto run = [&] {
+    return store::transact(*this, [&] { return execute(text, values); });
+  };
+  const bool was_known = session_.statements.find(text) != nullptr;
+  auto done = run();
+  const bool was_stale = !done && !is_lost() && was_known
+                         && session_.statements.find(text) == nullptr;
+  return was_stale ? run() : done;
+}
+
 expected<void> connection::begin_pipelined() {
   return session_.on.usable().map([this] {
     session_.statements.release_forgotten(session_.until());
     session_.deferred.add({.text = "BEGIN"});
+    if (!session_.lock_limit.empty())
+      session_.deferred.add(session_.limiting_step());
     is_pipelining_ = true;
   });
 }
@@ -292,7 +332,10 @@ expected<void> connection::deallocate() {
 }
 
 expected<void> connection::begin_by(const std::string& text) {
-  return session_.on.ask(text.c_str(), session_.until())
+  const auto limited = session_.lock_limit.empty()
+                         ? text
+                         : text + "; " + session_.lock_limit;
+  return session_.on.ask(limited.c_str(), session_.until())
     .and_then([&](const result_ptr&) {
       return session_.on.is_citus()
                ? adapt_transaction(share_settings_after(text))

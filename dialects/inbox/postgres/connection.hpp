@@ -32,6 +32,7 @@ public:
   expected<void> prepare(const shared_statements& statements) override;
   trip_result run(const trip& request, time_point now) override;
   bool resumes_claims() const noexcept override { return true; }
+  void limit_lock_waits(std::optional<duration> limit) override;
   std::optional<std::vector<trip_result>>
   run_as_one(std::span<const trip* const> requests, time_point now) override;
   expected<std::vector<std::size_t>> probe(std::span<const probe_order> all,
@@ -69,6 +70,8 @@ public:
 
 private:
   trip_result run_parts(const trip& request, time_point now);
+  expected<execution> execute_limited(std::string_view text,
+                                      std::span<const value> values);
   /// Sends the deferred statements, and then `next`.
   expected<segment_result> flush(const segment& next = {});
   /// Gives up all that is prepared, by handlers too.

@@ -53,6 +53,11 @@ public:
   }
 
   expected<std::string> ddl(const subscription& s) const override;
+  /// The planner expects few rows from `= 0`, and would choose another plan.
+  std::string_view skip_condition() const noexcept override {
+    return "least(strpos(?, '|~|' || ltrim($::text, chr(92)) || '|~|'), 1) "
+           "<> 1";
+  }
   std::string table_lookup(const table_name& t) const override;
   std::optional<index_advice> claim_index(const table& t) const override;
   std::vector<index_advice> key_indexes(const subscription& s) const override;

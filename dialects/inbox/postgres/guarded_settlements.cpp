@@ -33,9 +33,9 @@ expected<void> guarded_settlements::commit(guarded_batch& batch) {
     on_.roll_back(); // no commit was sent, so the outcome is known
     return tl::make_unexpected(batch.came.why.value_or(locked.error()));
   }
-  // The first result is that of BEGIN.
+  const auto results = std::span{batch.came.results}.last(rows.size());
   for (std::size_t i = 0; i < rows.size(); ++i)
-    answers_.read(rows[i], batch.came.results[i + 1].get());
+    answers_.read(rows[i], results[i].get());
   batch.held = held_among(rows);
   auto done = batch.send(on_, end(*batch.held));
   if (!done)
@@ -54,6 +54,7 @@ void guarded_settlements::report(const guarded_batch& batch, settled::how went,
 expected<segment> guarded_settlements::look(const commit_unit& rows) {
   segment steps;
   steps.push_back({.text = "BEGIN"});
+  on_.limit_lock_waits(steps);
   for (const auto& g : rows)
     if (auto added = add(steps, event::held, g.lead(), ids_of(g)); !added)
       return tl::make_unexpected(added.error());

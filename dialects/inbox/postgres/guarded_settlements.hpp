@@ -29,8 +29,9 @@ public:
   bool may_retry(const sent_batch& batch, const failure&) {
     return retries_.allow(batch.steps, batch.came);
   }
-  bool may_split(const sent_batch&, const failure&) {
-    return !on_.on.is_lost();
+  bool may_split(const sent_batch&, const failure& why) {
+    return !on_.on.is_lost()
+           && (why.code() != errc::busy || on_.lock_limit.empty());
   }
   static auto split(const guarded_batch& batch) { return sql::parts_of(batch); }
   void report(const guarded_batch& batch, settled::how went,

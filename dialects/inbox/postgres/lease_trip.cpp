@@ -22,7 +22,7 @@ public:
       set_{*request.statements},
       now_{now},
       fetches_{set_.claims_by(event::fetch)},
-      lease_end_{inbox::lease_end(now, set_.of().settings.lease)},
+      lease_end_{inbox::lease_end(now, set_.of())},
       answers_{set_, lease_end_},
       retries_{on} {}
 
@@ -85,8 +85,9 @@ public:
     return retries_.allow(batch.steps, batch.came);
   }
 
-  bool may_split(const sent_batch& batch, const failure&) {
-    return batch.came.is_answered && !on_.on.is_lost();
+  bool may_split(const sent_batch& batch, const failure& why) {
+    return batch.came.is_answered && !on_.on.is_lost()
+           && !sql::is_left_to_sender(request_, why);
   }
 
   /// Sends all parts ahead, in one round trip with a commit for each.
@@ -157,6 +158,7 @@ private:
 
   expected<segment> steps_of(const commit_unit& p) {
     segment steps;
+    on_.limit_lock_waits(steps);
     for (const auto& g : p) {
       const auto& lead = g.lead();
       const auto statements = set_.at(lead.what);

@@ -121,6 +121,8 @@ expected<bool> write_row(session& on, const statement_set& set,
                          const settlement& s, time_point now) {
   const value_view id[] = {s.id.view()};
   segment steps;
+  if (!on.in_transaction() && on.deferred.empty() && !set.at(s.what).empty())
+    on.limit_lock_waits(steps);
   if (auto added = add_steps(steps, on, set.at(s.what),
                              {.of = set.of(),
                               .now = now,
@@ -232,6 +234,7 @@ expected<segment> claim_steps(session& on, const trip& request, time_point now,
   steps.reserve(3);
   if (!opened_by.empty())
     steps.push_back(on.command(opened_by));
+  on.limit_lock_waits(steps);
   if (!opened_by.empty() && !on.statements.is_named())
     steps.push_back({.text = lift_transaction_limits});
   if (!on.statements.is_named())
@@ -243,12 +246,13 @@ expected<segment> claim_steps(session& on, const trip& request, time_point now,
                                   : std::vector<value>{};
   const sql::bindings with{.of = set.of(),
                            .now = now,
-                           .lease_end = lease_end(now, set.of().settings.lease),
+                           .lease_end = lease_end(now, set.of()),
                            .limit = order.limit,
                            .since = order.since,
                            .ids = {&after, order.after ? 1U : 0U},
                            .start = order.start.get(),
-                           .turn = arrays};
+                           .turn = arrays,
+                           .skipped = order.skipped.get()};
   if (auto added = add_steps(steps, on, set.at(event::guard), with); !added)
     return tl::make_unexpected(added.error());
   const auto& claim = maybe_waiting(on, set.of(), claim_text(on, set, order),
@@ -269,7 +273,7 @@ expected<claimed_rows> read_claim(const trip& request, time_point now,
                        .claimed_at = now,
                        .locked_until = {}};
   if (set.description().kind() == form::lease)
-    claimed.locked_until = lease_end(now, set.of().settings.lease);
+    claimed.locked_until = lease_end(now, set.of());
   return claimed;
 }
 

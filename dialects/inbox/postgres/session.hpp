@@ -34,6 +34,9 @@ struct session {
   /// The claims that wait for locks, by the text that they replace.
   std::map<std::string, statement> waiting_claims;
   deferred_steps deferred; ///< see `connection::begin_pipelined`
+  /// Each transaction begins with this statement, unless it is empty.
+  std::string lock_limit;
+  bool is_lock_limit_brief = false; ///< Only such texts are prepared.
 
   bool in_transaction() const noexcept {
     return on.raw() && PQtransactionStatus(on.raw()) != PQTRANS_IDLE;
@@ -56,6 +59,19 @@ struct session {
   /// A text without values, such as COMMIT, by its name if it has one.
   step command(std::string_view text) const {
     return {text, statements.find(text)};
+  }
+
+  /// The step that applies `lock_limit`. @pre that is not empty.
+  step limiting_step() {
+    return {lock_limit, is_lock_limit_brief
+                          ? known(lock_limit).value_or(nullptr)
+                          : nullptr};
+  }
+
+  /// Adds that step to a transaction, if there is a limit.
+  void limit_lock_waits(segment& steps) {
+    if (!lock_limit.empty())
+      steps.push_back(limiting_step());
   }
 };
 

@@ -16,7 +16,9 @@ expected<void> sent_batch::send(session& on, expected<segment> built) {
 
 void settled_answers::read(const commit_unit& p,
                            const segment_result& came) const {
-  std::size_t at = 0;
+  auto at = came.results.size(); // settings may come before the rows
+  for (const auto& g : p)
+    at -= set_.at(g.lead().what).size();
   for (const auto& g : p) {
     const auto texts = set_.at(g.lead().what);
     at += texts.size(); // the last statement of an event decides

@@ -26,6 +26,13 @@ inline std::size_t parts_in(const trip& batch) noexcept {
          + batch.read_backs.size() + (batch.claim ? 1 : 0);
 }
 
+/// Whether the sender of the trip splits a batch that has met this error. It
+/// can do so without holding a connection.
+inline bool is_left_to_sender(const trip& request, const failure& why) {
+  return why.code() == errc::busy && request.locks != lock_rule::wait
+         && request.extensions.empty();
+}
+
 /// Writes a batch in one transaction, and gives each of its parts a result. A
 /// part is a row or a claim.
 ///

@@ -59,7 +59,7 @@ private:
   event_request request() const {
     return {.group = set_.of().group(),
             .now = steps_.now,
-            .locked_until = lease_end(steps_.now, set_.of().settings.lease)};
+            .locked_until = lease_end(steps_.now, set_.of())};
   }
 
   std::vector<settled> extend_all() {

@@ -8,9 +8,8 @@
 namespace inbox::sql {
 
 bool may_wait_for_lock(const subscription& queue, lock_waiter waiter) {
-  if (!queue.runs_workflows
-      || (waiter == lock_waiter::claim
-          && queue.description.has_custom(event::claim)))
+  if (waiter == lock_waiter::claim
+      && (!queue.runs_workflows || queue.description.has_custom(event::claim)))
     return false;
   static std::mutex mutex;
   // Never destroyed, because a service may outlive other static objects.
@@ -33,25 +32,41 @@ std::string without_clause(std::string text, std::string_view clause) {
 trip_result with_skipped_rows(
   const trip& request, trip_result result,
   const std::function<expected<bool>(const settlement&)>& read) {
-  const auto check = [&read](const auto& jobs, std::vector<settled>& answers) {
-    for (std::size_t at = 0; at < answers.size(); ++at)
-      if (answers[at].went == settled::how::lost
-          && read(
-               {.what = event::peek, .id = jobs[at].id, .held = jobs[at].held})
-               .value_or(true))
-        answers[at].went = settled::how::held;
+  using how = settled::how;
+  bool can_read = true;
+  const auto is_held = [&](const auto& job, bool if_unknown) {
+    if (!can_read)
+      return if_unknown;
+    const auto found = read(
+      {.what = event::peek, .id = job.id, .held = job.held});
+    can_read = found.has_value();
+    return found.value_or(if_unknown);
   };
-  check(request.checkpoints, result.checkpoints);
-  if (!request.statements->description().has_custom(event::extend))
-    check(request.extensions, result.extensions);
-  if (!request.statements->of().runs_workflows)
-    return result;
-  check(request.settlements, result.settlements);
-  for (auto& end : result.settlements)
-    if (end.went == settled::how::held) {
-      end.went = settled::how::failed;
-      end.why = failure{errc::busy, "another transaction locks the job"};
-    }
+  for (std::size_t at = 0; at < result.checkpoints.size(); ++at)
+    if (auto& step = result.checkpoints[at];
+        step.went == how::lost && is_held(request.checkpoints[at], true))
+      step.went = how::held;
+  const bool is_custom = request.statements->description().has_custom(
+    event::extend);
+  for (std::size_t at = 0; at < result.extensions.size(); ++at) {
+    auto& lease = result.extensions[at];
+    const bool may_be_skipped = lease.went == how::lost && !is_custom;
+    const bool is_blocked = request.locks != lock_rule::wait
+                            && lease.went == how::failed
+                            && (lease.why->code() == errc::busy
+                                || lease.why->is_refusal());
+    if ((may_be_skipped || is_blocked)
+        && is_held(request.extensions[at], may_be_skipped))
+      lease.went = how::held;
+  }
+  for (std::size_t at = 0; at < result.settlements.size(); ++at)
+    if (auto& end = result.settlements[at];
+        end.went == how::lost && skips_locked(request, request.settlements[at])
+        && is_held(request.settlements[at], true))
+      end = {.delivery = end.delivery,
+             .went = how::failed,
+             .why = failure{errc::busy, "another transaction locks the job"},
+             .was_skipped = true};
   return result;
 }
 

@@ -112,7 +112,9 @@ private:
   expected<claimed_rows> look(bool& is_contended) {
     is_contended = false;
     const auto& [limit, text, marked] = on_.claim(request_.claim->limit);
-    auto found = on_.read({event::claim, {&text, 1}});
+    auto found = on_.read({.what = event::claim,
+                           .texts = {&text, 1},
+                           .skipped = request_.claim->skipped.get()});
     if (!found)
       return tl::make_unexpected(found.error());
     claimed_rows all{.number = request_.claim->number,

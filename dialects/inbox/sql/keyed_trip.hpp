@@ -20,6 +20,7 @@ struct keyed_call {
   std::span<const statement> texts;
   const value* id = nullptr;
   std::string_view key{};
+  const std::string* skipped = nullptr; ///< see `claim_order::skipped`
 };
 
 /// A session with a server that locks keys for it outside of transactions. Used

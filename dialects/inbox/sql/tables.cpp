@@ -1,6 +1,7 @@
 #include "inbox/sql/tables.hpp"
 
 #include "inbox/sql/answers.hpp"
+#include "inbox/statements/bindings.hpp"
 #include "inbox/statements/writer.hpp"
 
 namespace inbox::sql {
@@ -108,6 +109,15 @@ findings check_first_attempt(const check_context& p,
            "set attempts_from = " + first + " in the queue's columns"}};
 }
 
+/// Without a precision, Postgres keeps microseconds and MySQL whole seconds.
+static duration time_step_of(std::string_view type) {
+  if (!type.starts_with("timestamp") && !type.starts_with("datetime"))
+    return 1s;
+  if (const auto open = type.find('('); open < type.size() - 1)
+    return step_of(type[open + 1] - '0');
+  return step_of(type.ends_with("time zone") ? 6 : 0);
+}
+
 std::vector<stored_column> columns_from(const row_set& told,
                                         std::span<const type_name> known) {
   std::vector<stored_column> columns;
@@ -122,7 +132,8 @@ std::vector<stored_column> columns_from(const row_set& told,
                        .may_be_null = is(4),
                        .is_filled = is(5),
                        .is_computed = is(6),
-                       .is_unique = is(7)});
+                       .is_unique = is(7),
+                       .time_step = time_step_of(text(1))});
     set_type(columns.back(), text(2), known);
   }
   return columns;

@@ -196,7 +196,7 @@ private:
 
   /// The advisory form gives all keys of a claim back together.
   bool is_mine(const settlement& job) const {
-    return job.writes || kind_ == form::advisory || set_.of().runs_workflows;
+    return job.writes || kind_ == form::advisory || skips_locked(request_, job);
   }
 
   expected<void> write(const writing_jobs& batch) {
@@ -221,14 +221,12 @@ private:
   expected<flags> lock(std::span<const writing_job> jobs) const {
     if (kind_ != form::lease)
       return flags(jobs.size(), true);
-    // A locked row must not delay the checkpoints of other jobs, nor other
-    // workflows.
     const auto fence = set_.at(event::try_lock).empty() ? event::held
                                                         : event::try_lock;
     std::vector<settlement> checks;
     for (const auto& [end, step, answer] : jobs)
       checks.push_back(
-        {.what = end && !set_.of().runs_workflows ? event::held : fence,
+        {.what = end && !skips_locked(request_, *end) ? event::held : fence,
          .id = end ? end->id : step->id,
          .held = end ? end->held : step->held});
     return write_all(checks).and_then([&](flags held) -> expected<flags> {
@@ -236,7 +234,9 @@ private:
       for (std::size_t at = 0; at < held.size(); ++at)
         if (!held[at] && checks[at].what == event::try_lock)
           skipped.push_back(checks[at].id);
-      if (skipped.empty() || !may_wait_for_lock(set_.of(), lock_waiter::write))
+      // A transaction that waits while it holds locks could deadlock.
+      if (skipped.size() < checks.size()
+          || !may_wait_for_lock(set_.of(), lock_waiter::write))
         return held;
       return store::lock_briefly({database_, sql_, set_.of()}, skipped)
         .and_then([&](bool) { return write_all(checks); });
@@ -327,7 +327,7 @@ private:
 
 bool has_writes(const trip& request) noexcept {
   const auto has_any = [&request](const auto& job) {
-    return job.writes || request.statements->of().runs_workflows;
+    return job.writes || skips_locked(request, job);
   };
   return !request.checkpoints.empty()
          || std::ranges::any_of(request.settlements, has_any);

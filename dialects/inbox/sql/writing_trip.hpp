@@ -9,11 +9,19 @@ namespace inbox::sql {
 using rows_writer
   = std::function<expected<std::vector<bool>>(std::span<const settlement>)>;
 
-/// Whether the trip has checkpoints, or a settlement with `job_writes`.
+/// Whether the trip leaves this settlement out if the job's row is locked.
+inline bool skips_locked(const trip& request, const settlement& job) noexcept {
+  return request.locks == lock_rule::skip
+         || (request.locks == lock_rule::brief && job.writes);
+}
+
+/// Whether the trip needs `run_writing`: it has checkpoints, a settlement with
+/// `job_writes`, or settlements that skip locked jobs.
 bool has_writes(const trip& request) noexcept;
 
-/// Extensions and checkpoints skip rows that another transaction has locked,
-/// which makes these look lost. Answers `held` for each that may still be held.
+/// A job that was skipped because its row is locked looks lost. This finds out
+/// which of them are still held, and corrects their results. An extension that
+/// was blocked or rejected also becomes `held` if its job is.
 /// @param read runs `event::peek`.
 trip_result
 with_skipped_rows(const trip& request, trip_result result,

@@ -177,7 +177,24 @@ expected<void> connection::prepare(const shared_statements& statements) {
                      .map([](auto*) {}));
 }
 
+/// No row is ever locked here, but an extension may be rejected.
 trip_result connection::run(const trip& request, time_point now) {
+  auto result = run_parts(request, now);
+  if (request.extensions.empty() || request.locks == lock_rule::wait)
+    return result;
+  return sql::with_skipped_rows(
+    request, std::move(result), [&](const settlement& row) -> expected<bool> {
+      trip check;
+      check.statements = request.statements;
+      check.read_backs = {row};
+      const auto found = run_by_form(check, now).read_backs.front();
+      if (found.why)
+        return tl::make_unexpected(*found.why);
+      return found.went == settled::how::held;
+    });
+}
+
+trip_result connection::run_parts(const trip& request, time_point now) {
   const auto& set = *request.statements;
   const bool has_writes = sql::has_writes(request);
   if (!has_writes && !sql::lends(set))

@@ -47,6 +47,7 @@ public:
   void interrupt() noexcept override { breaker_.break_off(); }
 
 private:
+  trip_result run_parts(const trip& request, time_point now);
   expected<void> start_call();
   trip_result run_by_form(const trip& request, time_point now);
   expected<session_keys*> keys_of(const shared_statements& statements);

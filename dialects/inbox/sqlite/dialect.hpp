@@ -48,6 +48,10 @@ public:
   expected<record_statements> records(const table& t) const override;
 
   expected<std::string> ddl(const subscription& s) const override;
+  std::string_view skip_condition() const noexcept override {
+    return "instr(?, '|~|' || $ || '|~|') + "
+           "instr(?, '|~|x' || lower(hex($)) || '|~|') = 0";
+  }
   std::string table_lookup(const table_name& t) const override;
   std::optional<index_advice> claim_index(const table& t) const override;
   std::vector<index_advice> key_indexes(const subscription& s) const override;

@@ -108,11 +108,11 @@ fragment has_come(const table_column& c) {
 /// A number that is too large for a Julian day is Unix time. Its first ten
 /// digits are the seconds, whatever its unit, and the rest is rounded up.
 fragment is_free(const table& t) {
-  const auto* c = t.find(column_role::locked_until);
-  if (!c)
-    return {};
-  return around(*c, "($ IS NULL OR (coalesce(julianday($), julianday(substr($, "
-                    "1, 10) + 1, 'unixepoch'), 0), $) <= (julianday(?), ?))");
+  return unless_skipped(
+    t, expression(t.find(column_role::locked_until),
+                  "($ IS NULL OR (coalesce(julianday($), julianday(substr($, "
+                  "1, 10) + 1, 'unixepoch'), 0), $) <= (julianday(?), ?))",
+                  bound(now)));
 }
 
 fragment has_no_due_time(const table& t) {

@@ -47,6 +47,9 @@ public:
     return create_missing_file(settings_.where);
   }
   bool has_one_writer() const noexcept override { return true; }
+  duration lock_timeout() const noexcept override {
+    return settings_.bounds.busy_timeout;
+  }
   duration statement_timeout() const noexcept override {
     return settings_.bounds.statement_timeout;
   }

@@ -122,8 +122,10 @@ expected<table_facts> look_at(const check_context& p, const table_name& which) {
   if (!told)
     return tl::make_unexpected(told.error());
   table_facts facts{columns_from(*told->rows, {})};
-  for (auto& c : facts.columns)
+  for (auto& c : facts.columns) {
     set_affinity(c);
+    c.time_step = duration{1}; // times are stored as text
+  }
   if (facts.columns.empty())
     return missing_table(which);
   const auto use = use_of(p.of, which);

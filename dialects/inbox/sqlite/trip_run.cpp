@@ -82,8 +82,9 @@ sql::bindings trip_run::bound() const {
   const auto& s = set().of();
   return {.of = s,
           .now = now_,
-          .lease_end = lease_end(now_, s.settings.lease),
-          .due_horizon = skips_delayed_ ? std::optional{now_} : std::nullopt};
+          .lease_end = lease_end(now_, s),
+          .due_horizon = skips_delayed_ ? std::optional{now_} : std::nullopt,
+          .skipped = request_.claim ? request_.claim->skipped.get() : nullptr};
 }
 
 template <class Select>

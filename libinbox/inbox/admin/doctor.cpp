@@ -12,6 +12,7 @@
 #include "inbox/admin/service_needs.hpp"
 #include "inbox/admin/stuck_waits.hpp"
 #include "inbox/admin/table_risks.hpp"
+#include "inbox/admin/trouble_checks.hpp"
 #include "inbox/checks/idle_workers.hpp"
 #include "inbox/checks/status_column.hpp"
 #include "inbox/store/dead_letters.hpp"
@@ -295,6 +296,7 @@ expected<findings> admin::doctor(const subscription& queue,
     find_expired(same, queue, all);
     find_stuck_waits(call, all);
     check_mail(call.tables(), all);
+    check_troubled_jobs(call.tables(), all);
     adopt::find_table_risks(call.link, **pool_.to, queue, all);
     return add_diagnosis(call, options, all).map([&] {
       if (const auto others = others_among_dead(queue, settings_.queues))

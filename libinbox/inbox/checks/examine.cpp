@@ -311,6 +311,17 @@ expected<std::vector<table_column>> read_columns(connection& from,
     });
 }
 
+/// A custom statement may store the token in another way.
+static duration find_lease_step(const table& jobs,
+                                std::span<const stored_column> columns) {
+  const auto* lease = jobs.find(column_role::locked_until);
+  const auto* stored = lease ? find_named(columns, lease->name) : nullptr;
+  return !stored || jobs.has_custom(event::claim)
+             || jobs.has_custom(event::extend)
+           ? 1s
+           : stored->time_step;
+}
+
 expected<examination> examine(connection& on, const subscription& of) {
   examination seen{{}, of};
   const auto& t = of.description;
@@ -320,6 +331,7 @@ expected<examination> examine(connection& on, const subscription& of) {
   if (!queue->columns.empty())
     append(seen.found, check_columns(t, queue->columns));
   seen.columns = queue->columns;
+  seen.of.lease_step = find_lease_step(t, queue->columns);
   examine_key_order(seen);
   const auto to = of.dead_letter_table();
   if (to && t.has_custom(event::dead_letter))

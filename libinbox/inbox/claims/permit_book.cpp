@@ -152,9 +152,9 @@ void permit_book::on_count(std::vector<key_count> counts, bool has_failed,
   const auto usual = std::min(took, std::exchange(count_time_, took));
   lateness_ = std::max<duration>(
     std::chrono::ceil<duration>(usual * 3 / 2) - rate_rule::start_within, 0s);
-  for (auto& [key, state, is_stored] : counts) {
+  for (auto& [key, state, is_stored, has_key_failed] : counts) {
     auto& entry = entry_of(key);
-    if (has_failed)
+    if (has_failed || has_key_failed)
       entry.permits.on_count_failed(now);
     else
       entry.permits.on_count(std::move(state),

@@ -32,6 +32,7 @@ public:
     std::string key;
     rate_state state;
     bool is_stored = false;
+    bool has_failed = false; ///< for this key, whatever became of the others
   };
 
   explicit permit_book(const limit_rules& rules);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "inbox/decisions/claim_restraint.hpp"
 #include "inbox/decisions/job_history.hpp"
 #include "inbox/decisions/settle.hpp"
 #include "inbox/decisions/suspect_gate.hpp"
@@ -109,6 +110,23 @@ std::vector<delivery_number> in_work::release_newest(std::size_t count) {
   return newest;
 }
 
+std::size_t in_work::count_unsafe(std::size_t free_workers) const {
+  for (auto at = waiting_.begin(); at != waiting_.end(); ++at) {
+    const auto& job = *held_.at(*at).row;
+    // An expired job needs no worker to be discarded.
+    if (const auto expiry = expiry_of(job).value_or(std::nullopt);
+        expiry && *expiry < job.claimed_at())
+      continue;
+    if (free_workers > 0)
+      --free_workers;
+    else if (must_start_at_once(job))
+      return static_cast<std::size_t>(
+        (waiting_.end() - at)
+        + std::distance(behind_.upper_bound(*at), behind_.end()));
+  }
+  return 0;
+}
+
 shared_delivery in_work::take_out(std::string_view id) {
   for (auto at = held_.begin(); at != held_.end(); ++at) {
     const auto& [number, e] = *at;
@@ -178,7 +196,7 @@ void in_work::finish(delivery_number number, ending how,
     std::erase(waiting_, number);
   else if (is == state::behind)
     behind_.erase(number);
-  else
+  else if (is <= state::leaving)
     --(is == state::running ? running_ : leaving_);
   if (not_before)
     locks_.unlock_at(*row, *not_before);
@@ -190,6 +208,32 @@ void in_work::finish(delivery_number number, ending how,
   if (how != ending::gone && row->attempt())
     remember(*row, *row->attempt() + (how == ending::retried ? 1 : 0));
   held_.erase(at);
+}
+
+void in_work::set_aside(delivery_number number, bool may_cancel) {
+  const auto at = held_.find(number);
+  if (at == held_.end() || at->second.is <= state::waiting)
+    return;
+  auto& is = at->second.is;
+  if (is <= state::leaving)
+    --(is == state::running ? running_ : leaving_);
+  is = may_cancel ? state::rejected : state::delayed;
+  if (watched_ == number)
+    watched_.reset();
+}
+
+bool in_work::is_set_aside(delivery_number number) const noexcept {
+  const auto at = held_.find(number);
+  return at != held_.end() && at->second.is >= state::delayed;
+}
+
+shared_delivery in_work::take_rejected(std::string_view id) {
+  for (auto& [number, e] : held_)
+    if (e.is == state::rejected && short_id(e.row->id()) == id) {
+      e.is = state::delayed;
+      return e.row;
+    }
+  return nullptr;
 }
 
 bool in_work::is_waiting(delivery_number number) const noexcept {

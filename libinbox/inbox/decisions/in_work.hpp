@@ -95,6 +95,13 @@ public:
   /// `finish` it when that is written.
   std::vector<delivery_number> release_newest(std::size_t count);
 
+  /// How many of the newest waiting jobs have to go back, so that none which
+  /// `must_start_at_once` waits for a worker, and none overtakes it.
+  std::size_t count_unsafe(std::size_t free_workers) const;
+
+  /// Some releases are not written yet.
+  bool has_leaving() const noexcept { return leaving_ > 0; }
+
   /// The row with this id, as `short_id` writes it, will not run:
   /// end it and `finish` it when that is written. Null when none waits.
   shared_delivery take_out(std::string_view id);
@@ -115,6 +122,15 @@ public:
   void finish(delivery_number number, ending how,
               std::optional<instant> not_before = {});
 
+  /// The delivery's settlement is delayed. It stays until `finish`, but counts
+  /// neither as running nor as leaving, so that it holds up no other job.
+  /// @param may_cancel lets `take_rejected` find it.
+  void set_aside(delivery_number number, bool may_cancel);
+  bool is_set_aside(delivery_number number) const noexcept;
+
+  /// The job with this id, if the database rejects its outcome; once.
+  shared_delivery take_rejected(std::string_view id);
+
   /// From now on nothing starts; all that waits is released.
   void on_drain() noexcept { draining_ = true; }
 
@@ -133,7 +149,14 @@ public:
   std::size_t size() const noexcept { return held_.size(); }
 
 private:
-  enum class state : std::uint8_t { behind, waiting, running, leaving };
+  enum class state : std::uint8_t {
+    behind,
+    waiting,
+    running,
+    leaving,
+    delayed,
+    rejected
+  };
   struct entry {
     shared_delivery row;
     state is = state::waiting;

@@ -14,6 +14,14 @@ void lease_book::hold(delivery_number d, value id, token held, instant since) {
                                   .waiting = std::nullopt});
 }
 
+void lease_book::hold_again(delivery_number d, value id, token held,
+                            instant now) {
+  hold(d, std::move(id), held, now);
+  auto& e = held_.at(d);
+  e.due = now + lease_ / 20;
+  e.expires = instant::max();
+}
+
 std::vector<extension> lease_book::take_due(instant now, std::size_t most) {
   using place = held_rows::iterator;
   std::vector<place> due;
@@ -62,6 +70,8 @@ std::optional<instant> lease_book::next_due() const noexcept {
     if (e.lost)
       continue;
     const auto at = e.extending ? e.expires : std::min(e.due, e.expires);
+    if (at == instant::max())
+      continue;
     next = next ? std::min(*next, at) : at;
   }
   return next;
@@ -94,21 +104,35 @@ void lease_book::note(entry& e, const settled& result, instant since,
   switch (result.went) {
     case settled::how::done:
       e.held = result.now_held.value_or(e.held);
+      e.blocked_since.reset();
       e.due = since + lease_ / 2;
-      e.expires = since + lease_;
+      e.expires = std::max(e.expires, since + lease_);
       break;
     case settled::how::lost:
       e.taken_over = true;
       e.due = now;
       break;
-    case settled::how::held: // its row was locked, which is usually brief
-      e.due = now + std::min<duration>(lease_ / 10, 20ms);
+    case settled::how::held:
+      // No claim can take a row that cannot be written, and afterwards other
+      // processes heed this one's report of it for a lease.
+      e.expires = std::max(e.expires, since + lease_ * 3 / 4);
+      e.due = now + pause_while_blocked(e, now);
       break;
     default:
       // An unknown outcome is tried again too: written after all, the row
       // holds another token, the next try says lost and the row comes back.
-      e.due = now + lease_ / 10;
+      e.due = now
+              + (result.why && result.why->code() == errc::busy
+                   ? pause_while_blocked(e, now)
+                   : lease_ / 10);
   }
+}
+
+/// Most locks are brief, so the first tries follow each other closely.
+duration lease_book::pause_while_blocked(entry& e, instant now) const {
+  e.blocked_since = e.blocked_since.value_or(now);
+  const auto blocked = std::chrono::ceil<duration>(now - *e.blocked_since);
+  return std::min(std::clamp<duration>(blocked / 2, 20ms, 1s), lease_ / 5);
 }
 
 std::optional<settlement> lease_book::finish(settlement&& end) {

@@ -23,10 +23,18 @@ public:
   /// @param since when its claim read the clock, at the latest.
   void hold(delivery_number d, value id, token held, instant since);
 
+  /// Holds a delivery whose settlement could not be written. How long its lease
+  /// has left is not known, so it is extended soon. No handler has to be
+  /// stopped, so it is lost only when another claim has taken it.
+  void hold_again(delivery_number d, value id, token held, instant now);
+
+  /// Removes a delivery whose settlement has been written or given up.
+  void forget(delivery_number d) { held_.erase(d); }
+
   /// The deliveries to extend now, at most `most`; each is extending after.
   /// Each is due half a lease after its token was written, and a tenth of the
-  /// lease after an extension that failed, or at most 20 ms if that skipped a
-  /// locked row; when one is due, those due within the next twentieth of the
+  /// lease after an extension that failed, or sooner if that has met a
+  /// lock; when one is due, those due within the next twentieth of the
   /// lease come along, so that one trip serves them.
   std::vector<extension> take_due(instant now, std::size_t most);
 
@@ -74,6 +82,7 @@ private:
     token held;
     instant due;     ///< of the next extension
     instant expires; ///< of the lease, never later than in the database
+    std::optional<instant> blocked_since{}; ///< while extensions fail
     bool extending = false;
     bool is_fence = false; ///< what is under way does not extend the lease
     bool lost = false;     ///< and said so
@@ -83,6 +92,7 @@ private:
 
   using held_rows = std::pmr::unordered_map<delivery_number, entry>;
 
+  duration pause_while_blocked(entry& e, instant now) const;
   void note(entry& e, const settled& result, instant since, instant now);
 
   duration lease_;

@@ -74,6 +74,9 @@ std::optional<value_view> value_of(placeholder::meaning what,
       break;
     case due_horizon:
       return value_view::of(with.due_horizon.value_or(with.now + 48h));
+    case skipped:
+      return value_view::text(with.skipped ? std::string_view{*with.skipped}
+                                           : "");
     case ids:
     case mark:
     case turn:

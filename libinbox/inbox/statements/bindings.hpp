@@ -41,6 +41,7 @@ struct bindings {
   const claim_start* start = nullptr;      ///< null is the start of the table
   std::optional<time_point> due_horizon{}; ///< by default beyond any time zone
   std::span<const value> turn{};           ///< see `values_of_turn`
+  const std::string* skipped = nullptr;    ///< see `claim_order::skipped`
 };
 
 /// The value of a placeholder, which means the same on every database. Ids are

@@ -74,9 +74,22 @@ fragment first_attempt(const table& t) {
   return literal(std::to_string(t.attempts_from()));
 }
 
+fragment unless_skipped(const table& t, fragment is_free) {
+  if (t.skip_condition().empty())
+    return is_free;
+  return [&t, is_free = std::move(is_free)](writer& w) {
+    w.text("(");
+    if (is_free)
+      w.put(is_free).text(" AND ");
+    w.put(expression(&t.id(), t.skip_condition(), bound(meaning::skipped)));
+    w.text(")");
+  };
+}
+
 fragment not_leased(const table& t) {
-  return expression(t.find(column_role::locked_until), "($ IS NULL OR $ <= ?)",
-                    bound(meaning::now));
+  return unless_skipped(t, expression(t.find(column_role::locked_until),
+                                      "($ IS NULL OR $ <= ?)",
+                                      bound(meaning::now)));
 }
 
 fragment has_id(const table& t) {

@@ -49,6 +49,9 @@ fragment first_attempt(const table& t);
 /// The row has no lease, or its lease has ended.
 fragment not_leased(const table& t);
 
+/// Adds the table's `skip_condition` to a condition, which may be empty.
+fragment unless_skipped(const table& t, fragment is_free);
+
 /// The row has the id that is bound.
 fragment has_id(const table& t);
 

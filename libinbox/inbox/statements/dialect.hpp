@@ -250,6 +250,11 @@ public:
     insert.text += " RETURNING " + quote(t.id().name);
     return insert;
   }
+
+  /// The condition that a job is not in a list, where `$` is the id column and
+  /// `?` the list. The list is one text with "|~|" around each id. Binary ids
+  /// are "x" and lower-case hex. Empty if claims cannot leave out jobs.
+  virtual std::string_view skip_condition() const noexcept { return {}; }
 };
 
 } // namespace inbox

@@ -107,6 +107,13 @@ public:
 
   /// Whether claims can begin after `claim_order::after`. Any thread.
   virtual bool resumes_claims() const noexcept { return false; }
+
+  /// Makes later statements fail with `errc::busy` if they wait longer than
+  /// this for a lock. Zero is the shortest wait that the database offers, and
+  /// nothing restores the connection's own limit. SQLite has one lock for all
+  /// writes, and waits for it as usual.
+  /// @pre no transaction is open.
+  virtual void limit_lock_waits(std::optional<duration> limit) { (void)limit; }
 };
 
 /// Told by the database: there are new rows.
@@ -154,6 +161,11 @@ public:
   /// The bound on one call of a session.
   virtual duration statement_timeout() const noexcept {
     return session_settings{}.statement_timeout;
+  }
+
+  /// How long a statement waits for a lock, unless it has a limit of its own.
+  virtual duration lock_timeout() const noexcept {
+    return statement_timeout() * 3 / 4;
   }
 
   /// True when its sessions do more than refuse `connection::run_as_one`.

@@ -23,6 +23,8 @@ struct stored_column {
   bool is_filled = false;   ///< An insert may leave it out all the same.
   bool is_computed = false; ///< Takes no value of an insert's.
   bool is_unique = false;   ///< No two rows have the same value.
+  /// The smallest step of time that it is known to keep.
+  duration time_step = std::chrono::seconds{1};
 };
 
 /// The column of that name; null without one. Databases differ in whether case

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "inbox/statements/statement_set.hpp"
@@ -81,8 +82,19 @@ struct claim_order {
   /// With `ordered_by_key`: does not search for jobs without a key behind jobs
   /// that are held back.
   bool skips_keyless = false;
+  /// The jobs to leave out; see `table::with_skip_condition`. May be null.
+  std::shared_ptr<const std::string> skipped{};
 
   friend bool operator==(const claim_order&, const claim_order&) = default;
+};
+
+/// What a trip does when another transaction holds a lock that it needs.
+enum class lock_rule : std::uint8_t {
+  wait, ///< It waits, up to the connection's limit.
+  /// It waits for a moment, and then fails with `errc::busy`. Settlements with
+  /// `writes` skip the jobs whose rows are locked.
+  brief,
+  skip, ///< Like `brief`, but all settlements skip locked jobs.
 };
 
 /// One request to a session: settle, extend, claim, in this order and in as
@@ -102,7 +114,10 @@ struct trip {
   /// transaction, the advisory form unlocks its keys.
   bool roll_back = false;
   std::vector<checkpoint>
-    checkpoints{}; ///< A trip with these has nothing else.
+    checkpoints{};                   ///< A trip with these has nothing else.
+  lock_rule locks = lock_rule::wait; ///< Only leases allow another rule.
+  /// Replaces the usual moment for which those rules wait.
+  std::optional<duration> lock_wait{};
 
   /// Whether there is nothing to do.
   bool empty() const noexcept {
@@ -118,7 +133,8 @@ struct settled {
     done,    ///< Written and committed.
     lost,    ///< The row no longer holds the token; nothing was changed.
     held,    ///< The row still holds the token: a read-back found it, or
-             ///< the row was skipped because it was locked.
+             ///< the row could not be written because it was locked or
+             ///< rejected.
     failed,  ///< Definitely not written; `why` says why.
     unknown, ///< The session ended in the commit; `why` says how.
   };
@@ -128,6 +144,9 @@ struct settled {
   std::optional<failure> why{}; ///< of `failed` and `unknown`
   /// The token after an extension that is `done`.
   std::optional<token> now_held{};
+  /// A settlement has failed because its own row is locked. It has not waited,
+  /// and has not affected the others.
+  bool was_skipped = false;
 };
 
 /// Rows a claim took, in claim order, with the values from before the claim

@@ -5,34 +5,25 @@
 
 namespace inbox::detail {
 
-/// Sends one request, once, and blocks until it has ended.
-class blocking_ask {
-public:
-  /// @param queue outlives this.
-  blocking_ask(const subscription& queue, job_signal request, duration timeout);
-  virtual ~blocking_ask() = default;
+using table_reader = std::function<expected<void>(const store::executor&)>;
 
-  /// @returns as `inbox::ask`.
-  expected<std::string> run();
-
-protected:
-  using table_reader = std::function<expected<void>(const store::executor&)>;
-
-  virtual expected<signal_result> send() = 0;
-  virtual expected<void> read(const table_reader& reader) = 0;
+/// How a blocking request reaches the database, and how it waits.
+struct ask_steps {
+  /// Stores the request within that time.
+  std::function<expected<signal_result>(const job_signal&, duration)> send;
+  /// Calls the reader on a connection, for which it waits that long at most.
+  std::function<expected<void>(const table_reader&, duration)> read;
   /// Waits for the next poll. @returns the reply, if it has arrived meanwhile.
-  virtual store::request_status pause(const result_polls& polls) = 0;
-  virtual instant now() const { return instant::clock::now(); }
-
-  const subscription& queue_;
-  job_signal request_;
-  store::request_address address_;
-  duration timeout_;
-
-private:
-  expected<store::request_status> stored_reply();
-  expected<store::request_status> poll();
-  expected<std::string> send_and_wait();
+  std::function<store::request_status(const result_polls&)> pause;
+  std::function<instant()> now = instant::clock::now;
 };
+
+/// Sends one request, once, and blocks until it has ended.
+/// @param address what `store::make_request` has returned for it.
+/// @returns as `inbox::ask`.
+[[nodiscard]] expected<std::string>
+ask_and_wait(const subscription& queue, const job_signal& request,
+             const store::request_address& address, duration timeout,
+             const ask_steps& steps);
 
 } // namespace inbox::detail

@@ -6,57 +6,17 @@
 
 namespace inbox::store {
 
-namespace {
-
-expected<void> shorten_postgres_waits(connection& database,
-                                      std::chrono::seconds wait) {
-  const value time{wait == 0s ? "5ms" : std::to_string(wait.count()) + "s"};
-  return database.execute_pipelined(
-    "SELECT set_config('lock_timeout', $1, true) WHERE "
-    "current_setting('lock_timeout')::interval NOT BETWEEN '1ms' AND "
-    "$1::text::interval",
-    {&time, 1});
-}
-
-expected<void> shorten_mysql_waits(connection& database,
-                                   std::chrono::seconds wait) {
-  const auto time = wait == 0s ? "IF(VERSION() LIKE '%MariaDB%', 0, 1)"
-                               : "LEAST(@@innodb_lock_wait_timeout, "
-                                   + std::to_string(wait.count()) + ")";
-  return database.execute_pipelined(
-    "SET @inbox_row_wait = @@innodb_lock_wait_timeout, "
-    "@inbox_table_wait = @@lock_wait_timeout, innodb_lock_wait_timeout = "
-      + time + ", lock_wait_timeout = " + time,
-    {});
-}
-
-constexpr std::string_view restore_mysql_waits
-  = "SET innodb_lock_wait_timeout = CAST(@inbox_row_wait AS UNSIGNED), "
-    "lock_wait_timeout = CAST(@inbox_table_wait AS UNSIGNED)";
-
-} // namespace
-
 expected<void>
-transact_without_waiting(connection& database, const dialect& sql,
+transact_without_waiting(connection& database,
                          const std::function<expected<void>()>& work,
-                         std::chrono::seconds wait) {
-  const bool is_mysql = sql.name() == "mysql";
-  if (!is_mysql && sql.name() != "postgres")
-    return transact(database, work);
-  bool needs_restoring = false;
-  auto done = transact_pipelined(database, [&] {
-    const auto shortened = is_mysql ? shorten_mysql_waits(database, wait)
-                                    : shorten_postgres_waits(database, wait);
-    needs_restoring = is_mysql && shortened;
-    return shortened.and_then(work);
-  });
-  if (needs_restoring && !database.execute(restore_mysql_waits, {}))
-    database.interrupt(); // other borrowers must not inherit the short waits
-  return done;
+                         duration wait) {
+  const lock_wait_limit limit{database, wait};
+  return transact_pipelined(database, work);
 }
 
-expected<bool> in_savepoint(connection& database,
-                            const std::function<expected<void>()>& work) {
+expected<std::optional<failure>>
+in_savepoint(connection& database,
+             const std::function<expected<void>()>& work) {
   const auto done = database.execute("SAVEPOINT inbox_part", {})
                       .and_then([&work](const execution&) { return work(); });
   if (!done
@@ -64,7 +24,18 @@ expected<bool> in_savepoint(connection& database,
           || !database.execute("ROLLBACK TO SAVEPOINT inbox_part", {})))
     return tl::make_unexpected(done.error());
   return database.execute("RELEASE SAVEPOINT inbox_part", {})
-    .map([&done](const execution&) { return done.has_value(); });
+    .map([&done](const execution&) {
+      return done ? std::nullopt : std::optional{done.error()};
+    });
+}
+
+expected<std::optional<failure>>
+write_optional(connection& database,
+               const std::function<expected<void>()>& work) {
+  auto undone = in_savepoint(database, work);
+  if (undone && *undone && (*undone)->is_retryable())
+    return tl::make_unexpected(std::move(**undone));
+  return undone;
 }
 
 sql::fragment for_update(const dialect& sql, bool skips_locked) {
@@ -89,8 +60,9 @@ expected<bool> lock_briefly(const executor& tables,
       "SELECT /*+ MAX_EXECUTION_TIME(25) */ 1 FROM {jobs} WHERE {id} = ??",
       {ids[calls++ % ids.size()], for_update(tables.sql, false)});
   };
+  const auto is_won = [](const std::optional<failure>& why) { return !why; };
   if (tables.sql.name() != "postgres")
-    return in_savepoint(tables.database, lock);
+    return in_savepoint(tables.database, lock).map(is_won);
   return tables.rows("SELECT current_setting('lock_timeout')")
     .and_then([&](const std::vector<row>& before) {
       const auto wait_for = [&tables](const std::string& time) {
@@ -101,19 +73,19 @@ expected<bool> lock_briefly(const executor& tables,
         return wait_for("25").and_then(lock).and_then(
           [&] { return wait_for(text_at(before.front(), 0)); });
       });
-    });
+    })
+    .map(is_won);
 }
 
 bool is_table_locked(const executor& tables) {
   const bool is_mysql = tables.sql.name() == "mysql";
   if (!is_mysql && tables.sql.name() != "postgres")
     return true;
-  const auto locked = transact_without_waiting(
-    tables.database, tables.sql, [&] {
-      return tables.execute(is_mysql
-                              ? "SELECT 1 FROM {jobs} WHERE 1 = 0 FOR UPDATE"
-                              : "LOCK TABLE {jobs} IN ROW EXCLUSIVE MODE");
-    });
+  const auto locked = transact_without_waiting(tables.database, [&] {
+    return tables.execute(is_mysql
+                            ? "SELECT 1 FROM {jobs} WHERE 1 = 0 FOR UPDATE"
+                            : "LOCK TABLE {jobs} IN ROW EXCLUSIVE MODE");
+  });
   return !locked && locked.error().code() == errc::busy;
 }
 

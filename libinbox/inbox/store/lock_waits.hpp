@@ -4,20 +4,51 @@
 
 namespace inbox::store {
 
+/// How long a statement that serves several jobs waits for a lock. Most locks
+/// of the library's own transactions end sooner.
+inline constexpr duration brief_lock_wait = 25ms;
+
+/// Applies `connection::limit_lock_waits` while it exists.
+class lock_wait_limit {
+public:
+  lock_wait_limit(connection& database, std::optional<duration> limit)
+    : database_{database} {
+    database_.limit_lock_waits(limit);
+  }
+  /// The limit that the trip asks for.
+  lock_wait_limit(connection& database, const trip& request)
+    : lock_wait_limit{database, request.locks == lock_rule::wait
+                                  ? std::nullopt
+                                  : std::optional{request.lock_wait.value_or(
+                                    brief_lock_wait)}} {}
+  ~lock_wait_limit() { database_.limit_lock_waits(std::nullopt); }
+  lock_wait_limit(const lock_wait_limit&) = delete;
+  lock_wait_limit& operator=(const lock_wait_limit&) = delete;
+
+private:
+  connection& database_;
+};
+
 /// Runs `work` in a transaction that fails with `errc::busy` as soon as it
-/// meets a lock: after 5 ms on Postgres, at once on MariaDB, and after a second
-/// on MySQL. SQLite has one lock for all writes, and waits for it as usual.
+/// meets a lock: after 5 ms on Postgres, and at once on MariaDB. On MySQL, an
+/// INSERT or UPDATE waits for a second.
 /// @param wait a longer time to wait for each lock, up to the connection's
 /// limit.
 expected<void>
-transact_without_waiting(connection& database, const dialect& sql,
+transact_without_waiting(connection& database,
                          const std::function<expected<void>()>& work,
-                         std::chrono::seconds wait = {});
+                         duration wait = {});
 
 /// Undoes the statements of `work` if it fails, as when it meets a lock.
-/// @returns whether they were kept; an error if the transaction cannot go on.
-expected<bool> in_savepoint(connection& database,
-                            const std::function<expected<void>()>& work);
+/// @returns that failure, if any; an error if the transaction cannot go on.
+expected<std::optional<failure>>
+in_savepoint(connection& database, const std::function<expected<void>()>& work);
+
+/// Runs writes that a job can do without. A refusal undoes them and is
+/// returned. An error that may pass, such as a lock, fails the transaction.
+[[nodiscard]] expected<std::optional<failure>>
+write_optional(connection& database,
+               const std::function<expected<void>()>& work);
 
 /// Ends a SELECT that locks jobs. It writes no new version of their rows.
 sql::fragment for_update(const dialect& sql, bool skips_locked);

@@ -6,8 +6,8 @@
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/store/children.hpp"
+#include "inbox/store/lock_waits.hpp"
 #include "inbox/store/replies.hpp"
-#include "inbox/store/savepoint.hpp"
 #include "inbox/store/steps.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -127,9 +127,8 @@ expected<void> fail_requests(write_batch& batch, const row& job,
                               .request_key = text_at(request, 0)},
                        .json = tl::make_unexpected(unanswered_request(
                          end, text_at(request, 1).empty()))});
-  return try_in_savepoint(
-           batch.database,
-           [&] { return store_failures(batch, run_id, replies); })
+  return write_optional(batch.database,
+                        [&] { return store_failures(batch, run_id, replies); })
     .map([](const auto&) {});
 }
 

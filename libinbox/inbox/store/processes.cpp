@@ -97,17 +97,21 @@ queue_capacity capacity_of(const subscription& queue, const pool& connections) {
 
 expected<void> write_heartbeat(const executor& tables,
                                const process_status& process) {
-  const auto status = status_json(process);
+  return write_process_row(tables, process.id, status_json(process));
+}
+
+expected<void> write_process_row(const executor& tables, const std::string& id,
+                                 const std::string& status) {
   return tables.database.clock().and_then([&](time_point now) {
     const auto is_known = tables.any(
       "UPDATE {inbox_processes} SET seen_at = ?, status = ? WHERE id = ?",
-      {to_microseconds(now), status, process.id});
+      {to_microseconds(now), status, id});
     if (is_known != false)
       return is_known.map([](bool) {});
     return tables
       .execute(
         "INSERT INTO {inbox_processes} (id, seen_at, status) VALUES (?, ?, ?)",
-        {process.id, to_microseconds(now), status})
+        {id, to_microseconds(now), status})
       .and_then([&] {
         return tables.execute("DELETE FROM {inbox_processes} WHERE seen_at < ?",
                               {to_microseconds(now - heartbeat_lifetime)});

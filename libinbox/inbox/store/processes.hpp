@@ -25,6 +25,10 @@ queue_capacity capacity_of(const subscription& queue, const pool& connections);
 /// those of processes that are gone.
 expected<void> write_heartbeat(const executor& tables,
                                const process_status& process);
+/// Stores a row like a heartbeat. `read_processes` ignores other statuses.
+[[nodiscard]] expected<void> write_process_row(const executor& tables,
+                                               const std::string& id,
+                                               const std::string& status);
 expected<void> delete_heartbeat(const executor& tables, const std::string& id);
 
 /// The living processes, the oldest first.

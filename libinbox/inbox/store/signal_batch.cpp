@@ -76,7 +76,7 @@ private:
     return in_savepoint(
              tables_.database,
              [&] { return read_replies(tables_, requests, 0).map(remove); })
-      .map([](bool) {});
+      .map([](const auto&) {});
   }
 
   expected<void> add(batched_signal& next) {

@@ -259,9 +259,7 @@ expected<signal_result> commit_signal(connection& database, const dialect& sql,
   const auto done = store::repeat_after_conflict([&] {
     if (timeout > 24h)
       return store::transact_pipelined(database, send);
-    return store::transact_without_waiting(
-      database, sql, send,
-      std::max(std::chrono::ceil<std::chrono::seconds>(timeout), 1s));
+    return store::transact_without_waiting(database, send, timeout);
   });
   if (done && sent.wakes && wake)
     wake();

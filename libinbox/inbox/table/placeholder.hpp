@@ -29,6 +29,7 @@ struct placeholder {
     mark,        ///< A part of a standard table's marks; `column` says which.
     due_horizon, ///< Jobs with a later due time need not be read.
     turn,        ///< A part of a key's turn; `column` says which.
+    skipped,     ///< The ids that a claim leaves out, as one text.
 
     low_mark = low_water_mark, ///< @deprecated Use `low_water_mark`.
   };
@@ -62,6 +63,7 @@ constexpr std::string_view to_string(placeholder::meaning what) noexcept {
     case placeholder::meaning::mark: return "marks";
     case placeholder::meaning::due_horizon: return "due horizon";
     case placeholder::meaning::turn: return "turn";
+    case placeholder::meaning::skipped: return "skipped jobs";
   }
   return "unknown";
 }

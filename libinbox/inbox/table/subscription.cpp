@@ -422,6 +422,16 @@ std::optional<std::string> subscription::dead_letter_group() const {
   return settings.dead_letter;
 }
 
+time_point lease_end(time_point now, const subscription& queue) noexcept {
+  // No job is claimed twice within this time, so a finer token is not needed.
+  constexpr duration resolution = 16us;
+  const auto step = queue.lease_step;
+  const auto exact = after_delay(now, queue.settings.lease);
+  const auto fraction = exact - std::chrono::floor<std::chrono::seconds>(exact);
+  return lease_end(now, queue.settings.lease)
+         + (fraction / std::max(step, resolution) * step);
+}
+
 expected<void> check(const subscription& s) {
   for (const auto holds : rules)
     if (auto checked = holds(s); !checked)

@@ -132,6 +132,8 @@ struct subscription {
   /// Callers wait for its jobs, so it polls sooner for a while after it found
   /// one.
   bool has_waiting_callers = false;
+  /// The smallest step of time that the lease column keeps. `examine` finds it.
+  duration lease_step = std::chrono::seconds{1};
 
   /// Whether a row keeps its session from the claim to the commit.
   bool keeps_session() const noexcept {
@@ -165,6 +167,11 @@ struct subscription {
   /// The dead letter's group, in a table with a group column.
   std::optional<std::string> dead_letter_group() const;
 };
+
+/// The end of a lease that begins now, which is also its token. It is the next
+/// whole second, plus a fraction that differs between claims if the column
+/// keeps fractions.
+time_point lease_end(time_point now, const subscription& queue) noexcept;
 
 /// Checks C-105, C-017 and the settings' ranges.
 /// @returns `errc::declaration` for half a retry declaration, a cap without an

@@ -308,6 +308,12 @@ table table::with_deferred_payloads() const {
   return made;
 }
 
+table table::with_skip_condition(std::string_view condition) const {
+  auto made = *this;
+  made.skip_condition_ = condition;
+  return made;
+}
+
 bool table::defers_payloads() const noexcept {
   // SQLite may store a time in another spelling than the one that is bound.
   return defers_payloads_ && has(column_role::payload)

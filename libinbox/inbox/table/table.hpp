@@ -150,6 +150,12 @@ public:
   /// custom claim or fetch.
   bool defers_payloads() const noexcept;
 
+  /// The same table, whose claims leave out the jobs that an order names.
+  /// @param condition see `dialect::skip_condition`.
+  table with_skip_condition(std::string_view condition) const;
+  /// Empty unless claims leave out jobs.
+  const std::string& skip_condition() const noexcept { return skip_condition_; }
+
   friend bool operator==(const table&, const table&) = default;
 
 private:
@@ -175,6 +181,7 @@ private:
   std::int64_t attempts_from_ = 1;
   table_layout layout_ = table_layout::described;
   bool defers_payloads_ = false;
+  std::string skip_condition_;
 };
 
 } // namespace inbox

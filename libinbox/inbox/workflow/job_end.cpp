@@ -5,8 +5,8 @@
 #include <nlohmann/json.hpp>
 
 #include "inbox/store/jobs.hpp"
+#include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mailbox_end.hpp"
-#include "inbox/store/savepoint.hpp"
 #include "inbox/store/steps.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -29,8 +29,8 @@ public:
                        std::span<const pending_write> writes) const override {
     if (!batch.is_last_try)
       return set(batch, writes);
-    return store::try_in_savepoint(batch.database,
-                                   [&] { return set(batch, writes); })
+    return store::write_optional(batch.database,
+                                 [&] { return set(batch, writes); })
       .and_then([&](const std::optional<failure>& refusal) {
         return refusal ? on_refused(batch, writes, *refusal) : expected<void>{};
       });
@@ -107,7 +107,7 @@ public:
     const auto count = [&] { return store::count_children(batch, ends); };
     if (!batch.is_last_try || ends.empty())
       return count();
-    return store::try_in_savepoint(batch.database, count)
+    return store::write_optional(batch.database, count)
       .and_then([&](const std::optional<failure>& refusal) -> expected<void> {
         if (!refusal)
           return {};

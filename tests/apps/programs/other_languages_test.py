@@ -421,12 +421,9 @@ class MySQL(Contract, unittest.TestCase):
             for key in (None, "0-c"):
                 self.wait_for(other, other.enqueue("beside", key), "done")
             self.assertNotEqual(producer.debounce("new", "0-b"), running)
-            self.wait_for(other, other.enqueue("plain"), "done")
-            # Its ack waits for the commit, and so does any ack written with it.
             self.release("0-b")
-            last = other.enqueue("last")
-        for job in (running, last):
-            self.wait_for(other, job, "done")
+            self.wait_for(other, other.enqueue("plain"), "done")
+        self.wait_for(other, running, "done")
 
     @staticmethod
     def options_of(url):

@@ -4,7 +4,7 @@
 #include <map>
 #include <random>
 
-#include "inbox/actors/service/write_backlog.hpp"
+#include "inbox/actors/writer/write_backlog.hpp"
 #include "inbox/table/standard_table.hpp"
 
 using namespace inbox;
@@ -17,7 +17,7 @@ namespace {
 /// A database in which the key "locked" is locked and "bad" payloads fail.
 struct model {
   void add(new_row row) {
-    backlog.add({.queue = queue, .rows = {std::move(row)}});
+    backlog.add({.queue = queue, .rows = {std::move(row)}}, now);
   }
 
   [[nodiscard]] std::optional<write_failure>
@@ -59,7 +59,7 @@ struct model {
 
   std::shared_ptr<const subscription> queue = std::make_shared<subscription>(
     *standard_queue("q", {}));
-  write_backlog backlog{30s};
+  write_backlog backlog{30s, 30s};
   std::vector<write_backlog::batch> running;
   std::size_t most_running = 0;
   actors::write_requests written;
@@ -136,7 +136,8 @@ CAF_TEST(skipped messages keep their order and delay no other actor) {
          actors::signal_write{.signal = {.job = {},
                                          .name = "t",
                                          .key = i == 100 ? "free" : "locked",
-                                         .is_message = true}})});
+                                         .is_message = true}})},
+      m.now);
   for (int i = 0; i < 500; ++i) {
     m.now += 1ms;
     auto batch = m.backlog.next(m.now);

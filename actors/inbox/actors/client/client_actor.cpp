@@ -82,11 +82,12 @@ void client_actor::reply(request pending, expected<caf::message> response) {
 }
 
 void client_actor::write(shared_queue queue, std::vector<new_row> rows,
-                         batch_writer::ids_callback done) {
+                         batch_writer::ids_callback done,
+                         std::optional<duration> timeout) {
   if (!client_)
     return done(tl::make_unexpected(client_.error()));
   (*client_)->writer().add(std::move(queue), std::move(rows),
-                           posting(std::move(done)));
+                           posting(std::move(done)), timeout);
 }
 
 void client_actor::wait(request pending, shared_queue queue,
@@ -100,12 +101,12 @@ void client_actor::wait(request pending, shared_queue queue,
 }
 
 void client_actor::send(request pending, shared_queue queue, job_signal message,
-                        batch_writer::signal_callback done) {
+                        batch_writer::signal_callback done, duration timeout) {
   if (!client_)
     return done(tl::make_unexpected(client_.error()));
   pending->is_message = true;
   (*client_)->writer().signal(std::move(queue), std::move(message),
-                              posting(std::move(done)));
+                              posting(std::move(done)), timeout);
 }
 
 void client_actor::wait(shared_queue queue, reply_wait wanted) {

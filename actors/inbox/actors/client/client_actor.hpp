@@ -3,7 +3,7 @@
 #include <list>
 
 #include "inbox/actors/client/database_client.hpp"
-#include "inbox/actors/client/posted_calls.hpp"
+#include "inbox/actors/writer/posted_calls.hpp"
 
 namespace inbox::actors {
 
@@ -37,12 +37,13 @@ public:
   /// Replies, which invalidates `pending`.
   void reply(request pending, expected<caf::message> response);
 
+  /// @param timeout see `batch_writer::add`.
   void write(shared_queue queue, std::vector<new_row> rows,
-             batch_writer::ids_callback done);
+             batch_writer::ids_callback done, std::optional<duration> timeout);
   void wait(request pending, shared_queue queue, result_wait wanted);
 
   void send(request pending, shared_queue queue, job_signal message,
-            batch_writer::signal_callback done);
+            batch_writer::signal_callback done, duration timeout);
   /// @pre a `send` has succeeded.
   void wait(shared_queue queue, reply_wait wanted);
   /// Unlike a delayed message, it does not keep the actor alive.

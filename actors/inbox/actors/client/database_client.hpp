@@ -1,7 +1,7 @@
 #pragma once
 
 #include "inbox/actors/client/result_watcher.hpp"
-#include "inbox/actors/service/batch_writer.hpp"
+#include "inbox/actors/writer/batch_writer.hpp"
 
 namespace inbox::actors {
 

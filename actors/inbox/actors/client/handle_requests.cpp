@@ -37,6 +37,7 @@ private:
   struct caller {
     actors::client_actor::request pending;
     reply_decoder decode = nullptr;
+    instant since = instant::clock::now();
   };
   struct local_reply {
     store::stored_reply stored;
@@ -49,7 +50,8 @@ private:
       listen();
     const auto id = open_.add(store::make_request(request), sender);
     actor_.send(sender.pending, queue_, std::move(request),
-                std::bind_front(&handle_core::on_sent, this, id));
+                std::bind_front(&handle_core::on_sent, this, id),
+                settings_.timeout);
   }
 
   void on_sent(number id, const expected<signal_result>& sent) {
@@ -62,7 +64,8 @@ private:
         || !actors::local_server::exists(queue_->name))
       return poll(id);
     open_.poll_at(
-      id, instant::clock::now() + std::min(settings_.poll_after, max_delay));
+      id, instant::clock::now()
+            + std::min({settings_.poll_after, time_left(id), max_delay}));
     if (!has_timer_)
       start_due_polls();
   }
@@ -79,6 +82,13 @@ private:
       actor_.call_at(next->second, [this] { start_due_polls(); });
   }
 
+  /// Never zero, for which the watcher would return an unfinished request.
+  [[nodiscard]] duration time_left(number id) const {
+    const auto passed = std::chrono::floor<duration>(
+      instant::clock::now() - open_.caller_of(id).since);
+    return std::max<duration>(settings_.timeout - passed, 1us);
+  }
+
   void poll(number id) {
     const auto done = [this, id](const expected<store::request_status>& last) {
       if (const auto* address = open_.address_of(id)) {
@@ -86,9 +96,9 @@ private:
         finish(id, store::final_reply(last, *address, settings_.timeout));
       }
     };
-    actor_.wait(queue_, {.id = *open_.address_of(id),
-                         .timeout = std::max<duration>(settings_.timeout, 1us),
-                         .done = done});
+    actor_.wait(
+      queue_,
+      {.id = *open_.address_of(id), .timeout = time_left(id), .done = done});
   }
 
   /// The listener runs on a service's thread, and passes on one call a commit.

@@ -44,6 +44,11 @@ public:
     return found == entries_.end() ? nullptr : &found->second.indexed->first;
   }
 
+  /// @pre the request has not ended.
+  const Caller& caller_of(number request) const {
+    return entries_.at(request).caller;
+  }
+
   void poll_at(number request, instant due) { unpolled_[request] = due; }
   /// @returns whether the request was waiting for its first poll.
   bool take_unpolled(number request) { return unpolled_.erase(request) > 0; }

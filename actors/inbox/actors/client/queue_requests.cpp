@@ -51,25 +51,38 @@ public:
   }
 
   caf::response_promise get(std::int64_t id, caf::timespan timeout) override {
-    return accept_wait([&](request pending) { wait(pending, id, timeout); });
+    return accept_wait(
+      [&](request pending) { wait(pending, id, limited(timeout)); });
   }
 
   caf::response_promise put_and_get(job_rows rows,
                                     caf::timespan timeout) override {
     return accept_wait([&](request pending) {
-      write(std::move(rows), [this, pending, timeout](const auto& ids) {
+      const auto on_written = [this, pending, limit = limited(timeout),
+                               since = instant::clock::now()](const auto& ids) {
         if (!ids)
           return end_wait(pending, tl::make_unexpected(ids.error()));
-        wait(pending, to_enqueued(ids->front()).id, timeout);
-      });
+        // What a write usually takes is left out, so that the error names the
+        // caller's timeout.
+        const auto passed = std::chrono::floor<std::chrono::seconds>(
+          instant::clock::now() - since);
+        wait(pending, to_enqueued(ids->front()).id, limit - passed);
+      };
+      write(std::move(rows), on_written, limited(timeout));
     });
   }
 
 private:
-  void write(job_rows rows, actors::batch_writer::ids_callback done) {
+  [[nodiscard]] duration limited(caf::timespan timeout) const {
+    return std::min(std::chrono::duration_cast<duration>(timeout),
+                    settings_.max_timeout);
+  }
+
+  void write(job_rows rows, actors::batch_writer::ids_callback done,
+             std::optional<duration> timeout = {}) {
     if (!rows)
       return done(tl::make_unexpected(std::move(rows).error()));
-    actor_.write(queue_, std::move(*rows), std::move(done));
+    actor_.write(queue_, std::move(*rows), std::move(done), timeout);
   }
 
   caf::response_promise accept_wait(const std::function<void(request)>& start) {
@@ -83,13 +96,11 @@ private:
     });
   }
 
-  void wait(request pending, std::int64_t id, caf::timespan timeout) {
+  void wait(request pending, std::int64_t id, duration limit) {
     const auto done = [this, pending, id](const expected<job_result>& job) {
       end_wait(pending, job ? decode_(*job)
                             : tl::make_unexpected(wait_error(id, job.error())));
     };
-    const auto limit = std::min(std::chrono::duration_cast<duration>(timeout),
-                                settings_.max_timeout);
     // With a timeout of zero, the watcher would return an unfinished job.
     actor_.wait(
       pending, queue_,

@@ -1,29 +1,79 @@
 #include "inbox/actors/client/result_watcher.hpp"
 
 #include <list>
+#include <variant>
 
-#include <caf/event_based_actor.hpp>
-
-#include "inbox/actors/client/posted_calls.hpp"
 #include "inbox/actors/ended_jobs.hpp"
 #include "inbox/actors/sessions/connection_pool.hpp"
 
 namespace inbox::actors {
 
 using inbox::detail::result_lookup;
+using reply_waits = polled_waits<for_replies>;
+
+struct add_wait {
+  using local = void;
+  std::shared_ptr<const subscription> queue;
+  std::variant<result_wait, reply_wait> wait;
+};
+
+/// What a read has found for some waits. Only the actor touches those.
+template <class Waits>
+struct read_for {
+  std::shared_ptr<Waits> waits;
+  expected<typename Waits::results> found;
+};
+
+struct waits_read {
+  using local = void;
+  std::variant<read_for<result_waits>, read_for<reply_waits>> read;
+};
+
+/// A service of this process has ended a job.
+struct job_ended {
+  using local = void;
+  std::shared_ptr<result_waits> waits;
+  value id;
+};
+
+struct call_later {
+  using local = void;
+  instant due;
+  std::function<void()> call;
+};
+
+struct forget_waits {
+  using local = void;
+  const void* owner = nullptr;
+};
+
+using watcher_actor
+  = interface<caf::result<void>(add_wait), caf::result<void>(waits_read),
+              caf::result<void>(job_ended), caf::result<void>(call_later),
+              caf::result<void>(forget_waits), caf::result<void>(tick)>;
+
+/// What other threads use. It may outlive the actor and its system.
+struct watcher_link {
+  guarded_handle<watcher_actor> actor;
+  connection_pool connections;
+};
+
+struct result_watcher::parts : watcher_link {};
+
+namespace {
 
 /// A queue that has waits.
 struct watched_queue {
   std::shared_ptr<const subscription> queue;
   std::shared_ptr<result_lookup> lookup; ///< used on the connection's thread
   std::shared_ptr<result_waits> results;
-  std::shared_ptr<polled_waits<for_replies>> replies;
+  std::shared_ptr<reply_waits> replies;
   std::unique_ptr<ended_jobs> listener;
 
-  bool is_idle() const { return results->is_idle() && replies->is_idle(); }
+  [[nodiscard]] bool is_idle() const {
+    return results->is_idle() && replies->is_idle();
+  }
 };
-
-namespace {
 
 bool has_same_results(const subscription& a, const subscription& b) {
   return &a == &b
@@ -33,27 +83,68 @@ bool has_same_results(const subscription& a, const subscription& b) {
              && a.description == b.description);
 }
 
-} // namespace
-
-/// All functions run on the actor's thread.
-class result_watcher::state {
+class watcher_state {
 public:
-  state(shared_database database, duration pause_per_wait)
-    : database_{std::move(database)}, pause_per_wait_{pause_per_wait} {}
+  using interface_type = watcher_actor;
+  static inline const char* name = "inbox.result_watcher";
+
+  explicit watcher_state(watcher_actor::pointer self) : self_{self} {}
+
+  watcher_actor::behavior_type start(std::shared_ptr<watcher_link> link,
+                                     shared_database database,
+                                     duration pause_per_wait) {
+    link_ = std::move(link);
+    database_ = std::move(database);
+    pause_per_wait_ = pause_per_wait;
+    return {
+      [this](add_wait& order) { on_wait(order); },
+      [this](const waits_read& ended) {
+        std::visit(
+          [](const auto& read) {
+            read.waits->end_read(read.found, instant::clock::now());
+          },
+          ended.read);
+        advance_soon();
+      },
+      [this](const job_ended& ended) {
+        ended.waits->wake(ended.id);
+        advance_soon();
+      },
+      [this](call_later& order) {
+        later_calls_.emplace(order.due, std::move(order.call));
+        advance_soon();
+      },
+      [this](forget_waits order) { forget(order.owner); },
+      [this](tick due) { on_tick(due.timer); },
+    };
+  }
+
+private:
+  static constexpr std::uint64_t mailbox_read = 0;
+
+  void on_wait(add_wait& order) {
+    auto& watched = watch(order.queue);
+    const auto now = instant::clock::now();
+    if (auto* result = std::get_if<result_wait>(&order.wait))
+      watched.results->add(std::move(*result), now);
+    else
+      watched.replies->add(std::get<reply_wait>(std::move(order.wait)), now);
+    advance_soon();
+  }
 
   watched_queue& watch(const std::shared_ptr<const subscription>& queue) {
     for (auto& watched : queues_)
       if (has_same_results(*watched.queue, *queue))
         return watched;
     const auto waits = std::make_shared<result_waits>(pause_per_wait_);
-    const auto on_end = [actor = calls, waits](const value& id) {
-      actor->post([waits, id] { waits->wake(id); });
+    const auto on_end = [link = link_, waits](const value& id) {
+      link->actor.send(job_ended{.waits = waits, .id = id});
     };
     queues_.push_back(
       {.queue = queue,
        .lookup = std::make_shared<result_lookup>(database_, queue),
        .results = waits,
-       .replies = std::make_shared<polled_waits<for_replies>>(pause_per_wait_),
+       .replies = std::make_shared<reply_waits>(pause_per_wait_),
        .listener = std::make_unique<ended_jobs>(queue->name, on_end)});
     return queues_.back();
   }
@@ -63,38 +154,41 @@ public:
       watched.results->forget(owner);
       watched.replies->forget(owner);
     }
+    advance_soon();
   }
 
-  void on_tick(caf::event_based_actor* self, tick event) {
-    if (event.timer == timer_)
+  /// Waits that are in the mailbox already share one read.
+  void advance_soon() {
+    if (!std::exchange(is_reading_, true))
+      tell(self_, watcher_actor{self_}, tick{mailbox_read});
+  }
+
+  void on_tick(std::uint64_t timer) {
+    if (timer == mailbox_read)
+      is_reading_ = false;
+    else if (timer == last_timer_)
       timer_due_ = instant::max();
-    calls->run();
     const auto now = instant::clock::now();
     // Timers cannot be cancelled, and distant ones would accumulate.
     auto next = std::min(now + 1s, run_due_calls(now));
     for (const auto& watched : queues_)
       next = std::min(next, poll(watched, now));
     queues_.remove_if(std::mem_fn(&watched_queue::is_idle));
-    if ((queues_.empty() && later_calls.empty()) || next >= timer_due_)
+    if ((queues_.empty() && later_calls_.empty()) || next >= timer_due_)
       return;
     timer_due_ = next;
-    tell_after(self, caf::actor{self}, next - now, tick{.timer = ++timer_});
+    tell_after(self_, watcher_actor{self_}, next - now, tick{++last_timer_});
   }
 
-  const std::shared_ptr<posted_calls> calls = std::make_shared<posted_calls>();
-  std::multimap<instant, std::function<void()>> later_calls;
-  connection_pool connections;
-
-private:
   // These functions return when they next have work.
 
   instant run_due_calls(instant now) {
-    while (!later_calls.empty() && later_calls.begin()->first <= now)
-      later_calls.extract(later_calls.begin()).mapped()();
-    return later_calls.empty() ? instant::max() : later_calls.begin()->first;
+    while (!later_calls_.empty() && later_calls_.begin()->first <= now)
+      later_calls_.extract(later_calls_.begin()).mapped()();
+    return later_calls_.empty() ? instant::max() : later_calls_.begin()->first;
   }
 
-  instant poll(const watched_queue& watched, instant now) const {
+  instant poll(const watched_queue& watched, instant now) {
     const auto read_results = std::bind_front(&result_lookup::read,
                                               watched.lookup);
     const auto read_replies = [source = database_, queue = watched.queue](
@@ -108,78 +202,76 @@ private:
 
   template <class Waits, class Read>
   instant poll(const std::shared_ptr<Waits>& waits, const Read& read,
-               instant now) const {
+               instant now) {
     waits->expire(now);
     auto ids = waits->begin_read(now);
     if (ids.empty())
       return waits->next_due();
-    auto job = [actor = calls, read, waits, ids = std::move(ids)](
+    auto job = [link = link_, read, waits, ids = std::move(ids)](
                  connection* database, const failure* why) {
       auto found = database ? read(*database, ids) : tl::make_unexpected(*why);
-      actor->post([waits, found = std::move(found).map_error(
-                            inbox::detail::as_read_error)] {
-        waits->end_read(found, instant::clock::now());
-      });
+      link->actor.send(waits_read{read_for<Waits>{
+        .waits = waits,
+        .found = std::move(found).map_error(inbox::detail::as_read_error)}});
     };
-    connections.submit({.job = std::move(job)});
+    link_->connections.submit({.job = std::move(job)});
     return waits->next_due();
   }
 
+  watcher_actor::pointer self_;
+  std::shared_ptr<watcher_link> link_;
   shared_database database_;
-  duration pause_per_wait_;
+  duration pause_per_wait_{};
   std::list<watched_queue> queues_;
-  std::uint64_t timer_ = 0; ///< the number of the latest timer
+  std::multimap<instant, std::function<void()>> later_calls_;
+  bool is_reading_ = false; ///< a `mailbox_read` tick is under way
+  std::uint64_t last_timer_ = mailbox_read;
   instant timer_due_ = instant::max();
 };
+
+} // namespace
 
 result_watcher::result_watcher(caf::actor_system& system,
                                shared_database database,
                                const failure_sink& on_death,
                                duration pause_per_wait)
-  : state_{std::make_shared<state>(database, pause_per_wait)} {
-  state_->connections.open(system, {.database = std::move(database),
+  : parts_{std::make_shared<parts>()} {
+  parts_->connections.open(system, {.database = database,
                                     .book = {.size = 1, .backoff_cap = 500ms},
                                     .clock = host_now,
                                     .log = {},
                                     .on_death = on_death});
-  actor_ = system.spawn([shared = state_](caf::event_based_actor* self) {
-    return caf::behavior{[=](tick event) { shared->on_tick(self, event); }};
-  });
-  monitor_actor(actor_, "result watcher", on_death);
-  state_->calls->send_to(actor_);
+  auto actor = spawn_state<watcher_state>(system,
+                                          std::shared_ptr<watcher_link>{parts_},
+                                          std::move(database), pause_per_wait);
+  monitor_actor(actor, "result watcher", on_death);
+  parts_->actor.reset(std::move(actor));
 }
 
 result_watcher::~result_watcher() {
-  state_->calls->close();
-  stop_actor(actor_);
-  state_->connections.close();
+  stop_actor(parts_->actor.get());
+  parts_->actor.reset();
+  parts_->connections.close();
 }
 
 void result_watcher::add(std::shared_ptr<const subscription> queue,
                          result_wait wait) const {
-  state_->calls->post([target = state_.get(), queue = std::move(queue),
-                       wait = std::move(wait)]() mutable {
-    target->watch(queue).results->add(std::move(wait), instant::clock::now());
-  });
+  parts_->actor.send(
+    add_wait{.queue = std::move(queue), .wait = std::move(wait)});
 }
 
 void result_watcher::add(std::shared_ptr<const subscription> queue,
                          reply_wait wait) const {
-  state_->calls->post([target = state_.get(), queue = std::move(queue),
-                       wait = std::move(wait)]() mutable {
-    target->watch(queue).replies->add(std::move(wait), instant::clock::now());
-  });
+  parts_->actor.send(
+    add_wait{.queue = std::move(queue), .wait = std::move(wait)});
 }
 
 void result_watcher::call_at(instant due, std::function<void()> call) const {
-  state_->calls->post([target = state_.get(), due, call = std::move(call)] {
-    target->later_calls.emplace(due, call);
-  });
+  parts_->actor.send(call_later{.due = due, .call = std::move(call)});
 }
 
 void result_watcher::forget(const void* owner) const {
-  state_->calls->post(
-    [target = state_.get(), owner] { target->forget(owner); });
+  parts_->actor.send(forget_waits{owner});
 }
 
 } // namespace inbox::actors

@@ -28,9 +28,8 @@ public:
   void forget(const void* owner) const;
 
 private:
-  class state;
-  std::shared_ptr<state> state_;
-  caf::actor actor_;
+  struct parts;
+  std::shared_ptr<parts> parts_;
 };
 
 } // namespace inbox::actors

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "inbox/actors/service/job_writer.hpp"
+#include "inbox/actors/writer/job_writer.hpp"
 #include "inbox/store/ingested_ids.hpp"
 
 namespace inbox::actors {

@@ -75,6 +75,22 @@ public:
     return given;
   }
 
+  /// What to give so that each free worker gets a job, and no job waits.
+  /// @param waiting jobs in hand that have no worker yet.
+  std::uint32_t give_exactly(std::size_t waiting, std::uint32_t free) noexcept {
+    const std::int64_t goal = free == 0 ? 0 : std::max(free, discarded_);
+    const auto missing = goal - static_cast<std::int64_t>(waiting) - out_;
+    if (missing <= 0 || is_recalled_)
+      return 0;
+    out_ += missing;
+    return static_cast<std::uint32_t>(missing);
+  }
+
+  /// Whether the claimer may bring more jobs than that.
+  bool exceeds(std::size_t jobs) const noexcept {
+    return std::cmp_greater(out_, jobs);
+  }
+
   /// Rows beyond the ceiling: the handlers became slow while claims were under
   /// way.
   std::size_t excess(std::size_t in_hand) const noexcept {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "inbox/store/children.hpp"
+
 namespace inbox::actors {
 
 namespace {
@@ -59,6 +61,13 @@ void endings::conclude(const delivery& d, conclusion c) {
 void endings::finish(settlement&& end) {
   ++unsettled_;
   ends_.push_back(std::move(end));
+}
+
+void endings::on_delayed(const settlement& end, const settled& result) {
+  const bool is_rejected = result.why && result.why->is_refusal();
+  if (is_rejected)
+    log_.refused(end, *result.why);
+  rows_.set_aside(end.delivery, is_rejected && end.error != cancelled_reason);
 }
 
 void endings::on_settled(const settlement& end, const settled& went,

@@ -38,6 +38,14 @@ public:
     finish(inbox::cancel(d).end);
   }
 
+  /// The job's outcome could not be written yet.
+  void on_delayed(const settlement& end, const settled& result);
+
+  /// Cancels a job in place of its rejected outcome.
+  void cancel_rejected(const delivery& d) {
+    ends_.push_back(inbox::cancel(d).end);
+  }
+
   /// What is to be written; once.
   std::vector<settlement> take() { return std::exchange(ends_, {}); }
 

@@ -34,6 +34,7 @@ lease_flow::lease_flow(shared_statements of, delivery_log& log,
              std::move(clock)},
     credit_{of_->of().settings.workers * of_->of().settings.batch,
             of_->of().settings.prefetch},
+    restraint_{of_->of().settings},
     log_{log},
     timeouts_{timeouts} {
   if (limits)
@@ -63,12 +64,32 @@ hold lease_flow::on_arrived(const arrived& claim, instant now) {
   credit_.on_arrived(claim.rows.rows->size());
   auto held = take(claim);
   // What went back since the claim began may have to run before its rows.
-  if (locks_.by_partition() && claim.since < released_)
+  if (is_returning_ || (locks_.by_partition() && claim.since < released_))
     release_newest(held.rows.size());
   else if (claim.turns)
     release_newest(claims::count_overtaking(*claim.rows.rows,
                                             of_->description(), *claim.turns));
+  std::size_t urgent_until = 0;
+  for (std::size_t at = 0; at < held.rows.size(); ++at)
+    if (must_start_at_once(*rows_.find(held.rows[at].delivery)))
+      urgent_until = at + 1;
+  if (urgent_until > 0 && !is_returning_) {
+    restraint_.on_urgent_job(rows_.size() - held.rows.size() + urgent_until);
+    release_unsafe();
+  }
   return held;
+}
+
+void lease_flow::release_unsafe() {
+  if (!line_)
+    return;
+  const auto free = line_->idle();
+  const auto unsafe = rows_.count_unsafe(free);
+  release_newest(unsafe);
+  needs_recall_ = needs_recall_ || unsafe > 0
+                  || credit_.exceeds(
+                    free - std::min<std::size_t>(free, rows_.waiting()));
+  is_returning_ = is_returning_ || unsafe > 0;
 }
 
 hold lease_flow::take(const arrived& claim) {
@@ -104,8 +125,10 @@ void lease_flow::collect(instant now) {
     return;
   calls_->take(ended_);
   fit();
-  if (!ended_.empty())
+  if (!ended_.empty()) {
     credit_.on_finished(ended_.size(), now);
+    restraint_.on_calls_ended(ended_.size(), now);
+  }
   for (const auto& end : ended_) {
     line_->on_end(end.delivery);
     --with_workers_;
@@ -118,6 +141,11 @@ void lease_flow::collect(instant now) {
 
 bool lease_flow::start(instant now) {
   bool began = false;
+  is_returning_ = is_returning_ && (rows_.has_leaving() || credit_.is_out());
+  if (is_returning_)
+    return began;
+  if (with_workers_ == 0)
+    restraint_.on_progress(now);
   // A row that is settled unrun leaves its worker free for the next.
   while (start_some(now, began)) {
   }
@@ -130,8 +158,9 @@ bool lease_flow::start(instant now) {
 bool lease_flow::start_some(instant now, bool& began) {
   // A rate limit counts starts, so its jobs do not wait in front of the
   // workers.
-  const auto ahead = of_->of().settings.most_a_minute ? 0
-                                                      : credit_.soon(*line_);
+  const auto ahead = of_->of().settings.most_a_minute || restraint_.applies()
+                       ? 0
+                       : credit_.soon(*line_);
   const auto steps = rows_.next(line_->room(ahead), now, credit_.is_out());
   std::vector<shared_delivery> starting;
   starting.reserve(steps.size());
@@ -174,12 +203,18 @@ std::vector<settlement> lease_flow::take_ends() {
 
 void lease_flow::on_settled(const settled_rows& s, instant now) {
   for (std::size_t i = 0; i < s.ends.size(); ++i) {
+    if (s.are_delayed) {
+      endings_.on_delayed(s.ends[i], s.results[i]);
+      continue;
+    }
+    const bool was_delayed = rows_.is_set_aside(s.ends[i].delivery);
     endings_.on_settled(s.ends[i], s.results[i], now);
     if (s.ends[i].what != event::release)
       continue;
     released_ = now;
-    // The later jobs of a key must not overtake one that its limit sent back.
-    if (std::exchange(has_put_off_, false) && locks_.by_partition())
+    // The later jobs of a key must not overtake one that went back before them.
+    if ((std::exchange(has_put_off_, false) || was_delayed)
+        && locks_.by_partition())
       release_newest(rows_.size());
   }
 }
@@ -200,10 +235,13 @@ void lease_flow::on_cancelled(std::string_view id) {
   take_back();
   if (const auto d = rows_.take_out(id))
     endings_.cancel(*d);
+  else if (const auto rejected = rows_.take_rejected(id))
+    endings_.cancel_rejected(*rejected);
 }
 
 void lease_flow::on_drain() {
   take_back();
+  is_returning_ = false;
   rows_.on_drain();
 }
 
@@ -230,18 +268,39 @@ void lease_flow::release_newest(std::size_t count) {
 }
 
 std::uint32_t lease_flow::take_credit() {
-  if (!rows_.may_claim() || endings_.unsettled() > most_unsettled
+  if (is_returning_ || !rows_.may_claim()
+      || endings_.unsettled() > most_unsettled
       || rows_.behind() >= most_behind * of_->of().settings.prefetch)
     return 0;
+  if (restraint_.applies())
+    return credit_.give_exactly(in_hand() - std::min(in_hand(), with_workers_),
+                                line_->idle());
   // A FIFO group has no next row before its first one is settled.
   const auto soon = of_->description().is_fifo() ? 0 : credit_.soon(*line_);
   return credit_.give(in_hand(), soon);
 }
 
 std::optional<instant> lease_flow::next_due() const {
-  const auto row = rows_.next_due();
-  const auto lock = locks_.next_due();
-  return row && lock ? std::min(*row, *lock) : row ? row : lock;
+  const auto due = std::min(
+    {rows_.next_due().value_or(instant::max()),
+     locks_.next_due().value_or(instant::max()),
+     with_workers_ > 0 ? restraint_.next_check() : instant::max()});
+  return due == instant::max() ? std::nullopt : std::optional{due};
+}
+
+/// Jobs that wait behind stuck handlers go back, for other processes to take.
+void lease_flow::on_time(instant now) {
+  locks_.on_time(now);
+  collect(now);
+  if (with_workers_ == 0 || now < restraint_.next_check())
+    return;
+  if (line_->idle() > 0)
+    return restraint_.on_progress(now);
+  restraint_.on_stall(now);
+  take_back();
+  release_newest(rows_.waiting());
+  needs_recall_ = true;
+  line_->on_stall();
 }
 
 } // namespace inbox::actors

@@ -5,6 +5,7 @@
 #include "inbox/actors/lease/limit_gate.hpp"
 #include "inbox/actors/lease/protocol.hpp"
 #include "inbox/actors/workers/call_timeouts.hpp"
+#include "inbox/decisions/claim_restraint.hpp"
 
 namespace inbox::actors {
 
@@ -55,13 +56,16 @@ public:
   /// Rows that the claimer may take beside those it was told of.
   std::uint32_t take_credit();
   /// Whether the claimer's credit has to be recalled now. It would claim the
-  /// rows again that were released for a suspect's sake.
-  bool take_recall() { return rows_.is_clearing() && credit_.recall(); }
+  /// rows again that were just released.
+  bool take_recall() {
+    return (std::exchange(needs_recall_, false) || rows_.is_clearing())
+           && credit_.recall();
+  }
   void on_repaid() noexcept { credit_.on_repaid(); }
 
   /// When rows may start although nothing is reported.
   std::optional<instant> next_due() const;
-  void on_time(instant now) { locks_.on_time(now); }
+  void on_time(instant now);
 
   std::size_t held() const noexcept { return rows_.size(); }
   std::size_t with_workers() const noexcept { return with_workers_; }
@@ -74,6 +78,7 @@ private:
   bool start_some(instant now, bool& began);
   void put_off(const delivery& job);
   void take_back();
+  void release_unsafe();
 
   shared_statements of_;
   lock_book locks_;
@@ -82,6 +87,10 @@ private:
   delivery_number last_ = 0; ///< numbers the deliveries
   endings endings_;
   claim_credit credit_;
+  claim_restraint restraint_;
+  bool needs_recall_ = false;
+  /// Nothing starts until the jobs that a crash would harm have gone back.
+  bool is_returning_ = false;
   std::optional<limit_gate> gate_; ///< of a queue with limits
   bool has_put_off_ = false;       ///< since the last release was written
   delivery_log& log_;

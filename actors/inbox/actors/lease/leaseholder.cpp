@@ -1,5 +1,6 @@
 #include "inbox/actors/lease/leaseholder.hpp"
 
+#include "inbox/decisions/delayed_outcomes.hpp"
 #include "inbox/decisions/write_book.hpp"
 
 namespace inbox::actors {
@@ -12,15 +13,12 @@ constexpr duration progress_interval = 250ms;
 /// Ticks that are not numbered by `arm`, which counts from 1.
 constexpr std::uint64_t channel_tick = 0;
 constexpr auto progress_tick = ~std::uint64_t{0};
-constexpr auto locked_tick = progress_tick - 1;
 
-/// How long a write waits that has found its row locked.
-constexpr duration locked_interval = 20ms;
-
-/// Extensions and fenced writes borrow a connection each, so that a slow write
-/// delays no extension. These are their tickets.
+/// Extensions, fenced writes and delayed outcomes borrow a connection each, so
+/// that a slow write delays no extension. These are their tickets.
 constexpr std::uint64_t for_extensions = 0;
 constexpr std::uint64_t for_writes = 1;
+constexpr std::uint64_t for_outcomes = 2;
 
 class leaseholder_state {
 public:
@@ -43,6 +41,7 @@ public:
     settler_ = std::move(to);
     work_ = std::move(work);
     book_.emplace(settings_.statements->of().settings.lease);
+    outcomes_.emplace(settings_.statements->of(), *book_);
     channel_ = settings_.statements->of().channel;
     if (channel_)
       channel_->open([self = leaseholder{self_}] {
@@ -51,9 +50,11 @@ public:
     return {
       [this](hold& h) { on_hold(h); },
       [this](finish& f) { on_finish(f); },
+      [this](drain_work order) { on_drain(order); },
+      [this](settled_rows& failed) { on_delayed(failed); },
       [this](const lent& l) { on_lent(l); },
       [this](const not_lent& n) { on_not_lent(n); },
-      [this](const trip_done& t) { on_trip_done(t); },
+      [this](trip_done& t) { on_trip_done(t); },
       [this](tick t) { on_tick(t); },
     };
   }
@@ -63,7 +64,7 @@ private:
     for (auto& r : h.rows)
       if (r.held)
         book_->hold(r.delivery, std::move(r.id), *r.held, h.since);
-    if (writes_.has_waiting())
+    if (writes_.next_due())
       ask_if_due(steady_now(self_));
     arm();
   }
@@ -73,22 +74,48 @@ private:
     ready.reserve(f.ends.size());
     if (channel_)
       channel_->complete(f.ends);
+    const auto now = steady_now(self_);
     for (auto& end : f.ends)
-      if (auto filled = book_->finish(std::move(end)))
+      if (outcomes_->replace(end, now))
+        arm();
+      else if (auto filled = book_->finish(std::move(end)))
         ready.push_back(std::move(*filled));
     pass_on(std::move(ready));
   }
 
   void pass_on(std::vector<settlement> ready) {
     if (!ready.empty())
-      tell(self_, settler_, settle_now{std::move(ready)});
+      tell(self_, settler_,
+           settle_now{std::move(ready), outcome_keeper{leaseholder{self_}}});
+  }
+
+  void on_drain(drain_work order) {
+    outcomes_->give_up(order.at_once);
+    ask_if_due(steady_now(self_));
+  }
+
+  void on_delayed(settled_rows& failed) {
+    const auto now = steady_now(self_);
+    report(outcomes_->add(
+      {.ends = std::move(failed.ends), .results = std::move(failed.results)},
+      now));
+    ask_if_due(now);
+    arm();
+  }
+
+  void report(delayed_outcomes::news news) {
+    for (auto* list : {&news.delayed, &news.ended})
+      if (!list->ends.empty())
+        tell(self_, work_,
+             settled_rows{.ends = std::move(list->ends),
+                          .results = std::move(list->results),
+                          .are_delayed = list == &news.delayed});
   }
 
   /// Takes what handlers have submitted. After a write of progress, further
   /// reports gather in the channel for an interval.
   void on_channel(bool is_interval_over) {
     writes_.add(channel_->take_writes());
-    writes_rest_ = false;
     progress_rests_ = progress_rests_ && !is_interval_over;
     if (!progress_rests_ && channel_->has_progress()) {
       writes_.add(channel_->take_progress());
@@ -100,7 +127,7 @@ private:
   }
 
   void on_tick(tick t) {
-    if (t.timer == channel_tick || t.timer >= locked_tick)
+    if (t.timer == channel_tick || t.timer == progress_tick)
       return on_channel(t.timer == progress_tick);
     if (t.timer != timer_)
       return;
@@ -113,25 +140,36 @@ private:
   }
 
   void ask_if_due(instant now) {
-    if (const auto due = book_->next_due(); due && *due <= now)
-      ask_for(for_extensions);
-    if (writes_.has_waiting() && !writes_rest_)
-      ask_for(for_writes);
+    for (const auto ticket : {for_extensions, for_writes, for_outcomes})
+      if (next_due(ticket).value_or(instant::max()) <= now
+          && !std::exchange(asked_[ticket], true))
+        tell(self_, pool_,
+             borrow{ticket,
+                    ticket == for_outcomes ? loan_purpose::settle
+                                           : loan_purpose::extend,
+                    borrower{self_}});
   }
 
-  void ask_for(std::uint64_t ticket) {
-    if (!std::exchange(asked_[ticket], true))
-      tell(self_, pool_, borrow{ticket, loan_purpose::extend, borrower{self_}});
+  std::optional<instant> next_due(std::uint64_t ticket) const {
+    if (ticket == for_extensions)
+      return book_->next_due();
+    return ticket == for_writes ? writes_.next_due() : outcomes_->next_due();
   }
 
   void on_lent(const lent& l) {
     trip request;
     request.statements = settings_.statements;
+    request.locks = lock_rule::brief;
     const auto now = steady_now(self_);
     if (l.ticket == for_extensions) {
       request.extensions = book_->take_due(now, settings_.chunk);
+      request.lock_wait = duration::zero(); // a blocked job stays held
+    } else if (l.ticket == for_outcomes) {
+      request.settlements = outcomes_->take(now);
+      request.locks = lock_rule::skip;
+      if (!outcomes_->should_wait())
+        request.lock_wait = duration::zero();
     } else {
-      writes_loan_ = l.loan;
       writes_.add(channel_->take_writes());
       for (const auto job :
            writes_.take(*book_, now, settings_.chunk, request.checkpoints))
@@ -143,27 +181,36 @@ private:
       arm();
       return;
     }
+    tickets_[l.loan] = l.ticket;
     tell(self_, l.on, run_trip{l.loan, std::move(request), borrower{self_}});
   }
 
+  /// Outcomes are refused a connection only when the pool closes.
   void on_not_lent(const not_lent& n) {
+    if (n.ticket == for_outcomes)
+      return;
     asked_[n.ticket] = false;
     if (n.ticket == for_writes)
       writes_.fail_waiting(n.why);
     arm();
   }
 
-  void on_trip_done(const trip_done& t) {
-    const bool has_written = writes_loan_ == t.loan;
-    asked_[has_written ? for_writes : for_extensions] = false;
+  void on_trip_done(trip_done& t) {
+    const auto ticket = tickets_[t.loan];
+    tickets_.erase(t.loan);
+    asked_[ticket] = false;
     tell(self_, pool_, end_loan{t.loan, !t.result.session_lost});
     const auto now = steady_now(self_);
-    pass_on(book_->on_extended(
-      has_written ? t.result.checkpoints : t.result.extensions, t.since, now));
-    if (has_written && writes_.on_written(t.result.checkpoints)) {
-      writes_rest_ = true;
-      tell_after(self_, leaseholder{self_}, locked_interval, tick{locked_tick});
-    }
+    if (ticket == for_outcomes)
+      report(outcomes_->on_written(
+        {.ends = std::move(t.ends), .results = std::move(t.result.settlements)},
+        now));
+    else
+      pass_on(book_->on_extended(ticket == for_writes ? t.result.checkpoints
+                                                      : t.result.extensions,
+                                 t.since, now));
+    if (ticket == for_writes)
+      writes_.on_written(t.result.checkpoints, now);
     tell_lost(now);
     ask_if_due(now); // a chunk may have been left out
     arm();
@@ -191,7 +238,10 @@ private:
   /// Keeps one timer armed for the next due instant. While a session is asked
   /// for, expiries are still looked at.
   void arm() {
-    const auto due = book_->next_due();
+    auto due = book_->next_due();
+    for (const auto ticket : {for_writes, for_outcomes})
+      if (const auto retry = next_due(ticket); retry && !asked_[ticket])
+        due = std::min(due.value_or(instant::max()), *retry);
     if (!due || (armed_ && *armed_ <= *due))
       return;
     armed_ = *due;
@@ -209,14 +259,14 @@ private:
   settler settler_;
   supervisor work_;
   std::optional<lease_book> book_;
+  std::optional<delayed_outcomes> outcomes_;
   std::shared_ptr<job_channel> channel_; ///< null if the table needs none
   write_book writes_;
   bool progress_rests_ = false; ///< a `progress_tick` is under way
   std::optional<instant> armed_;
   std::uint64_t timer_ = 0;
-  bool writes_rest_ = false;    ///< a `locked_tick` is under way
-  std::array<bool, 2> asked_{}; ///< by ticket: a loan is asked for, or in use
-  std::optional<loan_number> writes_loan_; ///< the latest one for writes
+  std::array<bool, 3> asked_{}; ///< by ticket: a loan is asked for, or in use
+  std::map<loan_number, std::uint64_t> tickets_; ///< of the loans in use
 };
 
 } // namespace

@@ -13,7 +13,8 @@ struct leaseholder_settings {
 
 /// Starts the only owner of a queue's tokens. Extends each delivery's lease
 /// every half lease, on a session of its own; hands settlements on to `to`
-/// with the token the row then holds.
+/// with the token the row then holds. Those that `to` cannot write come back,
+/// and are repeated here.
 leaseholder spawn_leaseholder(caf::actor_system& sys,
                               leaseholder_settings settings, session_pool pool,
                               settler to, supervisor work);

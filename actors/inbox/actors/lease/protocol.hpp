@@ -164,6 +164,8 @@ struct settled_rows {
   using local = void;
   std::vector<settlement> ends;
   std::vector<settled> results; ///< one for each, in the same order
+  /// They are not stored yet, and are tried again while their leases go on.
+  bool are_delayed = false;
 };
 
 /// What is to be done about rows that were served on a session of their own.
@@ -252,7 +254,10 @@ struct finish {
 };
 
 /// What the supervisor says to the leaseholder.
-using holder = interface<caf::result<void>(hold), caf::result<void>(finish)>;
+/// After `drain_work` it gives up outcomes that are rejected, and with
+/// `at_once` also those that meet a lock.
+using holder = interface<caf::result<void>(hold), caf::result<void>(finish),
+                         caf::result<void>(drain_work)>;
 
 struct begin {
   using local = void;
@@ -268,10 +273,15 @@ struct begin {
 
 // -- 4. the keepers -----------------------------------------------------------
 
+/// The part of the leaseholder that takes back delayed settlements.
+using outcome_keeper = interface<caf::result<void>(settled_rows)>;
+
 /// Settlements to write, each with the token that its row holds now.
 struct settle_now {
   using local = void;
   std::vector<settlement> ends;
+  /// Gets those that meet a lock or are rejected. If null, they just fail.
+  outcome_keeper keeper{};
 };
 
 /// The settler tells itself to send what it has gathered.
@@ -286,9 +296,11 @@ using settler
               caf::result<void>(not_lent), caf::result<void>(trip_done),
               caf::result<void>(tick), caf::result<void>(leave)>;
 
-/// The only owner of tokens, which it extends.
+/// The only owner of tokens, which it extends. It also repeats the settlements
+/// that were set aside.
 using leaseholder
   = interface<caf::result<void>(hold), caf::result<void>(finish),
+              caf::result<void>(drain_work), caf::result<void>(settled_rows),
               caf::result<void>(lent), caf::result<void>(not_lent),
               caf::result<void>(trip_done), caf::result<void>(tick)>;
 

@@ -3,6 +3,7 @@
 #include <map>
 
 #include "inbox/actors/random.hpp"
+#include "inbox/decisions/delayed_outcomes.hpp"
 #include "inbox/decisions/settle.hpp"
 
 namespace inbox::actors {
@@ -12,8 +13,10 @@ namespace {
 /// The wait before a settlement that failed for a passing reason is tried
 /// again; doubled at each failure in a row. Its lease bounds the tries.
 constexpr backoff retry_wait{100ms, 2.0, 2s, 0.2};
-/// The wait for a workflow whose row a sender has locked, mostly for a moment.
+/// Most locks on a job's row last for a moment. So a job that was skipped joins
+/// the next batches, before it is set aside.
 constexpr backoff locked_wait{1ms, 2.0, 20ms, 0.2};
+constexpr std::uint32_t most_skips = 6;
 
 class settler_state {
 public:
@@ -72,6 +75,7 @@ private:
   }
 
   void on_settle(settle_now& s) {
+    keeper_ = std::move(s.keeper);
     batch_->add(std::move(s.ends));
     go_on_soon();
   }
@@ -118,6 +122,7 @@ private:
   void send(loan& l) {
     auto request = *batch_->next();
     request.statements = settings_.statements;
+    request.locks = lock_rule::brief;
     ++l.in_flight;
     ++l.trips;
     tell(
@@ -192,6 +197,8 @@ private:
       sort_out(t.read_back[i], t.result.read_backs[i], true, over);
     if (!over.ends.empty())
       tell(self_, work_, std::move(over));
+    if (!delayed_.ends.empty())
+      tell(self_, keeper_, std::exchange(delayed_, {}));
     go_on();
   }
 
@@ -207,7 +214,8 @@ private:
 
   /// A result is final, or the settlement goes on: read back when its outcome
   /// is unknown and can be told, written when the read-back found it was not,
-  /// tried again while its lease runs when the reason passes.
+  /// tried again while its lease runs when the reason passes. After a lock or a
+  /// rejection it returns to the leaseholder.
   void sort_out(settlement& end, settled& result, bool read_back,
                 settled_rows& over) {
     using how = settled::how;
@@ -219,17 +227,24 @@ private:
       put_aside({std::move(end), true, ++tries_[number]});
     else if (result.went == how::held)
       batch_->add(std::move(end));
-    else if (passing && result.why->code() == errc::busy
-             && settings_.statements->of().runs_workflows)
+    else if (result.was_skipped && tries_[number] < most_skips)
       put_aside({std::move(end), read_back, ++tries_[number]}, locked_wait);
-    else if (passing && may_try_again(end))
+    else if (keeper_ && (passing || !read_back)
+             && delayed_outcomes::takes(settings_.statements->of(), end,
+                                        result)) {
+      result.went = read_back ? how::unknown : result.went;
+      pass_on(end, result, delayed_);
+    } else if (passing && may_try_again(end))
       put_aside({std::move(end), read_back, ++tries_[number]});
-    else {
-      if (!tries_.empty())
-        tries_.erase(number);
-      over.ends.push_back(std::move(end));
-      over.results.push_back(std::move(result));
-    }
+    else
+      pass_on(end, result, over);
+  }
+
+  void pass_on(settlement& end, settled& result, settled_rows& list) {
+    if (!tries_.empty())
+      tries_.erase(end.delivery);
+    list.ends.push_back(std::move(end));
+    list.results.push_back(std::move(result));
   }
 
   /// While the lease runs nobody else takes the row, and a token that is gone
@@ -267,6 +282,8 @@ private:
   lender pool_;
   supervisor work_;
   claimer claimer_;
+  outcome_keeper keeper_;
+  settled_rows delayed_; ///< for `keeper_`, of the round trip that has ended
   std::optional<settlement_batch> batch_;
   std::vector<loan> loans_;
   bool settle_asked_ = false;

@@ -4,6 +4,7 @@
 #include <deque>
 
 #include "inbox/actors/outbox/records.hpp"
+#include "inbox/decisions/retry_groups.hpp"
 
 namespace inbox::actors {
 
@@ -12,6 +13,7 @@ struct mark_batch {
   shared_records table;
   event kind = event::ack; ///< `ack`, `discard` or `retry`
   std::vector<value> ids;
+  std::uint32_t failures = 0; ///< after which it was set aside
 };
 
 /// Marks that are not written yet, gathered into batches. No I/O; not
@@ -43,13 +45,42 @@ public:
     return true;
   }
 
-  /// @pre it is not empty.
-  mark_batch take() {
+  /// The batch to write now, if any.
+  std::optional<mark_batch> take(instant now) {
+    if (auto retry = set_aside_.take(now)) {
+      mark_batch joined = retry->items.front();
+      joined.failures = retry->failures;
+      for (std::size_t at = 1; at < retry->items.size(); ++at)
+        joined.ids.push_back(std::move(retry->items[at].ids.front()));
+      return joined;
+    }
+    if (batches_.empty())
+      return std::nullopt;
     auto first = std::move(batches_.front());
     batches_.pop_front();
     size_ -= first.ids.size();
     return first;
   }
+
+  /// Sets aside a batch that has met a lock or was rejected, so that only the
+  /// records which cause that wait.
+  /// @returns false if so many wait that the cause is likely the whole table.
+  bool set_aside(const mark_batch& batch, const backoff& pause, instant now) {
+    constexpr std::size_t most_set_aside = 1000;
+    if (set_aside_.size() >= most_set_aside)
+      return false;
+    std::vector<mark_batch> each;
+    each.reserve(batch.ids.size());
+    for (const auto& id : batch.ids)
+      each.push_back({.table = batch.table, .kind = batch.kind, .ids = {id}});
+    set_aside_.isolate({.items = std::move(each), .failures = batch.failures},
+                       pause, now);
+    return true;
+  }
+
+  /// When a batch that was set aside is due.
+  std::optional<instant> next_retry() const { return set_aside_.next_due(); }
+  void hurry() noexcept { set_aside_.hurry(); }
 
   /// A batch that failed goes last, so that it holds back no other.
   void put_back(mark_batch batch) {
@@ -59,7 +90,9 @@ public:
 
   /// Whether waiting would not make the next batch larger.
   bool has_full_batch() const noexcept { return batches_.size() > 1; }
-  bool empty() const noexcept { return batches_.empty(); }
+  bool empty() const noexcept {
+    return batches_.empty() && set_aside_.size() == 0;
+  }
 
 private:
   static constexpr std::size_t batch_size = 100;
@@ -67,7 +100,8 @@ private:
   static constexpr std::size_t open_batches = 32;
 
   std::deque<mark_batch> batches_;
-  std::size_t size_ = 0;
+  std::size_t size_ = 0;               ///< of `batches_`
+  retry_groups<mark_batch> set_aside_; ///< one record in each item
 };
 
 } // namespace inbox::actors

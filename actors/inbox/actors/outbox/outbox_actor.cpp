@@ -4,6 +4,7 @@
 
 #include "inbox/actors/outbox/resend_backlog.hpp"
 #include "inbox/actors/sessions/connection_pool.hpp"
+#include "inbox/store/lock_waits.hpp"
 #include "inbox/values/fault_point.hpp"
 
 namespace inbox::actors {
@@ -45,6 +46,7 @@ private:
   static constexpr std::uint64_t resend_timer = 0;
   static constexpr std::uint64_t mark_timer = 1;
   static constexpr std::uint64_t prune_timer = 2;
+  static constexpr std::uint64_t retry_timer = 3;
   static constexpr duration prune_interval = 1min;
 
   // -- publishing -------------------------------------------------------------
@@ -167,24 +169,62 @@ private:
   void write_marks() {
     if (closing_ && !is_marking_ && marks_.empty() && !backlog_.is_running())
       closing_->deliver({});
-    if (is_marking_ || marks_.empty())
+    if (is_marking_)
       return;
+    auto batch = marks_.take(now());
+    if (!batch)
+      return wait_for_retry();
     is_marking_ = true;
-    submit([marks = marks_.take(), me = outbox_actor{self_},
+    submit([marks = std::move(*batch), me = outbox_actor{self_},
             settings = settings_](connection* database, const failure* why) {
+      const auto write = [&] {
+        const store::lock_wait_limit limit{*database, store::brief_lock_wait};
+        return marks.table->mark(*database, marks.ids, marks.kind,
+                                 settings->outbox.clock());
+      };
       fault_point("handled");
-      auto result = database
-                      ? marks.table->mark(*database, marks.ids, marks.kind,
-                                          settings->outbox.clock())
-                      : tl::make_unexpected(*why);
+      auto result = database ? write() : tl::make_unexpected(*why);
       fault_point("marked");
       tell_anonymously(
         me, marks_written{.marks = marks, .result = std::move(result)});
     });
   }
 
+  void wait_for_retry() {
+    const auto due = marks_.next_retry();
+    if (!due || *due >= retry_armed_)
+      return;
+    retry_armed_ = *due;
+    arm(retry_timer, std::chrono::ceil<duration>(*due - now()));
+  }
+
+  /// @returns whether the error may be due to single records, which now wait.
+  bool set_aside(const mark_batch& marks, const failure& why) {
+    // A lock that has outlasted so many tries is worth a line in the log.
+    constexpr std::uint32_t lasting = 8;
+    const bool is_lock = why.code() == errc::busy;
+    const bool is_alone = marks.ids.size() == 1;
+    if ((!is_lock && (!why.is_refusal() || (closing_ && is_alone)))
+        || !marks_.set_aside(marks, is_lock ? lock_backoff : rejection_backoff,
+                             now()))
+      return false;
+    if (is_alone && marks.failures == (is_lock ? lasting : 0))
+      settings_->outbox.log(
+        {.level = log_level::warning,
+         .text = "cannot mark a record as processed at the moment; it would be "
+                 "sent again after a restart",
+         .fields = {{"name", marks.table->name()},
+                    {"id", id_text(marks.ids.front())},
+                    {"error", why.to_string()}}});
+    return true;
+  }
+
   void on_written(const marks_written& written) {
     const auto& [marks, result] = std::tie(written.marks, written.result);
+    if (!result && set_aside(marks, result.error())) {
+      is_marking_ = false;
+      return write_marks();
+    }
     if (!result && can_retry(marks, result.error())) {
       if (++mark_failures_ == 1)
         warn("cannot mark records as processed at the moment; they would be "
@@ -241,6 +281,7 @@ private:
 
   void on_close(const close_outbox& request) {
     closing_ = request.done;
+    marks_.hurry();
     write_marks();
   }
 
@@ -249,6 +290,10 @@ private:
   void on_timer(std::uint64_t timer) {
     if (timer == prune_timer)
       return prune_old_records();
+    if (timer == retry_timer) {
+      retry_armed_ = instant::max();
+      return write_marks();
+    }
     if (timer == mark_timer) {
       is_marking_ = false;
       return write_marks();
@@ -284,7 +329,8 @@ private:
   std::multimap<record_key, check_record> undecided_;
   mark_queue marks_;
   bool is_marking_ = false; ///< a batch is being written, or waits for a retry
-  std::uint64_t mark_failures_ = 0; ///< in a row
+  instant retry_armed_ = instant::max(); ///< when `retry_timer` fires
+  std::uint64_t mark_failures_ = 0;      ///< in a row
   std::optional<reply<void>> closing_;
 };
 

@@ -2,10 +2,10 @@
 
 #include "inbox/actors/outbox/outbox_actor.hpp"
 #include "inbox/actors/outbox/tracked_names.hpp"
-#include "inbox/actors/service/batch_writer.hpp"
 #include "inbox/actors/service/router.hpp"
 #include "inbox/actors/sessions/connection_pool.hpp"
 #include "inbox/actors/workers/task_thread.hpp"
+#include "inbox/actors/writer/batch_writer.hpp"
 
 namespace inbox::actors {
 

@@ -57,9 +57,10 @@ private:
     on_down(self_, parts_.source, [this](const caf::error&) {
       tell(self_, supervisor{self_}, supervise{stage::source_ended});
     });
-    if (drain_.is_draining())
+    if (drain_.is_draining()) {
+      give_up_outcomes(false);
       tell(self_, parts_.claimer, drain{});
-    else if (!parts_.line)
+    } else if (!parts_.line)
       tell(self_, parts_.claimer, credit{of().settings.workers});
     advance();
   }
@@ -133,6 +134,8 @@ private:
 
   void on_settled(const settled_rows& s) {
     rows_->on_settled(s, now());
+    if (s.are_delayed)
+      return advance();
     bool due_again = false;
     for (const auto& end : s.ends)
       due_again |= comes_back(end);
@@ -240,6 +243,7 @@ private:
   void on_drain(drain_work d) {
     if (drain_.begin()) {
       rows_->on_drain();
+      give_up_outcomes(false);
       tell(self_, parts_.claimer, drain{});
       arm(stage::drain_timeout, of().settings.drain_timeout);
     }
@@ -256,8 +260,14 @@ private:
     arm(stage::grace, settings_.grace);
   }
 
+  void give_up_outcomes(bool also_locked) {
+    if (parts_.leaseholder)
+      tell(self_, parts_.leaseholder, drain_work{.at_once = also_locked});
+  }
+
   /// The handlers that did not end are left to themselves; their rows go back.
   void abandon() {
+    give_up_outcomes(true);
     if (!parts_.workers)
       return;
     for (const auto& d : parts_.workers->abandon())

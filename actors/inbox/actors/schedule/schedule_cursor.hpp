@@ -1,6 +1,6 @@
 #pragma once
 
-#include "inbox/actors/service/job_writer.hpp"
+#include "inbox/actors/writer/job_writer.hpp"
 #include "inbox/schedule/cron_expression.hpp"
 #include "inbox/schedule/schedule.hpp"
 #include "inbox/store/slot_line.hpp"

@@ -1,12 +1,13 @@
 #pragma once
 
-#include <mutex>
+#include <list>
 
 #include <caf/response_promise.hpp>
 
 #include "inbox/actors/reply.hpp"
 #include "inbox/actors/service/path_order.hpp"
-#include "inbox/actors/service/write_budget.hpp"
+#include "inbox/actors/writer/posted_calls.hpp"
+#include "inbox/actors/writer/write_budget.hpp"
 
 namespace inbox::actors {
 
@@ -21,10 +22,9 @@ public:
     bool is_direct = true; ///< see `path_order`
   };
 
-  /// @param wake makes the actor call `deliver`. Called on any thread.
-  pending_replies(write_budget budget, std::function<void()> wake)
-    : budget_{budget} {
-    results_->wake = std::move(wake);
+  /// @param owner calls `deliver` for each `tick`. `close` releases it.
+  pending_replies(write_budget budget, caf::actor owner) : budget_{budget} {
+    results_->send_to(std::move(owner));
   }
 
   /// Accepts the actor's current message, unless that exceeds the budget.
@@ -42,30 +42,23 @@ public:
                             .fail = fail});
     order_.enter(at->about.queue, at->about.is_direct,
                  [this, at, start = std::move(start)]() mutable {
-                   start([results = results_, at](auto result) {
-                     results->add(at,
-                                  caf::make_message(Reply{std::move(result)}));
+                   start([this, results = results_, at](auto result) {
+                     results->post(std::bind_front(
+                       &pending_replies::answer, this, at,
+                       caf::make_message(Reply{std::move(result)})));
                    });
                  });
     return caf::delegated<Reply>{};
   }
 
   /// @returns whether there was a result to deliver.
-  bool deliver() {
-    auto ready = results_->take();
-    for (auto& [at, message] : ready) {
-      at->promise.deliver(std::move(message));
-      budget_.release(at->about.bytes);
-      order_.leave(at->about.queue);
-      entries_.erase(at);
-    }
-    return !ready.empty();
-  }
+  bool deliver() { return results_->run(); }
 
   /// Answers all requests, with `why` if they have no result. The last call.
   void close(const failure& why) {
     while (deliver()) {
     }
+    results_->close();
     for (auto& left : std::exchange(entries_, {}))
       left.promise.deliver(left.fail(why));
   }
@@ -79,32 +72,18 @@ private:
     caf::message (*fail)(const failure&);
   };
   using position = std::list<entry>::iterator;
-  using result_list = std::vector<std::pair<position, caf::message>>;
 
-  struct shared_results {
-    void add(position at, caf::message message) {
-      std::unique_lock lock{mutex};
-      const bool is_first = ready.empty();
-      ready.emplace_back(at, std::move(message));
-      lock.unlock();
-      if (is_first)
-        wake();
-    }
-
-    result_list take() {
-      const std::lock_guard lock{mutex};
-      return std::exchange(ready, {});
-    }
-
-    std::function<void()> wake;
-    std::mutex mutex;
-    result_list ready;
-  };
+  void answer(position at, caf::message reply) {
+    at->promise.deliver(std::move(reply));
+    budget_.release(at->about.bytes);
+    order_.leave(at->about.queue);
+    entries_.erase(at);
+  }
 
   write_budget budget_;
   path_order order_;
   std::list<entry> entries_;
-  std::shared_ptr<shared_results> results_ = std::make_shared<shared_results>();
+  std::shared_ptr<posted_calls> results_ = std::make_shared<posted_calls>();
 };
 
 } // namespace inbox::actors

@@ -39,7 +39,7 @@ expected<std::vector<row_id>> enqueue_rows(const queue_set& queues,
     return tl::make_unexpected(served.error());
   const auto& name = (*served)->description.name();
   if (described.name() == name)
-    return queues.writer()->write(**served, described, rows);
+    return queues.requests()->add_and_wait(**served, described, rows);
   return tl::make_unexpected(
     failure{errc::unknown_queue, "the rows belong to the table "
                                    + described.name().qualified()

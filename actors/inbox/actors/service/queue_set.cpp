@@ -11,7 +11,8 @@ queue_set::queue_set(service_context context, inbox::pool source)
   : context_{std::move(context)},
     declared_{std::move(source)},
     writer_{std::make_shared<job_writer>(
-      declared_.source().to.value_or(nullptr), pools_, context_)} {}
+      declared_.source().to.value_or(nullptr), pools_, context_.settings.clock,
+      context_.added)} {}
 
 void queue_set::declare_signal_routers() {
   if (!context_.settings.routes_signals || !declared_.source().to)

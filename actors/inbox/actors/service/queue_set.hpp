@@ -1,10 +1,10 @@
 #pragma once
 
 #include "inbox/actors/service/declared_queues.hpp"
-#include "inbox/actors/service/job_writer.hpp"
 #include "inbox/actors/service/queue_shard.hpp"
 #include "inbox/actors/service/service_table.hpp"
 #include "inbox/actors/service_snapshot.hpp"
+#include "inbox/actors/writer/batch_writer.hpp"
 
 namespace inbox::actors {
 
@@ -26,6 +26,8 @@ public:
     return !pools_->unreachable().contains(queue.description.name().schema());
   }
   std::shared_ptr<const job_writer> writer() const { return writer_; }
+  /// The service opens and closes it.
+  const std::shared_ptr<batch_writer>& requests() const { return requests_; }
   /// Under a `connection_limit` the monitor and the page borrow from the pool.
   /// Empty without a limit.
   pool_source pool_for_monitoring() const;
@@ -72,6 +74,8 @@ private:
   declared_queues declared_;
   std::shared_ptr<shard_pools> pools_ = std::make_shared<shard_pools>();
   std::shared_ptr<job_writer> writer_;
+  std::shared_ptr<batch_writer> requests_ = std::make_shared<batch_writer>(
+    writer_);
   std::optional<publisher> publisher_;
   std::vector<shared_statements> statements_;       ///< by queue
   std::vector<std::shared_ptr<key_limits>> limits_; ///< by queue; may be null

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "inbox/actors/service/batch_writer.hpp"
 #include "inbox/actors/service/router.hpp"
 #include "inbox/actors/workers/task_thread.hpp"
+#include "inbox/actors/writer/batch_writer.hpp"
 
 namespace inbox::actors {
 

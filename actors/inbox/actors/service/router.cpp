@@ -53,7 +53,7 @@ public:
   routes<destination> by_name;
   shared_database source;
   const database* broker = nullptr; ///< the source, where that is one
-  std::shared_ptr<const job_writer> writer;
+  std::shared_ptr<const batch_writer> writer;
 
 private:
   /// The message's name becomes the job's group, where the table has groups.
@@ -78,15 +78,16 @@ private:
     const auto& target = queue.description;
     const auto job = job_in(target, message);
     if (const auto* reply = inbox::detail::reply_scope::within(source.get()))
-      return reply->insert(queue, job, writer->now());
+      return reply->insert(queue, job, writer->jobs().now());
     return writer
-      ->write(queue, target, rows_of(queue, {&job, 1}, writer->now()))
+      ->add_and_wait(queue, target,
+                     rows_of(queue, {&job, 1}, writer->jobs().now()))
       .map([](const auto&) {});
   }
 };
 
 router::router(shared_database database,
-               std::shared_ptr<const job_writer> writer)
+               std::shared_ptr<const batch_writer> writer)
   : destinations_{std::make_shared<destinations>()},
     publisher_{[active = active_](const outgoing& message) -> expected<void> {
       if (const auto path = active->load())

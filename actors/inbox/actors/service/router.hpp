@@ -1,7 +1,7 @@
 #pragma once
 
-#include "inbox/actors/service/job_writer.hpp"
 #include "inbox/actors/service/staged_message.hpp"
+#include "inbox/actors/writer/batch_writer.hpp"
 #include "inbox/delivery/layer.hpp"
 #include "inbox/table/routes.hpp"
 
@@ -23,7 +23,7 @@ using path_wrapper = std::function<message_path(message_path)>;
 class router final : public service_part {
 public:
   /// @param database null when the service has none.
-  router(shared_database database, std::shared_ptr<const job_writer> writer);
+  router(shared_database database, std::shared_ptr<const batch_writer> writer);
 
   /// An invalid table is reported by `check`.
   void add_route(std::string name, expected<table> target);

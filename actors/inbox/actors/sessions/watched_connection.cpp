@@ -5,6 +5,7 @@
 
 #include "inbox/delivery/seen.hpp"
 #include "inbox/store/jobs.hpp"
+#include "inbox/store/lock_waits.hpp"
 
 namespace inbox::actors {
 
@@ -27,6 +28,13 @@ bool has_schema_error(const trip_result& result) {
              && result.claim->error().code() == errc::schema);
 }
 
+/// Null unless the claim has failed on a connection that is still usable.
+const failure* claim_error(const trip_result& result) {
+  return result.claim && !*result.claim && !result.session_lost
+           ? &result.claim->error()
+           : nullptr;
+}
+
 } // namespace
 
 schema_watches::schema_watches(shared_database source,
@@ -34,13 +42,15 @@ schema_watches::schema_watches(shared_database source,
   : source_{std::move(source)}, versions_(versions), log_{std::move(log)} {}
 
 void schema_watches::add(connection& database, const shared_statements& queue) {
-  auto watch = std::make_unique<schema_watch>(
-    database, queue, source_->speaks(), versions_, log_);
+  // Neither part can be moved, which `make_unique` would need.
+  std::unique_ptr<queue_watches> watch{new queue_watches{
+    .schema = {database, queue, source_->speaks(), versions_, log_},
+    .trouble = {queue, *source_, log_}}};
   const std::lock_guard lock{mutex_};
   watches_.try_emplace(queue, std::move(watch));
 }
 
-schema_watch* schema_watches::find(const shared_statements& queue) const {
+queue_watches* schema_watches::find(const shared_statements& queue) const {
   const std::lock_guard lock{mutex_};
   const auto found = watches_.find(queue);
   return found == watches_.end() ? nullptr : found->second.get();
@@ -57,42 +67,90 @@ trip_result watched_connection::run(const trip& request, time_point now) {
   auto* watch = watches_->find(request.statements);
   if (!watch)
     return inner_->run(request, now);
-  auto result = request.claim && watch->is_due()
+  if (request.claim && !request.statements->of().keeps_session())
+    watch->trouble.refresh(*inner_, now);
+  auto outdated = watch->trouble.reject_outdated(*inner_, request);
+  auto result = outdated ? std::move(*outdated)
+                : request.claim && watch->schema.is_due()
                   ? check_before_claim(*watch, request, now)
                   : run_watched(*watch, request, now);
   if (has_schema_error(result))
-    watch->distrust();
-  if (request.claim)
-    pass_over_conflicts(watch->statements(), *request.claim, now, result);
+    watch->schema.distrust();
+  if (claim_error(result)) {
+    pass_over_conflicts(*watch, request, now, result);
+    pass_over_trouble(*watch, request, now, result);
+  }
+  watch->trouble.on_trip(*inner_, request, result);
   return result;
 }
 
 /// A unique index may allow one running job of each key. One such pair fails
 /// the claim of all jobs, so jobs are claimed singly, and one that fails is
 /// delayed.
-void watched_connection::pass_over_conflicts(const shared_statements& queue,
-                                             claim_order order, time_point now,
+void watched_connection::pass_over_conflicts(queue_watches& watch,
+                                             const trip& request,
+                                             time_point now,
                                              trip_result& result) {
   constexpr int most_delayed = 100;
   const auto has_conflict = [&result] {
-    return result.claim && !*result.claim && !result.session_lost
-           && inbox::detail::is_repeated(result.claim->error());
+    const auto* why = claim_error(result);
+    return why && inbox::detail::is_repeated(*why);
   };
-  trip single;
-  single.statements = queue;
-  single.claim = claim_order{
-    .number = order.number, .limit = 1, .start = order.start};
+  const auto& queue = request.statements->of();
+  const claim_order single{
+    .number = request.claim->number, .limit = 1, .start = request.claim->start};
   for (int delayed = 0; has_conflict() && delayed < most_delayed; ++delayed) {
     if (delayed > 0
-        && (!queue->description().has(column_role::retry_after)
-            || store::delay_first_due({*inner_, watches_->sql(), queue->of()},
-                                      now, now + 1s)
+        && (!queue.description.has(column_role::retry_after)
+            || store::delay_first_due({*inner_, watches_->sql(), queue}, now,
+                                      now + 1s)
                  != true))
       return;
-    auto again = inner_->run(single, now);
-    result.claim = std::move(again.claim);
-    result.session_lost = std::move(again.session_lost);
+    claim_again(watch, single, request.locks, now, result);
   }
+}
+
+/// One job can fail the claim of all: the database rejects its row, or its
+/// trigger meets a lock. The claim is repeated without such jobs. If a lock is
+/// not due to any job, the claim waits longer, and as usual for a whole table.
+void watched_connection::pass_over_trouble(queue_watches& watch,
+                                           const trip& request, time_point now,
+                                           trip_result& result) {
+  const auto fails_with = [&result](errc code) {
+    const auto* why = claim_error(result);
+    return why && why->code() == code;
+  };
+  const auto is_blocked = [&] {
+    return request.locks != lock_rule::wait && fails_with(errc::busy);
+  };
+  const auto& order = *request.claim;
+  if (is_blocked()
+      && !(request.settlements.empty() && request.read_backs.empty()))
+    claim_again(watch, order, request.locks, now, result);
+  if ((is_blocked() || fails_with(errc::constraint)
+       || fails_with(errc::statement))
+      && watch.trouble.find_unclaimable(*inner_, now))
+    claim_again(watch, order, request.locks, now, result);
+  if (!is_blocked())
+    return;
+  const bool is_table_locked = store::is_table_locked(
+    {*inner_, watches_->sql(), request.statements->of()});
+  claim_again(watch, order, is_table_locked ? lock_rule::wait : request.locks,
+              now, result, 500ms);
+}
+
+void watched_connection::claim_again(queue_watches& watch, claim_order order,
+                                     lock_rule locks, time_point now,
+                                     trip_result& result,
+                                     std::optional<duration> lock_wait) {
+  trip claim;
+  claim.statements = watch.schema.statements();
+  claim.claim = std::move(order);
+  claim.locks = locks;
+  claim.lock_wait = lock_wait;
+  auto again = run_with(watch, claim.statements, claim, now);
+  result.claim = std::move(again.claim);
+  result.session_lost = std::move(again.session_lost);
 }
 
 /// A queue whose tables have changed runs alone, so that its examination
@@ -107,22 +165,33 @@ watched_connection::run_as_one(std::span<const trip* const> requests,
     if (!watch)
       continue;
     const bool moves = moves_dead_letter(*request);
-    if ((moves || (request->claim && watch->is_due()))
-        && !watch->is_unchanged(*inner_, moves
-                                           ? schema_watch::scope::both_tables
-                                           : schema_watch::scope::queue_table))
+    if ((moves || (request->claim && watch->schema.is_due()))
+        && !watch->schema.is_unchanged(
+          *inner_, moves ? schema_watch::scope::both_tables
+                         : schema_watch::scope::queue_table))
       return std::nullopt;
-    if (auto statements = watch->statements();
-        statements != request->statements) {
+    if (request->claim)
+      watch->trouble.refresh(*inner_, now);
+    auto statements = watch->schema.statements();
+    if (auto skipping = watch->trouble.with_skips(statements, *request)) {
+      request = &rebuilt.emplace_back(std::move(*skipping));
+    } else if (statements != request->statements) {
       request = &rebuilt.emplace_back(*request);
       rebuilt.back().statements = std::move(statements);
     }
   }
-  return inner_->run_as_one(current, now);
+  auto results = inner_->run_as_one(current, now);
+  for (std::size_t at = 0; results && at < requests.size(); ++at)
+    if (auto* watch = watches_->find(requests[at]->statements))
+      watch->trouble.on_trip(*inner_, *requests[at], (*results)[at]);
+  return results;
 }
 
-trip_result watched_connection::run_with(const shared_statements& statements,
+trip_result watched_connection::run_with(queue_watches& watch,
+                                         const shared_statements& statements,
                                          const trip& request, time_point now) {
+  if (const auto skipping = watch.trouble.with_skips(statements, request))
+    return inner_->run(*skipping, now);
   if (statements == request.statements)
     return inner_->run(request, now);
   auto current = request;
@@ -130,33 +199,39 @@ trip_result watched_connection::run_with(const shared_statements& statements,
   return inner_->run(current, now);
 }
 
-trip_result watched_connection::run_watched(schema_watch& watch,
+trip_result watched_connection::run_watched(queue_watches& watch,
                                             const trip& request,
                                             time_point now) {
   if (!moves_dead_letter(request))
-    return run_with(watch.statements(), request, now);
-  const auto verdict = watch.check(*inner_, schema_watch::scope::both_tables);
-  return verdict ? run_with(verdict->statements, request, now)
+    return run_with(watch, watch.schema.statements(), request, now);
+  const auto verdict = watch.schema.check(*inner_,
+                                          schema_watch::scope::both_tables);
+  return verdict ? run_with(watch, verdict->statements, request, now)
                  : all_failed(request, verdict.error());
 }
 
 /// Settles first, so that the check runs outside a handler's transaction.
-trip_result watched_connection::check_before_claim(schema_watch& watch,
+trip_result watched_connection::check_before_claim(queue_watches& watch,
                                                    trip request,
                                                    time_point now) {
   trip claim;
   claim.statements = request.statements;
   claim.claim = std::exchange(request.claim, std::nullopt);
+  claim.locks = request.locks;
   auto result = request.empty() ? trip_result{}
                                 : run_watched(watch, request, now);
   // The caller settles a job again whose handler's transaction was refused.
   if (std::ranges::count(result.settlements, settled::how::held, &settled::went)
       > 0)
     return result;
-  const auto verdict = watch.check(*inner_, schema_watch::scope::queue_table);
-  auto claimed = !verdict           ? all_failed(claim, verdict.error())
-                 : verdict->refusal ? all_failed(claim, *verdict->refusal)
-                                    : run_with(verdict->statements, claim, now);
+  if (request.statements->of().keeps_session())
+    watch.trouble.refresh(*inner_, now);
+  const auto verdict = watch.schema.check(*inner_,
+                                          schema_watch::scope::queue_table);
+  auto claimed = !verdict ? all_failed(claim, verdict.error())
+                 : verdict->refusal
+                   ? all_failed(claim, *verdict->refusal)
+                   : run_with(watch, verdict->statements, claim, now);
   result.claim = std::move(claimed.claim);
   if (!result.session_lost)
     result.session_lost = std::move(claimed.session_lost);

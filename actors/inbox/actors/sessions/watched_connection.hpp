@@ -5,8 +5,15 @@
 #include <mutex>
 
 #include "inbox/actors/sessions/schema_watch.hpp"
+#include "inbox/actors/sessions/trouble_watch.hpp"
 
 namespace inbox::actors {
+
+/// What the connections of a pool know about one queue.
+struct queue_watches {
+  schema_watch schema;
+  trouble_watch trouble;
+};
 
 /// The watches of all queues in a connection pool. Thread-safe.
 class schema_watches {
@@ -19,7 +26,7 @@ public:
   void add(connection& database, const shared_statements& queue);
 
   /// Null for a queue that is not watched. Valid for as long as this is.
-  schema_watch* find(const shared_statements& queue) const;
+  queue_watches* find(const shared_statements& queue) const;
 
   const dialect& sql() const noexcept { return source_->speaks(); }
 
@@ -28,12 +35,13 @@ private:
   const schema_versions& versions_;
   log_sink log_;
   mutable std::mutex mutex_;
-  std::map<shared_statements, std::unique_ptr<schema_watch>> watches_;
+  std::map<shared_statements, std::unique_ptr<queue_watches>> watches_;
 };
 
 /// A connection that follows schema changes for each queue that any connection
 /// of its pool has prepared. It checks the tables before a job moves to the
-/// dead-letter table, and before a claim when the queue's watch is due.
+/// dead-letter table, and before a claim when the queue's watch is due. It also
+/// keeps claims away from jobs that are locked or rejected.
 class watched_connection final : public connection {
 public:
   watched_connection(std::unique_ptr<connection> inner,
@@ -79,15 +87,24 @@ public:
   bool resumes_claims() const noexcept override {
     return inner_->resumes_claims();
   }
+  void limit_lock_waits(std::optional<duration> limit) override {
+    inner_->limit_lock_waits(limit);
+  }
 
 private:
-  void pass_over_conflicts(const shared_statements& queue, claim_order order,
+  void pass_over_conflicts(queue_watches& watch, const trip& request,
                            time_point now, trip_result& result);
-  trip_result run_with(const shared_statements& statements, const trip& request,
+  void pass_over_trouble(queue_watches& watch, const trip& request,
+                         time_point now, trip_result& result);
+  void claim_again(queue_watches& watch, claim_order order, lock_rule locks,
+                   time_point now, trip_result& result,
+                   std::optional<duration> lock_wait = {});
+  trip_result run_with(queue_watches& watch,
+                       const shared_statements& statements, const trip& request,
                        time_point now);
-  trip_result check_before_claim(schema_watch& watch, trip request,
+  trip_result check_before_claim(queue_watches& watch, trip request,
                                  time_point now);
-  trip_result run_watched(schema_watch& watch, const trip& request,
+  trip_result run_watched(queue_watches& watch, const trip& request,
                           time_point now);
 
   std::unique_ptr<connection> inner_;

@@ -31,6 +31,9 @@ public:
   duration statement_timeout() const noexcept override {
     return inner_->statement_timeout();
   }
+  duration lock_timeout() const noexcept override {
+    return inner_->lock_timeout();
+  }
   bool shares_commits() const noexcept override {
     return inner_->shares_commits();
   }

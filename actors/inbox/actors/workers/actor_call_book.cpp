@@ -4,47 +4,61 @@
 
 namespace inbox::actors {
 
-void actor_suspects::add(const std::string& id) {
+void actor_suspects::add(const std::string& id, std::size_t width) {
   // A suspect that another process finishes is never removed.
   constexpr std::size_t capacity = 1024;
+  remove(id);
   const std::lock_guard lock{mutex_};
-  ids_.push_back(id);
-  if (ids_.size() > capacity)
-    ids_.pop_front();
+  widths_.emplace_back(id, width);
+  if (widths_.size() > capacity)
+    widths_.pop_front();
 }
 
 void actor_suspects::remove(const std::string& id) {
   const std::lock_guard lock{mutex_};
-  std::erase(ids_, id);
+  std::erase_if(widths_, [&id](const auto& job) { return job.first == id; });
 }
 
-bool actor_suspects::contains(const std::string& id) const {
+std::optional<std::size_t> actor_suspects::width(const std::string& id) const {
   const std::lock_guard lock{mutex_};
-  return std::ranges::find(ids_, id) != ids_.end();
+  for (const auto& [suspect, calls] : widths_)
+    if (suspect == id)
+      return calls;
+  return std::nullopt;
 }
 
 void actor_call_book::add(shared_delivery job, async_reply reply) {
   auto id = job->id().to_display();
-  const bool is_suspect = suspects_ && suspects_->contains(id);
+  const auto width = suspects_ ? suspects_->width(id) : std::nullopt;
   waiting_.push_back({.job = std::move(job),
                       .reply = std::move(reply),
                       .id = std::move(id),
-                      .is_suspect = is_suspect});
+                      .is_suspect = width.has_value(),
+                      .width = width.value_or(actor_suspects::any_width)});
 }
 
 actor_call_book::open_calls::value_type* actor_call_book::open_next() {
   if (waiting_.empty())
     return nullptr;
-  if (!open_.empty()
-      && (waiting_.front().is_suspect || open_.begin()->second.is_suspect)) {
+  if (width_ != actor_suspects::any_width)
+    find_width();
+  const auto width = std::min(width_, waiting_.front().width);
+  if (open_.size() >= width) {
     for (auto& call : waiting_)
       call.has_waited = true;
     return nullptr;
   }
+  width_ = width;
   const auto opened = open_.emplace_hint(open_.end(), ++last_number_,
                                          std::move(waiting_.front()));
   waiting_.pop_front();
   return &*opened;
+}
+
+void actor_call_book::find_width() {
+  width_ = actor_suspects::any_width;
+  for (const auto& [number, call] : open_)
+    width_ = std::min(width_, call.width);
 }
 
 void actor_call_book::finish(std::uint64_t number, handled result) {
@@ -71,18 +85,25 @@ void actor_call_book::release_all() {
   release_waiting();
 }
 
-/// A suspect has run alone, so it is the cause. Without a next actor nothing
-/// can be tested, and the oldest job is the likeliest cause.
+/// A suspect that was the only job in the actor is the cause. Without a next
+/// actor nothing can be tested, and the oldest job is the likeliest cause.
 actor_call* actor_call_book::blame() {
-  const auto oldest = std::ranges::find_if(
-    open_, [](const auto& entry) { return !entry.second.is_bounced; });
-  open_calls::node_type cause;
-  if (oldest != open_.end() && (!suspects_ || oldest->second.is_suspect))
-    cause = open_.extract(oldest);
+  const auto was_read = [](const auto& entry) {
+    return !entry.second.is_bounced;
+  };
+  const auto oldest = std::ranges::find_if(open_, was_read);
+  const auto read = static_cast<std::size_t>(
+    std::ranges::count_if(open_, was_read));
   // Newest first, so that a full list keeps the likeliest causes.
   for (auto call = open_.rbegin(); suspects_ && call != open_.rend(); ++call)
-    if (!call->second.is_bounced)
-      suspects_->add(call->second.id);
+    if (was_read(*call))
+      suspects_->add(call->second.id, call->second.is_suspect
+                                        ? (read + 1) / 2
+                                        : actor_suspects::any_width);
+  open_calls::node_type cause;
+  if (oldest != open_.end()
+      && (!suspects_ || (oldest->second.is_suspect && read == 1)))
+    cause = open_.extract(oldest);
   release_all();
   return cause ? &open_.insert(std::move(cause)).position->second : nullptr;
 }

@@ -237,12 +237,15 @@ private:
                          : in_words(settings_.timeout);
     calls_.finish(number, tl::make_unexpected(
                             failed_request("no response within " + limit)));
-    if (is_remote_actor(target_.actor))
+    // A blocking actor never responds to a probe, so only one that can be
+    // replaced gets it.
+    if (settings_.suspects
+        || !target_.actor->getf(caf::abstract_actor::is_blocking_flag))
       probe();
   }
 
-  /// A frozen process sends no down message. CAF itself responds to this
-  /// request, with an error, as soon as the actor reads its mailbox.
+  /// A blocked actor or a frozen process sends no down message. CAF itself
+  /// responds to this request, with an error, once the actor reads its mailbox.
   void probe() {
     health_ = health::probed;
     probe_deadline_ = steady_now(self_) + system_message_wait;
@@ -253,7 +256,9 @@ private:
 
   void on_silence() {
     health_ = health::silent;
-    settings_.on_change("the remote handler actor does not respond",
+    settings_.on_change(is_remote_actor(target_.actor)
+                          ? "the remote handler actor does not respond"
+                          : "the handler actor does not respond",
                         has_worked_);
     for (auto& [number, call] : calls_.open())
       request_stop(call, stop_reason::lease_lost);

@@ -1,5 +1,6 @@
 #include "inbox/actors/workers/actor_workers.hpp"
 
+#include "inbox/actors/caf_lifetime.hpp"
 #include "inbox/actors/random.hpp"
 
 namespace inbox::actors {
@@ -112,7 +113,10 @@ void actor_workers::adopt(const actor_handler& made) {
   if (!made.actor)
     return set_problem("the handler actor's handle is null");
   retire_caller(caller_);
-  actor_ = made.actor;
+  // A blocked actor must not go on with the jobs that have left it meanwhile.
+  if (const auto old = std::exchange(actor_, made.actor);
+      old && !is_remote_actor(old))
+    stop_before_mail(old);
   caller_ = spawn_actor_caller(
     made, {.timeout = settings_.timeout,
            .suspects = suspects_,

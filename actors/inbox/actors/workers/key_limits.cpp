@@ -263,7 +263,7 @@ void key_limits::count_starts(connection* database, const failure* why) {
           .text = "cannot count starts in the table inbox_rates; jobs under "
                   "the rate limit wait",
           .fields = {{"error", stored.error().message()}}});
-  book_.on_count(std::move(counts), !stored, steady_clock::now());
+  book_.on_count(std::move(counts), database == nullptr, steady_clock::now());
   finish(lock);
 }
 

@@ -18,13 +18,20 @@ public:
   /// @returns whether the table exists, or why it cannot be used.
   expected<bool> open(connection& database);
 
+  using key_counts = std::span<claims::permit_book::key_count>;
+
   /// Stores each count whose key no other process has changed, and replaces the
-  /// others by what is stored.
-  expected<void> exchange(connection& database,
-                          std::span<claims::permit_book::key_count> counts);
+  /// others by what is stored. A key whose row is locked or rejected fails
+  /// alone, and is stored apart from the others until that succeeds.
+  /// @returns the first error, unless its key had failed before.
+  expected<void> exchange(connection& database, key_counts counts);
 
 private:
   expected<void> follow_clock(connection& database);
+  expected<void> isolate(connection& database, key_counts counts,
+                         instant until);
+  expected<void> store_counts(connection& database, key_counts counts,
+                              duration lock_wait);
   [[nodiscard]] time_point to_stored(instant time) const;
 
   const dialect* sql_;
@@ -33,6 +40,7 @@ private:
   table_name jobs_ = queue_->description.name();
   duration offset_{}; ///< of the database's clock from the steady one
   instant next_clock_check_{};
+  std::map<std::string, instant> failed_at_; ///< the troubled keys
 };
 
 } // namespace inbox::actors

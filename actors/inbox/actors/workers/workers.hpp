@@ -74,6 +74,9 @@ public:
   /// @param line how many may wait in front of busy workers.
   virtual std::uint32_t room(std::uint32_t line) const = 0;
 
+  /// How many deliveries would start at once.
+  virtual std::uint32_t idle() const { return room(0); }
+
   /// How many calls run at once, where that changes as time goes by; none is
   /// claimed for while it is zero. `call_ends` is nudged at each change.
   virtual std::optional<std::uint32_t> places() const { return {}; }
@@ -101,6 +104,9 @@ public:
 
   /// Takes back those whose call has not begun.
   virtual std::vector<delivery_number> take_back() { return {}; }
+
+  /// All workers are stuck. Ends the calls that are paused and wait for one.
+  virtual void on_stall() {}
 
   /// On a worker node: the queues that have lost their handler actor (false) or
   /// have one again (true) since the last call.

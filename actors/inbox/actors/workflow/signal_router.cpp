@@ -150,16 +150,15 @@ private:
         {.queue = next.target,
          .signal = &next.signal,
          .trace = find_trace(next.job->headers().value_or(header_map{}))});
-    const auto done = store::transact_without_waiting(
-      tables_.database, tables_.sql, [&] {
-        return (awaited.is_null() ? false
-                                  : store::lock_briefly(tables_, {&awaited, 1}))
-          .and_then([&](bool) {
-            return store::send_signals(tables_.database, tables_.sql, sent,
-                                       router_.clock());
-          })
-          .and_then([&] { return store_results(requests, sent); });
-      });
+    const auto done = store::transact_without_waiting(tables_.database, [&] {
+      return (awaited.is_null() ? false
+                                : store::lock_briefly(tables_, {&awaited, 1}))
+        .and_then([&](bool) {
+          return store::send_signals(tables_.database, tables_.sql, sent,
+                                     router_.clock());
+        })
+        .and_then([&] { return store_results(requests, sent); });
+    });
     if (done)
       return report(requests, sent);
     if (requests.size() > 1 && !tables_.database.is_lost()

@@ -25,8 +25,8 @@ void workflow_workers::loop(worker_place& place) {
   while (auto current = take(lock)) {
     place.rows = {current->job};
     ++busy_;
+    const auto begun = last_turn_at_ = instant::clock::now();
     lock.unlock();
-    const auto begun = instant::clock::now();
     advance(current);
     current.reset();
     lock.lock();
@@ -41,7 +41,12 @@ void workflow_workers::loop(worker_place& place) {
 workflow_workers::shared_attempt workflow_workers::take(guard& lock) {
   shared_attempt next;
   while (!ending_ && !next) {
-    if (!resumable_.empty()) {
+    if (!returned_.empty()) {
+      auto unfinished = std::exchange(returned_, {});
+      lock.unlock();
+      unfinished.clear();
+      lock.lock();
+    } else if (!resumable_.empty()) {
       next = std::move(resumable_.front());
       resumable_.pop_front();
     } else if (!draining_ && !is_loading_ && !line_.empty()) {
@@ -163,6 +168,30 @@ std::uint32_t workflow_workers::room(std::uint32_t) const {
   return settings_.most_running - std::min(settings_.most_running, taken);
 }
 
+std::uint32_t workflow_workers::idle() const {
+  const auto most = room(0);
+  const std::lock_guard lock{mutex_};
+  const auto active = running_.size()
+                      - std::min<std::size_t>(running_.size(), committing_);
+  const auto taken = static_cast<std::uint32_t>(active + line_.size());
+  return std::min(most, settings_.threads - std::min(settings_.threads, taken));
+}
+
+/// Their steps so far are stored, and another process replays them. That costs
+/// more than the return of a job that has not begun, so they wait longer.
+void workflow_workers::on_stall() {
+  constexpr auto longest_pause = 5s;
+  const std::lock_guard lock{mutex_};
+  if (busy_ < settings_.threads
+      || instant::clock::now() - last_turn_at_ < longest_pause)
+    return;
+  for (auto& paused : std::exchange(resumable_, {})) {
+    running_.erase(paused->job->number());
+    ends_->put(left_alone(*paused->job));
+    returned_.push_back(std::move(paused));
+  }
+}
+
 /// Slow steps thus leave the other jobs to other processes. Actors get places
 /// for 50 ms of work, since their rate depends on how many share a round trip.
 std::optional<std::uint32_t> workflow_workers::places() const {
@@ -266,6 +295,7 @@ void workflow_workers::close() {
   guard lock{mutex_};
   const auto workflows = std::move(settings_.workflows);
   const auto left = std::move(abandoned_);
+  const auto unfinished = std::exchange(returned_, {});
   lock.unlock();
 }
 

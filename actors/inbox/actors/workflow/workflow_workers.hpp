@@ -27,6 +27,8 @@ public:
       ends_{std::move(ends)} {}
 
   std::uint32_t room(std::uint32_t line) const override;
+  std::uint32_t idle() const override;
+  void on_stall() override;
   std::optional<std::uint32_t> places() const override;
   void run(std::vector<shared_delivery> jobs) override;
   std::vector<delivery_number> take_back() override;
@@ -64,6 +66,9 @@ private:
   std::unordered_map<delivery_number, shared_attempt> running_;
   std::deque<shared_attempt> resumable_; ///< go before `line_`
   std::vector<shared_attempt> abandoned_;
+  /// Their jobs have gone back. A thread destroys them, which runs user code.
+  std::deque<shared_attempt> returned_;
+  instant last_turn_at_{};       ///< when a thread last took a workflow
   std::uint32_t busy_ = 0;       ///< threads in user code
   std::uint32_t committing_ = 0; ///< attempts that wait for a commit
   bool draining_ = false;

@@ -65,7 +65,9 @@ def create_tables(database, builds):
     for each in reversed(builds):
         run(each["inboxctl"], "migrate", env=variables)
     database.sql("CREATE TABLE offers (name varchar(60) PRIMARY KEY);"
-                 "CREATE TABLE ledger (queue text, job text, detail text);")
+                 "CREATE TABLE ledger (queue text, job text, detail text);"
+                 "CREATE TABLE job_notes (job bigint, FOREIGN KEY (job) "
+                 "REFERENCES inbox_jobs (id) ON DELETE CASCADE);")
     processes.set_clock("setup", -60 * MISSED_MINUTES)
     run(build["workload"], "start-schedules", env=variables)
     return time.time() - 60 * MISSED_MINUTES
@@ -155,6 +157,7 @@ def cause_faults(options, database, builds):
               "reserve", "charge", "close",
               *configuration.described_queues(database.forms)]
     record("setup", database=options.database,
+           has_old_release=len(builds) > 1,
            schedules_begin=create_tables(database, builds),
            faults=[fault.kind for series in first for fault in series],
            queues=[queue for queue in queues

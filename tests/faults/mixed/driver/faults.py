@@ -53,7 +53,7 @@ def plan_round(chance, database):
                ("freeze", SERVICES, 1.5 * LEASE), ("cut", connected, 1),
                ("silence", connected, 1.5 * LEASE)),
         series(17, *((kind, None, 0) for kind in database.faults),
-               ("fill_disk", None, 2), ("lock_rows", None, LEASE),
+               ("fill_disk", None, 2), ("lock_rows", None, 1.25 * LEASE),
                ("shift_clock", processes.WORKERS, 2)),
         series(3, ("restart_broker", None, 2), ("hold_snapshot", None, 15))]
 
@@ -146,11 +146,15 @@ class Injector:
         self.database.recover()
 
     def lock_rows(self, fault):
-        """Most jobs are short, so it looks for running ones many times."""
+        """Locks running jobs, directly and by a foreign key, and a unique key.
+
+        Most jobs are short, so it looks for running ones many times.
+        """
         with self.database.transaction(self.database.begin_locking) as send:
             for _ in range(20):
                 send(self.database.lock_rows)
                 pause(0.05)
+            send(self.database.lock_key)
             pause(fault.seconds)
 
     def hold_snapshot(self, fault):

@@ -19,8 +19,8 @@ AT_ONCE = {"limited": MOST_AT_ONCE, "ordered": 1, "advisory": 1}
 # A drain, a broker's restart and an old snapshot explain no duplicate.
 KILLS = {"kill", "kill_program"}
 OF_ONE_PROCESS = {*KILLS, "freeze", "cut", "silence"}
-OF_ALL_PROCESSES = {"crash", "promote", "fill_disk", "lock_rows", "shift_clock",
-                    "stall", "long_write"}
+OF_ALL_PROCESSES = {"crash", "promote", "fill_disk", "shift_clock", "stall",
+                    "long_write"}
 SECONDS_TO_SETTLE = 1.5 * SLOWDOWN
 SECONDS_TO_RECOVER = 3
 SECONDS_TO_FREE_A_KEY = 15 * SLOWDOWN
@@ -32,6 +32,7 @@ class Excuses:
 
     def __init__(self, history):
         self.database = history.events["setup"][0]["database"]
+        self.has_old_release = history.events["setup"][0]["has_old_release"]
         # No lease can be extended while a producer has SQLite's write lock.
         long_writes = [
             {**offer, "kind": "long_write", "target": offer["process"]}
@@ -49,6 +50,9 @@ class Excuses:
             return run.start <= fault["time"]
         if self.database == "sqlite" and kind in ("cut", "silence"):
             return target == run.process and target in NODES
+        # SQLite has one lock, and older releases let a lock spread.
+        if kind == "lock_rows":
+            return self.database == "sqlite" or self.has_old_release
         # Its open transaction can block others. Postgres locks only the rows
         # that it uses, and only the parts of a workflow share one.
         if (kind in ("freeze", "silence") and target not in NODES

@@ -62,14 +62,22 @@ def free_port():
     return next(PORTS)
 
 
+def lock_running_jobs(shared_lock):
+    running = "SELECT id FROM inbox_jobs WHERE status = 'running' LIMIT 10"
+    return (f"{running} FOR UPDATE SKIP LOCKED; INSERT INTO job_notes "
+            f"{running} OFFSET 10 {shared_lock} SKIP LOCKED;")
+
+
+INTO_TAKEN_KEY = ("INTO inbox_jobs (queue, payload, unique_key) "
+                  "VALUES ('unique', 'never committed', '0')")
+
+
 class Database:
     forms = ("row_lock", "advisory")
     settings = ""
     ports = ()
     begin_snapshot = ("START TRANSACTION WITH CONSISTENT SNAPSHOT;"
                       "SELECT count(*) FROM offers;")
-    lock_rows = ("SELECT id FROM inbox_jobs WHERE status = 'running' "
-                 "LIMIT 20 FOR UPDATE SKIP LOCKED;")
 
     def sql(self, text):
         lines = run(*self.client(), input=text).splitlines()
@@ -111,7 +119,7 @@ class Sqlite(Database):
     settings = "wal = true"
     faults = ()
     begin_snapshot = "BEGIN; SELECT count(*) FROM offers;"
-    begin_locking, lock_rows = "BEGIN IMMEDIATE;", ""
+    begin_locking, lock_rows, lock_key = "BEGIN IMMEDIATE;", "", ""
 
     def __init__(self):
         self.file = DISK / "jobs.db"
@@ -132,6 +140,8 @@ class Sqlite(Database):
 class Mariadb(Database):
     faults = ("crash",)
     begin_locking = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; BEGIN;"
+    lock_rows = lock_running_jobs("LOCK IN SHARE MODE")
+    lock_key = f"INSERT IGNORE {INTO_TAKEN_KEY};"
 
     def __init__(self):
         self.folder, port = shell("mariadb.sh", (
@@ -189,6 +199,8 @@ class Postgres(Database):
     begin_snapshot = ("BEGIN ISOLATION LEVEL REPEATABLE READ;"
                       "SELECT count(*) FROM offers;")
     begin_locking = "BEGIN;"
+    lock_rows = lock_running_jobs("FOR KEY SHARE")
+    lock_key = f"INSERT {INTO_TAKEN_KEY} ON CONFLICT DO NOTHING;"
 
     def __init__(self):
         folder, url = shell("postgres.sh", (

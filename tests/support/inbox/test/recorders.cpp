@@ -95,7 +95,8 @@ holder spawn_recorder(caf::actor_system& sys, holder_log& to) {
   return sys.spawn(
     [](holder::pointer, holder_log* log) -> holder::behavior_type {
       return {[log](const hold& h) { log->holds.push_back(h); },
-              [log](const finish& f) { append(log->ends, f.ends); }};
+              [log](const finish& f) { append(log->ends, f.ends); },
+              [](drain_work) {}};
     },
     &to);
 }

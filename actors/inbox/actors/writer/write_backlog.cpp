@@ -1,7 +1,9 @@
-#include "inbox/actors/service/write_backlog.hpp"
+#include "inbox/actors/writer/write_backlog.hpp"
 
 #include <algorithm>
 #include <utility>
+
+#include "inbox/store/lock_waits.hpp"
 
 namespace inbox::actors {
 
@@ -72,10 +74,53 @@ bool arrived_before(const write_request& left, const write_request& right) {
 
 } // namespace
 
-void write_backlog::add(write_request request) {
+void write_backlog::add(write_request request, instant now) {
   request.number = ++last_number_;
+  next_overdue_ = std::min(next_overdue_, request.deadline);
+  if (request.is_blocking) {
+    holds_.push_back({.number = request.number,
+                      .keys = {},
+                      .request = {},
+                      .since = now,
+                      .due = now});
+    return holds_.back().request.push_back(std::move(request));
+  }
   ready_.push_back(std::move(request));
   paused_until_.reset();
+}
+
+/// Each call reads all requests, so it works at most 20 times a second.
+write_requests write_backlog::take_overdue(instant now) {
+  write_requests overdue;
+  if (now < next_overdue_)
+    return overdue;
+  auto next = instant::max();
+  const auto take = [&](write_requests& requests, bool are_held) {
+    for (auto at = requests.begin(); at != requests.end();) {
+      const auto request = at++;
+      const auto due = are_held ? std::min(request->deadline,
+                                           *request->held_since + longest_hold_)
+                                : request->deadline;
+      if (due <= now)
+        overdue.splice(overdue.end(), requests, request);
+      else
+        next = std::min(next, due);
+    }
+  };
+  take(ready_, false);
+  take(held_back_, true);
+  for (auto held = holds_.begin(); held != holds_.end();) {
+    const bool is_waiting = !held->request.empty();
+    if (is_waiting)
+      held->request.front().held_since = held->since;
+    take(held->request, false);
+    held = is_waiting && held->request.empty() ? holds_.erase(held)
+                                               : std::next(held);
+  }
+  next_overdue_ = next == instant::max() ? next : std::max(next, now + 50ms);
+  if (!overdue.empty())
+    review_held_back();
+  return overdue;
 }
 
 std::optional<write_backlog::batch> write_backlog::next(instant now) {
@@ -83,7 +128,7 @@ std::optional<write_backlog::batch> write_backlog::next(instant now) {
     paused_until_.reset();
   if (auto retry = next_retry(now))
     return retry;
-  auto requests = has_new_work() ? take_ready() : write_requests{};
+  auto requests = has_new_work() ? take_ready(now) : write_requests{};
   if (requests.empty())
     return std::nullopt;
   if (requests.size() > 1 || !ready_.empty() || is_running(kind::waiting)
@@ -91,7 +136,9 @@ std::optional<write_backlog::batch> write_backlog::next(instant now) {
     return start(kind::shared, std::move(requests));
   // A lock would make this request hold back its queue in any case.
   add_hold(requests.front(), true, now);
-  return start(kind::waiting, std::move(requests));
+  auto alone = start(kind::waiting, std::move(requests));
+  alone.lock_wait = store::brief_lock_wait;
+  return alone;
 }
 
 write_backlog::batch write_backlog::start(kind mode, write_requests requests) {
@@ -100,9 +147,10 @@ write_backlog::batch write_backlog::start(kind mode, write_requests requests) {
 }
 
 std::optional<instant> write_backlog::next_due() const {
-  const auto retry = next_retry_due();
-  return retry && (!paused_until_ || retry < paused_until_) ? retry
-                                                            : paused_until_;
+  const auto due = std::min({next_retry_due().value_or(instant::max()),
+                             paused_until_.value_or(instant::max()),
+                             next_overdue_});
+  return due == instant::max() ? std::nullopt : std::optional{due};
 }
 
 std::optional<instant> write_backlog::next_retry_due() const {
@@ -118,18 +166,24 @@ std::optional<write_backlog::batch> write_backlog::next_retry(instant now) {
     return std::nullopt;
   auto& first = *std::ranges::min_element(holds_, {}, &hold::due);
   first.due = instant::max();
-  return start(is_running(kind::waiting) ? kind::retry : kind::waiting,
-               std::exchange(first.request, {}));
+  const auto end = std::min(first.request.front().deadline,
+                            first.since + lock_timeout_);
+  auto retry = start(is_running(kind::waiting) ? kind::retry : kind::waiting,
+                     std::exchange(first.request, {}));
+  if (retry.mode == kind::waiting)
+    retry.lock_wait = std::clamp<duration>(
+      std::chrono::ceil<duration>(end - now), store::brief_lock_wait, 1s);
+  return retry;
 }
 
-write_requests write_backlog::take_ready() {
+write_requests write_backlog::take_ready(instant now) {
   write_requests taken;
   std::size_t rows = 0;
   std::size_t bytes = 0;
   while (!ready_.empty() && taken.size() < batch_size_ && rows < max_rows
          && bytes < max_shared_bytes) {
     const auto request = ready_.begin();
-    if (hold_back(*request)) {
+    if (hold_back(*request, now)) {
       held_back_.splice(held_back_.end(), ready_, request);
       continue;
     }
@@ -141,7 +195,7 @@ write_requests write_backlog::take_ready() {
 }
 
 /// @returns whether the request must wait. It then holds its own keys too.
-bool write_backlog::hold_back(const write_request& request) {
+bool write_backlog::hold_back(write_request& request, instant now) {
   if (held_keys_.empty())
     return false;
   const auto is_held = [this](auto key) { return held_keys_.contains(key); };
@@ -149,6 +203,8 @@ bool write_backlog::hold_back(const write_request& request) {
   if (!is_held(queue_hash(request)) && std::ranges::none_of(keys, is_held))
     return false;
   held_keys_.insert(keys.begin(), keys.end());
+  request.held_since = request.held_since.value_or(now);
+  next_overdue_ = std::min(next_overdue_, *request.held_since + longest_hold_);
   return true;
 }
 
@@ -176,6 +232,8 @@ write_requests write_backlog::finish(batch ended,
                                      const std::optional<write_failure>& error,
                                      instant now) {
   running_[static_cast<std::size_t>(ended.mode)] = false;
+  for (const auto& request : ended.requests) // in case they wait again
+    next_overdue_ = std::min(next_overdue_, request.deadline);
   if (ended.mode == kind::shared) {
     if (error && error->suspects > 0)
       return isolate(std::move(ended.requests), *error, now);
@@ -189,7 +247,8 @@ write_requests write_backlog::finish(batch ended,
   const auto waited = now - held->since;
   const bool is_locked = error ? met_a_lock(*error)
                                : ended.requests.front().is_skipped;
-  if (is_locked && waited < lock_timeout_) {
+  if (is_locked && waited < lock_timeout_
+      && now < ended.requests.front().deadline) {
     held->request = std::move(ended.requests);
     held->due = now + std::clamp<instant::duration>(waited / 2, 5ms, 250ms);
     return {};

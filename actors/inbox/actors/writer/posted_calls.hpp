@@ -32,12 +32,14 @@ public:
   }
 
   /// The actor calls this for each `tick`.
-  void run() {
+  /// @returns whether there was a call.
+  bool run() {
     std::unique_lock lock{mutex_};
     const auto calls = std::exchange(calls_, {});
     lock.unlock();
     for (const auto& call : calls)
       call();
+    return !calls.empty();
   }
 
   /// Drops waiting and later calls.

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "inbox/actors/service/job_writer.hpp"
-#include "inbox/actors/service/write_request.hpp"
+#include "inbox/actors/writer/job_writer.hpp"
+#include "inbox/actors/writer/write_request.hpp"
 
 namespace inbox::actors {
 
@@ -11,10 +11,12 @@ std::optional<write_failure> write_together(connection& database,
                                             const job_writer& jobs,
                                             write_requests& requests);
 
-/// Writes one request as the blocking calls of a service do. A failure is
-/// final.
+/// Writes one request with as few statements as possible. A failure is final,
+/// unless it is `errc::busy`.
+/// @param lock_wait how long it waits for each lock.
 std::optional<write_failure> write_alone(connection& database,
                                          const job_writer& jobs,
-                                         write_request& request);
+                                         write_request& request,
+                                         duration lock_wait);
 
 } // namespace inbox::actors

@@ -3,7 +3,7 @@
 #include <array>
 #include <set>
 
-#include "inbox/actors/service/write_request.hpp"
+#include "inbox/actors/writer/write_request.hpp"
 
 namespace inbox::actors {
 
@@ -14,25 +14,32 @@ namespace inbox::actors {
 /// until it is known which request caused it. A refused request fails alone. A
 /// locked one is set aside and tried again. Meanwhile it holds back the
 /// requests that share a key with it, or its whole queue unless the lock is on
-/// a key.
+/// a key. Requests that wait past their deadline are removed.
 class write_backlog {
 public:
   /// At most one transaction of each kind runs at a time.
   enum class kind : std::uint8_t {
     shared,  ///< Many requests. It does not wait for locks.
-    waiting, ///< One request, which waits for locks and needs fewer statements.
+    waiting, ///< One request, which waits a second at most for a lock.
     retry,   ///< One request that was set aside. It does not wait for locks.
   };
 
   struct batch {
     kind mode = kind::shared;
     write_requests requests{};
+    duration lock_wait{};
   };
 
   /// @param lock_timeout how long a locked request is tried again.
-  explicit write_backlog(duration lock_timeout) : lock_timeout_{lock_timeout} {}
+  /// @param longest_hold how long a request waits behind locked ones.
+  write_backlog(duration lock_timeout, duration longest_hold)
+    : lock_timeout_{lock_timeout}, longest_hold_{longest_hold} {}
 
-  void add(write_request request);
+  void add(write_request request, instant now);
+
+  /// Removes the waiting requests whose time is up. Those that have met a lock,
+  /// or were held back by one, have `held_since`.
+  write_requests take_overdue(instant now);
 
   /// A transaction to start now. Call it until it returns nothing.
   std::optional<batch> next(instant now);
@@ -41,7 +48,7 @@ public:
   write_requests finish(batch ended, const std::optional<write_failure>& error,
                         instant now);
 
-  /// When a request that was set aside can be tried again.
+  /// When a request that was set aside can be tried again, or one is overdue.
   std::optional<instant> next_due() const;
 
   /// Whether `next` would look at a new request.
@@ -69,8 +76,8 @@ private:
   std::optional<batch> next_retry(instant now);
   std::optional<instant> next_retry_due() const;
   void take_back_skipped(write_requests& requests, instant now);
-  write_requests take_ready();
-  bool hold_back(const write_request& request);
+  write_requests take_ready(instant now);
+  bool hold_back(write_request& request, instant now);
   hold& add_hold(const write_request& request, bool holds_queue, instant now);
   void review_held_back();
   write_requests isolate(write_requests requests, const write_failure& error,
@@ -79,6 +86,8 @@ private:
   static constexpr std::size_t max_rows = 1000;
 
   duration lock_timeout_;
+  duration longest_hold_;
+  instant next_overdue_ = instant::max(); ///< No request is overdue before.
   write_requests ready_;
   /// Set while `ready_` has only requests that were just skipped.
   std::optional<instant> paused_until_;

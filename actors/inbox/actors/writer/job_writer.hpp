@@ -1,9 +1,10 @@
 #pragma once
 
 #include "inbox/actors/notify/announcer.hpp"
-#include "inbox/actors/service/part.hpp"
 #include "inbox/actors/sessions/shard_pools.hpp"
 #include "inbox/actors/shared_slot.hpp"
+#include "inbox/actors/writer/added_signal.hpp"
+#include "inbox/statements/insertion.hpp"
 #include "inbox/table/new_rows.hpp"
 #include "inbox/workflow/job_signal.hpp"
 
@@ -11,6 +12,12 @@ namespace inbox::actors {
 
 /// The job that a message becomes in a table.
 new_row job_for_message(const outgoing& message);
+
+/// Rows whose statements and values are ready, so that they can be sent again.
+struct prepared_rows {
+  std::vector<insertion> inserts;
+  announcer::groups groups; ///< those with new work
+};
 
 /// Inserts jobs, all or none, then announces them and wakes their queues. A
 /// write whose outcome is unknown is never repeated. Thread-safe.
@@ -20,9 +27,9 @@ public:
   using precondition = std::function<expected<void>(connection&)>;
 
   job_writer(shared_database database, std::shared_ptr<const shard_pools> pools,
-             const service_context& context)
-    : job_writer{std::move(database), pools->main(), context.settings.clock,
-                 context.added} {
+             clock_source clock, std::shared_ptr<const added_signal> added)
+    : job_writer{std::move(database), pools->main(), std::move(clock),
+                 std::move(added)} {
     shards_ = std::move(pools);
   }
 
@@ -49,27 +56,32 @@ public:
     return shards_ ? shards_->all() : std::vector{pool_};
   }
   duration statement_timeout() const { return database_->statement_timeout(); }
+  duration lock_timeout() const { return database_->lock_timeout(); }
 
   /// Refuses a write that would wait for the handler that asks for it.
   expected<void> may_write() const;
 
-  /// Writes on a connection of the pool, and waits.
   /// @param target describes the rows; it has the name of the queue's table.
-  expected<std::vector<row_id>> write(const subscription& queue,
-                                      const table& target,
-                                      const new_rows& rows) const;
+  [[nodiscard]] expected<prepared_rows> prepare(const table& target,
+                                                const new_rows& rows) const;
 
-  /// Writes on a connection that the caller has.
+  /// Commits them on a connection that the caller has.
+  [[nodiscard]] expected<std::vector<row_id>>
+  insert(connection& database, const subscription& queue,
+         const prepared_rows& rows, const precondition& first = {}) const;
+
+  /// Prepares and inserts.
   expected<std::vector<row_id>> write_on(connection& database,
                                          const subscription& queue,
                                          const new_rows& rows,
                                          const precondition& first) const;
 
   /// Commits a signal, and wakes the queue if a workflow was waiting for it.
+  /// @param lock_wait how long it waits for each lock.
   expected<signal_result> signal_on(connection& database,
                                     const subscription& queue,
                                     const job_signal& signal,
-                                    duration timeout = duration::max()) const;
+                                    duration lock_wait) const;
 
   /// Announces committed jobs, and wakes their queues in this process.
   void wake(connection& database, const subscription& queue,
@@ -80,11 +92,6 @@ public:
                 const announcer::groups& groups) const;
 
 private:
-  template <class Run>
-  expected<std::vector<row_id>>
-  insert(const subscription& queue, const table& target, const new_rows& rows,
-         const precondition& first, const Run& on_connection) const;
-
   shared_database database_;
   std::shared_ptr<const connection_pool> pool_;
   std::shared_ptr<const shard_pools> shards_; ///< null without a service

@@ -1,12 +1,10 @@
-#include "inbox/actors/service/job_writer.hpp"
+#include "inbox/actors/writer/job_writer.hpp"
 
 #include <algorithm>
 #include <functional>
 #include <numeric>
 
 #include "inbox/statements/announcement.hpp"
-#include "inbox/statements/insertion.hpp"
-
 #include "inbox/store/executor.hpp"
 #include "inbox/store/signals.hpp"
 
@@ -75,56 +73,43 @@ void job_writer::wake(connection& database, const subscription& queue,
 expected<signal_result> job_writer::signal_on(connection& database,
                                               const subscription& queue,
                                               const job_signal& signal,
-                                              duration timeout) const {
+                                              duration lock_wait) const {
   return commit_signal(
     database, sql(), queue, signal, now(),
-    [&] { wake(database, queue, {queue.group()}); }, timeout);
+    [&] { wake(database, queue, {queue.group()}); }, lock_wait);
 }
 
-template <class Run>
-expected<std::vector<row_id>>
-job_writer::insert(const subscription& queue, const table& target,
-                   const new_rows& rows, const precondition& first,
-                   const Run& on_connection) const {
+expected<prepared_rows> job_writer::prepare(const table& target,
+                                            const new_rows& rows) const {
   written_groups groups{target};
   auto noted = groups.noting(rows);
   noted.now = now();
-  auto made = insertions_of(sql(), target, noted);
-  if (!made)
-    return tl::make_unexpected(std::move(made.error()));
-  auto ids = on_connection([&](connection& database) {
-    auto fresh = insert_all(database, *made, first);
-    if (fresh)
-      announce(database, queue, groups.all());
-    return fresh;
-  });
+  return insertions_of(sql(), target, noted)
+    .map([&groups](std::vector<insertion> inserts) {
+      return prepared_rows{.inserts = std::move(inserts),
+                           .groups = groups.all()};
+    });
+}
+
+expected<std::vector<row_id>>
+job_writer::insert(connection& database, const subscription& queue,
+                   const prepared_rows& rows, const precondition& first) const {
+  auto ids = insert_all(database, rows.inserts, first);
   if (!ids)
     return tl::make_unexpected(std::move(ids.error())
                                  .in_subscription(queue.name)
-                                 .on_table(target.name().qualified())
+                                 .on_table(queue.description.name().qualified())
                                  .at("insert"));
-  added_->notify({.to = target.name(), .groups = groups.all()});
+  wake(database, queue, rows.groups);
   return ids;
-}
-
-expected<std::vector<row_id>> job_writer::write(const subscription& queue,
-                                                const table& target,
-                                                const new_rows& rows) const {
-  if (rows.count == 0)
-    return std::vector<row_id>{};
-  if (auto free = may_write(); !free)
-    return tl::make_unexpected(std::move(free.error())
-                                 .in_subscription(queue.name)
-                                 .on_table(target.name().qualified()));
-  return insert(queue, target, rows, {},
-                [&](const auto& work) { return pool_of(queue).run(work); });
 }
 
 expected<std::vector<row_id>>
 job_writer::write_on(connection& database, const subscription& queue,
                      const new_rows& rows, const precondition& first) const {
-  return insert(queue, queue.description, rows, first,
-                [&database](const auto& work) { return work(database); });
+  return prepare(queue.description, rows).and_then([&](const auto& prepared) {
+    return insert(database, queue, prepared, first);
+  });
 }
 
 } // namespace inbox::actors

@@ -1,4 +1,4 @@
-#include "inbox/actors/service/shared_write.hpp"
+#include "inbox/actors/writer/shared_write.hpp"
 
 #include <algorithm>
 
@@ -22,7 +22,7 @@ public:
       add(request);
     auto done = for_each_part(&shared_transaction::prepare).and_then([this] {
       suspect_all();
-      return store::transact_without_waiting(database_, jobs_.sql(), [this] {
+      return store::transact_without_waiting(database_, [this] {
         return for_each_part(&shared_transaction::write).map([this] {
           suspect_all(); // of a failure at the commit
         });
@@ -188,23 +188,30 @@ std::optional<write_failure> write_together(connection& database,
 
 std::optional<write_failure> write_alone(connection& database,
                                          const job_writer& jobs,
-                                         write_request& request) {
+                                         write_request& request,
+                                         duration lock_wait) {
   const auto& queue = *request.queue;
   request.is_skipped = false;
-  auto done = request.signal
-                ? jobs.signal_on(database, queue, request.signal->signal)
-                    .map([&](signal_result result) {
-                      request.signal->result = result;
-                    })
-                : jobs
-                    .write_on(database, queue,
-                              rows_of(queue, request.rows, jobs.now()), {})
-                    .map([&](std::vector<row_id> ids) {
-                      request.ids = std::move(ids);
-                    });
+  const auto send = [&] {
+    return jobs.signal_on(database, queue, request.signal->signal, lock_wait)
+      .map([&](signal_result result) { request.signal->result = result; });
+  };
+  const auto insert = [&] {
+    const store::lock_wait_limit limit{database, lock_wait};
+    auto ids = request.prepared
+                 ? jobs.insert(database, queue, *request.prepared)
+                 : jobs.write_on(database, queue,
+                                 rows_of(queue, request.rows, jobs.now()), {});
+    return std::move(ids).map(
+      [&](std::vector<row_id> added) { request.ids = std::move(added); });
+  };
+  auto done = request.signal ? send() : insert();
   if (done)
     return std::nullopt;
-  return write_failure{.cause = std::move(done.error())};
+  const bool is_locked = done.error().code() == errc::busy;
+  return write_failure{.cause = std::move(done.error()),
+                       .first_suspect = request.number,
+                       .suspects = is_locked ? 1U : 0U};
 }
 
 } // namespace inbox::actors

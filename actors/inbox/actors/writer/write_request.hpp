@@ -18,6 +18,8 @@ struct signal_write {
   expected<signal_result> result{};
 };
 
+struct prepared_rows;
+
 /// Rows that are added all or none, or one signal.
 struct write_request {
   std::shared_ptr<const subscription> queue;
@@ -25,8 +27,16 @@ struct write_request {
   std::shared_ptr<signal_write> signal{};
   std::function<void(expected<std::vector<row_id>>)> done{};
   std::size_t bytes = 0;
-  std::uint64_t number = 0;  ///< in order of arrival
-  std::vector<row_id> ids{}; ///< valid after the commit
+  /// It is answered by then, whether or not it could be written.
+  instant deadline = instant::max();
+  /// In place of `rows`, from a blocking call.
+  std::shared_ptr<const prepared_rows> prepared{};
+  /// A blocking call has tried it, and has met a lock. It has no order with
+  /// other requests, and is always written alone.
+  bool is_blocking = false;
+  std::optional<instant> held_since{}; ///< by another request that is locked
+  std::uint64_t number = 0;            ///< in order of arrival
+  std::vector<row_id> ids{};           ///< valid after the commit
   /// The last transaction has left it out, because of a locked workflow.
   bool is_skipped = false;
   std::uint32_t locks_met = 0; ///< how often that workflow was its receiver
@@ -38,6 +48,9 @@ inline bool locks_a_key(const write_request& request) {
               return row.unique_key.has_value();
             });
 }
+
+/// Calls `done`, unless the request has been answered.
+void answer(write_request& request, expected<std::vector<row_id>> result);
 
 /// In order of arrival.
 using write_requests = std::list<write_request>;

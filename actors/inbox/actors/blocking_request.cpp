@@ -1,0 +1,99 @@
+#include "inbox/actors/blocking_request.hpp"
+
+#include <future>
+
+#include "inbox/actors/body.hpp"
+#include "inbox/actors/ended_jobs.hpp"
+
+namespace inbox {
+
+namespace actors {
+
+namespace {
+
+/// The reply to one request, if a service of this process commits it.
+class awaited_reply {
+public:
+  /// The arguments outlive this.
+  awaited_reply(const database& source, const subscription& queue,
+                const store::request_address& address)
+    : listener_{queue.name, [&](const committed_replies& batch) {
+                  const auto found = std::ranges::find(
+                    batch.replies, address, &store::stored_reply::to);
+                  if (found != batch.replies.end()
+                      && batch.is_certain(*found, &source, queue)
+                      && !has_arrived_.exchange(true))
+                    promise_.set_value(found->json);
+                }} {}
+
+  [[nodiscard]] store::request_status wait(duration timeout) const {
+    store::request_status status;
+    if (reply_.wait_for(timeout) == std::future_status::ready)
+      status.reply.emplace(reply_.get());
+    return status;
+  }
+
+private:
+  std::promise<expected<std::string>> promise_;
+  std::shared_future<expected<std::string>> reply_ = promise_.get_future();
+  std::atomic<bool> has_arrived_{false};
+  local_replies listener_; ///< Last: it uses the others.
+};
+
+/// A reply that this process commits ends the pause, so polls can be rare.
+duration pause_before_poll(const subscription& queue,
+                           const inbox::detail::result_polls& polls) {
+  const auto now = instant::clock::now();
+  const auto left = std::chrono::ceil<duration>(polls.deadline() - now);
+  const duration shortest = local_server::exists(queue.name) ? 25ms : 0ms;
+  return std::max(polls.pause(now), std::min(shortest, left));
+}
+
+} // namespace
+
+expected<std::string> blocking_request::run(service& server,
+                                            const subscription& queue,
+                                            job_signal request,
+                                            duration timeout,
+                                            const virtual_clock* clock) {
+  const auto& source = server.database_pool().to;
+  if (!source)
+    return tl::make_unexpected(naming(queue)(source.error()));
+  const auto& queues = server.body_->queues;
+  const auto address = store::make_request(request);
+  const awaited_reply local{**source, queue, address};
+  inbox::detail::ask_steps steps{
+    .send =
+      [&](const job_signal& message, duration time_left) {
+        return queues.requests()->signal_and_wait(queue, message, time_left);
+      },
+    .read =
+      [&](const inbox::detail::table_reader& reader, duration time_left) {
+        const auto read = [&](connection& link) {
+          return reader({link, (*source)->speaks(), queue});
+        };
+        return queues.pool_of(queue)->run(
+          read, std::clamp<duration>(time_left, 2s, 30s));
+      },
+    .pause =
+      [&](const inbox::detail::result_polls& polls) {
+        if (clock)
+          clock->advance(polls);
+        return local.wait(clock ? 0s : pause_before_poll(queue, polls));
+      }};
+  if (clock)
+    steps.now = clock->now;
+  return inbox::detail::ask_and_wait(queue, request, address, timeout, steps);
+}
+
+} // namespace actors
+
+expected<std::string> ask_target<service>::ask(service& server,
+                                               const subscription& queue,
+                                               job_signal request,
+                                               duration timeout) {
+  return actors::blocking_request::run(server, queue, std::move(request),
+                                       timeout);
+}
+
+} // namespace inbox

@@ -1,0 +1,24 @@
+#pragma once
+
+#include "inbox/actors/service.hpp"
+#include "inbox/steps/blocking_ask.hpp"
+
+namespace inbox::actors {
+
+/// A request to a durable actor that the service's writer stores. The calling
+/// thread waits for the reply, and holds no connection between its polls.
+class blocking_request {
+public:
+  /// Lets a test wait on a clock of its own.
+  struct virtual_clock {
+    std::function<instant()> now;
+    std::function<void(const inbox::detail::result_polls&)> advance;
+  };
+
+  /// @returns as `inbox::ask`.
+  [[nodiscard]] static expected<std::string>
+  run(service& server, const subscription& queue, job_signal request,
+      duration timeout, const virtual_clock* clock = nullptr);
+};
+
+} // namespace inbox::actors
