@@ -40,7 +40,8 @@ std::string lock_limit::by_primary_key(std::string_view text) const {
     constexpr std::string_view hint = " FORCE INDEX (PRIMARY)";
     if (const auto head = "UPDATE " + table; text.starts_with(head + " SET "))
       return changed.insert(head.size(), hint);
-    if (text.starts_with("SELECT ") && text.substr(0, list).ends_with(" FROM " + table))
+    if (text.starts_with("SELECT ")
+        && text.substr(0, list).ends_with(" FROM " + table))
       return changed.insert(list, hint);
   }
   return changed;
@@ -62,7 +63,8 @@ lock_limit::without_waiting(std::string_view text, const server& peer) const {
   if (text.ends_with(" FOR UPDATE"))
     return changed + " NOWAIT";
   // The check before an insert then also finds a key that is not committed.
-  if (constexpr std::string_view share = " LOCK IN SHARE MODE"; text.ends_with(share))
+  if (constexpr std::string_view share = " LOCK IN SHARE MODE";
+      text.ends_with(share))
     changed.resize(changed.size() - share.size());
   else if (!text.ends_with(level_condition(peer.which)))
     return changed;

@@ -77,8 +77,7 @@ expected<std::optional<statement>> find_ack_of_many(link& on,
   w.name(t.name()).text(" FROM ").name(t.name());
   w.text(" FORCE INDEX (PRIMARY)").where({sql::has_id_in_list(t)});
   return can_refuse_to_wait(on)
-    .and_then(
-      [&](bool can) { return can ? is_keyed_by_id(on, t) : false; })
+    .and_then([&](bool can) { return can ? is_keyed_by_id(on, t) : false; })
     .map(
       [&](bool may) { return may ? std::optional{w.finish()} : std::nullopt; });
 }

@@ -113,9 +113,9 @@ std::vector<delivery_number> in_work::release_newest(std::size_t count) {
 std::size_t in_work::count_unsafe(std::size_t free_workers) const {
   for (auto at = waiting_.begin(); at != waiting_.end(); ++at) {
     const auto& job = *held_.at(*at).row;
-    // An expired job needs no worker to be discarded.
+    // An expired job needs no worker, and a blocked one does not wait for one.
     if (const auto expiry = expiry_of(job).value_or(std::nullopt);
-        expiry && *expiry < job.claimed_at())
+        (expiry && *expiry < job.claimed_at()) || !locks_.is_free(job))
       continue;
     if (free_workers > 0)
       --free_workers;

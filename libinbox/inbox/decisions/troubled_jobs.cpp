@@ -18,7 +18,7 @@ bool is_finished_write(const settled& result) {
 
 /// A lock fails a whole batch, so it tells of a job only if that is alone.
 bool is_own_trouble(const settled& result, bool is_alone) {
-  return result.went == settled::how::held || result.was_skipped
+  return result.was_skipped
          || (result.why
              && (result.why->is_refusal()
                  || (is_alone && result.why->code() == errc::busy)));
@@ -38,7 +38,8 @@ std::vector<value> troubled_jobs::on_trip(const trip& request,
       forget(part::lease, job.id);
     } else if (is_own_trouble(went, request.settlements.size() == 1)) {
       note(part::outcome, job.id, job.what, went.why, now);
-      if (went.why && went.why->is_refusal() && !content(job.id))
+      if (went.why && went.why->is_refusal()
+          && (request.locks != lock_rule::skip || !content(job.id)))
         rejected.push_back(job.id);
     }
   }
@@ -47,7 +48,8 @@ std::vector<value> troubled_jobs::on_trip(const trip& request,
     const auto& went = result.checkpoints[at];
     if (is_finished_write(went) || (went.why && went.why->is_refusal()))
       forget(part::outcome, job.id);
-    else if (is_own_trouble(went, request.checkpoints.size() == 1))
+    else if (went.went == settled::how::held
+             || is_own_trouble(went, request.checkpoints.size() == 1))
       note(part::outcome, job.id, event::held, went.why, now);
   }
   for (std::size_t at = 0; at < result.extensions.size(); ++at) {
@@ -145,7 +147,8 @@ std::vector<store::troubled_job> troubled_jobs::take_new(instant now) {
     }
     const bool is_lasting = which == part::claim || !job.report.is_locked
                             || job.last_seen - job.since >= moment;
-    if ((is_lasting || which == part::lease) && !std::exchange(job.counts, true))
+    if ((is_lasting || which == part::lease)
+        && !std::exchange(job.counts, true))
       on_change();
     if (is_lasting && !std::exchange(job.is_lasting, true)) {
       const auto other = entries_.find(

@@ -27,7 +27,7 @@ find_unclaimable(const executor& queue, std::span<const value> ids,
 /// Whether claims and settlements write the column.
 bool is_bookkeeping(column_role role) noexcept;
 
-/// A hash of the job's other columns.
+/// A hash of the job's other columns; zero if the job is gone.
 [[nodiscard]] expected<std::size_t> hash_content(const executor& queue,
                                                  const value& id);
 

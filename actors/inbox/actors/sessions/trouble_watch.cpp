@@ -175,7 +175,7 @@ std::optional<trip_result> trouble_watch::reject_outdated(connection& database,
     const auto content = store::hash_content(tables(database), id);
     if (!content && !content.error().is_refusal())
       return all_failed(request, content.error());
-    if (content.value_or(*before) == *before)
+    if (content.value_or(0) == 0 || *content == *before)
       continue;
     if (!result)
       result = all_failed(request, {errc::conflict, "another job has changed"});
