@@ -13,8 +13,8 @@ CONFORMANCE("C-150", "a claim is committed before its handler runs") {
   const auto held = s.find(id).value();
   CAF_CHECK_EQUAL(held.attempt.value(), 2);
   CAF_CHECK(held.locked_until > s.seen.all()[0].at + 20s);
-  // Whole seconds, so that every column keeps the token exactly.
-  CAF_CHECK(held.locked_until->time_since_epoch() % 1s == 0s);
+  // A whole second, and a small fraction that tells claims apart.
+  CAF_CHECK(held.locked_until->time_since_epoch() % 1s < 63ms);
   CAF_CHECK_EQUAL(s.seen.all()[0].attempt, 1u);
   served.drain();
   gate.open();

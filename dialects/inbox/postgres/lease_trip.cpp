@@ -78,7 +78,9 @@ public:
     const auto done = std::exchange(batch.is_pending, false)
                         ? commit_result(batch.came)
                         : batch.send(on_, steps_of(batch.rows));
-    return done.map([&] { answers_.read(batch.rows, batch.came); });
+    return done.map([&] {
+      answers_.read(batch.rows, batch.came, on_.lock_limit.empty() ? 0 : 1);
+    });
   }
 
   bool may_retry(const sent_batch& batch, const failure&) {

@@ -14,11 +14,8 @@ expected<void> sent_batch::send(session& on, expected<segment> built) {
   return commit_result(came);
 }
 
-void settled_answers::read(const commit_unit& p,
-                           const segment_result& came) const {
-  auto at = came.results.size(); // settings may come before the rows
-  for (const auto& g : p)
-    at -= set_.at(g.lead().what).size();
+void settled_answers::read(const commit_unit& p, const segment_result& came,
+                           std::size_t at) const {
   for (const auto& g : p) {
     const auto texts = set_.at(g.lead().what);
     at += texts.size(); // the last statement of an event decides

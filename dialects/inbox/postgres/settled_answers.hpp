@@ -30,7 +30,9 @@ public:
   using sql::answers::answers;
 
   /// Answers the rows of a part that was done.
-  void read(const commit_unit& p, const segment_result& came) const;
+  /// @param at how many results come before those of the rows.
+  void read(const commit_unit& p, const segment_result& came,
+            std::size_t at = 0) const;
 
   /// Answers the rows of one statement, which gave back the ids that it met.
   void read(const statement_batch& g, const PGresult* result) const;

@@ -34,7 +34,7 @@ bool delayed_outcomes::takes(const subscription& queue, const settlement& end,
 delayed_outcomes::news delayed_outcomes::add(const outcomes& failed,
                                              instant now) {
   for (const auto& end : failed.ends) {
-    entries_.insert_or_assign(end.delivery, entry{.end = end});
+    entries_.insert_or_assign(end.delivery, end);
     leases_.hold_again(end.delivery, end.id, *end.held, now);
   }
   return sort_out(failed, 0, true, now);
@@ -54,7 +54,7 @@ std::vector<settlement> delayed_outcomes::take(instant now) {
       extending.items.push_back(job);
       continue;
     }
-    ends.push_back(found->second.end);
+    ends.push_back(found->second);
     ends.back().held = fence->held;
   }
   groups_.postpone(std::move(extending), lock_backoff, now);
@@ -81,13 +81,13 @@ delayed_outcomes::news delayed_outcomes::sort_out(const outcomes& written,
     if (next) {
       next->items.push_back(end.delivery);
     } else {
-      // As in a read-back, a token that is gone means that the commit happened.
-      if (entries_.extract(end.delivery).mapped().may_be_stored
-          && result.went == settled::how::lost)
-        result.went = settled::how::done;
+      entries_.erase(end.delivery);
       leases_.forget(end.delivery);
     }
-    if (!next || are_new || next == &failed.rejected) {
+    if (result.went == settled::how::unknown
+        && is_told_by_token(end, queue_.description)) {
+      found.unknown.push_back(end);
+    } else if (!next || are_new || next == &failed.rejected) {
       auto& list = next ? found.delayed : found.ended;
       list.ends.push_back(end);
       list.results.push_back(std::move(result));
@@ -103,28 +103,23 @@ delayed_outcomes::group* delayed_outcomes::group_for(const settlement& end,
                                                      const settled& result,
                                                      bool is_alone,
                                                      failed_groups& failed) {
-  if (!result.why)
+  if (result.went != settled::how::failed || !result.why)
     return nullptr;
-  auto& stored = entries_.at(end.delivery);
-  const bool is_unknown = result.went == settled::how::unknown;
-  if (is_unknown && !is_told_by_token(end, queue_.description))
-    return nullptr;
-  stored.may_be_stored = stored.may_be_stored || is_unknown;
   if (has_met_lock(result)) {
     if (!keeps_locked_ && (is_alone || result.was_skipped))
       return nullptr;
     return result.was_skipped ? &failed.skipped : &failed.blocked;
   }
   if (!result.why->is_refusal())
-    return (is_unknown || result.why->is_retryable()) && keeps_locked_
-             ? &failed.skipped
-             : nullptr;
+    return result.why->is_retryable() && keeps_locked_ ? &failed.skipped
+                                                       : nullptr;
   if (!keeps_rejected_ || !is_worth_a_lease(queue_, end)
       || entries_.size() > most_rejected_outcomes)
     return nullptr;
   // The column's character set may lack a character of the error.
-  if (result.why->code() != errc::schema)
-    stored.end.error = to_ascii(stored.end.error);
+  if (auto& error = entries_.at(end.delivery).error;
+      result.why->code() != errc::schema)
+    error = to_ascii(error);
   return &failed.rejected;
 }
 
@@ -132,7 +127,7 @@ bool delayed_outcomes::replace(const settlement& end, instant now) {
   const auto found = entries_.find(end.delivery);
   if (found == entries_.end())
     return false;
-  found->second.end = end;
+  found->second = end;
   groups_.postpone({.items = {end.delivery}}, lock_backoff, now);
   return true;
 }

@@ -21,6 +21,8 @@ public:
   struct news {
     outcomes ended;   ///< stored, or given up
     outcomes delayed; ///< set aside just now, or rejected again
+    /// Their commit has an unknown outcome, so they have to be read back.
+    std::vector<settlement> unknown;
   };
 
   /// The arguments outlive this.
@@ -59,11 +61,6 @@ public:
 private:
   using group = retry_groups<delivery_number>::group;
 
-  struct entry {
-    settlement end;
-    bool may_be_stored = false; ///< A commit had an unknown outcome.
-  };
-
   /// By what follows a failure.
   struct failed_groups {
     group blocked;  ///< One of them has met a lock.
@@ -79,7 +76,7 @@ private:
 
   const subscription& queue_;
   lease_book& leases_;
-  std::map<delivery_number, entry> entries_;
+  std::map<delivery_number, settlement> entries_;
   retry_groups<delivery_number> groups_;
   std::uint32_t failures_of_taken_ = 0;
   bool keeps_rejected_ = true;

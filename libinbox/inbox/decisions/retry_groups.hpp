@@ -14,7 +14,7 @@ inline constexpr backoff lock_backoff{
   .first = 5ms, .factor = 2.0, .cap = 200ms, .jitter = 0};
 /// The pause before a write that the database has rejected is tried again.
 inline constexpr backoff rejection_backoff{
-  .first = 1s, .factor = 2.0, .cap = 30s, .jitter = 0};
+  .first = 1s, .factor = 2.0, .cap = 5s, .jitter = 0};
 
 /// Writes that were set aside, because a shared statement has failed for one of
 /// them. A group that fails is halved until the cause is alone, and only that

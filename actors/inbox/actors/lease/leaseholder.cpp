@@ -83,10 +83,11 @@ private:
     pass_on(std::move(ready));
   }
 
-  void pass_on(std::vector<settlement> ready) {
+  void pass_on(std::vector<settlement> ready, bool are_unknown = false) {
     if (!ready.empty())
       tell(self_, settler_,
-           settle_now{std::move(ready), outcome_keeper{leaseholder{self_}}});
+           settle_now{std::move(ready), outcome_keeper{leaseholder{self_}},
+                      are_unknown});
   }
 
   void on_drain(drain_work order) {
@@ -104,6 +105,7 @@ private:
   }
 
   void report(delayed_outcomes::news news) {
+    pass_on(std::move(news.unknown), true);
     for (auto* list : {&news.delayed, &news.ended})
       if (!list->ends.empty())
         tell(self_, work_,

@@ -282,6 +282,7 @@ struct settle_now {
   std::vector<settlement> ends;
   /// Gets those that meet a lock or are rejected. If null, they just fail.
   outcome_keeper keeper{};
+  bool are_unknown = false; ///< They may be stored, and are read back first.
 };
 
 /// The settler tells itself to send what it has gathered.

@@ -76,7 +76,11 @@ private:
 
   void on_settle(settle_now& s) {
     keeper_ = std::move(s.keeper);
-    batch_->add(std::move(s.ends));
+    if (s.are_unknown)
+      for (auto& end : s.ends)
+        batch_->add_read_back(std::move(end));
+    else
+      batch_->add(std::move(s.ends));
     go_on_soon();
   }
 
@@ -229,12 +233,11 @@ private:
       batch_->add(std::move(end));
     else if (result.was_skipped && tries_[number] < most_skips)
       put_aside({std::move(end), read_back, ++tries_[number]}, locked_wait);
-    else if (keeper_ && (passing || !read_back)
+    else if (keeper_ && !read_back
              && delayed_outcomes::takes(settings_.statements->of(), end,
-                                        result)) {
-      result.went = read_back ? how::unknown : result.went;
+                                        result))
       pass_on(end, result, delayed_);
-    } else if (passing && may_try_again(end))
+    else if (passing && may_try_again(end))
       put_aside({std::move(end), read_back, ++tries_[number]});
     else
       pass_on(end, result, over);

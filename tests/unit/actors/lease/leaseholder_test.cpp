@@ -90,7 +90,7 @@ CAF_TEST(C-153 a round with nothing to extend takes no session) {
 
 CAF_TEST(a failed extension is tried again every tenth of the lease) {
   claim(1, 1);
-  table->fail_trips(failure{errc::busy, "locked"});
+  table->fail_trips(failure{errc::full, "no room"});
   advance(5s);
   extend();
   for (int n = 0; n < 4; ++n) {
