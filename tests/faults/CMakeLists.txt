@@ -47,7 +47,7 @@ if(TARGET inboxctl AND INBOX_MYSQL)
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/server/old_server.sh
             $<TARGET_FILE:inboxctl>)
   set_tests_properties(server_old PROPERTIES TIMEOUT 120 LABELS faults)
-  foreach(script IN ITEMS mysql_galera mysql_server_limits mysql_tls)
+  foreach(script IN ITEMS mysql_backup mysql_galera mysql_server_limits mysql_tls)
     add_test(NAME ${script}
       COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${script}.sh $<TARGET_FILE:inboxctl>)
     set_tests_properties(${script} PROPERTIES TIMEOUT 300 LABELS faults)

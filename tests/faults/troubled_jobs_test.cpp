@@ -286,6 +286,20 @@ CAF_TEST(a locked row stops no claim in a table so small that it is scanned) {
   CAF_CHECK_EQUAL(place.figures(server).failed_claims, 0U);
 }
 
+CAF_TEST(a corrected row takes the outcome that it has rejected) {
+  door gate;
+  standard_stand place{cell::sqlite_lease};
+  place.enqueue("x", {.unique_key = "k"});
+  place.db().run("CREATE TRIGGER no BEFORE UPDATE ON inbox_jobs WHEN "
+                 "NEW.status = 'done' AND NEW.priority = 0 BEGIN SELECT "
+                 "RAISE(ABORT, 'no'); END");
+  serve_until(place, gate, 1, [](const call&, context&) { return ack(); });
+  gate.open();
+  INBOX_UNTIL(place, place.logged("rejects the job's outcome") > 0);
+  place.db().run("UPDATE inbox_jobs SET priority = 1, unique_key = NULL");
+  INBOX_UNTIL(place, place.jobs_where("status = 'done' AND attempts = 1") == 1);
+}
+
 CAF_TEST(a job whose follow-up is rejected can be cancelled) {
   door gate;
   standard_stand place{cell::sqlite_lease};

@@ -20,6 +20,7 @@ inbox_suites(unit_core
     core/decisions/in_work_test.cpp
     core/decisions/key_limit_test.cpp
     core/decisions/lease_book_test.cpp
+    core/decisions/retry_groups_test.cpp
     core/decisions/lock_book_test.cpp
     core/decisions/look_pace_test.cpp
     core/decisions/low_water_mark_test.cpp

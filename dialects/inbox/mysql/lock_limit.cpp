@@ -51,6 +51,9 @@ std::optional<std::string>
 lock_limit::without_waiting(std::string_view text, const server& peer) const {
   if (!is_short())
     return std::nullopt;
+  // A commit waits for a backup, and never for a row.
+  if (peer.which == product::mariadb && text.starts_with("COMMIT"))
+    return "SET STATEMENT lock_wait_timeout = 5 FOR " + std::string{text};
   auto changed = by_primary_key(text);
   // With a wait of zero, a skipped row makes MariaDB 10.11 roll back the whole
   // transaction with error 1180.
@@ -72,13 +75,15 @@ lock_limit::without_waiting(std::string_view text, const server& peer) const {
 }
 
 /// The server has undone the failed statement and nothing else. Of a procedure
-/// it has undone only the last statement.
+/// it has undone only the last statement. After a commit it has undone the
+/// transaction, and a second commit would succeed without any effect.
 duration lock_limit::patience(std::string_view text, const failure& why,
                               const server& peer) const {
   constexpr int wait_timeout = 1205;
   constexpr int nowait = 3572;
   const auto number = number_of(why);
   const bool may_repeat = is_short() && !has_word(text, "call")
+                          && !has_word(text, "commit")
                           && (number == nowait
                               || (number == wait_timeout
                                   && !peer.rolls_back_on_timeout));

@@ -1,6 +1,7 @@
 #include "inbox/admin/trouble_checks.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include "inbox/store/trouble_reports.hpp"
 #include "inbox/values/utf8.hpp"
@@ -24,31 +25,46 @@ std::string name_troubled(std::span<const store::troubled_job> jobs) {
   return text;
 }
 
+finding locked_jobs(std::span<const store::troubled_job> jobs) {
+  return {.check = "locked jobs",
+          .how = finding::level::advice,
+          .text = "another transaction holds a lock that delays "
+                  + name_troubled(jobs),
+          .fix = "end that transaction; the writes are then repeated"};
+}
+
+finding rejected_jobs(std::span<const store::troubled_job> jobs,
+                      const std::string& cause) {
+  return {
+    .check = "rejected jobs",
+    .how = finding::level::advice,
+    .text = "the database rejects writes to " + name_troubled(jobs) + ": "
+            + cause,
+    .fix = "correct the row, or the constraint or trigger; the writes are "
+           "then repeated"};
+}
+
 } // namespace
 
 void check_troubled_jobs(const store::executor& queue, findings& into) {
+  constexpr std::size_t most_causes = 20;
   if (queue.exists("inbox_processes") != true)
     return;
   auto jobs = store::read_reports(queue).value_or(
     std::vector<store::troubled_job>{});
-  const auto rejected = std::ranges::stable_partition(
-    jobs, &store::troubled_job::is_locked);
-  if (rejected.begin() != jobs.begin())
-    into.push_back(
-      {.check = "locked jobs",
-       .how = finding::level::advice,
-       .text = "another transaction holds a lock that delays "
-               + name_troubled({jobs.begin(), rejected.begin()}),
-       .fix = "end that transaction; the writes are then repeated"});
-  if (!rejected.empty())
-    into.push_back(
-      {.check = "rejected jobs",
-       .how = finding::level::advice,
-       .text = "the database rejects writes to " + name_troubled(rejected)
-               + " (" + to_printable(rejected.front().write, 20) + ": "
-               + to_printable(rejected.front().error, 300) + ")",
-       .fix = "correct the row, or the constraint or trigger; the writes are "
-              "then repeated"});
+  // Locked jobs share the empty cause. Shorter ids first sorts numbers too.
+  std::map<std::string, std::vector<store::troubled_job>> by_cause;
+  std::ranges::sort(jobs, {}, [](const store::troubled_job& job) {
+    return std::pair{job.id.size(), job.id};
+  });
+  for (auto& job : jobs) {
+    const auto cause = job.is_locked ? "" : to_printable(job.error, 300);
+    if (by_cause.size() < most_causes || by_cause.contains(cause))
+      by_cause[cause].push_back(std::move(job));
+  }
+  for (const auto& [cause, alike] : by_cause)
+    into.push_back(alike.front().is_locked ? locked_jobs(alike)
+                                           : rejected_jobs(alike, cause));
 }
 
 } // namespace inbox

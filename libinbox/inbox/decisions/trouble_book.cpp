@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "inbox/decisions/settle.hpp"
-#include "inbox/store/job_probes.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -34,12 +33,29 @@ duration wait_after(std::uint32_t failures) {
   return waits.delay(failures, 0);
 }
 
+/// What a claim or a settlement writes.
+bool is_ours(column_role role) noexcept {
+  switch (role) {
+    case column_role::retry_after:
+    case column_role::attempt:
+    case column_role::locked_until:
+    case column_role::status:
+    case column_role::processed_at:
+    case column_role::last_error:
+    case column_role::result:
+    case column_role::progress:
+    case column_role::run_id:
+    case column_role::history: return true;
+    default: return false;
+  }
+}
+
 std::size_t content_of(const delivery& d) {
   const auto columns = d.of().description.columns();
   const auto& row = d.columns();
   std::size_t hash = 0;
   for (std::size_t i = 0; i < std::min(columns.size(), row.size()); ++i)
-    if (!store::is_bookkeeping(columns[i].role))
+    if (!is_ours(columns[i].role))
       hash = hash * 31 + value_hash{}(row.at(i));
   return hash;
 }

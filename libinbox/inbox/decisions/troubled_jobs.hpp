@@ -39,6 +39,9 @@ public:
   /// What to report now; nothing if the last report is still good.
   std::optional<std::vector<store::troubled_job>> take_report(instant now);
 
+  /// That report could not be stored.
+  void repeat_report() noexcept { next_report_ = {}; }
+
   /// The value of `claim_order::skipped`; null if there is no such job.
   std::shared_ptr<const std::string> skip_list();
 

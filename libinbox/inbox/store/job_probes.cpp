@@ -130,27 +130,14 @@ find_unclaimable(const executor& queue, std::span<const value> ids,
   return claim_probe{queue, now}.run(ids);
 }
 
-bool is_bookkeeping(column_role role) noexcept {
-  switch (role) {
-    case column_role::retry_after:
-    case column_role::attempt:
-    case column_role::locked_until:
-    case column_role::status:
-    case column_role::processed_at:
-    case column_role::last_error:
-    case column_role::result:
-    case column_role::progress:
-    case column_role::run_id:
-    case column_role::history: return true;
-    default: return false;
-  }
-}
-
 expected<std::size_t> hash_content(const executor& queue, const value& id) {
-  std::vector<table_column> columns;
+  const auto& jobs = *queue.of.jobs;
+  const auto content = jobs.is_row_mode() ? column_role::data
+                                          : column_role::payload;
+  std::vector<table_column> columns{jobs.id()};
   std::ranges::copy_if(
-    queue.of.jobs->stored(), std::back_inserter(columns),
-    [](const table_column& column) { return !is_bookkeeping(column.role); });
+    jobs.stored(), std::back_inserter(columns),
+    [content](const table_column& column) { return column.role == content; });
   const sql::fragment names = [&](sql::writer& out) { out.names(columns); };
   return queue.rows("SELECT ? FROM {jobs} WHERE {id} = ?", {names, id})
     .map([](const std::vector<row>& found) {

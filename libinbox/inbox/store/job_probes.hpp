@@ -24,10 +24,8 @@ first_due_jobs(const executor& queue, time_point now, std::size_t limit);
 find_unclaimable(const executor& queue, std::span<const value> ids,
                  time_point now);
 
-/// Whether claims and settlements write the column.
-bool is_bookkeeping(column_role role) noexcept;
-
-/// A hash of the job's other columns; zero if the job is gone.
+/// A hash of what the job's handler reads: its payload, or in a table without
+/// one its data columns. Zero if the job is gone.
 [[nodiscard]] expected<std::size_t> hash_content(const executor& queue,
                                                  const value& id);
 

@@ -19,8 +19,11 @@ std::vector<troubled_job> parse_report(const std::string& text,
     const auto report = nlohmann::json::parse(text);
     if (report.at("table") != queue.table || report.at("group") != queue.group)
       return {};
-    const bool skips = report.at("skips_until").get<std::int64_t>()
-                       > host_now().time_since_epoch().count();
+    const time_point until{
+      duration{report.at("skips_until").get<std::int64_t>()}};
+    const bool skips = host_now() < until;
+    if (until < host_now() - 5s) // Its process has stopped, or has moved on.
+      return {};
     std::vector<troubled_job> jobs;
     for (const auto& job : report.at("jobs"))
       jobs.push_back(

@@ -155,3 +155,22 @@ CAF_TEST(skipped messages keep their order and delay no other actor) {
   CAF_CHECK_EQUAL(m.written.size(), 199U);
   CAF_CHECK(std::ranges::is_sorted(m.written, {}, &write_request::number));
 }
+
+CAF_TEST(requests behind a locked key are removed at their own deadlines) {
+  model m;
+  for (const auto timeout : {5s, 1s, 2s})
+    m.backlog.add({.queue = m.queue,
+                   .rows = {{.payload = "x", .unique_key = "locked"}},
+                   .deadline = m.now + timeout},
+                  m.now);
+  std::vector<std::pair<std::uint64_t, std::int64_t>> removed;
+  while (m.now < instant{} + 3s) {
+    m.step();
+    for (const auto& request : m.backlog.take_overdue(m.now))
+      removed.emplace_back(request.number, m.now.time_since_epoch() / 1s);
+  }
+  CAF_CHECK(removed == (decltype(removed){{2, 1}, {3, 2}}));
+  m.is_locked = false;
+  m.run(500);
+  CAF_CHECK_EQUAL(m.written.size(), 1U);
+}

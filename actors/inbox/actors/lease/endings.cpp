@@ -73,7 +73,14 @@ void endings::on_delayed(const settlement& end, const settled& result) {
 void endings::on_settled(const settlement& end, const settled& went,
                          instant now) {
   unsettled_ -= std::min<std::size_t>(unsettled_, 1);
-  log_.settled(end, went, now);
+  if (went.why && went.why->is_refusal() && rows_.is_set_aside(end.delivery)) {
+    auto given_up = went;
+    given_up.why = failure{errc::closed, "the rejected outcome was given up: "
+                                           + went.why->message()};
+    log_.settled(end, given_up, now);
+  } else {
+    log_.settled(end, went, now);
+  }
   const auto d = rows_.find(end.delivery);
   if (!d)
     return;

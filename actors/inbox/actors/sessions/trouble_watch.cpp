@@ -75,14 +75,14 @@ void trouble_watch::read_other_reports(connection& database) {
   const auto reported = has_process_table(database)
                           ? store::read_reports(tables(database), report_id_)
                           : std::vector<store::troubled_job>{};
-  if (database.is_lost())
-    return;
+  if (!reported && !reported.error().is_refusal())
+    return; // The old list stays, and the next claim reads again.
   std::vector<std::string> keys;
   for (const auto& job : reported.value_or(std::vector<store::troubled_job>{}))
     if (!job.skip_key.empty())
       keys.push_back(job.skip_key);
   const std::lock_guard lock{mutex_};
-  if (!reported && reported.error().is_refusal()) {
+  if (!reported) {
     has_table_ = false;
     next_table_check_ = begun + 1min;
   }
@@ -230,10 +230,15 @@ void trouble_watch::report(connection& database) {
       break;
     lock.unlock();
     const store::lock_wait_limit limit{database, store::brief_lock_wait};
-    if (has_process_table(database)) // A report that fails is soon repeated.
-      (void)store::write_report(tables(database), report_id_, *jobs,
-                                host_now() + queue_->of().settings.lease);
+    const auto stored = has_process_table(database) ? store::write_report(
+                          tables(database), report_id_, *jobs,
+                          host_now() + queue_->of().settings.lease)
+                                                    : expected<void>{};
     lock.lock();
+    if (!stored && !stored.error().is_refusal()) {
+      jobs_.repeat_report();
+      break;
+    }
   }
   is_reporting_ = false;
 }

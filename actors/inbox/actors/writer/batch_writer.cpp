@@ -133,19 +133,16 @@ expected<std::vector<row_id>>
 batch_writer::write_and_wait(const subscription& queue,
                              write_request request) const {
   request.queue = {shared_queue{}, &queue};
-  auto tried_at = instant::clock::now();
   const auto first_try = [&](connection& database) -> expected<void> {
-    tried_at = instant::clock::now();
     const auto error = write_alone(database, *jobs_, request,
                                    store::brief_lock_wait);
     return error ? tl::make_unexpected(error->cause) : expected<void>{};
   };
   const auto time_left = std::chrono::ceil<duration>(
-    std::min<instant::duration>(request.deadline - tried_at, 30s));
+    std::min<instant::duration>(request.deadline - instant::clock::now(), 30s));
   auto done = jobs_->pool_of(queue).run(first_try, time_left);
   // SQLite has waited for its one lock as long as it may.
-  if (done || done.error().code() != errc::busy
-      || instant::clock::now() - tried_at >= jobs_->lock_timeout() * 3 / 4)
+  if (done || done.error().code() != errc::busy || jobs_->has_one_writer())
     return done.map([&request] { return std::move(request.ids); });
   const auto result
     = std::make_shared<std::promise<expected<std::vector<row_id>>>>();

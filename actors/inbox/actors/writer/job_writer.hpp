@@ -56,6 +56,7 @@ public:
     return shards_ ? shards_->all() : std::vector{pool_};
   }
   duration statement_timeout() const { return database_->statement_timeout(); }
+  bool has_one_writer() const { return database_->has_one_writer(); }
   duration lock_timeout() const { return database_->lock_timeout(); }
 
   /// Refuses a write that would wait for the handler that asks for it.

@@ -76,7 +76,11 @@ private:
     });
     auto batch = std::exchange(ended->batch, {});
     const auto& error = ended->error;
-    if (error && error->cause.code() == errc::connection_lost && !ended->lost)
+    // A caller that was told of an unknown outcome may have repeated its write.
+    const bool has_given_up = std::ranges::any_of(
+      batch.requests, [](const auto& request) { return !request.done; });
+    if (error && error->cause.code() == errc::connection_lost && !ended->lost
+        && !has_given_up)
       submit(std::move(batch), instant::clock::now() + 2s, error->cause);
     else
       finish(std::move(batch), error);
