@@ -29,13 +29,20 @@ inline constexpr std::uint32_t trouble_connections = 4;
 inline constexpr int troubled_rows = 2 * trouble_connections;
 inline constexpr duration trouble_lease = 3s;
 
+/// On MySQL, unlike MariaDB, each wait of a trigger takes a whole second.
+inline bool has_slow_triggers(stand& place) {
+  return place.is_mariadb()
+         && place.db().count("SELECT version() LIKE '%MariaDB%'") == 0;
+}
+
 /// An application that locks some rows of a table, or has them rejected. For a
 /// locked key, a trigger of the table inserts the key that the application has
 /// inserted and not committed.
 class troublemaker {
 public:
   /// Changes the schema, so no service should be running.
-  troublemaker(stand& place, trouble kind, std::string table)
+  troublemaker(stand& place, trouble kind, std::string table,
+               bool locks_by_trigger = true)
     : place_{place}, kind_{kind}, table_{std::move(table)} {
     auto& db = place.db();
     db.run("CREATE TABLE troubled (id BIGINT PRIMARY KEY)");
@@ -44,7 +51,8 @@ public:
       db.run("CREATE TABLE notes (of_row BIGINT, FOREIGN KEY (of_row) "
              "REFERENCES "
              + table_ + " (id) ON DELETE CASCADE)");
-    if (kind == trouble::key_lock || kind == trouble::rejection) {
+    if ((kind == trouble::key_lock && locks_by_trigger)
+        || kind == trouble::rejection) {
       add_trigger("UPDATE");
       add_trigger("DELETE");
     }
@@ -74,6 +82,13 @@ public:
     place_.db().run("INSERT INTO troubled VALUES " + list);
     since_ = instant::clock::now();
     return ids;
+  }
+
+  /// Inserts the job with this unique key, and does not commit.
+  void take_key(const std::string& key) {
+    client_->run("INSERT INTO inbox_jobs (queue, payload, unique_key) VALUES "
+                 "('next', 'x', '"
+                 + key + "')");
   }
 
   /// Ends the trouble once it has lasted that long.

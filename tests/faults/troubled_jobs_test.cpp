@@ -19,8 +19,7 @@ struct shared_statement {
   subscription_settings settings{};
 };
 
-std::vector<shared_statement> shared_statements_of(const std::string& table) {
-  const job_queue<std::string> next{"next", table};
+std::vector<shared_statement> shared_statements_of_jobs() {
   return {
     {.queue = "claim", .status = "done"},
     {.queue = "ordered",
@@ -30,7 +29,7 @@ std::vector<shared_statement> shared_statements_of(const std::string& table) {
     {.queue = "renewal", .status = "done"},
     {.queue = "ack", .status = "done"},
     {.queue = "result", .status = "done", .result = ack_with("1")},
-    {.queue = "follow_up", .status = "done", .result = ack().then(next, "x")},
+    {.queue = "follow_up", .status = "done"},
     {.queue = "retry", .status = "pending", .result = retry_after(1h)},
     {.queue = "snooze", .status = "pending", .result = snooze(1h)},
     {.queue = "drop", .status = "discarded", .result = drop("no")},
@@ -62,14 +61,16 @@ public:
   void run() {
     for (const auto& row : rows_)
       unbox(place_.api.create_tables(subscription_of(row)));
-    troublemaker application{place_, kind_, "inbox_jobs"};
+    troublemaker application{place_, kind_, "inbox_jobs", locks_by_trigger_};
     for (const auto& row : rows_)
       for (int number = 0; number < troubled_rows + healthy_rows; ++number)
         add(row, number % 3 == 1 ? "fine" : "odd");
     serve(false);
     INBOX_UNTIL(place_, place_.jobs_where("status = 'running'")
                           == 10 * (troubled_rows + healthy_rows));
-    application.begin("payload = 'odd'");
+    for (const auto& id : application.begin("payload = 'odd'"))
+      if (kind_ == trouble::key_lock)
+        application.take_key("after " + id);
     serve(true);
     may_end_.open();
     CAF_MESSAGE("the other jobs end, and later ones run");
@@ -128,7 +129,10 @@ private:
         renewals_may_end_.wait(about);
       }
       stopped_ += about.why() == stop_reason::none ? 0 : 1;
-      return row.result;
+      if (row.queue != "follow_up")
+        return row.result;
+      return ack().then(next_, "x",
+                        {.unique_key = "after " + std::to_string(job.id)});
     });
   }
 
@@ -167,6 +171,8 @@ private:
   [[nodiscard]] bool is_noticed(const shared_statement& row) const {
     if (kind_ == trouble::foreign_key && place_.is_postgres())
       return row.status.empty();
+    if (kind_ == trouble::key_lock && !locks_by_trigger_)
+      return row.queue == "follow_up";
     return !starts_late(row) || kind_ == trouble::key_lock
            || kind_ == trouble::rejection;
   }
@@ -202,8 +208,9 @@ private:
 
   standard_stand& place_;
   trouble kind_;
-  std::vector<shared_statement> rows_ = shared_statements_of(
-    place_.name("inbox_jobs"));
+  std::vector<shared_statement> rows_ = shared_statements_of_jobs();
+  bool locks_by_trigger_ = !has_slow_triggers(place_);
+  job_queue<std::string> next_{"next", place_.name("inbox_jobs")};
   std::vector<service*> services_;
   door may_end_;
   door renewals_may_end_;

@@ -20,7 +20,9 @@ std::string lock_limit::take_change(const server& peer) {
            "lock_wait_timeout = CAST(@inbox_table_wait AS UNSIGNED)";
   const std::string own = before ? "CAST(@inbox_row_wait AS UNSIGNED)"
                                  : "@@innodb_lock_wait_timeout";
-  const auto time = "LEAST(" + own + ", " + std::to_string(*seconds) + ")";
+  // Without the cast, MySQL makes a decimal of the two integer types.
+  const auto time = "CAST(LEAST(" + own + ", " + std::to_string(*seconds)
+                    + ") AS UNSIGNED)";
   const std::string save = before
                              ? ""
                              : "@inbox_row_wait = @@innodb_lock_wait_timeout, "

@@ -175,6 +175,7 @@ private:
     if (!batch)
       return wait_for_retry();
     is_marking_ = true;
+    marking_since_ = now();
     submit([marks = std::move(*batch), me = outbox_actor{self_},
             settings = settings_](connection* database, const failure* why) {
       const auto write = [&] {
@@ -200,8 +201,8 @@ private:
 
   /// @returns whether the error may be due to single records, which now wait.
   bool set_aside(const mark_batch& marks, const failure& why) {
-    // A lock that has outlasted so many tries is worth a line in the log.
-    constexpr std::uint32_t lasting = 8;
+    // A lock is logged after about a second, which on MySQL is a single try.
+    const std::uint32_t lasting = now() - marking_since_ >= 1s ? 0 : 8;
     const bool is_lock = why.code() == errc::busy;
     const bool is_alone = marks.ids.size() == 1;
     if ((!is_lock && (!why.is_refusal() || (closing_ && is_alone)))
@@ -329,6 +330,7 @@ private:
   std::multimap<record_key, check_record> undecided_;
   mark_queue marks_;
   bool is_marking_ = false; ///< a batch is being written, or waits for a retry
+  instant marking_since_{};
   instant retry_armed_ = instant::max(); ///< when `retry_timer` fires
   std::uint64_t mark_failures_ = 0;      ///< in a row
   std::optional<reply<void>> closing_;
