@@ -129,6 +129,11 @@ expected<void> connection::prepare(const shared_statements& statements) {
 
 trip_result connection::run(const trip& request, time_point now) {
   const store::lock_wait_limit limit{*this, request};
+  // InnoDB keeps the locks of leased rows that a claim has passed until it
+  // commits. So a new batch often has to wait for another connection's claim.
+  if (request.locks == lock_rule::brief && !request.lock_wait
+      && !request.settlements.empty())
+    limit_lock_waits(150ms);
   return sql::with_skipped_rows(
     request, run_parts(request, now), [&](const settlement& row) {
       return session_.queue_of(request.statements)

@@ -190,7 +190,7 @@ expected<answer> link::within_lock_limit(std::string_view text, F run) {
   if (changed)
     text = *changed;
   const auto begun = std::chrono::steady_clock::now();
-  for (duration wait = 250us;; wait = std::min<duration>(wait * 2, 4ms)) {
+  for (duration wait = 250us;; wait = std::min<duration>(wait * 2, 2ms)) {
     auto done = run(text);
     if (done
         || std::chrono::steady_clock::now() - begun
