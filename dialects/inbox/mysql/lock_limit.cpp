@@ -33,47 +33,59 @@ std::string lock_limit::take_change(const server& peer) {
 
 /// The servers scan a table if a list has most of its ids. A statement that
 /// does not wait would then fail for the lock of any other row.
-std::string lock_limit::by_primary_key(std::string_view text) const {
-  std::string changed{text};
+std::size_t lock_limit::place_of_index_hint(std::string_view text) const {
   for (const auto& [table, id_list] : id_lists_) {
     const auto list = text.find(id_list);
     if (list == std::string_view::npos)
       continue;
-    constexpr std::string_view hint = " FORCE INDEX (PRIMARY)";
-    if (const auto head = "UPDATE " + table; text.starts_with(head + " SET "))
-      return changed.insert(head.size(), hint);
-    if (text.starts_with("SELECT ")
-        && text.substr(0, list).ends_with(" FROM " + table))
-      return changed.insert(list, hint);
+    if (constexpr std::string_view update = "UPDATE ";
+        text.starts_with(update)
+        && text.substr(update.size()).starts_with(table)
+        && text.substr(update.size() + table.size()).starts_with(" SET "))
+      return update.size() + table.size();
+    if (const auto head = text.substr(0, list);
+        head.starts_with("SELECT ") && head.ends_with(table)
+        && head.substr(0, list - table.size()).ends_with(" FROM "))
+      return list;
   }
-  return changed;
+  return std::string_view::npos;
 }
 
 std::optional<std::string>
 lock_limit::without_waiting(std::string_view text, const server& peer) const {
   if (!is_short())
     return std::nullopt;
-  // A commit waits for a backup, and never for a row.
-  if (peer.which == product::mariadb && text.starts_with("COMMIT"))
-    return "SET STATEMENT lock_wait_timeout = 5 FOR " + std::string{text};
-  auto changed = by_primary_key(text);
-  // With a wait of zero, a skipped row makes MariaDB 10.11 roll back the whole
-  // transaction with error 1180.
-  if (peer.which == product::mariadb)
-    return text.find(" SKIP LOCKED") == std::string_view::npos
-             ? changed
-             : "SET STATEMENT innodb_lock_wait_timeout = 1 FOR " + changed;
-  if (!text.starts_with("SELECT "))
-    return changed;
-  if (text.ends_with(" FOR UPDATE"))
-    return changed + " NOWAIT";
-  // The check before an insert then also finds a key that is not committed.
-  if (constexpr std::string_view share = " LOCK IN SHARE MODE";
-      text.ends_with(share))
-    changed.resize(changed.size() - share.size());
-  else if (!text.ends_with(level_condition(peer.which)))
-    return changed;
-  return changed + " FOR SHARE NOWAIT";
+  const auto hint = place_of_index_hint(text);
+  const bool has_hint = hint != std::string_view::npos;
+  const auto between = [&](std::string_view before, std::string_view after) {
+    const std::string_view index = has_hint ? " FORCE INDEX (PRIMARY)" : "";
+    const auto head = text.substr(0, hint);
+    std::string sent;
+    sent.reserve(before.size() + text.size() + index.size() + after.size());
+    sent.append(before).append(head).append(index);
+    sent.append(text.substr(head.size())).append(after);
+    return sent;
+  };
+  if (peer.which == product::mariadb) {
+    // A commit waits for a backup, and never for a row.
+    if (text.starts_with("COMMIT"))
+      return between("SET STATEMENT lock_wait_timeout = 5 FOR ", "");
+    // With a wait of zero, a skipped row makes MariaDB 10.11 roll back the
+    // whole transaction with error 1180.
+    if (text.find(" SKIP LOCKED") != std::string_view::npos)
+      return between("SET STATEMENT innodb_lock_wait_timeout = 1 FOR ", "");
+  } else if (text.starts_with("SELECT ")) {
+    if (text.ends_with(" FOR UPDATE"))
+      return between("", " NOWAIT");
+    // The check before an insert then also finds a key that is not committed.
+    constexpr std::string_view share = " LOCK IN SHARE MODE";
+    const bool shares = text.ends_with(share);
+    if (shares)
+      text.remove_suffix(share.size());
+    if (shares || text.ends_with(level_condition(peer.which)))
+      return between("", " FOR SHARE NOWAIT");
+  }
+  return has_hint ? std::optional{between("", "")} : std::nullopt;
 }
 
 /// The server has undone the failed statement and nothing else. Of a procedure

@@ -45,7 +45,7 @@ private:
     return wanted_ && *wanted_ < std::chrono::seconds{1};
   }
 
-  [[nodiscard]] std::string by_primary_key(std::string_view text) const;
+  [[nodiscard]] std::size_t place_of_index_hint(std::string_view text) const;
 
   std::map<std::string, std::string> id_lists_; ///< conditions, by table
   std::optional<duration> wanted_;

@@ -16,7 +16,7 @@ bool is_finished_write(const settled& result) {
          || (result.why && result.why->code() == errc::interrupted);
 }
 
-/// A lock fails a whole batch, so it tells of a job only if that is alone.
+/// A lock fails a whole batch, so it counts only for a job that is alone.
 bool is_own_trouble(const settled& result, bool is_alone) {
   return result.was_skipped
          || (result.why

@@ -13,7 +13,7 @@ failure writer_closed();
 /// A batch on its way to a connection and back. If it does not reach the writer
 /// again, it answers its requests itself when it is destroyed.
 ///
-/// Whoever wins `take` may write it, and change all but the requests' `done`
+/// The caller whose `take` succeeds may write it, and change all but the requests' `done`
 /// and `deadline`. These belong to the writer.
 class write_transaction {
 public:

@@ -76,7 +76,7 @@ private:
     });
     auto batch = std::exchange(ended->batch, {});
     const auto& error = ended->error;
-    // A caller that was told of an unknown outcome may have repeated its write.
+    // A caller that got an unknown outcome may have repeated its write.
     const bool has_given_up = std::ranges::any_of(
       batch.requests, [](const auto& request) { return !request.done; });
     if (error && error->cause.code() == errc::connection_lost && !ended->lost
