@@ -225,7 +225,10 @@ expected<prepared*> link::prepare(std::string_view text) {
 expected<answer> link::run(std::string_view text,
                            std::span<const value_view> values,
                            const std::optional<count_column>& counts) {
+  bool is_bound = false; // a statement keeps its values for another try
   const auto bind_and_run = [&](prepared* by) -> expected<answer> {
+    if (std::exchange(is_bound, true))
+      return by->run(counts);
     if (by->placeholders_ != values.size())
       return refuse(errc::statement,
                     "the statement has " + std::to_string(by->placeholders_)

@@ -13,8 +13,8 @@ failure writer_closed();
 /// A batch on its way to a connection and back. If it does not reach the writer
 /// again, it answers its requests itself when it is destroyed.
 ///
-/// The caller whose `take` succeeds may write it, and change all but the requests' `done`
-/// and `deadline`. These belong to the writer.
+/// The caller whose `take` succeeds may write it, and change all but the
+/// requests' `done` and `deadline`. These belong to the writer.
 class write_transaction {
 public:
   /// @param first_error why an earlier try has lost its connection.
