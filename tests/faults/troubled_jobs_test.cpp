@@ -67,7 +67,7 @@ public:
         add(row, number % 3 == 1 ? "fine" : "odd");
     serve(false);
     INBOX_UNTIL(place_, place_.jobs_where("status = 'running'")
-                          == 10 * (troubled_rows + healthy_rows));
+                          == std::int64_t{10} * (troubled_rows + healthy_rows));
     for (const auto& id : application.begin("payload = 'odd'"))
       if (kind_ == trouble::key_lock)
         application.take_key("after " + id);

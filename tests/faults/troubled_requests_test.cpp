@@ -213,7 +213,7 @@ CAF_TEST(a troubled outbox record delays the mark of no other) {
       unbox(server.start());
       for (int number = 0; number < 2 * troubled_rows; ++number)
         unbox(server.publish({.name = "q", .payload = "x"}));
-      INBOX_UNTIL(place, place.seen.size() == 2 * troubled_rows);
+      INBOX_UNTIL(place, place.seen.size() == std::size_t{2} * troubled_rows);
       application.begin("id % 2 = 0");
       gate.open();
       const auto unmarked = [&place](const std::string& which) {

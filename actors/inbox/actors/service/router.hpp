@@ -1,5 +1,6 @@
 #pragma once
 
+#include "inbox/actors/service/part.hpp"
 #include "inbox/actors/service/staged_message.hpp"
 #include "inbox/actors/writer/batch_writer.hpp"
 #include "inbox/delivery/layer.hpp"
