@@ -30,7 +30,8 @@ inline auto ignore_errors([[maybe_unused]] caf::event_based_actor* self) {
 
 /// Ends an actor before it reads the ordinary messages in its mailbox.
 inline void stop_before_mail(const caf::actor& actor) {
-  caf::exit_msg exit{.source = caf::actor_addr{}, .reason = caf::exit_reason::user_shutdown};
+  caf::exit_msg exit{.source = caf::actor_addr{},
+                     .reason = caf::exit_reason::user_shutdown};
 #if CAF_MAJOR_VERSION > 0
   caf::anon_mail(std::move(exit)).urgent().send(actor);
 #else
