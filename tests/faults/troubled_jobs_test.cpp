@@ -323,6 +323,18 @@ CAF_TEST(a job whose follow-up is rejected can be cancelled) {
   CAF_CHECK_EQUAL(place.seen.size(), 1U);
 }
 
+CAF_TEST(doctor says when it cannot look for troubled jobs) {
+  standard_stand place{cell::sqlite_lease};
+  const auto queue = place.standard();
+  const auto unknown = [&] {
+    return std::ranges::count(unbox(place.api.doctor(queue)), "troubled jobs",
+                              &finding::check);
+  };
+  CAF_CHECK_EQUAL(unknown(), 0);
+  place.db().run("ALTER TABLE inbox_processes DROP COLUMN status");
+  CAF_CHECK_EQUAL(unknown(), 1);
+}
+
 CAF_TEST(a rejected claim stops no other job where connections hold the jobs) {
   for (const auto where : {cell::postgres_advisory, cell::mariadb_advisory,
                            cell::sqlite_advisory}) {

@@ -4,6 +4,7 @@
 #include "inbox/mysql/dialect.hpp"
 #include "inbox/mysql/errors.hpp"
 #include "inbox/mysql/examine.hpp"
+#include "inbox/mysql/lease_rows.hpp"
 #include "inbox/sql/answers.hpp"
 #include "inbox/sql/fetch.hpp"
 #include "inbox/sql/writing_trip.hpp"
@@ -135,11 +136,8 @@ trip_result connection::run(const trip& request, time_point now) {
       && !request.settlements.empty())
     limit_lock_waits(150ms);
   return sql::with_skipped_rows(
-    request, run_parts(request, now), [&](const settlement& row) {
-      return session_.queue_of(request.statements)
-        .and_then([&](prepared_queue* queue) {
-          return write_row(session_, *queue, row, now);
-        });
+    request, run_parts(request, now), [&](std::span<const settlement> rows) {
+      return check_leases(session_, request.statements, rows, now);
     });
 }
 
@@ -184,9 +182,15 @@ trip_result connection::run_parts(const trip& request, time_point now) {
           });
       },
     .now = now};
-  return has_writes
-           ? sql::run_writing(*this, dialect{found_->get()}, request, steps)
-           : sql::run_lending(*this, request, steps);
+  if (!has_writes)
+    return sql::run_lending(*this, request, steps);
+  return sql::run_writing(
+    *this, dialect{found_->get()}, request, steps,
+    [&](std::span<const settlement> rows) {
+      return std::ranges::all_of(rows, is_lease_check, &settlement::what)
+               ? check_leases(session_, request.statements, rows, now)
+               : sql::write_singly(rows, steps.write);
+    });
 }
 
 expected<execution> connection::execute(std::string_view text,

@@ -39,7 +39,7 @@ lease_rows::lease_rows(session& on, prepared_queue& with, time_point now)
 bool lease_rows::is_one_statement(const row_write& r) const {
   return set_.at(r.what).size() == 1 && set_.checks_hold(r.what)
          && r.what != event::extend
-         && (r.what == event::held
+         && (r.what == event::held || is_lease_check(r.what)
              || !on_.on.lock_waits().needs_locking_reads(on_.on.peer()));
 }
 
@@ -186,6 +186,26 @@ expected<answer> lease_rows::run(const statement& s, const statement_batch& g,
                                        .now = now_,
                                        .lease_end = lease_end_,
                                        .bounds = with_.bounds()}));
+}
+
+expected<std::vector<bool>> check_leases(session& on,
+                                         const shared_statements& statements,
+                                         std::span<const settlement> rows,
+                                         time_point now) {
+  const auto with = on.queue_of(statements);
+  if (!with)
+    return tl::make_unexpected(with.error());
+  const std::vector<settlement> all(rows.begin(), rows.end());
+  std::vector<settled> answers;
+  lease_rows checks{on, **with, now};
+  for (const auto& batch : sql::gather(sql::writes_of(all, answers)))
+    if (const auto done = checks.write_once(batch); !done)
+      return tl::make_unexpected(done.error());
+  std::vector<bool> found;
+  found.reserve(answers.size());
+  for (const auto& answer : answers)
+    found.push_back(answer.went == how::done);
+  return found;
 }
 
 } // namespace inbox::mysql

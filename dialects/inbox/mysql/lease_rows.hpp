@@ -53,4 +53,16 @@ private:
   shared_rows returned_;
 };
 
+/// Whether the event only finds the rows that are held, and waits for no lock.
+inline bool is_lease_check(event what) noexcept {
+  return what == event::try_lock || what == event::peek;
+}
+
+/// Runs such events, with one statement for the rows of each token.
+/// @returns for each row whether it was found.
+expected<std::vector<bool>> check_leases(session& on,
+                                         const shared_statements& statements,
+                                         std::span<const settlement> rows,
+                                         time_point now);
+
 } // namespace inbox::mysql

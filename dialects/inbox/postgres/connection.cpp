@@ -167,8 +167,8 @@ void connection::limit_lock_waits(std::optional<duration> limit) {
 trip_result connection::run(const trip& request, time_point now) {
   const store::lock_wait_limit limit{*this, request};
   return sql::with_skipped_rows(
-    request, run_parts(request, now), [&](const settlement& row) {
-      return write_row(session_, *request.statements, row, now);
+    request, run_parts(request, now), [&](std::span<const settlement> rows) {
+      return write_rows(session_, *request.statements, rows, now);
     });
 }
 

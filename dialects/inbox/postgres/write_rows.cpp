@@ -18,6 +18,9 @@ expected<std::vector<bool>> write_rows(session& on, const statement_set& set,
   const auto batches = takes_lists ? gather(std::move(writes))
                                    : each_alone(std::move(writes));
   segment steps;
+  if (!on.in_transaction() && on.deferred.empty())
+    on.limit_lock_waits(steps);
+  const auto first_result = steps.size();
   for (const auto& batch : batches) {
     const auto what = batch.lead().what;
     const auto ids = ids_of(batch);
@@ -36,7 +39,7 @@ expected<std::vector<bool>> write_rows(session& on, const statement_set& set,
       conflict_retries{on}.allow(steps, came);
     return tl::make_unexpected(*came.why);
   }
-  settled_answers{set, {}}.read(batches, came);
+  settled_answers{set, {}}.read(batches, came, first_result);
   std::vector<bool> held;
   held.reserve(answers.size());
   for (std::size_t at = 0; at < all.size(); ++at)

@@ -7,6 +7,20 @@
 
 namespace inbox::sql {
 
+namespace {
+
+/// Whether an extension may have been skipped, or was blocked or rejected.
+bool may_still_be_held(const trip& request, const settled& extension) {
+  if (extension.went == settled::how::lost)
+    return !request.statements->description().has_custom(event::extend);
+  return request.locks != lock_rule::wait
+         && extension.went == settled::how::failed
+         && (extension.why->code() == errc::busy
+             || extension.why->is_refusal());
+}
+
+} // namespace
+
 bool may_wait_for_lock(const subscription& queue, lock_waiter waiter) {
   if (waiter == lock_waiter::claim
       && (!queue.runs_workflows || queue.description.has_custom(event::claim)))
@@ -29,44 +43,41 @@ std::string without_clause(std::string text, std::string_view clause) {
   return text;
 }
 
-trip_result with_skipped_rows(
-  const trip& request, trip_result result,
-  const std::function<expected<bool>(const settlement&)>& read) {
+trip_result with_skipped_rows(const trip& request, trip_result result,
+                              const rows_writer& read) {
   using how = settled::how;
-  bool can_read = true;
-  const auto is_held = [&](const auto& job, bool if_unknown) {
-    if (!can_read)
-      return if_unknown;
-    const auto found = read(
-      {.what = event::peek, .id = job.id, .held = job.held});
-    can_read = found.has_value();
-    return found.value_or(if_unknown);
+  std::vector<settlement> jobs;
+  std::vector<settled*> answers;
+  const auto ask = [&](const auto& job, settled& answer) {
+    jobs.push_back({.what = event::peek, .id = job.id, .held = job.held});
+    answers.push_back(&answer);
   };
-  for (std::size_t at = 0; at < result.checkpoints.size(); ++at)
-    if (auto& step = result.checkpoints[at];
-        step.went == how::lost && is_held(request.checkpoints[at], true))
-      step.went = how::held;
-  const bool is_custom = request.statements->description().has_custom(
-    event::extend);
-  for (std::size_t at = 0; at < result.extensions.size(); ++at) {
-    auto& lease = result.extensions[at];
-    const bool may_be_skipped = lease.went == how::lost && !is_custom;
-    const bool is_blocked = request.locks != lock_rule::wait
-                            && lease.went == how::failed
-                            && (lease.why->code() == errc::busy
-                                || lease.why->is_refusal());
-    if ((may_be_skipped || is_blocked)
-        && is_held(request.extensions[at], may_be_skipped))
-      lease.went = how::held;
-  }
   for (std::size_t at = 0; at < result.settlements.size(); ++at)
-    if (auto& end = result.settlements[at];
-        end.went == how::lost && skips_locked(request, request.settlements[at])
-        && is_held(request.settlements[at], true))
-      end = {.delivery = end.delivery,
-             .went = how::failed,
-             .why = failure{errc::busy, "another transaction locks the job"},
-             .was_skipped = true};
+    if (result.settlements[at].went == how::lost
+        && skips_locked(request, request.settlements[at]))
+      ask(request.settlements[at], result.settlements[at]);
+  const auto outcomes = jobs.size();
+  for (std::size_t at = 0; at < result.checkpoints.size(); ++at)
+    if (result.checkpoints[at].went == how::lost)
+      ask(request.checkpoints[at], result.checkpoints[at]);
+  for (std::size_t at = 0; at < result.extensions.size(); ++at)
+    if (may_still_be_held(request, result.extensions[at]))
+      ask(request.extensions[at], result.extensions[at]);
+  if (jobs.empty())
+    return result;
+  const auto held = read(jobs);
+  for (std::size_t at = 0; at < answers.size(); ++at) {
+    auto& answer = *answers[at];
+    // Without an answer, a job that looks lost is tried again.
+    const bool is_held = held ? (*held)[at] : answer.went == how::lost;
+    if (is_held && at >= outcomes)
+      answer.went = how::held;
+    else if (is_held)
+      answer = {.delivery = answer.delivery,
+                .went = how::failed,
+                .why = failure{errc::busy, "another transaction locks the job"},
+                .was_skipped = true};
+  }
   return result;
 }
 

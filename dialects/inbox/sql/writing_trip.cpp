@@ -302,14 +302,7 @@ private:
   expected<flags> write_all(std::span<const settlement> rows) const {
     if (write_rows_ && !rows.empty())
       return write_rows_(rows);
-    flags held;
-    for (const auto& row : rows) {
-      const auto is_held = steps_.write(row);
-      if (!is_held)
-        return tl::make_unexpected(is_held.error());
-      held.push_back(*is_held);
-    }
-    return held;
+    return write_singly(rows, steps_.write);
   }
 
   connection& database_;
@@ -324,6 +317,19 @@ private:
 };
 
 } // namespace
+
+expected<std::vector<bool>>
+write_singly(std::span<const settlement> rows,
+             const std::function<expected<bool>(const settlement&)>& write) {
+  std::vector<bool> held;
+  for (const auto& row : rows) {
+    const auto is_held = write(row);
+    if (!is_held)
+      return tl::make_unexpected(is_held.error());
+    held.push_back(*is_held);
+  }
+  return held;
+}
 
 bool has_writes(const trip& request) noexcept {
   const auto has_any = [&request](const auto& job) {

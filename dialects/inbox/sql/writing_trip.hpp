@@ -9,6 +9,11 @@ namespace inbox::sql {
 using rows_writer
   = std::function<expected<std::vector<bool>>(std::span<const settlement>)>;
 
+/// A `rows_writer` for a database that takes one row at a time.
+expected<std::vector<bool>>
+write_singly(std::span<const settlement> rows,
+             const std::function<expected<bool>(const settlement&)>& write);
+
 /// Whether the trip leaves this settlement out if the job's row is locked.
 inline bool skips_locked(const trip& request, const settlement& job) noexcept {
   return request.locks == lock_rule::skip
@@ -23,9 +28,8 @@ bool has_writes(const trip& request) noexcept;
 /// which of them are still held, and corrects their results. An extension that
 /// was blocked or rejected also becomes `held` if its job is.
 /// @param read runs `event::peek`.
-trip_result
-with_skipped_rows(const trip& request, trip_result result,
-                  const std::function<expected<bool>(const settlement&)>& read);
+trip_result with_skipped_rows(const trip& request, trip_result result,
+                              const rows_writer& read);
 
 /// Runs a trip that has `job_writes`, in any form. The jobs that have some
 /// share one transaction, and the rest of the trip runs as usual.

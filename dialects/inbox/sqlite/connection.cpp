@@ -182,16 +182,19 @@ trip_result connection::run(const trip& request, time_point now) {
   auto result = run_parts(request, now);
   if (request.extensions.empty() || request.locks == lock_rule::wait)
     return result;
-  return sql::with_skipped_rows(
-    request, std::move(result), [&](const settlement& row) -> expected<bool> {
-      trip check;
-      check.statements = request.statements;
-      check.read_backs = {row};
-      const auto found = run_by_form(check, now).read_backs.front();
-      if (found.why)
-        return tl::make_unexpected(*found.why);
-      return found.went == settled::how::held;
-    });
+  const auto peek = [&](const settlement& row) -> expected<bool> {
+    trip check;
+    check.statements = request.statements;
+    check.read_backs = {row};
+    const auto found = run_by_form(check, now).read_backs.front();
+    if (found.why)
+      return tl::make_unexpected(*found.why);
+    return found.went == settled::how::held;
+  };
+  return sql::with_skipped_rows(request, std::move(result),
+                                [&peek](std::span<const settlement> rows) {
+                                  return sql::write_singly(rows, peek);
+                                });
 }
 
 trip_result connection::run_parts(const trip& request, time_point now) {

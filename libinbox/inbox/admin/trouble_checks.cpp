@@ -44,20 +44,38 @@ finding rejected_jobs(std::span<const store::troubled_job> jobs,
            "then repeated"};
 }
 
+expected<std::vector<store::troubled_job>>
+read_troubled_jobs(const store::executor& queue) {
+  const auto has_table = queue.exists("inbox_processes");
+  if (!has_table)
+    return tl::make_unexpected(has_table.error());
+  if (!*has_table)
+    return {};
+  return store::read_reports(queue);
+}
+
+finding unlisted_jobs(const failure& why) {
+  return {.check = "troubled jobs",
+          .how = finding::level::advice,
+          .text = "locked and rejected jobs cannot be listed: "
+                  + to_printable(why.message(), 300),
+          .fix = why.is_refusal() ? "let this user read inbox_processes"
+                                  : "check again"};
+}
+
 } // namespace
 
 void check_troubled_jobs(const store::executor& queue, findings& into) {
   constexpr std::size_t most_causes = 20;
-  if (queue.exists("inbox_processes") != true)
-    return;
-  auto jobs = store::read_reports(queue).value_or(
-    std::vector<store::troubled_job>{});
+  auto jobs = read_troubled_jobs(queue);
+  if (!jobs)
+    return into.push_back(unlisted_jobs(jobs.error()));
   // Locked jobs share the empty cause. Shorter ids first sorts numbers too.
   std::map<std::string, std::vector<store::troubled_job>> by_cause;
-  std::ranges::sort(jobs, {}, [](const store::troubled_job& job) {
+  std::ranges::sort(*jobs, {}, [](const store::troubled_job& job) {
     return std::pair{job.id.size(), job.id};
   });
-  for (auto& job : jobs) {
+  for (auto& job : *jobs) {
     const auto cause = job.is_locked ? "" : to_printable(job.error, 300);
     if (by_cause.size() < most_causes || by_cause.contains(cause))
       by_cause[cause].push_back(std::move(job));

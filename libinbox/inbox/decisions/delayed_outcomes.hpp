@@ -51,6 +51,11 @@ public:
     return groups_.next_due();
   }
 
+  /// Whether the next settlements may have failed only because of their batch.
+  [[nodiscard]] bool is_isolating() const noexcept {
+    return groups_.is_isolating();
+  }
+
   /// Gives a job another outcome. @returns false if it has none here.
   bool replace(const settlement& end, instant now);
 

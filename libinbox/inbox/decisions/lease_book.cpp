@@ -132,7 +132,7 @@ void lease_book::note(entry& e, const settled& result, instant since,
 duration lease_book::pause_while_blocked(entry& e, instant now) const {
   e.blocked_since = e.blocked_since.value_or(now);
   const auto blocked = std::chrono::ceil<duration>(now - *e.blocked_since);
-  return std::min(std::clamp<duration>(blocked / 2, 20ms, 1s), lease_ / 5);
+  return std::min(std::clamp<duration>(blocked, 20ms, 1s), lease_ / 5);
 }
 
 std::optional<settlement> lease_book::finish(settlement&& end) {

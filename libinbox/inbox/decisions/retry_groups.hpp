@@ -83,6 +83,9 @@ public:
     return first;
   }
 
+  /// Whether the next group may have items that are not at fault.
+  [[nodiscard]] bool is_isolating() const noexcept { return !halves_.empty(); }
+
   /// Makes all groups due.
   void hurry() noexcept {
     rests_until_ = {};

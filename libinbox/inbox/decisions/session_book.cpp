@@ -104,6 +104,7 @@ void session_book::lend(std::vector<step>& steps, const has_ended& ended) {
     count_overtake(*r, sessions_[slot]);
     sessions_[slot].is = state::lent;
     sessions_[slot].loan = r->loan;
+    sessions_[slot].purpose = r->purpose;
     steps.push_back({step::kind::lend, slot, r->loan});
     waiting_.erase(r);
   }
@@ -124,7 +125,8 @@ std::deque<session_book::request>::iterator session_book::next_request() {
 void session_book::count_overtake(const request& lent, session& to) {
   const auto in = range_of(lent.purpose);
   const bool overtakes = std::ranges::any_of(waiting_, [&](const request& r) {
-    return r.loan < lent.loan && range_of(r.purpose) == in;
+    return r.loan < lent.loan && range_of(r.purpose) == in
+           && !is_held_back(r.purpose);
   });
   auto& count = overtakes_[in.first];
   count = overtakes && count < max_overtakes ? count + 1 : 0;
@@ -160,6 +162,11 @@ std::optional<instant> session_book::next_due() const noexcept {
   return waiting_.empty() ? std::nullopt : not_before_;
 }
 
+std::uint32_t session_book::waiting() const noexcept {
+  return static_cast<std::uint32_t>(std::ranges::count_if(
+    waiting_, [this](const request& r) { return !is_held_back(r.purpose); }));
+}
+
 std::uint32_t session_book::busy() const noexcept {
   const range all{0, size()};
   return count(all, state::opening) + count(all, state::lent);
@@ -188,12 +195,22 @@ std::uint32_t session_book::count(range in, state is) const noexcept {
 std::uint32_t session_book::demand(range in) const noexcept {
   std::uint32_t asked = 0;
   std::uint32_t kept = 0;
-  for (const auto& r : waiting_)
-    if (r.purpose != loan_purpose::spare && range_of(r.purpose) == in) {
-      ++asked;
-      kept = std::max(kept, kept_free(r.purpose));
-    }
-  return asked + kept;
+  std::uint32_t retries = 0;
+  for (const auto& r : waiting_) {
+    if (r.purpose == loan_purpose::spare || range_of(r.purpose) != in
+        || is_held_back(r.purpose))
+      continue;
+    ++(r.purpose == loan_purpose::retry ? retries : asked);
+    kept = std::max(kept, kept_free(r.purpose));
+  }
+  return asked + std::min(retries, 1U) + kept;
+}
+
+bool session_book::is_held_back(loan_purpose p) const noexcept {
+  return p == loan_purpose::retry
+         && std::ranges::any_of(sessions_, [p](const session& s) {
+              return s.is == state::lent && s.purpose == p;
+            });
 }
 
 bool session_book::can_be_had(loan_purpose p) const noexcept {
@@ -202,7 +219,7 @@ bool session_book::can_be_had(loan_purpose p) const noexcept {
 }
 
 bool session_book::can_lend(loan_purpose p) const noexcept {
-  return count(range_of(p), state::free) > kept_free(p);
+  return count(range_of(p), state::free) > kept_free(p) && !is_held_back(p);
 }
 
 bool session_book::can_lend_overdue(loan_purpose p) const noexcept {
@@ -211,7 +228,8 @@ bool session_book::can_lend_overdue(loan_purpose p) const noexcept {
   if (settings_.one_writer && p < loan_purpose::hold)
     return false;
   const auto in = range_of(p);
-  if (overtakes_[in.first] < max_overtakes || count(in, state::free) == 0)
+  if (overtakes_[in.first] < max_overtakes || count(in, state::free) == 0
+      || is_held_back(p))
     return false;
   const auto slots = std::span{sessions_}.subspan(in.first, in.last - in.first);
   return can_lend(p) || std::ranges::any_of(slots, [](const session& s) {

@@ -18,6 +18,9 @@ using loan_number = std::uint64_t;
 enum class loan_purpose : std::uint8_t {
   settle, ///< Also a look for pauses that found no spare session.
   extend,
+  /// A write that has met a lock or was rejected. One such loan is out at a
+  /// time, so that any number of troubled queues leaves the others room.
+  retry,
   quick_claim, ///< One for which a session goes back at once: it may be the
                ///< last.
   claim,
@@ -78,8 +81,8 @@ public:
 
   /// Requests for claims and other work that wait while no session can be
   /// had before a backoff ends; taken out, to be refused with the failure at
-  /// hand. Those that settle or extend go on waiting (B67), and those for a
-  /// spare session never wait.
+  /// hand. Those that settle, extend or retry go on waiting (B67), and those
+  /// for a spare session never wait.
   std::vector<loan_number> take_refused();
 
   /// Tells whether the session in a slot has ended while it was free.
@@ -93,10 +96,8 @@ public:
   /// When `next` will have something because a backoff ends.
   std::optional<instant> next_due() const noexcept;
 
-  /// Requests that are not lent yet.
-  std::uint32_t waiting() const noexcept {
-    return static_cast<std::uint32_t>(waiting_.size());
-  }
+  /// Requests that wait for a session to become free.
+  std::uint32_t waiting() const noexcept;
 
   /// Sessions that are lent or being opened.
   std::uint32_t busy() const noexcept;
@@ -106,6 +107,7 @@ private:
   struct session {
     state is = state::closed;
     loan_number loan = 0;
+    loan_purpose purpose = loan_purpose::other;
     /// Its loan counts in `overtakes_`, and may take the last free connection.
     bool has_overtaken = false;
     bool proven = false; ///< gave a loan back usable since it was opened
@@ -130,6 +132,8 @@ private:
   std::uint32_t count(range in, state is) const noexcept;
   /// Free sessions it would take to lend to all who wait.
   std::uint32_t demand(range in) const noexcept;
+  /// Whether a request has to wait even though a session is free.
+  bool is_held_back(loan_purpose p) const noexcept;
   bool can_be_had(loan_purpose p) const noexcept;
   bool can_lend(loan_purpose p) const noexcept;
   /// Whether the oldest request is next, and this purpose can be served then.

@@ -150,7 +150,7 @@ public:
   /// custom claim or fetch.
   bool defers_payloads() const noexcept;
 
-  /// The same table, whose claims leave out the jobs that an order names.
+  /// A copy whose claims leave out the jobs in `claim_order::skipped`.
   /// @param condition see `dialect::skip_condition`.
   table with_skip_condition(std::string_view condition) const;
   /// Empty unless claims leave out jobs.

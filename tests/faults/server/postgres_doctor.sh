@@ -149,6 +149,7 @@ heartbeats() {
        GRANT USAGE ON SCHEMA public TO worker'
   exits 0 --db "$(url_of worker)" doctor jobs
   said 'let the user select.* in inbox_processes'
+  said 'locked and rejected jobs cannot be listed: .*permission denied'
 }
 
 start_postgres max_prepared_transactions=1

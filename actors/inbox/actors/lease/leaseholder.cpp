@@ -145,11 +145,14 @@ private:
     for (const auto ticket : {for_extensions, for_writes, for_outcomes})
       if (next_due(ticket).value_or(instant::max()) <= now
           && !std::exchange(asked_[ticket], true))
-        tell(self_, pool_,
-             borrow{ticket,
-                    ticket == for_outcomes ? loan_purpose::settle
-                                           : loan_purpose::extend,
-                    borrower{self_}});
+        tell(self_, pool_, borrow{ticket, purpose_of(ticket), borrower{self_}});
+  }
+
+  loan_purpose purpose_of(std::uint64_t ticket) const {
+    if (ticket != for_outcomes)
+      return loan_purpose::extend;
+    return outcomes_->is_isolating() ? loan_purpose::settle
+                                     : loan_purpose::retry;
   }
 
   std::optional<instant> next_due(std::uint64_t ticket) const {

@@ -5,6 +5,7 @@
 #include "inbox/actors/random.hpp"
 #include "inbox/decisions/delayed_outcomes.hpp"
 #include "inbox/decisions/settle.hpp"
+#include "inbox/store/lock_waits.hpp"
 
 namespace inbox::actors {
 
@@ -17,6 +18,9 @@ constexpr backoff retry_wait{100ms, 2.0, 2s, 0.2};
 /// the next batches, before it is set aside.
 constexpr backoff locked_wait{1ms, 2.0, 20ms, 0.2};
 constexpr std::uint32_t most_skips = 6;
+/// A database may let a new batch wait longer than other writes. Once that was
+/// in vain, the queue's batches do not for so long.
+constexpr duration short_waits_period = 1s;
 
 class settler_state {
 public:
@@ -127,6 +131,8 @@ private:
     auto request = *batch_->next();
     request.statements = settings_.statements;
     request.locks = lock_rule::brief;
+    if (steady_now(self_) < short_waits_until_)
+      request.lock_wait = store::brief_lock_wait;
     ++l.in_flight;
     ++l.trips;
     tell(
@@ -191,6 +197,7 @@ private:
       }
     if (t.claim)
       pass_on_claim(t);
+    note_lock_waits(t.result.settlements);
     go_on(); // the session first: what follows can wait
     settled_rows over;
     over.ends.reserve(t.ends.size());
@@ -204,6 +211,17 @@ private:
     if (!delayed_.ends.empty())
       tell(self_, keeper_, std::exchange(delayed_, {}));
     go_on();
+  }
+
+  void note_lock_waits(std::span<const settled> results) {
+    const auto has_waited = [](const settled& result) {
+      return result.why && result.why->code() == errc::busy
+             && !result.was_skipped;
+    };
+    if (std::ranges::none_of(results, has_waited))
+      return;
+    if (const auto now = steady_now(self_); now >= short_waits_until_)
+      short_waits_until_ = now + short_waits_period;
   }
 
   void pass_on_claim(const trip_done& t) {
@@ -289,6 +307,7 @@ private:
   settled_rows delayed_; ///< for `keeper_`, of the round trip that has ended
   std::optional<settlement_batch> batch_;
   std::vector<loan> loans_;
+  instant short_waits_until_{};
   bool settle_asked_ = false;
   bool claim_asked_ = false;
   bool ticking_ = false;

@@ -194,6 +194,21 @@ CAF_TEST(an unknown outcome that was not written is written after the look) {
   CAF_CHECK_EQUAL(table->audit().size(), 1u);
 }
 
+CAF_TEST(after a lock has outlasted one batch the next ones wait less) {
+  const auto has_short_wait = [this](std::int64_t id) {
+    settle({held_row(id)});
+    lend();
+    const bool is_short = on.waiting.at(0).request.lock_wait.has_value();
+    on.finish();
+    return is_short;
+  };
+  table->fail_next_trip(failure{errc::busy, "the row is locked"});
+  CAF_CHECK(!has_short_wait(1));
+  CAF_CHECK(has_short_wait(2));
+  serve(1s);
+  CAF_CHECK(!has_short_wait(3));
+}
+
 CAF_TEST(B33 a passing failure is tried again until the lease ends) {
   table->fail_trips(failure{errc::busy, "the database is locked"});
   settle({held_row(1)});

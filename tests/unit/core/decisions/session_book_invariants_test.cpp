@@ -21,7 +21,7 @@ public:
   void step() {
     now_ += std::chrono::milliseconds{dice_.below(200)};
     switch (dice_.below(4)) {
-      case 0: ask(static_cast<purpose>(dice_.below(7))); break;
+      case 0: ask(static_cast<purpose>(dice_.below(8))); break;
       case 1: opening_ends(dice_.chance(60)); break;
       case 2: loan_ends(dice_.chance(80)); break;
       default: take_refused();

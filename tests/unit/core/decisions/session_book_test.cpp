@@ -51,6 +51,27 @@ CAF_TEST(B65 sessions that ended while they were free are not lent) {
   CAF_CHECK_EQUAL(lent[0].loan, loan);
 }
 
+CAF_TEST(repeated writes share one connection and come after extensions) {
+  session_book book{{.size = 3}};
+  const auto retries = ask(book, 5, purpose::retry);
+  CAF_CHECK_EQUAL(serve(book).size(), 1u);
+  CAF_CHECK_EQUAL(book.busy(), 1u);
+  CAF_MESSAGE("however long they have waited");
+  for (int round = 0; round < 10; ++round) {
+    const auto loan = book.ask(purpose::settle);
+    const auto lent = serve(book);
+    CAF_REQUIRE_EQUAL(lent.size(), 1u);
+    CAF_CHECK_EQUAL(lent[0].loan, loan);
+    book.end_loan(loan, true, start, 0);
+  }
+  book.end_loan(retries[0], true, start, 0);
+  const auto extension = book.ask(purpose::extend);
+  const auto lent = serve(book);
+  CAF_REQUIRE_EQUAL(lent.size(), 2u);
+  CAF_CHECK_EQUAL(lent[0].loan, extension);
+  CAF_CHECK_EQUAL(lent[1].loan, retries[1]);
+}
+
 CAF_TEST(a spare session is one that is free or none) {
   session_book book{{.size = 2}};
   const auto none = book.ask(purpose::spare);
