@@ -65,7 +65,8 @@ private:
   expected<void> in_transaction(const row_batch& batch) {
     auto done = on_.on.begin();
     for (std::size_t i = 0; done && i < batch.rows.size(); ++i)
-      done = rows_.write(batch.rows[i]);
+      done = request_.expects_failure ? rows_.write_once(batch.rows[i])
+                                      : rows_.write(batch.rows[i]);
     // A claim that fails ends the transaction, since it may have written
     // leases.
     if (done && batch.claims)

@@ -29,8 +29,9 @@ inline std::size_t parts_in(const trip& batch) noexcept {
 /// Whether the sender of the trip splits a batch that has met this error. It
 /// can do so without holding a connection.
 inline bool is_left_to_sender(const trip& request, const failure& why) {
-  return why.code() == errc::busy && request.locks != lock_rule::wait
-         && request.extensions.empty() && request.read_backs.empty();
+  return request.expects_failure
+         || (why.code() == errc::busy && request.locks != lock_rule::wait
+             && request.extensions.empty() && request.read_backs.empty());
 }
 
 /// Writes a batch in one transaction, and gives each of its parts a result. A

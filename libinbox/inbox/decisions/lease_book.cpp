@@ -25,16 +25,22 @@ void lease_book::hold_again(delivery_number d, value id, token held,
 std::vector<extension> lease_book::take_due(instant now, std::size_t most) {
   using place = held_rows::iterator;
   std::vector<place> due;
-  bool any = false;
+  auto first = held_.end();
   for (auto at = held_.begin(); at != held_.end(); ++at) {
     const auto& e = at->second;
     if (e.extending || e.lost || e.is_ended(now) || e.due > now + lease_ / 20)
       continue;
-    any = any || e.due <= now;
+    if (first == held_.end() || e.due < first->second.due)
+      first = at;
     due.push_back(at);
   }
-  if (!any)
+  if (first == held_.end() || first->second.due > now)
     return {};
+  const bool have_lapsed = has_lapsed(first->second, now);
+  std::erase_if(
+    due, [&](place at) { return has_lapsed(at->second, now) != have_lapsed; });
+  // Now and then each is tried alone, since some may be free again.
+  expects_failure_ = have_lapsed && ++lapsed_rounds_ % 8 != 0;
   // The nearest to its expiry first: a chunk that is cut off must not be the
   // one that was waiting longest (B18).
   std::sort(due.begin(), due.end(), [](place a, place b) {
@@ -49,6 +55,11 @@ std::vector<extension> lease_book::take_due(instant now, std::size_t most) {
     taken.push_back({at->first, at->second.id, at->second.held});
   }
   return taken;
+}
+
+/// Whether extensions have been blocked until the stored lease ran out.
+bool lease_book::has_lapsed(const entry& e, instant now) const {
+  return e.blocked_since && now - *e.blocked_since >= lease_ / 2;
 }
 
 bool lease_book::is_held(delivery_number d, instant now) const {
@@ -116,23 +127,26 @@ void lease_book::note(entry& e, const settled& result, instant since,
       // No claim can take a row that cannot be written, and afterwards other
       // processes heed this one's report of it for a lease.
       e.expires = std::max(e.expires, since + lease_ * 3 / 4);
-      e.due = now + pause_while_blocked(e, now);
+      e.due = now + pause_while_blocked(e, since, now);
       break;
     default:
       // An unknown outcome is tried again too: written after all, the row
       // holds another token, the next try says lost and the row comes back.
       e.due = now
               + (result.why && result.why->code() == errc::busy
-                   ? pause_while_blocked(e, now)
+                   ? pause_while_blocked(e, since, now)
                    : lease_ / 10);
   }
 }
 
-/// Most locks are brief, so the first tries follow each other closely.
-duration lease_book::pause_while_blocked(entry& e, instant now) const {
+/// Most locks are brief, so the first tries follow each other closely, unless
+/// they take long.
+duration lease_book::pause_while_blocked(entry& e, instant since,
+                                         instant now) const {
   e.blocked_since = e.blocked_since.value_or(now);
-  const auto blocked = std::chrono::ceil<duration>(now - *e.blocked_since);
-  return std::min(std::clamp<duration>(blocked, 20ms, 1s), lease_ / 5);
+  const auto pause = std::chrono::ceil<duration>(
+    std::max(now - *e.blocked_since, 3 * (now - since)));
+  return std::min(std::clamp<duration>(pause, 20ms, 1s), lease_ / 5);
 }
 
 std::optional<settlement> lease_book::finish(settlement&& end) {

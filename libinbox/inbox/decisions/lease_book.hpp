@@ -38,6 +38,12 @@ public:
   /// lease come along, so that one trip serves them.
   std::vector<extension> take_due(instant now, std::size_t most);
 
+  /// The value of `trip::expects_failure` for those. Jobs that have been
+  /// blocked beyond their stored lease are extended apart from the others.
+  [[nodiscard]] bool expects_failure() const noexcept {
+    return expects_failure_;
+  }
+
   /// Whether the delivery is in the book, with or without its lease.
   bool contains(delivery_number d) const { return held_.contains(d); }
 
@@ -92,11 +98,14 @@ private:
 
   using held_rows = std::pmr::unordered_map<delivery_number, entry>;
 
-  duration pause_while_blocked(entry& e, instant now) const;
+  [[nodiscard]] bool has_lapsed(const entry& e, instant now) const;
+  duration pause_while_blocked(entry& e, instant since, instant now) const;
   void note(entry& e, const settled& result, instant since, instant now);
 
   duration lease_;
   delivery_number newest_ = 0;
+  std::uint32_t lapsed_rounds_ = 0;
+  bool expects_failure_ = false;
   std::pmr::unsynchronized_pool_resource nodes_; ///< a node a row, reused
   held_rows held_{&nodes_};
 };

@@ -118,6 +118,9 @@ struct trip {
   lock_rule locks = lock_rule::wait; ///< Only leases allow another rule.
   /// Replaces the usual moment for which those rules wait.
   std::optional<duration> lock_wait{};
+  /// All extensions have failed before, so a failure of their shared statement
+  /// need not be traced to its row.
+  bool expects_failure = false;
 
   /// Whether there is nothing to do.
   bool empty() const noexcept {

@@ -169,6 +169,7 @@ private:
     if (l.ticket == for_extensions) {
       request.extensions = book_->take_due(now, settings_.chunk);
       request.lock_wait = duration::zero(); // a blocked job stays held
+      request.expects_failure = book_->expects_failure();
     } else if (l.ticket == for_outcomes) {
       request.settlements = outcomes_->take(now);
       request.locks = lock_rule::skip;

@@ -46,6 +46,32 @@ CAF_TEST(an extension that has skipped a locked row is soon tried again) {
   CAF_CHECK(book.take_lost(start + 16s).empty());
 }
 
+CAF_TEST(jobs that stay blocked are extended apart and mostly not split) {
+  lease_book book{10s};
+  auto now = start;
+  for (const delivery_number job : {1U, 2U, 3U})
+    book.hold(job, 7, until(10), now);
+  int whole_rounds = 0;
+  int split_rounds = 0;
+  while (now < start + 90s) {
+    now = book.next_due().value_or(instant::max());
+    std::vector<settled> results;
+    for (const auto& job : book.take_due(now, 100))
+      results.push_back(answer(job.delivery, job.delivery == 3
+                                               ? settled::how::done
+                                               : settled::how::held));
+    const bool has_healthy = std::ranges::count(results, 3U, &settled::delivery)
+                             > 0;
+    CAF_CHECK(!has_healthy || !book.expects_failure());
+    if (!has_healthy && now > start + 10s)
+      ++(book.expects_failure() ? whole_rounds : split_rounds);
+    book.on_extended(results, now, now);
+  }
+  CAF_CHECK(book.take_lost(now).empty());
+  CAF_CHECK_GREATER(split_rounds, 0);
+  CAF_CHECK_GREATER(whole_rounds, 5 * split_rounds);
+}
+
 CAF_TEST(B18 chunks take the nearest to its expiry first) {
   lease_book book{10s};
   book.hold(1, 1, until(1), start + 2s);
