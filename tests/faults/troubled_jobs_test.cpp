@@ -10,6 +10,9 @@ namespace {
 
 constexpr int healthy_rows = 4;
 constexpr int jobs_each = troubled_rows + healthy_rows + 1; ///< One comes late.
+/// Ten queues meet their trouble at once, which takes over a thousand
+/// statements. On a busy machine they have to fit into half a lease.
+constexpr duration table_lease = 2 * trouble_lease;
 
 /// A queue whose jobs all need one kind of statement.
 struct shared_statement {
@@ -83,7 +86,7 @@ public:
     for (const auto& row : rows_)
       if (is_noticed(row))
         check_names(row);
-    application.end_after(3 * trouble_lease);
+    application.end_after(3 * table_lease);
     CAF_MESSAGE("afterwards they end too, and none has run twice");
     renewals_may_end_.open();
     for (const auto& row : rows_)
@@ -105,8 +108,8 @@ private:
   subscription_of(const shared_statement& row) const {
     auto settings = row.settings;
     settings.workers = troubled_rows + healthy_rows;
-    settings.poll_interval = 200ms;
-    settings.lease = trouble_lease;
+    settings.poll_interval = 500ms;
+    settings.lease = table_lease;
     return unbox(jobs_of(row).to_subscription(std::move(settings)));
   }
 

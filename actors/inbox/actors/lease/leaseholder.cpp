@@ -149,10 +149,9 @@ private:
   }
 
   loan_purpose purpose_of(std::uint64_t ticket) const {
-    if (ticket != for_outcomes)
-      return loan_purpose::extend;
-    return outcomes_->is_isolating() ? loan_purpose::settle
-                                     : loan_purpose::retry;
+    return ticket == for_outcomes && !outcomes_->is_isolating()
+             ? loan_purpose::retry
+             : loan_purpose::extend;
   }
 
   std::optional<instant> next_due(std::uint64_t ticket) const {
