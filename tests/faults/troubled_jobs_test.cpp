@@ -310,6 +310,34 @@ CAF_TEST(a corrected row takes the outcome that it has rejected) {
   INBOX_UNTIL(place, place.jobs_where("status = 'done' AND attempts = 1") == 1);
 }
 
+CAF_TEST(a column that a lease extension changes outdates no outcome) {
+  stand place{cell::sqlite_lease};
+  auto& db = place.db();
+  db.run("CREATE TABLE stamped (id INTEGER PRIMARY KEY, note TEXT, writes "
+         "INTEGER DEFAULT 0, locked_until TEXT)");
+  db.run("CREATE TRIGGER stamp AFTER UPDATE OF locked_until ON stamped BEGIN "
+         "UPDATE stamped SET writes = writes + 1 WHERE id = NEW.id; END");
+  db.run("CREATE TRIGGER no BEFORE DELETE ON stamped WHEN OLD.note = 'odd' "
+         "BEGIN SELECT RAISE(ABORT, 'no'); END");
+  db.run("INSERT INTO stamped (note) VALUES ('odd')");
+  table_spec spec;
+  spec.name = "stamped";
+  spec.columns = {{.name = "id", .role = column_role::id},
+                  {.name = "note", .role = column_role::data},
+                  {.name = "writes", .role = column_role::data},
+                  {.name = "locked_until", .role = column_role::locked_until}};
+  place.serve({.name = "stamped",
+               .description = unbox(table::make(std::move(spec))),
+               .settings = {.poll_interval = 20ms, .lease = trouble_lease}},
+              ack());
+  INBOX_UNTIL(place, db.count("SELECT writes FROM stamped") >= 5);
+  CAF_CHECK_EQUAL(place.seen.size(), 1U);
+  CAF_MESSAGE("a real change still does");
+  db.run("UPDATE stamped SET note = 'fine'");
+  INBOX_UNTIL(place, place.count("stamped") == 0);
+  CAF_CHECK_EQUAL(place.seen.size(), 2U);
+}
+
 CAF_TEST(a job whose follow-up is rejected can be cancelled) {
   door gate;
   standard_stand place{cell::sqlite_lease};

@@ -166,6 +166,38 @@ CAF_TEST(an effect that meets a locked key delays only its own actor) {
   });
 }
 
+CAF_TEST(schedules that meet a locked key delay no other schedule) {
+  for (const auto where : {cell::postgres_lease, cell::mariadb_lease}) {
+    if (!has_server(where))
+      continue;
+    std::atomic<duration> ahead{};
+    standard_stand place{where};
+    place.how_served.clock = [&ahead] { return host_now() + ahead.load(); };
+    auto& server = place.make_service();
+    server.route("q", place.standard().description);
+    const auto application = place.client();
+    application->run("BEGIN");
+    for (int number = 0; number <= troubled_rows; ++number) {
+      const auto key = "key " + std::to_string(number);
+      server.schedule("0 0 1 1 *",
+                      {.name = "q", .payload = "x", .unique_key = key},
+                      {.name = key});
+      if (number < troubled_rows)
+        application->run("INSERT INTO inbox_jobs (queue, payload, unique_key) "
+                         "VALUES ('q', 'x', '"
+                         + key + "')");
+    }
+    unbox(server.start());
+    ahead = 366 * 24h;
+    server.wake();
+    INBOX_UNTIL(place, place.jobs_where("1 = 1") == 1);
+    INBOX_UNTIL(place, place.logged("\"key 0\"", log_level::warning) == 1);
+    application->run("ROLLBACK");
+    INBOX_UNTIL(place, place.jobs_where("1 = 1") == troubled_rows + 1);
+    place.stop(server);
+  }
+}
+
 CAF_TEST(a troubled rate stops no other key) {
   for (const auto where : lease_cells)
     for_each_trouble(where, [](standard_stand& place, trouble kind) {

@@ -166,6 +166,38 @@ CAF_TEST(a blocked local actor is replaced and costs other jobs no attempt) {
   place.stop(server);
 }
 
+CAF_TEST(a job in the mailbox of a blocked actor that stays runs only once) {
+  door stuck;
+  std::atomic<int> later_runs{0};
+  caf::actor_system_config config;
+  configure(config);
+  caf::actor_system system{config};
+  standard_stand place{cell::sqlite_lease};
+  const auto blocking = [&]() -> text_handler::behavior_type {
+    return {[&](const std::string& job, const job_info&) {
+      if (job == "hang")
+        stuck.wait();
+      else
+        ++later_runs;
+      return ack();
+    }};
+  };
+  place.enqueue("hang");
+  place.enqueue("later", {.delay = 5s});
+  auto& server = place.make_service();
+  const auto actor = system.spawn<caf::detached>(blocking);
+  server.serve(
+    place.jobs, actor,
+    {.workers = 4, .poll_interval = 20ms, .timeout = 6s, .max_attempts = 1});
+  unbox(server.start());
+  INBOX_UNTIL(place, place.logged("does not respond") > 0);
+  stuck.open();
+  place.await_end();
+  CAF_CHECK_EQUAL(later_runs.load(), 1);
+  place.stop(server);
+  caf::anon_send_exit(actor, caf::exit_reason::user_shutdown);
+}
+
 CAF_TEST(after one end of an actor its jobs run together again) {
   constexpr std::size_t open_jobs = 10;
   caf::actor_system_config config;

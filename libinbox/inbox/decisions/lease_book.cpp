@@ -1,6 +1,7 @@
 #include "inbox/decisions/lease_book.hpp"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 namespace inbox {
@@ -25,18 +26,19 @@ void lease_book::hold_again(delivery_number d, value id, token held,
 std::vector<extension> lease_book::take_due(instant now, std::size_t most) {
   using place = held_rows::iterator;
   std::vector<place> due;
-  auto first = held_.end();
+  bool is_lapsed_due = false;
+  bool is_other_due = false;
   for (auto at = held_.begin(); at != held_.end(); ++at) {
     const auto& e = at->second;
     if (e.extending || e.lost || e.is_ended(now) || e.due > now + lease_ / 20)
       continue;
-    if (first == held_.end() || e.due < first->second.due)
-      first = at;
+    (has_lapsed(e, now) ? is_lapsed_due : is_other_due) |= e.due <= now;
     due.push_back(at);
   }
-  if (first == held_.end() || first->second.due > now)
+  if (!is_lapsed_due && !is_other_due)
     return {};
-  const bool have_lapsed = has_lapsed(first->second, now);
+  const bool have_lapsed = is_lapsed_due && !(is_other_due && took_lapsed_);
+  took_lapsed_ = have_lapsed;
   std::erase_if(
     due, [&](place at) { return has_lapsed(at->second, now) != have_lapsed; });
   // Now and then each is tried alone, since some may be free again.
@@ -44,8 +46,8 @@ std::vector<extension> lease_book::take_due(instant now, std::size_t most) {
   // The nearest to its expiry first: a chunk that is cut off must not be the
   // one that was waiting longest (B18).
   std::sort(due.begin(), due.end(), [](place a, place b) {
-    return std::pair{a->second.expires, a->first}
-           < std::pair{b->second.expires, b->first};
+    return std::tuple{a->second.expires, a->second.due, a->first}
+           < std::tuple{b->second.expires, b->second.due, b->first};
   });
   due.resize(std::min(due.size(), most));
   std::vector<extension> taken;

@@ -105,6 +105,7 @@ private:
   duration lease_;
   delivery_number newest_ = 0;
   std::uint32_t lapsed_rounds_ = 0;
+  bool took_lapsed_ = false; ///< They take turns with the other jobs.
   bool expects_failure_ = false;
   std::pmr::unsynchronized_pool_resource nodes_; ///< a node a row, reused
   held_rows held_{&nodes_};

@@ -17,9 +17,13 @@ session_book::session_book(settings s)
   : settings_{s}, sessions_(std::max(s.size, 1u)) {}
 
 loan_number session_book::ask(loan_purpose purpose) {
-  const auto behind = std::find_if(
-    waiting_.begin(), waiting_.end(),
-    [purpose](const request& r) { return r.purpose > purpose; });
+  // The only writer lets nothing overtake, so busy settlers would starve the
+  // other writes on which a lease depends.
+  const auto rank = settings_.one_writer
+                      ? std::max(purpose, loan_purpose::retry)
+                      : purpose;
+  const auto behind = std::ranges::find_if(
+    waiting_, [rank](const request& r) { return r.purpose > rank; });
   return waiting_.insert(behind, {++loans_, purpose})->loan;
 }
 

@@ -35,7 +35,8 @@ enum class loan_purpose : std::uint8_t {
 /// The last free session is not lent for a claim, so that a pool whose
 /// deliveries hold sessions can always settle. Where one session does all the
 /// writing, slot 0 is that one, `hold` and `other` loans take the rest, and a
-/// claim may take it, since it is given back at once.
+/// claim may take it, since it is given back at once. There, `settle`, `extend`
+/// and `retry` rank alike.
 ///
 /// After three loans have overtaken older requests, the oldest request that can
 /// be served is next. Connections of a busy pool come back one at a time, so

@@ -1,6 +1,7 @@
 #include "inbox/actors/schedule/schedule_cursor.hpp"
 
 #include "inbox/schedule/due_slots.hpp"
+#include "inbox/store/lock_waits.hpp"
 #include "inbox/values/fault_point.hpp"
 #include "inbox/values/in_words.hpp"
 
@@ -52,10 +53,14 @@ slot_line schedule_cursor::stored() const {
 expected<time_point> schedule_cursor::start(connection& database) const {
   if (auto started = stored().start(database, writer_->now()); !started)
     return tl::make_unexpected(in_schedule(name(), started.error()));
-  return enqueue_due(database);
+  return advance(database).map_error(
+    [this](const failure& why) { return in_schedule(name(), why); });
 }
 
 expected<time_point> schedule_cursor::enqueue_due(connection& database) const {
+  // Schedules run one at a time. This is long enough for another process to
+  // take the same slot.
+  const store::lock_wait_limit limit{database, 250ms};
   return advance(database).map_error(
     [this](const failure& why) { return in_schedule(name(), why); });
 }

@@ -1,5 +1,6 @@
 #include "inbox/actors/service/scheduler_actor.hpp"
 
+#include <numeric>
 #include <set>
 
 namespace inbox::actors {
@@ -36,7 +37,7 @@ private:
 
   void advance() {
     auto wait = longest_wait;
-    for (std::size_t i = 0; i < settings_.schedules.size(); ++i) {
+    for (const auto i : by_last_failure()) {
       if (std::ranges::count(busy_pools_, pool_of(i)) > 0)
         continue;
       if (const auto left = time_left(i); left > duration::zero())
@@ -45,6 +46,16 @@ private:
         run(i);
     }
     arm(wait);
+  }
+
+  /// So schedules that keep failing cannot starve the others.
+  std::vector<std::size_t> by_last_failure() const {
+    std::vector<std::size_t> order(retry_at_.size());
+    std::iota(order.begin(), order.end(), std::size_t{0});
+    std::ranges::sort(order, {}, [this](std::size_t schedule) {
+      return std::pair{retry_at_[schedule], schedule};
+    });
+    return order;
   }
 
   const session_pool& pool_of(std::size_t schedule) const {
@@ -88,6 +99,7 @@ private:
       settings_.schedules[result.schedule].next = *result.next;
       settings_.times->set_next(result.schedule, *result.next);
       failing_.erase(result.schedule);
+      contended_.erase(result.schedule);
     } else {
       retry_at_[result.schedule] = steady_now(self_) + retry_delay;
       log_failure(result.schedule, result.next.error());
@@ -95,8 +107,11 @@ private:
     advance();
   }
 
-  /// Logs an outage once. A conflict means that another process was faster.
+  /// Logs an outage once. A conflict means that another process was faster, and
+  /// so may the first lock.
   void log_failure(std::size_t schedule, const failure& why) {
+    if (why.code() == errc::busy && contended_.insert(schedule).second)
+      return;
     if (why.code() != errc::conflict && why.code() != errc::closed
         && failing_.insert(schedule).second)
       settings_.log(
@@ -110,7 +125,8 @@ private:
   scheduler_settings settings_;
   std::vector<instant> retry_at_; ///< by schedule
   std::set<std::size_t> failing_;
-  std::multiset<instant> timers_; ///< when the armed ones fire
+  std::set<std::size_t> contended_; ///< They have met a lock.
+  std::multiset<instant> timers_;   ///< when the armed ones fire
   std::vector<session_pool> busy_pools_;
 };
 

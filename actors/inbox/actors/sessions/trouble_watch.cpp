@@ -185,6 +185,31 @@ std::optional<trip_result> trouble_watch::reject_outdated(connection& database,
   return result;
 }
 
+std::vector<value> trouble_watch::find_unchanged(connection& database,
+                                                 const trip& request) {
+  std::vector<value> ids;
+  if (request.extensions.empty() || !queue_->description().is_row_mode())
+    return ids;
+  const store::lock_wait_limit limit{database, request};
+  for (const auto& job : request.extensions) {
+    std::unique_lock lock{mutex_};
+    const auto before = jobs_.content(job.id);
+    lock.unlock();
+    if (before && store::hash_content(tables(database), job.id) == *before)
+      ids.push_back(job.id);
+  }
+  return ids;
+}
+
+void trouble_watch::remember_content(connection& database,
+                                     std::span<const value> ids) {
+  for (const auto& id : ids)
+    if (const auto content = store::hash_content(tables(database), id)) {
+      const std::lock_guard lock{mutex_};
+      jobs_.set_content(id, *content);
+    }
+}
+
 void trouble_watch::on_trip(connection& database, const trip& request,
                             const trip_result& result) {
   std::unique_lock lock{mutex_};
@@ -193,11 +218,7 @@ void trouble_watch::on_trip(connection& database, const trip& request,
   log_new_jobs();
   if (queue_->of().keeps_session() || database.is_lost())
     return;
-  for (const auto& id : rejected)
-    if (const auto content = store::hash_content(tables(database), id)) {
-      const std::lock_guard relock{mutex_};
-      jobs_.set_content(id, *content);
-    }
+  remember_content(database, rejected);
   report(database);
 }
 

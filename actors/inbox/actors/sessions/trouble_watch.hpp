@@ -30,6 +30,13 @@ public:
   std::optional<trip_result> reject_outdated(connection& database,
                                              const trip& request);
 
+  /// In row mode, an extension may change the content, as through a trigger for
+  /// `updated_at`. That must not count as a repair.
+  /// @returns the trip's jobs with a rejected outcome that nobody has changed.
+  ///          Pass them to `remember_content` after the trip.
+  std::vector<value> find_unchanged(connection& database, const trip& request);
+  void remember_content(connection& database, std::span<const value> ids);
+
   /// A transaction may be open if the queue's jobs keep their connection.
   void on_trip(connection& database, const trip& request,
                const trip_result& result);

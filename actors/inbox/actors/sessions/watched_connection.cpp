@@ -69,11 +69,13 @@ trip_result watched_connection::run(const trip& request, time_point now) {
     return inner_->run(request, now);
   if (request.claim && !request.statements->of().keeps_session())
     watch->trouble.refresh(*inner_, now);
+  const auto unchanged = watch->trouble.find_unchanged(*inner_, request);
   auto outdated = watch->trouble.reject_outdated(*inner_, request);
   auto result = outdated ? std::move(*outdated)
                 : request.claim && watch->schema.is_due()
                   ? check_before_claim(*watch, request, now)
                   : run_watched(*watch, request, now);
+  watch->trouble.remember_content(*inner_, unchanged);
   if (has_schema_error(result))
     watch->schema.distrust();
   if (claim_error(result)) {

@@ -215,7 +215,7 @@ private:
     const auto now = steady_now(self_);
     next_timer_ = instant::max();
     if (health_ == health::probed && now >= probe_deadline_)
-      return on_silence();
+      on_silence();
     for (auto next = calls_.open().begin();
          next != calls_.open().end() && health_ != health::probed;) {
       auto& [number, call] = *next++;
@@ -223,11 +223,18 @@ private:
         arm(call.deadline);
       else if (call.error)
         calls_.finish(number, tl::make_unexpected(*call.error));
+      else if (health_ == health::silent)
+        give_back(number, call);
       else
         time_out(number, call);
     }
     if (health_ == health::probed)
       arm(probe_deadline_);
+  }
+
+  void give_back(std::uint64_t number, actor_call& call) {
+    request_stop(call, stop_reason::lease_lost);
+    calls_.finish(number, actor_unavailable());
   }
 
   void time_out(std::uint64_t number, actor_call& call) {
@@ -260,6 +267,10 @@ private:
                           ? "the remote handler actor does not respond"
                           : "the handler actor does not respond",
                         has_worked_);
+    // An actor that stays may still run the jobs in its mailbox. They go back
+    // only at their own deadlines.
+    if (!settings_.suspects && !is_remote_actor(target_.actor))
+      return;
     for (auto& [number, call] : calls_.open())
       request_stop(call, stop_reason::lease_lost);
     calls_.release_all();

@@ -72,6 +72,29 @@ CAF_TEST(jobs that stay blocked are extended apart and mostly not split) {
   CAF_CHECK_GREATER(whole_rounds, 5 * split_rounds);
 }
 
+CAF_TEST(more blocked jobs than a chunk holds take turns and starve no other) {
+  constexpr delivery_number healthy = 100;
+  lease_book book{30s};
+  auto now = start;
+  for (delivery_number job = 1; job <= 25; ++job)
+    book.hold_again(job, 7, until(30), now);
+  book.hold(healthy, 7, until(30), now);
+  std::map<delivery_number, instant> last_try;
+  for (; now < start + 2min; now += 100ms) {
+    std::vector<settled> results;
+    for (const auto& job : book.take_due(now, 10)) {
+      last_try[job.delivery] = now;
+      results.push_back(answer(job.delivery, job.delivery == healthy
+                                               ? settled::how::done
+                                               : settled::how::held));
+    }
+    book.on_extended(results, now, now);
+  }
+  CAF_CHECK(book.take_lost(now).empty());
+  for (delivery_number job = 1; job <= 25; ++job)
+    CAF_CHECK(now - last_try[job] < 3s);
+}
+
 CAF_TEST(B18 chunks take the nearest to its expiry first) {
   lease_book book{10s};
   book.hold(1, 1, until(1), start + 2s);

@@ -131,6 +131,18 @@ CAF_TEST(a busy pool serves every request except claims of the only writer) {
       }
 }
 
+CAF_TEST(the only writer serves all writes of held jobs in their order) {
+  for (const auto late : {purpose::extend, purpose::retry}) {
+    session_book book{{.size = 3, .one_writer = true}};
+    book.ask(purpose::settle);
+    const auto first = serve(book).at(0).loan;
+    const auto waiting = book.ask(late);
+    book.ask(purpose::settle);
+    book.end_loan(first, true, start, 0);
+    CAF_CHECK_EQUAL(serve(book).at(0).loan, waiting);
+  }
+}
+
 CAF_TEST(the last connection stays free beside a blocked settlement) {
   session_book book{{.size = 2}};
   book.ask(purpose::settle);
