@@ -198,6 +198,27 @@ CAF_TEST(schedules that meet a locked key delay no other schedule) {
   }
 }
 
+CAF_TEST(locked rows that refer to old jobs stop the pruning of no other) {
+  for (const auto where : {cell::postgres_lease, cell::mariadb_lease}) {
+    if (!has_server(where))
+      continue;
+    standard_stand place{where};
+    place.add_backlog("", 30);
+    place.db().run("UPDATE inbox_jobs SET status = 'done', finished_at = "
+                   "'2020-01-01'");
+    place.db().run("CREATE TABLE notes (of_job BIGINT, FOREIGN KEY (of_job) "
+                   "REFERENCES inbox_jobs (id) ON DELETE CASCADE)");
+    place.db().run("INSERT INTO notes SELECT id FROM inbox_jobs WHERE id <= "
+                   + std::to_string(troubled_rows));
+    const auto application = place.client();
+    application->run("BEGIN");
+    application->run("SELECT of_job FROM notes FOR UPDATE");
+    place.serve(place.standard({.keep_finished = 1s}), ack());
+    INBOX_UNTIL(place, place.jobs_where("1 = 1") == troubled_rows);
+    application->run("ROLLBACK");
+  }
+}
+
 CAF_TEST(a troubled rate stops no other key) {
   for (const auto where : lease_cells)
     for_each_trouble(where, [](standard_stand& place, trouble kind) {

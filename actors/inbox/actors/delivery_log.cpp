@@ -150,8 +150,9 @@ void delivery_log::failed(const settlement& end,
   const bool told = why && why->is_session_lost() && !losses_.begins(now);
   lock.unlock();
   tell_end(told ? log_level::debug : log_level::error,
-           "could not save the job's outcome; the job will run again", end,
-           why);
+           "could not save the job's outcome; the job will run again if it has "
+           "attempts left",
+           end, why);
 }
 
 void delivery_log::refused(const settlement& end, const failure& why) {

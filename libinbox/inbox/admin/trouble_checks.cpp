@@ -41,7 +41,7 @@ finding rejected_jobs(std::span<const store::troubled_job> jobs,
     .text = "the database rejects writes to " + name_troubled(jobs) + ": "
             + cause,
     .fix = "correct the row, or the constraint or trigger; the writes are "
-           "then repeated"};
+           "then repeated. A restart before that may run the job again"};
 }
 
 expected<std::vector<store::troubled_job>>

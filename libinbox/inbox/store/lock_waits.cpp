@@ -77,10 +77,14 @@ expected<bool> lock_briefly(const executor& tables,
     .map(is_won);
 }
 
+bool has_row_locks(const dialect& sql) {
+  return sql.name() == "postgres" || sql.name() == "mysql";
+}
+
 bool is_table_locked(const executor& tables) {
-  const bool is_mysql = tables.sql.name() == "mysql";
-  if (!is_mysql && tables.sql.name() != "postgres")
+  if (!has_row_locks(tables.sql))
     return true;
+  const bool is_mysql = tables.sql.name() == "mysql";
   const auto locked = transact_without_waiting(tables.database, [&] {
     return tables.execute(is_mysql
                             ? "SELECT 1 FROM {jobs} WHERE 1 = 0 FOR UPDATE"

@@ -6,6 +6,7 @@
 #include "inbox/statements/bindings.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/store/leaving_jobs.hpp"
+#include "inbox/store/lock_waits.hpp"
 #include "inbox/store/redrive_check.hpp"
 
 namespace inbox {
@@ -40,6 +41,10 @@ mender::mender(connection& on, const dialect& sql, const mending_statements& by,
     bound_.settings.group = what.of.dead_letter_group().value_or(
       what.of.group());
   bound_.settings.dead_letter = what.to ? what.to->group() : "";
+  // A deletion meets the locks of rows that refer to its jobs. On MySQL it may
+  // also scan a small table, and meet those of any job.
+  if (what.deletes() && store::has_row_locks(sql))
+    lock_wait_ = 250ms;
 }
 
 expected<mended> mender::count() {
@@ -102,7 +107,12 @@ expected<void> mender::change_page(const statement& find, ids by,
     sum_.rows += found.size();
     return add_unread({on_, sql_, what_}, what_, found, sum_.unread_messages);
   }
-  const auto done = change_found(find, by, found);
+  auto done = change_found(find, by, found);
+  if (!done && done.error().code() == errc::busy && lock_wait_
+      && (found.empty() || store::is_table_locked({on_, sql_, what_.of}))) {
+    lock_wait_.reset(); // No job is to blame, so all wait as usual.
+    done = change_found(find, by, found);
+  }
   return done ? done : each_alone(found, done.error());
 }
 
@@ -178,6 +188,7 @@ expected<void> mender::change_found(const statement& find, ids by,
                             : change_with_links(check.allowed);
       });
   };
+  const store::lock_wait_limit limit{on_, lock_wait_};
   const auto changed = store::transact(on_, change);
   if (how_.after_transaction)
     how_.after_transaction(changed.has_value());

@@ -51,6 +51,7 @@ private:
   const mending_options& how_;
   subscription bound_; ///< its group is the source, its dead letter the target
   const time_point now_;
+  std::optional<duration> lock_wait_; ///< nothing for the connection's own
   mended sum_;
 };
 
