@@ -332,7 +332,8 @@ CAF_TEST(a column that a lease extension changes outdates no outcome) {
               ack());
   INBOX_UNTIL(place, db.count("SELECT writes FROM stamped") >= 5);
   CAF_CHECK_EQUAL(place.seen.size(), 1U);
-  CAF_MESSAGE("a real change still does");
+  CAF_MESSAGE("a real change between two extensions still does");
+  std::this_thread::sleep_for(trouble_lease / 4);
   db.run("UPDATE stamped SET note = 'fine'");
   INBOX_UNTIL(place, place.count("stamped") == 0);
   CAF_CHECK_EQUAL(place.seen.size(), 2U);
