@@ -95,8 +95,8 @@ if(TARGET inbox::stand AND TARGET inboxctl AND INBOX_MYSQL AND TARGET inbox::nod
     LABELS faults
     TIMEOUT 600)
   inbox_suites(faults_trouble
-    SOURCES troubled_jobs_test.cpp troubled_requests_test.cpp
-      unstarted_jobs_test.cpp
+    SOURCES trouble_cases_test.cpp troubled_jobs_test.cpp
+      troubled_requests_test.cpp unstarted_jobs_test.cpp
     LINK inbox::stand inbox::mysql inbox::nodes
     LABELS faults
     TIMEOUT 600)
