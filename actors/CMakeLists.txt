@@ -90,6 +90,8 @@ inbox_library(actors
     inbox/actors/workers/task_thread.cpp
     inbox/actors/workers/thread_team.cpp
     inbox/actors/workers/thread_workers.cpp
+    inbox/actors/service/actor_waker.cpp
+    inbox/actors/service/periodic_part.cpp
     inbox/actors/service/pruner.cpp
     inbox/actors/service/heartbeat.cpp
     inbox/actors/sessions/periodic_job.cpp

@@ -227,6 +227,20 @@ inbox_library(core
     inbox/steps/blocking_ask.cpp
     inbox/steps/effects.cpp
     inbox/store/request_status.cpp
+    inbox/store/actor_messages.cpp
+    inbox/store/actors.cpp
+    inbox/workflow/run_guards.cpp
+    inbox/steps/actor_mail.cpp
+    inbox/steps/job_run.cpp
+    inbox/durable/actor_run.cpp
+    inbox/durable/actor_turn.cpp
+    inbox/durable/actor_type.cpp
+    inbox/durable/code_waits.cpp
+    inbox/durable/mail_progress.cpp
+    inbox/durable/stored_actor.cpp
+    inbox/durable/turn_state.cpp
+    inbox/durable/turn_write.cpp
+    inbox/durable/undelivered.cpp
   HEADERS
     inbox/admin.hpp
     inbox/admin/admin.hpp
@@ -413,7 +427,7 @@ target_precompile_headers(inbox_core PRIVATE
 inbox_in_batches(inbox_core
   admin "/admin/"
   store "/store/"
-  jobs "/(checks|decisions|delivery|steps|transport|workflow)/|/(asyncapi|headers|job_queue|job_result|json|migrate|parent_address|signals)\\.cpp"
+  jobs "/(checks|decisions|delivery|durable|steps|transport|workflow)/|/(asyncapi|headers|job_queue|job_result|json|migrate|parent_address|signals)\\.cpp"
   adopt "/adopt/"
   settings "^inbox/settings")
 

@@ -104,6 +104,7 @@ add_library(inboxctl_parts STATIC
   commands/outbox_broker.cpp
   commands/job_filter.cpp
   commands/job_status.cpp
+  commands/actor_guard.cpp
   commands/start_checks.cpp
   undeclared_outboxes.cpp)
 target_include_directories(inboxctl_parts PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}")

@@ -15,6 +15,12 @@ struct durable_options {
   /// A message whose handler has thrown so often is set aside.
   std::uint32_t max_attempts = 3;
   std::string_view table = standard_table_name; ///< a standard table
+  /// Is stored with each state that this code changes. Code with a lower
+  /// version leaves such an actor alone, and so cannot drop its new fields.
+  std::uint32_t version = 0;
+  /// How long a message with an unknown name waits for a process that knows
+  /// it. Then it is set aside. Later messages of its actor wait behind it.
+  duration wait_for_code = std::chrono::minutes{5};
 };
 
 /// How `durable::send` sends.
@@ -74,7 +80,10 @@ public:
   /// @param name of the queue. An invalid one is reported when it is used.
   explicit durable(std::string name, const durable_options& options = {})
     : queue_{standard_queue(std::move(name), {}, options.table)},
-      max_attempts_{options.max_attempts} {}
+      limits_{.max_attempts = options.max_attempts,
+              .version = options.version,
+              .wait_for_code = std::clamp(options.wait_for_code,
+                                          duration::zero(), max_delay)} {}
 
   /// Sends a message without waiting for its reply, and starts the actor if
   /// need be. Targets and errors are those of `send_signal`.
@@ -111,7 +120,7 @@ public:
   /// Sends a message through an `admin` or a `service`, and waits for its
   /// reply. A time-out does not take the request back.
   /// @param request_key a repeat with this key gets the same reply for 24
-  /// hours.
+  /// hours. A message of another type is refused with it.
   /// @returns the handler's error, or one of `inbox::ask`.
   template <class Target, class Message>
   expected<reply_type<Message>>
@@ -119,7 +128,7 @@ public:
       duration timeout, std::optional<std::string> request_key = {}) const {
     return to_message(key, message)
       .and_then([&](job_signal sent) {
-        sent.message_key = std::move(request_key);
+        detail::make_awaited(sent, std::move(request_key));
         return inbox::ask(target, *queue_, std::move(sent), timeout);
       })
       .and_then(detail::decode_reply<reply_type<Message>>);
@@ -146,11 +155,12 @@ public:
   }
 
   /// The actors' queue, as `admin` takes it. The default `poll_interval` of
-  /// one second becomes 100 ms. `max_attempts` is raised, so that no message
-  /// can make its actor a dead letter.
+  /// one second becomes 100 ms. No setting can end an actor: failure policies
+  /// apply to its messages.
   expected<subscription>
   to_subscription(subscription_settings settings = {}) const {
-    return detail::actor_queue(queue_, std::move(settings), max_attempts_);
+    return detail::actor_queue(queue_, std::move(settings),
+                               limits_.max_attempts);
   }
 
   /// A message as `send_signal` and `inbox::ask` take it.
@@ -162,23 +172,10 @@ public:
       queue_, key, [&] { return detail::named_message(message); });
   }
 
-  /// The workflow that `service::serve` runs for each actor.
+  /// What `service::serve` runs for each actor.
   [[nodiscard]] workflow_handler to_handler() const {
-    return [attempts = max_attempts_](detail::actor_state<State> stored,
-                                      steps& recorder) {
-      const auto loaded = std::make_shared<State>(std::move(stored.value));
-      const auto call = [loaded](std::string_view name,
-                                 const nlohmann::json& body, effects& out) {
-        std::optional<detail::actor_turn> turn;
-        (detail::take_turn<Messages>(*loaded, name, body, out, turn), ...);
-        if constexpr (detail::takes_failures<State>)
-          detail::take_turn<failed_message>(*loaded, name, body, out, turn);
-        return turn;
-      };
-      return detail::actor_loop::run(
-        {.call = call, .takes_failures = detail::takes_failures<State>},
-        attempts, recorder);
-    };
+    return detail::make_actor_handler(
+      detail::behavior_of<State, Messages...>(limits_));
   }
 
 private:
@@ -192,7 +189,7 @@ private:
   }
 
   expected<subscription> queue_;
-  std::uint32_t max_attempts_;
+  detail::actor_limits limits_;
 };
 
 } // namespace inbox

@@ -8,8 +8,8 @@
 
 #include "chance.hpp"
 #include "inbox/decisions/conclusion.hpp"
+#include "inbox/durable/actor_run.hpp"
 #include "inbox/sqlite/temporary.hpp"
-#include "inbox/steps/workflow_run.hpp"
 #include "inbox/store/cancel_record.hpp"
 #include "inbox/store/jobs.hpp"
 #include "inbox/store/signals.hpp"
@@ -96,18 +96,20 @@ private:
     attempt(const workflow_environment& environment, delivery claimed)
       : job{std::move(claimed)},
         about{job, std::make_shared<stop_signal>()},
-        run{environment, about} {}
+        run{start_run(environment, about)} {}
 
     delivery job;
     context about;
-    workflow_run run;
-    std::optional<workflow_run::pause> paused;
+    std::unique_ptr<job_run> run;
+    std::optional<job_run::pause> paused;
     bool has_begun = false;
   };
 
   shared_statements prepare(const job_queue<std::string>& queue) {
     auto served = unbox(queue.to_subscription({.max_attempts = 1000}));
     served.runs_workflows = &queue == &parents;
+    served.holds_actors = served.runs_workflows
+                          && environment_.function.actor_type() != nullptr;
     served.channel = channel;
     channel->route_by(std::make_shared<message_routes>());
     auto built = unbox(environment_.database->speaks().build(served));
@@ -164,12 +166,12 @@ private:
           && dice.comes(70)) {
         const shared_delivery job{shared_delivery{}, &current.job};
         for (auto& [number, loaded] : load_actors(environment_, {&job, 1}))
-          current.run.preloaded = std::move(loaded);
+          current.run->preloaded = std::move(loaded);
         return;
       }
-      current.paused = current.run.advance();
+      current.paused = current.run->advance();
     } else if (!crashes && !current.paused->answer) {
-      current.run.on_committed(commit(current));
+      current.run->on_committed(commit(current));
       current.paused.reset();
     } else {
       if (!crashes)

@@ -23,7 +23,7 @@ public:
                   if (found != batch.replies.end()
                       && batch.is_certain(*found, &source, queue)
                       && !has_arrived_.exchange(true))
-                    promise_.set_value(found->json);
+                    promise_.set_value(*found);
                 }} {}
 
   [[nodiscard]] store::request_status wait(duration timeout) const {
@@ -34,8 +34,8 @@ public:
   }
 
 private:
-  std::promise<expected<std::string>> promise_;
-  std::shared_future<expected<std::string>> reply_ = promise_.get_future();
+  std::promise<store::stored_reply> promise_;
+  std::shared_future<store::stored_reply> reply_ = promise_.get_future();
   std::atomic<bool> has_arrived_{false};
   local_replies listener_; ///< Last: it uses the others.
 };

@@ -31,6 +31,7 @@ service::body::body(pool source, service_settings settings)
     router{source.to.value_or(nullptr), queues.requests()},
     scheduler{context, queues, router},
     pruner{context, queues},
+    waker{context, queues},
     ingests{context, queues},
     heartbeat{context, queues, [this] { return scheduler.snapshot(); }} {
   queues.publish_to(router.as_publisher());
@@ -51,7 +52,7 @@ std::vector<actors::service_part*> service::body::parts() {
   all.insert(all.end(), {&router, &queues});
   for (const auto& outbox : outboxes)
     all.push_back(&outbox->resending());
-  all.insert(all.end(), {&scheduler, &pruner, &ingests, &heartbeat});
+  all.insert(all.end(), {&scheduler, &pruner, &waker, &ingests, &heartbeat});
   return all;
 }
 

@@ -4,6 +4,7 @@
 #include "inbox/actors/outbox/outbox_part.hpp"
 #include "inbox/actors/schedule/scheduler.hpp"
 #include "inbox/actors/service.hpp"
+#include "inbox/actors/service/actor_waker.hpp"
 #include "inbox/actors/service/heartbeat.hpp"
 #include "inbox/actors/service/pruner.hpp"
 #include "inbox/actors/workers/log_queue.hpp"
@@ -36,6 +37,7 @@ public:
   actors::router router;
   actors::scheduler scheduler;
   actors::pruner pruner;
+  actors::actor_waker waker;
   actors::ingest_part ingests;
   actors::heartbeat heartbeat;
   std::vector<std::unique_ptr<actors::outbox_part>> outboxes;

@@ -59,7 +59,7 @@ struct handle_types<durable<State, Messages...>> {
                         const RequestKey&... request_key) {
       auto request = type.to_message(key, content);
       if (request)
-        request->message_key = std::optional<std::string>{request_key...};
+        make_awaited(*request, std::optional<std::string>{request_key...});
       return send(std::move(request), &decode<Message>);
     };
   }

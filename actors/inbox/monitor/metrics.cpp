@@ -116,13 +116,16 @@ void add_mail(metrics_text& to, const std::vector<queue_rows>& all) {
       continue;
     if (!std::exchange(has_begun, true))
       to.begin("inbox_table_stuck_messages",
-               "Messages that wait for a dead actor, or were set aside",
+               "Messages that wait for a dead actor or for other code, or were "
+               "set aside",
                kind::gauge);
     const auto queue = metrics_text::label("queue", each.queue) + ",";
     to.add(queue + metrics_text::label("reason", "dead_actor"),
            static_cast<double>(each.mail->for_dead_jobs));
     to.add(queue + metrics_text::label("reason", "set_aside"),
            static_cast<double>(each.mail->set_aside));
+    to.add(queue + metrics_text::label("reason", "other_code"),
+           static_cast<double>(each.mail->for_other_code));
   }
 }
 

@@ -49,7 +49,7 @@ std::string to_metrics(const service_snapshot& of);
 struct queue_rows {
   std::string queue; ///< its name
   /// "ready", "delayed", "in-work", "processed" and "dead", in this order, as
-  /// far as the table tells.
+  /// far as the table tells. "idle" follows if the queue has idle actors.
   std::vector<std::pair<std::string_view, std::uint64_t>> by_state;
   /// How long the oldest row has waited that is due; nothing where none is.
   std::optional<double> oldest_ready_seconds;

@@ -1,13 +1,15 @@
 #include <algorithm>
 #include <iostream>
+#include <set>
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include "inbox/actors/service/signal_watch.hpp"
+#include "inbox/values/detail/shell_quote.hpp"
 
-#include "commands/job_filter.hpp"
+#include "commands/actor_guard.hpp"
 #include "duration_option.hpp"
 #include "json_text.hpp"
 #include "progress.hpp"
@@ -26,7 +28,10 @@ constexpr auto cancel_example
     "job is not retried and does not become a dead letter. The job of a dead\n"
     "process counts as running until its lease expires; release frees it at "
     "once.\n"
-    "An actor gets no successor, and its unread messages are not handled.\n"
+    "A workflow gets no successor, and its unread messages are not handled.\n"
+    "A cancel removes the state of a durable actor, and redrive undoes that.\n"
+    "Filters leave actors alone, except --unique, --state waiting and\n"
+    "--state unfinished.\n"
     "Example:\n"
     "  inboxctl list emails --state running\n"
     "  inboxctl cancel emails 17 --wait 1m\n"
@@ -39,6 +44,7 @@ struct cancel_options {
   bool dry_run = false;
   bool force = false;
   job_filter filter{.search = {.only_unfinished = true}};
+  actor_flags actors{};
 };
 
 /// A row and its state as `list` names it, or else "ended", "due" (ready or in
@@ -49,6 +55,7 @@ struct row_found {
   std::string state;
   inbox::cancel_report report{};
   bool handles_cancel = false; ///< in a dry run
+  bool is_actor = false;
 };
 
 void add_workflow_facts(row_found& job,
@@ -123,26 +130,64 @@ cancel_rows(inbox::admin& admin, const inbox::subscription& queue,
     });
 }
 
+/// Asks before it cancels an actor that has not ended.
+expected<std::vector<row_found>>
+cancel_selected(inbox::admin& admin, const inbox::subscription& queue,
+                const std::vector<inbox::value>& ids, const cancel_options& how,
+                const reporter& tell) {
+  const auto actors = admin.find_actors(queue, ids);
+  if (!actors)
+    return tl::unexpected{actors.error()};
+  if (!how.dry_run && !actors->empty())
+    if (auto agreed = confirm(
+          fmt::format("Remove the state of {}?", actors_text(actors->size())),
+          how.actors, tell);
+        !agreed)
+      return tl::unexpected{std::move(agreed.error())};
+  auto rows = !how.dry_run      ? cancel_rows(admin, queue, ids, how, tell)
+              : how.ids.empty() ? as_unfinished(ids)
+                                : find_rows(admin, queue, ids);
+  std::set<std::string> actor_ids;
+  for (const auto& id : *actors)
+    actor_ids.insert(id_text(id));
+  if (rows)
+    for (auto& row : *rows)
+      row.is_actor = actor_ids.contains(id_text(row.id));
+  return rows;
+}
+
 expected<std::vector<row_found>>
 cancel(const cancel_options& how, const workspace& work, const reporter& tell) {
   auto admin = open_admin(work);
   if (!admin)
     return tl::unexpected{admin.error()};
   const auto& queue = work.queues.front().queue;
-  if (how.ids.empty())
-    return job_finder{work, queue, tell}
-      .ids(how.filter)
-      .and_then([&](const std::vector<inbox::value>& ids) {
-        return how.dry_run ? as_unfinished(ids)
-                           : cancel_rows(*admin, queue, ids, how, tell)
-                               .map_error(explaining(queue));
-      });
-  return admin->parse_ids(queue, ids_given(how.ids))
-    .and_then([&](const std::vector<inbox::value>& ids) {
-      return how.dry_run ? find_rows(*admin, queue, ids)
-                         : cancel_rows(*admin, queue, ids, how, tell);
-    })
-    .map_error(explaining(queue));
+  auto ids = how.ids.empty()
+               ? find_removable({work, queue, tell}, how.filter, how.actors)
+               : admin->parse_ids(queue, ids_given(how.ids))
+                   .map_error(explaining(queue));
+  return ids.and_then([&](const std::vector<inbox::value>& selected) {
+    return cancel_selected(*admin, queue, selected, how, tell)
+      .map_error(explaining(queue));
+  });
+}
+
+/// Empty unless the command removes actors.
+std::string removal_note(const cancel_options& how,
+                         const std::vector<row_found>& rows) {
+  std::vector<std::string> ids;
+  for (const auto& row : rows)
+    if (row.is_actor
+        && (how.dry_run ? row.state != "unknown" : row.state == "ended"))
+      ids.push_back(id_text(row.id));
+  if (ids.empty())
+    return {};
+  return fmt::format(
+    "this {} the state of {}: the next message starts an empty one. Until "
+    "then, and until the job is pruned, this undoes it: inboxctl redrive -- {} "
+    "{}\n",
+    how.dry_run ? "would remove" : "has removed", actors_text(ids.size()),
+    inbox::detail::shell_word(how.queue), fmt::join(ids, " "));
 }
 
 void print_json(const cancel_options& how, const std::vector<row_found>& rows) {
@@ -153,6 +198,8 @@ void print_json(const cancel_options& how, const std::vector<row_found>& rows) {
       all.back()["unread_messages"] = r.report.unread_messages;
     if (r.report.has_completed)
       all.back()["completed"] = true;
+    if (r.is_actor)
+      all.back()["actor"] = true;
   }
   std::cout << document(
     {{"queue", how.queue}, {"dry_run", how.dry_run}, {"rows", std::move(all)}});
@@ -196,6 +243,7 @@ void print_text(const cancel_options& how, const std::vector<row_found>& rows) {
     std::cout << fmt::format("{} {} job{} of {}\n",
                              how.dry_run ? "would cancel" : "cancelled", total,
                              total == 1 ? "" : "s", how.queue);
+  std::cout << removal_note(how, rows);
 }
 
 /// Tells of the rows that are in this state. @returns whether there are any.
@@ -274,6 +322,8 @@ void add_cancel(CLI::App& to, action& chosen) {
   add_duration(*command, "--wait", how->wait, "How long to wait for handlers")
     ->default_str(inbox::to_string(how->wait));
   command->add_flag("--force", how->force, "Do not let a workflow clean up");
+  add_with_actors(*command, how->actors);
+  add_yes(*command, how->actors);
   command->add_flag(
     "--dry-run", how->dry_run,
     "Show the jobs' states or count the matches, and change nothing");

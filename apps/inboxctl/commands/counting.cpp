@@ -35,6 +35,18 @@ std::string histogram(const inbox::queue_stats& counts) {
   return text.empty() ? "-" : text;
 }
 
+/// Adds a column after the other counts, unless it is zero for all queues.
+void add_rare_column(std::vector<std::vector<std::string>>& lines,
+                     const std::vector<counted>& all, const char* title,
+                     std::uint64_t inbox::queue_stats::*count) {
+  if (std::ranges::all_of(all, [=](auto& c) { return c.counts.*count == 0; }))
+    return;
+  lines[0].insert(lines[0].end() - 2, title);
+  for (std::size_t at = 0; at < all.size(); ++at)
+    lines[at + 1].insert(lines[at + 1].end() - 2,
+                         std::to_string(all[at].counts.*count));
+}
+
 } // namespace
 
 expected<all_counted> count_all(const workspace& work) {
@@ -102,6 +114,8 @@ json queues_json(const std::vector<counted>& all) {
        {"attempts_made", attempts_made_json(c.counts)}});
     if (c.counts.discarded > 0)
       queues.back()["discarded"] = c.counts.discarded;
+    if (c.counts.idle_actors > 0)
+      queues.back()["idle_actors"] = c.counts.idle_actors;
     if (c.is_paused)
       queues.back()["paused"] = true;
     for (const auto& [key, ready, waited] : c.top_keys.keys) {
@@ -130,13 +144,8 @@ queue_lines(const std::vector<counted>& all) {
                      std::to_string(c.counts.count(job_state::dead)),
                      age_of(c.counts.oldest_ready_seconds),
                      histogram(c.counts)});
-  if (std::ranges::all_of(all, [](auto& c) { return c.counts.discarded == 0; }))
-    return lines;
-  // The new column follows that of the dead letters.
-  lines[0].insert(lines[0].end() - 2, "discarded");
-  for (std::size_t at = 0; at < all.size(); ++at)
-    lines[at + 1].insert(lines[at + 1].end() - 2,
-                         std::to_string(all[at].counts.discarded));
+  add_rare_column(lines, all, "discarded", &inbox::queue_stats::discarded);
+  add_rare_column(lines, all, "idle actors", &inbox::queue_stats::idle_actors);
   return lines;
 }
 

@@ -184,14 +184,18 @@ expected<exit_code> list(const list_options& how, const surroundings& with) {
     return tl::unexpected{admin.error()};
   const auto& queue = work->queues.front().queue;
   const job_finder finder{*work, queue, with.tell};
-  const auto jobs = how.filter.needs_search()
-                      ? finder.first(how.filter, how.limit)
-                      : list_by_state(*admin, queue, how);
+  auto jobs = how.filter.needs_search() ? finder.first(how.filter, how.limit)
+                                        : list_by_state(*admin, queue, how);
   if (!jobs)
     return tl::unexpected{jobs.error()};
   const bool has_errors = queue.description.has(inbox::column_role::last_error);
-  const auto payloads = read_payloads(*admin, queue, *jobs, with.tell);
   const auto statuses = statuses_of(*work, *jobs);
+  if (how.filter.state == "delayed") // Idle actors come last.
+    std::erase_if(*jobs, [&statuses](const job_summary& job) {
+      const auto status = status_in(statuses, job);
+      return status.is_actor && status.wait;
+    });
+  const auto payloads = read_payloads(*admin, queue, *jobs, with.tell);
   with.options.json ? print_json(how, *jobs, has_errors, payloads, statuses)
                     : print_text(how, *jobs, has_errors, payloads, statuses);
   if (how.filter.state.empty() && !how.filter.has_conditions()

@@ -1,6 +1,6 @@
 #include <CLI/CLI.hpp>
 
-#include "commands/job_filter.hpp"
+#include "commands/actor_guard.hpp"
 #include "commands/mending.hpp"
 
 namespace inboxctl {
@@ -10,7 +10,9 @@ using inbox::expected;
 namespace {
 
 constexpr auto redrive_example
-  = "Example:\n"
+  = "With its id or --unique, it also restores a cancelled durable actor whose "
+    "key is unused.\n"
+    "Example:\n"
     "  inboxctl list emails --state dead\n"
     "  inboxctl redrive emails --id 17 --id 23\n"
     "  inboxctl redrive emails --error timeout --since 2h --dry-run\n"
@@ -52,13 +54,50 @@ struct redrive_line : rows_named {
   std::optional<std::string> from_step;
   bool skip_message = false;
   job_filter filter{.state = "dead"};
+  actor_flags actors;
 };
 
 struct move_line : rows_named {
   std::string to;
   std::optional<std::string> group;
   job_filter filter;
+  actor_flags actors;
 };
+
+constexpr auto moved_actors_note
+  = ", with the state of {}, which no message reaches until it is moved back";
+
+/// Asks before actors leave their queue.
+expected<void> confirm_move(const workspace& work,
+                            const std::vector<inbox::value>& ids,
+                            const move_line& line, const reporter& tell) {
+  if (line.dry_run || line.group || ids.empty())
+    return {};
+  return admin_of(work)
+    .find_actors(work.queues.front().queue, ids)
+    .and_then([&](const std::vector<inbox::value>& actors) {
+      return actors.empty()
+               ? expected<void>{}
+               : confirm("Move the state of " + actors_text(actors.size())
+                           + " out of reach of its key?",
+                         line.actors, tell);
+    });
+}
+
+/// The dead letters that match, or else the cancelled actor with that key.
+expected<std::vector<inbox::value>> find_redrivable(const job_finder& finder,
+                                                    const redrive_line& line) {
+  auto ids = line.to ? find_removable(finder, line.filter, line.actors)
+                     : finder.ids(line.filter);
+  if (!ids || !ids->empty() || !line.filter.is_unique_key || line.to)
+    return ids;
+  auto cancelled = line.filter;
+  cancelled.state = "discarded";
+  ids = finder.ids(cancelled);
+  if (!ids || ids->empty())
+    return ids;
+  return admin_of(finder.work).find_actors(finder.queue, {&ids->back(), 1});
+}
 
 expected<exit_code> redrive(const redrive_line& line,
                             const surroundings& with) {
@@ -72,10 +111,12 @@ expected<exit_code> redrive(const redrive_line& line,
         warn_of_stranger(work, queue.description, *line.to);
       const bool searches = line.filter.needs_search();
       const job_finder finder{work, queue, with.tell};
-      const auto ids = searches ? finder.ids(line.filter) : ids_given(line.ids);
+      const auto ids = searches ? find_redrivable(finder, line)
+                                : ids_given(line.ids);
       if (!ids)
         return tl::unexpected{ids.error()};
-      const auto run = [&](inbox::admin& admin, const auto& options) {
+      const auto run = [&](inbox::admin& admin, inbox::change_options options) {
+        options.with_actors = line.actors.with_actors;
         return admin.redrive(queue,
                              {*ids, line.to, true, line.children,
                               line.from_step, line.skip_message},
@@ -91,7 +132,8 @@ expected<exit_code> redrive(const redrive_line& line,
          .where = "into " + line.to.value_or(line.queue),
          .other = "is not a dead letter of " + line.queue,
          .destination = queue.description.name().qualified(),
-         .matches = searches ? std::optional{ids->size()} : std::nullopt},
+         .matches = searches ? std::optional{ids->size()} : std::nullopt,
+         .for_actors = line.to ? moved_actors_note : ", which restores {}"},
         line, work, with);
     });
 }
@@ -155,7 +197,10 @@ expected<exit_code> move(const move_line& line, const surroundings& with) {
       const auto ids = searches ? finder.ids(line.filter) : ids_given(line.ids);
       if (!ids)
         return tl::unexpected{ids.error()};
-      const auto run = [&](inbox::admin& admin, const auto& options) {
+      if (auto agreed = confirm_move(work, *ids, line, with.tell); !agreed)
+        return tl::unexpected{std::move(agreed.error())};
+      const auto run = [&](inbox::admin& admin, inbox::change_options options) {
+        options.with_actors = line.actors.with_actors;
         return admin.move(
           from, to, {*ids, line.filter.stored_state(), line.group}, options);
       };
@@ -169,7 +214,8 @@ expected<exit_code> move(const move_line& line, const surroundings& with) {
          .where = "of " + line.group.value_or(line.queue) + " into " + line.to,
          .other = "is not waiting in " + line.group.value_or(line.queue),
          .destination = to.description.name().qualified(),
-         .matches = searches ? std::optional{ids->size()} : std::nullopt},
+         .matches = searches ? std::optional{ids->size()} : std::nullopt,
+         .for_actors = moved_actors_note},
         line, work, with);
     });
 }
@@ -209,6 +255,7 @@ void add_redrive(CLI::App& to, action& chosen) {
                     "Set the message that each workflow received last aside");
   add_conditions(*command, line->filter);
   add_with_others(*command, line->with_others);
+  add_with_actors(*command, line->actors);
   command->footer(redrive_example);
 }
 
@@ -236,6 +283,8 @@ void add_move(CLI::App& to, action& chosen) {
     ->type_name("GROUP");
   command->add_option("--state", line->filter.state, "Only jobs in this state")
     ->check(CLI::IsMember({"ready", "pending", "delayed", "waiting"}));
+  add_with_actors(*command, line->actors);
+  add_yes(*command, line->actors);
   command->footer(move_example);
 }
 

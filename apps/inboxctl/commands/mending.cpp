@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "commands/actor_guard.hpp"
 #include "progress.hpp"
 
 namespace inboxctl {
@@ -21,9 +22,11 @@ std::string amount(std::uint64_t rows, const row_change& how) {
 
 std::string mail_note(const row_change& how, const change_result& done) {
   std::string text;
+  if (done.actors > 0)
+    text = fmt::format(fmt::runtime(how.for_actors), actors_text(done.actors));
   if (const auto count = done.unread_messages; count > 0)
-    text = fmt::format(", with {} unread message{}", count,
-                       count == 1 ? "" : "s");
+    text += fmt::format(", with {} unread message{}", count,
+                        count == 1 ? "" : "s");
   if (const auto count = done.messages_set_aside; count > 0)
     text += fmt::format("; {} {} {}set aside (see inboxctl mail)", count,
                         count == 1 ? "message is" : "messages are",
@@ -33,6 +36,7 @@ std::string mail_note(const row_change& how, const change_result& done) {
 
 void complain_of(const change_result& done, const row_change& how,
                  const reporter& tell) {
+  report_kept_actors(done.actors_kept, tell);
   if (!done.lost.empty())
     tell.say(fmt::format("{} has no column for {}; those values are lost",
                          how.destination, fmt::join(done.lost, ", ")));
@@ -155,6 +159,10 @@ json to_json(const row_change& how, const change_result& done, bool dry_run) {
     told["may_fail_again"].push_back(id_json(id));
   if (done.unread_messages > 0)
     told["unread_messages"] = done.unread_messages;
+  if (done.actors > 0)
+    told["actors"] = done.actors;
+  if (done.actors_kept > 0)
+    told["actors_kept"] = done.actors_kept;
   if (done.messages_set_aside > 0)
     told["messages_set_aside"] = done.messages_set_aside;
   if (dry_run)

@@ -42,6 +42,8 @@ struct row_change {
   std::string section = "queue";
   /// The number of jobs that a filter has selected, if there is a filter.
   std::optional<std::size_t> matches{};
+  /// Follows the result if it includes actors; {} stands for their number.
+  std::string for_actors = ", with the state of {}";
 };
 
 /// Changes the rows, and tells what it does not change or cannot take along.

@@ -3,6 +3,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include "commands/actor_guard.hpp"
 #include "commands/mending.hpp"
 #include "duration_option.hpp"
 
@@ -26,13 +27,15 @@ struct prune_line {
   bool dead = false;
   bool with_others = false;
   bool dry_run = false;
+  actor_flags actors;
 };
 
 row_change pruning(const prune_line& line, const inbox::subscription& of,
                    const std::string& section) {
   const auto* finished = section == "outbox" ? "processed record"
                                              : "finished job";
-  const auto run = [&](inbox::admin& admin, const auto& options) {
+  const auto run = [&](inbox::admin& admin, inbox::change_options options) {
+    options.with_actors = line.actors.with_actors;
     return admin.prune(of, {line.age, line.dead, true}, options);
   };
   return {.of = of,
@@ -96,6 +99,7 @@ void add_prune(CLI::App& to, action& chosen) {
     ->required();
   command->add_flag("--dead", line->dead, "Delete dead letters instead");
   add_with_others(*command, line->with_others);
+  add_with_actors(*command, line->actors);
   command->add_flag("--dry-run", line->dry_run,
                     "Show what would change, and change nothing");
   command->footer(prune_example);

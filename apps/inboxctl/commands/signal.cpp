@@ -5,6 +5,7 @@
 #include "commands/job_status.hpp"
 #include "duration_option.hpp"
 #include "inbox/steps/ask.hpp"
+#include "inbox/store/actor_messages.hpp"
 #include "json_text.hpp"
 #include "octets.hpp"
 #include "workspace.hpp"
@@ -136,6 +137,9 @@ inbox::expected<exit_code> run_signal(const signal_arguments& given,
         why = {why.code(), why.message() + "; the job is " + wait_text(*wait)};
     return why;
   };
+  signal.is_message |= given.waits;
+  if (given.waits && inbox::store::is_for_actor(queue, signal))
+    inbox::store::mark_awaited(signal);
   if (given.waits)
     return print_reply(
       inbox::ask(admin, queue, signal, given.timeout.value_or(inbox::max_delay))

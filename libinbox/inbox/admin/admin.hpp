@@ -121,7 +121,8 @@ public:
   /// "2026-01-02T03:04:05Z by ada@host" while the queue is paused.
   expected<std::optional<std::string>> paused_since(const subscription& queue);
   /// Finishes jobs for good. Asks the handlers of running jobs to stop, and
-  /// waits for them. @returns one state per id, in order.
+  /// waits for them. It removes the state of a typed actor; see `find_actors`.
+  /// @returns one state per id, in order.
   expected<std::vector<cancel_state>>
   cancel(const subscription& queue, const std::vector<value>& ids,
          const cancel_options& options = {});
@@ -136,6 +137,8 @@ public:
     const subscription& queue, const new_rows& jobs,
     const std::function<expected<void>(std::span<const row_id>)>& on_ids);
   /// Returns dead letters to the queue, due now and at their first attempt.
+  /// Also restores the cancelled typed actors among the ids, unless their keys
+  /// are in use again.
   expected<change_result> redrive(const subscription& queue,
                                   const redrive_options& which = {},
                                   const change_options& options = {});
@@ -182,6 +185,9 @@ public:
   /// one, or else of the newest. @returns `errc::no_such_job`.
   expected<value> find_by_key(const subscription& queue,
                               const std::string& unique_key);
+  /// Those of the jobs that are typed actors, in any state, in the given order.
+  [[nodiscard]] expected<std::vector<value>>
+  find_actors(const subscription& queue, std::span<const value> ids);
   /// The payload of the unfinished or dead job with that key, which is a
   /// durable actor's last committed state. @returns `errc::no_such_job`.
   expected<std::string> actor_state(const subscription& queue,
@@ -196,8 +202,9 @@ public:
   ///          `errc::invalid_setting` if it has no such message.
   expected<void> set_aside(const subscription& queue, const value& id,
                            const set_aside_options& which);
-  /// Moves a message that was set aside to the end of the mailbox, without its
-  /// message key. It goes to the job that has the actor's unique key by now.
+  /// Moves a message that was set aside to the end of the mailbox. It goes to
+  /// the job that has the actor's unique key by now. Only a typed actor's
+  /// request keeps its key, which then gives the new reply.
   /// @param topic replaces the message's; required if that is unknown.
   expected<signal_result> resend_message(const subscription& queue,
                                          const value& id, std::int64_t number,

@@ -4,6 +4,7 @@
 #include "inbox/admin/repair.hpp"
 #include "inbox/statements/announcement.hpp"
 #include "inbox/statements/insertion.hpp"
+#include "inbox/store/actors.hpp"
 #include "inbox/store/dead_letters.hpp"
 #include "inbox/store/mail_view.hpp"
 #include "inbox/store/mend.hpp"
@@ -14,6 +15,48 @@ namespace {
 
 using detail::admin_call;
 
+/// An actor's key names its queue, so it cannot be reached in another one.
+mending_options::for_actors rule_for_actors(const mending& what, bool are_named,
+                                            const change_options& options) {
+  using enum mending_options::for_actors;
+  const bool removes = what.to ? what.changes_table()
+                                   || what.to->group() != what.of.group()
+                               : what.which == mending::rows::dead;
+  if (!removes || !is_standard_table(what.of.description))
+    return change;
+  return are_named || options.with_actors ? change_and_count : keep;
+}
+
+/// Undoes the cancel of those actors that a redrive has not found dead.
+expected<change_result> restore_actors(const admin_call& call,
+                                       change_result done, bool dry_run) {
+  const auto actors = store::find_actors(call.tables(), done.missing);
+  if (!actors)
+    return tl::make_unexpected(actors.error());
+  for (const auto& id : std::exchange(done.missing, {})) {
+    const auto restore = [&] {
+      return store::restore_actor(call.tables(), id, dry_run);
+    };
+    const auto restored = actors->contains(id_text(id))
+                            ? store::transact(call.link, restore)
+                            : false;
+    if (!restored && restored.error().code() != errc::constraint)
+      return tl::make_unexpected(restored.error());
+    if (!restored) {
+      ++done.kept;
+      done.why = done.why.value_or(restored.error());
+    } else if (*restored) {
+      ++done.rows;
+      ++done.actors;
+    } else {
+      done.missing.push_back(id);
+    }
+  }
+  if (done.actors > 0 && !dry_run)
+    call.wake(call.queue);
+  return done;
+}
+
 /// @param now for a deletion, the time before which jobs are old.
 expected<change_result> change_jobs(const admin_call& call, const mending& what,
                                     std::span<const value> ids,
@@ -23,7 +66,10 @@ expected<change_result> change_jobs(const admin_call& call, const mending& what,
   auto done
     = read_ids(ids, call.link, what.of).and_then([&](const auto& typed) {
         mending_options how{
-          .dry_run = options.dry_run, .now = now, .goes_on = options.progress};
+          .dry_run = options.dry_run,
+          .now = now,
+          .goes_on = options.progress,
+          .actors = rule_for_actors(what, !ids.empty(), options)};
         if (repair) {
           how.before_commit = std::bind_front(&workflow_repair::on_redriven,
                                               repair);
@@ -116,6 +162,11 @@ expected<change_result> admin::redrive(const subscription& queue,
           call, {.of = queue, .which = mending::rows::dead, .to = &to},
           which.ids, options, host_now(), &repair);
       })
+      .and_then([&](change_result done) -> expected<change_result> {
+        if (which.to)
+          return done;
+        return restore_actors(call, std::move(done), options.dry_run);
+      })
       .map([&repair](change_result done) {
         done.may_fail_again = repair.find_unrepaired();
         done.messages_set_aside = repair.messages_set_aside();
@@ -159,9 +210,17 @@ expected<change_result> admin::prune(const subscription& queue,
       return tl::make_unexpected(own.error());
   const auto rows = which.dead ? mending::rows::dead : mending::rows::finished;
   return run(queue, [&](const admin_call& call) {
-    return change_jobs(call, {.of = queue, .which = rows}, {}, options,
-                       host_now() - which.older_than)
-      .map([&call](change_result done) {
+    const auto before = host_now() - which.older_than;
+    const auto cancelled = which.dead ? 0
+                                      : store::count_cancelled_actors(
+                                        call.tables(), before);
+    return cancelled
+      .and_then([&](std::uint64_t) {
+        return change_jobs(call, {.of = queue, .which = rows}, {}, options,
+                           before);
+      })
+      .map([&](change_result done) {
+        done.actors += *cancelled;
         if (const auto mail = store::count_mail(call.tables(), false))
           done.messages_set_aside = mail->set_aside;
         return done;

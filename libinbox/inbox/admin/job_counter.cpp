@@ -4,6 +4,7 @@
 
 #include "inbox/admin/call.hpp"
 #include "inbox/statements/bindings.hpp"
+#include "inbox/store/actors.hpp"
 #include "inbox/store/finished_counts.hpp"
 #include "inbox/table/standard_table.hpp"
 
@@ -39,6 +40,7 @@ expected<job_counter> job_counter::make(const database& target,
                                         subscription queue) {
   return target.speaks().look(queue).map([&](look_statements statements) {
     job_counter counter{std::move(queue), std::move(statements)};
+    counter.sql_ = &target.speaks();
     if (is_standard_table(counter.queue_.description))
       counter.finished_ = std::make_shared<store::finished_counts>(
         target.speaks(), counter.queue_);
@@ -86,9 +88,12 @@ expected<queue_stats> job_counter::count(connection& link,
       stats.discarded = scope == count_scope::dead ? 0 : jobs.discarded;
       return stats;
     });
-  return execute(link, *query(scope), queue_)
-    .map(
-      [scope](const execution& result) { return read(scope, *result.rows); });
+  return execute(link, *query(scope), queue_).map([&](const execution& result) {
+    auto stats = read(scope, *result.rows);
+    if (sql_)
+      store::count_idle_actors({link, *sql_, queue_}, stats);
+    return stats;
+  });
 }
 
 queue_stats job_counter::read(count_scope scope, const row_set& result) {

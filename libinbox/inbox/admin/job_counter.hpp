@@ -54,6 +54,7 @@ private:
 
   subscription queue_;
   look_statements statements_;
+  const dialect* sql_ = nullptr;
   std::shared_ptr<store::finished_counts> finished_; ///< standard table only
 };
 

@@ -3,6 +3,7 @@
 
 #include "inbox/admin/search_reader.hpp"
 #include "inbox/checks/examine.hpp"
+#include "inbox/store/actors.hpp"
 #include "inbox/store/mail_view.hpp"
 
 namespace inbox {
@@ -168,6 +169,7 @@ expected<queue_stats> admin::stats(const subscription& queue) {
     if (!rows)
       return tl::make_unexpected(rows.error());
     auto stats = stats_in(**rows, queue.description);
+    store::count_idle_actors(call.tables(), stats);
     stats.mail = store::count_mail(call.tables());
     if (!statements->count_dead)
       return stats;

@@ -4,6 +4,7 @@
 
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/forgotten_steps.hpp"
+#include "inbox/store/actors.hpp"
 #include "inbox/store/mail_view.hpp"
 #include "inbox/store/steps.hpp"
 #include "inbox/values/utf8.hpp"
@@ -101,6 +102,21 @@ expected<value> admin::find_by_key(const subscription& queue,
   return run(queue, [&](const detail::admin_call& call) {
     return store::read_job_of_key(call.tables(), unique_key)
       .map([](store::job_of_key job) { return std::move(job.id); });
+  });
+}
+
+expected<std::vector<value>> admin::find_actors(const subscription& queue,
+                                                std::span<const value> ids) {
+  return run(queue, [&](const detail::admin_call& call) {
+    return read_ids(ids, call.link, queue).and_then([&](auto jobs) {
+      return store::find_actors(call.tables(), jobs)
+        .map([&](const auto& found) {
+          std::erase_if(jobs, [&found](const value& id) {
+            return !found.contains(id_text(id));
+          });
+          return std::move(jobs);
+        });
+    });
   });
 }
 

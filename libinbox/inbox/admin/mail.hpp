@@ -56,6 +56,8 @@ struct set_aside_options {
 struct mail_counts {
   std::uint64_t for_dead_jobs = 0; ///< Unread messages of dead letters.
   std::uint64_t set_aside = 0;     ///< Messages that were set aside.
+  /// Unread messages of typed actors that wait for a process with other code.
+  std::uint64_t for_other_code = 0;
 };
 
 } // namespace inbox

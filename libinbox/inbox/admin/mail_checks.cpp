@@ -1,8 +1,12 @@
 #include "inbox/admin/mail_checks.hpp"
 
+#include <map>
+
+#include "inbox/store/actors.hpp"
 #include "inbox/store/mail_view.hpp"
 #include "inbox/store/privileges.hpp"
 #include "inbox/values/detail/shell_quote.hpp"
+#include "inbox/values/utf8.hpp"
 
 namespace inbox {
 
@@ -10,6 +14,35 @@ namespace {
 
 std::string messages_are(std::uint64_t count) {
   return std::to_string(count) + (count == 1 ? " message is" : " messages are");
+}
+
+/// One finding for each of the first reasons, with an actor that has it.
+void check_code_waits(const store::executor& tables, findings& into) {
+  constexpr std::size_t most_reasons = 5;
+  std::map<std::string, std::vector<std::string>> keys_by_reason;
+  for (const auto& actor : store::read_code_waits(tables, host_now() - 1min)
+                             .value_or(std::vector<row>{})) {
+    auto reason = store::text_at(actor, 3);
+    reason = reason.substr(0, reason.rfind("; tried by"));
+    reason.erase(0, reason.find(": ") + 2);
+    if (keys_by_reason.size() < most_reasons || keys_by_reason.contains(reason))
+      keys_by_reason[reason].push_back(store::text_at(actor, 2));
+  }
+  for (const auto& [reason, keys] : keys_by_reason) {
+    const auto first = '"' + to_printable(keys.front(), 255) + '"';
+    into.push_back(
+      {.check = "actors",
+       .how = finding::level::advice,
+       .text = (keys.size() == 1 ? "the actor " + first + " waits"
+                                 : std::to_string(keys.size())
+                                     + " actors, such as " + first + ", wait")
+               + " for a process with other code: " + reason,
+       .fix = reason.starts_with("its ")
+                ? "deploy code that can read the state; the actor keeps its "
+                  "state and mail until then"
+                : "deploy code that knows the message; otherwise it is set "
+                  "aside, after 5 minutes by default"});
+  }
 }
 
 } // namespace
@@ -32,6 +65,8 @@ void check_mail(const store::executor& tables, findings& into) {
       messages_are(counts->for_dead_jobs)
         + " unread in the mailboxes of dead letters",
       "inboxctl list --state dead" + queue + " # then show and redrive them");
+  if (counts->for_other_code > 0)
+    check_code_waits(tables, into);
   if (counts->set_aside > 0)
     warn("mail", messages_are(counts->set_aside) + " set aside",
          "inboxctl mail" + queue + " # then --resend or --discard each");

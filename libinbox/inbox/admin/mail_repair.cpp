@@ -2,6 +2,7 @@
 
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/forgotten_steps.hpp"
+#include "inbox/store/actor_messages.hpp"
 #include "inbox/store/children.hpp"
 #include "inbox/store/jobs.hpp"
 #include "inbox/store/mail_view.hpp"
@@ -55,6 +56,12 @@ expected<void> set_number_aside(const store::executor& tables,
       if (found.empty() || found.front().number != number)
         return no_such_message(job.id, "unread", number);
       return store::take_aside(tables, job, found.front(), reason);
+    })
+    .and_then([&]() -> expected<void> {
+      if (!job.is_typed_actor) // An actor may be delayed for that message.
+        return {};
+      return store::end_delays(tables, {&job.id, 1}, host_now())
+        .map([](std::uint64_t) {});
     });
 }
 
@@ -139,16 +146,24 @@ expected<signal_result> resend_aside(const detail::admin_call& call,
   if (found->empty() || found->front().message.number != number)
     return no_such_message(id, "set aside", number);
   const auto& [message, key] = found->front();
-  const job_signal again{.job = key ? value{} : id,
-                         .name = topic.empty() ? message.topic : topic,
-                         .json = message.json,
-                         .key = key,
-                         .is_message = true};
+  job_signal again{.job = key ? value{} : id,
+                   .name = topic.empty() ? message.topic : topic,
+                   .json = message.json,
+                   .key = key,
+                   .is_message = true,
+                   .message_key = key ? message.message_key : std::nullopt};
+  store::unmark_awaited(again.json);
   if (again.name.empty())
     return refuse(errc::invalid_setting,
                   "the topic of a received message is not stored; name it");
-  const auto sent = write_signal(signals_on(call.link, call.sql), call.queue,
-                                 again, host_now());
+  auto reopened = key && again.message_key ? store::reopen_request(
+                    call.tables(),
+                    {.actor_key = *key, .request_key = *again.message_key})
+                                           : expected<void>{};
+  const auto sent = reopened.and_then([&] {
+    return write_signal(signals_on(call.link, call.sql), call.queue, again,
+                        host_now());
+  });
   if (sent == signal_result::too_late)
     return refuse_mail_change(id, "has finished; the message stays set aside");
   return sent.and_then([&](signal_result result) {

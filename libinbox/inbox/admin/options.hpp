@@ -56,6 +56,8 @@ struct change_options {
   /// Called between transactions with the number of jobs changed so far.
   /// Return false to stop; what was changed stays changed.
   std::function<bool(std::uint64_t jobs)> progress{};
+  /// Also deletes dead typed actors, and moves actors that no id names.
+  bool with_actors = false;
 };
 
 /// Which waiting jobs to move.

@@ -24,6 +24,8 @@ struct queue_stats {
   std::optional<mail_counts> mail{};
   /// The processed jobs that expired, or were replaced, dropped or cancelled.
   std::uint64_t discarded = 0;
+  /// Typed actors that wait for a message. They do not count as delayed.
+  std::uint64_t idle_actors = 0;
 
   /// The number of jobs in that state.
   std::uint64_t count(job_state state) const noexcept {
@@ -103,6 +105,10 @@ struct change_result {
   /// Messages that `redrive` has set aside. After `prune`: all of the queue
   /// that are set aside, which stay.
   std::uint64_t messages_set_aside = 0;
+  /// The typed actors among `rows`: deleted, moved, or restored after a cancel.
+  std::uint64_t actors = 0;
+  /// Typed actors that were left alone; see `change_options::with_actors`.
+  std::uint64_t actors_kept = 0;
 };
 
 /// The result of cancelling one job.

@@ -1,6 +1,7 @@
 #include "inbox/admin/workflow_status.hpp"
 
 #include "inbox/admin/call.hpp"
+#include "inbox/store/actors.hpp"
 #include "inbox/store/children.hpp"
 #include "inbox/store/jobs.hpp"
 #include "inbox/store/parent_address.hpp"
@@ -91,6 +92,19 @@ expected<void> add_statuses(const store::executor& tables,
   });
 }
 
+expected<void> mark_actors(const store::executor& tables,
+                           const std::vector<row>& jobs,
+                           workflow_statuses& into) {
+  std::vector<value> with_run;
+  for (const auto& job : jobs)
+    if (!job.at(1).is_null())
+      with_run.push_back(value::copy_of(job.at(0)));
+  return store::find_actors(tables, with_run).map([&into](const auto& actors) {
+    for (const auto& id : actors)
+      into[id].is_actor = true;
+  });
+}
+
 } // namespace
 
 std::string to_string(const job_wait& wait) {
@@ -123,7 +137,9 @@ expected<workflow_statuses> read_workflow_statuses(connection& database,
   const store::executor tables{database, sql, queue};
   const auto read = [&](std::span<const value> some, std::size_t) {
     return store::read_states(tables, some).and_then([&](const auto& rows) {
-      return add_statuses(tables, rows, all);
+      return add_statuses(tables, rows, all).and_then([&] {
+        return mark_actors(tables, rows, all);
+      });
     });
   };
   return store::in_chunks(ids, read).map_error(naming(queue)).map([&all] {

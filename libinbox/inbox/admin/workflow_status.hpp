@@ -29,6 +29,7 @@ struct workflow_status {
   std::optional<job_wait> wait{};
   bool is_cancelled = false; ///< as `admin::result` reports it
   bool is_child = false;     ///< whether it was added for a parent
+  bool is_actor = false;     ///< whether it is a typed actor
 };
 
 /// Statuses by the `id_text` of their jobs.
@@ -37,7 +38,7 @@ using workflow_statuses = std::map<std::string, workflow_status>;
 /// Whether the table has a column that a `workflow_status` depends on.
 bool has_workflow_statuses(const table& jobs) noexcept;
 
-/// Reads the statuses of jobs in the queue's table, with three queries for
+/// Reads the statuses of jobs in the queue's table, with up to five queries for
 /// each 128 jobs. An id that matches no job is left out.
 /// @param ids as a list or `admin::parse_ids` returns them.
 expected<workflow_statuses> read_workflow_statuses(connection& database,

@@ -22,15 +22,6 @@ bool is_for(const error_policy& on, const failure& fault) noexcept {
   }
 }
 
-const failure_policy& policy_for(const delivery& d, const failure& fault) {
-  const auto& s = d.of().settings;
-  if (is_unreadable(fault.code()))
-    return s.on_decode_failure;
-  const auto own = std::ranges::find_if(
-    s.on_error, [&fault](const auto& on) { return is_for(on, fault); });
-  return own == s.on_error.end() ? s.on_failure : own->what;
-}
-
 /// Back into the queue at once, with the attempt that the claim has counted. A
 /// row lock's transaction ends without a statement, which counts nothing.
 settlement stay(const delivery& d) {
@@ -118,6 +109,15 @@ conclusion with_follow_ups(const delivery& job, const outcome& answer,
 }
 
 } // namespace
+
+const failure_policy& policy_for(const delivery& d, const failure& fault) {
+  const auto& s = d.of().settings;
+  if (is_unreadable(fault.code()))
+    return s.on_decode_failure;
+  const auto own = std::ranges::find_if(
+    s.on_error, [&fault](const auto& on) { return is_for(on, fault); });
+  return own == s.on_error.end() ? s.on_failure : own->what;
+}
 
 /// One step of SplitMix64 (Steele, Lea, Flood 2014): each row that ends asks.
 double jitter_of(const delivery& d) {

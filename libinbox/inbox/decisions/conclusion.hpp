@@ -22,6 +22,9 @@ struct conclusion {
   bool stops = false;
 };
 
+/// The policy of the job's queue for that failure.
+const failure_policy& policy_for(const delivery& d, const failure& fault);
+
 /// Places the jitter of a row's next wait, in [0, 1). The row's id and attempt
 /// are its seed, so that it is the same wherever the row fails.
 double jitter_of(const delivery& d);

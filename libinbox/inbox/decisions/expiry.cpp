@@ -36,7 +36,8 @@ public:
 bool has_deadline(const delivery& job) {
   return (job.of().settings.expires_after
           || mentions_expiry(role_text(job, column_role::headers)))
-         && role_cell(job, column_role::run_id).is_null();
+         && role_cell(job, column_role::run_id).is_null()
+         && !job.of().holds_actors;
 }
 
 /// The service records the crash of a worker node as an error of its jobs.

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "inbox/decisions/job_history.hpp"
+#include "inbox/store/actor_messages.hpp"
+#include "inbox/store/job_marks.hpp"
 #include "inbox/values/utf8.hpp"
 #include "inbox/workflow/cancel_write.hpp"
 #include "inbox/workflow/job_end.hpp"
@@ -30,7 +32,8 @@ settle_note why_last(const delivery& d) noexcept {
   const auto& age = d.of().settings.max_age;
   if (cap && d.attempt() && *d.attempt() >= *cap)
     return settle_note::capped; // C-126
-  return age && d.age() > age ? settle_note::too_old : settle_note::none;
+  return age && d.age() > age && !d.of().holds_actors ? settle_note::too_old
+                                                      : settle_note::none;
 }
 
 /// Back after the delay; at once where the table cannot keep the row away.
@@ -53,9 +56,33 @@ decided go_on(const delivery& d, const outcome& answer) {
   return put_off(d, answer.delay(), event::retry_after, event::retry);
 }
 
+/// Whether a layer or a policy is about to end a typed actor, whose row has the
+/// only copy of its state.
+bool would_end_actor(const delivery& job, const outcome& answer) {
+  if (!job.of().holds_actors)
+    return false;
+  if (answer.what() == outcome::kind::drop)
+    return answer.reason() != cancelled_reason
+           && answer.reason() != replaced_reason;
+  return answer.what() == outcome::kind::ack
+         && store::is_actor_key(job.of(),
+                                role_text(job, column_role::unique_key));
+}
+
+decided keep_actor(const delivery& job, const outcome& answer) {
+  auto kept = put_off(job, backoff{}.delay(job.attempt().value_or(1), 0.5),
+                      event::retry_after, event::retry);
+  kept.end.error = error_text("an actor is not ended by an ack or a drop"
+                              + std::string{answer.reason().empty() ? "" : ": "}
+                              + std::string{answer.reason()});
+  return kept;
+}
+
 } // namespace
 
 std::optional<std::uint64_t> attempt_limit(const delivery& job) noexcept {
+  if (job.of().holds_actors)
+    return std::nullopt;
   for (const auto role : {column_role::max_attempts, column_role::max_retries})
     if (const auto at = job.of().description.position(role);
         at && *at < job.columns().size())
@@ -67,6 +94,8 @@ std::optional<std::uint64_t> attempt_limit(const delivery& job) noexcept {
 }
 
 decided settle(const delivery& d, const outcome& answer) {
+  if (would_end_actor(d, answer))
+    return keep_actor(d, answer);
   if (answer.what() == outcome::kind::ack)
     return {ended_by(d, event::ack, answer.result())};
   auto ends = answer.what() == outcome::kind::drop
@@ -82,7 +111,9 @@ decided keep(const delivery& d, const outcome& later) {
   // A limit without a place for dead letters has a custom statement for them.
   const bool may_die = queue.has_dead_letters() || queue.settings.max_attempts
                        || queue.settings.max_age;
-  return may_die ? decided{ended_by(d, event::dead_letter)} : settle(d, later);
+  return may_die && !queue.holds_actors
+           ? decided{ended_by(d, event::dead_letter)}
+           : settle(d, later);
 }
 
 decided cancel(const delivery& d) {

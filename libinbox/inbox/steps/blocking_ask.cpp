@@ -39,7 +39,7 @@ expected<std::string> ask_and_wait(const subscription& queue,
   const auto stored_reply = [&](const store::executor& tables, auto& status) {
     return store::read_replies(tables, {&address, 1}).map([&](auto found) {
       if (!found.empty())
-        status.reply.emplace(std::move(found.front().json));
+        status.reply = std::move(found.front());
     });
   };
   const auto present_status = [&](const store::executor& tables, auto& status) {
@@ -59,7 +59,7 @@ expected<std::string> ask_and_wait(const subscription& queue,
   return status
     .and_then([&](const store::request_status known) -> expected<std::string> {
       if (known.reply)
-        return *known.reply;
+        return store::reply_for(address, *known.reply);
       if (const auto sent = steps.send(request, time_left()); !sent)
         return tl::make_unexpected(sent.error());
       do {

@@ -4,6 +4,8 @@
 
 namespace inbox {
 
+class actor_turn;
+
 namespace detail {
 
 /// `{"NAME": message}`, as a typed actor receives it.
@@ -19,8 +21,8 @@ nlohmann::json named_message(const Message& message) {
 
 } // namespace detail
 
-/// A message of `effects::send` that its receiver has refused or set aside. The
-/// sender gets it once, if its state has
+/// A message of `effects::send` that its receiver has refused or set aside, or
+/// that could not be delivered. The sender gets it once, if its state has
 /// `void on_failed(const inbox::failed_message&, inbox::effects&)`.
 struct failed_message {
   std::string queue{};  ///< the receiver's
@@ -97,15 +99,13 @@ public:
   }
 
 private:
-  friend struct detail::actor_loop;
+  friend class actor_turn;
 
   effects(const context& job, bool takes_failures)
     : job_(job), takes_failures_{takes_failures} {}
   void send_to(const expected<subscription>* actors, std::string_view to,
                const nlohmann::json& message);
   void send_to_self(duration delay, const nlohmann::json& message);
-  /// Tells the sender that a received message names.
-  void send_failure(const nlohmann::json& sender, failed_message notice);
 
   const context& job_;
   bool takes_failures_;

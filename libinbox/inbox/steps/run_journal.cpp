@@ -154,7 +154,7 @@ run_journal::take_message(const std::string& topic, bool takes_requests) {
 
 void run_journal::reply(const std::string& request_key,
                         expected<std::string> json) {
-  add_output_bytes(json ? json->size() : 0);
+  output_bytes_ += json ? json->size() : 0;
   auto actor_key = unique_key_of(job_.job());
   if (!actor_key.empty() && !request_key.empty())
     output_.replies.push_back(
@@ -233,20 +233,6 @@ expected<void> run_journal::write_in(connection& database, step_record record) {
 
 store::executor run_journal::tables(connection& database) const {
   return {database, environment_.database->speaks(), job_.job().of()};
-}
-
-failure attempt_failure(const failure& why, std::string_view step) {
-  if (why.code() == errc::undecodable)
-    return why;
-  const bool passes = (why.is_retryable() && why.code() != errc::full)
-                      || why.is_session_lost() || why.is_outcome_unknown()
-                      || why.code() == errc::interrupted
-                      || why.code() == errc::closed;
-  const auto subject = step.empty()
-                         ? "the workflow's steps cannot be read: "
-                         : "\"" + std::string{step} + "\" cannot go on: ";
-  return {passes ? errc::interrupted : errc::handler_failed,
-          subject + why.message()};
 }
 
 } // namespace inbox

@@ -1,7 +1,6 @@
 #pragma once
 
-#include "inbox/steps/run_loader.hpp"
-#include "inbox/steps/workflow_environment.hpp"
+#include "inbox/steps/job_run.hpp"
 #include "inbox/store/children.hpp"
 
 namespace inbox {
@@ -46,7 +45,6 @@ public:
   /// @param takes_requests skips the requests that have a reply.
   expected<std::optional<store::stored_message>>
   take_message(const std::string& topic, bool takes_requests);
-  bool has_taken_message() const noexcept { return taken_ > 0; }
   /// @pre `take_message` has been called for the topic.
   const topic_reader& reader(const std::string& topic) const {
     return topics_.at(topic);
@@ -56,7 +54,6 @@ public:
   /// first.
   mail_output& output() noexcept { return output_; }
   void reply(const std::string& request_key, expected<std::string> json);
-  void add_output_bytes(std::size_t bytes) noexcept { output_bytes_ += bytes; }
   /// Whether the output is too large to wait for that of further messages.
   bool is_output_full() const noexcept {
     return output_bytes_ > max_output_bytes;
@@ -108,11 +105,5 @@ private:
   std::int64_t round_ = 0;
   std::int64_t stored_round_ = 0;
 };
-
-/// What a database error means for the attempt. An error that will pass costs
-/// the job no attempt, and the next one reads whether a write with an unknown
-/// outcome has committed.
-/// @param step empty before the workflow has reached one.
-failure attempt_failure(const failure& why, std::string_view step);
 
 } // namespace inbox

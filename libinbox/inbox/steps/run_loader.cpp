@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <bit>
 
-#include <nlohmann/json.hpp>
-
+#include "inbox/store/actor_messages.hpp"
 #include "inbox/store/payloads.hpp"
 
 namespace inbox {
@@ -99,6 +98,8 @@ expected<void> load_runs(const store::executor& tables,
           auto& run = runs[job->number()];
           run.records = std::move(found.mapped());
           run.mail = topic_reader::resume(run.records);
+          if (!run.mail && job->of().holds_actors)
+            run.mail = {.topic = store::actor_topic, .takes_requests = true};
         }
       return drop_outdated(tables, jobs, runs);
     })

@@ -256,7 +256,6 @@ public:
 private:
   friend class workflow_run;
   friend class detail::operation;
-  friend struct detail::actor_loop;
 
   explicit steps(workflow_run& run) noexcept : run_(run) {}
   void add_reply(const std::string& request_key, expected<std::string> json);

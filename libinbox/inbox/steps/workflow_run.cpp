@@ -45,6 +45,18 @@ const context& steps::job() const noexcept {
   return run_.job_;
 }
 
+void steps::add_reply(const std::string& request_key,
+                      expected<std::string> json) {
+  run_.journal_.reply(request_key, std::move(json));
+}
+
+std::string detail::reply_json(const nlohmann::json& reply) {
+  auto json = reply.dump();
+  if (const auto valid = check_step_value(json); !valid)
+    throw std::runtime_error{valid.error().message()};
+  return json;
+}
+
 workflow_run::workflow_run(const workflow_environment& environment,
                            const context& job, bool is_repeated)
   : environment_(environment),
@@ -125,8 +137,8 @@ workflow_run::turn workflow_run::follow(expected<next_move> move) {
 
 workflow_run::turn workflow_run::after_commit() {
   const auto written = std::exchange(committing_, nullptr);
-  if (!committed_)
-    return fail_by_database(committed_.error());
+  if (!committed())
+    return fail_by_database(committed().error());
   journal_.on_committed(*written);
   return follow(std::exchange(after_commit_, {})());
 }
@@ -218,8 +230,7 @@ workflow_run::turn workflow_run::restart() {
                     .resets_attempts = has_failed_before},
                    replay_.round());
   fault_point("restarting");
-  if ((has_failed_before && !goes_on_after_failure_)
-      || ++restarts_ == restarts_per_claim
+  if (has_failed_before || ++restarts_ == restarts_per_claim
       || environment_.clock() - begun_at_ > longest_claim
       || !runner_.may_begin("restart"))
     return end(snooze(duration::zero()));

@@ -159,7 +159,17 @@ auto repeat_after_conflict(Transaction transaction) {
 struct request_address {
   std::string actor_key{}; ///< the job's unique key
   std::string request_key{};
-  auto operator<=>(const request_address&) const = default;
+  /// The `message_tag` of a typed actor's message; otherwise zero. It is not
+  /// part of the address.
+  std::uint32_t message_tag = 0;
+
+  auto operator<=>(const request_address& other) const {
+    return std::tie(actor_key, request_key)
+           <=> std::tie(other.actor_key, other.request_key);
+  }
+  bool operator==(const request_address& other) const {
+    return std::is_eq(*this <=> other);
+  }
 };
 
 struct stored_reply {

@@ -78,6 +78,12 @@ expected<void> restart_job(const executor& tables, const value& id,
                            const std::string& payload,
                            std::optional<std::int64_t> attempt);
 
+expected<void> set_attempt(const executor& tables, const value& id,
+                           std::int64_t attempt);
+
+expected<void> set_headers(const executor& tables, const value& id,
+                           const std::string& json);
+
 expected<std::string> read_payload(const executor& tables, const value& id);
 
 /// Locks the row of an unfinished job until the transaction ends.

@@ -38,6 +38,12 @@ write_optional(connection& database,
   return undone;
 }
 
+expected<void> check_deferred_constraints(const executor& tables) {
+  return tables.sql.name() == "postgres"
+           ? tables.execute("SET CONSTRAINTS ALL IMMEDIATE")
+           : expected<void>{};
+}
+
 sql::fragment for_update(const dialect& sql, bool skips_locked) {
   const std::string skip = skips_locked ? " SKIP LOCKED" : "";
   if (sql.name() == "postgres")

@@ -1,6 +1,7 @@
 #include "inbox/store/mail_send.hpp"
 
 #include "inbox/statements/conditions.hpp"
+#include "inbox/store/actor_messages.hpp"
 #include "inbox/store/mailbox.hpp"
 #include "inbox/store/steps.hpp"
 
@@ -77,6 +78,23 @@ expected<bool> is_new_message(const signal_statements& tables,
 
 } // namespace
 
+expected<signal_result> judge_duplicate(const signal_statements& tables,
+                                        const std::string& run_id,
+                                        const job_signal& message) {
+  if (!message.message_key || !is_for_actor(tables.queue, message))
+    return signal_result::duplicate;
+  return tables.snapshot()
+    .first("SELECT body FROM {inbox_messages} WHERE run_id = ? AND "
+           "message_key = ? AND topic = ?",
+           {run_id, *message.message_key, message.name})
+    .and_then([&message](const auto& first) -> expected<signal_result> {
+      if (first
+          && actor_message{*first}.name() != actor_message{message.json}.name())
+        return tl::make_unexpected(key_clash());
+      return signal_result::duplicate;
+    });
+}
+
 expected<signal_result> add_message(const signal_statements& tables,
                                     const std::string& run_id,
                                     const job_signal& message, time_point now) {
@@ -84,13 +102,14 @@ expected<signal_result> add_message(const signal_statements& tables,
   if (!is_known)
     return tl::make_unexpected(is_known.error());
   if (*is_known)
-    return signal_result::duplicate;
+    return judge_duplicate(tables, run_id, message);
   const auto is_new
     = insert_message(tables, run_id, message, now).and_then([&] {
         return is_new_message(tables, run_id, message);
       });
   if (is_new != true)
-    return is_new.map([](bool) { return signal_result::duplicate; });
+    return is_new.and_then(
+      [&](bool) { return judge_duplicate(tables, run_id, message); });
   const auto awaited = tables.first(
     "SELECT result FROM {inbox_steps} "
     "WHERE run_id = ? AND kind = 'mailbox' AND name = 'mailbox'",

@@ -10,4 +10,10 @@ expected<signal_result> add_message(const signal_statements& tables,
                                     const std::string& run_id,
                                     const job_signal& message, time_point now);
 
+/// The result of a message whose key the mailbox has already: `duplicate`, or
+/// `key_clash` if a typed actor has another unread message under it.
+expected<signal_result> judge_duplicate(const signal_statements& tables,
+                                        const std::string& run_id,
+                                        const job_signal& message);
+
 } // namespace inbox::store

@@ -3,6 +3,7 @@
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/statements/plan_hints.hpp"
+#include "inbox/store/actors.hpp"
 #include "inbox/store/key_match.hpp"
 #include "inbox/store/privileges.hpp"
 #include "inbox/store/set_aside.hpp"
@@ -40,6 +41,17 @@ expected<std::uint64_t> count_dead_mail(const executor& tables) {
   return runs.and_then([&tables](const execution& found) {
     return count_unread_of(tables, first_values(*found.rows));
   });
+}
+
+/// An actor that has just been woken is likely to wait again.
+expected<std::uint64_t> count_mail_for_other_code(const executor& tables) {
+  return read_code_waits(tables, host_now() - 1min)
+    .and_then([&tables](const std::vector<row>& actors) {
+      std::vector<value> run_ids;
+      for (const auto& actor : actors)
+        run_ids.emplace_back(text_at(actor, 1));
+      return count_unread_of(tables, run_ids);
+    });
 }
 
 } // namespace
@@ -126,9 +138,12 @@ std::optional<mail_counts> count_mail(const executor& tables, bool has_dead) {
     return mail_counts{};
   const auto aside = count_aside(tables);
   const auto for_dead = has_dead ? count_dead_mail(tables) : 0;
-  if (!aside || !for_dead)
+  const auto for_code = count_mail_for_other_code(tables);
+  if (!aside || !for_dead || !for_code)
     return std::nullopt;
-  return mail_counts{.for_dead_jobs = *for_dead, .set_aside = *aside};
+  return mail_counts{.for_dead_jobs = *for_dead,
+                     .set_aside = *aside,
+                     .for_other_code = *for_code};
 }
 
 expected<std::vector<value>> read_delayed_runs(const executor& tables,

@@ -94,6 +94,18 @@ expected<void> remove_messages(const executor& tables,
   });
 }
 
+expected<void> put_back_message(const executor& tables, std::string_view run_id,
+                                std::string_view topic,
+                                const stored_message& message) {
+  return close_request(tables, run_id, message.key).and_then([&] {
+    return tables.execute(
+      "INSERT INTO {inbox_messages} (run_id, topic, ordinal, message_key, "
+      "body) VALUES (?, ?, ?, ?, ?)",
+      {run_id, topic, message.ordinal,
+       message.key.empty() ? value{} : value{message.key}, message.json});
+  });
+}
+
 expected<void> close_request(const executor& tables, std::string_view run_id,
                              std::string_view request_key) {
   return tables.execute("DELETE FROM {inbox_messages} WHERE run_id = ? AND "

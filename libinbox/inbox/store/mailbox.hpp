@@ -52,6 +52,11 @@ read_message_ranges(const executor& tables, std::span<const value> ranges,
 expected<void> remove_messages(const executor& tables,
                                std::span<const read_message> read);
 
+/// Returns a message that was read, and whose request is open.
+expected<void> put_back_message(const executor& tables, std::string_view run_id,
+                                std::string_view topic,
+                                const stored_message& message);
+
 /// Forgets the key of a request that was read earlier, and now has its reply.
 expected<void> close_request(const executor& tables, std::string_view run_id,
                              std::string_view request_key);

@@ -71,7 +71,10 @@ expected<mended> mend(connection& on, const dialect& speaks, mending what,
       const bool counts_mail = what.which == mending::rows::dead
                                && what.deletes()
                                && what.of.description.has(column_role::run_id);
-      return how.dry_run && !counts_mail ? rows.count() : rows.all();
+      const bool finds_actors = how.actors
+                                != mending_options::for_actors::change;
+      return how.dry_run && !counts_mail && !finds_actors ? rows.count()
+                                                          : rows.all();
     })
     .map([&](mended done) {
       done.lost = std::move(*lost);

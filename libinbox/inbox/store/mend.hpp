@@ -24,6 +24,9 @@ struct mending_options {
   std::function<expected<void>(std::span<const value>)> before_commit{};
   /// Runs after each transaction. May be empty.
   std::function<void(bool is_committed)> after_transaction{};
+  /// What becomes of typed actors among the rows.
+  enum class for_actors : std::uint8_t { change, change_and_count, keep };
+  for_actors actors = for_actors::change;
 };
 
 using mended = change_result;

@@ -5,6 +5,7 @@
 
 #include "inbox/statements/bindings.hpp"
 #include "inbox/statements/insertion.hpp"
+#include "inbox/store/actors.hpp"
 #include "inbox/store/leaving_jobs.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/redrive_check.hpp"
@@ -104,8 +105,12 @@ expected<void> mender::change_page(const statement& find, ids by,
                                    std::vector<value>& found) {
   if (how_.dry_run) { // locks nothing, so that a reader can count
     std::ranges::unique_copy(by, std::back_inserter(found));
-    sum_.rows += found.size();
-    return add_unread({on_, sql_, what_}, what_, found, sum_.unread_messages);
+    auto rows = found;
+    return sort_out_actors(rows).and_then([&](std::uint64_t actors) {
+      count_actors(actors);
+      sum_.rows += rows.size();
+      return add_unread({on_, sql_, what_}, what_, rows, sum_.unread_messages);
+    });
   }
   auto done = change_found(find, by, found);
   if (!done && done.error().code() == errc::busy && lock_wait_
@@ -119,6 +124,7 @@ expected<void> mender::change_page(const statement& find, ids by,
 /// A full page of ids shares a transaction. The jobs that it skips as locked,
 /// or fails to change, are then tried one by one.
 expected<mended> mender::named(ids rows) {
+  are_named_ = true;
   while (!rows.empty()) {
     const auto page = rows.first(
       std::clamp<std::size_t>(by_.page, 1, rows.size()));
@@ -172,15 +178,22 @@ expected<void> mender::change_found(const statement& find, ids by,
                                     std::vector<value>& found) {
   store::redrive_check check;
   std::uint64_t unread = 0;
+  std::uint64_t actors = 0;
+  std::size_t refused = 0;
   const auto change = [&] {
     return run(find, by)
       .and_then([&](const execution& answer) {
         found = first_values(*answer.rows);
         return store::check_redriven({on_, sql_, what_.of}, what_, found,
-                                     how_.now);
+                                     how_.now, are_named_);
       })
       .and_then([&](store::redrive_check checked) {
         check = std::move(checked);
+        refused = found.size() - check.allowed.size();
+        return sort_out_actors(check.allowed);
+      })
+      .and_then([&](std::uint64_t among_them) {
+        actors = among_them;
         return add_unread({on_, sql_, what_}, what_, check.allowed, unread);
       })
       .and_then([&] {
@@ -193,12 +206,33 @@ expected<void> mender::change_found(const statement& find, ids by,
   if (how_.after_transaction)
     how_.after_transaction(changed.has_value());
   return changed.map([&](std::uint64_t rows) {
-    sum_.kept += found.size() - check.allowed.size();
+    sum_.kept += refused;
+    count_actors(actors);
     if (!sum_.why)
       sum_.why = std::move(check.why);
     sum_.rows += rows;
     sum_.unread_messages += unread;
   });
+}
+
+expected<std::uint64_t>
+mender::sort_out_actors(std::vector<value>& rows) const {
+  using for_actors = mending_options::for_actors;
+  if (how_.actors == for_actors::change)
+    return 0;
+  return store::find_actors({on_, sql_, what_.of}, rows)
+    .map([&](const std::set<std::string>& actors) {
+      if (how_.actors == for_actors::keep)
+        std::erase_if(rows, [&actors](const value& id) {
+          return actors.contains(id_text(id));
+        });
+      return std::uint64_t{actors.size()};
+    });
+}
+
+void mender::count_actors(std::uint64_t actors) {
+  const bool are_kept = how_.actors == mending_options::for_actors::keep;
+  (are_kept ? sum_.actors_kept : sum_.actors) += actors;
 }
 
 expected<std::uint64_t> mender::change_with_links(ids rows) {

@@ -37,6 +37,10 @@ private:
   /// is written.
   expected<void> change_found(const statement& find, ids by,
                               std::vector<value>& found);
+  /// Takes the actors that are to be kept out of `rows`.
+  /// @returns how many actors there were.
+  expected<std::uint64_t> sort_out_actors(std::vector<value>& rows) const;
+  void count_actors(std::uint64_t actors);
   /// Also tells the parents of these jobs, and deletes their runs.
   expected<std::uint64_t> change_with_links(ids rows);
   expected<std::uint64_t> change(ids rows);
@@ -52,6 +56,7 @@ private:
   subscription bound_; ///< its group is the source, its dead letter the target
   const time_point now_;
   std::optional<duration> lock_wait_; ///< nothing for the connection's own
+  bool are_named_ = false;
   mended sum_;
 };
 

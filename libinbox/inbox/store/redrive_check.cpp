@@ -4,6 +4,7 @@
 
 #include "inbox/statements/conditions.hpp"
 #include "inbox/store/job_marks.hpp"
+#include "inbox/store/set_aside.hpp"
 
 namespace inbox::store {
 
@@ -21,13 +22,19 @@ sql::fragment dead_letter_column(const mending& change, column_role role) {
 }
 
 /// @param job its id, history, headers and run id.
-std::optional<failure> why_it_stays_dead(const row& job, time_point now) {
+std::optional<failure> why_it_stays_dead(const row& job, time_point now,
+                                         bool is_named) {
   const auto id = job.at(0).to_display();
   const auto headers = text_at(job, 2);
   if (is_replaced(text_at(job, 1), headers))
     return failure{errc::constraint, "job " + id + " was "
                                        + std::string{replaced_reason}
                                        + ", so it must not run again"};
+  if (!is_named && text_at(job, 1).find(sender_was_told) != std::string::npos)
+    return failure{errc::constraint,
+                   "the sender of job " + id
+                     + " was told that it has failed, and may have undone its "
+                       "part; if not, redrive it by its id"};
   const auto expiry = expiry_in(headers).value_or(std::nullopt);
   if (!expiry || now <= *expiry || !job.at(3).is_null())
     return std::nullopt;
@@ -41,7 +48,7 @@ std::optional<failure> why_it_stays_dead(const row& job, time_point now) {
 expected<redrive_check> check_redriven(const executor& tables,
                                        const mending& change,
                                        std::span<const value> ids,
-                                       time_point now) {
+                                       time_point now, bool are_named) {
   redrive_check check{.allowed = {ids.begin(), ids.end()}};
   const auto& jobs = change.of.description;
   if (change.which != mending::rows::dead || change.to == nullptr
@@ -49,7 +56,7 @@ expected<redrive_check> check_redriven(const executor& tables,
     return check;
   const auto leave_out = [&](const std::vector<row>& found) {
     for (const auto& job : found)
-      if (const auto why = why_it_stays_dead(job, now)) {
+      if (const auto why = why_it_stays_dead(job, now, are_named)) {
         std::erase(check.allowed, value::copy_of(job.at(0)));
         check.why = check.why.value_or(*why);
       }

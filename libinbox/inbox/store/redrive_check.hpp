@@ -16,6 +16,6 @@ struct redrive_check {
 expected<redrive_check> check_redriven(const executor& tables,
                                        const mending& change,
                                        std::span<const value> ids,
-                                       time_point now);
+                                       time_point now, bool are_named);
 
 } // namespace inbox::store

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "inbox/statements/value_size.hpp"
+#include "inbox/store/actor_messages.hpp"
 #include "inbox/store/column_arrays.hpp"
 #include "inbox/store/key_match.hpp"
 #include "inbox/store/steps.hpp"
@@ -13,6 +14,17 @@ namespace inbox::store {
 namespace {
 
 constexpr std::string_view generated_key_prefix = "inbox-once-";
+constexpr std::string_view undelivered_prefix
+  = "the request could not be delivered: ";
+
+std::int64_t tagged_nonce(std::uint32_t tag, std::int64_t nonce) {
+  return tag == 0 ? nonce
+                  : -((std::int64_t{tag} << 32U) | (nonce & 0xffffffff));
+}
+
+std::uint32_t tag_in_nonce(std::int64_t nonce) {
+  return nonce < 0 ? static_cast<std::uint32_t>(-nonce >> 32U) : 0;
+}
 
 failure with_replies_advice(failure why) {
   if (why.code() != errc::schema)
@@ -32,7 +44,9 @@ errc parse_reply_code(std::string_view name) {
 
 stored_reply to_stored_reply(const row& found) {
   stored_reply reply{
-    .to = {.actor_key = text_at(found, 0), .request_key = text_at(found, 1)},
+    .to = {.actor_key = text_at(found, 0),
+           .request_key = text_at(found, 1),
+           .message_tag = tag_in_nonce(found.at(5).as_integer().value_or(0))},
     .json = text_at(found, 2)};
   if (found.at(2).is_null() && !found.at(4).is_null())
     reply.json = refuse(parse_reply_code(text_at(found, 4)), text_at(found, 3));
@@ -68,7 +82,7 @@ expected<void> insert_replies(const executor& tables,
        json ? value{*json} : value{},
        json ? value{} : value{to_printable(json.error().message(), 1000)},
        json ? value{} : value{to_string(json.error().code())},
-       step_time(now + window), nonce++});
+       step_time(now + window), tagged_nonce(to.message_tag, nonce++)});
   }
   return insert_rows(
            tables,
@@ -91,7 +105,7 @@ read_replies(const executor& tables, std::span<const request_address> requests,
            tables,
            "actor_key, request_key, "
              + sql::if_at_most(tables.sql, "reply", max_bytes)
-             + ", error, error_code",
+             + ", error, error_code, nonce",
            {.table = "{inbox_replies}",
             .condition = "request_key = ? AND actor_key = ? AND job_table = ?",
             .values = keys})
@@ -106,6 +120,36 @@ read_replies(const executor& tables, std::span<const request_address> requests,
 
 bool is_left_out(const stored_reply& reply) noexcept {
   return reply.json && reply.json->empty();
+}
+
+expected<std::string> reply_for(const request_address& request,
+                                const stored_reply& reply) {
+  if (request.message_tag == 0 || reply.to.message_tag == 0
+      || request.message_tag == reply.to.message_tag)
+    return reply.json;
+  return tl::make_unexpected(key_clash());
+}
+
+expected<void> delete_failed_reply(const executor& tables,
+                                   const request_address& request,
+                                   std::optional<errc> code) {
+  return tables
+    .execute("DELETE FROM {inbox_replies} WHERE request_key = ? AND actor_key "
+             "= ? AND job_table = ? AND error_code LIKE ?",
+             {request.request_key, request.actor_key, tables.of.name->name(),
+              code ? to_string(*code) : "%"})
+    .map_error(with_replies_advice);
+}
+
+stored_reply undelivered_reply(request_address request, const failure& why) {
+  return {.to = std::move(request),
+          .json = refuse(errc::job_failed,
+                         std::string{undelivered_prefix} + why.message())};
+}
+
+bool is_undelivered(const stored_reply& reply) {
+  return !reply.json && reply.to.message_tag == 0
+         && reply.json.error().message().starts_with(undelivered_prefix);
 }
 
 /// A service whose workflows never reply needs neither the table nor a grant.

@@ -1,7 +1,8 @@
 #pragma once
 
 // The table inbox_replies. A reply is stored under its actor's unique key, so
-// that it outlives the job, and it never changes.
+// that it outlives the job. Only a failure is ever replaced, when its request
+// runs after all. A negative nonce has the message's tag in its upper half.
 
 #include "inbox/store/executor.hpp"
 
@@ -31,6 +32,20 @@ expected<std::vector<stored_reply>>
 read_replies(const executor& tables, std::span<const request_address> requests,
              std::size_t max_bytes = INT32_MAX);
 bool is_left_out(const stored_reply& reply) noexcept;
+
+/// What the sender of a request gets of a reply with its key: `key_clash` if
+/// that answers a message with another name.
+expected<std::string> reply_for(const request_address& request,
+                                const stored_reply& reply);
+
+/// Deletes a request's reply if it is an error, and has the code if one is set.
+expected<void> delete_failed_reply(const executor& tables,
+                                   const request_address& request,
+                                   std::optional<errc> code = {});
+
+/// The reply to a request that has become a dead letter of `inbox.signals`.
+stored_reply undelivered_reply(request_address request, const failure& why);
+bool is_undelivered(const stored_reply& reply);
 
 /// Deletes a batch of replies whose window has ended between `from` and `now`.
 /// @param from is moved past the deleted replies.

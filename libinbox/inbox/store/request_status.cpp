@@ -4,6 +4,7 @@
 
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/plan_hints.hpp"
+#include "inbox/store/actor_messages.hpp"
 #include "inbox/store/signal_receivers.hpp"
 #include "inbox/table/standard_table.hpp"
 #include "inbox/values/utf8.hpp"
@@ -79,7 +80,7 @@ expected<void> add_stored_replies(const executor& tables,
                                   request_statuses& statuses) {
   return read_replies(tables, requests).map([&statuses](auto replies) {
     for (auto& reply : replies)
-      statuses[reply.to].reply.emplace(std::move(reply.json));
+      statuses[reply.to].reply = reply;
   });
 }
 
@@ -100,7 +101,7 @@ fail_orphaned_requests(const executor& tables, request_statuses& statuses) {
     for (auto at = statuses.lower_bound({.actor_key = key});
          *end && at != statuses.end() && at->first.actor_key == key; ++at)
       if (!at->second.has_ended()) {
-        at->second.reply.emplace(tl::unexpect, **end);
+        at->second.reply = {.json = tl::make_unexpected(**end)};
         failed.push_back(at->first);
       }
   }
@@ -111,10 +112,14 @@ fail_orphaned_requests(const executor& tables, request_statuses& statuses) {
 
 request_address make_request(job_signal& message) {
   message.is_message = true;
+  const bool may_repeat = message.message_key && message.name == actor_topic;
   if (!message.message_key)
     message.message_key = new_request_key();
   return {.actor_key = message.key.value_or(""),
-          .request_key = *message.message_key};
+          .request_key = *message.message_key,
+          .message_tag = may_repeat
+                           ? message_tag(actor_message{message.json}.name())
+                           : 0};
 }
 
 /// An actor may reply and end after the first read, so there is a second.
@@ -136,7 +141,7 @@ expected<std::string> final_reply(const expected<request_status>& last_poll,
                                   const request_address& request,
                                   duration timeout) {
   if (last_poll && last_poll->reply)
-    return *last_poll->reply;
+    return reply_for(request, *last_poll->reply);
   const auto actor = actor_text(request.actor_key);
   const auto cause = last_poll
                        ? actor + " has not replied within " + to_string(timeout)

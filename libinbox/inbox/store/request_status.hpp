@@ -11,7 +11,7 @@ namespace inbox::store {
 
 struct request_status {
   /// The reply, or why none can be expected. Empty while the request is open.
-  std::optional<expected<std::string>> reply{};
+  std::optional<stored_reply> reply{};
 
   bool has_ended() const noexcept { return reply.has_value(); }
 };

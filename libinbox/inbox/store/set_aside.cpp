@@ -6,6 +6,8 @@
 
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/insertion.hpp"
+#include "inbox/store/actors.hpp"
+#include "inbox/store/mail_view.hpp"
 #include "inbox/store/replies.hpp"
 #include "inbox/values/stable_hash.hpp"
 #include "inbox/values/utf8.hpp"
@@ -32,6 +34,8 @@ std::string aside_details(const aside_message& message,
     {"reason", to_printable(message.reason, max_aside_reason_size)}};
   if (!unique_key.is_null())
     details["key"] = id_text(unique_key);
+  if (!message.request_key.empty() && !is_generated_key(message.request_key))
+    details["request_key"] = message.request_key;
   return details.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
@@ -50,6 +54,7 @@ stored_aside to_stored_aside(const row& stored) {
                       .number = number,
                       .topic = text("topic").value_or(""),
                       .json = text_at(stored, 2),
+                      .message_key = text("request_key"),
                       .reason = text("reason").value_or(""),
                       .at = time_point{duration{number}}},
           .actor_key = text("key")};
@@ -131,6 +136,9 @@ expected<mail_owner> lock_mail_owner(const executor& tables, const value& id) {
                   "there is no job with the id " + id.view().to_display()
                     + "; if it is a dead letter in another group or table, "
                       "pause the queue and redrive it first");
+  const auto actors = find_actors(tables, {&id, 1});
+  if (!actors)
+    return tl::make_unexpected(actors.error());
   const auto& job = found->front();
   const auto text = job.at(2).as_text(); // on SQLite
   const auto lease_end = text ? parse_time(*text) : job.at(2).as_time();
@@ -141,6 +149,7 @@ expected<mail_owner> lock_mail_owner(const executor& tables, const value& id) {
                                     : std::optional{id_text(job.at(1))},
                     .is_unfinished = job.at(3).as_integer() == 1,
                     .is_dead = job.at(3).as_integer() == 2,
+                    .is_typed_actor = !actors->empty(),
                     .lease_end = lease_end.value_or(time_point{})};
 }
 
@@ -156,12 +165,31 @@ expected<bool> exclude_workers(const executor& tables, const mail_owner& job,
 
 expected<void> take_aside(const executor& tables, const mail_owner& job,
                           const mail_item& message, const std::string& reason) {
-  return set_aside(
-           tables, job.id, job.run_id,
-           {.topic = message.topic, .json = message.json, .reason = reason},
-           host_now())
+  return set_aside(tables, job.id, job.run_id,
+                   {.topic = message.topic,
+                    .json = message.json,
+                    .reason = reason,
+                    .request_key = job.is_typed_actor
+                                     ? message.message_key.value_or("")
+                                     : ""},
+                   host_now())
     .and_then([&] { return take_from_mailbox(tables, job.run_id, message); })
     .and_then([&] { return fail_aside_request(tables, job, message, reason); });
+}
+
+/// `take_from_mailbox` has left the key behind.
+expected<void> reopen_request(const executor& tables,
+                              const request_address& request) {
+  return read_job_of_key(tables, request.actor_key)
+    .and_then([&tables](const job_of_key& job) {
+      return lock_mail_owner(tables, job.id);
+    })
+    .and_then([&](const mail_owner& job) {
+      return tables.execute("DELETE FROM {inbox_messages} WHERE run_id = ? AND "
+                            "message_key = ? AND topic = '' AND body IS NULL",
+                            {job.run_id, request.request_key});
+    })
+    .and_then([&] { return delete_failed_reply(tables, request); });
 }
 
 expected<std::vector<stored_aside>> read_aside(const executor& tables,

@@ -7,17 +7,23 @@
 //   topic          the job's id
 //   ordinal        the time in microseconds, made unique within the job
 //   body           the value
-//   start_payload  a JSON object: topic, reason, and the job's unique key
+//   start_payload  a JSON object: topic, reason, the job's unique key, and
+//                  the request key of a typed actor's message
 
 #include "inbox/admin/mail.hpp"
 #include "inbox/store/executor.hpp"
 
 namespace inbox::store {
 
+/// Begins the reason or error of a message whose sender has had `on_failed`.
+inline constexpr std::string_view sender_was_told
+  = "its sender was told, and may have undone its part: ";
+
 struct aside_message {
   std::string topic{};
   std::string json{};
   std::string reason{};
+  std::string request_key{}; ///< that a resend keeps; may be empty
 };
 
 /// Stores the copy. The caller removes the message and informs its sender.
@@ -33,6 +39,7 @@ struct mail_owner {
   std::optional<std::string> unique_key{};
   bool is_unfinished = false;
   bool is_dead = false;
+  bool is_typed_actor = false;
   time_point lease_end{}; ///< 1970 without a lease
 };
 
@@ -48,6 +55,10 @@ expected<bool> exclude_workers(const executor& tables, const mail_owner& job,
 /// fails its request. The caller deletes the record of a received one.
 expected<void> take_aside(const executor& tables, const mail_owner& job,
                           const mail_item& message, const std::string& reason);
+
+/// Forgets that a request was set aside, so that it can be sent with its key.
+expected<void> reopen_request(const executor& tables,
+                              const request_address& request);
 
 struct stored_aside {
   mail_item message{};

@@ -3,8 +3,10 @@
 #include <algorithm>
 
 #include "inbox/statements/insertion.hpp"
+#include "inbox/store/actor_messages.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail_batch.hpp"
+#include "inbox/store/mail_send.hpp"
 #include "inbox/store/replies.hpp"
 #include "inbox/table/standard_table.hpp"
 #include "inbox/values/trace.hpp"
@@ -99,7 +101,24 @@ private:
   }
 
   expected<void> flush() {
-    return add_messages(tables_, std::exchange(mail_, {}), now_);
+    const auto mail = std::exchange(mail_, {});
+    auto done = add_messages(tables_, mail, now_);
+    for (const auto& [job, messages] : mail)
+      for (auto* message : messages)
+        if (done && message->result == signal_result::duplicate)
+          done = check_duplicate(*job, *message);
+    return done;
+  }
+
+  expected<void> check_duplicate(const signal_receiver& job,
+                                 batched_signal& message) const {
+    const auto transaction = signals_on(tables_.database, tables_.sql);
+    message.result = judge_duplicate(
+      {.transaction = transaction, .queue = queue_}, job.run_id,
+      *message.signal);
+    if (message.result || is_key_clash(message.result.error()))
+      return {};
+    return tl::make_unexpected(message.result.error());
   }
 
   expected<void> send_alone(batched_signal& next) {

@@ -134,6 +134,9 @@ struct subscription {
   bool has_waiting_callers = false;
   /// The smallest step of time that the lease column keeps. `examine` finds it.
   duration lease_step = std::chrono::seconds{1};
+  /// Its jobs are typed actors, which only a cancel ends. Set by whoever serves
+  /// the queue.
+  bool holds_actors = false;
 
   /// Whether a row keeps its session from the claim to the commit.
   bool keeps_session() const noexcept {

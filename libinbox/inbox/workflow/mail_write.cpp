@@ -34,6 +34,9 @@ expected<void> add_mail(write_batch& batch, const pending_mail& actor,
     if (auto done = store::close_request(batch.tables(), actor.run_id, key);
         !done)
       return done;
+  for (const auto& request : output.reopened)
+    if (auto done = store::delete_failed_reply(batch.tables(), request); !done)
+      return done;
   for (const auto& message : output.set_aside)
     if (auto done = store::set_aside(batch.tables(), *actor.job_id,
                                      actor.run_id, message, batch.now);
@@ -48,6 +51,7 @@ void mail_output::append(mail_output later) {
   std::ranges::move(later.replies, std::back_inserter(replies));
   std::ranges::move(later.set_aside, std::back_inserter(set_aside));
   std::ranges::move(later.effects, std::back_inserter(effects));
+  std::ranges::move(later.reopened, std::back_inserter(reopened));
 }
 
 expected<void> write_mail(write_batch& batch,

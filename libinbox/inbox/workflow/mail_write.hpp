@@ -11,6 +11,8 @@ struct mail_output {
   std::vector<store::stored_reply> replies{};
   std::vector<store::aside_message> set_aside{};
   std::vector<shared_write> effects{};
+  /// Requests whose stored failure gives way to their new reply.
+  std::vector<store::request_address> reopened{};
 
   void append(mail_output later);
 };

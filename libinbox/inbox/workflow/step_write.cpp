@@ -4,23 +4,9 @@
 #include "inbox/store/steps.hpp"
 #include "inbox/table/standard_table.hpp"
 #include "inbox/workflow/fan_out.hpp"
-#include "inbox/workflow/job_channel.hpp"
+#include "inbox/workflow/run_guards.hpp"
 
 namespace inbox {
-
-namespace {
-
-bool is_snoozed(const pending_write& job) {
-  return job.end && job.end->what == event::snooze;
-}
-
-void make_due_now(write_batch& batch, const pending_write& job) {
-  job.end->delay = duration::zero();
-  batch.due.push_back(
-    {.to = batch.queue.description.name(), .groups = {batch.queue.group()}});
-}
-
-} // namespace
 
 expected<void> step_write::apply(write_batch& batch,
                                  std::span<const pending_write> writes) const {
@@ -70,24 +56,15 @@ expected<void> step_write::start_runs(write_batch& batch,
     });
 }
 
-/// A restart resets the job's attempts, so a later claim can take the same
-/// token as an attempt that has lost its lease. The round never repeats.
 expected<void> step_write::check_rounds(const store::executor& tables,
                                         std::span<const pending_write> writes) {
-  std::vector<value> run_ids;
+  std::vector<expected_round> runs;
   for (const auto& job : writes)
     if (const auto& write = job.as<step_write>();
         !write.starts_run || write.stored_run_id_ != write.run_id)
-      run_ids.emplace_back(write.stored_run_id());
-  return store::read_rounds(tables, run_ids)
-    .and_then(
-      [&](std::map<std::string, std::int64_t> rounds) -> expected<void> {
-        for (const auto& job : writes)
-          if (const auto& write = job.as<step_write>();
-              rounds[write.stored_run_id()] != write.stored_round)
-            return tl::make_unexpected(lease_lost_error());
-        return {};
-      });
+      runs.push_back(
+        {.run_id = write.stored_run_id(), .round = write.stored_round});
+  return inbox::check_rounds(tables, runs);
 }
 
 expected<void> step_write::apply_one(write_batch& batch,
@@ -154,35 +131,19 @@ expected<void> step_write::store_states(const store::executor& tables,
   return store::set_column(tables, column_role::payload, ids, payloads);
 }
 
-/// The rows are locked, so a sender either has counted its message by now, or
-/// will find the awaited topic and wake the job.
 expected<void> step_write::park_for_mail(write_batch& batch,
                                          std::span<const pending_write> writes,
                                          std::vector<value>& overwritten) {
-  std::vector<const pending_write*> parking;
-  std::vector<value> run_ids;
+  std::vector<mail_wait> waits;
   for (const auto& job : writes)
     if (const auto& write = job.as<step_write>();
         is_snoozed(job) && write.awaited
-        && write.awaited->record.kind == step_kind::message) {
-      parking.push_back(&job);
-      run_ids.emplace_back(write.stored_run_id());
-    }
-  return store::read_last_ordinals(batch.tables(), run_ids)
-    .map([&](std::map<std::string, std::int64_t> last) {
-      for (const auto* job : parking) {
-        const auto& write = job->as<step_write>();
-        if (last[write.stored_run_id()] > write.awaited->last_ordinal)
-          make_due_now(batch, *job);
-        else
-          store::append_step(write.stored_run_id(),
-                             {.name = "mailbox",
-                              .kind = step_kind::mailbox,
-                              .started_at = batch.now,
-                              .result = write.awaited->names.front()},
-                             overwritten);
-      }
-    });
+        && write.awaited->record.kind == step_kind::message)
+      waits.push_back({.job = &job,
+                       .run_id = write.stored_run_id(),
+                       .topic = write.awaited->names.front(),
+                       .last_ordinal = write.awaited->last_ordinal});
+  return wait_for_mail(batch, waits, overwritten);
 }
 
 expected<void> step_write::delete_round(const store::executor& tables) const {

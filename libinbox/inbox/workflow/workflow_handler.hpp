@@ -16,6 +16,8 @@ class steps;
 
 namespace detail {
 
+class actor_type; // of `durable`
+
 /// One call of a workflow function. Owns its input and its coroutine.
 class workflow_call {
 public:
@@ -48,10 +50,21 @@ public:
   workflow_handler(F function)
     : start_{detail::workflow_starter<F>{std::move(function)}} {}
 
+  /// @cond
+  explicit workflow_handler(std::shared_ptr<const detail::actor_type> actors)
+    : actors_{std::move(actors)} {}
+  /// Null unless this serves typed actors.
+  [[nodiscard]] const detail::actor_type* actor_type() const noexcept {
+    return actors_.get();
+  }
+  /// @endcond
+
   /// Decodes the job and calls the function, which does not run yet.
   /// @returns `errc::undecodable`.
   expected<std::unique_ptr<detail::workflow_call>>
   start(const delivery& job, steps& recorder) const {
+    if (!start_)
+      return refuse(errc::declaration, "only a service can run typed actors");
     return start_(job, recorder);
   }
 
@@ -59,6 +72,7 @@ private:
   std::function<expected<std::unique_ptr<detail::workflow_call>>(
     const delivery&, steps&)>
     start_;
+  std::shared_ptr<const detail::actor_type> actors_;
 };
 
 } // namespace inbox

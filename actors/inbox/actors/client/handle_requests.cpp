@@ -123,7 +123,7 @@ private:
     for (const auto id : open_.find(reply.stored.to))
       if (reply.is_certain) {
         open_.count_local_reply();
-        finish(id, reply.stored.json);
+        finish(id, store::reply_for(*open_.address_of(id), reply.stored));
       } else if (open_.take_unpolled(id)) {
         poll(id);
       } else {

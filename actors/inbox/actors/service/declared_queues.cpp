@@ -65,7 +65,10 @@ void declared_queues::add(expected<subscription> queue, handler_target target) {
   }
   if (const auto* function = std::get_if<handler>(&target))
     queue->transactional = !function->needs().writes_in.empty();
-  queue->runs_workflows = std::holds_alternative<workflow_handler>(target);
+  const auto* workflow = std::get_if<workflow_handler>(&target);
+  queue->runs_workflows = workflow != nullptr;
+  queue->holds_actors = workflow != nullptr
+                        && workflow->actor_type() != nullptr;
   auto& settings = queue->settings;
   if (!asked_by(target).empty())
     settings.handler_pool = settings.handler_pool.value_or(settings.workers);

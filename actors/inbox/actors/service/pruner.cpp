@@ -104,23 +104,19 @@ prune_task rate_prune_task(const dialect& sql, const subscription& queue) {
 
 } // namespace
 
-expected<void> pruner::check() {
-  tasks_.clear();
-  task_queues_.clear();
-  const auto& settings = context_.settings;
-  const auto add = [&](const subscription& queue, prune_task task) {
-    task_queues_.push_back(&queue);
-    const auto run = [shared = std::make_shared<prune_task>(std::move(task)),
-                      settings](connection& database) {
-      return shared->run(database, settings);
-    };
-    tasks_.push_back({.next = settings.clock(), .run = run});
+expected<void> pruner::add_tasks(const queue_set& queues,
+                                 const service_settings& settings) {
+  const auto add = [&](const subscription& queue, prune_task pruning) {
+    periodic_part::add(
+      queue,
+      [shared = std::make_shared<prune_task>(std::move(pruning)), settings](
+        connection& database) { return shared->run(database, settings); });
   };
   std::set<std::string> workflow_tables;
   std::set<std::string> rate_tables;
-  for (const auto& declared : queues_.declared().all()) {
+  for (const auto& declared : queues.declared().all()) {
     const auto& queue = declared.queue;
-    const auto& sql = queues_.writer()->sql();
+    const auto& sql = queues.writer()->sql();
     const auto table = queue.description.name().qualified();
     if (queue.runs_workflows && workflow_tables.insert(table).second)
       add(queue, reply_prune_task(sql, queue, settings.clock));
@@ -135,29 +131,6 @@ expected<void> pruner::check() {
     add(queue, job_prune_task(std::move(*jobs), queue, settings.clock));
   }
   return {};
-}
-
-/// Pruning has its own scheduler actor, so that it never delays a schedule.
-expected<void> pruner::start() {
-  if (tasks_.empty())
-    return {};
-  for (std::size_t i = 0; i < tasks_.size(); ++i)
-    tasks_[i].pool = queues_.pool_of(*task_queues_[i])->actor();
-  // The actor would only log that it got no connection, as the pool does.
-  const auto no_log = [](const log_entry&) {};
-  actor_.reset(spawn_scheduler(context_.system,
-                               {.schedules = std::move(tasks_),
-                                .times = std::make_shared<schedule_times>(),
-                                .pool = queues_.pool().actor(),
-                                .clock = context_.settings.clock,
-                                .log = no_log}));
-  monitor_actor(actor_.get(), "pruner", context_.on_death);
-  return {};
-}
-
-void pruner::drain() {
-  stop_actor(actor_.get());
-  actor_.reset();
 }
 
 } // namespace inbox::actors

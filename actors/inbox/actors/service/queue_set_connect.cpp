@@ -62,9 +62,11 @@ expected<void> queue_set::examine(connection& database,
         !current)
       return current;
   for (const auto& declared : declared_.all())
-    if (std::holds_alternative<workflow_handler>(declared.target)
-        && was_reachable(declared.queue))
-      if (auto found = check_steps_table(database, actual, declared.queue);
+    if (was_reachable(declared.queue))
+      if (auto found = declared.queue.runs_workflows
+                         ? check_steps_table(database, actual, declared.queue)
+                         : check_has_no_actors(database, actual,
+                                               declared.queue);
           !found)
         return found;
   return check_on(database, actual, statements_, context_.settings.clock,

@@ -4,12 +4,14 @@
 #include <charconv>
 
 #include "inbox/actors/random.hpp"
+#include "inbox/durable/undelivered.hpp"
 #include "inbox/store/jobs.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/processes.hpp"
 #include "inbox/store/signal_batch.hpp"
 #include "inbox/table/standard_table.hpp"
 #include "inbox/values/trace.hpp"
+#include "inbox/workflow/job_channel.hpp"
 #include "inbox/workflow/signal_request.hpp"
 
 namespace inbox::actors {
@@ -261,6 +263,11 @@ std::vector<handled> signal_router::operator()(
   };
   if (const auto done = with_connection(route_all, &first); !done)
     answers.assign(jobs.size(), outcome_of_failure(done.error()));
+  for (std::size_t at = 0; at < jobs.size(); ++at)
+    if (auto write = answers[at]
+                       ? nullptr
+                       : undelivered_write(*jobs[at], answers[at].error()))
+      jobs[at]->of().channel->attach(*jobs[at], std::move(write));
   return answers;
 }
 

@@ -2,6 +2,7 @@
 
 #include <future>
 
+#include "inbox/store/actors.hpp"
 #include "inbox/workflow/job_channel.hpp"
 #include "inbox/workflow/job_end.hpp"
 
@@ -55,8 +56,19 @@ expected<void> check_steps_table(connection& database, const dialect& sql,
         store::own_table(queue.description.name(), "inbox_steps").qualified()));
 }
 
-handled end_attempt(const delivery& job, const workflow_run& run,
-                    workflow_run::pause last) {
+expected<void> check_has_no_actors(connection& database, const dialect& sql,
+                                   const subscription& queue) {
+  if (!store::holds_actors({database, sql, queue}))
+    return {};
+  return tl::make_unexpected(
+    failure{errc::declaration,
+            "the queue holds durable actors, whose states a handler of jobs "
+            "would remove; serve it with its inbox::durable, or cancel them"}
+      .in_subscription(queue.name));
+}
+
+handled end_attempt(const delivery& job, const job_run& run,
+                    job_run::pause last) {
   const auto channel = job.of().channel;
   if (last.write)
     channel->attach(job, std::move(last.write));
@@ -69,11 +81,12 @@ handled end_attempt(const delivery& job, const workflow_run& run,
 handler blocking_handler(shared_workflows workflows) {
   return
     [workflows = std::move(workflows)](const delivery& job, context& about) {
-      workflow_run run{*workflows, about, job.of().channel->note_call(job)};
-      auto paused = run.advance();
-      for (; !paused.answer; paused = run.advance())
-        run.on_committed(commit_and_wait(job, paused.write));
-      return end_attempt(job, run, std::move(paused));
+      const auto run = start_run(*workflows, about,
+                                 job.of().channel->note_call(job));
+      auto paused = run->advance();
+      for (; !paused.answer; paused = run->advance())
+        run->on_committed(commit_and_wait(job, paused.write));
+      return end_attempt(job, *run, std::move(paused));
     };
 }
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "inbox/actors/sessions/connection_pool.hpp"
-#include "inbox/steps/workflow_run.hpp"
+#include "inbox/durable/actor_run.hpp"
 
 namespace inbox::actors {
 
@@ -19,10 +19,15 @@ connection_lender borrowing_from(std::shared_ptr<const connection_pool> pool,
 expected<void> check_steps_table(connection& database, const dialect& sql,
                                  const subscription& queue);
 
+/// For a queue whose handler is no workflow, and would finish each actor.
+/// @returns `errc::declaration` if the queue holds typed actors.
+expected<void> check_has_no_actors(connection& database, const dialect& sql,
+                                   const subscription& queue);
+
 /// Attaches the last write of an attempt to its job's settlement.
 /// @returns the attempt's answer.
-handled end_attempt(const delivery& job, const workflow_run& run,
-                    workflow_run::pause last);
+handled end_attempt(const delivery& job, const job_run& run,
+                    job_run::pause last);
 
 /// A handler that waits for each checkpoint on its thread. Layers and
 /// tracers need that, because they wrap a function call.

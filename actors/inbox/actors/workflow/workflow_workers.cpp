@@ -10,14 +10,14 @@ struct workflow_workers::attempt {
     : workflows{std::move(shared)},
       job{std::move(claimed)},
       about{*job, signal},
-      run{*workflows, about} {}
+      run{start_run(*workflows, about)} {}
 
   shared_workflows workflows;
   shared_delivery job;
   std::shared_ptr<stop_signal> signal = std::make_shared<stop_signal>();
   instant since{};
   context about;
-  workflow_run run;
+  std::unique_ptr<job_run> run;
 };
 
 void workflow_workers::loop(worker_place& place) {
@@ -83,7 +83,7 @@ workflow_workers::shared_attempt workflow_workers::start_next(guard& lock) {
   }
   auto next = std::make_shared<attempt>(settings_.workflows, job);
   if (loaded)
-    next->run.preloaded = std::move(loaded.mapped());
+    next->run->preloaded = std::move(loaded.mapped());
   running_.emplace(job->number(), next);
   next->since = settings_.path->on_start(*job);
   return next;
@@ -110,13 +110,13 @@ void workflow_workers::load_line(guard& lock) {
 }
 
 void workflow_workers::advance(const shared_attempt& current) {
-  workflow_run::pause paused;
+  job_run::pause paused;
   settings_.path->in_scope(*current->job,
-                           [&] { paused = current->run.advance(); });
+                           [&] { paused = current->run->advance(); });
   if (!paused.answer)
     return commit(*current, std::move(paused.write));
   settings_.path->on_end(current->since);
-  auto answer = end_attempt(*current->job, current->run, std::move(paused));
+  auto answer = end_attempt(*current->job, *current->run, std::move(paused));
   const auto number = current->job->number();
   const std::lock_guard lock{mutex_};
   if (running_.erase(number) == 0)
@@ -156,7 +156,7 @@ void workflow_workers::on_committed(delivery_number job,
   const auto found = running_.find(job);
   if (found == running_.end())
     return;
-  found->second->run.on_committed(std::move(outcome));
+  found->second->run->on_committed(std::move(outcome));
   resumable_.push_back(found->second);
   if (resumable_.size() == 1)
     changed_.notify_one();

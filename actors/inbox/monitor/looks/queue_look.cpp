@@ -61,6 +61,7 @@ void queue_look::take_unfinished(const queue_stats* result, time_point at) {
   due_ = count_in(result, job_state::ready).value_or(0);
   leased_ = count_in(result, job_state::in_work).value_or(0);
   delayed_ = count_in(result, job_state::delayed).value_or(0);
+  idle_actors_ = result ? result->idle_actors : 0;
   // Where locks tell who is in work, these ages are of all due rows.
   if (!tells_locked_)
     oldest_seconds_ = result ? result->oldest_ready_seconds : std::nullopt;
@@ -94,6 +95,8 @@ queue_rows queue_look::to_rows(std::string queue) const {
     all.by_state.emplace_back("processed", *processed_.count);
   if (dead_)
     all.by_state.emplace_back("dead", *dead_);
+  if (idle_actors_ > 0)
+    all.by_state.emplace_back("idle", idle_actors_);
   all.mail = mail_;
   all.wait = wait_;
   return all;
@@ -107,6 +110,7 @@ page_json queue_look::to_json() const {
     {"ready", ready()},
     {"in_work", in_work()},
     {"delayed", delayed_},
+    {"idle_actors", idle_actors_},
     {"processed", or_null(processed_.count)},
     {"discarded", discarded_},
     {"dead", or_null(dead_)},

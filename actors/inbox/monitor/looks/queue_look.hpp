@@ -107,6 +107,7 @@ private:
   bool tells_locked_ = false; ///< and how old the others are
   std::uint64_t leased_ = 0;
   std::uint64_t delayed_ = 0;
+  std::uint64_t idle_actors_ = 0;
   std::optional<double> oldest_seconds_;
   std::uint64_t discarded_ = 0;
   growth processed_; ///< of those that the table keeps

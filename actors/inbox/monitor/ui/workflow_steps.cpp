@@ -63,6 +63,7 @@ page_json mail_page_json(const mail_page& page) {
 
 void add_status(page_json& job, const workflow_status& status) {
   job["is_child"] = status.is_child;
+  job["is_actor"] = status.is_actor;
   job["is_cancelled"] = status.is_cancelled;
   if (const auto& wait = status.wait)
     job["wait"] = {{"for", to_string(*wait)},

@@ -16,8 +16,6 @@ namespace inbox::detail {
 /// The functions of `steps` whose value the library provides.
 enum class question : std::uint8_t { none, is_cancelled, changed, outcomes };
 
-struct actor_loop;
-
 template <class T>
 inline constexpr bool is_request = false; // "inbox/steps/request.hpp"
 

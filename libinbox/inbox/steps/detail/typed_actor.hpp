@@ -7,11 +7,6 @@
 
 namespace inbox::detail {
 
-/// A message's second field, if its sender has `on_failed`.
-inline constexpr auto sender_field = "inbox.from";
-inline constexpr auto actor_topic = "call";
-inline constexpr auto initial_state = "{}";
-
 /// Effects report errors by failing the handler.
 template <class T>
 T value_or_throw(expected<T> result) {
@@ -89,77 +84,103 @@ struct actor_state {
   }
 };
 
-/// What a message has led to, as JSON.
-struct actor_turn {
-  std::string state;
-  expected<std::string> reply;
+/// What `from_json` of a message has thrown.
+struct undecodable_message : std::runtime_error {
+  using std::runtime_error::runtime_error;
 };
 
-/// Throws what the handler throws, and if its state could not be read again.
-template <class Message, class State>
-actor_turn handle_message(State& state, const nlohmann::json& body,
-                          effects& out) {
-  const auto call = [&] {
+template <class Message>
+Message read_message([[maybe_unused]] const nlohmann::json& body) {
+  try {
     if constexpr (std::is_empty_v<Message>)
-      return call_actor(state, Message{}, out);
+      return Message{};
     else
-      return call_actor(state, body.get<Message>(), out);
-  };
-  actor_turn turn{.state = {}, .reply = "null"};
-  if constexpr (std::is_void_v<actor_result<State, Message>>)
-    call();
-  else
-    turn.reply = to_reply(call());
-  if (!turn.reply)
-    return turn;
-  turn.state = nlohmann::json(state).dump();
-  if (turn.state == "{}" && nlohmann::json(State{}).dump() != "{}")
-    throw std::runtime_error{"the state {} stands for the default state; give "
-                             "its JSON a field that is always there"};
-  parse_stored(turn.state).template get<actor_state<State>>();
-  return turn;
+      return body.get<Message>();
+  } catch (const std::exception& error) {
+    throw undecodable_message{error.what()};
+  }
 }
 
-/// Sets `turn` if the message is a `Message`. A type that `durable` has refused
-/// causes no second compile error here.
-template <class Message, class State>
-void take_turn([[maybe_unused]] State& state,
-               [[maybe_unused]] std::string_view name,
-               [[maybe_unused]] const nlohmann::json& body,
-               [[maybe_unused]] effects& out,
-               [[maybe_unused]] std::optional<actor_turn>& turn) {
-  if constexpr (
-    has_message_name<
-      Message> && json_convertible<State> && (std::is_empty_v<Message> || json_convertible<Message>)&&is_actor_reply<actor_result<State, Message>>)
-    if (name == Message::message_name)
-      turn = handle_message<Message>(state, body, out);
+/// One call of a handler, as JSON.
+struct handled_message {
+  nlohmann::json before; ///< null for the default state
+  nlohmann::json after;  ///< null if the message was refused
+  expected<std::string> reply = "null";
+};
+
+/// Each call reads the state anew, and so sees nothing that is not stored.
+template <class State, class Message>
+handled_message handle_message(const nlohmann::json& stored,
+                               const nlohmann::json& body, effects& out) {
+  auto message = read_message<Message>(body);
+  auto state = stored.get<actor_state<State>>().value;
+  handled_message call;
+  if (stored != nlohmann::json::object())
+    call.before = nlohmann::json(state);
+  if constexpr (std::is_void_v<actor_result<State, Message>>)
+    call_actor(state, std::move(message), out);
+  else
+    call.reply = to_reply(call_actor(state, std::move(message), out));
+  if (call.reply)
+    call.after = nlohmann::json(state);
+  return call;
 }
+
+struct named_handler {
+  std::string name;
+  std::size_t size = 0; ///< of the message's type
+  handled_message (*call)(const nlohmann::json& state,
+                          const nlohmann::json& body, effects&)
+    = nullptr;
+};
+
+/// See `durable_options`.
+struct actor_limits {
+  std::uint32_t max_attempts = 0;
+  std::uint32_t version = 0;
+  duration wait_for_code{};
+};
 
 /// An actor's state and handlers, without their types.
 struct actor_behavior {
-  /// Calls the handler of the message with that name; nothing if there is none.
-  std::function<std::optional<actor_turn>(std::string_view name,
-                                          const nlohmann::json& body, effects&)>
-    call;
-  bool takes_failures = false;
+  actor_limits limits{};
+  std::vector<named_handler> handlers{};
+  /// Throws if the state cannot be read.
+  void (*check_state)(const nlohmann::json& stored) = nullptr;
+  nlohmann::json (*default_state)() = nullptr;
 };
 
-/// The workflow of every typed actor.
-struct actor_loop {
-  /// Receives one message, replies, and restarts with the new state.
-  static workflow<> run(actor_behavior behavior, std::uint32_t max_attempts,
-                        steps& recorder);
+/// A type that `durable` has refused causes no second compile error here.
+template <class State, class Message>
+void add_handler([[maybe_unused]] actor_behavior& behavior) {
+  constexpr bool is_stored
+    = std::is_empty_v<Message> || json_convertible<Message>;
+  if constexpr (has_message_name<Message> && is_stored
+                && is_actor_reply<actor_result<State, Message>>)
+    behavior.handlers.push_back({.name = std::string{Message::message_name},
+                                 .size = sizeof(Message),
+                                 .call = &handle_message<State, Message>});
+}
 
-private:
-  static workflow<std::uint32_t> count_try(steps& recorder);
-  static actor_turn try_message(const actor_behavior& behavior,
-                                const nlohmann::json& message, steps& recorder);
-  static void add_effects(effects& out, steps& recorder);
-  static bool tell_sender(const nlohmann::json& sender, failed_message notice,
-                          steps& recorder);
-  static void set_aside(const nlohmann::json& message,
-                        const std::string& reason, steps& recorder);
-};
+template <class State, class... Messages>
+actor_behavior behavior_of(const actor_limits& limits) {
+  actor_behavior behavior{.limits = limits};
+  if constexpr (json_convertible<State>) {
+    behavior.check_state = [](const nlohmann::json& stored) {
+      stored.get<actor_state<State>>();
+    };
+    behavior.default_state = [] { return nlohmann::json(State{}); };
+    (add_handler<State, Messages>(behavior), ...);
+    if constexpr (takes_failures<State>)
+      add_handler<State, failed_message>(behavior);
+  }
+  return behavior;
+}
+
+workflow_handler make_actor_handler(actor_behavior behavior);
+
+/// Gives a message its request key, for a caller that waits for the reply.
+void make_awaited(job_signal& request, std::optional<std::string> request_key);
 
 expected<subscription> actor_queue(const expected<subscription>& actors,
                                    subscription_settings settings,

@@ -44,14 +44,23 @@ const skipped = (amount, reason) =>
 const someIds = (ids) =>
   ids.slice(0, 10).join(", ") + (ids.length > 10 ? ` and ${count(ids.length - 10)} more` : "");
 
+/** @param {Target[]} selected */
+const actorsAmong = (selected) => selected.filter((job) => job.is_actor).length;
+
+/** @param {number} actors */
+const removalWarning = (actors) =>
+  `This removes the state of ${count(actors)} durable ${actors === 1 ? "actor" : "actors"}: `
+  + "the next message starts an empty one. Until then, and until the job is pruned, Redrive restores it.";
+
 /** @type {Action[]} */
 export const jobActions = [{
   path: "redrive",
   label: "Redrive",
-  states: ["dead"],
+  states: ["dead", "removed"],
   question: (amount) => `Redrive ${amount}?`,
   effect: ({name, features}, selected) =>
     `Each returns to ${name}, due now and at its first attempt.`
+    + (actorsAmong(selected) > 0 ? " A durable actor gets its state back, unless its key is in use again." : "")
     + (features.shared_dead_letters
       ? ` These dead letters are shared with ${features.shared_dead_letters}.`
         + ` Check that the selected ones came from ${name}.` : "")
@@ -89,9 +98,10 @@ export const jobActions = [{
   label: "Cancel",
   states: ["ready", "delayed", "waiting", "in-work"],
   question: (amount) => `Cancel ${amount}?`,
-  effect: ({features}) =>
+  effect: ({features}, selected) =>
     `Each ${features.keeps_finished ? "ends" : "is deleted"} without another attempt. `
-    + "If one is running, its handler may be asked to stop. This cannot be undone.",
+    + "If one is running, its handler may be asked to stop. "
+    + (actorsAmong(selected) > 0 ? removalWarning(actorsAmong(selected)) : "This cannot be undone."),
   fields: (selected) => selected.some((job) => job.handles_cancel)
     ? [{name: "force", label: "Do not let the workflow clean up", type: "checkbox"}] : [],
   report: ({cancelled, running, missing, cleaning_up: cleaningUp, requested, too_late: tooLate,

@@ -137,10 +137,11 @@ function redraw(parts) {
 
 /** @param {string | null} state null hides all buttons. */
 function offerActions(state) {
-  mayChange = state !== null && state !== "processed" && state !== "dead";
+  mayChange = state !== null && !["processed", "removed", "dead"].includes(state);
   for (const {action, button} of buttons)
     button.hidden = shown?.readOnly || !action.states.includes(state ?? "");
-  signalButton.hidden = shown?.readOnly || !shownJob?.has_steps || state === null || state === "processed";
+  signalButton.hidden = shown?.readOnly || !shownJob?.has_steps || state === null
+    || ["processed", "removed"].includes(state);
 }
 
 async function load() {

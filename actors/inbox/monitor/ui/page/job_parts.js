@@ -19,6 +19,7 @@ import {count, element, moment} from "./words.js";
  * @property {string | null} payload
  * @property {boolean} payload_is_binary
  * @property {boolean} [is_child]
+ * @property {boolean} [is_actor]
  * @property {boolean} [has_steps]
  * @property {boolean} [has_received]
  * @property {boolean} [handles_cancel]
@@ -43,14 +44,18 @@ const stateNames = {
   "delayed": "Delayed",
   "waiting": "Waiting",
   "processed": "Done",
+  "removed": "Discarded",
   "dead": "Dead",
 };
 
 /**
- * The job's state, or "waiting" for a delayed job that a retry cannot advance.
+ * The job's state, or "waiting" for a delayed job that a retry cannot advance,
+ * or "removed" for a cancelled actor.
  * @param {Job} job
  */
 export function stateOf(job) {
+  if (job.is_actor && job.status === "discarded")
+    return "removed";
   return job.state === "delayed" && job.wait ? "waiting" : job.state;
 }
 

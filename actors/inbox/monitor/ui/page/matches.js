@@ -32,7 +32,7 @@ function addPage(search, {jobs, next}) {
   // A dead letter in a separate table may have the id of another job.
   for (const job of jobs)
     search.jobs.set(`${job.state === "dead"} ${job.id}`,
-                    {id: job.id, state: stateOf(job), is_child: job.is_child});
+                    {id: job.id, state: stateOf(job), is_child: job.is_child, is_actor: job.is_actor});
   search.cursor = next || null;
 }
 
@@ -62,7 +62,9 @@ function actionButtons({jobs, queue, query}) {
   // Lowest id first, so that the jobs of an ordered key change in order.
   const all = [...jobs.values()].sort((a, b) => a.id.length - b.id.length || (a.id < b.id ? -1 : 1));
   return jobActions.flatMap((action) => {
-    const targets = all.filter(({state}) => action.states.includes(state));
+    // A search neither removes nor restores actors; the user selects those.
+    const targets = all.filter(({state, is_actor: isActor}) => action.states.includes(state)
+      && !(isActor && (action.path === "cancel" || state === "removed")));
     const change = async () => {
       if (await changeJobs(action, queue, targets, byId("said"), settings))
         byId("refresh").click();

@@ -112,7 +112,7 @@ function showQueue(queue, readOnly) {
  */
 function isPlaceholder({name, now}) {
   return name === "default" && unserved.includes(name)
-    && !["ready", "in_work", "delayed", "processed", "dead"].some((state) => now?.[state]);
+    && !["ready", "in_work", "delayed", "idle_actors", "processed", "dead"].some((state) => now?.[state]);
 }
 
 function filterQueues() {

@@ -34,6 +34,12 @@ for (const s of states) {
 
 const isSearch = () => Object.keys(conditionsOf(query)).length > 0;
 
+/**
+ * Idle actors are listed after the delayed jobs, but do not count as such.
+ * @param {string} state
+ */
+const idleIn = (state) => (state === "delayed" && queue.now?.idle_actors) || 0;
+
 /// The state to show when the link names none.
 export function firstState(of) {
   return of.now?.dead && ["runs", "fails", "unserved"].includes(of.is) ? "dead" : "ready";
@@ -55,7 +61,8 @@ export function showRows(of, isReadOnly) {
     // The counts are those of the queue, and not of the search.
     const discarded = s.name === "processed" && of.now?.discarded
       ? ` (${count(of.now.discarded)} discarded)` : "";
-    say(s.figure, jobs === null || isSearch() ? "" : count(jobs) + discarded);
+    const idle = idleIn(s.name) > 0 ? ` (and ${count(idleIn(s.name))} idle actors)` : "";
+    say(s.figure, jobs === null || isSearch() ? "" : count(jobs) + discarded + idle);
   }
   if (JSON.stringify(before) === JSON.stringify(query))
     return;
@@ -69,7 +76,7 @@ export function showRows(of, isReadOnly) {
 /// a large table need not be scanned.
 function hasAll(page) {
   const counted = queue.now?.[states.find((s) => s.name === query.state)?.at] ?? null;
-  return !isSearch() && !query.cursor && counted !== null && page.jobs.length >= counted;
+  return !isSearch() && !query.cursor && counted !== null && page.jobs.length >= counted + idleIn(query.state);
 }
 
 function describe(page) {

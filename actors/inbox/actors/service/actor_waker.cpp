@@ -1,0 +1,36 @@
+#include "inbox/actors/service/actor_waker.hpp"
+
+#include <algorithm>
+
+#include "inbox/durable/code_waits.hpp"
+#include "inbox/store/cost_meter.hpp"
+#include "inbox/workflow/job_channel.hpp"
+
+namespace inbox::actors {
+
+/// An error is not logged: claims meet and report the same ones, and each
+/// waiting actor also becomes due by itself.
+expected<void> actor_waker::add_tasks(const queue_set& queues,
+                                      const service_settings& settings) {
+  for (const auto& declared : queues.declared().all()) {
+    const auto* handler = std::get_if<workflow_handler>(&declared.target);
+    if (handler == nullptr || handler->actor_type() == nullptr)
+      continue;
+    const auto waker = std::make_shared<code_wait_waker>(
+      handler->actor_type()->fingerprint(), settings.clock());
+    add(declared.queue,
+        [waker, queue = declared.queue, &sql = queues.writer()->sql(),
+         clock = settings.clock,
+         meter = store::cost_meter{}](connection& database) mutable {
+          meter.start(database);
+          if (waker->wake({database, sql, queue}, clock()) == true)
+            queue.channel->wake(
+              {.to = queue.description.name(), .groups = {queue.group()}});
+          const auto cost = std::chrono::ceil<duration>(meter.cost());
+          return clock() + std::clamp<duration>(20 * cost, 1s, 30s);
+        });
+  }
+  return {};
+}
+
+} // namespace inbox::actors

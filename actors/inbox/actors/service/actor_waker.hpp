@@ -1,0 +1,20 @@
+#pragma once
+
+#include "inbox/actors/service/periodic_part.hpp"
+
+namespace inbox::actors {
+
+/// The part of a service that takes over the typed actors which processes with
+/// other code could not serve.
+class actor_waker final : public periodic_part {
+public:
+  /// The arguments outlive this.
+  actor_waker(const service_context& context, const queue_set& queues)
+    : periodic_part{"actor waker", context, queues} {}
+
+private:
+  expected<void> add_tasks(const queue_set& queues,
+                           const service_settings& settings) override;
+};
+
+} // namespace inbox::actors

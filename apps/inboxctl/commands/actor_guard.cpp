@@ -1,0 +1,69 @@
+#include "commands/actor_guard.hpp"
+
+#include <unistd.h>
+
+#include <iostream>
+#include <set>
+
+#include <CLI/CLI.hpp>
+#include <fmt/format.h>
+
+namespace inboxctl {
+
+using inbox::expected;
+
+void add_with_actors(CLI::App& command, actor_flags& flags) {
+  command.add_flag("--with-actors", flags.with_actors,
+                   "Include durable actors, with their states");
+}
+
+void add_yes(CLI::App& command, actor_flags& flags) {
+  command.add_flag("--yes", flags.assumes_yes,
+                   "Do not ask before a durable actor is removed");
+}
+
+std::string actors_text(std::uint64_t count) {
+  return fmt::format("{} durable actor{}", count, count == 1 ? "" : "s");
+}
+
+void report_kept_actors(std::uint64_t count, const reporter& output) {
+  if (count > 0)
+    output.say(fmt::format("kept {}, whose state would be lost; --with-actors "
+                           "includes {}",
+                           actors_text(count), count == 1 ? "it" : "them"));
+}
+
+expected<std::vector<inbox::value>> find_removable(const job_finder& finder,
+                                                   const job_filter& filter,
+                                                   const actor_flags& flags) {
+  auto ids = finder.ids(filter);
+  if (!ids || flags.with_actors || filter.is_unique_key
+      || filter.state == "waiting" || filter.state == "unfinished")
+    return ids;
+  return admin_of(finder.work)
+    .find_actors(finder.queue, *ids)
+    .map([&](const std::vector<inbox::value>& actors) {
+      std::set<std::string> kept;
+      for (const auto& id : actors)
+        kept.insert(id_text(id));
+      std::erase_if(*ids, [&kept](const inbox::value& id) {
+        return kept.contains(id_text(id));
+      });
+      report_kept_actors(kept.size(), finder.output);
+      return std::move(*ids);
+    });
+}
+
+expected<void> confirm(const std::string& question, const actor_flags& flags,
+                       const reporter& output) {
+  if (flags.assumes_yes || isatty(STDIN_FILENO) != 1
+      || isatty(STDERR_FILENO) != 1)
+    return {};
+  output.draw(question + " [y/N] ");
+  if (std::string answer;
+      std::getline(std::cin, answer) && (answer == "y" || answer == "yes"))
+    return {};
+  return inbox::refuse(inbox::errc::interrupted, "nothing was changed");
+}
+
+} // namespace inboxctl

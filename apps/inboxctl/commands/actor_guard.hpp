@@ -1,0 +1,35 @@
+#pragma once
+
+// Keeps commands that are made for jobs from removing typed actors by accident.
+
+#include "commands/job_filter.hpp"
+
+namespace inboxctl {
+
+/// What the command line says about actors.
+struct actor_flags {
+  bool with_actors = false;
+  bool assumes_yes = false;
+};
+
+void add_with_actors(CLI::App& command, actor_flags& flags);
+void add_yes(CLI::App& command, actor_flags& flags);
+
+/// "1 durable actor".
+std::string actors_text(std::uint64_t count);
+
+/// Says that a command has left so many actors alone, if any.
+void report_kept_actors(std::uint64_t count, const reporter& output);
+
+/// The matches of a filter. Actors are among them only if the flags or the
+/// filter ask for them: by their key, or as waiting or unfinished.
+inbox::expected<std::vector<inbox::value>>
+find_removable(const job_finder& finder, const job_filter& filter,
+               const actor_flags& flags);
+
+/// Asks at a terminal; elsewhere the answer is yes.
+/// @returns `errc::interrupted` if the user declines.
+inbox::expected<void> confirm(const std::string& question,
+                              const actor_flags& flags, const reporter& output);
+
+} // namespace inboxctl

@@ -1,0 +1,213 @@
+#include "inbox/durable/actor_run.hpp"
+
+#include "inbox/decisions/job_history.hpp"
+#include "inbox/durable/code_waits.hpp"
+#include "inbox/durable/turn_write.hpp"
+#include "inbox/steps/workflow_run.hpp"
+#include "inbox/store/next_start.hpp"
+#include "inbox/values/fault_point.hpp"
+#include "inbox/values/utf8.hpp"
+
+namespace inbox {
+
+namespace {
+
+/// A busy actor then goes back into its queue, so that others get their turn.
+constexpr duration longest_turn = 1s;
+
+/// Loads a claimed actor, runs one turn, and makes a write and an outcome of
+/// its result.
+class actor_run final : public job_run {
+public:
+  actor_run(const workflow_environment& environment,
+            const detail::actor_type& type, const context& job)
+    : environment_{environment}, type_{type}, job_{job} {}
+
+  pause advance() override {
+    try {
+      if (!committed())
+        return fail(attempt_failure(committed().error(), "next"));
+      return turn_ ? run_turn(*turn_) : begin();
+    } catch (...) {
+      return {.answer = detail::handler_threw()};
+    }
+  }
+
+private:
+  static pause fail(failure why) {
+    return {.answer = handled{tl::make_unexpected(std::move(why))}};
+  }
+
+  pause begin() {
+    auto loaded = load_actor(environment_, job_.job(),
+                             std::exchange(preloaded, std::nullopt));
+    if (!loaded)
+      return fail(attempt_failure(loaded.error(), ""));
+    auto& turn = turn_.emplace(type_, job_, std::move(*loaded));
+    const auto& actor = turn.actor();
+    round_ = actor.round;
+    if (const auto& obstacle = turn.obstacle())
+      return leave_alone(actor, *obstacle);
+    if (is_stopping())
+      return fail({errc::interrupted, "the actor was asked to stop"});
+    if (actor.has_old_records
+        || (job_.attempt() > 1 && !actor.messages.empty()))
+      return count_try(actor);
+    return run_turn(turn);
+  }
+
+  /// After a failed attempt the try is stored first, so that a crash counts
+  /// against the message that causes it.
+  pause count_try(const stored_actor& actor) {
+    auto write = new_write(actor);
+    write->deletes_old_records = actor.has_old_records;
+    if (actor.has_received)
+      write->put_back = actor.messages.front();
+    ++write->progress.emplace(actor.progress).first.tries;
+    ++round_;
+    return {.write = std::move(write)};
+  }
+
+  pause run_turn(actor_turn& turn) {
+    const auto& actor = turn.actor();
+    const auto begun = environment_.clock();
+    auto result = turn.run(begun, [&] {
+      return !is_stopping() && environment_.clock() - begun < longest_turn;
+    });
+    report(result);
+    fault_point("restarting");
+    auto write = new_write(actor);
+    auto answer = answer_for(result);
+    if (!result.has_more)
+      write->wakes_after = result.progress.last;
+    if (result.state)
+      write->headers = versioned_headers(actor);
+    write->state = std::move(result.state);
+    write->mail = std::move(result.mail);
+    write->progress = std::move(result.progress);
+    return end(std::move(write), std::move(answer));
+  }
+
+  [[nodiscard]] handled answer_for(const turn_result& result) const {
+    if (result.error)
+      return tl::make_unexpected(*result.error);
+    const bool has_read = !result.mail.read.empty();
+    if (result.wait)
+      return wait_for_code(*result.wait, !has_read);
+    // A message to a key of the wrong form has started this job.
+    if (has_read
+        && !store::is_actor_key(job_.job().of(), unique_key_of(job_.job())))
+      return ack();
+    return snooze(result.has_more ? duration::zero() : max_delay);
+  }
+
+  /// Each further message makes the actor due, for another process to try.
+  pause leave_alone(const stored_actor& actor, const failure& why) {
+    if (why.code() == errc::undecodable) {
+      if (actor.round == 0 && take_next_start(actor))
+        return {.answer = handled{snooze(duration::zero())}};
+      if (job_.job().of().settings.on_decode_failure == fail_fast)
+        return fail(why);
+    }
+    auto write = new_write(actor);
+    write->wakes_after = actor.last_ordinal;
+    return end(std::move(write),
+               wait_for_code({.reason = why.message()}, true));
+  }
+
+  [[nodiscard]] bool take_next_start(const stored_actor& actor) const {
+    expected<bool> has_taken = false;
+    const auto take = [&](connection& database) {
+      has_taken = store::take_next_start(
+        {database, environment_.database->speaks(), job_.job().of()},
+        job_.job().shared_id(), actor.state);
+      return expected<void>{};
+    };
+    return environment_.with_connection(take, nullptr) && has_taken == true;
+  }
+
+  [[nodiscard]] outcome wait_for_code(const code_wait& wait,
+                                      bool may_continue) const {
+    if (type_.is_news(wait.reason))
+      warn("an actor waits for a process with other code; see inboxctl doctor",
+           {"reason", wait.reason});
+    return leave_to_other_code(
+      wait, may_continue ? role_text(job_.job(), column_role::last_error) : "",
+      type_.fingerprint(), environment_.clock());
+  }
+
+  [[nodiscard]] std::shared_ptr<turn_write>
+  new_write(const stored_actor& actor) const {
+    auto write = std::make_shared<turn_write>();
+    write->run_id = actor.run_id;
+    write->stored_round = round_;
+    write->stored_progress = actor.progress;
+    return write;
+  }
+
+  /// The priority puts actors that exist ahead of new ones, and lets queries
+  /// find them by the claim index.
+  [[nodiscard]] pause end(std::shared_ptr<turn_write> write,
+                          handled answer) const {
+    write->resets_attempts = job_.attempt() > 1;
+    write->raises_priority
+      = role_cell(job_.job(), column_role::priority).as_integer() == 0;
+    fault_point("parking");
+    return {.write = std::move(write), .answer = std::move(answer)};
+  }
+
+  [[nodiscard]] std::optional<std::string>
+  versioned_headers(const stored_actor& actor) const {
+    const auto version = type_.behavior().limits.version;
+    if (version == actor.version())
+      return std::nullopt;
+    auto headers = actor.headers;
+    headers.insert_or_assign(version_header, std::to_string(version));
+    return detail::value_or_throw(to_json(headers));
+  }
+
+  void report(const turn_result& result) const {
+    for (const auto& message : result.mail.output.set_aside)
+      warn("setting a message aside; see inboxctl mail",
+           {"error", message.reason});
+    const auto& field = result.dropped_field;
+    if (!field.empty() && type_.behavior().limits.version == 0
+        && type_.is_news(field))
+      warn("dropping a stored field that this code does not know; if newer "
+           "code has written it, give that a higher durable_options::version",
+           {"field", field});
+  }
+
+  void warn(std::string text,
+            const std::pair<const char*, std::string_view>& detail) const {
+    if (const auto& log = environment_.log)
+      log({.level = log_level::warning,
+           .text = std::move(text),
+           .fields = {{"queue", job_.job().of().name},
+                      {"id", id_text(job_.id())},
+                      {"key", to_printable(unique_key_of(job_.job()), 255)},
+                      {detail.first, to_printable(detail.second, 1000)}}});
+  }
+
+  [[nodiscard]] bool is_stopping() const {
+    return job_.why() != stop_reason::none
+           || (environment_.is_draining && environment_.is_draining());
+  }
+
+  const workflow_environment& environment_;
+  const detail::actor_type& type_;
+  const context& job_;
+  std::optional<actor_turn> turn_;
+  std::int64_t round_ = 0; ///< that the database has
+};
+
+} // namespace
+
+std::unique_ptr<job_run> start_run(const workflow_environment& environment,
+                                   const context& job, bool is_repeated) {
+  if (const auto* type = environment.function.actor_type())
+    return std::make_unique<actor_run>(environment, *type, job);
+  return std::make_unique<workflow_run>(environment, job, is_repeated);
+}
+
+} // namespace inbox

@@ -1,0 +1,34 @@
+#pragma once
+
+#include <mutex>
+#include <set>
+
+#include "inbox/steps/detail/typed_actor.hpp"
+
+namespace inbox::detail {
+
+/// One kind of typed actor, as this build of the program knows it. Thread-safe.
+class actor_type {
+public:
+  explicit actor_type(actor_behavior behavior);
+
+  [[nodiscard]] const actor_behavior& behavior() const noexcept {
+    return behavior_;
+  }
+  /// Null if the type takes no message of that name.
+  [[nodiscard]] const named_handler* find(std::string_view name) const;
+  /// Differs between builds whose messages, fields or versions differ.
+  [[nodiscard]] const std::string& fingerprint() const noexcept {
+    return fingerprint_;
+  }
+  /// True once for each of the first 100 subjects, which keeps the log short.
+  [[nodiscard]] bool is_news(const std::string& subject) const;
+
+private:
+  actor_behavior behavior_;
+  std::string fingerprint_;
+  mutable std::mutex mutex_;
+  mutable std::set<std::string> logged_;
+};
+
+} // namespace inbox::detail

@@ -1,0 +1,52 @@
+#include "inbox/durable/mail_progress.hpp"
+
+#include "inbox/store/actor_messages.hpp"
+#include "inbox/values/utf8.hpp"
+
+namespace inbox {
+
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(mail_progress::first_message,
+                                                ordinal, tries, rejections,
+                                                rejection, waits_since,
+                                                last_chance_until)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(mail_progress, first,
+                                                alone_through, expired_kind,
+                                                expired_through)
+
+duration
+mail_progress::on_rejected(std::span<const store::read_message> messages,
+                           const failure& why) {
+  if (messages.size() > 1) {
+    alone_through = messages.back().ordinal;
+    return duration::zero();
+  }
+  first.ordinal = messages.front().ordinal;
+  ++first.rejections;
+  first.rejection = to_ascii(to_printable(why.message(), 500));
+  // Not even the failure can be stored, so the cause is not the message.
+  return first.next() == remedy::run ? duration{10s} : duration::zero();
+}
+
+std::string mail_progress::save() const {
+  auto saved = nlohmann::json::array({store::actor_topic, last, true});
+  if (first.tries > 0 || first.rejections > 0 || first.waits_since > 0
+      || std::max(alone_through, expired_through) > last)
+    saved.push_back(*this);
+  return saved.dump();
+}
+
+mail_progress mail_progress::read(std::string_view json) {
+  try {
+    const auto saved = nlohmann::json::parse(json);
+    if (saved.at(0) != store::actor_topic)
+      return {};
+    auto progress = saved.size() > 3 ? saved[3].get<mail_progress>()
+                                     : mail_progress{};
+    progress.last = saved.at(1).get<std::int64_t>();
+    return progress;
+  } catch (const nlohmann::json::exception&) {
+    return {};
+  }
+}
+
+} // namespace inbox

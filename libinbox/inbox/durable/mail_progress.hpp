@@ -1,0 +1,54 @@
+#pragma once
+
+#include <span>
+
+#include "inbox/store/mailbox.hpp"
+
+namespace inbox {
+
+/// How far a typed actor has come with its mail. It is the value of the record
+/// in which the actor waits, and earlier releases read only `last`.
+struct mail_progress {
+  /// What follows each rejected commit of one message, in turn.
+  enum class remedy : std::uint8_t {
+    run,          ///< Its handler runs.
+    fail,         ///< It fails.
+    fail_quietly, ///< It fails without a notice, which may be what is rejected.
+  };
+
+  /// What has happened to the first unread message.
+  struct first_message {
+    std::int64_t ordinal = 0;
+    std::uint32_t tries = 0;      ///< calls of its handler
+    std::uint32_t rejections = 0; ///< of its commit
+    std::string rejection{};      ///< the database's last error
+    /// Until then it waits for other code, in microseconds since 1970.
+    std::int64_t waits_since = 0;
+    std::int64_t last_chance_until = 0;
+
+    [[nodiscard]] remedy next() const noexcept {
+      return static_cast<remedy>(rejections % 3);
+    }
+  };
+
+  /// No unread message has this ordinal or a lower one.
+  std::int64_t last = 0;
+  first_message first{};
+  /// Each message up to this ordinal gets a turn of its own, because one of
+  /// them has killed a process or had its commit rejected.
+  std::int64_t alone_through = 0;
+  /// Messages of this kind, up to that ordinal, have waited in vain already.
+  std::uint32_t expired_kind = 0;
+  std::int64_t expired_through = 0;
+
+  /// Notes that the database has rejected the commit of these messages.
+  /// @returns how long the actor pauses.
+  duration on_rejected(std::span<const store::read_message> messages,
+                       const failure& why);
+
+  [[nodiscard]] std::string save() const;
+  /// What `save` has written; the start of the mailbox for anything else.
+  static mail_progress read(std::string_view json);
+};
+
+} // namespace inbox

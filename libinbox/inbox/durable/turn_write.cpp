@@ -1,0 +1,164 @@
+#include "inbox/durable/turn_write.hpp"
+
+#include "inbox/decisions/settle.hpp"
+#include "inbox/store/actor_messages.hpp"
+#include "inbox/store/jobs.hpp"
+#include "inbox/store/lock_waits.hpp"
+#include "inbox/store/steps.hpp"
+#include "inbox/values/utf8.hpp"
+#include "inbox/workflow/run_guards.hpp"
+
+namespace inbox {
+
+namespace {
+
+/// Collects what the turns of one transaction write in shared statements.
+class turn_writer {
+public:
+  explicit turn_writer(write_batch& batch)
+    : batch_{batch}, tables_{batch.tables()} {}
+
+  expected<void> write(std::span<const pending_write> turns) && {
+    for (const auto& job : turns)
+      if (auto done = add(job, job.as<turn_write>()); !done)
+        return done;
+    return store::set_column(tables_, column_role::payload, changed_, states_)
+      .and_then([this] { return write_mail(batch_, mail_); })
+      .and_then([this] { return wait_for_mail(batch_, waits_, records_); })
+      .and_then([this] { return store::overwrite_steps(tables_, records_); })
+      .and_then([this] { return store::raise_priority(tables_, raised_); });
+  }
+
+private:
+  expected<void> add(const pending_write& job, const turn_write& turn) {
+    mail_.push_back(
+      {.write = &turn.mail, .job_id = job.id, .run_id = turn.run_id});
+    if (turn.progress)
+      add_records(turn, *turn.progress);
+    if (turn.wakes_after && is_snoozed(job))
+      waits_.push_back({.job = &job,
+                        .run_id = turn.run_id,
+                        .topic = store::actor_topic,
+                        .last_ordinal = *turn.wakes_after});
+    if (turn.raises_priority)
+      raised_.push_back(*job.id);
+    return convert_old_records(turn)
+      .and_then([&] { return add_state(job, turn); })
+      .and_then([&] { return reset_attempts(job, turn); });
+  }
+
+  /// These are the records of a workflow that waits in `receive` after a
+  /// restart, which is how 0.3.0 reads an actor.
+  void add_records(const turn_write& turn, const mail_progress& progress) {
+    store::append_step(turn.run_id,
+                       {.name = "restart",
+                        .kind = step_kind::restart,
+                        .started_at = batch_.now,
+                        .ended_at = batch_.now,
+                        .result = std::to_string(turn.stored_round + 1)},
+                       records_);
+    store::append_step(turn.run_id,
+                       {.name = "next",
+                        .kind = step_kind::message,
+                        .state = step_state::waiting,
+                        .started_at = batch_.now,
+                        .result = progress.save(),
+                        .position = 1},
+                       records_);
+  }
+
+  expected<void> convert_old_records(const turn_write& turn) const {
+    if (!turn.deletes_old_records)
+      return {};
+    return store::delete_round(tables_, turn.run_id, {}).and_then([&] {
+      return turn.put_back ? store::put_back_message(
+               tables_, turn.run_id, store::actor_topic, *turn.put_back)
+                           : expected<void>{};
+    });
+  }
+
+  expected<void> add_state(const pending_write& job, const turn_write& turn) {
+    if (turn.state) {
+      changed_.push_back(*job.id);
+      states_.emplace_back(*turn.state);
+    }
+    return turn.headers ? store::set_headers(tables_, *job.id, *turn.headers)
+                        : expected<void>{};
+  }
+
+  /// The settlement that follows expects the attempt that the row has then.
+  expected<void> reset_attempts(const pending_write& job,
+                                const turn_write& turn) const {
+    if (!turn.resets_attempts || !is_snoozed(job) || !job.end->held)
+      return {};
+    const auto first = tables_.of.jobs->attempts_from() + 1;
+    job.end->held->attempt = first;
+    return store::set_attempt(tables_, *job.id, first);
+  }
+
+  write_batch& batch_;
+  store::executor tables_;
+  std::vector<value> changed_;
+  std::vector<value> states_;
+  std::vector<pending_mail> mail_;
+  std::vector<mail_wait> waits_;
+  std::vector<value> records_;
+  std::vector<value> raised_;
+};
+
+expected<void> store_rejection(write_batch& batch, pending_write job,
+                               const failure& why) {
+  const auto& turn = job.as<turn_write>();
+  turn_write note;
+  note.run_id = turn.run_id;
+  note.stored_round = turn.stored_round;
+  note.deletes_old_records = turn.deletes_old_records;
+  note.resets_attempts = turn.resets_attempts;
+  const auto pause = note.progress.emplace(turn.stored_progress)
+                       .on_rejected(turn.mail.read, why);
+  if (is_snoozed(job)) {
+    job.end->delay = pause;
+    job.end->error = to_ascii(error_text(why.message()));
+  }
+  batch.due.push_back(
+    {.to = batch.queue.description.name(), .groups = {batch.queue.group()}});
+  job.write = &note;
+  return turn_writer{batch}.write({&job, 1});
+}
+
+/// The copy of the batch keeps the replies of a rejected turn from leaving.
+expected<void> write_or_reject(write_batch& batch, const pending_write& job) {
+  if (job.as<turn_write>().mail.read.empty())
+    return turn_writer{batch}.write({&job, 1});
+  auto tried = batch;
+  const auto write = [&] {
+    return turn_writer{tried}.write({&job, 1}).and_then(
+      [&tried] { return store::check_deferred_constraints(tried.tables()); });
+  };
+  return store::write_optional(batch.database, write)
+    .and_then([&](const std::optional<failure>& rejection) -> expected<void> {
+      if (rejection)
+        return store_rejection(batch, job, *rejection);
+      batch.due = std::move(tried.due);
+      batch.replies = std::move(tried.replies);
+      return {};
+    });
+}
+
+} // namespace
+
+expected<void> turn_write::apply(write_batch& batch,
+                                 std::span<const pending_write> writes) const {
+  std::vector<expected_round> rounds;
+  for (const auto& job : writes)
+    rounds.push_back({.run_id = job.as<turn_write>().run_id,
+                      .round = job.as<turn_write>().stored_round});
+  auto done = check_rounds(batch.tables(), rounds);
+  if (done && !batch.is_last_try)
+    return turn_writer{batch}.write(writes);
+  for (const auto& job : writes)
+    done = done.and_then([&] { return write_or_reject(batch, job); });
+  return done;
+}
+
+} // namespace inbox

@@ -1,0 +1,42 @@
+#pragma once
+
+#include "inbox/durable/mail_progress.hpp"
+#include "inbox/workflow/mail_write.hpp"
+
+namespace inbox {
+
+/// The one commit of a typed actor's turn. The actors of a batch share their
+/// statements. If the database rejects a turn, only that fact is stored, and
+/// the next turn decides what becomes of the messages.
+class turn_write final : public job_write {
+public:
+  [[nodiscard]] write_stage stage() const noexcept override {
+    return write_stage::steps;
+  }
+  expected<void> apply(write_batch& batch,
+                       std::span<const pending_write> writes) const override;
+
+  std::string run_id;
+  /// The write is refused if the actor has committed since this round.
+  std::int64_t stored_round = 0;
+  mail_progress stored_progress;
+
+  /// Deletes the records of `stored_actor::has_old_records`.
+  bool deletes_old_records = false;
+  std::optional<store::stored_message> put_back; ///< into the mailbox
+
+  std::optional<std::string> state;
+  std::optional<std::string> headers; ///< only with a state
+  mail_write mail;
+  /// Nothing leaves the records and the round as they are.
+  std::optional<mail_progress> progress;
+
+  // These apply if the job is settled with a snooze.
+  bool resets_attempts = false;
+  /// A message with a higher ordinal makes the job due.
+  std::optional<std::int64_t> wakes_after;
+
+  bool raises_priority = false;
+};
+
+} // namespace inbox

@@ -1,0 +1,214 @@
+#include "inbox/store/actors.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "inbox/statements/exact_text.hpp"
+#include "inbox/statements/insertion.hpp"
+#include "inbox/store/actor_messages.hpp"
+#include "inbox/store/lock_waits.hpp"
+#include "inbox/store/mail_view.hpp"
+#include "inbox/store/replies.hpp"
+#include "inbox/table/standard_table.hpp"
+
+namespace inbox::store {
+
+namespace {
+
+/// For each run: whether it has a mailbox and no record that an actor lacks,
+/// and whether it has ever run.
+constexpr std::string_view judge_runs = R"(SELECT run_id,
+  MAX(CASE WHEN kind = 'mailbox' THEN 1 ELSE 0 END) * MIN(CASE
+    WHEN kind = 'mailbox' AND COALESCE(result, 'call') = 'call' THEN 1
+    WHEN kind = 'restart' OR (kind = 'signal' AND position = 0) THEN 1
+    WHEN kind = 'step' AND name LIKE 'try %' THEN 1
+    WHEN kind = 'message' AND name LIKE 'next%'
+      AND (state <> 'waiting' OR result LIKE '["call",%,true%') THEN 1
+    ELSE 0 END),
+  MAX(CASE WHEN kind IN ('restart', 'message') THEN 1 ELSE 0 END)
+FROM {inbox_steps} WHERE run_id IN (?) GROUP BY run_id)";
+
+/// A LIKE pattern for the unique keys of the queue's actors. It escapes by '!'.
+std::string actor_key_pattern(const subscription& queue) {
+  std::string pattern;
+  for (const char next : queue.group()) {
+    if (next == '%' || next == '_' || next == '!')
+      pattern += '!';
+    pattern += next;
+  }
+  return pattern + "/%";
+}
+
+expected<void> add_actors(const executor& tables, std::span<const value> ids,
+                          std::set<std::string>& actors) {
+  const auto jobs = tables.rows(
+    "SELECT id, run_id, unique_key, CASE WHEN payload = ? THEN 1 ELSE 0 END "
+    "FROM {jobs} WHERE id IN (?) AND run_id IS NOT NULL AND {filter:in_queue}",
+    {initial_state, ids});
+  if (!jobs)
+    return tl::make_unexpected(jobs.error());
+  std::map<std::string, row> by_run;
+  std::vector<value> run_ids;
+  for (const auto& job : *jobs)
+    if (is_actor_key(*tables.of.queue, text_at(job, 2))) {
+      by_run.emplace(text_at(job, 1), job);
+      run_ids.emplace_back(text_at(job, 1));
+    }
+  if (run_ids.empty())
+    return {};
+  return tables.rows(judge_runs, {std::span<const value>{run_ids}})
+    .map([&](const std::vector<row>& runs) {
+      for (const auto& run : runs)
+        if (const auto& job = by_run.at(text_at(run, 0));
+            run.at(1).as_integer() == 1
+            && (run.at(2).as_integer() == 1 || job.at(3).as_integer() == 1))
+          actors.insert(id_text(job.at(0)));
+    });
+}
+
+/// The cancel has failed these requests, and they run after all.
+expected<void> reopen_requests(const executor& tables, const row& actor) {
+  return tables
+    .rows("SELECT message_key FROM {inbox_messages} WHERE run_id = ? AND "
+          "topic <> '' AND message_key IS NOT NULL",
+          {text_at(actor, 0)})
+    .and_then([&](const std::vector<row>& unread) {
+      expected<void> done;
+      for (auto next = unread.begin(); done && next != unread.end(); ++next)
+        done = delete_failed_reply(
+          tables,
+          {.actor_key = text_at(actor, 1), .request_key = text_at(*next, 0)},
+          errc::job_failed);
+      return done;
+    });
+}
+
+expected<void> check_key_is_unused(const executor& tables, const value& id,
+                                   const std::string& key) {
+  return read_job_of_key(tables, key)
+    .and_then([&id](const job_of_key& holder) -> expected<void> {
+      if (holder.has_ended)
+        return {};
+      return refuse(errc::constraint,
+                    "actor " + id_text(id) + " stays cancelled, because job "
+                      + id_text(holder.id)
+                      + " has its key by now; compare their states with "
+                        "inboxctl show, and cancel that one to restore this");
+    });
+}
+
+} // namespace
+
+expected<std::set<std::string>> find_actors(const executor& tables,
+                                            std::span<const value> ids) {
+  std::set<std::string> actors;
+  if (!is_standard_table(*tables.of.jobs))
+    return actors;
+  const auto add = [&](std::span<const value> some, std::size_t) {
+    return add_actors(tables, some, actors);
+  };
+  return in_chunks(ids, add).map([&actors] { return std::move(actors); });
+}
+
+/// Every actor has had its priority raised.
+bool holds_actors(const executor& tables) {
+  if (!is_standard_table(*tables.of.jobs))
+    return false;
+  const auto last = tables.rows(
+    "SELECT id, unique_key FROM {jobs} WHERE ? AND {unfinished} AND priority = "
+    "-1 ORDER BY {group} DESC, priority DESC, run_at DESC LIMIT 1",
+    {sql::of_group_for_range(*tables.of.jobs)});
+  if (!last || last->empty()
+      || !is_actor_key(*tables.of.queue, text_at(last->front(), 1)))
+    return false;
+  const auto id = value::copy_of(last->front().at(0));
+  const auto found = find_actors(tables, {&id, 1});
+  return found && !found->empty();
+}
+
+void count_idle_actors(const executor& tables, queue_stats& stats) {
+  auto& delayed = stats.counts[static_cast<std::size_t>(job_state::delayed)];
+  if (delayed == 0 || !holds_actors(tables))
+    return;
+  const auto idle = tables.rows(
+    "SELECT count(*) FROM {jobs} WHERE ? AND {unfinished} AND priority = -1 "
+    "AND run_at > ?",
+    {sql::of_group_for_range(*tables.of.jobs), host_now() + (max_delay / 2)});
+  if (!idle)
+    return;
+  stats.idle_actors = static_cast<std::uint64_t>(
+    idle->front().at(0).as_integer().value_or(0));
+  delayed -= std::min(delayed, stats.idle_actors);
+}
+
+expected<std::uint64_t> count_cancelled_actors(const executor& tables,
+                                               time_point before) {
+  if (!is_standard_table(*tables.of.jobs))
+    return 0;
+  return tables
+    .run("SELECT id FROM {jobs} WHERE {in_queue} AND finished_at <= ? AND "
+         "status = 'discarded' AND run_id IS NOT NULL AND unique_key LIKE ? "
+         "ESCAPE '!'",
+         {before, actor_key_pattern(*tables.of.queue)})
+    .and_then([&tables](const execution& found) {
+      return find_actors(tables, first_values(*found.rows));
+    })
+    .map([](const auto& actors) { return std::uint64_t{actors.size()}; });
+}
+
+expected<bool> restore_actor(const executor& tables, const value& id,
+                             bool dry_run) {
+  const auto found = tables.rows(
+    "SELECT run_id, unique_key FROM {jobs} WHERE id = ? AND status = "
+    "'discarded'?",
+    {id, dry_run ? sql::fragment{} : for_update(tables.sql, false)});
+  if (!found || found->empty())
+    return found.map([](const auto&) { return false; });
+  auto done = check_key_is_unused(tables, id, text_at(found->front(), 1));
+  if (!done || dry_run)
+    return done.map([] { return true; });
+  return tables
+    .execute("UPDATE {jobs} SET status = 'pending', finished_at = NULL, "
+             "attempts = 0, last_error = NULL, run_at = ? WHERE id = ?",
+             {host_now(), id})
+    .and_then([&] { return reopen_requests(tables, found->front()); })
+    .map([] { return true; });
+}
+
+/// Idle actors are due much later, so the range has few other rows.
+expected<std::vector<row>> read_code_waits(const executor& tables,
+                                           time_point from,
+                                           std::string_view untried_by) {
+  if (!is_standard_table(*tables.of.jobs))
+    return std::vector<row>{};
+  return tables.rows(
+    "SELECT id, run_id, unique_key, last_error FROM {jobs} WHERE ? AND "
+    "{unfinished} AND priority = -1 AND run_at > ? AND run_at < ? AND "
+    "last_error LIKE ? AND last_error NOT LIKE ? ORDER BY {group}, priority, "
+    "run_at, id",
+    {sql::of_group_for_range(*tables.of.jobs), from,
+     from + (2 * longest_code_wait), std::string{code_wait_prefix} + "%",
+     untried_by.empty() ? "" : "%" + std::string{untried_by} + "%"});
+}
+
+expected<void> end_code_waits(const executor& tables,
+                              std::span<const value> ids, time_point now) {
+  const auto wake = [&](const execution& locked) {
+    const auto waiting = first_values(*locked.rows);
+    return waiting.empty()
+             ? expected<void>{}
+             : tables.execute("UPDATE {jobs}? SET run_at = ? WHERE id IN (?)",
+                              {by_primary_key(tables.sql), now,
+                               std::span<const value>{waiting}});
+  };
+  return transact(tables.database, [&] {
+    return tables
+      .run("SELECT id FROM {jobs}? WHERE id IN (?) AND {filter:unfinished} AND "
+           "run_at > ? AND last_error LIKE ??",
+           {by_primary_key(tables.sql), ids, now,
+            std::string{code_wait_prefix} + "%", for_update(tables.sql, true)})
+      .and_then(wake);
+  });
+}
+
+} // namespace inbox::store

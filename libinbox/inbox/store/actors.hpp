@@ -1,0 +1,53 @@
+#pragma once
+
+// Typed actors among the jobs of a standard table. Their rows and records alone
+// identify them, in the form that every release has stored.
+
+#include <set>
+
+#include "inbox/admin/results.hpp"
+#include "inbox/store/executor.hpp"
+
+namespace inbox::store {
+
+/// Begins the last error of an actor that waits for other code.
+inline constexpr std::string_view code_wait_prefix
+  = "waits for other code since ";
+/// Such an actor is tried again after this time at the latest.
+inline constexpr duration longest_code_wait = 1h;
+
+/// The `id_text` of those jobs that are typed actors, in any state.
+expected<std::set<std::string>> find_actors(const executor& tables,
+                                            std::span<const value> ids);
+
+/// Whether the queue's last waiting job is a typed actor. One handler serves a
+/// queue, so that job stands for all. False also after an error.
+bool holds_actors(const executor& tables);
+
+/// Moves the idle actors out of the count of delayed jobs. The counts stay as
+/// they are if the user cannot read inbox_steps.
+void count_idle_actors(const executor& tables, queue_stats& stats);
+
+/// The number of cancelled actors that ended before that time.
+expected<std::uint64_t> count_cancelled_actors(const executor& tables,
+                                               time_point before);
+
+/// Makes a cancelled actor due again, with its state and its unread mail.
+/// @returns false if the job is not one, and `errc::constraint` if another job
+///          has its key. @pre a transaction is open.
+expected<bool> restore_actor(const executor& tables, const value& id,
+                             bool dry_run);
+
+/// The id, run id, unique key and last error of the actors that wait for other
+/// code, and are due after `from`.
+/// @param untried_by leaves out those whose error has this text, unless empty.
+expected<std::vector<row>> read_code_waits(const executor& tables,
+                                           time_point from,
+                                           std::string_view untried_by = {});
+
+/// Makes those of the actors due that still wait for other code. Skips locked
+/// rows. @param ids one part of `in_chunks`.
+expected<void> end_code_waits(const executor& tables,
+                              std::span<const value> ids, time_point now);
+
+} // namespace inbox::store
