@@ -78,7 +78,10 @@ endif()
 if(TARGET inboxctl AND INBOX_SQLITE)
   add_test(NAME inboxctl_mail COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/mail.sh"
     "$<TARGET_FILE:inboxctl>")
-  set_tests_properties(inboxctl_mail PROPERTIES LABELS apps TIMEOUT 300)
+  add_test(NAME inboxctl_actor_commands COMMAND
+    "${CMAKE_CURRENT_SOURCE_DIR}/actor_commands.sh" "$<TARGET_FILE:inboxctl>")
+  set_tests_properties(inboxctl_mail inboxctl_actor_commands
+    PROPERTIES LABELS apps TIMEOUT 300)
 endif()
 
 if(TARGET results AND TARGET inboxctl)

@@ -94,6 +94,12 @@ if(TARGET inbox::stand AND TARGET inboxctl AND INBOX_MYSQL AND TARGET inbox::nod
       MySQLConnector::MySQLConnector SQLiteCpp
     LABELS faults
     TIMEOUT 600)
+  inbox_suites(faults_actor_data
+    SOURCES actor_failures_test.cpp actor_settings_test.cpp
+      actor_versions_test.cpp
+    LINK inbox::stand
+    LABELS faults
+    TIMEOUT 600)
   inbox_suites(faults_trouble
     SOURCES trouble_cases_test.cpp troubled_jobs_test.cpp
       troubled_requests_test.cpp unstarted_jobs_test.cpp

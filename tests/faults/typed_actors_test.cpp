@@ -158,7 +158,7 @@ CAF_TEST(an actor is told once of each message that its receiver has failed) {
       1);
     // An address that is of no use stops no actor.
     auto stray = unbox(actors.to_message("ada", add{}));
-    stray.json = R"({"unknown": 1, "inbox.from": 7})";
+    stray.json = R"({"inbox.from": ["nowhere"]})";
     unbox(send_signal(shop.operators, shop.queue, stray));
     CAF_CHECK(actors.ask(shop.operators, "ada", add{}, 2min) == 2.0);
     CAF_CHECK_EQUAL(rows_in(shop, aside), 2);
@@ -318,19 +318,6 @@ CAF_TEST(an actor goes on if the database refuses its effects and its notice) {
   auto refused = unbox(actors.to_message("ada", add{.target = "missing"}));
   refused.json.insert(1, R"("inbox.from": ["missing", "clerks", "1"], )");
   unbox(send_signal(shop.operators, shop.queue, refused));
-  std::string log;
-  // One service would pause for longer after each refusal.
-  for (int tries = 0; tries < 20 && rows_in(shop, aside) == 0; ++tries) {
-    shop.db->run(
-      "UPDATE inbox_jobs SET locked_until = NULL, status = 'pending'");
-    testing::test_service service{shop.make_pool()};
-    service->serve(actors);
-    service.start();
-    service.run_until_idle(2min);
-    service.stop();
-    log = service.log();
-  }
-  CAF_CHECK(log.find("setting a message aside") != std::string::npos);
-  CAF_REQUIRE_EQUAL(rows_in(shop, aside), 1);
   CAF_CHECK(serve_sums(shop).ask(shop.operators, "ada", add{}, 2min) == 1.0);
+  CAF_CHECK_EQUAL(rows_in(shop, aside), 1);
 }

@@ -363,6 +363,29 @@ class PageTest(unittest.TestCase):
         browser.see(".timeline pre", "7")
         self.assert_fits()
 
+    def test_only_a_selected_actor_is_removed_and_can_be_restored(self):
+        self.site.add(run_id="r", unique_key="mail/ada", priority=-1,
+                      payload='{"cents":500}', last_error="no luck", **LATER)
+        self.site.sql(
+            "INSERT INTO inbox_steps (run_id, kind, name, state, position, "
+            "result, started_at) VALUES "
+            "('r', 'mailbox', 'mailbox', 'done', 0, 'call', 1), "
+            "('r', 'message', 'next', 'waiting', 1, '[\"call\",0,true]', 1)")
+        self.open("queue=mail&state=all&error=luck")
+        browser.see("#match-actions", "Wake: all 1")
+        self.assertEqual(browser.texts("#cancel-matches"), [])
+        browser.open(f"{self.url}&queue=mail&state=delayed&job=1")
+        browser.see("#states", "0 (idle actors: 1)")
+        browser.click("#cancel-job")
+        browser.see("#confirm", "removes the state of 1 durable actor")
+        browser.click("#confirm-yes")
+        browser.see("#job-state", "Cancelled")
+        browser.click("#redrive-job")
+        browser.see("#confirm", "gets its state back")
+        browser.click("#confirm-yes")
+        browser.see("#job-state", "Ready")
+        self.assertEqual(self.statuses(), ["pending"])
+
     def test_the_children_of_a_job_show_their_progress(self):
         self.site.add(run_id="r", **LATER)
         self.site.add(2, payload="child")

@@ -15,7 +15,8 @@ import sys
 import time
 from pathlib import Path
 
-from . import bank, configuration, faults, operations, processes, rules
+from . import (bank, configuration, faults, operations, processes, rules,
+               second_month)
 from .history import History, Tables, read_events, record
 from .mistakes import (MISTAKES, NEWER_MISTAKES, lose_a_message,
                        unnoticed_mistakes)
@@ -94,12 +95,15 @@ def read_tables(database):
         "SELECT queue, status, payload, coalesce(result, '-') FROM inbox_jobs "
         "WHERE queue IN ('sales', 'receipts');")
     money = database.sql(
-        "SELECT queue, coalesce(unique_key, '-'), payload FROM inbox_jobs "
-        "WHERE queue IN ('accounts', 'entries');")
+        "SELECT queue, coalesce(unique_key, '-'), status, payload "
+        "FROM inbox_jobs WHERE queue IN ('accounts', 'entries');")
+    accounts = [(key.split("/")[1], status, json.loads(state))
+                for queue, key, status, state in money if queue == "accounts"]
     return Tables(
-        balances={key.split("/")[1]: json.loads(state).get("cents", 0)
-                  for queue, key, state in money if queue == "accounts"},
-        entries=[entry for queue, _, entry in money if queue == "entries"],
+        balances={key: state.get("cents", 0) for key, _, state in accounts},
+        points={key: state.get("points", 0) for key, _, state in accounts},
+        accounts=[(key, status) for key, status, _ in accounts],
+        entries=[entry for queue, *_, entry in money if queue == "entries"],
         ends=dict(database.sql(
             "SELECT payload, CASE status WHEN 'discarded' THEN last_error "
             "ELSE status END FROM inbox_jobs WHERE queue = 'operated';")),
@@ -168,12 +172,21 @@ def cause_faults(options, database, builds):
         e["process"] for e in read_events() if e["event"] == "ready"})
     injector = faults.Injector(database, broker, running)
     deadline = time.monotonic() + options.seconds
+    url = database.url(database.ports)
+    month = None if options.release else second_month.SecondMonth(builds[0], url)
     for number, plan in enumerate(itertools.chain([first], plans)):
         if number % ROUNDS_PER_BURST == 0:
             Path("burst").touch()  # for one of the producers
         injector.run_round(plan)
         if time.monotonic() > deadline:
             break
+    if options.release and "accounts" in queues:
+        # The upgrade steps: a version is declared once the release is gone.
+        for name in processes.WORKERS:
+            injector.upgrade(name, builds[0]["workload"])
+        month = second_month.SecondMonth(builds[0], url)
+    if month:
+        running["bank"] = month.end()
     return running
 
 
@@ -189,8 +202,9 @@ def print_summary(history, tables):
                                   for event in history.events["offer"]))
     print("operations:", counts(
         job.key for job in rules.committed(history, tables, {"commands"})))
-    print("bank:", counts(kind for kind in ("transfer", "reply", "stale_write")
-                          for _ in history.events[kind]))
+    print("bank:", counts(
+        kind for kind in ("transfer", "reply", "stale_write", "award",
+                          "rollback") for _ in history.events[kind]))
     print("faults:", counts(f["kind"] for f in history.events["fault"]))
     print("duplicates:", counts(excuses.for_duplicate(*runs) or "unexplained"
                                 for _, *runs in rules.duplicates(history)))
@@ -201,8 +215,9 @@ def print_summary(history, tables):
 def find_problems(history, tables, release):
     checked, mistakes = rules.RULES, MISTAKES
     if "accounts" in configuration.standard_queues(release):
-        checked = checked + rules.NEWER_RULES + bank.RULES + operations.RULES
-        mistakes = mistakes + NEWER_MISTAKES
+        checked = (checked + rules.NEWER_RULES + bank.RULES + operations.RULES
+                   + second_month.RULES)
+        mistakes = mistakes + NEWER_MISTAKES + second_month.MISTAKES
     elif "carts" in configuration.standard_queues(release):
         checked = checked + [rules.carts_balance]
         mistakes = mistakes + [lose_a_message]

@@ -56,6 +56,8 @@ class Tables:
     acks: list  # the results of the sales that are done
     receipts: list  # the payloads of their follow-up jobs
     balances: dict  # the cents of each account
+    points: dict  # of each account
+    accounts: list  # the key and the status of each account's job
     entries: list  # each a text of transfer, account, cents and time
     ends: dict  # how each workflow of the operator has ended
 

@@ -6,6 +6,7 @@ set(libraries inbox::actors inbox::any inbox::mysql inbox::nodes inbox::postgres
 
 if(COMMAND inbox_program)
   inbox_program(fault_workload SOURCES ${sources} LINK ${libraries})
+  target_compile_definitions(fault_workload PRIVATE WORKLOAD_HAS_VERSIONS)
 else()
   project(fault_workload LANGUAGES CXX)
   find_package(inbox REQUIRED)

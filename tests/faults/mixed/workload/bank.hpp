@@ -53,6 +53,34 @@ struct account {
 
 inline const inbox::durable<account, credit, transfer> accounts{"accounts"};
 
+#ifdef WORKLOAD_HAS_VERSIONS // no release has them
+
+struct award {
+  static constexpr std::string_view message_name = "award";
+  std::string name;
+  bool fails = false; ///< until the operator has made the award's mark
+  NLOHMANN_DEFINE_TYPE_INTRUSIVE(award, name, fails)
+};
+
+/// The second version of an account.
+struct account_with_points : account {
+  std::int64_t points = 0;
+  NLOHMANN_DEFINE_TYPE_INTRUSIVE_WITH_DEFAULT(account_with_points, cents,
+                                              points)
+
+  using account::on;
+  std::int64_t on(const award& given) {
+    if (given.fails && !std::filesystem::exists("marks/" + given.name))
+      throw std::runtime_error{"an outage"};
+    return ++points;
+  }
+};
+
+inline const inbox::durable<account_with_points, credit, transfer, award>
+  accounts_with_points{"accounts", {.version = 2}};
+
+#endif
+
 /// Ends the lease of the running account, once for each transfer. The service
 /// does not learn of it, so only the database can refuse the account's write.
 /// @returns whether the lease is certainly lost.

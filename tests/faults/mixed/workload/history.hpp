@@ -113,6 +113,9 @@ void produce(const inbox::configuration& config);
 /// SIGTERM.
 inbox::expected<void> serve(const inbox::configuration& config);
 
+/// Serves only the second version of the accounts, until SIGTERM.
+inbox::expected<void> serve_bank(const inbox::configuration& config);
+
 /// Starts the schedules at the time of this process's clock, and returns.
 inbox::expected<void> start_schedules(const inbox::configuration& config);
 

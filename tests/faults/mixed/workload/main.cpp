@@ -1,4 +1,5 @@
-// One process of the fault run: fault_workload produce|serve|start-schedules.
+// One process of the fault run:
+// fault_workload produce|serve|bank|start-schedules.
 // It reads inboxctl.toml and the variables that processes.py sets.
 
 #include "history.hpp"
@@ -10,6 +11,8 @@ int main(int argc, char** argv) {
     workload::produce(config);
   else if (role == "serve")
     inbox::or_exit(workload::serve(config));
+  else if (role == "bank")
+    inbox::or_exit(workload::serve_bank(config));
   else if (role == "start-schedules")
     inbox::or_exit(workload::start_schedules(config));
   else

@@ -115,6 +115,19 @@ inbox::expected<void> serve(const inbox::configuration& config) {
   return service.run();
 }
 
+inbox::expected<void> serve_bank(const inbox::configuration& config) {
+  inbox::service service{pool_of(config),
+                         {.log = print_entry, .wait_for_database = true}};
+#ifdef WORKLOAD_HAS_VERSIONS
+  service.serve(accounts_with_points, queue_named("accounts").settings);
+#endif
+  service.at(inbox::stage::started, [] {
+    record("ready");
+    return inbox::expected<void>{};
+  });
+  return service.run();
+}
+
 inbox::expected<void> start_schedules(const inbox::configuration& config) {
   auto service = service_with_schedules(config);
   return service.start().and_then([&] { return service.stop(); });

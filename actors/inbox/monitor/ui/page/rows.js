@@ -61,7 +61,7 @@ export function showRows(of, isReadOnly) {
     // The counts are those of the queue, and not of the search.
     const discarded = s.name === "processed" && of.now?.discarded
       ? ` (${count(of.now.discarded)} discarded)` : "";
-    const idle = idleIn(s.name) > 0 ? ` (and ${count(idleIn(s.name))} idle actors)` : "";
+    const idle = idleIn(s.name) > 0 ? ` (idle actors: ${count(idleIn(s.name))})` : "";
     say(s.figure, jobs === null || isSearch() ? "" : count(jobs) + discarded + idle);
   }
   if (JSON.stringify(before) === JSON.stringify(query))

@@ -1,0 +1,96 @@
+#!/usr/bin/env bash
+# What each command does to typed actors. They are stored as 0.3.0 stores them,
+# and no service runs.
+#   actor_commands.sh INBOXCTL
+set -euo pipefail
+inboxctl=$1
+folder=$(mktemp -d)
+trap 'rm -rf "$folder"' EXIT
+cd "$folder"
+sql() { sqlite3 bank.db "$1"; }
+
+"$inboxctl" init sqlite:bank.db >/dev/null
+for key in idle due failing dead; do
+  "$inboxctl" message bank "bank/$key" call '{"deposit": 1}' --by-key --start '{}' >/dev/null 2>&1
+done
+sql "UPDATE inbox_jobs SET payload = '{\"cents\":100}', priority = -1;
+  INSERT INTO inbox_steps (run_id, kind, name, state, position, started_at, result)
+    SELECT run_id, 'message', 'next', 'waiting', 1, 1, '[\"call\",0,true]' FROM inbox_jobs;
+  UPDATE inbox_jobs SET run_at = date('now', '+10 years') || substr(run_at, 11) WHERE id = 1;
+  UPDATE inbox_jobs SET run_at = date('now', '+2 days') || substr(run_at, 11),
+    last_error = 'no luck' WHERE id = 3;
+  UPDATE inbox_jobs SET status = 'failed', finished_at = '2020' || substr(run_at, 5),
+    last_error = 'no luck' WHERE id = 4;
+  VACUUM INTO 'start.db'"
+
+reset() { sql '.restore start.db'; }
+
+# check CODE PATTERN LEFT COMMAND...: it exits with CODE and prints PATTERN, and
+# the actors with the ids LEFT can still be reached.
+check() {
+  local code=$1 pattern=$2 wanted=$3 actual=0 left
+  shift 3
+  "$@" >output 2>&1 || actual=$?
+  left=$(sql "SELECT group_concat(id, '') FROM (SELECT id FROM inbox_jobs WHERE queue = 'bank'
+    AND status IN ('pending', 'failed') AND payload LIKE '%100%' ORDER BY id)")
+  if [[ $actual != "$code" || $left != "$wanted" ]] || ! grep -qE -- "$pattern" output; then
+    echo "FAILED: $* should exit with $code, print $pattern and leave $wanted;" \
+      "got $actual and $left" >&2
+    cat output >&2
+    exit 1
+  fi
+}
+next() { check "${@:1:3}" "$inboxctl" "${@:4}" </dev/null; }
+row() { reset && next "$@"; }
+# at_terminal ANSWER CODE PATTERN LEFT ARGUMENTS
+at_terminal() { reset && check "${@:2:3}" script -qec "${inboxctl@Q} $5" /dev/null <<<"$1"; }
+
+row 0 '"delayed":1,.*"idle_actors":1' 1234 stats bank --json
+row 0 '^ *3 +bank +delayed' 1234 list bank --state delayed
+if grep -q '^ *1 ' output; then
+  echo "FAILED: an idle actor is listed as delayed" >&2
+  exit 1
+fi
+row 0 '^ *1 +bank +waiting' 1234 list bank --state waiting
+
+row 0 'kept 2 durable actors' 1234 cancel bank --state delayed
+row 0 'kept 2 durable actors' 1234 cancel bank --state delayed --dry-run
+row 0 'kept 1 durable actor' 1234 cancel bank --state ready
+row 0 'kept 1 durable actor' 1234 cancel bank --error luck
+row 0 'kept 1 durable actor' 1234 cancel bank --until 0s
+row 0 'would remove the state of 1 durable actor' 1234 cancel bank 1 --dry-run
+row 0 'would remove the state of 3 durable actors' 1234 cancel bank --state unfinished --dry-run
+row 0 '"actor":true' 234 cancel bank 1 --json
+row 0 'removed the state of 2 .* redrive -- bank 1 3$' 24 cancel bank --state delayed --with-actors
+next 0 'restores 2 durable actors' 1234 redrive -- bank 1 3
+row 0 'removed the state of 1' 234 cancel bank --state waiting
+row 0 'removed the state of 1' 134 cancel bank --unique bank/due
+next 0 'would redrive 1 .* restores' 134 redrive bank --unique bank/due --dry-run
+next 0 'restores 1' 1234 redrive bank --unique bank/due
+
+row 0 'removed' 234 cancel bank 1
+next 0 . 234 message bank bank/idle call '{"deposit": 1}' --by-key --start '{}'
+next 1 'job 5 has its key' 234 redrive bank 1
+next 0 'would delete 1 finished job of bank, with the state of 1' 234 prune bank --older-than 0s --dry-run
+next 0 'deleted 1 finished job of bank, with the state of 1' 234 prune bank --older-than 0s
+
+at_terminal n 1 'Remove the state of 1 durable actor\?' 1234 'cancel bank 1'
+at_terminal y 0 'Remove the state of 1 durable actor\?' 234 'cancel bank 1'
+at_terminal n 0 'has removed' 234 'cancel bank 1 --yes'
+at_terminal n 1 'Move the state of 1' 1234 'move bank 1 --to other'
+
+row 0 'kept 1 durable actor' 1234 prune bank --dead --older-than 1s
+row 0 'would delete 0' 1234 prune bank --dead --older-than 1s --dry-run
+row 0 'with the state of 1 durable actor' 123 prune bank --dead --older-than 1s --with-actors
+row 0 'kept 3 durable actors' 1234 move bank --to other
+row 0 'kept 3 durable actors' 1234 move bank --to other --dry-run
+row 0 'until it is moved back' 234 move bank 1 --to other
+next 0 'moved 1' 1234 move other --to bank
+row 0 'kept 1 durable actor' 1234 redrive bank --to other
+row 0 'redrove 1' 1234 redrive bank
+row 0 'woke 1' 1234 wake bank
+row 0 'released 0' 1234 release bank
+row 0 'aside' 1234 mail bank 3 --set-aside 1
+row 0 . 1234 migrate
+row 2 'durable actor' 1234 enqueue bank --payload '{}' --unique bank/idle --on-duplicate replace
+row 2 'holds durable actors' 1234 serve bank --until-empty --exec true
