@@ -47,6 +47,13 @@ groups:
         annotations:
           summary: "{{ $value }} jobs of {{ $labels.queue }} became dead letters"
           description: "inboxctl list {{ $labels.queue }} --state dead shows why; inboxctl redrive runs them again."
+      - alert: InboxMessagesStuck
+        expr: max by (queue, reason) (inbox_table_stuck_messages) > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value }} messages of {{ $labels.queue }} are not being handled ({{ $labels.reason }})"
+          description: "inboxctl doctor {{ $labels.queue }} shows why, and inboxctl mail lists those that were set aside."
       - alert: InboxJobsExpire
         expr: sum by (queue) (increase(inbox_expired_rows_total[15m])) > 0
         for: 5m

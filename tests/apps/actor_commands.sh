@@ -92,5 +92,5 @@ row 0 'woke 1' 1234 wake bank
 row 0 'released 0' 1234 release bank
 row 0 'aside' 1234 mail bank 3 --set-aside 1
 row 0 . 1234 migrate
-row 2 'durable actor' 1234 enqueue bank --payload '{}' --unique bank/idle --on-duplicate replace
+row 2 'cannot be replaced' 1234 enqueue bank --payload '{}' --unique bank/idle --on-duplicate replace
 row 2 'holds durable actors' 1234 serve bank --until-empty --exec true

@@ -33,6 +33,10 @@ tests:
         values: 600+60x70
       - series: 'inbox_table_wait_reason{queue="stopped",reason="rate_limit"}'
         values: 1+0x58 0+0x11
+      - series: 'inbox_table_stuck_messages{queue="accounts",reason="other_code"}'
+        values: 1+0x70
+      - series: 'inbox_table_stuck_messages{queue="few",reason="set_aside"}'
+        values: 0+0x70
       - series: 'inbox_paused_queues{queue="paused"}'
         values: 1+0x70
     promql_expr_test:
@@ -47,6 +51,7 @@ tests:
           - {labels: '{alertname="InboxQueueAtLimit",queue="at_once"}', value: 1}
           - {labels: '{alertname="InboxQueueBlocked",queue="key"}', value: 1}
           - {labels: '{alertname="InboxQueuePaused",queue="paused"}', value: 1}
+          - {labels: '{alertname="InboxMessagesStuck",queue="accounts"}', value: 1}
   - interval: 1m
     input_series:
       - {series: 'inbox_relay_available{outbox="down"}', values: 0+0x10}

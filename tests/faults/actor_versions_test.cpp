@@ -1,6 +1,8 @@
 #define CAF_SUITE actor_versions
 #include "actor_fixture.hpp"
 
+#include "../../apps/demos/bank/bank_v2.hpp"
+
 using namespace inbox;
 using namespace inbox::test;
 
@@ -170,5 +172,16 @@ CAF_TEST(a message that the last release was retrying keeps its place and key) {
     CAF_CHECK_EQUAL(bank::state_of(shop, "ada").notes, "award at 100;");
     CAF_CHECK_EQUAL(shop.db->count("SELECT count(*) FROM inbox_steps"), 3);
     CAF_CHECK_EQUAL(shop.db->count("SELECT count(*) FROM inbox_messages"), 0);
+  });
+}
+
+CAF_TEST(the account of the manual takes a new field as it stands) {
+  run_in(cell::sqlite_lease, [](workflow_shop& shop) {
+    std::optional<bank::process> running;
+    running.emplace(shop, accounts);
+    unbox(accounts.ask(shop.operators, "ada", deposit{100}, 2min));
+    running.emplace(shop, accounts_v2);
+    CAF_CHECK(accounts_v2.ask(shop.operators, "ada", earn{5}, 2min) == 5);
+    CAF_CHECK_EQUAL(unbox(accounts_v2.state(shop.operators, "ada")).cents, 100);
   });
 }

@@ -27,7 +27,7 @@ struct balance {
 // [account]
 struct account {
   std::int64_t cents = 0;
-  NLOHMANN_DEFINE_TYPE_INTRUSIVE(account, cents)
+  NLOHMANN_DEFINE_TYPE_INTRUSIVE_WITH_DEFAULT(account, cents)
 
   balance on(deposit request) { return {cents += request.cents}; }
   inbox::expected<balance> on(transfer request, inbox::effects& effects);

@@ -71,6 +71,7 @@ expected<change_result> change_jobs(const admin_call& call, const mending& what,
           .goes_on = options.progress,
           .actors = rule_for_actors(what, !ids.empty(), options)};
         if (repair) {
+          how.are_named = repair->are_ids_named();
           how.before_commit = std::bind_front(&workflow_repair::on_redriven,
                                               repair);
           how.after_transaction = std::bind_front(

@@ -28,6 +28,11 @@ public:
     return messages_set_aside_;
   }
 
+  /// Whether the user has given each id.
+  [[nodiscard]] bool are_ids_named() const noexcept {
+    return !which_.ids.empty() && !which_.are_matches;
+  }
+
 private:
   expected<void> prepare_job(const value& id, bool dry_run);
   expected<void> repair_children(const std::string& run_id,

@@ -25,6 +25,9 @@ struct redrive_options {
   /// Sets the message that each workflow received last aside, and forgets the
   /// steps after it. It needs `ids`, and an `admin`.
   bool skip_message = false;
+  /// A search has found the ids. Messages whose senders were told of their
+  /// failure then stay dead, as they do without ids.
+  bool are_matches = false;
 };
 
 } // namespace inbox

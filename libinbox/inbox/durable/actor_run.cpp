@@ -5,7 +5,6 @@
 #include "inbox/durable/turn_write.hpp"
 #include "inbox/steps/workflow_run.hpp"
 #include "inbox/store/next_start.hpp"
-#include "inbox/values/fault_point.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -75,7 +74,6 @@ private:
       return !is_stopping() && environment_.clock() - begun < longest_turn;
     });
     report(result);
-    fault_point("restarting");
     auto write = new_write(actor);
     auto answer = answer_for(result);
     if (!result.has_more)
@@ -152,7 +150,6 @@ private:
     write->resets_attempts = job_.attempt() > 1;
     write->raises_priority
       = role_cell(job_.job(), column_role::priority).as_integer() == 0;
-    fault_point("parking");
     return {.write = std::move(write), .answer = std::move(answer)};
   }
 

@@ -170,7 +170,7 @@ bool actor_turn::wait_for_code(const incoming& message,
                                const std::string& reason, duration longest) {
   auto& progress = result_.progress;
   auto& first = progress.first;
-  const auto kind = store::message_tag(message.name() + to_string(longest));
+  const auto kind = store::message_tag(reason);
   if (first.waits_since == 0)
     first.waits_since = to_stored_time(now_);
   auto until = after_delay(time_point{duration{first.waits_since}}, longest);
@@ -183,7 +183,9 @@ bool actor_turn::wait_for_code(const incoming& message,
   const bool has_waited = kind == progress.expired_kind
                           && first.ordinal <= progress.expired_through;
   if (!has_waited && now_ < until) {
-    result_.wait = {.reason = reason, .until = until};
+    result_.wait = {.reason = reason,
+                    .until = until,
+                    .is_signed = type_.find(message.name()) == nullptr};
     return false;
   }
   if (!has_waited) {

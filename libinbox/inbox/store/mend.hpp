@@ -27,6 +27,7 @@ struct mending_options {
   /// What becomes of typed actors among the rows.
   enum class for_actors : std::uint8_t { change, change_and_count, keep };
   for_actors actors = for_actors::change;
+  bool are_named = false; ///< The user has given each id.
 };
 
 using mended = change_result;

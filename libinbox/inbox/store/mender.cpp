@@ -124,7 +124,6 @@ expected<void> mender::change_page(const statement& find, ids by,
 /// A full page of ids shares a transaction. The jobs that it skips as locked,
 /// or fails to change, are then tried one by one.
 expected<mended> mender::named(ids rows) {
-  are_named_ = true;
   while (!rows.empty()) {
     const auto page = rows.first(
       std::clamp<std::size_t>(by_.page, 1, rows.size()));
@@ -185,7 +184,7 @@ expected<void> mender::change_found(const statement& find, ids by,
       .and_then([&](const execution& answer) {
         found = first_values(*answer.rows);
         return store::check_redriven({on_, sql_, what_.of}, what_, found,
-                                     how_.now, are_named_);
+                                     how_.now, how_.are_named);
       })
       .and_then([&](store::redrive_check checked) {
         check = std::move(checked);

@@ -56,7 +56,6 @@ private:
   subscription bound_; ///< its group is the source, its dead letter the target
   const time_point now_;
   std::optional<duration> lock_wait_; ///< nothing for the connection's own
-  bool are_named_ = false;
   mended sum_;
 };
 

@@ -152,6 +152,16 @@ bool is_undelivered(const stored_reply& reply) {
          && reply.json.error().message().starts_with(undelivered_prefix);
 }
 
+expected<void> delete_undelivered_reply(const executor& tables,
+                                        const request_address& request) {
+  return read_replies(tables, {&request, 1}, 0)
+    .and_then([&](const std::vector<stored_reply>& found) {
+      return !found.empty() && is_undelivered(found.front())
+               ? delete_failed_reply(tables, request)
+               : expected<void>{};
+    });
+}
+
 /// A service whose workflows never reply needs neither the table nor a grant.
 expected<bool> prune_replies(const executor& tables, time_point& from,
                              time_point now) {

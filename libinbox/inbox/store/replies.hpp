@@ -46,6 +46,8 @@ expected<void> delete_failed_reply(const executor& tables,
 /// The reply to a request that has become a dead letter of `inbox.signals`.
 stored_reply undelivered_reply(request_address request, const failure& why);
 bool is_undelivered(const stored_reply& reply);
+expected<void> delete_undelivered_reply(const executor& tables,
+                                        const request_address& request);
 
 /// Deletes a batch of replies whose window has ended between `from` and `now`.
 /// @param from is moved past the deleted replies.
