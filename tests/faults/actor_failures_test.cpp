@@ -69,7 +69,7 @@ CAF_TEST(a refusal is kept unless a caller waits for it) {
     const auto aside = bank::set_aside(shop);
     CAF_REQUIRE_EQUAL(aside.size(), 2U);
     CAF_CHECK(aside[1].message_key == "sent");
-    CAF_CHECK_EQUAL(aside[1].reason, "not today");
+    CAF_CHECK(aside[1].reason.ends_with("read this refusal: not today"));
   });
 }
 
@@ -135,6 +135,11 @@ CAF_TEST(the sender of a message that cannot be delivered is told once) {
     CAF_CHECK(bank::has(id_text(dead.jobs[0].last_error), "sender was told"));
     // The sender may have refunded it, so a redrive has to name it.
     CAF_CHECK_EQUAL(unbox(shop.operators.redrive(signals)).kept, 1U);
+    CAF_CHECK_EQUAL(
+      unbox(shop.operators.redrive(
+              signals, {.ids = {dead.jobs[0].id}, .are_matches = true}))
+        .kept,
+      1U);
     unbox(shop.operators.redrive(signals, {.ids = {dead.jobs[0].id}}));
     bank::await_jobs(shop, 1, "status = 'failed'");
     unbox(
@@ -150,7 +155,7 @@ CAF_TEST(the sender of a message that cannot be delivered is told once) {
 CAF_TEST(a request that cannot be delivered fails until its redrive) {
   on_each_database([](workflow_shop& shop) {
     const auto holder = take_key_of(shop, "bob");
-    const bank::process running{shop, bank::code_of<bank::new_code>(shop)};
+    const bank::process old{shop, bank::code_of<bank::old_code>(shop)};
     unbox(
       job_queue<std::string>{std::string{signals_queue}, shop.table}.enqueue(
         shop.operators,
@@ -164,7 +169,28 @@ CAF_TEST(a request that cannot be delivered fails until its redrive) {
       shop.operators.cancel(unbox(shop.helpers.to_subscription()), {holder}));
     unbox(shop.operators.redrive(
       unbox(standard_queue(std::string{signals_queue}, {}, shop.table))));
-    bank::await_jobs(shop, 1, "payload LIKE '%award at%'");
+    // Once it is delivered, no reply lets any code take it for a repeat.
+    bank::await_code_waits(shop, 1, "award");
+    CAF_CHECK_EQUAL(shop.db->count("SELECT count(*) FROM inbox_replies"), 0);
+    const bank::process next{shop, bank::code_of<bank::new_code>(shop)};
     CAF_CHECK(bank::ask(shop, "bob", bank::award{}, "order") == 5);
+  });
+}
+
+CAF_TEST(a resend waits for a repeat that a worker may have read) {
+  run_in(cell::sqlite_lease, [](workflow_shop& shop) {
+    const bank::deposit refused{1, "refuse"};
+    bank::send(shop, "ada", refused, "order");
+    {
+      const bank::process running{shop, bank::code_of<bank::new_code>(shop)};
+      CAF_CHECK(!bank::ask(shop, "ada", refused, "order"));
+    }
+    bank::send(shop, "ada", refused, "order");
+    const auto message = bank::set_aside(shop).at(0);
+    CAF_CHECK(refusal(shop.operators.resend_message(shop.queue, message.job,
+                                                    message.number))
+                .code()
+              == errc::busy);
+    CAF_CHECK_EQUAL(bank::set_aside(shop).size(), 1U);
   });
 }

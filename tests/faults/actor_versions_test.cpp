@@ -17,6 +17,18 @@ void await_finding(workflow_shop& shop, const std::string& text) {
   }));
 }
 
+/// Has the name and the size of `bank::award`, and another field.
+struct renamed_award {
+  static constexpr std::string_view message_name = "award";
+  int stars = 0;
+  NLOHMANN_DEFINE_TYPE_INTRUSIVE(renamed_award, stars)
+};
+
+struct starred_account : bank::account_v2 {
+  using account_v2::on;
+  int on(renamed_award message) { return points += message.stars; }
+};
+
 } // namespace
 
 CAF_TEST(a new message waits for a process that knows it and keeps its place) {
@@ -183,5 +195,35 @@ CAF_TEST(the account of the manual takes a new field as it stands) {
     running.emplace(shop, accounts_v2);
     CAF_CHECK(accounts_v2.ask(shop.operators, "ada", earn{5}, 2min) == 5);
     CAF_CHECK_EQUAL(unbox(accounts_v2.state(shop.operators, "ada")).cents, 100);
+  });
+}
+
+CAF_TEST(a message with a renamed field finds the process that can read it) {
+  run_in(cell::sqlite_lease, [](workflow_shop& shop) {
+    using starred = durable<starred_account, bank::deposit, renamed_award>;
+    const bank::process old{shop, bank::code_of<bank::new_code>(shop)};
+    const bank::process next{
+      shop, bank::code_of<starred>(shop), {.poll_interval = 1h}};
+    for (int key = 0; key < 10; ++key) {
+      bank::send_json(shop, std::to_string(key), R"({"award": {"x": 1}})");
+      bank::send_json(shop, std::to_string(key), R"({"award": {"stars": 5}})");
+    }
+    bank::await_jobs(shop, 10, R"(payload LIKE '%"points":5%')");
+    CAF_CHECK_EQUAL(bank::set_aside(shop).size(), 10U);
+  });
+}
+
+CAF_TEST(a first state that cannot be read is not replaced by an empty one) {
+  run_in(cell::sqlite_lease, [](workflow_shop& shop) {
+    for (const auto* key : {"ada", "bob"})
+      unbox(shop.jobs.enqueue(shop.operators,
+                              key[0] == 'a' ? R"({"cents": 100})" : "a typo",
+                              {.unique_key = std::string{"jobs/"} + key}));
+    const bank::process old{shop, bank::code_of<bank::old_code>(shop)};
+    bank::send(shop, "ada", bank::deposit{.cents = 1});
+    CAF_CHECK(bank::ask(shop, "bob", bank::deposit{.cents = 1}) == 1);
+    bank::await_code_waits(shop, 1, "cannot be read");
+    const bank::process next{shop, bank::code_of<bank::new_code>(shop)};
+    CAF_CHECK(bank::ask(shop, "ada", bank::deposit{}) == 101);
   });
 }

@@ -70,8 +70,8 @@ constexpr auto moved_actors_note
 /// Asks before actors leave their queue.
 expected<void> confirm_move(const workspace& work,
                             const std::vector<inbox::value>& ids,
-                            const move_line& line, const reporter& tell) {
-  if (line.dry_run || line.group || ids.empty())
+                            const actor_flags& flags, const reporter& tell) {
+  if (ids.empty())
     return {};
   return admin_of(work)
     .find_actors(work.queues.front().queue, ids)
@@ -80,7 +80,7 @@ expected<void> confirm_move(const workspace& work,
                ? expected<void>{}
                : confirm("Move the state of " + actors_text(actors.size())
                            + " out of reach of its key?",
-                         line.actors, tell);
+                         flags, tell);
     });
 }
 
@@ -115,11 +115,15 @@ expected<exit_code> redrive(const redrive_line& line,
                                 : ids_given(line.ids);
       if (!ids)
         return tl::unexpected{ids.error()};
+      if (!line.dry_run && line.to && *line.to != queue.group())
+        if (auto agreed = confirm_move(work, *ids, line.actors, with.tell);
+            !agreed)
+          return tl::unexpected{std::move(agreed.error())};
       const auto run = [&](inbox::admin& admin, inbox::change_options options) {
         options.with_actors = line.actors.with_actors;
         return admin.redrive(queue,
                              {*ids, line.to, true, line.children,
-                              line.from_step, line.skip_message},
+                              line.from_step, line.skip_message, searches},
                              options);
       };
       return mend(
@@ -197,8 +201,10 @@ expected<exit_code> move(const move_line& line, const surroundings& with) {
       const auto ids = searches ? finder.ids(line.filter) : ids_given(line.ids);
       if (!ids)
         return tl::unexpected{ids.error()};
-      if (auto agreed = confirm_move(work, *ids, line, with.tell); !agreed)
-        return tl::unexpected{std::move(agreed.error())};
+      if (!line.dry_run && !line.group)
+        if (auto agreed = confirm_move(work, *ids, line.actors, with.tell);
+            !agreed)
+          return tl::unexpected{std::move(agreed.error())};
       const auto run = [&](inbox::admin& admin, inbox::change_options options) {
         options.with_actors = line.actors.with_actors;
         return admin.move(
@@ -256,6 +262,7 @@ void add_redrive(CLI::App& to, action& chosen) {
   add_conditions(*command, line->filter);
   add_with_others(*command, line->with_others);
   add_with_actors(*command, line->actors);
+  add_yes(*command, line->actors);
   command->footer(redrive_example);
 }
 

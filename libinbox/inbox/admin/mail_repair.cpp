@@ -166,6 +166,10 @@ expected<signal_result> resend_aside(const detail::admin_call& call,
   });
   if (sent == signal_result::too_late)
     return refuse_mail_change(id, "has finished; the message stays set aside");
+  // A worker may have read that repeat with the old reply, and would skip it.
+  if (sent == signal_result::duplicate)
+    return refuse(errc::busy, "a repeat of this request is unread; send the "
+                              "message again once the actor has read that");
   return sent.and_then([&](signal_result result) {
     return discard_aside(call.tables(), id, number).map([result] {
       return result;

@@ -113,7 +113,12 @@ private:
                wait_for_code({.reason = why.message()}, true));
   }
 
+  /// Replaces a `start` that no code would have written as a state.
   [[nodiscard]] bool take_next_start(const stored_actor& actor) const {
+    if (const auto first = actor.state.find_first_not_of(" \t\r\n");
+        nlohmann::json::accept(actor.state)
+        && (actor.state[first] == '{' || actor.state[first] == '['))
+      return false;
     expected<bool> has_taken = false;
     const auto take = [&](connection& database) {
       has_taken = store::take_next_start(

@@ -217,10 +217,11 @@ bool actor_turn::fail(const incoming& message, const failure& why, ending how) {
   const bool is_awaited = store::is_generated_key(key)
                           || (!key.empty()
                               && message.sender == store::waiting_caller);
+  std::string reason{is_told ? store::sender_was_told : ""};
+  if (was_refused && !key.empty())
+    reason += "its sender may have read this refusal: ";
   if (!was_refused || !(is_told || is_awaited))
-    set_aside(
-      message,
-      std::string{is_told ? store::sender_was_told : ""} + why.message(), true);
+    set_aside(message, reason + why.message(), true);
   reply(message, was_refused
                    ? tl::make_unexpected(why)
                    : refuse(errc::handler_failed,

@@ -25,7 +25,9 @@ outcome leave_to_other_code(const code_wait& wait, std::string_view last_error,
     since = parse_time(rest.substr(0, rest.find(": "))).value_or(now);
     signatures = last_error.substr(label + signatures_label.size());
   }
-  if (signatures.find(fingerprint) == std::string::npos)
+  if (!wait.is_signed)
+    signatures.clear();
+  else if (signatures.find(fingerprint) == std::string::npos)
     signatures = " " + fingerprint + signatures.substr(0, longest_signatures);
   const auto delay = wait.until ? *wait.until - now
                                 : std::max<duration>((now - since) / 2, 5s);

@@ -66,19 +66,28 @@ expected<void> add_actors(const executor& tables, std::span<const value> ids,
     });
 }
 
-/// The cancel has failed these requests, and they run after all.
+/// The cancel has failed these requests, and they run after all. One that 0.3.0
+/// was retrying has its key in a record.
 expected<void> reopen_requests(const executor& tables, const row& actor) {
+  const auto run_id = text_at(actor, 0);
   return tables
-    .rows("SELECT message_key FROM {inbox_messages} WHERE run_id = ? AND "
-          "topic <> '' AND message_key IS NOT NULL",
-          {text_at(actor, 0)})
+    .rows("SELECT message_key, NULL FROM {inbox_messages} WHERE run_id = ? AND "
+          "topic <> '' AND message_key IS NOT NULL UNION ALL SELECT NULL, "
+          "result FROM {inbox_steps} WHERE run_id = ? AND kind = 'message' AND "
+          "name = ?",
+          {run_id, run_id, "next\tkey"})
     .and_then([&](const std::vector<row>& unread) {
       expected<void> done;
-      for (auto next = unread.begin(); done && next != unread.end(); ++next)
+      for (auto next = unread.begin(); done && next != unread.end(); ++next) {
+        const auto recorded = nlohmann::json::parse(text_at(*next, 1), nullptr,
+                                                    false);
         done = delete_failed_reply(
           tables,
-          {.actor_key = text_at(actor, 1), .request_key = text_at(*next, 0)},
+          {.actor_key = text_at(actor, 1),
+           .request_key = recorded.is_string() ? recorded.get<std::string>()
+                                               : text_at(*next, 0)},
           errc::job_failed);
+      }
       return done;
     });
 }

@@ -4,10 +4,13 @@
 #include <charconv>
 
 #include "inbox/actors/random.hpp"
+#include "inbox/decisions/job_history.hpp"
 #include "inbox/durable/undelivered.hpp"
+#include "inbox/store/actor_messages.hpp"
 #include "inbox/store/jobs.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/processes.hpp"
+#include "inbox/store/replies.hpp"
 #include "inbox/store/signal_batch.hpp"
 #include "inbox/table/standard_table.hpp"
 #include "inbox/values/trace.hpp"
@@ -155,7 +158,8 @@ private:
     const auto done = store::transact_without_waiting(tables_.database, [&] {
       return (awaited.is_null() ? false
                                 : store::lock_briefly(tables_, {&awaited, 1}))
-        .and_then([&](bool) {
+        .and_then([&](bool) { return reopen_redriven(requests); })
+        .and_then([&] {
           return store::send_signals(tables_.database, tables_.sql, sent,
                                      router_.clock());
         })
@@ -171,6 +175,24 @@ private:
     }
     for (const auto& next : requests)
       *next.answer = after_error(*next.job, done.error());
+  }
+
+  /// A process of 0.3.0 would take a request that has a reply for a repeat.
+  expected<void>
+  reopen_redriven(std::span<const routed_request> requests) const {
+    for (const auto& [job, answer, target, signal] : requests) {
+      if (!signal.message_key || !store::is_for_actor(*target, signal)
+          || role_text(*job, column_role::history).empty())
+        continue;
+      const store::request_address request{.actor_key = signal.key.value_or(""),
+                                           .request_key = *signal.message_key};
+      if (const auto done = store::write_optional(
+            tables_.database,
+            [&] { return store::delete_undelivered_reply(tables_, request); });
+          !done)
+        return tl::make_unexpected(done.error());
+    }
+    return {};
   }
 
   expected<void> store_results(std::span<const routed_request> requests,

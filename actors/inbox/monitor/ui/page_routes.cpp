@@ -52,6 +52,7 @@ redrive_options redrive_options_of(std::string_view body,
   if (const auto step = field_of(body, "from_step"); step.is_string())
     which.from_step = step.get<std::string>();
   which.skip_message = field_of(body, "skip_message") == true;
+  which.are_matches = field_of(body, "in_bulk") == true;
   return which;
 }
 
