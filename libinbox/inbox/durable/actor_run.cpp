@@ -136,7 +136,7 @@ private:
            {"reason", wait.reason});
     return leave_to_other_code(
       wait, may_continue ? role_text(job_.job(), column_role::last_error) : "",
-      type_.fingerprint(), environment_.clock());
+      type_, environment_.clock());
   }
 
   [[nodiscard]] std::shared_ptr<turn_write>

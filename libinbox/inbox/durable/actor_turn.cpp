@@ -170,7 +170,8 @@ bool actor_turn::wait_for_code(const incoming& message,
                                const std::string& reason, duration longest) {
   auto& progress = result_.progress;
   auto& first = progress.first;
-  const auto kind = store::message_tag(reason);
+  const bool is_unknown = type_.find(message.name()) == nullptr;
+  const auto name = store::message_tag(message.name());
   if (first.waits_since == 0)
     first.waits_since = to_stored_time(now_);
   auto until = after_delay(time_point{duration{first.waits_since}}, longest);
@@ -180,16 +181,15 @@ bool actor_turn::wait_for_code(const incoming& message,
         now_ + std::min(last_chance, 2 * longest));
     until = time_point{duration{first.last_chance_until}};
   }
-  const bool has_waited = kind == progress.expired_kind
+  const bool has_waited = is_unknown && name == progress.expired_name
                           && first.ordinal <= progress.expired_through;
   if (!has_waited && now_ < until) {
-    result_.wait = {.reason = reason,
-                    .until = until,
-                    .is_signed = type_.find(message.name()) == nullptr};
+    result_.wait = {
+      .reason = reason, .until = until, .follows_fingerprint = is_unknown};
     return false;
   }
-  if (!has_waited) {
-    progress.expired_kind = kind;
+  if (is_unknown && !has_waited) {
+    progress.expired_name = name;
     progress.expired_through = actor_.last_ordinal;
   }
   return fail(message, {errc::handler_failed, reason}, ending::failed);

@@ -11,8 +11,8 @@ namespace inbox {
 struct code_wait {
   std::string reason;
   std::optional<time_point> until{}; ///< nothing if the wait has no bound
-  /// False if code with the same fingerprint may be able to go on.
-  bool is_signed = true;
+  /// False if other code with the same fingerprint may be able to go on.
+  bool follows_fingerprint = true;
 };
 
 /// What one turn commits, and why it has ended early.

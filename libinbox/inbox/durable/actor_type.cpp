@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "inbox/store/steps.hpp"
 #include "inbox/values/stable_hash.hpp"
 
 namespace inbox::detail {
@@ -24,7 +25,8 @@ std::string default_field_names(const actor_behavior& behavior) {
 } // namespace
 
 actor_type::actor_type(actor_behavior behavior)
-  : behavior_{std::move(behavior)} {
+  : behavior_{std::move(behavior)},
+    instance_{"@" + store::new_run_id().substr(0, 8)} {
   stable_hash hash;
   hash.add_field(std::to_string(behavior_.limits.version))
     .add_field(default_field_names(behavior_));

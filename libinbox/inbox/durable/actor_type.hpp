@@ -21,12 +21,17 @@ public:
   [[nodiscard]] const std::string& fingerprint() const noexcept {
     return fingerprint_;
   }
+  /// Differs between processes.
+  [[nodiscard]] const std::string& instance() const noexcept {
+    return instance_;
+  }
   /// True once for each of the first 100 subjects, which keeps the log short.
   [[nodiscard]] bool is_news(const std::string& subject) const;
 
 private:
   actor_behavior behavior_;
   std::string fingerprint_;
+  std::string instance_;
   mutable std::mutex mutex_;
   mutable std::set<std::string> logged_;
 };

@@ -9,13 +9,13 @@ namespace inbox {
 
 namespace {
 
-constexpr std::string_view signatures_label = "; tried by code";
+constexpr std::string_view signatures_label = "; tried by";
 constexpr std::size_t longest_signatures = 200;
 
 } // namespace
 
 outcome leave_to_other_code(const code_wait& wait, std::string_view last_error,
-                            const std::string& fingerprint, time_point now) {
+                            const detail::actor_type& type, time_point now) {
   auto since = now;
   std::string signatures;
   if (const auto label = last_error.rfind(signatures_label);
@@ -25,10 +25,10 @@ outcome leave_to_other_code(const code_wait& wait, std::string_view last_error,
     since = parse_time(rest.substr(0, rest.find(": "))).value_or(now);
     signatures = last_error.substr(label + signatures_label.size());
   }
-  if (!wait.is_signed)
-    signatures.clear();
-  else if (signatures.find(fingerprint) == std::string::npos)
-    signatures = " " + fingerprint + signatures.substr(0, longest_signatures);
+  const auto& own = wait.follows_fingerprint ? type.fingerprint()
+                                             : type.instance();
+  if (signatures.find(own) == std::string::npos)
+    signatures = " " + own + signatures.substr(0, longest_signatures);
   const auto delay = wait.until ? *wait.until - now
                                 : std::max<duration>((now - since) / 2, 5s);
   return snooze(std::min(delay, store::longest_code_wait),
@@ -41,8 +41,11 @@ outcome leave_to_other_code(const code_wait& wait, std::string_view last_error,
 expected<bool> code_wait_waker::wake(const store::executor& tables,
                                      time_point now) {
   const bool wakes_all = now >= wakes_all_at_;
-  const auto waiting = store::read_code_waits(tables, now,
-                                              wakes_all ? "" : fingerprint_);
+  pause_ = std::min(2 * pause_, longest_pause);
+  const auto waiting = wakes_all ? store::read_code_waits(tables, now)
+                                 : store::read_code_waits(
+                                   tables, now,
+                                   {type_.fingerprint(), type_.instance()});
   if (!waiting)
     return tl::make_unexpected(waiting.error());
   std::vector<value> ids;
@@ -54,6 +57,8 @@ expected<bool> code_wait_waker::wake(const store::executor& tables,
   return store::in_chunks(ids, wake_some).map([&] {
     if (wakes_all)
       wakes_all_at_ = now + std::max<duration>(2 * (now - started_at_), 10s);
+    if (!ids.empty())
+      pause_ = 20ms;
     return !ids.empty();
   });
 }

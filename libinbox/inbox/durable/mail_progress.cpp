@@ -10,7 +10,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(mail_progress::first_message,
                                                 rejection, waits_since,
                                                 last_chance_until)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(mail_progress, first,
-                                                alone_through, expired_kind,
+                                                alone_through, expired_name,
                                                 expired_through)
 
 duration

@@ -22,7 +22,7 @@ struct mail_progress {
     std::uint32_t tries = 0;      ///< calls of its handler
     std::uint32_t rejections = 0; ///< of its commit
     std::string rejection{};      ///< the database's last error
-    /// Until then it waits for other code, in microseconds since 1970.
+    /// Of its wait for other code, in microseconds since 1970.
     std::int64_t waits_since = 0;
     std::int64_t last_chance_until = 0;
 
@@ -37,8 +37,9 @@ struct mail_progress {
   /// Each message up to this ordinal gets a turn of its own, because one of
   /// them has killed a process or had its commit rejected.
   std::int64_t alone_through = 0;
-  /// Messages of this kind, up to that ordinal, have waited in vain already.
-  std::uint32_t expired_kind = 0;
+  /// Unknown messages with this `message_tag`, up to that ordinal, have waited
+  /// in vain already.
+  std::uint32_t expired_name = 0;
   std::int64_t expired_through = 0;
 
   /// Notes that the database has rejected the commit of these messages.

@@ -185,19 +185,23 @@ expected<bool> restore_actor(const executor& tables, const value& id,
 }
 
 /// Idle actors are due much later, so the range has few other rows.
-expected<std::vector<row>> read_code_waits(const executor& tables,
-                                           time_point from,
-                                           std::string_view untried_by) {
+expected<std::vector<row>>
+read_code_waits(const executor& tables, time_point from,
+                const std::vector<std::string>& signatures) {
   if (!is_standard_table(*tables.of.jobs))
     return std::vector<row>{};
+  const sql::fragment is_unsigned = [&signatures](sql::writer& out) {
+    for (const auto& signature : signatures)
+      out.text(" AND last_error NOT LIKE ").bind_value("%" + signature + "%");
+  };
   return tables.rows(
     "SELECT id, run_id, unique_key, last_error FROM {jobs} WHERE ? AND "
     "{unfinished} AND priority = -1 AND run_at > ? AND run_at < ? AND "
-    "last_error LIKE ? AND last_error NOT LIKE ? ORDER BY {group}, priority, "
+    "last_error LIKE ?? ORDER BY {group}, priority, "
     "run_at, id",
     {sql::of_group_for_range(*tables.of.jobs), from,
      from + (2 * longest_code_wait), std::string{code_wait_prefix} + "%",
-     untried_by.empty() ? "" : "%" + std::string{untried_by} + "%"});
+     is_unsigned});
 }
 
 expected<void> end_code_waits(const executor& tables,

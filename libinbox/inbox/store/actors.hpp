@@ -40,10 +40,10 @@ expected<bool> restore_actor(const executor& tables, const value& id,
 
 /// The id, run id, unique key and last error of the actors that wait for other
 /// code, and are due after `from`.
-/// @param untried_by leaves out those whose error has this text, unless empty.
-expected<std::vector<row>> read_code_waits(const executor& tables,
-                                           time_point from,
-                                           std::string_view untried_by = {});
+/// @param signatures leaves out those whose error has one of these texts.
+expected<std::vector<row>>
+read_code_waits(const executor& tables, time_point from,
+                const std::vector<std::string>& signatures = {});
 
 /// Makes those of the actors due that still wait for other code. Skips locked
 /// rows. @param ids one part of `in_chunks`.

@@ -16,8 +16,8 @@ expected<void> actor_waker::add_tasks(const queue_set& queues,
     const auto* handler = std::get_if<workflow_handler>(&declared.target);
     if (handler == nullptr || handler->actor_type() == nullptr)
       continue;
-    const auto waker = std::make_shared<code_wait_waker>(
-      handler->actor_type()->fingerprint(), settings.clock());
+    const auto waker = std::make_shared<code_wait_waker>(*handler->actor_type(),
+                                                         settings.clock());
     add(declared.queue,
         [waker, queue = declared.queue, &sql = queues.writer()->sql(),
          clock = settings.clock,
@@ -27,7 +27,7 @@ expected<void> actor_waker::add_tasks(const queue_set& queues,
             queue.channel->wake(
               {.to = queue.description.name(), .groups = {queue.group()}});
           const auto cost = std::chrono::ceil<duration>(meter.cost());
-          return clock() + std::clamp<duration>(20 * cost, 1s, 30s);
+          return clock() + std::clamp<duration>(10 * cost, waker->pause(), 30s);
         });
   }
   return {};
