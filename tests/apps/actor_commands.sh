@@ -53,16 +53,16 @@ if grep -q '^ *1 ' output; then
 fi
 row 0 '^ *1 +bank +waiting' 1234 list bank --state waiting
 
-row 0 'kept 2 durable actors' 1234 cancel bank --state delayed
-row 0 'kept 2 durable actors' 1234 cancel bank --state delayed --dry-run
+row 0 'kept 1 durable actor' 1234 cancel bank --state delayed
+row 0 'kept 1 durable actor' 1234 cancel bank --state delayed --dry-run
 row 0 'kept 1 durable actor' 1234 cancel bank --state ready
 row 0 'kept 1 durable actor' 1234 cancel bank --error luck
 row 0 'kept 1 durable actor' 1234 cancel bank --until 0s
 row 0 'would remove the state of 1 durable actor' 1234 cancel bank 1 --dry-run
 row 0 'would remove the state of 3 durable actors' 1234 cancel bank --state unfinished --dry-run
 row 0 '"actor":true' 234 cancel bank 1 --json
-row 0 'removed the state of 2 .* redrive -- bank 1 3$' 24 cancel bank --state delayed --with-actors
-next 0 'restores 2 durable actors' 1234 redrive -- bank 1 3
+row 0 'removed the state of 1 .* redrive -- bank 3$' 124 cancel bank --state delayed --with-actors
+next 0 'restores 1 durable actor' 1234 redrive -- bank 3
 row 0 'removed the state of 1' 234 cancel bank --state waiting
 row 0 'removed the state of 1' 134 cancel bank --unique bank/due
 next 0 'would redrive 1 .* restores' 134 redrive bank --unique bank/due --dry-run
@@ -77,7 +77,7 @@ next 0 'deleted 1 finished job of bank, with the state of 1' 234 prune bank --ol
 at_terminal n 1 'Remove the state of 1 durable actor\?' 1234 'cancel bank 1'
 at_terminal y 0 'Remove the state of 1 durable actor\?' 234 'cancel bank 1'
 at_terminal n 0 'has removed' 234 'cancel bank 1 --yes'
-at_terminal n 1 'Move the state of 1' 1234 'move bank 1 --to other'
+at_terminal n 1 'Move 1 durable actor\?' 1234 'move bank 1 --to other'
 
 row 0 'kept 1 durable actor' 1234 prune bank --dead --older-than 1s
 row 0 'would delete 0' 1234 prune bank --dead --older-than 1s --dry-run
@@ -85,6 +85,10 @@ row 0 'with the state of 1 durable actor' 123 prune bank --dead --older-than 1s 
 row 0 'kept 3 durable actors' 1234 move bank --to other
 row 0 'kept 3 durable actors' 1234 move bank --to other --dry-run
 row 0 'until it is moved back' 234 move bank 1 --to other
+next 0 'cancelled 0' 234 cancel other --state delayed
+next 0 'removed the state of 1' 234 cancel other 1
+next 0 'with the state of 1' 234 prune other --older-than 0s --dry-run
+next 0 'restores 1' 234 redrive other 1
 next 0 'moved 1' 1234 move other --to bank
 row 0 'kept 1 durable actor' 1234 redrive bank --to other
 row 0 'redrove 1' 1234 redrive bank

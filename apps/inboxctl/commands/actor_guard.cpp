@@ -8,6 +8,8 @@
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
 
+#include "commands/job_status.hpp"
+
 namespace inboxctl {
 
 using inbox::expected;
@@ -19,7 +21,7 @@ void add_with_actors(CLI::App& command, actor_flags& flags) {
 
 void add_yes(CLI::App& command, actor_flags& flags) {
   command.add_flag("--yes", flags.assumes_yes,
-                   "Do not ask before a durable actor is removed");
+                   "Do not ask before a durable actor is removed or moved");
 }
 
 std::string actors_text(std::uint64_t count) {
@@ -28,8 +30,7 @@ std::string actors_text(std::uint64_t count) {
 
 void report_kept_actors(std::uint64_t count, const reporter& output) {
   if (count > 0)
-    output.say(fmt::format("kept {}, whose state would be lost; --with-actors "
-                           "includes {}",
+    output.say(fmt::format("kept {}; --with-actors includes {}",
                            actors_text(count), count == 1 ? "it" : "them"));
 }
 
@@ -37,21 +38,29 @@ expected<std::vector<inbox::value>> find_removable(const job_finder& finder,
                                                    const job_filter& filter,
                                                    const actor_flags& flags) {
   auto ids = finder.ids(filter);
-  if (!ids || flags.with_actors || filter.is_unique_key
-      || filter.state == "waiting" || filter.state == "unfinished")
+  if (!ids || filter.state == "waiting" || filter.state == "unfinished")
     return ids;
-  return admin_of(finder.work)
-    .find_actors(finder.queue, *ids)
-    .map([&](const std::vector<inbox::value>& actors) {
-      std::set<std::string> kept;
-      for (const auto& id : actors)
-        kept.insert(id_text(id));
-      std::erase_if(*ids, [&kept](const inbox::value& id) {
-        return kept.contains(id_text(id));
-      });
-      report_kept_actors(kept.size(), finder.output);
-      return std::move(*ids);
-    });
+  const auto actors = admin_of(finder.work).find_actors(finder.queue, *ids);
+  if (!actors)
+    return actors;
+  auto statuses = filter.state == "delayed"
+                    ? read_statuses(finder.work, finder.queue, *actors)
+                    : inbox::workflow_statuses{};
+  std::set<std::string> left_out;
+  std::uint64_t kept = 0;
+  for (const auto& id : *actors) {
+    const bool is_idle = statuses[id_text(id)].wait.has_value();
+    const bool is_kept = !is_idle && !flags.with_actors
+                         && !filter.is_unique_key;
+    kept += is_kept ? 1 : 0;
+    if (is_idle || is_kept)
+      left_out.insert(id_text(id));
+  }
+  std::erase_if(*ids, [&left_out](const inbox::value& id) {
+    return left_out.contains(id_text(id));
+  });
+  report_kept_actors(kept, finder.output);
+  return ids;
 }
 
 expected<void> confirm(const std::string& question, const actor_flags& flags,

@@ -22,7 +22,8 @@ std::string actors_text(std::uint64_t count);
 void report_kept_actors(std::uint64_t count, const reporter& output);
 
 /// The matches of a filter. Actors are among them only if the flags or the
-/// filter ask for them: by their key, or as waiting or unfinished.
+/// filter ask for them: by their key, or as waiting or unfinished. An idle
+/// actor is never delayed.
 inbox::expected<std::vector<inbox::value>>
 find_removable(const job_finder& finder, const job_filter& filter,
                const actor_flags& flags);

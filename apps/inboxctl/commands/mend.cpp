@@ -76,11 +76,11 @@ expected<void> confirm_move(const workspace& work,
   return admin_of(work)
     .find_actors(work.queues.front().queue, ids)
     .and_then([&](const std::vector<inbox::value>& actors) {
-      return actors.empty()
-               ? expected<void>{}
-               : confirm("Move the state of " + actors_text(actors.size())
-                           + " out of reach of its key?",
-                         flags, tell);
+      return actors.empty() ? expected<void>{}
+                            : confirm("An actor gets messages only in the "
+                                      "queue that its key names. Move "
+                                        + actors_text(actors.size()) + "?",
+                                      flags, tell);
     });
 }
 

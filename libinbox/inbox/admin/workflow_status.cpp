@@ -100,7 +100,7 @@ expected<void> mark_actors(const store::executor& tables,
     if (!job.at(1).is_null())
       with_run.push_back(value::copy_of(job.at(0)));
   return store::find_actors(tables, with_run).map([&into](const auto& actors) {
-    for (const auto& id : actors)
+    for (const auto& [id, key] : actors)
       into[id].is_actor = true;
   });
 }

@@ -44,7 +44,7 @@ actor_turn::actor_turn(const detail::actor_type& type, const context& job,
   if (actor_.version() > own_version) {
     obstacle_.emplace(errc::schema, "its state has version "
                                       + std::to_string(actor_.version())
-                                      + ", and this code has version "
+                                      + ", and the process that tried has "
                                       + std::to_string(own_version));
   } else if (actor_.round > 0 && actor_.state != store::initial_state
              && !store::is_actor_key(job.job().of(), unique_key_)) {

@@ -16,7 +16,7 @@ namespace inbox::store {
 namespace {
 
 /// For each run: whether it has a mailbox and no record that an actor lacks,
-/// and whether it has ever run.
+/// whether it has ever run, and whether it waits for a request.
 constexpr std::string_view judge_runs = R"(SELECT run_id,
   MAX(CASE WHEN kind = 'mailbox' THEN 1 ELSE 0 END) * MIN(CASE
     WHEN kind = 'mailbox' AND COALESCE(result, 'call') = 'call' THEN 1
@@ -25,22 +25,24 @@ constexpr std::string_view judge_runs = R"(SELECT run_id,
     WHEN kind = 'message' AND name LIKE 'next%'
       AND (state <> 'waiting' OR result LIKE '["call",%,true%') THEN 1
     ELSE 0 END),
-  MAX(CASE WHEN kind IN ('restart', 'message') THEN 1 ELSE 0 END)
+  MAX(CASE WHEN kind IN ('restart', 'message') THEN 1 ELSE 0 END),
+  MAX(CASE WHEN state = 'waiting' THEN 1 ELSE 0 END)
 FROM {inbox_steps} WHERE run_id IN (?) GROUP BY run_id)";
 
-/// A LIKE pattern for the unique keys of the queue's actors. It escapes by '!'.
-std::string actor_key_pattern(const subscription& queue) {
-  std::string pattern;
-  for (const char next : queue.group()) {
-    if (next == '%' || next == '_' || next == '!')
-      pattern += '!';
-    pattern += next;
-  }
-  return pattern + "/%";
+/// The key of a moved actor says less, so its records have to be certain.
+bool is_actor(const subscription& queue, const row& job, const row& run) {
+  const auto holds = [](const value_view& cell) {
+    return cell.as_integer() == 1;
+  };
+  if (!holds(run.at(1)))
+    return false;
+  return is_actor_key(queue, text_at(job, 2))
+           ? holds(run.at(2)) || holds(job.at(3))
+           : holds(run.at(3));
 }
 
 expected<void> add_actors(const executor& tables, std::span<const value> ids,
-                          std::set<std::string>& actors) {
+                          actor_keys& actors) {
   const auto jobs = tables.rows(
     "SELECT id, run_id, unique_key, CASE WHEN payload = ? THEN 1 ELSE 0 END "
     "FROM {jobs} WHERE id IN (?) AND run_id IS NOT NULL AND {filter:in_queue}",
@@ -50,7 +52,7 @@ expected<void> add_actors(const executor& tables, std::span<const value> ids,
   std::map<std::string, row> by_run;
   std::vector<value> run_ids;
   for (const auto& job : *jobs)
-    if (is_actor_key(*tables.of.queue, text_at(job, 2))) {
+    if (text_at(job, 2).find('/') != std::string::npos) {
       by_run.emplace(text_at(job, 1), job);
       run_ids.emplace_back(text_at(job, 1));
     }
@@ -60,9 +62,8 @@ expected<void> add_actors(const executor& tables, std::span<const value> ids,
     .map([&](const std::vector<row>& runs) {
       for (const auto& run : runs)
         if (const auto& job = by_run.at(text_at(run, 0));
-            run.at(1).as_integer() == 1
-            && (run.at(2).as_integer() == 1 || job.at(3).as_integer() == 1))
-          actors.insert(id_text(job.at(0)));
+            is_actor(*tables.of.queue, job, run))
+          actors.emplace(id_text(job.at(0)), text_at(job, 2));
     });
 }
 
@@ -108,9 +109,9 @@ expected<void> check_key_is_unused(const executor& tables, const value& id,
 
 } // namespace
 
-expected<std::set<std::string>> find_actors(const executor& tables,
-                                            std::span<const value> ids) {
-  std::set<std::string> actors;
+expected<actor_keys> find_actors(const executor& tables,
+                                 std::span<const value> ids) {
+  actor_keys actors;
   if (!is_standard_table(*tables.of.jobs))
     return actors;
   const auto add = [&](std::span<const value> some, std::size_t) {
@@ -155,10 +156,10 @@ expected<std::uint64_t> count_cancelled_actors(const executor& tables,
   if (!is_standard_table(*tables.of.jobs))
     return 0;
   return tables
-    .run("SELECT id FROM {jobs} WHERE {in_queue} AND finished_at <= ? AND "
-         "status = 'discarded' AND run_id IS NOT NULL AND unique_key LIKE ? "
-         "ESCAPE '!'",
-         {before, actor_key_pattern(*tables.of.queue)})
+    .run(
+      "SELECT id FROM {jobs} WHERE {in_queue} AND finished_at <= ? AND "
+      "status = 'discarded' AND run_id IS NOT NULL AND unique_key LIKE '%/%'",
+      {before})
     .and_then([&tables](const execution& found) {
       return find_actors(tables, first_values(*found.rows));
     })

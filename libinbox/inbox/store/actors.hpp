@@ -3,7 +3,7 @@
 // Typed actors among the jobs of a standard table. Their rows and records alone
 // identify them, in the form that every release has stored.
 
-#include <set>
+#include <map>
 
 #include "inbox/admin/results.hpp"
 #include "inbox/store/executor.hpp"
@@ -16,9 +16,13 @@ inline constexpr std::string_view code_wait_prefix
 /// Such an actor is tried again after this time at the latest.
 inline constexpr duration longest_code_wait = 1h;
 
-/// The `id_text` of those jobs that are typed actors, in any state.
-expected<std::set<std::string>> find_actors(const executor& tables,
-                                            std::span<const value> ids);
+/// Unique keys by the `id_text` of their jobs.
+using actor_keys = std::map<std::string, std::string>;
+
+/// Those jobs that are typed actors, in any state, also if they were moved here
+/// from another queue.
+expected<actor_keys> find_actors(const executor& tables,
+                                 std::span<const value> ids);
 
 /// Whether the queue's last waiting job is a typed actor. One handler serves a
 /// queue, so that job stands for all. False also after an error.

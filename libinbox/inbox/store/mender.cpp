@@ -5,6 +5,7 @@
 
 #include "inbox/statements/bindings.hpp"
 #include "inbox/statements/insertion.hpp"
+#include "inbox/store/actor_messages.hpp"
 #include "inbox/store/actors.hpp"
 #include "inbox/store/leaving_jobs.hpp"
 #include "inbox/store/lock_waits.hpp"
@@ -220,7 +221,11 @@ mender::sort_out_actors(std::vector<value>& rows) const {
   if (how_.actors == for_actors::change)
     return 0;
   return store::find_actors({on_, sql_, what_.of}, rows)
-    .map([&](const std::set<std::string>& actors) {
+    .map([&](store::actor_keys actors) {
+      std::erase_if(actors, [this](const auto& actor) { // It returns home.
+        return what_.to && !what_.changes_table()
+               && store::is_actor_key(*what_.to, actor.second);
+      });
       if (how_.actors == for_actors::keep)
         std::erase_if(rows, [&actors](const value& id) {
           return actors.contains(id_text(id));
