@@ -20,12 +20,15 @@ value take_key_of(workflow_shop& shop, const std::string& actor) {
 
 CAF_TEST(a rejected commit fails only its message and is not waited out) {
   on_each_database([](workflow_shop& shop) {
-    const bank::deposit rejected{100, "enqueue", shop.name_of("missing")};
+    const bank::deposit rejected{
+      .cents = 100, .action = "enqueue", .table = shop.name_of("missing")};
     for (const auto* key : {"ada", "bob"})
       for (int count = 0; count < 3; ++count)
         bank::send(shop, key, bank::deposit{.cents = 1});
     bank::send(shop, "ada", rejected, "order");
-    bank::send(shop, "ada", bank::deposit{1, "enqueue", shop.table});
+    bank::send(
+      shop, "ada",
+      bank::deposit{.cents = 1, .action = "enqueue", .table = shop.table});
     bank::process running{
       shop, bank::code_of<bank::new_code>(shop), {.lease = 1h}};
     CAF_CHECK(bank::ask(shop, "ada", bank::deposit{}) == 4);
@@ -53,8 +56,9 @@ CAF_TEST(a commit that a deferred constraint rejects fails its message) {
                  "EXECUTE FUNCTION veto()");
     const bank::process running{
       shop, bank::code_of<bank::new_code>(shop), {.lease = 1h}};
-    const auto why = refusal(
-      bank::ask(shop, "ada", bank::deposit{1, "enqueue", shop.table}));
+    const auto why = refusal(bank::ask(
+      shop, "ada",
+      bank::deposit{.cents = 1, .action = "enqueue", .table = shop.table}));
     CAF_CHECK(bank::has(why.message(), "no receipts"));
   });
 }
@@ -62,10 +66,13 @@ CAF_TEST(a commit that a deferred constraint rejects fails its message) {
 CAF_TEST(a refusal is kept unless a caller waits for it) {
   on_each_database([](workflow_shop& shop) {
     const bank::process running{shop, bank::code_of<bank::new_code>(shop)};
-    bank::send(shop, "ada", bank::deposit{1, "refuse"});
-    bank::send(shop, "ada", bank::deposit{2, "refuse"}, "sent");
-    CAF_CHECK(!bank::ask(shop, "ada", bank::deposit{3, "refuse"}));
-    CAF_CHECK(!bank::ask(shop, "ada", bank::deposit{4, "refuse"}, "asked"));
+    bank::send(shop, "ada", bank::deposit{.cents = 1, .action = "refuse"});
+    bank::send(shop, "ada", bank::deposit{.cents = 2, .action = "refuse"},
+               "sent");
+    CAF_CHECK(
+      !bank::ask(shop, "ada", bank::deposit{.cents = 3, .action = "refuse"}));
+    CAF_CHECK(!bank::ask(
+      shop, "ada", bank::deposit{.cents = 4, .action = "refuse"}, "asked"));
     const auto aside = bank::set_aside(shop);
     CAF_REQUIRE_EQUAL(aside.size(), 2U);
     CAF_CHECK(aside[1].message_key == "sent");
@@ -75,7 +82,7 @@ CAF_TEST(a refusal is kept unless a caller waits for it) {
 
 CAF_TEST(after a resend the request key gives the new reply) {
   on_each_database([](workflow_shop& shop) {
-    const bank::deposit flaky{100, "flaky"};
+    const bank::deposit flaky{.cents = 100, .action = "flaky"};
     bank::send(shop, "bob", flaky, "order");
     unbox(shop.operators.set_aside(shop.queue, bank::id_of(shop, "bob"),
                                    {.number = 1}));
@@ -102,16 +109,19 @@ CAF_TEST(a request key is refused with a message of another type) {
       return !result && bank::has(result.error().message(), "another type");
     };
     bank::send(shop, "ada", bank::deposit{.cents = 100}, "order");
-    CAF_CHECK(is_clash(accounts.send(shop.operators, "ada", bank::award{5},
-                                     {.request_key = "order"})));
-    CAF_CHECK(is_clash(bank::ask(shop, "ada", bank::award{5}, "order")));
+    CAF_CHECK(
+      is_clash(accounts.send(shop.operators, "ada", bank::award{.points = 5},
+                             {.request_key = "order"})));
+    CAF_CHECK(
+      is_clash(bank::ask(shop, "ada", bank::award{.points = 5}, "order")));
     bank::process running{shop, accounts};
     CAF_CHECK(bank::ask(shop, "ada", bank::deposit{}, "order") == 100);
-    CAF_CHECK(is_clash(bank::ask(shop, "ada", bank::award{5}, "order")));
-    CAF_CHECK(is_clash(
-      accounts.ask(running.server, "ada", bank::award{5}, 2min, "order")));
+    CAF_CHECK(
+      is_clash(bank::ask(shop, "ada", bank::award{.points = 5}, "order")));
+    CAF_CHECK(is_clash(accounts.ask(running.server, "ada",
+                                    bank::award{.points = 5}, 2min, "order")));
     // A send reads no reply, so the actor finds the clash.
-    bank::send(shop, "ada", bank::award{5}, "order");
+    bank::send(shop, "ada", bank::award{.points = 5}, "order");
     CAF_CHECK(bank::ask(shop, "ada", bank::award{}) == 0);
     const auto aside = bank::set_aside(shop);
     CAF_REQUIRE_EQUAL(aside.size(), 1U);
@@ -127,7 +137,9 @@ CAF_TEST(the sender of a message that cannot be delivered is told once) {
       standard_queue(std::string{signals_queue}, {}, shop.table));
     const auto holder = take_key_of(shop, "bob");
     const bank::process running{shop, bank::code_of<bank::new_code>(shop)};
-    CAF_CHECK(bank::ask(shop, "ada", bank::deposit{0, "pay bob", shop.table}));
+    CAF_CHECK(bank::ask(
+      shop, "ada",
+      bank::deposit{.cents = 0, .action = "pay bob", .table = shop.table}));
     bank::await_jobs(shop, 1, "payload LIKE '%bob failed;%'");
     const auto dead = unbox(
       shop.operators.list(signals, {.state = job_state::dead}));
@@ -179,7 +191,7 @@ CAF_TEST(a request that cannot be delivered fails until its redrive) {
 
 CAF_TEST(a resend waits for a repeat that a worker may have read) {
   run_in(cell::sqlite_lease, [](workflow_shop& shop) {
-    const bank::deposit refused{1, "refuse"};
+    const bank::deposit refused{.cents = 1, .action = "refuse"};
     bank::send(shop, "ada", refused, "order");
     {
       const bank::process running{shop, bank::code_of<bank::new_code>(shop)};

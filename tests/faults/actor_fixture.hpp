@@ -95,7 +95,7 @@ public:
     if (settings.poll_interval == subscription_settings{}.poll_interval)
       settings.poll_interval = 10ms;
     if (settings.on_failure == subscription_settings{}.on_failure)
-      settings.on_failure = retry_by(fixed{1ms});
+      settings.on_failure = retry_by(fixed{.wait = 1ms});
     if (prepare)
       prepare(server);
     unbox(server.serve(code, settings).start());

@@ -37,7 +37,7 @@ CAF_TEST(a new message waits for a process that knows it and keeps its place) {
     const auto send_to = [&shop](int first, int last) {
       for (int key = first; key <= last; ++key) {
         bank::send(shop, std::to_string(key), bank::deposit{.cents = 1});
-        bank::send(shop, std::to_string(key), bank::award{5});
+        bank::send(shop, std::to_string(key), bank::award{.points = 5});
         bank::send(shop, std::to_string(key), bank::deposit{.cents = 10});
       }
     };
@@ -86,7 +86,7 @@ CAF_TEST(a message that does not decode waits only for running processes) {
   run_in(cell::sqlite_lease, [](workflow_shop& shop) {
     const bank::process next{shop, bank::code_of<bank::new_code>(shop)};
     bank::send_json(shop, "ada", R"({"award": {"points": "many"}})");
-    CAF_CHECK(bank::ask(shop, "ada", bank::award{1}) == 1);
+    CAF_CHECK(bank::ask(shop, "ada", bank::award{.points = 1}) == 1);
     CAF_CHECK(bank::has(bank::set_aside(shop).at(0).reason, "cannot be read"));
     CAF_CHECK_EQUAL(next.count_logged("waits for a process"), 1);
   });
@@ -124,7 +124,7 @@ CAF_TEST(an unchanged state is not written and a dropped field is logged) {
     std::optional<bank::process> running;
     running.emplace(shop, bank::code_of<bank::new_code>(shop));
     for (const auto* key : {"ada", "bob"})
-      CAF_CHECK(bank::ask(shop, key, bank::award{5}) == 5);
+      CAF_CHECK(bank::ask(shop, key, bank::award{.points = 5}) == 5);
     running.reset();
     // One turn changes the state and changes it back.
     bank::send(shop, "ada", bank::deposit{.cents = 1});
@@ -133,7 +133,8 @@ CAF_TEST(an unchanged state is not written and a dropped field is logged) {
     for (const auto* key : {"ada", "bob"})
       CAF_CHECK(bank::ask(shop, key, bank::deposit{}) == 0);
     CAF_CHECK_EQUAL(bank::state_of(shop, "ada").points, 5);
-    CAF_CHECK(!bank::ask(shop, "bob", bank::deposit{1, "refuse"}));
+    CAF_CHECK(
+      !bank::ask(shop, "bob", bank::deposit{.cents = 1, .action = "refuse"}));
     CAF_CHECK_EQUAL(bank::state_of(shop, "bob").points, 5);
     for (const auto* key : {"ada", "bob"})
       CAF_CHECK(bank::ask(shop, key, bank::deposit{.cents = 1}) == 1);
@@ -148,7 +149,7 @@ CAF_TEST(older code leaves a state of a newer version alone) {
     const bank::process old{shop, bank::code_of<bank::old_code>(shop)};
     std::optional<bank::process> next;
     next.emplace(shop, bank::code_of<bank::new_code>(shop, {.version = 2}));
-    CAF_CHECK(bank::ask(shop, "ada", bank::award{5}) == 5);
+    CAF_CHECK(bank::ask(shop, "ada", bank::award{.points = 5}) == 5);
     for (int cents = 1; cents <= 5; ++cents)
       CAF_CHECK(bank::ask(shop, "ada", bank::deposit{.cents = 1}) == cents);
     CAF_CHECK_EQUAL(bank::state_of(shop, "ada").points, 5);
@@ -164,8 +165,9 @@ CAF_TEST(older code leaves a state of a newer version alone) {
 
 CAF_TEST(a message that the last release was retrying keeps its place and key) {
   on_each_database([](workflow_shop& shop) {
-    bank::send(shop, "ada", bank::deposit{100, "flaky"}, "first");
-    bank::send(shop, "ada", bank::award{1});
+    bank::send(shop, "ada", bank::deposit{.cents = 100, .action = "flaky"},
+               "first");
+    bank::send(shop, "ada", bank::award{.points = 1});
     // What 0.3.0 has stored after the second try.
     const auto record = [&shop](const std::string& values) {
       shop.db->run("INSERT INTO inbox_steps (run_id, started_at, state, kind, "

@@ -40,7 +40,7 @@ expected<std::vector<inbox::value>> find_removable(const job_finder& finder,
   auto ids = finder.ids(filter);
   if (!ids || filter.state == "waiting" || filter.state == "unfinished")
     return ids;
-  const auto actors = admin_of(finder.work).find_actors(finder.queue, *ids);
+  auto actors = admin_of(finder.work).find_actors(finder.queue, *ids);
   if (!actors)
     return actors;
   auto statuses = filter.state == "delayed"

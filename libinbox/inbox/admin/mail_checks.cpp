@@ -29,14 +29,17 @@ void check_code_waits(const store::executor& tables, findings& into) {
       keys_by_reason[reason].push_back(store::text_at(actor, 2));
   }
   for (const auto& [reason, keys] : keys_by_reason) {
-    const auto first = '"' + to_printable(keys.front(), 255) + '"';
+    const bool is_one = keys.size() == 1;
+    auto text = is_one ? "the actor \""
+                       : std::to_string(keys.size()) + " actors, such as \"";
+    text.append(to_printable(keys.front(), 255))
+      .append(is_one ? "\" waits" : "\", wait")
+      .append(" for a process with other code: ")
+      .append(reason);
     into.push_back(
       {.check = "actors",
        .how = finding::level::advice,
-       .text = (keys.size() == 1 ? "the actor " + first + " waits"
-                                 : std::to_string(keys.size())
-                                     + " actors, such as " + first + ", wait")
-               + " for a process with other code: " + reason,
+       .text = std::move(text),
        .fix = reason.starts_with("its ")
                 ? "deploy code that can read the state; the actor keeps its "
                   "state and mail until then"

@@ -173,7 +173,9 @@ def cause_faults(options, database, builds):
     injector = faults.Injector(database, broker, running)
     deadline = time.monotonic() + options.seconds
     url = database.url(database.ports)
-    month = None if options.release else second_month.SecondMonth(builds[0], url)
+    month = None
+    if not options.release:
+        month = second_month.SecondMonth(builds[0], url)
     for number, plan in enumerate(itertools.chain([first], plans)):
         if number % ROUNDS_PER_BURST == 0:
             Path("burst").touch()  # for one of the producers

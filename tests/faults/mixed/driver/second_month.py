@@ -101,8 +101,8 @@ class SecondMonth:
         while self.ask(award).get("error_code") != "handler_failed":
             pause(0.2)
         os.makedirs(f"marks/{award['name']}")
-        while (aside := self.inboxctl("mail", "accounts").get("messages")) != []:
-            for one in aside or []:
+        while (mail := self.inboxctl("mail", "accounts")).get("messages") != []:
+            for one in mail.get("messages", []):
                 self.inboxctl("mail", "accounts", str(one["job"]), "--resend",
                               str(one["number"]))
             pause(0.2)
