@@ -35,7 +35,9 @@ private:
       {.write = &turn.mail, .job_id = job.id, .run_id = turn.run_id});
     if (turn.progress)
       add_records(turn, *turn.progress);
-    if (turn.wakes_after && is_snoozed(job))
+    if (is_snoozed(job) && job.end->delay == duration::zero())
+      make_due_now(batch_, job); // which also wakes the claimer
+    else if (turn.wakes_after && is_snoozed(job))
       waits_.push_back({.job = &job,
                         .run_id = turn.run_id,
                         .topic = store::actor_topic,
@@ -120,8 +122,6 @@ expected<void> store_rejection(write_batch& batch, pending_write job,
     job.end->delay = pause;
     job.end->error = to_ascii(error_text(why.message()));
   }
-  batch.due.push_back(
-    {.to = batch.queue.description.name(), .groups = {batch.queue.group()}});
   job.write = &note;
   return turn_writer{batch}.write({&job, 1});
 }
