@@ -321,3 +321,24 @@ CAF_TEST(an actor goes on if the database refuses its effects and its notice) {
   CAF_CHECK(serve_sums(shop).ask(shop.operators, "ada", add{}, 2min) == 1.0);
   CAF_CHECK_EQUAL(rows_in(shop, aside), 1);
 }
+
+CAF_TEST(the requests of one turn share their statements) {
+  run_in(cell::postgres_lease, [](workflow_shop& shop) {
+    const auto actors = typed::sums_in(shop);
+    for (int key = 0; key < 50; ++key)
+      unbox(actors.send(shop.operators, "ada", typed::add{},
+                        {.request_key = std::to_string(key)}));
+    shop.db->run("CREATE TABLE writes (at serial)");
+    shop.db->run("CREATE FUNCTION note_write() RETURNS trigger LANGUAGE "
+                 "plpgsql AS 'BEGIN INSERT INTO "
+                 + shop.name_of("writes")
+                 + " DEFAULT VALUES; RETURN NULL; END'");
+    for (const std::string table : {"messages", "replies", "steps"})
+      shop.db->run("CREATE TRIGGER note AFTER INSERT OR DELETE ON inbox_"
+                   + table + " EXECUTE FUNCTION note_write()");
+    typed::serve_sums(shop);
+    CAF_REQUIRE(
+      eventually([&] { return typed::rows_in(shop, "inbox_replies") == 50; }));
+    CAF_CHECK_EQUAL(typed::rows_in(shop, "writes"), 3);
+  });
+}

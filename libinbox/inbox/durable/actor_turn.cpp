@@ -70,9 +70,15 @@ turn_result actor_turn::run(time_point now,
       progress.first = {.ordinal = next.ordinal};
     const bool is_alone = job_.attempt() > 1 || progress.first.rejections > 0
                           || next.ordinal <= progress.alone_through;
+    const auto& replies = result_.mail.output.replies;
+    const auto earlier_replies = replies.size();
     if (!take(incoming{next}))
       break;
-    read.push_back({.topic = store::actor_topic, .ordinal = next.ordinal});
+    // By its key, the write knows a reply from one to an earlier request.
+    read.push_back(
+      {.topic = store::actor_topic,
+       .ordinal = next.ordinal,
+       .kept_key = replies.size() > earlier_replies ? next.key : ""});
     progress.last = next.ordinal;
     progress.first = {};
     if (is_alone || output_bytes_ > max_turn_output || !may_go_on())
