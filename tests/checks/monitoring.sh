@@ -73,6 +73,10 @@ promtool check metrics <<<"$figures"
 
 # An alert on a figure that nobody tells would be silent for ever.
 echo "$figures" >>told
+# Only a table with workflows has messages.
+(mkdir actors && cd actors && "$inboxctl" init sqlite:jobs.db >/dev/null \
+  && "$inboxctl" message bank bank/ada call '{}' --by-key --start '{}' >/dev/null \
+  && "$inboxctl" metrics) >>told
 # Relays and ingest need a broker, so their names are taken from the source.
 sed -nE 's/.*"(inbox_(relay|ingest)_[a-z_]+)".*/\1 /p' "$1/actors/inbox/monitor/metrics.cpp" >>told
 grep 'query:' "$1/config/kubernetes.yaml" >scaler

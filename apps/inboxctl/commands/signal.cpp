@@ -5,7 +5,7 @@
 #include "commands/job_status.hpp"
 #include "duration_option.hpp"
 #include "inbox/steps/ask.hpp"
-#include "inbox/store/actor_messages.hpp"
+#include "inbox/steps/detail/typed_actor.hpp"
 #include "json_text.hpp"
 #include "octets.hpp"
 #include "workspace.hpp"
@@ -115,6 +115,12 @@ exit_code print_reply(const inbox::expected<std::string>& reply,
   return exit_code::failed;
 }
 
+bool is_for_typed_actor(const inbox::subscription& queue,
+                        const inbox::job_signal& message) {
+  return message.name == "call" && message.start.value_or("{}") == "{}"
+         && message.key.value_or("").starts_with(queue.group() + "/");
+}
+
 inbox::expected<exit_code> run_signal(const signal_arguments& given,
                                       const surroundings& with) {
   using enum inbox::signal_result;
@@ -137,9 +143,8 @@ inbox::expected<exit_code> run_signal(const signal_arguments& given,
         why = {why.code(), why.message() + "; the job is " + wait_text(*wait)};
     return why;
   };
-  signal.is_message |= given.waits;
-  if (given.waits && inbox::store::is_for_actor(queue, signal))
-    inbox::store::mark_awaited(signal);
+  if (given.waits && is_for_typed_actor(queue, signal))
+    inbox::detail::make_awaited(signal, signal.message_key);
   if (given.waits)
     return print_reply(
       inbox::ask(admin, queue, signal, given.timeout.value_or(inbox::max_delay))

@@ -8,7 +8,7 @@
 #include "inbox/store/actor_messages.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail_view.hpp"
-#include "inbox/store/replies.hpp"
+#include "inbox/store/mailbox.hpp"
 #include "inbox/table/standard_table.hpp"
 
 namespace inbox::store {
@@ -29,16 +29,31 @@ constexpr std::string_view judge_runs = R"(SELECT run_id,
   MAX(CASE WHEN state = 'waiting' THEN 1 ELSE 0 END)
 FROM {inbox_steps} WHERE run_id IN (?) GROUP BY run_id)";
 
-/// The key of a moved actor says less, so its records have to be certain.
-bool is_actor(const subscription& queue, const row& job, const row& run) {
+/// Whether the run has unread messages, and none with the topic of actors.
+expected<bool> has_only_other_mail(const executor& tables,
+                                   const std::string& run_id) {
+  if (!can_read_mail(tables))
+    return false;
+  return count_unread(tables, run_id).map([](const std::vector<row>& topics) {
+    return !topics.empty() && std::ranges::none_of(topics, [](const row& one) {
+      return text_at(one, 0) == actor_topic;
+    });
+  });
+}
+
+/// Only the record of a wait is certain. Without it, the key and the mail have
+/// to agree.
+expected<bool> is_actor(const executor& tables, const row& job,
+                        const row& run) {
   const auto holds = [](const value_view& cell) {
     return cell.as_integer() == 1;
   };
-  if (!holds(run.at(1)))
+  if (!holds(run.at(1)) || holds(run.at(3)))
+    return holds(run.at(1));
+  if (!is_actor_key(*tables.of.queue, text_at(job, 2))
+      || !(holds(run.at(2)) || holds(job.at(3))))
     return false;
-  return is_actor_key(queue, text_at(job, 2))
-           ? holds(run.at(2)) || holds(job.at(3))
-           : holds(run.at(3));
+  return has_only_other_mail(tables, text_at(run, 0)).map(std::logical_not{});
 }
 
 expected<void> add_actors(const executor& tables, std::span<const value> ids,
@@ -59,11 +74,16 @@ expected<void> add_actors(const executor& tables, std::span<const value> ids,
   if (run_ids.empty())
     return {};
   return tables.rows(judge_runs, {std::span<const value>{run_ids}})
-    .map([&](const std::vector<row>& runs) {
-      for (const auto& run : runs)
-        if (const auto& job = by_run.at(text_at(run, 0));
-            is_actor(*tables.of.queue, job, run))
+    .and_then([&](const std::vector<row>& runs) -> expected<void> {
+      for (const auto& run : runs) {
+        const auto& job = by_run.at(text_at(run, 0));
+        const auto verdict = is_actor(tables, job, run);
+        if (!verdict)
+          return tl::make_unexpected(verdict.error());
+        if (*verdict)
           actors.emplace(id_text(job.at(0)), text_at(job, 2));
+      }
+      return {};
     });
 }
 
