@@ -160,6 +160,8 @@ CAF_TEST(older code leaves a state of a newer version alone) {
     // A rollback for good: the old code, with a version as high.
     next.emplace(shop, bank::code_of<bank::old_code>(shop, {.version = 2}));
     CAF_CHECK(bank::ask(shop, "ada", bank::deposit{}) == 6);
+    unbox(next->server.stop());
+    CAF_CHECK_EQUAL(next->count_logged("/points"), 1);
   });
 }
 
@@ -208,7 +210,8 @@ CAF_TEST(a message with a renamed field finds the process that can read it) {
       shop, bank::code_of<starred>(shop), {.poll_interval = 1h}};
     for (int key = 0; key < 10; ++key) {
       bank::send_json(shop, std::to_string(key), R"({"award": {"x": 1}})");
-      bank::send_json(shop, std::to_string(key), R"({"award": {"stars": 5}})");
+      unbox(bank::code_of<starred>(shop).send(
+        shop.operators, std::to_string(key), renamed_award{.stars = 5}));
     }
     bank::await_jobs(shop, 10, R"(payload LIKE '%"points":5%')");
     CAF_CHECK_EQUAL(bank::set_aside(shop).size(), 10U);

@@ -102,7 +102,11 @@ private:
   /// Each further message makes the actor due, for another process to try.
   pause leave_alone(const stored_actor& actor, const failure& why) {
     if (why.code() == errc::undecodable) {
-      if (actor.round == 0 && take_next_start(actor))
+      const auto is_replaced = actor.round == 0 ? take_next_start(actor)
+                                                : false;
+      if (!is_replaced)
+        return fail(attempt_failure(is_replaced.error(), ""));
+      if (*is_replaced)
         return {.answer = handled{snooze(duration::zero())}};
       if (job_.job().of().settings.on_decode_failure == fail_fast)
         return fail(why);
@@ -114,7 +118,8 @@ private:
   }
 
   /// Replaces a `start` that no code would have written as a state.
-  [[nodiscard]] bool take_next_start(const stored_actor& actor) const {
+  [[nodiscard]] expected<bool>
+  take_next_start(const stored_actor& actor) const {
     if (const auto first = actor.state.find_first_not_of(" \t\r\n");
         nlohmann::json::accept(actor.state)
         && (actor.state[first] == '{' || actor.state[first] == '['))
@@ -124,9 +129,11 @@ private:
       has_taken = store::take_next_start(
         {database, environment_.database->speaks(), job_.job().of()},
         job_.job().shared_id(), actor.state);
-      return expected<void>{};
+      return has_taken.map([](bool) {});
     };
-    return environment_.with_connection(take, nullptr) && has_taken == true;
+    return environment_.with_connection(take, nullptr).and_then([&] {
+      return has_taken;
+    });
   }
 
   [[nodiscard]] outcome wait_for_code(const code_wait& wait,
@@ -173,10 +180,10 @@ private:
       warn("setting a message aside; see inboxctl mail",
            {"error", message.reason});
     const auto& field = result.dropped_field;
-    if (!field.empty() && type_.behavior().limits.version == 0
-        && type_.is_news(field))
-      warn("dropping a stored field that this code does not know; if newer "
-           "code has written it, give that a higher durable_options::version",
+    if (!field.empty() && type_.is_news(field))
+      warn("dropping a stored field that this code does not know; if it was "
+           "renamed, read it in from_json, and if newer code has written it, "
+           "give that a higher durable_options::version",
            {"field", field});
   }
 

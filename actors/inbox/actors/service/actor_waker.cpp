@@ -23,7 +23,8 @@ expected<void> actor_waker::add_tasks(const queue_set& queues,
          clock = settings.clock,
          meter = store::cost_meter{}](connection& database) mutable {
           meter.start(database);
-          if (waker->wake({database, sql, queue}, clock()) == true)
+          // After an error, some actors may have been woken.
+          if (waker->wake({database, sql, queue}, clock()).value_or(true))
             queue.channel->wake(
               {.to = queue.description.name(), .groups = {queue.group()}});
           const auto cost = std::chrono::ceil<duration>(meter.cost());
