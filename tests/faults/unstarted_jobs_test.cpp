@@ -38,7 +38,11 @@ std::int64_t claimed_during_slow_job(standard_stand& place,
   };
   auto& server = place.serve(
     place.standard(std::move(settings)), [&](const call& job, context&) {
-      if (job.payload == "slow")
+      // A claim may be under way, whose jobs then go back at once. A stall
+      // would return them only after a second.
+      const auto end = instant::clock::now() + 500ms;
+      while (job.payload == "slow" && claimed != 0
+             && (claimed < 0 || instant::clock::now() < end))
         claimed = std::ranges::count_if(
           client->ask("SELECT id FROM inbox_jobs WHERE status = 'running'"),
           has_not_started);

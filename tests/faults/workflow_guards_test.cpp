@@ -47,6 +47,40 @@ void steps_leave_a_connection_free(shop& at) {
   CAF_CHECK_EQUAL(in_step.load(), pool_size);
 }
 
+/// One step ends as the lock begins, and one after the stored lease has ended.
+template <class Db>
+void steps_outlast_a_lock(shop& at) {
+  constexpr duration lease = 3s;
+  std::atomic<int> runs{0};
+  std::atomic<bool> is_locked{false};
+  std::atomic<bool> has_lapsed{false};
+  const stops_first guard{at};
+  const std::array ids{at.add("early"), at.add("late")};
+  auto settings = shop::settings();
+  settings.lease = lease;
+  const auto body = [&](text when, steps& s) -> workflow<int> {
+    co_await s.step("first", [] {});
+    co_await s.step("pay", [&](transaction<Db>&) {
+      ++runs;
+      eventually([&] { return when == "early" ? +is_locked : +has_lapsed; });
+    });
+    co_return 1;
+  };
+  unbox(at.server->serve(at.jobs, body, settings).start());
+  CAF_REQUIRE(eventually([&] { return runs == 2; }));
+  const auto application = at.client();
+  application->run("BEGIN");
+  application->run("SELECT id FROM inbox_jobs FOR UPDATE");
+  is_locked = true;
+  std::this_thread::sleep_for(lease + 1200ms); // A lease end is rounded up.
+  has_lapsed = true;
+  std::this_thread::sleep_for(500ms);
+  application->run("ROLLBACK");
+  for (const auto& id : ids)
+    CAF_CHECK_EQUAL(at.await_end(id), "1");
+  CAF_CHECK_EQUAL(runs.load(), 2);
+}
+
 /// Runs a workflow whose first step calls `interrupt`, and whose next line adds
 /// children. With a layer, a workflow has a thread of its own.
 void stop_before_children(
@@ -164,6 +198,11 @@ CAF_TEST(a job that waited for a worker is not loaded with an outdated state) {
 CAF_TEST(transactional steps never take the last connection) {
   run_in(cell::postgres_lease, steps_leave_a_connection_free<postgres_db>);
   run_in(cell::mariadb_lease, steps_leave_a_connection_free<mysql_db>);
+}
+
+CAF_TEST(a lock on its job makes no transactional step run again) {
+  run_in(cell::postgres_lease, steps_outlast_a_lock<postgres_db>);
+  run_in(cell::mariadb_lease, steps_outlast_a_lock<mysql_db>);
 }
 
 CAF_TEST(a step whose transaction has ended is not recorded) {

@@ -23,6 +23,7 @@ OF_ALL_PROCESSES = {"crash", "promote", "fill_disk", "shift_clock", "stall",
                     "long_write"}
 SECONDS_TO_SETTLE = 1.5 * SLOWDOWN
 SECONDS_TO_RECOVER = 3
+LOCK_TIMEOUT = 3  # 3/4 of the workload's statement timeout, in whole seconds
 SECONDS_TO_FREE_A_KEY = 15 * SLOWDOWN
 MOST_PASSING = 200  # half of the backlog that a producer adds at once
 
@@ -50,9 +51,12 @@ class Excuses:
             return run.start <= fault["time"]
         if self.database == "sqlite" and kind in ("cut", "silence"):
             return target == run.process and target in NODES
-        # SQLite has one lock, and older releases let a lock spread.
+        # SQLite has one lock, and older releases let a lock spread. A
+        # handler's own transaction is rolled back at the lock timeout.
         if kind == "lock_rows":
-            return self.database == "sqlite" or self.has_old_release
+            return (self.database == "sqlite" or self.has_old_release
+                    or (run.queue in TRANSACTIONAL
+                        and fault["time"] - run.end > LOCK_TIMEOUT))
         # Its open transaction can block others. Postgres locks only the rows
         # that it uses, and only the parts of a workflow share one.
         if (kind in ("freeze", "silence") and target not in NODES
