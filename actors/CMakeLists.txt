@@ -146,6 +146,7 @@ inbox_library(actors
     inbox/actors/service_snapshot.hpp
     inbox/actors/spawn_service.hpp
     inbox/actors/time_histogram.hpp
+    inbox/caf.hpp
     inbox/inbox.hpp
   PUBLIC inbox::core CAF::core Threads::Threads)
 

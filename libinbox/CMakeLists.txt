@@ -62,6 +62,11 @@ inbox_library(core
     inbox/schedule/cron_field.cpp
     inbox/schedule/due_slots.cpp
     inbox/schedule/time_zone.cpp
+    inbox/settings/queue.cpp
+    inbox/settings/queue_table.cpp
+    inbox/settings/relay.cpp
+    inbox/settings/section.cpp
+    inbox/settings/standard.cpp
     inbox/statements/announcement.cpp
     inbox/statements/bindings.cpp
     inbox/statements/dialect.cpp
@@ -230,14 +235,20 @@ inbox_library(core
     inbox/store/actor_messages.cpp
     inbox/store/actors.cpp
     inbox/workflow/run_guards.cpp
-    inbox/steps/actor_mail.cpp
+    inbox/statements/user_statement.cpp
+    inbox/workflow/actor_mail.cpp
+    inbox/workflow/job_reply.cpp
     inbox/steps/job_run.cpp
+    inbox/durable/actor_agenda.cpp
+    inbox/durable/actor_reads.cpp
     inbox/durable/actor_run.cpp
     inbox/durable/actor_turn.cpp
     inbox/durable/actor_type.cpp
     inbox/durable/code_waits.cpp
     inbox/durable/mail_progress.cpp
+    inbox/durable/message_output.cpp
     inbox/durable/stored_actor.cpp
+    inbox/durable/turn_order.cpp
     inbox/durable/turn_state.cpp
     inbox/durable/turn_write.cpp
     inbox/durable/undelivered.cpp
@@ -327,6 +338,7 @@ inbox_library(core
     inbox/steps/actor_state.hpp
     inbox/steps/effects.hpp
     inbox/steps/request.hpp
+    inbox/steps/detail/actor_reads.hpp
     inbox/steps/detail/typed_actor.hpp
     inbox/durable.hpp
     inbox/table/column_type.hpp
@@ -406,12 +418,7 @@ if(INBOX_TOML)
     inbox/admin/adopt/survey_reader.cpp
     inbox/settings.cpp
     inbox/settings/ingest.cpp
-    inbox/settings/queue.cpp
-    inbox/settings/queue_table.cpp
-    inbox/settings/relay.cpp
     inbox/settings/schedule.cpp
-    inbox/settings/section.cpp
-    inbox/settings/standard.cpp
     inbox/settings/tree.cpp)
   # toml++ is read within one source alone and is no part of the interface.
   target_include_directories(inbox_core PRIVATE "${TOMLPLUSPLUS_INCLUDE_DIR}")

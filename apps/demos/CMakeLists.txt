@@ -59,6 +59,8 @@ endif()
 
 if(INBOX_NODES AND INBOX_SQLITE)
   inbox_demo(bank SOURCES bank/main.cpp LINK inbox::actors inbox::any CAF::io)
+  inbox_demo(charging SOURCES charging/main.cpp LINK inbox::actors inbox::sqlite SQLiteCpp CAF::io)
+  inbox_demo(charging_test SOURCES charging/test.cpp LINK inbox::actors)
   inbox_demo(first_actor SOURCES bank/first_actor.cpp LINK inbox::actors inbox::sqlite)
   inbox_demo(caf_shop SOURCES caf_shop/main.cpp LINK inbox::nodes inbox::any CAF::io)
   inbox_demo(caf_shop_test SOURCES caf_shop/test.cpp LINK inbox::testing inbox::sqlite)

@@ -27,6 +27,20 @@ struct sender : actor {
   void on_failed(int);
 };
 
+struct changing_query : ping {
+  static constexpr bool is_query = true;
+};
+struct wants_text : ping {
+  using result_type = std::string;
+};
+
+struct dependent : actor {
+  using dependencies_type = int;
+};
+struct lacks_handler : actor {
+  using internal_messages = inbox::message_list<unhandled>;
+};
+
 const inbox::durable<actor, ping> accepted{"actors"};
 
 #ifdef INBOX_REFUSED_CASES
@@ -44,6 +58,16 @@ const inbox::durable<actor, bad_reply> fifth{"actors"};
 const auto sixth = accepted.to_message("ada", unhandled{});
 // refused: inbox: write void on_failed(const inbox::failed_message&
 const inbox::durable<sender, ping> seventh{"actors"};
+// refused: inbox: the handler of a query is on(Message) const
+const inbox::durable<actor, changing_query> eighth{"actors"};
+// refused: inbox: this state has a dependencies_type
+const auto ninth = inbox::durable<dependent, ping>{"actors"}.to_handler();
+// refused: inbox: an internal message needs a public on(Message)
+const auto tenth = inbox::durable<lacks_handler, ping>{"actors"}.to_handler();
+// refused: inbox: the continuation's result_type must be the type of the reply
+void eleventh(inbox::effects& effects) {
+  effects.ask(accepted, "ada", ping{}, {}, wants_text{});
+}
 
 // Serving them adds no further error.
 const std::array handlers{first.to_handler(), second.to_handler(),

@@ -23,9 +23,10 @@ struct till {
     return receipt{total += sale.number};
   }
   void on(receipt reset) { total = reset.number; }
+  [[nodiscard]] receipt on(till_total /*query*/) const { return {total}; }
 };
 
-using tills = durable<till, order, receipt>;
+using tills = durable<till, order, receipt, till_total>;
 using till_handle = inbox::durable_handle<tills>;
 
 tills tills_of(const workflow_shop& shop) {
@@ -52,6 +53,30 @@ void await_messages(const workflow_shop& shop, std::int64_t count) {
 }
 
 } // namespace
+
+CAF_TEST(a query of another node writes nothing and sees each reply) {
+  on_each_database([](workflow_shop& shop) {
+    serve_tills(shop);
+    queue_host<caf::io::middleman> host;
+    queue_host<caf::io::middleman> node;
+    const auto port = or_exit(host.system.middleman().publish(
+      spawn_handle(host.system, shop.make_pool(), tills_of(shop)), 0,
+      "127.0.0.1"));
+    const auto handle = or_exit(
+      node.system.middleman().remote_actor<till_handle>("127.0.0.1", port));
+    const auto total = [&](std::string key) {
+      return unbox(node.send<receipt>(handle, std::move(key), till_total{})())
+        .number;
+    };
+    CAF_CHECK_EQUAL(total("typo"), 0);
+    for (int sale = 1; sale <= 10; ++sale) {
+      unbox(tills_of(shop).ask(*shop.server, "ada", order{.number = 1}, 2min));
+      CAF_CHECK_EQUAL(total("ada"), sale);
+    }
+    CAF_CHECK_EQUAL(shop.db->count("SELECT count(*) FROM inbox_jobs"), 1);
+    CAF_CHECK_EQUAL(shop.db->count("SELECT count(*) FROM inbox_replies"), 10);
+  });
+}
 
 CAF_TEST(a node without a database asks actors in order) {
   on_each_database([](workflow_shop& shop) {

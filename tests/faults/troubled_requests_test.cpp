@@ -15,7 +15,8 @@ using namespace inbox::test;
 
 namespace {
 
-/// A negative order also enqueues a job with a unique key.
+/// A negative order also enqueues a job with a unique key. The order 0 counts
+/// itself in the application's table.
 struct ledger {
   std::string table{};
   NLOHMANN_DEFINE_TYPE_INTRUSIVE(ledger, table)
@@ -24,6 +25,9 @@ struct ledger {
     if (sale.number < 0)
       then.enqueue(job_queue<std::string>{"reports", reports_table()}, "x",
                    {.unique_key = "report " + std::to_string(-sale.number)});
+    if (sale.number == 0)
+      then.execute("UPDATE " + reports_table()
+                   + "_totals SET sales = sales + 1");
     return receipt{sale.number};
   }
 
@@ -163,6 +167,30 @@ CAF_TEST(an effect that meets a locked key delays only its own actor) {
       unbox(result.get());
     CAF_CHECK_EQUAL(place.jobs_where("queue = 'reports'"), troubled_rows);
     CAF_CHECK_EQUAL(place.logged("settled too late"), 0U);
+  });
+}
+
+CAF_TEST(a statement that meets a locked row delays only its own actor) {
+  on_each_server([](request_stand& place) {
+    place.db().run("CREATE TABLE inbox_jobs_totals (sales BIGINT)");
+    place.db().run("INSERT INTO inbox_jobs_totals VALUES (0)");
+    place.application->run("BEGIN");
+    place.application->run("UPDATE inbox_jobs_totals SET sales = 100");
+    const auto begun = instant::clock::now();
+    auto blocked = on_threads([&](int number) {
+      return place.actors.ask(*place.server, std::to_string(number),
+                              order{.number = 0}, 1min);
+    });
+    INBOX_UNTIL(place, place.logged("holds a lock") >= troubled_rows);
+    for (const auto* key : {"ada", "bob", "cleo"})
+      unbox(place.actors.ask(*place.server, key, order{.number = 1}, 30s));
+    std::this_thread::sleep_until(begun + (2 * trouble_lease));
+    CAF_CHECK(all_wait(blocked));
+    place.application->run("ROLLBACK");
+    for (auto& result : blocked)
+      unbox(result.get());
+    CAF_CHECK_EQUAL(place.db().count("SELECT sales FROM inbox_jobs_totals"),
+                    troubled_rows);
   });
 }
 

@@ -1,5 +1,6 @@
 #define CAF_SUITE simulation_durable
 #include "inbox/durable.hpp"
+#include "inbox/workflow/signal_request.hpp"
 #include "seed_range.hpp"
 #include "workflow_world.hpp"
 
@@ -52,7 +53,115 @@ void play_requests(workflow_world& world) {
   CAF_FAIL("a request was not handled");
 }
 
+struct lap {
+  static constexpr std::string_view message_name = "lap";
+  int number = 0;
+  NLOHMANN_DEFINE_TYPE_INTRUSIVE(lap, number)
+};
+struct start_race : lap {
+  static constexpr std::string_view message_name = "start";
+};
+struct lap_timer : lap {
+  static constexpr std::string_view message_name = "timer";
+};
+struct lap_counted : lap {
+  static constexpr std::string_view message_name = "counted";
+  using result_type = int;
+};
+
+constexpr int laps_each = 8;
+
+/// Each tick asks the judge, who erases itself after each request. A call may
+/// time out, and has one answer either way.
+struct runner {
+  using internal_messages = message_list<lap_timer, lap_counted>;
+
+  int ticks = 0;
+  int answers = 0;
+  reply_promise<int> caller;
+  NLOHMANN_DEFINE_TYPE_INTRUSIVE(runner, ticks, answers, caller)
+
+  static void note(effects& out, const std::string& event, int number) {
+    out.execute("INSERT INTO laps VALUES (?, ?, ?)",
+                {out.key(), event, number});
+  }
+
+  reply_promise<int> on(const start_race& /*order*/, effects& out) {
+    out.set_timer("laps", 0s, lap_timer{-1});
+    out.repeat_timer("laps", 15s, lap_timer{});
+    return caller = out.make_promise<int>(max_delay);
+  }
+  void on(const lap_timer& due, effects& out);
+  static int on(const lap& request, effects& out) {
+    note(out, "judged", request.number);
+    out.erase();
+    return request.number;
+  }
+  void on(const lap_counted& then, const expected<int>& result, effects& out) {
+    note(out, "answered", result.value_or(then.number));
+    if (++answers < laps_each)
+      return;
+    out.reply(caller, answers);
+    out.erase();
+  }
+};
+
+using runners = durable<runner, start_race, lap>;
+
+void runner::on(const lap_timer& due, effects& out) {
+  const int number = (100 * std::stoi(out.key())) + ++ticks;
+  note(out, due.number == 0 ? "tick" : "replaced", number);
+  out.ask(runners{"parents"}, "judge", lap{number}, 2min, lap_counted{number});
+  if (ticks == laps_each)
+    out.cancel_timer("laps");
+}
+
+/// Delivers the oldest job of `inbox.signals`.
+void route_one(workflow_world& world) {
+  const auto found = unbox(world.link->execute(
+    "DELETE FROM inbox_jobs WHERE id = (SELECT min(id) FROM inbox_jobs WHERE "
+    "queue = 'inbox.signals') RETURNING payload",
+    {}));
+  if (found.rows->size() > 0)
+    world.send(
+      unbox(parse_signal_request(id_text(found.rows->at(0, 0)))).signal);
+}
+
 } // namespace
+
+CAF_TEST(ticks and calls and statements and erasures happen once) {
+  const runners patient{"parents", {.max_attempts = 900}};
+  for (const auto seed : seeds_to_run(10)) {
+    CAF_MESSAGE("INBOX_TEST_SEED=" << seed);
+    workflow_world world{seed, patient.to_handler()};
+    unbox(world.link->execute("CREATE TABLE laps (actor, event, number)", {}));
+    for (const auto* key : {"1", "2"}) {
+      auto request = unbox(patient.to_message(key, start_race{}));
+      request.message_key = "race";
+      world.send(request);
+    }
+    const auto count_open = [&world] {
+      return world.file.count(
+        "SELECT count(*) FROM inbox_jobs WHERE finished_at IS NULL");
+    };
+    for (int turn = 0; turn < 30'000 && (turn % 50 != 0 || count_open() > 0);
+         ++turn) {
+      world.turn(turn < 1000);
+      if (world.dice.comes(10))
+        route_one(world);
+    }
+    CAF_REQUIRE_EQUAL(count_open(), 0);
+    for (const auto* query :
+         {"SELECT count(*) FROM laps",
+          "SELECT count(DISTINCT event || number) FROM laps"})
+      CAF_REQUIRE_EQUAL(world.file.count(query), 2 * 3 * laps_each);
+    CAF_REQUIRE_EQUAL(
+      world.file.count("SELECT count(*) FROM laps WHERE event = 'replaced'"),
+      0);
+    CAF_REQUIRE_EQUAL(world.file.count("SELECT sum(reply) FROM inbox_replies"),
+                      2 * laps_each);
+  }
+}
 
 CAF_TEST(state and reply and effects commit together and once) {
   const durable<dispenser, draw_ticket> patient{"parents",

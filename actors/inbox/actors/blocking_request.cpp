@@ -4,6 +4,7 @@
 
 #include "inbox/actors/body.hpp"
 #include "inbox/actors/ended_jobs.hpp"
+#include "inbox/store/actors.hpp"
 
 namespace inbox {
 
@@ -69,11 +70,7 @@ expected<std::string> blocking_request::run(service& server,
       },
     .read =
       [&](const inbox::detail::table_reader& reader, duration time_left) {
-        const auto read = [&](connection& link) {
-          return reader({link, (*source)->speaks(), queue});
-        };
-        return queues.pool_of(queue)->run(
-          read, std::clamp<duration>(time_left, 2s, 30s));
+        return read(server, queue, reader, time_left);
       },
     .pause =
       [&](const inbox::detail::result_polls& polls) {
@@ -86,7 +83,46 @@ expected<std::string> blocking_request::run(service& server,
   return inbox::detail::ask_and_wait(queue, request, address, timeout, steps);
 }
 
+expected<void> blocking_request::read(service& server,
+                                      const subscription& queue,
+                                      const inbox::detail::table_reader& reader,
+                                      duration timeout) {
+  const auto& source = server.database_pool().to;
+  if (!source)
+    return tl::make_unexpected(naming(queue)(source.error()));
+  return server.body_->queues.pool_of(queue)->run(
+    [&](connection& link) {
+      return reader({link, (*source)->speaks(), queue});
+    },
+    std::clamp<duration>(timeout, 2s, 30s));
+}
+
+expected<std::optional<time_point>>
+blocking_request::next_timer(service& server, time_point now) {
+  const auto queues = server.body_->queues.declared().subscriptions();
+  std::optional<time_point> next;
+  const auto read_timer = [&](const store::executor& tables) {
+    return store::read_next_timer(tables, now).map([&next](auto due) {
+      next = !next || (due && due < next) ? due : next;
+    });
+  };
+  if (std::ranges::none_of(queues, &subscription::holds_actors))
+    return next;
+  for (const auto& queue : queues)
+    if (queue.holds_actors || queue.group() == signals_queue)
+      if (auto done = read(server, queue, read_timer); !done)
+        return tl::make_unexpected(std::move(done).error());
+  return next;
+}
+
 } // namespace actors
+
+expected<void> ask_target<service>::read(service& server,
+                                         const subscription& queue,
+                                         const detail::table_reader& reader) {
+  return actors::blocking_request::read(server, queue, reader)
+    .map_error(naming(queue));
+}
 
 expected<std::string> ask_target<service>::ask(service& server,
                                                const subscription& queue,

@@ -19,6 +19,15 @@ public:
   [[nodiscard]] static expected<std::string>
   run(service& server, const subscription& queue, job_signal request,
       duration timeout, const virtual_clock* clock = nullptr);
+
+  /// Calls the reader on a connection, for which it waits that long at most.
+  [[nodiscard]] static expected<void>
+  read(service& server, const subscription& queue,
+       const inbox::detail::table_reader& reader, duration timeout = 30s);
+
+  /// When the next timer of an actor that the service serves is due.
+  [[nodiscard]] static expected<std::optional<time_point>>
+  next_timer(service& server, time_point now);
 };
 
 } // namespace inbox::actors

@@ -23,8 +23,8 @@ namespace detail {
 
 using reply_decoder = expected<caf::message> (*)(const std::string& json);
 /// Takes over the request that the handle is handling.
-using request_sender
-  = std::function<caf::response_promise(expected<job_signal>, reply_decoder)>;
+using request_sender = std::function<caf::response_promise(
+  expected<job_signal>, reply_decoder, actor_query)>;
 
 caf::actor spawn_handle_actor(
   caf::actor_system& host, const pool& database, expected<subscription> queue,
@@ -60,7 +60,7 @@ struct handle_types<durable<State, Messages...>> {
       auto request = type.to_message(key, content);
       if (request)
         make_awaited(*request, std::optional<std::string>{request_key...});
-      return send(std::move(request), &decode<Message>);
+      return send(std::move(request), &decode<Message>, type.to_query(content));
     };
   }
 
@@ -80,6 +80,9 @@ struct handle_types<durable<State, Messages...>> {
 /// A request is `(key, message)` or `(key, message, request key)`. It starts
 /// the actor if necessary. Requests of one sender to one key run in order. The
 /// response is what the handler returned, once that has been committed.
+///
+/// The handle answers a query itself, from the committed state. A query sees
+/// every reply that has been given, and may overtake requests that have none.
 ///
 /// Errors are those of `inbox::ask`, as `caf::error`; see `to_failure`.
 template <class Durable>

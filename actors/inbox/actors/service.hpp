@@ -38,6 +38,9 @@ template <class State, class... Messages>
 class durable; // "inbox/durable.hpp"
 template <class Target>
 struct ask_target; // "inbox/steps/ask.hpp"
+namespace store {
+struct executor;
+} // namespace store
 namespace actors {
 class blocking_request;
 struct service_table;
@@ -157,6 +160,17 @@ public:
   service& serve(const durable<State, Messages...>& type,
                  subscription_settings settings = {}) {
     return serve(type.to_subscription(std::move(settings)), type.to_handler());
+  }
+
+  /// Serves durable actors whose handlers take the state's `dependencies_type`.
+  /// The service keeps this value, and all workers share it.
+  template <class State, class... Messages,
+            std::convertible_to<typename State::dependencies_type> Dependencies>
+  service& serve(const durable<State, Messages...>& type,
+                 Dependencies dependencies,
+                 subscription_settings settings = {}) {
+    return serve(type.to_subscription(std::move(settings)),
+                 type.to_handler(std::move(dependencies)));
   }
 
   /// Serves one queue by worker nodes that join this process. Its table has
@@ -450,6 +464,11 @@ struct ask_target<service> {
   /// See `inbox::ask`. Any thread.
   static expected<std::string> ask(service& server, const subscription& queue,
                                    job_signal request, duration timeout);
+  /// @cond
+  static expected<void>
+  read(service& server, const subscription& queue,
+       const std::function<expected<void>(const store::executor&)>& reader);
+  /// @endcond
 };
 
 } // namespace inbox

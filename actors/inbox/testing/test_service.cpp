@@ -163,7 +163,25 @@ void test_service::run_until_idle(duration at_most) {
 }
 
 void test_service::advance(duration by) {
-  body_->ahead = body_->ahead.load() + by;
+  const auto end = body_->ahead.load() + by;
+  const auto next_timer = [this](time_point after) {
+    const auto due = actors::blocking_request::next_timer(body_->runs, after);
+    body_->must(due);
+    return *due;
+  };
+  auto now = body_->now();
+  // Work that is due already may set the first timer.
+  if (by > duration::zero() && next_timer(time_point{}))
+    run_until_idle();
+  while (body_->ahead.load() < end) {
+    const auto due = next_timer(now);
+    if (!due || *due - host_now() >= end)
+      break;
+    body_->ahead = std::max<duration>(body_->ahead, *due - host_now());
+    now = body_->now();
+    run_until_idle();
+  }
+  body_->ahead = end;
   run_until_idle();
 }
 

@@ -47,7 +47,9 @@ public:
   /// are due later stay in their queues.
   void run_until_idle(duration at_most = 30s);
 
-  /// Puts the service's clock forward, and runs what is due then.
+  /// Puts the service's clock forward, and runs what is due then. On its way,
+  /// the clock stops at each timer of a durable actor, so that every tick
+  /// fires.
   /// @pre no handler runs: its lease would seem to have ended.
   void advance(duration by);
 
@@ -83,4 +85,11 @@ struct inbox::ask_target<inbox::testing::test_service> {
   static expected<std::string> ask(testing::test_service& server,
                                    const subscription& queue,
                                    job_signal request, duration timeout);
+  /// @cond
+  static expected<void>
+  read(testing::test_service& server, const subscription& queue,
+       const std::function<expected<void>(const store::executor&)>& reader) {
+    return ask_target<service>::read(*server, queue, reader);
+  }
+  /// @endcond
 };

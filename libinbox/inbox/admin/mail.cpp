@@ -123,14 +123,8 @@ expected<std::vector<value>> admin::find_actors(const subscription& queue,
 expected<std::string> admin::actor_state(const subscription& queue,
                                          const std::string& unique_key) {
   return run(queue, [&](const detail::admin_call& call) {
-    return store::read_job_of_key(call.tables(), unique_key)
-      .and_then([&](store::job_of_key job) -> expected<std::string> {
-        if (!job.has_ended)
-          return std::move(job.payload);
-        return refuse(errc::no_such_job, "the job with the unique key \""
-                                           + to_printable(unique_key, 100)
-                                           + "\" has ended");
-      });
+    return store::read_actor_state(call.tables(), unique_key)
+      .map([](store::actor_row actor) { return std::move(actor.state); });
   });
 }
 

@@ -1,11 +1,15 @@
 #include "inbox/durable/actor_run.hpp"
 
+#include <bit>
+
 #include "inbox/decisions/job_history.hpp"
 #include "inbox/durable/code_waits.hpp"
 #include "inbox/durable/turn_write.hpp"
+#include "inbox/steps/blocking_ask.hpp"
 #include "inbox/steps/workflow_run.hpp"
 #include "inbox/store/next_start.hpp"
 #include "inbox/values/utf8.hpp"
+#include "inbox/workflow/job_end.hpp"
 
 namespace inbox {
 
@@ -42,15 +46,15 @@ private:
                              std::exchange(preloaded, std::nullopt));
     if (!loaded)
       return fail(attempt_failure(loaded.error(), ""));
-    auto& turn = turn_.emplace(type_, job_, std::move(*loaded));
+    auto& turn = turn_.emplace(type_, job_, std::move(*loaded),
+                               environment_.clock());
     const auto& actor = turn.actor();
     round_ = actor.round;
     if (const auto& obstacle = turn.obstacle())
       return leave_alone(actor, *obstacle);
     if (is_stopping())
       return fail({errc::interrupted, "the actor was asked to stop"});
-    if (actor.has_old_records
-        || (job_.attempt() > 1 && !actor.messages.empty()))
+    if (actor.has_old_records || (job_.attempt() > 1 && turn.has_work()))
       return count_try(actor);
     return run_turn(turn);
   }
@@ -70,7 +74,8 @@ private:
   pause run_turn(actor_turn& turn) {
     const auto& actor = turn.actor();
     const auto begun = environment_.clock();
-    auto result = turn.run(begun, [&] {
+    const detail::ask_observer observer{[this] { type_.note_blocking_ask(); }};
+    auto result = turn.run([&] {
       return !is_stopping() && environment_.clock() - begun < longest_turn;
     });
     report(result);
@@ -81,7 +86,12 @@ private:
     if (result.state)
       write->headers = versioned_headers(actor);
     write->state = std::move(result.state);
+    write->agenda = std::move(result.agenda);
     write->mail = std::move(result.mail);
+    write->handled = std::move(result.handled);
+    write->begun_at = turn.now();
+    if (result.erases)
+      write->erasure = end_writes();
     write->progress = std::move(result.progress);
     return end(std::move(write), std::move(answer));
   }
@@ -96,7 +106,17 @@ private:
     if (has_read
         && !store::is_actor_key(job_.job().of(), unique_key_of(job_.job())))
       return ack();
-    return snooze(result.has_more ? duration::zero() : max_delay);
+    if (result.has_more || result.erases)
+      return snooze(duration::zero());
+    return snooze(result.next_due ? *result.next_due - environment_.clock()
+                                  : max_delay);
+  }
+
+  [[nodiscard]] std::shared_ptr<const job_writes> end_writes() const {
+    settlement end;
+    end.what = event::ack;
+    add_end_writes(end, job_.job());
+    return end.writes;
   }
 
   /// Each further message makes the actor due, for another process to try.
@@ -171,7 +191,7 @@ private:
     if (version == actor.version())
       return std::nullopt;
     auto headers = actor.headers;
-    headers.insert_or_assign(version_header, std::to_string(version));
+    headers.insert_or_assign(store::version_header, std::to_string(version));
     return detail::value_or_throw(to_json(headers));
   }
 
@@ -179,6 +199,11 @@ private:
     for (const auto& message : result.mail.output.set_aside)
       warn("setting a message aside; see inboxctl mail",
            {"error", message.reason});
+    for (const auto& timer : result.failed_ticks)
+      if (std::has_single_bit(timer.failures))
+        warn("a tick of the timer \"" + timer.name
+               + "\" has failed, and is tried again",
+             {"error", timer.error});
     const auto& field = result.dropped_field;
     if (!field.empty() && type_.is_news(field))
       warn("dropping a stored field that this code does not know; if it was "

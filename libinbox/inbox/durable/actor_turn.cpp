@@ -1,11 +1,7 @@
 #include "inbox/durable/actor_turn.hpp"
 
 #include "inbox/decisions/conclusion.hpp"
-#include "inbox/steps/actor_mail.hpp"
 #include "inbox/values/utf8.hpp"
-#include "inbox/workflow/follow_up_write.hpp"
-#include "inbox/workflow/follow_ups.hpp"
-#include "inbox/workflow/publish_layers.hpp"
 
 namespace inbox {
 
@@ -15,6 +11,8 @@ namespace {
 constexpr std::size_t max_turn_output = std::size_t{256} << 10U;
 /// Further tries of a message whose process has died.
 constexpr std::uint64_t tries_after_crashes = 5;
+/// A repeating timer that has used them rests for so long.
+constexpr duration rest_after_crashes = 1h;
 /// A known message that does not decode is more often wrong than new, so it
 /// waits only for processes that are running.
 constexpr duration undecodable_wait = 2s;
@@ -25,20 +23,66 @@ std::int64_t to_stored_time(time_point time) {
   return time.time_since_epoch().count();
 }
 
+/// The message that a call's continuation is handled as.
+nlohmann::json with_result(const agenda_entry& call, nlohmann::json result) {
+  result["message"] = call.message.front();
+  return {{call.message_name(), std::move(result)}};
+}
+
 } // namespace
 
+actor_turn::incoming::incoming(const turn_order::item& item,
+                               const actor_agenda& agenda)
+  : actor_message{item.message != nullptr ? std::string_view{item.message->json}
+                                          : "null"},
+    stored{item.message},
+    entry{item.entry},
+    request_key{stored != nullptr ? stored->key : ""} {
+  if (entry && entry->what == agenda_entry::kind::call) {
+    value = with_result(
+      *entry,
+      error_result({errc::timed_out, "no reply has come in time; the request "
+                                     "may still run"}));
+  } else if (entry) {
+    value = entry->message;
+  } else if (name() == store::reply_name && value.front().is_object()) {
+    auto& result = value.front();
+    if (const auto& id = result["call"]; id.is_string())
+      entry = agenda.find(agenda_entry::kind::call, id.get<std::string>());
+    result.erase("call");
+    if (entry)
+      value = with_result(*entry, std::move(result));
+  }
+}
+
+reply_target actor_turn::incoming::target() const {
+  return {.request_key = request_key,
+          .message_tag = store::message_tag(name()),
+          .sender = sender,
+          .message = sender.is_array() ? value : nlohmann::json{}};
+}
+
 actor_turn::actor_turn(const detail::actor_type& type, const context& job,
-                       stored_actor actor)
+                       stored_actor actor, time_point now)
   : type_{type},
     job_{job},
     actor_{std::move(actor)},
-    unique_key_{unique_key_of(job.job())} {
+    now_{now},
+    order_{type, actor_, now},
+    agenda_{actor_.agenda},
+    unique_key_{unique_key_of(job.job())},
+    has_started_{actor_.round > 0 || actor_.state != store::initial_state} {
   auto& progress = actor_.progress;
-  if (const auto& unread = actor_.messages; !unread.empty()) {
-    if (progress.first.ordinal != unread.front().ordinal)
-      progress.first = {.ordinal = unread.front().ordinal};
-    if (job.attempt() > 1 && progress.first.tries == 0)
-      progress.alone_through = unread.back().ordinal;
+  if (const auto next = order_.next(0, agenda_, progress);
+      next.ordinal() != 0) {
+    if (progress.first.ordinal != next.ordinal())
+      progress.first = {.ordinal = next.ordinal()};
+    if (job.attempt() > 1 && progress.first.tries == 0
+        && !turn_order::is_suspect(next, progress)) {
+      if (!actor_.messages.empty())
+        progress.alone_through = actor_.messages.back().ordinal;
+      progress.alone_until = agenda_.is_empty() ? 0 : to_stored_time(now);
+    }
   }
   const auto own_version = type.behavior().limits.version;
   if (actor_.version() > own_version) {
@@ -60,75 +104,133 @@ actor_turn::actor_turn(const detail::actor_type& type, const context& job,
   }
 }
 
-turn_result actor_turn::run(time_point now,
-                            const std::function<bool()>& may_go_on) {
-  now_ = now;
+bool actor_turn::has_work() const {
+  return order_.next(0, agenda_, actor_.progress).ordinal() != 0;
+}
+
+turn_result actor_turn::run(const std::function<bool()>& may_go_on) {
   auto& progress = result_.progress = actor_.progress;
-  auto& read = result_.mail.read;
-  for (const auto& next : actor_.messages) {
-    if (progress.first.ordinal != next.ordinal)
-      progress.first = {.ordinal = next.ordinal};
+  const auto& replies = result_.mail.output.replies;
+  for (;;) {
+    const auto next = order_.next(result_.mail.read.size(), agenda_, progress);
+    if (next.ordinal() == 0)
+      break;
+    if (progress.first.ordinal != next.ordinal())
+      progress.first = {.ordinal = next.ordinal()};
     const bool is_alone = job_.attempt() > 1 || progress.first.rejections > 0
-                          || next.ordinal <= progress.alone_through;
-    const auto& replies = result_.mail.output.replies;
+                          || turn_order::is_suspect(next, progress);
     const auto earlier_replies = replies.size();
-    if (!take(incoming{next}))
+    has_promised_ = false;
+    if (!take(incoming{next, agenda_})) {
+      if (next.entry) // New mail would make the actor forget its tries.
+        progress.alone_until = to_stored_time(next.entry->due);
       break;
-    // By its key, the write knows a reply from one to an earlier request.
-    read.push_back(
-      {.topic = store::actor_topic,
-       .ordinal = next.ordinal,
-       .kept_key = replies.size() > earlier_replies ? next.key : ""});
-    progress.last = next.ordinal;
-    progress.first = {};
-    if (is_alone || output_bytes_ > max_turn_output || !may_go_on())
+    }
+    note_handled(next, has_promised_ || replies.size() > earlier_replies);
+    if (is_alone || result_.erases || output_bytes_ > max_turn_output
+        || !may_go_on())
       break;
   }
-  result_.has_more = actor_.has_more || read.size() < actor_.messages.size();
-  if (!result_.has_more)
-    progress.last = std::max(progress.last, actor_.last_ordinal);
-  if (state_) {
-    result_.dropped_field = state_->find_dropped_field();
-    result_.state = state_->take_text();
-  }
+  conclude();
   return std::move(result_);
 }
 
-bool actor_turn::take(const incoming& message) {
-  if (const auto& earlier = message.stored.earlier_reply) {
-    if (!store::is_undelivered(*earlier))
-      return repeat(message, *earlier);
-    result_.mail.output.reopened.push_back(earlier->to);
+/// By its key, the write knows a reply from one to an earlier request.
+void actor_turn::note_handled(const turn_order::item& item, bool keeps_key) {
+  result_.handled.push_back(item.ordinal());
+  result_.progress.first = {};
+  if (item.message == nullptr)
+    return;
+  result_.mail.read.push_back({.topic = store::actor_topic,
+                               .ordinal = item.message->ordinal,
+                               .kept_key = keeps_key ? item.message->key : "",
+                               .is_open_request = has_promised_});
+  result_.progress.last = item.message->ordinal;
+}
+
+void actor_turn::conclude() {
+  auto& progress = result_.progress;
+  result_.has_more = actor_.has_more
+                     || result_.mail.read.size() < actor_.messages.size();
+  if (!result_.has_more)
+    progress.last = std::max(progress.last, actor_.last_ordinal);
+  if (!result_.has_more && !result_.error && !result_.wait)
+    result_.wait = order_.leave_unknown(agenda_);
+  result_.next_due = order_.next_due(agenda_);
+  if (!result_.next_due
+      || to_stored_time(*result_.next_due) > progress.alone_until)
+    progress.alone_until = 0;
+  result_.agenda = agenda_.save();
+  result_.erases |= !has_started_ && !result_.handled.empty()
+                    && !result_.has_more;
+  if (result_.erases) {
+    result_.state = store::initial_state;
+  } else if (state_) {
+    result_.dropped_field = state_->find_dropped_field();
+    result_.state = state_->take_text();
   }
+}
+
+bool actor_turn::take(const incoming& message) {
+  if (is_obsolete(message))
+    return true;
+  const auto name = message.name();
+  const auto* handler = type_.find(name);
+  has_started_ |= handler == nullptr || !handler->is_query;
+  if (message.stored != nullptr)
+    if (const auto& earlier = message.stored->earlier_reply) {
+      if (!store::is_undelivered(*earlier))
+        return repeat(message, *earlier);
+      result_.mail.output.reopened.push_back(earlier->to);
+    }
   const auto give_up = [&](std::string reason, ending how = ending::failed) {
     return fail(message, {errc::handler_failed, std::move(reason)}, how);
   };
   const auto& first = result_.progress.first;
   const auto& limits = type_.behavior().limits;
   const auto& queue = job_.job().of();
+  const auto& entry = message.entry;
+  const auto how = first.next() == mail_progress::remedy::fail_quietly
+                     ? ending::failed_quietly
+                     : ending::failed;
+  if (entry && entry->what == agenda_entry::kind::promise) {
+    answer_failure(message,
+                   {errc::timed_out, "the actor has not kept its promise to "
+                                     "reply in time"},
+                   how == ending::failed ? ending::refused : how);
+    return true;
+  }
   if (first.next() != mail_progress::remedy::run)
-    return give_up("the database rejected its commit: " + first.rejection,
-                   first.next() == mail_progress::remedy::fail
-                     ? ending::failed
-                     : ending::failed_quietly);
-  if (first.tries >= limits.max_attempts + tries_after_crashes)
-    return give_up("its process died each time; see the job's errors");
+    return give_up("the database rejected its commit: " + first.rejection, how);
+  if (first.tries >= limits.max_attempts + tries_after_crashes) {
+    const failure why{errc::handler_failed,
+                      "its process died each time; see the job's errors"};
+    return entry && entry->repeats() ? postpone(*entry, why, rest_after_crashes)
+                                     : fail(message, why, ending::failed);
+  }
   if (!store::is_actor_key(queue, unique_key_))
     return fail(message,
                 {errc::invalid_setting,
                  "the unique key of an actor in this queue begins with \""
                    + queue.group() + "/\"; send the message to that key"},
                 ending::refused);
-  const auto name = message.name();
   if (name.empty())
     return give_up(
       R"(the message has no name; write {"NAME": VALUE}, with a type's message_name)");
-  if (const auto* handler = type_.find(name))
+  if (handler != nullptr)
     return call(message, *handler);
-  return wait_for_code(
-    message,
-    "the actor takes no message named \"" + to_printable(name, 60) + "\"",
-    limits.wait_for_code);
+  auto unknown = "the actor takes no message named \"" + to_printable(name, 60)
+                 + "\"";
+  return message.stored == nullptr // `turn_order` has let it wait
+           ? give_up(std::move(unknown))
+           : wait_for_code(message, unknown, limits.wait_for_code);
+}
+
+/// A reply whose call has ended, or a delayed message of an erased actor.
+bool actor_turn::is_obsolete(const incoming& message) const {
+  return message.name() == store::reply_name
+         || (store::is_delayed_sender(message.sender)
+             && message.sender != store::delayed_sender(id_text(job_.id())));
 }
 
 bool actor_turn::call(const incoming& message,
@@ -136,15 +238,25 @@ bool actor_turn::call(const incoming& message,
   if (!state_)
     return false;
   try {
-    effects out{job_, type_.find(failed_message::message_name) != nullptr};
+    effects out{job_, now_, agenda_.id_of(agenda_.next_serial())};
     auto change = state_->call(handler, message.value.front(), out);
     if (!change.call.reply)
       return fail(message, change.call.reply.error(), ending::refused);
-    add_effects(std::move(out.added_));
-    reply(message, std::move(change.call.reply));
-    state_->apply(std::move(change));
+    auto output = begin_output(message);
+    if (!handler.returns_promise)
+      output.answer(message.target(), change.call.reply);
+    output.add(std::move(out.pending_),
+               handler.returns_promise ? std::optional{message.target()}
+                                       : std::nullopt,
+               message.entry ? message.entry->promise : 0);
+    add_output(std::move(output));
+    has_promised_ = handler.returns_promise;
+    if (!handler.is_query)
+      state_->apply(std::move(change));
     return true;
   } catch (const detail::undecodable_message& error) {
+    if (message.entry && message.entry->repeats())
+      return on_exception(message);
     return wait_for_code(
       message,
       "the message \"" + handler.name
@@ -155,16 +267,18 @@ bool actor_turn::call(const incoming& message,
   }
 }
 
-/// A policy that would end a job at once sets the message aside at once.
+/// A policy that would end a job at once sets the message aside at once. The
+/// tick of a repeating timer has its own tries, for which no mail waits.
 bool actor_turn::on_exception(const incoming& message) {
   using enum failure_policy::kind;
   auto error = detail::handler_threw().error();
   const bool is_stopped = job_.why() != stop_reason::none
                           && job_.why() != stop_reason::timed_out;
   const auto policy = policy_for(job_.job(), error).what;
+  const bool is_tick = message.entry && message.entry->repeats();
   if (is_stopped
       || (++result_.progress.first.tries < type_.behavior().limits.max_attempts
-          && policy != keep && policy != drop && policy != skip)) {
+          && policy != keep && policy != drop && policy != skip && !is_tick)) {
     result_.error = std::move(error);
     return false;
   }
@@ -216,10 +330,11 @@ bool actor_turn::repeat(const incoming& message,
 /// Every failure ends here. A refusal is an answer, and is kept only if no
 /// sender gets it.
 bool actor_turn::fail(const incoming& message, const failure& why, ending how) {
+  if (message.entry && message.entry->repeats())
+    return postpone(*message.entry, why, duration::zero());
   const bool was_refused = how == ending::refused;
-  const bool is_told = how != ending::failed_quietly
-                       && tell_sender(message, why, was_refused);
-  const auto& key = message.stored.key;
+  const bool is_told = answer_failure(message, why, how);
+  const auto& key = message.request_key;
   const bool is_awaited = store::is_generated_key(key)
                           || (!key.empty()
                               && message.sender == store::waiting_caller);
@@ -228,61 +343,67 @@ bool actor_turn::fail(const incoming& message, const failure& why, ending how) {
     reason += "its sender may have read this refusal: ";
   if (!was_refused || !(is_told || is_awaited))
     set_aside(message, reason + why.message(), true);
-  reply(message, was_refused
-                   ? tl::make_unexpected(why)
-                   : refuse(errc::handler_failed,
-                            "the message was set aside: " + why.message()));
   return true;
 }
 
-/// @returns false without a valid address, or if the notice would be too large.
-bool actor_turn::tell_sender(const incoming& message, const failure& why,
-                             bool was_refused) {
-  if (!message.sender.is_array()
-      || !store::is_actor_key(job_.job().of(), unique_key_))
-    return false;
+bool actor_turn::postpone(const agenda_entry& timer, const failure& why,
+                          duration least) {
+  result_.failed_ticks.push_back(agenda_.postpone(timer, why, now_, least));
+  return true;
+}
+
+message_output actor_turn::begin_output(const incoming& message) const {
+  message_output output{type_, job_, agenda_, now_};
+  if (message.entry)
+    output.agenda.finish(*message.entry, now_);
+  return output;
+}
+
+void actor_turn::add_output(message_output output) {
+  output_bytes_ += output.move_to(result_.mail.output);
+  agenda_ = std::move(output.agenda);
+  result_.erases = output.erases;
+}
+
+/// A continuation that fails also fails the promise of the handler that asked.
+/// @returns whether a sender is told, other than by a request key of its own.
+bool actor_turn::answer_failure(const incoming& message, const failure& why,
+                                ending how) {
+  const auto& entry = message.entry;
+  const bool was_refused = how == ending::refused;
+  const bool is_quiet = how == ending::failed_quietly;
+  auto target = entry && entry->what == agenda_entry::kind::promise
+                  ? entry->target
+                  : message.target();
+  if (is_quiet)
+    target.sender = nullptr;
+  auto output = begin_output(message);
+  bool is_told = output.answer(target, tl::make_unexpected(why), was_refused);
+  if (entry && entry->promise != 0 && !is_quiet)
+    is_told |= output.keep_promise(agenda_.id_of(entry->promise),
+                                   tl::make_unexpected(why), was_refused);
   try {
-    add_effects(failure_notice(job_.job().of(), unique_key_, job_.id(), message,
-                               why, was_refused));
-    return true;
+    add_output(std::move(output));
+    return is_told;
   } catch (const std::exception&) {
-    return false;
+    if (is_quiet)
+      throw;
   }
-}
-
-void actor_turn::add_effects(outcome added) {
-  if (!added.has_follow_ups())
-    return;
-  output_bytes_ += detail::follow_up_codec::size(added);
-  handled passed{std::move(added)};
-  pass_publish_layers(passed, job_.job().of());
-  if (carries_follow_ups(passed))
-    result_.mail.output.effects.push_back(
-      detail::value_or_throw(follow_up_write_for(job_.job(), *passed, false)));
-}
-
-void actor_turn::reply(const incoming& message, expected<std::string> json) {
-  if (message.stored.key.empty() || unique_key_.empty())
-    return;
-  output_bytes_ += json ? json->size() : 0;
-  result_.mail.output.replies.push_back(
-    {.to = {.actor_key = unique_key_,
-            .request_key = message.stored.key,
-            .message_tag = store::message_tag(message.name())},
-     .json = std::move(json)});
+  return answer_failure(message, why, ending::failed_quietly);
 }
 
 /// The copy has no sender, who is thus told once.
 void actor_turn::set_aside(const incoming& message, std::string reason,
                            bool keeps_key) {
-  auto json = message.sender.is_null() ? message.stored.json
-                                       : message.value.dump();
+  const bool is_as_stored = message.stored != nullptr && !message.entry
+                            && message.sender.is_null();
+  auto json = is_as_stored ? message.stored->json : message.value.dump();
   output_bytes_ += json.size();
   result_.mail.output.set_aside.push_back(
     {.topic = store::actor_topic,
      .json = std::move(json),
      .reason = std::move(reason),
-     .request_key = keeps_key ? message.stored.key : ""});
+     .request_key = keeps_key ? message.request_key : ""});
 }
 
 } // namespace inbox

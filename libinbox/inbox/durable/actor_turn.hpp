@@ -1,30 +1,27 @@
 #pragma once
 
-#include "inbox/durable/stored_actor.hpp"
+#include "inbox/durable/message_output.hpp"
+#include "inbox/durable/turn_order.hpp"
 #include "inbox/durable/turn_state.hpp"
-#include "inbox/store/actor_messages.hpp"
-#include "inbox/workflow/mail_write.hpp"
 
 namespace inbox {
 
-/// Why this process leaves an actor to one with other code.
-struct code_wait {
-  std::string reason;
-  std::optional<time_point> until{}; ///< nothing if the wait has no bound
-  /// False if other code with the same fingerprint may be able to go on.
-  bool follows_fingerprint = true;
-};
-
 /// What one turn commits, and why it has ended early.
 struct turn_result {
-  std::optional<std::string> state{}; ///< nothing if it is unchanged
-  std::string dropped_field{};        ///< see `turn_state`
+  std::optional<std::string> state{};  ///< nothing if it is unchanged
+  std::optional<std::string> agenda{}; ///< nothing if it is unchanged
+  std::string dropped_field{};         ///< see `turn_state`
   mail_write mail{};
+  /// What it has handled, as `turn_order::item::ordinal` names it.
+  std::vector<std::int64_t> handled{};
+  std::vector<agenda_entry> failed_ticks{};
   mail_progress progress{};
   bool has_more = false; ///< Messages are left.
+  bool erases = false;
+  std::optional<time_point> next_due{}; ///< of the agenda
   /// The next message has failed, and is tried again.
   std::optional<failure> error{};
-  std::optional<code_wait> wait{}; ///< for the next message
+  std::optional<code_wait> wait{};
 };
 
 /// One turn of a typed actor: a state and messages go in, and a state, replies,
@@ -33,7 +30,9 @@ class actor_turn {
 public:
   /// The type and the job outlive this.
   actor_turn(const detail::actor_type& type, const context& job,
-             stored_actor actor);
+             stored_actor actor, time_point now);
+  actor_turn(const actor_turn&) = delete;
+  actor_turn& operator=(const actor_turn&) = delete;
 
   /// The actor before the turn.
   [[nodiscard]] const stored_actor& actor() const noexcept { return actor_; }
@@ -41,24 +40,34 @@ public:
   [[nodiscard]] const std::optional<failure>& obstacle() const noexcept {
     return obstacle_;
   }
+  /// Whether a message is unread, or an entry of the agenda is due.
+  [[nodiscard]] bool has_work() const;
+  [[nodiscard]] time_point now() const noexcept { return now_; }
 
   /// Handles messages in order, while `may_go_on`. Called once.
   /// @pre there is no obstacle.
-  turn_result run(time_point now, const std::function<bool()>& may_go_on);
+  turn_result run(const std::function<bool()>& may_go_on);
 
 private:
-  /// A message, while it is handled.
+  /// A message, while it is handled. A reply or a time-out has become the
+  /// continuation of its call.
   struct incoming : store::actor_message {
-    explicit incoming(const store::stored_message& row)
-      : actor_message{row.json}, stored{row} {}
+    incoming(const turn_order::item& item, const actor_agenda& agenda);
 
-    const store::stored_message& stored;
+    [[nodiscard]] reply_target target() const;
+
+    const store::stored_message* stored; ///< null if it is not in the mailbox
+    actor_agenda::entry entry;           ///< that it ends; may be null
+    std::string request_key;
   };
 
   /// How a message has ended without success.
   enum class ending : std::uint8_t { refused, failed, failed_quietly };
 
-  // Each returns whether the message has left the mailbox.
+  void note_handled(const turn_order::item& item, bool keeps_key);
+  void conclude();
+
+  // Each returns whether the message has been dealt with.
   bool take(const incoming& message);
   bool call(const incoming& message, const detail::named_handler& handler);
   bool on_exception(const incoming& message);
@@ -66,22 +75,28 @@ private:
                      duration longest);
   bool repeat(const incoming& message, const store::stored_reply& earlier);
   bool fail(const incoming& message, const failure& why, ending how);
+  bool postpone(const agenda_entry& timer, const failure& why, duration least);
 
-  bool tell_sender(const incoming& message, const failure& why,
-                   bool was_refused);
-  void add_effects(outcome added);
-  void reply(const incoming& message, expected<std::string> json);
+  [[nodiscard]] bool is_obsolete(const incoming& message) const;
+  [[nodiscard]] message_output begin_output(const incoming& message) const;
+  void add_output(message_output output);
+  bool answer_failure(const incoming& message, const failure& why, ending how);
   void set_aside(const incoming& message, std::string reason, bool keeps_key);
 
   const detail::actor_type& type_;
   const context& job_;
   stored_actor actor_;
+  time_point now_;
+  turn_order order_;
+  actor_agenda agenda_;
   std::string unique_key_;
   std::optional<turn_state> state_;
   std::optional<failure> obstacle_;
-  time_point now_{};
   turn_result result_;
   std::size_t output_bytes_ = 0;
+  bool has_promised_ = false; ///< the reply to the current message
+  /// False while only queries and obsolete messages have come to a new actor.
+  bool has_started_;
 };
 
 } // namespace inbox

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <mutex>
 #include <set>
 
@@ -28,7 +29,14 @@ public:
   /// True once for each of the first 100 subjects, which keeps the log short.
   [[nodiscard]] bool is_news(const std::string& subject) const;
 
+  /// Whether a handler has ever waited for the reply of another actor.
+  [[nodiscard]] bool has_blocking_asks() const noexcept {
+    return has_blocking_asks_;
+  }
+  void note_blocking_ask() const noexcept { has_blocking_asks_ = true; }
+
 private:
+  mutable std::atomic<bool> has_blocking_asks_{false};
   actor_behavior behavior_;
   std::string fingerprint_;
   std::string instance_;

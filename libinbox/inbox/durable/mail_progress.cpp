@@ -1,5 +1,7 @@
 #include "inbox/durable/mail_progress.hpp"
 
+#include <algorithm>
+
 #include "inbox/store/actor_messages.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -10,17 +12,20 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(mail_progress::first_message,
                                                 rejection, waits_since,
                                                 last_chance_until)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(mail_progress, first,
-                                                alone_through, expired_name,
-                                                expired_through)
+                                                alone_through, alone_until,
+                                                expired_name, expired_through)
 
-duration
-mail_progress::on_rejected(std::span<const store::read_message> messages,
-                           const failure& why) {
-  if (messages.size() > 1) {
-    alone_through = messages.back().ordinal;
+duration mail_progress::on_rejected(std::span<const std::int64_t> handled,
+                                    time_point begun_at, const failure& why) {
+  const auto [lowest, highest] = std::ranges::minmax(handled);
+  if (lowest < 0)
+    alone_until = begun_at.time_since_epoch().count();
+  if (handled.size() > 1) {
+    alone_through = std::max(alone_through, highest);
     return duration::zero();
   }
-  first.ordinal = messages.front().ordinal;
+  if (first.ordinal != handled.front())
+    first = {.ordinal = handled.front()};
   ++first.rejections;
   first.rejection = to_ascii(to_printable(why.message(), 500));
   // Not even the failure can be stored, so the cause is not the message.
@@ -30,7 +35,7 @@ mail_progress::on_rejected(std::span<const store::read_message> messages,
 std::string mail_progress::save() const {
   auto saved = nlohmann::json::array({store::actor_topic, last, true});
   if (first.tries > 0 || first.rejections > 0 || first.waits_since > 0
-      || std::max(alone_through, expired_through) > last)
+      || alone_until > 0 || std::max(alone_through, expired_through) > last)
     saved.push_back(*this);
   return saved.dump();
 }

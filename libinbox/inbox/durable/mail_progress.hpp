@@ -16,9 +16,9 @@ struct mail_progress {
     fail_quietly, ///< It fails without a notice, which may be what is rejected.
   };
 
-  /// What has happened to the first unread message.
+  /// What has happened to the message or agenda entry that is handled next.
   struct first_message {
-    std::int64_t ordinal = 0;
+    std::int64_t ordinal = 0;     ///< An entry has its serial, negated.
     std::uint32_t tries = 0;      ///< calls of its handler
     std::uint32_t rejections = 0; ///< of its commit
     std::string rejection{};      ///< the database's last error
@@ -37,15 +37,18 @@ struct mail_progress {
   /// Each message up to this ordinal gets a turn of its own, because one of
   /// them has killed a process or had its commit rejected.
   std::int64_t alone_through = 0;
+  /// After them, so does each agenda entry that is due by this time.
+  std::int64_t alone_until = 0;
   /// Unknown messages with this `message_tag`, up to that ordinal, have waited
   /// in vain already.
   std::uint32_t expired_name = 0;
   std::int64_t expired_through = 0;
 
-  /// Notes that the database has rejected the commit of these messages.
+  /// Notes that the database has rejected the commit of a turn.
+  /// @param handled its messages and entries, at least one.
   /// @returns how long the actor pauses.
-  duration on_rejected(std::span<const store::read_message> messages,
-                       const failure& why);
+  duration on_rejected(std::span<const std::int64_t> handled,
+                       time_point begun_at, const failure& why);
 
   [[nodiscard]] std::string save() const;
   /// What `save` has written; the start of the mailbox for anything else.

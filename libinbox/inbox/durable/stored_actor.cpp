@@ -50,6 +50,7 @@ public:
     actor_.last_ordinal = last_ordinal_of(run.records);
     actor_.messages = std::move(mail.next);
     actor_.has_more = mail.has_more;
+    actor_.agenda = {actor_.run_id, {}};
     for (const auto& record : run.records)
       add(record);
     if (actor_.has_received)
@@ -130,6 +131,9 @@ private:
                          && record.name == "next";
     if (record.kind == step_kind::restart)
       actor_.round = parse_stored_number<std::int64_t>(result);
+    else if (record.kind == step_kind::signal
+             && record.name == store::agenda_record)
+      actor_.agenda = {actor_.run_id, result};
     else if (is_next && record.state == step_state::waiting)
       actor_.progress = mail_progress::read(result);
     else if (record.kind == step_kind::message
@@ -171,10 +175,7 @@ private:
 } // namespace
 
 std::uint32_t stored_actor::version() const {
-  const auto found = headers.find(version_header);
-  return found == headers.end()
-           ? 0
-           : parse_stored_number<std::uint32_t>(found->second);
+  return store::state_version(headers);
 }
 
 expected<stored_actor> load_actor(const workflow_environment& environment,

@@ -1,12 +1,10 @@
 #pragma once
 
+#include "inbox/durable/actor_agenda.hpp"
 #include "inbox/durable/mail_progress.hpp"
 #include "inbox/steps/run_loader.hpp"
 
 namespace inbox {
-
-/// The header of an actor's job that has the version of its state.
-inline constexpr auto version_header = "inbox-state-version";
 
 /// What the database has of a typed actor when its turn begins.
 struct stored_actor {
@@ -15,6 +13,7 @@ struct stored_actor {
   std::string state{};
   header_map headers{};
   mail_progress progress{};
+  actor_agenda agenda{};
   std::deque<store::stored_message> messages{}; ///< the first unread ones
   bool has_more = false;                        ///< than `messages`
   std::int64_t last_ordinal = 0; ///< of the mailbox, before those were read

@@ -39,7 +39,8 @@ turn_state::change turn_state::call(const detail::named_handler& handler,
                                     const nlohmann::json& body,
                                     effects& out) const {
   const auto& state = text_ ? changed_ : stored_;
-  change next{.call = handler.call(state, body, out)};
+  change next{.call = handler.call(state, body, out,
+                                   type_.behavior().dependencies.get())};
   const auto& after = next.call.after;
   if (!next.call.reply
       || after == (is_initial(state) ? state : next.call.before))

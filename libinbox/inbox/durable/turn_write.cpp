@@ -2,6 +2,7 @@
 
 #include "inbox/decisions/settle.hpp"
 #include "inbox/store/actor_messages.hpp"
+#include "inbox/store/actors.hpp"
 #include "inbox/store/jobs.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/steps.hpp"
@@ -26,7 +27,8 @@ public:
       .and_then([this] { return write_mail(batch_, mail_); })
       .and_then([this] { return wait_for_mail(batch_, waits_, records_); })
       .and_then([this] { return store::overwrite_steps(tables_, records_); })
-      .and_then([this] { return store::raise_priority(tables_, raised_); });
+      .and_then([this] { return store::raise_priority(tables_, raised_); })
+      .and_then([this] { return apply_writes(batch_, std::move(ends_)); });
   }
 
 private:
@@ -35,6 +37,10 @@ private:
       {.write = &turn.mail, .job_id = job.id, .run_id = turn.run_id});
     if (turn.progress)
       add_records(turn, *turn.progress);
+    if (turn.agenda)
+      add_agenda(turn, *turn.agenda);
+    if (is_snoozed(job) && turn.erasure)
+      return add_state(job, turn).and_then([&] { return erase(job, turn); });
     if (is_snoozed(job) && job.end->delay == duration::zero())
       make_due_now(batch_, job); // which also wakes the claimer
     else if (turn.wakes_after && is_snoozed(job))
@@ -67,6 +73,24 @@ private:
                         .result = progress.save(),
                         .position = 1},
                        records_);
+  }
+
+  /// 0.3.0 takes it for a signal that has come early, and keeps it.
+  void add_agenda(const turn_write& turn, const std::string& agenda) {
+    store::append_step(turn.run_id,
+                       {.name = store::agenda_record,
+                        .kind = step_kind::signal,
+                        .started_at = batch_.now,
+                        .ended_at = batch_.now,
+                        .result = agenda},
+                       records_);
+  }
+
+  expected<void> erase(const pending_write& job, const turn_write& turn) {
+    job.end->what = event::ack;
+    for (const auto& write : turn.erasure->all)
+      ends_.push_back({.write = write.get(), .id = job.id, .end = job.end});
+    return store::pass_on_unread_mail(tables_, turn.run_id);
   }
 
   expected<void> convert_old_records(const turn_write& turn) const {
@@ -106,6 +130,7 @@ private:
   std::vector<mail_wait> waits_;
   std::vector<value> records_;
   std::vector<value> raised_;
+  std::vector<pending_write> ends_;
 };
 
 expected<void> store_rejection(write_batch& batch, pending_write job,
@@ -117,7 +142,7 @@ expected<void> store_rejection(write_batch& batch, pending_write job,
   note.deletes_old_records = turn.deletes_old_records;
   note.resets_attempts = turn.resets_attempts;
   const auto pause = note.progress.emplace(turn.stored_progress)
-                       .on_rejected(turn.mail.read, why);
+                       .on_rejected(turn.handled, turn.begun_at, why);
   if (is_snoozed(job)) {
     job.end->delay = pause;
     job.end->error = to_ascii(error_text(why.message()));
@@ -128,17 +153,20 @@ expected<void> store_rejection(write_batch& batch, pending_write job,
 
 /// The copy of the batch keeps the replies of a rejected turn from leaving.
 expected<void> write_or_reject(write_batch& batch, const pending_write& job) {
-  if (job.as<turn_write>().mail.read.empty())
+  if (job.as<turn_write>().handled.empty())
     return turn_writer{batch}.write({&job, 1});
   auto tried = batch;
+  const auto end = *job.end;
   const auto write = [&] {
     return turn_writer{tried}.write({&job, 1}).and_then(
       [&tried] { return store::check_deferred_constraints(tried.tables()); });
   };
   return store::write_optional(batch.database, write)
     .and_then([&](const std::optional<failure>& rejection) -> expected<void> {
-      if (rejection)
+      if (rejection) {
+        *job.end = end;
         return store_rejection(batch, job, *rejection);
+      }
       batch.due = std::move(tried.due);
       batch.replies = std::move(tried.replies);
       return {};

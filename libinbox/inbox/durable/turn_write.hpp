@@ -27,7 +27,10 @@ public:
 
   std::optional<std::string> state;
   std::optional<std::string> headers; ///< only with a state
+  std::optional<std::string> agenda;
   mail_write mail;
+  std::vector<std::int64_t> handled; ///< see `turn_result`
+  time_point begun_at{};
   /// Nothing leaves the records and the round as they are.
   std::optional<mail_progress> progress;
 
@@ -35,6 +38,9 @@ public:
   bool resets_attempts = false;
   /// A message with a higher ordinal makes the job due.
   std::optional<std::int64_t> wakes_after;
+  /// If this is set, the snooze becomes an ack with these writes. So no layer
+  /// or policy can end an actor, and a rejected turn does not.
+  std::shared_ptr<const job_writes> erasure;
 
   bool raises_priority = false;
 };

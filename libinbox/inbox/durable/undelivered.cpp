@@ -1,7 +1,7 @@
 #include "inbox/durable/undelivered.hpp"
 
 #include "inbox/decisions/settle.hpp"
-#include "inbox/steps/actor_mail.hpp"
+#include "inbox/durable/message_output.hpp"
 #include "inbox/store/jobs.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/replies.hpp"
@@ -67,17 +67,25 @@ void add_notice(undelivered_message& write, const delivery& request,
                 const subscription& actors, job_signal message,
                 const failure& why) {
   const store::actor_message sent{message.json};
-  if (!sent.sender.is_array())
+  if (!sent.sender.is_structured())
     return;
   try {
     message.json = sent.value.dump();
     write.payload = detail::value_or_throw(
       write_signal_request(actors.group(), message));
+    const mail_address receiver{.queue = actors.group(),
+                                .id = id_text(request.id()),
+                                .key = message.key.value_or("")};
+    const auto error = sent.sender.is_array()
+                         ? tl::make_unexpected(why)
+                         : store::undelivered_reply({}, why).json;
+    auto added = ack();
+    if (auto mail = mail_for_sender(
+          {.sender = sent.sender, .message = sent.value}, receiver, error,
+          false))
+      detail::follow_up_codec::add(added, std::move(*mail));
     write.notice = detail::value_or_throw(
-      follow_up_write_for(request,
-                          failure_notice(actors, message.key.value_or(""),
-                                         request.id(), sent, why, false),
-                          false));
+      follow_up_write_for(request, added, false));
   } catch (const std::exception&) {
     write.notice = nullptr;
   }

@@ -253,4 +253,10 @@ std::string section::named(std::string why) const {
   return name_.empty() ? why : "[" + name_ + "] " + why;
 }
 
+failure fault_at(const std::string& file, std::uint32_t line, std::string why,
+                 errc code) {
+  const auto place = line == 0 ? file : file + ":" + std::to_string(line);
+  return failure{code, place + ": " + std::move(why)};
+}
+
 } // namespace inbox::settings

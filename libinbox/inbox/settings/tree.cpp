@@ -192,10 +192,4 @@ expected<node> parse_tree(std::string_view text, const std::string& file,
   return root;
 }
 
-failure fault_at(const std::string& file, std::uint32_t line, std::string why,
-                 errc code) {
-  const auto place = line == 0 ? file : file + ":" + std::to_string(line);
-  return failure{code, place + ": " + std::move(why)};
-}
-
 } // namespace inbox::settings

@@ -4,6 +4,15 @@
 
 namespace inbox {
 
+namespace store {
+struct executor;
+} // namespace store
+
+namespace detail {
+/// Runs queries on the tables of one queue.
+using table_reader = std::function<expected<void>(const store::executor&)>;
+} // namespace detail
+
 /// Sends requests through a `Target` that commits them at once.
 template <class Target>
 struct ask_target {};
@@ -14,6 +23,10 @@ struct ask_target<admin> {
   /// See `inbox::ask`.
   static expected<std::string> ask(admin& sender, const subscription& queue,
                                    job_signal request, duration timeout);
+  /// @cond
+  static expected<void> read(admin& sender, const subscription& queue,
+                             const detail::table_reader& reader);
+  /// @endcond
 };
 
 namespace detail {

@@ -11,6 +11,19 @@ namespace inbox {
 
 namespace detail {
 
+namespace {
+
+thread_local const std::function<void()>* on_ask_here = nullptr;
+
+} // namespace
+
+ask_observer::ask_observer(std::function<void()> on_ask)
+  : on_ask_{std::move(on_ask)}, outer_{std::exchange(on_ask_here, &on_ask_)} {}
+
+ask_observer::~ask_observer() {
+  on_ask_here = outer_;
+}
+
 expected<std::string> ask_and_wait(const subscription& queue,
                                    const job_signal& request,
                                    const store::request_address& address,
@@ -19,6 +32,8 @@ expected<std::string> ask_and_wait(const subscription& queue,
     return refuse(errc::invalid_setting,
                   "a request needs the job's unique key, not its id, because "
                   "the reply is stored under that key");
+  if (on_ask_here != nullptr)
+    (*on_ask_here)();
   const result_polls polls{steps.now(), timeout};
   const auto time_left = [&] {
     return std::max<duration>(
@@ -74,6 +89,13 @@ expected<std::string> ask_and_wait(const subscription& queue,
 
 } // namespace detail
 
+expected<void> ask_target<admin>::read(admin& sender, const subscription& queue,
+                                       const detail::table_reader& reader) {
+  return sender.run(queue, [&reader](const detail::admin_call& call) {
+    return reader(call.tables());
+  });
+}
+
 expected<std::string> ask_target<admin>::ask(admin& sender,
                                              const subscription& queue,
                                              job_signal request,
@@ -86,9 +108,7 @@ expected<std::string> ask_target<admin>::ask(admin& sender,
     });
   };
   const auto read = [&](const detail::table_reader& reader, duration) {
-    return sender.run(queue, [&reader](const detail::admin_call& call) {
-      return reader(call.tables());
-    });
+    return ask_target::read(sender, queue, reader);
   };
   const auto pause = [](const detail::result_polls& polls) {
     std::this_thread::sleep_for(polls.pause(instant::clock::now()));

@@ -1,11 +1,23 @@
 #pragma once
 
 #include "inbox/admin/result_polls.hpp"
+#include "inbox/steps/ask.hpp"
 #include "inbox/store/request_status.hpp"
 
 namespace inbox::detail {
 
-using table_reader = std::function<expected<void>(const store::executor&)>;
+/// While it exists, it learns of each `ask_and_wait` on its thread.
+class ask_observer {
+public:
+  explicit ask_observer(std::function<void()> on_ask);
+  ~ask_observer();
+  ask_observer(const ask_observer&) = delete;
+  ask_observer& operator=(const ask_observer&) = delete;
+
+private:
+  std::function<void()> on_ask_;
+  const std::function<void()>* outer_;
+};
 
 /// How a blocking request reaches the database, and how it waits.
 struct ask_steps {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "inbox/steps/detail/operation.hpp"
+#include "inbox/workflow/job_signal.hpp"
 
 namespace inbox {
 
@@ -240,6 +241,18 @@ public:
                                              job_options{}, timeout)};
   }
 
+  /// Sends a request to a durable actor, once, and waits for its reply. Yields
+  /// an `expected` with the reply, the handler's error or `errc::timed_out`. A
+  /// time-out does not take the request back. It needs a standard table.
+  template <class Actors, class Message>
+  [[nodiscard]] auto ask(std::string name, const Actors& actors,
+                         std::string_view key, const Message& message,
+                         duration timeout) {
+    return await_reply<typename Actors::template reply_type<Message>>(
+      std::move(name), actors.to_subscription(),
+      actors.to_message(key, message), timeout);
+  }
+
   /// Is set when the running step should end: at its time-out, or with
   /// `job().stopping()`.
   [[nodiscard]] std::stop_token stopping() const noexcept;
@@ -259,6 +272,28 @@ private:
 
   explicit steps(workflow_run& run) noexcept : run_(run) {}
   void add_reply(const std::string& request_key, expected<std::string> json);
+
+  /// The request commits with the record of the running step.
+  /// @returns the name of the signal that carries its reply.
+  std::string add_request(const subscription& actors,
+                          const job_signal& request);
+
+  template <class Reply>
+  workflow<expected<Reply>>
+  await_reply(std::string name, expected<subscription> actors,
+              expected<job_signal> request, duration timeout) {
+    if (!request)
+      co_return tl::make_unexpected(request.error());
+    const auto send = std::bind_front(&steps::add_request, this,
+                                      std::cref(*actors), std::cref(*request));
+    const std::function<std::string()> function{send};
+    const std::string call = co_await step(name, function);
+    const auto result = co_await signal<nlohmann::json>(call, timeout);
+    if (result)
+      co_return detail::read_result<Reply>(*result);
+    co_return refuse(errc::timed_out,
+                     "no reply has come in time; the request may still run");
+  }
 
   template <class F>
   static void check_captures() noexcept {

@@ -2,6 +2,7 @@
 
 #include "inbox/store/actor_messages.hpp"
 #include "inbox/values/utf8.hpp"
+#include "inbox/workflow/actor_mail.hpp"
 
 namespace inbox {
 
@@ -65,6 +66,21 @@ detail::actor_message(const expected<subscription>& actors,
     return tl::make_unexpected(exception_failure(
       errc::wrong_type, "the message cannot be written as JSON: "));
   }
+}
+
+void detail::add_follow_up(outcome& answer,
+                           const expected<subscription>& actors,
+                           const expected<job_signal>& message) {
+  auto mail = message.and_then([&actors](const job_signal& valid) {
+    return actor_mail({.table = actors->description.name().qualified(),
+                       .queue = actors->group(),
+                       .key = valid.key.value_or("")},
+                      nlohmann::json::parse(valid.json));
+  });
+  if (mail)
+    follow_up_codec::add(answer, std::move(*mail));
+  else
+    follow_up_codec::fail(answer, mail.error().message());
 }
 
 void detail::make_awaited(job_signal& request,

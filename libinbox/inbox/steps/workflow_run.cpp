@@ -3,8 +3,11 @@
 #include "inbox/steps/steps.hpp"
 #include "inbox/store/children.hpp"
 #include "inbox/store/next_start.hpp"
+#include "inbox/table/standard_table.hpp"
 #include "inbox/values/fault_point.hpp"
 #include "inbox/values/utf8.hpp"
+#include "inbox/workflow/actor_mail.hpp"
+#include "inbox/workflow/follow_up_write.hpp"
 #include "inbox/workflow/job_channel.hpp"
 #include "inbox/workflow/job_end.hpp"
 
@@ -48,6 +51,31 @@ const context& steps::job() const noexcept {
 void steps::add_reply(const std::string& request_key,
                       expected<std::string> json) {
   run_.journal_.reply(request_key, std::move(json));
+}
+
+std::string steps::add_request(const subscription& actors,
+                               const job_signal& request) {
+  const auto& job = run_.job_.job();
+  if (!is_standard_table(job.of().description))
+    throw std::logic_error{"a workflow that asks an actor needs a standard "
+                           "table, whose queue inbox.signals brings the reply"};
+  const auto sender = mail_address::of(
+    job, std::string{store::reply_signal_prefix} + store::new_run_id());
+  auto message = nlohmann::json::parse(request.json);
+  message[store::sender_field] = sender;
+  const mail_address receiver{.table = actors.description.name().qualified(),
+                              .queue = actors.group(),
+                              .key = request.key.value_or("")};
+  auto write = actor_mail(receiver, message, sender.id)
+                 .and_then([&job](follow_up_job mail) {
+                   auto added = ack();
+                   detail::follow_up_codec::add(added, std::move(mail));
+                   return follow_up_write_for(job, added, false);
+                 });
+  if (!write)
+    throw std::runtime_error{write.error().message()};
+  run_.journal_.output().effects.push_back(std::move(*write));
+  return sender.call;
 }
 
 std::string detail::reply_json(const nlohmann::json& reply) {

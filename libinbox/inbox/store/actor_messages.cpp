@@ -1,5 +1,7 @@
 #include "inbox/store/actor_messages.hpp"
 
+#include <charconv>
+
 #include "inbox/values/detail/json_depth.hpp"
 #include "inbox/values/stable_hash.hpp"
 #include "inbox/workflow/step_record.hpp"
@@ -10,7 +12,33 @@ namespace {
 
 constexpr std::string_view awaited_mark = R"("inbox.from":"caller",)";
 
+constexpr std::string_view delayed_prefix = "timer of ";
+
 } // namespace
+
+std::uint32_t state_version(const header_map& headers) {
+  std::uint32_t version = 0;
+  if (const auto found = headers.find(version_header); found != headers.end())
+    std::from_chars(found->second.data(),
+                    found->second.data() + found->second.size(), version);
+  return version;
+}
+
+std::string delayed_sender(std::string_view job_id) {
+  return std::string{delayed_prefix}.append(job_id);
+}
+
+bool is_delayed_sender(const nlohmann::json& sender) {
+  return sender.is_string()
+         && sender.get_ref<const std::string&>().starts_with(delayed_prefix);
+}
+
+bool ends_with_receiver(const job_signal& mail) {
+  if (!mail.is_message)
+    return mail.name.starts_with(reply_signal_prefix);
+  const actor_message message{mail.json};
+  return message.name() == reply_name || is_delayed_sender(message.sender);
+}
 
 actor_message::actor_message(std::string_view json) {
   if (!inbox::detail::is_json_too_deep(json))

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "inbox/table/subscription.hpp"
+#include "inbox/values/headers.hpp"
 #include "inbox/workflow/job_signal.hpp"
 
 namespace inbox::store {
@@ -13,10 +14,31 @@ namespace inbox::store {
 inline constexpr auto actor_topic = "call";
 /// Stands for the default state.
 inline constexpr auto initial_state = "{}";
-/// Holds the address of an actor that has `on_failed`, or `waiting_caller`.
+/// Holds the address of an actor that has `on_failed` as an array, the
+/// `mail_address` for a reply, `waiting_caller` or a `delayed_sender`.
 inline constexpr auto sender_field = "inbox.from";
 /// The sender of a request with a key of its own, who reads the reply.
 inline constexpr auto waiting_caller = "caller";
+
+/// The name of a message that carries the reply to an actor's request.
+inline constexpr auto reply_name = "inbox.reply";
+/// Begins the name of a signal that carries the reply to a workflow's request.
+inline constexpr std::string_view reply_signal_prefix = "inbox.reply:";
+/// The name of the record that holds an `actor_agenda`.
+inline constexpr auto agenda_record = "inbox.timers";
+/// The header of an actor's job that has the version of its state.
+inline constexpr auto version_header = "inbox-state-version";
+
+/// Zero if the code that wrote the state has declared none.
+std::uint32_t state_version(const header_map& headers);
+
+/// The sender of a message of `send_later`.
+std::string delayed_sender(std::string_view job_id);
+bool is_delayed_sender(const nlohmann::json& sender);
+
+/// Whether mail is of no use once the job that it is for has ended: a reply, or
+/// a message of `send_later`.
+bool ends_with_receiver(const job_signal& mail);
 
 struct actor_message {
   /// @param json may be anything.

@@ -10,6 +10,7 @@
 #include "inbox/store/mail_view.hpp"
 #include "inbox/store/mailbox.hpp"
 #include "inbox/table/standard_table.hpp"
+#include "inbox/values/utf8.hpp"
 
 namespace inbox::store {
 
@@ -243,6 +244,66 @@ expected<void> end_code_waits(const executor& tables,
             std::string{code_wait_prefix} + "%", for_update(tables.sql, true)})
       .and_then(wake);
   });
+}
+
+expected<actor_row> read_actor_state(const executor& tables,
+                                     const std::string& unique_key) {
+  return read_job_of_key(tables, unique_key)
+    .and_then([&unique_key](job_of_key job) -> expected<actor_row> {
+      if (job.has_ended)
+        return refuse(errc::no_such_job, "the job with the unique key \""
+                                           + to_printable(unique_key, 100)
+                                           + "\" has ended");
+      return actor_row{.unique_key = unique_key,
+                       .state = std::move(job.payload),
+                       .version = state_version(
+                         parse_headers(job.headers).value_or(header_map{}))};
+    });
+}
+
+/// It reads a range of the unique index. "0" follows "/".
+expected<std::vector<actor_row>> read_actor_page(const executor& tables,
+                                                 std::string_view after,
+                                                 std::size_t limit) {
+  const auto& queue = tables.of.queue->group();
+  const auto key = sql::literal(tables.sql.name() == "mysql" ? "active_key"
+                                                             : "unique_key");
+  return tables
+    .rows("SELECT unique_key, payload FROM {jobs} WHERE ? > ? AND ? < ? AND "
+          "finished_at IS NULL AND {filter:in_queue} ORDER BY ? LIMIT ?",
+          {key, (queue + "/").append(after), key, queue + "0", key,
+           sql::literal(std::to_string(limit))})
+    .map([](const std::vector<row>& found) {
+      std::vector<actor_row> page;
+      page.reserve(found.size());
+      for (const auto& actor : found)
+        page.push_back(
+          {.unique_key = text_at(actor, 0), .state = text_at(actor, 1)});
+      return page;
+    });
+}
+
+expected<void> pass_on_unread_mail(const executor& tables,
+                                   std::string_view run_id) {
+  return tables.execute("UPDATE {inbox_messages} SET start_payload = ? WHERE "
+                        "run_id = ? AND topic = ? AND start_payload IS NULL",
+                        {initial_state, run_id, actor_topic});
+}
+
+/// A job that waits for a retry has used an attempt.
+expected<std::optional<time_point>> read_next_timer(const executor& tables,
+                                                    time_point now) {
+  return tables
+    .rows("SELECT run_at FROM {jobs} WHERE {in_queue} AND {unfinished} AND "
+          "attempts = 0 AND run_at > ? ORDER BY run_at LIMIT 1",
+          {now})
+    .map([](const std::vector<row>& found) -> std::optional<time_point> {
+      if (found.empty())
+        return std::nullopt;
+      const auto due = found.front().at(0);
+      const auto text = due.as_text(); // on SQLite
+      return text ? parse_time(*text) : due.as_time();
+    });
 }
 
 } // namespace inbox::store

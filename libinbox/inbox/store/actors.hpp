@@ -54,4 +54,28 @@ read_code_waits(const executor& tables, time_point from,
 expected<void> end_code_waits(const executor& tables,
                               std::span<const value> ids, time_point now);
 
+struct actor_row {
+  std::string unique_key{};
+  std::string state{};
+  std::uint32_t version = 0;
+};
+
+/// @returns `errc::no_such_job` unless an unfinished or dead job has the key.
+expected<actor_row> read_actor_state(const executor& tables,
+                                     const std::string& unique_key);
+
+/// The queue's typed actors whose keys follow `after`, in the order of bytes.
+expected<std::vector<actor_row>> read_actor_page(const executor& tables,
+                                                 std::string_view after,
+                                                 std::size_t limit);
+
+/// Lets each unread message of an actor that ends start a new one.
+expected<void> pass_on_unread_mail(const executor& tables,
+                                   std::string_view run_id);
+
+/// When the next timer or delayed message is due; nothing if there is none.
+/// @param tables those of a queue of actors, or of `inbox.signals`.
+expected<std::optional<time_point>> read_next_timer(const executor& tables,
+                                                    time_point now);
+
 } // namespace inbox::store

@@ -65,14 +65,15 @@ expected<job_of_key> read_job_of_key(const executor& tables,
   const bool is_standard = is_standard_table(jobs);
   const bool has_active_key = is_standard && tables.sql.name() == "mysql";
   auto found = tables.rows(
-    "SELECT {id}, {payload}, 0 FROM {jobs} "
+    "SELECT {id}, {payload}, 0, {headers} FROM {jobs} "
     "WHERE {filter:in_queue} AND {unfinished} AND ?",
     {sql::by_unique_key(jobs, argument{key}.write,
                         has_active_key ? sql::literal("active_key")
                                        : sql::fragment{})});
   if (found && found->empty())
     found = tables.rows(
-      "SELECT {id}, {payload}, CASE WHEN {dead} THEN 0 ELSE 1 END FROM {jobs} "
+      "SELECT {id}, {payload}, CASE WHEN {dead} THEN 0 ELSE 1 END, {headers} "
+      "FROM {jobs} "
       "WHERE {unique_key} = ? AND {filter:in_queue}? ORDER BY 3, 1 DESC LIMIT "
       "1",
       {key, sql::literal(is_standard ? " AND finished_at IS NOT NULL" : "")});
@@ -84,6 +85,7 @@ expected<job_of_key> read_job_of_key(const executor& tables,
   const auto& job = found->front();
   return job_of_key{.id = value::copy_of(job.at(0)),
                     .payload = text_at(job, 1),
+                    .headers = text_at(job, 3),
                     .has_ended = job.at(2).as_integer() == 1};
 }
 

@@ -10,6 +10,7 @@ namespace inbox::store {
 struct job_of_key {
   value id{};
   std::string payload{};
+  std::string headers{};
   bool has_ended = false; ///< It is neither unfinished nor dead.
 };
 

@@ -11,7 +11,9 @@
 namespace inbox {
 
 template <class Job>
-class job_queue;    // "inbox/job_queue.hpp"
+class job_queue; // "inbox/job_queue.hpp"
+template <class State, class... Messages>
+class durable;      // "inbox/durable.hpp"
 struct job_options; // "inbox/job_queue.hpp"
 struct outgoing;    // "inbox/values/outgoing.hpp"
 template <class T>
@@ -81,6 +83,21 @@ public:
                              const std::type_identity_t<Job>& job,
                              const Options& options = {}) && {
     return std::move(then(queue, job, options));
+  }
+
+  /// Adds a message for a durable actor in the same database, which commits
+  /// with this ack or not at all, and starts the actor if need be.
+  template <class Message, class State, class... Messages>
+  outcome& then(const durable<State, Messages...>& actors, std::string_view key,
+                const Message& message) & {
+    actors.add_follow_up(*this, key, message);
+    return *this;
+  }
+  /// Adds a message for a durable actor to a temporary.
+  template <class Message, class State, class... Messages>
+  [[nodiscard]] outcome then(const durable<State, Messages...>& actors,
+                             std::string_view key, const Message& message) && {
+    return std::move(then(actors, key, message));
   }
 
   /// Adds a message, which commits with this ack or not at all. After the

@@ -14,19 +14,6 @@ namespace inbox {
 
 namespace {
 
-/// Describing a table costs more than the rest of a follow-up, so each thread
-/// keeps the last description.
-expected<routed_row> route_job(follow_up_job job) {
-  thread_local std::shared_ptr<const subscription> last;
-  if (!last || last->description.name().qualified() != job.table) {
-    auto queue = standard_queue("follow-ups", {}, job.table);
-    if (!queue)
-      return tl::make_unexpected(std::move(queue).error());
-    last = std::make_shared<const subscription>(std::move(*queue));
-  }
-  return routed_row{.queue = last, .row = std::move(job.row)};
-}
-
 /// Checks the row here, so that a mistake fails no shared transaction.
 expected<routed_row>
 route_follow_up(follow_up item, const message_routes& routes, time_point now) {
@@ -79,6 +66,19 @@ expected<void> insert_follow_ups(write_batch& batch,
 }
 
 } // namespace
+
+/// Describing a table costs more than the rest of a follow-up, so each thread
+/// keeps the last description.
+expected<routed_row> route_job(follow_up_job job) {
+  thread_local std::shared_ptr<const subscription> last;
+  if (!last || last->description.name().qualified() != job.table) {
+    auto queue = standard_queue("follow-ups", {}, job.table);
+    if (!queue)
+      return tl::make_unexpected(std::move(queue).error());
+    last = std::make_shared<const subscription>(std::move(*queue));
+  }
+  return routed_row{.queue = last, .row = std::move(job.row)};
+}
 
 expected<void>
 follow_up_write::apply(write_batch& batch,

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "inbox/delivery/delivery.hpp"
+#include "inbox/workflow/follow_ups.hpp"
 #include "inbox/workflow/job_writes.hpp"
 #include "inbox/workflow/message_routes.hpp"
 
@@ -23,6 +24,9 @@ public:
   /// Notifies other processes. It is the same for all writes of a queue.
   bool announces = false;
 };
+
+/// @returns an error if the table's name is not valid.
+expected<routed_row> route_job(follow_up_job job);
 
 /// The write for an outcome's follow-ups. It runs no user code and does no I/O.
 /// @pre `answer.has_follow_ups()`, and they have passed the publish layers.

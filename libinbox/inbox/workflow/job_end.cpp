@@ -9,6 +9,7 @@
 #include "inbox/store/mailbox_end.hpp"
 #include "inbox/store/steps.hpp"
 #include "inbox/values/utf8.hpp"
+#include "inbox/workflow/job_reply.hpp"
 
 namespace inbox {
 
@@ -223,6 +224,17 @@ void add_result(settlement& end, const table& jobs, std::string_view result,
               std::make_shared<column_write<column_role::last_error>>(problem));
 }
 
+void add_reply(settlement& end, const delivery& job, std::string_view result) {
+  if (text_of_role(job, column_role::headers).find(reply_header)
+      == std::string_view::npos)
+    return;
+  const auto problem = result_problem(result);
+  if (auto write = job_reply_write(job, problem.empty()
+                                          ? expected<std::string>{result}
+                                          : refuse(errc::job_failed, problem)))
+    add_write(end, std::move(write));
+}
+
 } // namespace
 
 bool may_have_run(const delivery& job) {
@@ -256,6 +268,7 @@ void add_end_writes(settlement& end, const delivery& job,
   if (!link.empty())
     add_write(end, std::make_shared<child_end_write>(std::string{link},
                                                      std::move(for_parent)));
+  add_reply(end, job, result);
   const auto run_id = text_of_role(job, column_role::run_id);
   if (may_have_run(job) && end.what != event::dead_letter
       && (has_unique_key(job)

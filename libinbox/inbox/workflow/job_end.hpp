@@ -1,7 +1,7 @@
 #pragma once
 
 // What is written when a job ends: its result, the count of its parent, the
-// end of its mailbox, and the deletion of its run.
+// reply to an actor, the end of its mailbox, and the deletion of its run.
 
 #include "inbox/delivery/delivery.hpp"
 #include "inbox/store/children.hpp"

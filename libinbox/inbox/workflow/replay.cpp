@@ -5,6 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "inbox/store/actor_messages.hpp"
 #include "inbox/values/stable_hash.hpp"
 
 namespace inbox {
@@ -165,9 +166,15 @@ std::optional<step_record> replay::take_signal(const std::string& name,
   return found ? std::optional{std::move(found.mapped())} : std::nullopt;
 }
 
+/// A reply that has come after its round is deleted as if it had been read.
 replay::ended_round replay::restart() {
-  std::erase_if(recorded_, [](const auto& entry) {
+  std::erase_if(recorded_, [this](const auto& entry) {
     const auto& record = entry.second;
+    if (record.kind == step_kind::signal
+        && record.name.starts_with(store::reply_signal_prefix)) {
+      current_.read_signals.emplace_back(record.name);
+      return true;
+    }
     return record.kind != step_kind::signal || record.position > 0
            || record.state == step_state::waiting;
   });

@@ -77,6 +77,8 @@ def workflows(app):
             app.run("message players players/first call "
                     f'{{"pass":{{"rounds":{rounds}}}}} --by-key --wait '
                     f"--start {{}} --message-key {app.new_key()}")
+        app.run('message alarms alarms/first call {"set":{}} --by-key --wait '
+                f"--start {{}} --message-key {app.new_key()}")
         for body in ({"key": saga, "signal": "go"},
                      {"key": app.new_key(), "topic": "events", "value": 0,
                       "start": "actor"}):

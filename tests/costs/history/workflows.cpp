@@ -67,6 +67,46 @@ struct player {
   }
 };
 
+struct set_alarm {
+  static constexpr std::string_view message_name = "set";
+};
+struct alarm_due {
+  static constexpr std::string_view message_name = "due";
+};
+struct alarm_state {
+  static constexpr std::string_view message_name = "state";
+  static constexpr bool is_query = true;
+};
+struct alarm_result {
+  static constexpr std::string_view message_name = "result";
+  using result_type = void;
+};
+
+/// Has each effect that reads or writes the tables in a way of its own.
+struct alarm_clock {
+  using internal_messages = inbox::message_list<alarm_due, alarm_result>;
+
+  inbox::reply_promise<> caller;
+  NLOHMANN_DEFINE_TYPE_INTRUSIVE(alarm_clock, caller)
+
+  inbox::reply_promise<> on(set_alarm /*request*/, inbox::effects& effects) {
+    effects.repeat_timer("ring", 10ms, alarm_due{});
+    return caller = effects.make_promise();
+  }
+  static void on(alarm_due /*tick*/, inbox::effects& effects) {
+    effects.cancel_timer("ring");
+    effects.ask(inbox::job_queue<std::string>{"flows"}, "plain", 1h,
+                alarm_result{}, {.priority = -2});
+  }
+  void on(alarm_result /*then*/, const inbox::expected<void>& result,
+          inbox::effects& effects) const {
+    effects.execute("SELECT ?", {1});
+    effects.reply(caller, result);
+    effects.erase();
+  }
+  void on(alarm_state /*query*/) const {}
+};
+
 /// Waits that share their statements.
 void read_results(const inbox::pool& pool, const inbox::subscription& queue) {
   caf::actor_system_config config;
@@ -88,7 +128,12 @@ int main() {
     inbox::read_configuration("inboxctl.toml"));
   const auto pool = inbox::any::pool_for(config.database);
   read_results(pool, config.find("mails")->queue);
+  const inbox::durable<alarm_clock, set_alarm, alarm_state> alarms{"alarms"};
+  inbox::admin reader{pool};
+  inbox::or_exit(alarms.ask(reader, "unknown", alarm_state{}, 1min));
+  inbox::or_exit(alarms.list(reader));
   inbox::service service{pool};
+  service.serve(alarms);
   service.serve(config.find("flows")->queue, inbox::workflow_handler{run_flow});
   service.serve(inbox::durable<player, pass_on>{"players"});
   inbox::or_exit(service.run());

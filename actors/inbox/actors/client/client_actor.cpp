@@ -109,6 +109,16 @@ void client_actor::send(request pending, shared_queue queue, job_signal message,
                               posting(std::move(done)), timeout);
 }
 
+void client_actor::read_state(request pending, shared_queue queue,
+                              std::string unique_key,
+                              result_watcher::state_callback done) {
+  if (!client_)
+    return done(tl::make_unexpected(client_.error()));
+  pending->is_message = true;
+  (*client_)->results().read_state(std::move(queue), std::move(unique_key),
+                                   posting(std::move(done)));
+}
+
 void client_actor::wait(shared_queue queue, reply_wait wanted) {
   wanted.owner = this;
   wanted.done = posting(std::move(wanted.done));

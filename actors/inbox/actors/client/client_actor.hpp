@@ -44,6 +44,8 @@ public:
 
   void send(request pending, shared_queue queue, job_signal message,
             batch_writer::signal_callback done, duration timeout);
+  void read_state(request pending, shared_queue queue, std::string unique_key,
+                  result_watcher::state_callback done);
   /// @pre a `send` has succeeded.
   void wait(shared_queue queue, reply_wait wanted);
   /// Unlike a delayed message, it does not keep the actor alive.

@@ -19,9 +19,9 @@ public:
       queue_{std::move(queue)},
       settings_{settings} {}
 
-  caf::response_promise ask(expected<job_signal> request,
-                            reply_decoder decode) {
-    if (open_.size() >= settings_.max_requests)
+  caf::response_promise ask(expected<job_signal> request, reply_decoder decode,
+                            actor_query query) {
+    if (open_.size() + open_queries_ >= settings_.max_requests)
       request = refuse(errc::overloaded,
                        std::to_string(settings_.max_requests)
                          + " requests wait for replies already; try again "
@@ -29,7 +29,10 @@ public:
     return actor_.accept([&](actors::client_actor::request pending) {
       if (!request)
         return actor_.reply(pending, tl::make_unexpected(request.error()));
-      send(std::move(*request), {.pending = pending, .decode = decode});
+      const caller sender{.pending = pending, .decode = decode};
+      if (query.call)
+        return read(std::move(*request), sender, std::move(query));
+      send(std::move(*request), sender);
     });
   }
 
@@ -44,6 +47,20 @@ private:
     bool is_certain = false;
   };
   using number = actors::open_requests<caller>::number;
+
+  void read(job_signal request, const caller& sender, actor_query query) {
+    ++open_queries_;
+    auto key = request.key.value_or("");
+    actor_.read_state(
+      sender.pending, queue_, std::move(key),
+      [this, request = std::move(request), sender,
+       query = std::move(query)](const expected<stored_state>& stored) {
+        --open_queries_;
+        if (const auto reply = answer_query(query, stored))
+          return actor_.reply(sender.pending, reply->and_then(sender.decode));
+        send(request, sender);
+      });
+  }
 
   void send(job_signal request, const caller& sender) {
     if (queue_ && !listener_)
@@ -143,6 +160,7 @@ private:
   actors::client_actor::shared_queue queue_; ///< null if it is invalid
   handle_settings settings_;
   actors::open_requests<caller> open_;
+  std::size_t open_queries_ = 0;
   bool has_timer_ = false;
   std::optional<actors::local_replies> listener_;
 };

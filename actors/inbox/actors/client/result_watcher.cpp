@@ -58,7 +58,9 @@ struct watcher_link {
   connection_pool connections;
 };
 
-struct result_watcher::parts : watcher_link {};
+struct result_watcher::parts : watcher_link {
+  shared_database database;
+};
 
 namespace {
 
@@ -236,6 +238,7 @@ result_watcher::result_watcher(caf::actor_system& system,
                                const failure_sink& on_death,
                                duration pause_per_wait)
   : parts_{std::make_shared<parts>()} {
+  parts_->database = database;
   parts_->connections.open(system, {.database = database,
                                     .book = {.size = 1, .backoff_cap = 500ms},
                                     .clock = host_now,
@@ -264,6 +267,21 @@ void result_watcher::add(std::shared_ptr<const subscription> queue,
                          reply_wait wait) const {
   parts_->actor.send(
     add_wait{.queue = std::move(queue), .wait = std::move(wait)});
+}
+
+void result_watcher::read_state(std::shared_ptr<const subscription> queue,
+                                std::string unique_key,
+                                state_callback done) const {
+  auto job = [source = parts_->database, queue = std::move(queue),
+              key = std::move(unique_key), done = std::move(done)](
+               connection* database, const failure* why) {
+    const auto access = [&](const inbox::detail::table_reader& reader) {
+      return database != nullptr ? reader({*database, source->speaks(), *queue})
+                                 : tl::make_unexpected(*why);
+    };
+    done(inbox::detail::read_state(access, key));
+  };
+  parts_->connections.submit({.job = std::move(job)});
 }
 
 void result_watcher::call_at(instant due, std::function<void()> call) const {

@@ -2,6 +2,7 @@
 
 #include "inbox/actors/client/result_waits.hpp"
 #include "inbox/actors/supervision.hpp"
+#include "inbox/steps/detail/actor_reads.hpp"
 
 namespace inbox::actors {
 
@@ -10,6 +11,9 @@ namespace inbox::actors {
 /// never before its commit. Thread-safe; only the destructor blocks.
 class result_watcher {
 public:
+  using state_callback
+    = std::function<void(expected<inbox::detail::stored_state>)>;
+
   /// @param system outlives this.
   /// @param pause_per_wait see `result_waits`.
   result_watcher(caf::actor_system& system, shared_database database,
@@ -22,6 +26,9 @@ public:
   /// `wait.done` is called once, on the actor's thread, and must not block.
   void add(std::shared_ptr<const subscription> queue, result_wait wait) const;
   void add(std::shared_ptr<const subscription> queue, reply_wait wait) const;
+  /// Reads a durable actor's state at once. `done` must not block.
+  void read_state(std::shared_ptr<const subscription> queue,
+                  std::string unique_key, state_callback done) const;
   /// `call` runs on the actor's thread, and must not block.
   void call_at(instant due, std::function<void()> call) const;
   /// Drops the waits of an owner.

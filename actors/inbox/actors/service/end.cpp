@@ -16,32 +16,50 @@ constexpr duration abort_margin = 1s;
 
 void service_end::add(actors::supervisor s,
                       std::weak_ptr<actors::workers> handlers,
-                      duration drain_timeout) {
+                      duration drain_timeout,
+                      std::function<actors::drain_stage()> stage) {
   const std::lock_guard lock{mutex_};
   longest_drain_ = std::max(longest_drain_, drain_timeout);
-  if (draining_)
-    actors::tell_anonymously(s, actors::drain_work{});
   queues_.push_back(std::move(s));
   handlers_.push_back(std::move(handlers));
+  order_.add(std::move(stage));
+  if (draining_)
+    drain_next_queues(true);
+}
+
+void service_end::drain_next_queues(bool takes_all) {
+  if (queues_.empty()) // after `forget`
+    return;
+  for (const auto queue : order_.advance(takes_all)) {
+    actors::tell_anonymously(queues_[queue], actors::drain_work{});
+    // Until that message is read, workers would go on with further rows.
+    if (const auto working = handlers_[queue].lock())
+      working->drain();
+  }
 }
 
 void service_end::drain(bool at_once) {
   const std::lock_guard lock{mutex_};
-  draining_ = true;
-  for (const auto& q : queues_)
-    actors::tell_anonymously(q, actors::drain_work{at_once});
-  // Until those messages are read, workers would go on with further rows.
-  for (const auto& h : handlers_)
-    if (const auto working = h.lock())
-      working->drain();
+  const bool was_draining = std::exchange(draining_, true);
+  drain_next_queues(at_once);
+  // A later stage gets no time of its own.
+  for (std::size_t at = 0; at < queues_.size(); ++at)
+    if (at_once)
+      actors::tell_anonymously(queues_[at], actors::drain_work{true});
+    else if (!was_draining && !order_.is_draining(at))
+      actors::tell_anonymously_after(queues_[at], longest_drain_,
+                                     actors::drain_work{true});
   for (const auto& notify : std::exchange(on_draining_, {}))
     notify();
   changed_.notify_all();
 }
 
-void service_end::on_queue_end(std::optional<failure> why) {
+void service_end::on_queue_end(std::size_t queue, std::optional<failure> why) {
   const std::lock_guard lock{mutex_};
   ++ended_;
+  order_.on_end(queue);
+  if (draining_)
+    drain_next_queues(false);
   if (why && !stopped_by_)
     stopped_by_ = std::move(why);
   changed_.notify_all();

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "inbox/actors/lease/protocol.hpp"
+#include "inbox/actors/service/drain_order.hpp"
 #include "inbox/actors/workers/workers.hpp"
 
 namespace inbox {
@@ -19,10 +20,12 @@ public:
   explicit service_end(duration grace) : grace_{grace} {}
 
   void add(actors::supervisor s, std::weak_ptr<actors::workers> handlers,
-           duration drain_timeout);
-  /// Drains every queue, those added later too.
+           duration drain_timeout, std::function<actors::drain_stage()> stage);
+  /// Drains every queue, those added later too. Unless `at_once`, each waits
+  /// for its stage.
   void drain(bool at_once);
-  void on_queue_end(std::optional<failure> why);
+  /// @param queue its position among the calls of `add`.
+  void on_queue_end(std::size_t queue, std::optional<failure> why);
   /// Something beside the queues cannot go on, and ends the service.
   void stop_by(failure why);
   /// An actor has died. Handlers are asked to end at once, and the queues are
@@ -47,12 +50,18 @@ public:
     const std::lock_guard lock{mutex_};
     return draining_;
   }
+  /// Whether the queue at that position has begun to drain.
+  [[nodiscard]] bool is_draining(std::size_t queue) const {
+    const std::scoped_lock lock{mutex_};
+    return order_.is_draining(queue);
+  }
   std::optional<failure> stopped_by() const;
   /// Lets go of the queues.
   void forget();
 
 private:
   bool have_queues_ended() const;
+  void drain_next_queues(bool takes_all);
 
   duration grace_;
   mutable std::mutex mutex_;
@@ -61,6 +70,7 @@ private:
   std::vector<std::weak_ptr<actors::workers>> handlers_;
   std::vector<std::function<void()>> on_draining_;
   std::vector<std::function<void(duration)>> on_abort_;
+  actors::drain_order order_;
   duration longest_drain_{};
   std::size_t ended_ = 0;
   bool draining_ = false;

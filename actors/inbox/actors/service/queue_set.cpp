@@ -3,9 +3,27 @@
 #include "inbox/actors/workflow/signal_router.hpp"
 #include "inbox/actors/workflow/workflow_calls.hpp"
 #include "inbox/checks/idle_workers.hpp"
+#include "inbox/durable/actor_type.hpp"
 #include "inbox/table/standard_table.hpp"
 
 namespace inbox::actors {
+
+namespace {
+
+std::function<drain_stage()> drain_stage_of(const subscription& queue,
+                                            const handler_target& target) {
+  if (!queue.holds_actors)
+    return [carries_mail = queue.group() == signals_queue] {
+      return carries_mail ? drain_stage::actors : drain_stage::jobs;
+    };
+  return [handler = std::get<workflow_handler>(target)] {
+    return handler.actor_type()->has_blocking_asks()
+             ? drain_stage::asking_actors
+             : drain_stage::actors;
+  };
+}
+
+} // namespace
 
 queue_set::queue_set(service_context context, inbox::pool source)
   : context_{std::move(context)},
@@ -103,8 +121,10 @@ void queue_set::spawn_queue(std::size_t position) {
   auto& shard = shard_for(statements_[position]->of());
   auto queue = std::make_unique<queue_runtime>(
     context_.system, settings_for(position, shard), shard.pool->actor());
-  context_.end->add(queue->supervised_by(), queue->handlers(),
-                    queue->of().settings.drain_timeout);
+  context_.end->add(
+    queue->supervised_by(), queue->handlers(),
+    queue->of().settings.drain_timeout,
+    drain_stage_of(queue->of(), declared_.all()[position].target));
   const std::lock_guard lock{mutex_};
   shard.queues.push_back(queue.get());
   running_.push_back(std::move(queue));
@@ -147,9 +167,11 @@ queue_settings queue_set::settings_for(std::size_t queue,
   if (source().speaks().claims_pass_over_free_rows(
         statements_[queue]->description()))
     settings.second_look = longer_than_a_claim;
-  settings.on_end = [end](auto why) { end->on_queue_end(std::move(why)); };
+  settings.on_end = [end, queue](auto why) {
+    end->on_queue_end(queue, std::move(why));
+  };
   settings.on_stop = [end] { end->drain(false); };
-  settings.is_draining = [end] { return end->is_draining(); };
+  settings.is_draining = [end, queue] { return end->is_draining(queue); };
   settings.on_death = context_.on_death;
   settings.publishes = publisher_;
   settings.connections = shard.pool;

@@ -200,7 +200,12 @@ private:
     std::map<signal_result, std::vector<value>> jobs;
     for (std::size_t at = 0; at < sent.size(); ++at) {
       auto& result = sent[at].result;
-      if (sent[at].signal->is_message && result == signal_result::too_late)
+      const bool has_no_receiver = result ? *result == signal_result::too_late
+                                          : result.error().code()
+                                              == errc::no_such_job;
+      if (has_no_receiver && store::ends_with_receiver(*sent[at].signal))
+        result = signal_result::too_late;
+      else if (sent[at].signal->is_message && result == signal_result::too_late)
         result = refuse(errc::no_such_job,
                         "the workflow has finished, and takes no more "
                         R"(messages; to start the next one, add "start")");

@@ -217,6 +217,29 @@ private:
 /// Parses stored JSON. Throws if it is invalid or nested too deeply.
 nlohmann::json parse_stored(std::string_view text);
 
+/// Reads a reply that has come as mail: an `expected` as `stored_value` writes
+/// it, or the "text" of a job's result.
+template <class T>
+expected<T> read_result(const nlohmann::json& result) {
+  try {
+    const auto text = result.find("text");
+    if (text == result.end())
+      return stored_value<expected<T>>::read(result);
+    const auto& stored = text->get_ref<const std::string&>();
+    if constexpr (std::is_void_v<T>)
+      return {};
+    else if constexpr (std::is_same_v<T, std::string>)
+      return stored;
+    else
+      return expected<T>{tl::in_place, stored_value<T>::read(parse_stored(
+                                         stored.empty() ? "null" : stored))};
+  } catch (...) {
+    return tl::make_unexpected(
+      exception_failure(errc::undecodable,
+                        "the request has run, but its reply cannot be read: "));
+  }
+}
+
 template <class T>
 class children_operation : public operation {
 public:

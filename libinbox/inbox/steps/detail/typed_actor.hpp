@@ -5,6 +5,14 @@
 
 #include "inbox/steps/effects.hpp"
 
+namespace inbox {
+
+/// The type of a state's `internal_messages`.
+template <class... Messages>
+struct message_list {};
+
+} // namespace inbox
+
 namespace inbox::detail {
 
 /// Effects report errors by failing the handler.
@@ -15,11 +23,6 @@ T value_or_throw(expected<T> result) {
   if constexpr (!std::is_void_v<T>)
     return std::move(*result);
 }
-
-template <class Message>
-concept has_message_name = requires {
-  std::string_view{Message::message_name};
-};
 
 template <class... Messages>
 constexpr bool have_distinct_names() {
@@ -35,15 +38,44 @@ constexpr bool have_distinct_names() {
 template <class T>
 concept is_actor_reply = std::is_void_v<T> || stored_value<T>::is_possible;
 
-template <class State, class Message>
-concept takes_with_effects = requires(State& state, Message message,
-                                      effects& out) {
-  state.on(std::move(message), out);
+template <class State>
+concept has_dependencies = requires {
+  typename State::dependencies_type;
 };
 
+template <class State>
+struct internal_messages_of : std::type_identity<message_list<>> {};
+template <class State>
+requires requires {
+  typename State::internal_messages;
+}
+struct internal_messages_of<State>
+  : std::type_identity<typename State::internal_messages> {};
+
+template <class State, class... Arguments>
+concept takes = requires(State& state, Arguments... arguments) {
+  state.on(std::forward<Arguments>(arguments)...);
+};
+
+template <class State, class... Arguments>
+concept takes_dependencies = takes<State, Arguments..., effects&,
+                                   const typename State::dependencies_type&>;
+
+/// Whether an `on` takes the arguments, and maybe effects and dependencies.
+template <class State, class... Arguments>
+concept handles = takes<State, Arguments...> || takes<
+  State, Arguments..., effects&> || takes_dependencies<State, Arguments...>;
+
+/// Whether the message is the continuation of an `effects::ask`.
 template <class State, class Message>
-concept takes_plain = requires(State& state, Message message) {
-  state.on(std::move(message));
+concept takes_result
+  = !handles<
+      State,
+      Message> && handles<State, Message, expected<typename Message::result_type>>;
+
+template <class Message>
+concept is_query = requires {
+  requires std::bool_constant<Message::is_query>::value;
 };
 
 template <class State>
@@ -51,26 +83,55 @@ concept has_on_failed = requires {
   &State::on_failed;
 };
 
-template <class State>
-concept takes_failures = requires(State& state, failed_message message,
-                                  effects& out) {
-  { state.on_failed(message, out) } -> std::same_as<void>;
+template <class State, class... Dependencies>
+concept takes_failures_with = requires(State& state, failed_message message,
+                                       effects& out,
+                                       const Dependencies&... dependencies) {
+  { state.on_failed(message, out, dependencies...) } -> std::same_as<void>;
 };
 
-template <class State, class Message>
-auto call_actor([[maybe_unused]] State& state, [[maybe_unused]] Message message,
-                [[maybe_unused]] effects& out) {
-  if constexpr (std::is_same_v<Message, failed_message>)
-    state.on_failed(message, out);
-  else if constexpr (takes_with_effects<State, Message>)
-    return state.on(std::move(message), out);
-  else if constexpr (takes_plain<State, Message>)
-    return state.on(std::move(message));
+template <class State>
+concept takes_failures = takes_failures_with<State> || takes_failures_with<
+  State, typename State::dependencies_type>;
+
+template <class State>
+const auto& dependencies_of(const void* dependencies) {
+  return *static_cast<const typename State::dependencies_type*>(dependencies);
+}
+
+template <class State, class... Arguments>
+auto call_actor([[maybe_unused]] State& state, [[maybe_unused]] effects& out,
+                [[maybe_unused]] const void* dependencies,
+                [[maybe_unused]] Arguments... arguments) {
+  constexpr bool is_failure
+    = (std::is_same_v<Arguments, failed_message> && ...);
+  if constexpr (is_failure && takes_failures_with<State>)
+    state.on_failed(arguments..., out);
+  else if constexpr (is_failure)
+    state.on_failed(arguments..., out, dependencies_of<State>(dependencies));
+  else if constexpr (takes_dependencies<State, Arguments...>)
+    return state.on(std::move(arguments)..., out,
+                    dependencies_of<State>(dependencies));
+  else if constexpr (takes<State, Arguments..., effects&>)
+    return state.on(std::move(arguments)..., out);
+  else if constexpr (takes<State, Arguments...>)
+    return state.on(std::move(arguments)...);
 }
 
 template <class State, class Message>
-using actor_result = decltype(call_actor(
-  std::declval<State&>(), std::declval<Message>(), std::declval<effects&>()));
+using actor_result = decltype(call_actor(std::declval<State&>(),
+                                         std::declval<effects&>(), nullptr,
+                                         std::declval<Message>()));
+
+/// What a handler returns, without an `expected`.
+template <class State, class Message>
+using returned_type =
+  typename tried<actor_result<State, Message>>::type::value_type;
+
+template <class T>
+struct promised : std::type_identity<T> {};
+template <class T>
+struct promised<reply_promise<T>> : std::type_identity<T> {};
 
 /// A stored state. An actor starts with `{}`, which stands for `State{}`.
 template <class State>
@@ -109,29 +170,55 @@ struct handled_message {
 };
 
 /// Each call reads the state anew, and so sees nothing that is not stored.
-template <class State, class Message>
-handled_message handle_message(const nlohmann::json& stored,
-                               const nlohmann::json& body, effects& out) {
-  auto message = read_message<Message>(body);
+template <class State, class... Arguments>
+handled_message run_handler(const nlohmann::json& stored, effects& out,
+                            const void* dependencies, Arguments... arguments) {
   auto state = stored.get<actor_state<State>>().value;
+  const auto run = [&] {
+    return call_actor(state, out, dependencies, std::move(arguments)...);
+  };
+  using result = decltype(run());
+  static_assert(
+    sizeof...(Arguments) == 1
+      || std::is_void_v<result> || std::is_same_v<result, expected<void>>,
+    "inbox: the handler of a continuation returns void or "
+    "inbox::expected<void>; answer a promise with effects::reply");
   handled_message call;
   if (stored != nlohmann::json::object())
     call.before = nlohmann::json(state);
-  if constexpr (std::is_void_v<actor_result<State, Message>>)
-    call_actor(state, std::move(message), out);
+  if constexpr (std::is_void_v<result>)
+    run();
   else
-    call.reply = to_reply(call_actor(state, std::move(message), out));
+    call.reply = to_reply(run());
   if (call.reply)
     call.after = nlohmann::json(state);
   return call;
+}
+
+/// The body of a continuation is its result, with a further field "message".
+template <class State, class Message>
+handled_message handle_message(const nlohmann::json& stored,
+                               const nlohmann::json& body, effects& out,
+                               const void* dependencies) {
+  if constexpr (takes_result<State, Message>)
+    return run_handler<State>(stored, out, dependencies,
+                              read_message<Message>(body.at("message")),
+                              read_result<typename Message::result_type>(body));
+  else
+    return run_handler<State>(stored, out, dependencies,
+                              read_message<Message>(body));
 }
 
 struct named_handler {
   std::string name;
   std::size_t size = 0; ///< of the message's type
   handled_message (*call)(const nlohmann::json& state,
-                          const nlohmann::json& body, effects&)
+                          const nlohmann::json& body, effects&,
+                          const void* dependencies)
     = nullptr;
+  bool takes_result = false;
+  bool returns_promise = false;
+  bool is_query = false;
 };
 
 /// See `durable_options`.
@@ -148,18 +235,44 @@ struct actor_behavior {
   /// Throws if the state cannot be read.
   void (*check_state)(const nlohmann::json& stored) = nullptr;
   nlohmann::json (*default_state)() = nullptr;
+  std::shared_ptr<const void> dependencies{};
 };
 
 /// A type that `durable` has refused causes no second compile error here.
 template <class State, class Message>
 void add_handler([[maybe_unused]] actor_behavior& behavior) {
+  using returned = returned_type<State, Message>;
   constexpr bool is_stored
     = std::is_empty_v<Message> || json_convertible<Message>;
   if constexpr (has_message_name<Message> && is_stored
                 && is_actor_reply<actor_result<State, Message>>)
-    behavior.handlers.push_back({.name = std::string{Message::message_name},
-                                 .size = sizeof(Message),
-                                 .call = &handle_message<State, Message>});
+    behavior.handlers.push_back(
+      {.name = std::string{Message::message_name},
+       .size = sizeof(Message),
+       .call = &handle_message<State, Message>,
+       .takes_result = takes_result<State, Message>,
+       .returns_promise
+       = !std::is_same_v<returned, typename promised<returned>::type>,
+       .is_query = is_query<Message>});
+}
+
+template <class State, class... Public, class... Internal>
+void add_handlers(actor_behavior& behavior, message_list<Public...> /*listed*/,
+                  message_list<Internal...> /*internal*/) {
+  static_assert(
+    ((handles<State, Internal> || takes_result<State, Internal>)&&...),
+    "inbox: an internal message needs a public on(Message), or as a "
+    "continuation on(Message, inbox::expected<Message::result_type>)");
+  static_assert(
+    ((has_message_name<
+        Internal> && (std::is_empty_v<Internal> || json_convertible<Internal>))
+     && ...),
+    "inbox: an internal message needs a message_name, to_json and from_json");
+  static_assert(sizeof...(Internal) == 0
+                  || have_distinct_names<Public..., Internal...>(),
+                "inbox: an internal message has the message_name of another");
+  (add_handler<State, Public>(behavior), ...);
+  (add_handler<State, Internal>(behavior), ...);
 }
 
 template <class State, class... Messages>
@@ -170,7 +283,8 @@ actor_behavior behavior_of(const actor_limits& limits) {
       stored.get<actor_state<State>>();
     };
     behavior.default_state = [] { return nlohmann::json(State{}); };
-    (add_handler<State, Messages>(behavior), ...);
+    add_handlers<State>(behavior, message_list<Messages...>{},
+                        typename internal_messages_of<State>::type{});
     if constexpr (takes_failures<State>)
       add_handler<State, failed_message>(behavior);
   }
@@ -178,6 +292,10 @@ actor_behavior behavior_of(const actor_limits& limits) {
 }
 
 workflow_handler make_actor_handler(actor_behavior behavior);
+
+/// Makes the outcome fail if the message is not valid.
+void add_follow_up(outcome& answer, const expected<subscription>& actors,
+                   const expected<job_signal>& message);
 
 /// Gives a message its request key, for a caller that waits for the reply.
 void make_awaited(job_signal& request, std::optional<std::string> request_key);

@@ -16,7 +16,7 @@ import time
 from pathlib import Path
 
 from . import (bank, configuration, faults, operations, processes, rules,
-               second_month)
+               second_month, trips)
 from .history import History, Tables, read_events, record
 from .mistakes import (MISTAKES, NEWER_MISTAKES, lose_a_message,
                        unnoticed_mistakes)
@@ -67,6 +67,7 @@ def create_tables(database, builds):
         run(each["inboxctl"], "migrate", env=variables)
     database.sql("CREATE TABLE offers (name varchar(60) PRIMARY KEY);"
                  "CREATE TABLE ledger (queue text, job text, detail text);"
+                 "CREATE TABLE trip_log (trip varchar(40), event varchar(40));"
                  "CREATE TABLE job_notes (job bigint, FOREIGN KEY (job) "
                  "REFERENCES inbox_jobs (id) ON DELETE CASCADE);")
     processes.set_clock("setup", -60 * MISSED_MINUTES)
@@ -108,6 +109,7 @@ def read_tables(database):
             "SELECT payload, CASE status WHEN 'discarded' THEN last_error "
             "ELSE status END FROM inbox_jobs WHERE queue = 'operated';")),
         unfinished=unfinished,
+        trip_log=list(map(tuple, database.sql("SELECT * FROM trip_log;"))),
         offers={name for name, in database.sql("SELECT name FROM offers;")}
         | {job for queue, _, job, _ in sales if queue == "sales"},
         acks=[result for _, status, _, result in sales if status == "done"],
@@ -206,7 +208,7 @@ def print_summary(history, tables):
         job.key for job in rules.committed(history, tables, {"commands"})))
     print("bank:", counts(
         kind for kind in ("transfer", "reply", "stale_write", "award",
-                          "rollback") for _ in history.events[kind]))
+                          "rollback", "trip") for _ in history.events[kind]))
     print("faults:", counts(f["kind"] for f in history.events["fault"]))
     print("duplicates:", counts(excuses.for_duplicate(*runs) or "unexplained"
                                 for _, *runs in rules.duplicates(history)))
@@ -218,8 +220,9 @@ def find_problems(history, tables, release):
     checked, mistakes = rules.RULES, MISTAKES
     if "accounts" in configuration.standard_queues(release):
         checked = (checked + rules.NEWER_RULES + bank.RULES + operations.RULES
-                   + second_month.RULES)
-        mistakes = mistakes + NEWER_MISTAKES + second_month.MISTAKES
+                   + second_month.RULES + trips.RULES)
+        mistakes = (mistakes + NEWER_MISTAKES + second_month.MISTAKES
+                    + trips.MISTAKES)
     elif "carts" in configuration.standard_queues(release):
         checked = checked + [rules.carts_balance]
         mistakes = mistakes + [lose_a_message]

@@ -59,6 +59,7 @@ class Tables:
     points: dict  # of each account
     accounts: list  # the key and the status of each account's job
     entries: list  # each a text of transfer, account, cents and time
+    trip_log: list  # trip and event
     ends: dict  # how each workflow of the operator has ended
 
 

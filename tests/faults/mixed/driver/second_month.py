@@ -15,6 +15,7 @@ import threading
 from .history import record
 from .processes import Network, Process
 from .servers import Failure, pause
+from .trips import begin_trips
 
 ACCOUNTS = 5
 # What production.md advises for the alerts that a bank can cause, and the
@@ -37,15 +38,20 @@ class SecondMonth:
         self.numbers = itertools.count()
         self.is_ending = threading.Event()
         self.process = self.roll_out()
-        self.thread = threading.Thread(target=self.run, daemon=True)
-        self.thread.start()
+        self.threads = [
+            threading.Thread(target=self.run, daemon=True),
+            threading.Thread(target=begin_trips, daemon=True,
+                             args=(self.inboxctl, self.is_ending))]
+        for thread in self.threads:
+            thread.start()
 
     def end(self) -> Process:
         """Returns the second version's process, which keeps running."""
         self.is_ending.set()
-        self.thread.join(180)
-        if self.thread.is_alive():
-            raise Failure("an award of the second month got no reply")
+        for thread in self.threads:
+            thread.join(180)
+            if thread.is_alive():
+                raise Failure("a request of the second month got no reply")
         return self.process
 
     def run(self) -> None:

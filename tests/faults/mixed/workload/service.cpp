@@ -12,6 +12,7 @@
 #include "handlers.hpp"
 #include "operations.hpp"
 #include "sales.hpp"
+#include "trips.hpp"
 
 #if __has_include("inbox/steps/step_options.hpp") // not in a966f43b
 #include "../../../../apps/demos/shopping_cart.hpp"
@@ -55,6 +56,10 @@ void serve_queue(inbox::service& service, const inbox::subscription& queue) {
     return;
 #endif
   const auto& name = queue.name;
+#ifdef WORKLOAD_HAS_VERSIONS
+  if (name == "accounts")
+    serve_trips(service, queue.settings);
+#endif
   if (name == "orders")
     service.serve(queue, inbox::workflow_handler{fulfil<Db>});
 #ifdef WORKLOAD_HAS_CARTS

@@ -36,11 +36,22 @@ struct receipt {
 };
 INBOX_JSON_FROM_INSPECT(receipt)
 
+struct till_total {
+  static constexpr std::string_view message_name = "total";
+  static constexpr bool is_query = true;
+
+  template <class Inspector>
+  friend auto inspect(Inspector& f, till_total& /*x*/) {
+    return inspect_fields(f, "till_total");
+  }
+};
+
 } // namespace inbox::test
 
 CAF_BEGIN_TYPE_ID_BLOCK(test_shop, caf::first_custom_type_id)
 CAF_ADD_TYPE_ID(test_shop, (inbox::test::order))
 CAF_ADD_TYPE_ID(test_shop, (inbox::test::receipt))
+CAF_ADD_TYPE_ID(test_shop, (inbox::test::till_total))
 CAF_ADD_TYPE_ID(test_shop, (std::vector<inbox::test::order>))
 #if CAF_MAJOR_VERSION > 0 // built into 0.17
 CAF_ADD_TYPE_ID(test_shop, (std::vector<std::string>))

@@ -1,0 +1,110 @@
+#pragma once
+
+#include <functional>
+#include <memory>
+
+#include <nlohmann/json.hpp>
+
+#include "inbox/values/error.hpp"
+#include "inbox/values/time.hpp"
+
+namespace inbox {
+
+/// Who reads the reply to a message.
+struct reply_target {
+  std::string request_key{};
+  std::uint32_t message_tag = 0;
+  nlohmann::json sender{};  ///< see `store::sender_field`
+  nlohmann::json message{}; ///< only for a sender with `on_failed`
+};
+
+/// Something that an actor waits for, until a deadline.
+struct agenda_entry {
+  /// What happens when it is due.
+  enum class kind : std::uint8_t {
+    timer,   ///< Its message is handled.
+    call,    ///< Its continuation gets a time-out.
+    promise, ///< Its target gets a time-out.
+  };
+
+  kind what = kind::timer;
+  std::int64_t serial = 0; ///< from 1; never used again by this actor
+  time_point due{};
+  nlohmann::json message{}; ///< {"NAME": VALUE}; null for a promise
+  /// Since when a process has lacked the handler of the message.
+  std::optional<time_point> unknown_since{};
+
+  std::string name{}; ///< of a timer
+  duration period{};  ///< zero unless the timer repeats
+  time_point tick{};  ///< A repeating timer is due later after a failure.
+  std::uint32_t failures = 0;
+  std::string error{};
+
+  /// The serial of the promise that fails if the call's continuation does.
+  std::int64_t promise = 0;
+  reply_target target{}; ///< of a promise
+
+  [[nodiscard]] bool repeats() const noexcept {
+    return period > duration::zero();
+  }
+  /// Empty for a promise.
+  [[nodiscard]] std::string message_name() const;
+};
+
+/// A typed actor's timers, open calls and open promises. They are stored in one
+/// record, and the actor's job is due with the first of them. Copies are cheap.
+class actor_agenda {
+public:
+  /// Valid for as long as one holds it.
+  using entry = std::shared_ptr<const agenda_entry>;
+  using filter = std::function<bool(const agenda_entry&)>;
+
+  actor_agenda() = default;
+  /// @param stored what `save` has written; anything else is an empty agenda.
+  actor_agenda(std::string_view run_id, std::string_view stored);
+
+  /// Nothing if it is unchanged.
+  [[nodiscard]] std::optional<std::string> save() const;
+
+  /// The entry that is due first, or null.
+  [[nodiscard]] entry first(const filter& counts) const;
+  [[nodiscard]] std::vector<entry> all(const filter& counts) const;
+  [[nodiscard]] bool is_empty() const noexcept { return entries_.empty(); }
+
+  /// The serial that `add` or `skip_serial` uses next.
+  [[nodiscard]] std::int64_t next_serial() const noexcept { return last_ + 1; }
+  void skip_serial();
+  /// Names an entry outside of this actor. An erased actor's ids match nothing.
+  [[nodiscard]] std::string id_of(std::int64_t serial) const;
+  /// Null if there is no such entry any more.
+  [[nodiscard]] entry find(agenda_entry::kind what, std::string_view id) const;
+
+  /// Throws if the agenda would be too large. @returns the entry's serial.
+  std::int64_t add(agenda_entry added);
+  void remove(std::int64_t serial);
+  void remove_timer(std::string_view name);
+  void clear();
+
+  /// An entry's message has been handled, or set aside.
+  void finish(const agenda_entry& done, time_point now);
+  /// A tick of a repeating timer has failed, and is tried again.
+  /// @param least the shortest pause. @returns the timer as it is now.
+  agenda_entry postpone(agenda_entry timer, const failure& why, time_point now,
+                        duration least);
+  void replace(agenda_entry changed);
+
+private:
+  struct sized_entry {
+    entry value;
+    std::size_t bytes = 0; ///< as JSON
+  };
+
+  void insert(agenda_entry added);
+
+  std::string id_prefix_;
+  std::vector<sized_entry> entries_;
+  std::int64_t last_ = 0;
+  bool has_changed_ = false;
+};
+
+} // namespace inbox

@@ -1,0 +1,70 @@
+#include "inbox/steps/detail/actor_reads.hpp"
+
+#include "inbox/steps/detail/typed_actor.hpp"
+#include "inbox/store/actors.hpp"
+
+namespace inbox::detail {
+
+namespace {
+
+template <class Query>
+auto read_through(const table_access& access, Query query) {
+  std::invoke_result_t<Query, const store::executor&> result;
+  return access([&](const store::executor& tables) {
+           result = query(tables);
+           return result.map([](const auto&) {});
+         })
+    .and_then([&result] { return std::move(result); });
+}
+
+} // namespace
+
+expected<stored_state> read_state(const table_access& access,
+                                  const std::string& unique_key) {
+  return read_through(access, [&unique_key](const store::executor& tables) {
+    return store::read_actor_state(tables, unique_key)
+      .map([&unique_key](store::actor_row row) {
+        return stored_state{.key = unique_key,
+                            .json = std::move(row.state),
+                            .version = row.version};
+      });
+  });
+}
+
+expected<std::vector<stored_state>> list_states(const table_access& access,
+                                                const actor_page& options) {
+  constexpr std::size_t largest_page = 1000;
+  if (options.limit == 0 || options.limit > largest_page)
+    return refuse(errc::invalid_setting,
+                  "the limit of a list is from 1 to 1000; read further pages "
+                  "with actor_page::after");
+  return read_through(access, [&options](const store::executor& tables) {
+    const auto prefix = actor_key(*tables.of.queue, "");
+    return store::read_actor_page(tables, options.after, options.limit)
+      .map([&prefix](std::vector<store::actor_row> rows) {
+        std::vector<stored_state> page;
+        page.reserve(rows.size());
+        for (auto& row : rows)
+          page.push_back({.key = row.unique_key.substr(prefix.size()),
+                          .json = std::move(row.state)});
+        return page;
+      });
+  });
+}
+
+/// An actor that has not started has the default state.
+std::optional<expected<std::string>>
+answer_query(const actor_query& query, const expected<stored_state>& stored) {
+  if (!stored && stored.error().code() != errc::no_such_job)
+    return tl::make_unexpected(stored.error());
+  if (stored && stored->version > query.version)
+    return std::nullopt;
+  try {
+    return query.call(stored ? stored->json : store::initial_state);
+  } catch (...) {
+    return tl::make_unexpected(
+      exception_failure(errc::handler_failed, "the query threw: "));
+  }
+}
+
+} // namespace inbox::detail

@@ -1,0 +1,258 @@
+#include "inbox/durable/message_output.hpp"
+
+#include "inbox/statements/user_statement.hpp"
+#include "inbox/steps/run_loader.hpp"
+#include "inbox/values/utf8.hpp"
+#include "inbox/workflow/follow_up_write.hpp"
+#include "inbox/workflow/job_reply.hpp"
+#include "inbox/workflow/publish_layers.hpp"
+
+namespace inbox {
+
+namespace {
+
+using detail::follow_up_codec;
+using detail::value_or_throw;
+
+/// An application's statement, in the commit of its actor.
+class statement_write final : public job_write {
+public:
+  statement_write(std::string text, std::vector<value> values)
+    : text_{std::move(text)}, values_{std::move(values)} {}
+
+  [[nodiscard]] write_stage stage() const noexcept override {
+    return write_stage::follow_ups;
+  }
+
+  expected<void> apply(write_batch& batch,
+                       std::span<const pending_write> writes) const override {
+    for (const auto& job : writes)
+      if (auto done = job.as<statement_write>().run(batch); !done)
+        return done;
+    return {};
+  }
+
+private:
+  expected<void> run(const write_batch& batch) const {
+    return to_native_statement(batch.sql, text_, values_.size())
+      .and_then([&](const std::string& native) {
+        return batch.database.execute_pipelined(native, values_);
+      });
+  }
+
+  std::string text_;
+  std::vector<value> values_;
+};
+
+} // namespace
+
+/// The promise comes first, because the handler knows its id.
+void message_output::add(std::vector<detail::pending_effect> effects,
+                         std::optional<reply_target> promised_to,
+                         std::int64_t promise) {
+  promise_ = promise;
+  const auto made = std::ranges::find(effects, effect::kind::promise,
+                                      &effect::what);
+  if (promised_to && made == effects.end())
+    throw std::logic_error{"a handler that returns a reply_promise must get it "
+                           "from make_promise in the same call"};
+  if (promised_to)
+    promise_ = agenda.add({.what = agenda_entry::kind::promise,
+                           .due = after_delay(now_, made->delay),
+                           .target = std::move(*promised_to)});
+  else if (made != effects.end())
+    agenda.skip_serial();
+  for (auto& next : effects)
+    add_one(next);
+  if (!erases)
+    return;
+  for (const auto& open : agenda.all([](const agenda_entry& entry) {
+         return entry.what == agenda_entry::kind::promise;
+       }))
+    answer(open->target,
+           refuse(errc::job_failed, "the actor was erased before it answered"));
+  agenda.clear();
+}
+
+void message_output::add_one(detail::pending_effect& next) {
+  using enum effect::kind;
+  const auto& own = job_.job().of();
+  switch (next.what) {
+    case send:
+      if (type_.find(failed_message::message_name) == nullptr)
+        return this->send(next, nullptr);
+      return this->send(next, {own.description.name().qualified(), own.group(),
+                               id_text(job_.id())});
+    case send_later: return this->send_later(next);
+    case ask: return this->send(next, open_call(next));
+    case ask_job: return this->ask_job(next);
+    case promise: return;
+    case reply:
+      keep_promise(next.name, next.error ? tl::make_unexpected(*next.error)
+                                         : expected<std::string>{next.payload});
+      return;
+    case timer:
+    case repeat_timer: return set_timer(next);
+    case cancel_timer: return agenda.remove_timer(next.name);
+    case enqueue:
+    case publish:
+      for (auto& item : value_or_throw(follow_up_codec::read(next.follow_up)))
+        follow_up_codec::add(follow_ups_, std::move(item));
+      return;
+    case execute:
+      for (const auto& bound : next.values)
+        bytes_ += bound.view().as_octets().value_or("").size();
+      bytes_ += next.name.size();
+      output_.effects.push_back(std::make_shared<statement_write>(
+        std::move(next.name), std::move(next.values)));
+      return;
+    case erase: erases = true; return;
+  }
+}
+
+void message_output::send(detail::pending_effect& mail, nlohmann::json sender) {
+  if (!sender.is_null())
+    mail.message[store::sender_field] = std::move(sender);
+  const mail_address to{
+    .table = mail.table, .queue = mail.name, .key = mail.name + "/" + mail.key};
+  follow_up_codec::add(follow_ups_, value_or_throw(actor_mail(
+                                      to, mail.message, id_text(job_.id()))));
+}
+
+/// Without a partition key, it holds back no mail that is due earlier.
+void message_output::send_later(detail::pending_effect& mail) {
+  const auto self = mail_address::of(job_.job(), {});
+  mail.message[store::sender_field] = store::delayed_sender(self.id);
+  auto job = value_or_throw(actor_mail(self, mail.message));
+  job.row.delay = mail.delay;
+  job.row.partition_key.reset();
+  follow_up_codec::add(follow_ups_, std::move(job));
+}
+
+void message_output::ask_job(const detail::pending_effect& request) {
+  auto job = std::get<follow_up_job>(
+    value_or_throw(follow_up_codec::read(request.follow_up)).front());
+  if (job.row.unique_key)
+    throw std::invalid_argument{
+      "a job that is asked cannot have a unique key, because it replies to one "
+      "actor only; remove the key"};
+  job.row.headers[reply_header] = nlohmann::json(open_call(request)).dump();
+  follow_up_codec::add(follow_ups_, std::move(job));
+}
+
+void message_output::set_timer(detail::pending_effect& timer) {
+  const auto due = after_delay(now_, timer.delay);
+  const bool repeats = timer.what == effect::kind::repeat_timer;
+  agenda.remove_timer(timer.name);
+  agenda_entry entry{.due = due,
+                     .message = std::move(timer.message),
+                     .name = std::move(timer.name),
+                     .period = repeats ? timer.delay : duration::zero(),
+                     .tick = due};
+  check_is_handled(entry);
+  agenda.add(std::move(entry));
+}
+
+mail_address message_output::open_call(const detail::pending_effect& request) {
+  agenda_entry entry{.what = agenda_entry::kind::call,
+                     .due = after_delay(now_, request.delay),
+                     .message = request.then,
+                     .promise = promise_};
+  check_is_handled(entry);
+  return mail_address::of(job_.job(),
+                          agenda.id_of(agenda.add(std::move(entry))));
+}
+
+void message_output::check_is_handled(const agenda_entry& entry) const {
+  const bool is_call = entry.what == agenda_entry::kind::call;
+  const auto* handler = type_.find(entry.message_name());
+  if (handler == nullptr || handler->takes_result != is_call)
+    throw std::logic_error{
+      "the actor takes no " + std::string{is_call ? "continuation" : "message"}
+      + " named \"" + entry.message_name()
+      + "\"; add its type to the state's internal_messages"};
+}
+
+bool message_output::answer(const reply_target& target,
+                            const expected<std::string>& reply,
+                            bool was_refused) {
+  const auto unique_key = unique_key_of(job_.job());
+  const auto stored = reply || was_refused
+                        ? reply
+                        : refuse(errc::handler_failed,
+                                 "the message was set aside: "
+                                   + reply.error().message());
+  if (!target.request_key.empty() && !unique_key.empty()) {
+    bytes_ += stored ? stored->size() : 0;
+    output_.replies.push_back({.to = {.actor_key = unique_key,
+                                      .request_key = target.request_key,
+                                      .message_tag = target.message_tag},
+                               .json = stored});
+  }
+  if (!target.sender.is_structured()
+      || !store::is_actor_key(job_.job().of(), unique_key))
+    return false;
+  // The sender's address may have been written by SQL, and fails no message.
+  try {
+    auto mail = mail_for_sender(target, mail_address::of(job_.job(), {}),
+                                target.sender.is_object() ? stored : reply,
+                                was_refused);
+    if (!mail || !route_job(*mail))
+      return false;
+    follow_up_codec::add(follow_ups_, std::move(*mail));
+    return true;
+  } catch (const std::exception&) {
+    return false;
+  }
+}
+
+bool message_output::keep_promise(std::string_view id,
+                                  const expected<std::string>& reply,
+                                  bool was_refused) {
+  const auto open = agenda.find(agenda_entry::kind::promise, id);
+  if (!open)
+    return false;
+  agenda.remove(open->serial);
+  return answer(open->target, reply, was_refused)
+         || !open->target.request_key.empty();
+}
+
+std::size_t message_output::move_to(mail_output& turn) {
+  if (follow_ups_.has_follow_ups()) {
+    bytes_ += follow_up_codec::size(follow_ups_);
+    handled passed{std::move(follow_ups_)};
+    pass_publish_layers(passed, job_.job().of());
+    if (carries_follow_ups(passed))
+      output_.effects.push_back(
+        value_or_throw(follow_up_write_for(job_.job(), *passed, false)));
+  }
+  turn.append(std::move(output_));
+  return bytes_;
+}
+
+/// Both go by the sender's id. If it has ended, a notice becomes a dead letter.
+std::optional<follow_up_job> mail_for_sender(const reply_target& target,
+                                             const mail_address& receiver,
+                                             const expected<std::string>& reply,
+                                             bool was_refused) {
+  if (target.sender.is_object())
+    return reply_mail(
+      target.sender.get<mail_address>(),
+      reply ? nlohmann::json{{"value", nlohmann::json::parse(*reply)}}
+            : error_result(reply.error()),
+      receiver.id);
+  if (reply || !target.sender.is_array())
+    return std::nullopt;
+  const auto [table, queue, id]
+    = target.sender.get<std::array<std::string, 3>>();
+  const failed_message notice{
+    .queue = receiver.queue,
+    .key = receiver.key.substr(receiver.queue.size() + 1),
+    .value = target.message,
+    .reason = to_printable(reply.error().message(), 1000),
+    .was_refused = was_refused};
+  return value_or_throw(actor_mail({.table = table, .queue = queue, .id = id},
+                                   detail::named_message(notice), receiver.id));
+}
+
+} // namespace inbox

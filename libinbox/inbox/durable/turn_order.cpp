@@ -1,0 +1,74 @@
+#include "inbox/durable/turn_order.hpp"
+
+#include "inbox/values/utf8.hpp"
+
+namespace inbox {
+
+std::int64_t turn_order::item::ordinal() const noexcept {
+  if (message != nullptr)
+    return message->ordinal;
+  return entry ? -entry->serial : 0;
+}
+
+turn_order::item turn_order::next(std::size_t read, const actor_agenda& agenda,
+                                  const mail_progress& progress) const {
+  const item mail{.message = read < actor_.messages.size()
+                               ? &actor_.messages[read]
+                               : nullptr};
+  if (mail.message != nullptr
+      && (progress.alone_until == 0 || is_suspect(mail, progress)))
+    return mail;
+  item due{.entry = agenda.first([this](const agenda_entry& entry) {
+    return entry.due <= now_ && entry.serial < new_serial_
+           && !is_left_to_others(entry);
+  })};
+  return mail.message == nullptr || is_suspect(due, progress) ? due : mail;
+}
+
+bool turn_order::is_suspect(const item& next, const mail_progress& progress) {
+  if (next.message != nullptr)
+    return next.message->ordinal <= progress.alone_through;
+  return next.entry
+         && next.entry->due <= time_point{duration{progress.alone_until}};
+}
+
+std::optional<code_wait> turn_order::leave_unknown(actor_agenda& agenda) const {
+  std::optional<code_wait> wait;
+  auto until = next_due(agenda).value_or(time_point::max());
+  for (const auto& entry :
+       agenda.all([this](const auto& one) { return is_left_to_others(one); })) {
+    auto noted = *entry;
+    noted.unknown_since = entry->unknown_since.value_or(now_);
+    until = std::min(until, end_of_wait(noted));
+    wait = {.reason = "the actor takes no message named \""
+                      + to_printable(entry->message_name(), 60) + "\""};
+    if (!entry->unknown_since)
+      agenda.replace(std::move(noted));
+  }
+  if (wait && until != time_point::max())
+    wait->until = until;
+  return wait;
+}
+
+std::optional<time_point>
+turn_order::next_due(const actor_agenda& agenda) const {
+  const auto entry = agenda.first(
+    [this](const auto& one) { return !is_left_to_others(one); });
+  return entry ? std::optional{entry->due} : std::nullopt;
+}
+
+bool turn_order::is_left_to_others(const agenda_entry& entry) const {
+  return entry.due <= now_ && entry.what != agenda_entry::kind::promise
+         && type_.find(entry.message_name()) == nullptr
+         && now_ < end_of_wait(entry);
+}
+
+/// A repeating timer is never set aside.
+time_point turn_order::end_of_wait(const agenda_entry& entry) const {
+  if (entry.repeats() || !entry.unknown_since)
+    return time_point::max();
+  return after_delay(*entry.unknown_since,
+                     type_.behavior().limits.wait_for_code);
+}
+
+} // namespace inbox

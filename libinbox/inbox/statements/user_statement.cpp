@@ -1,0 +1,137 @@
+#include "inbox/statements/user_statement.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+
+namespace inbox {
+
+namespace {
+
+bool is_sql_word_byte(char byte) {
+  const auto code = static_cast<unsigned char>(byte);
+  return std::isalnum(code) != 0 || byte == '_' || byte == '$' || code > 127;
+}
+
+/// Splits SQL into comments, quoted texts, words and single characters.
+class sql_tokens {
+public:
+  sql_tokens(const dialect& sql, std::string_view text)
+    : rest_{text},
+      is_postgres_{sql.name() == "postgres"},
+      is_mysql_{sql.name() == "mysql"} {}
+
+  /// Empty at the end.
+  std::string_view next() {
+    last_ = rest_.substr(0, rest_.empty() ? 0 : next_size());
+    rest_.remove_prefix(last_.size());
+    return last_;
+  }
+
+  /// Whether the last token is a comment or white space.
+  [[nodiscard]] bool is_blank() const {
+    return last_.starts_with("--") || last_.starts_with("/*")
+           || (is_mysql_ && last_.starts_with('#'))
+           || std::isspace(static_cast<unsigned char>(last_.front())) != 0;
+  }
+
+private:
+  [[nodiscard]] std::size_t size_through(std::string_view end,
+                                         std::size_t from) const {
+    const auto at = rest_.find(end, from);
+    return at == std::string_view::npos ? rest_.size() : at + end.size();
+  }
+
+  [[nodiscard]] std::size_t quoted_size() const {
+    const char quote = rest_.front();
+    const bool has_escapes = is_mysql_ ? quote != '`'
+                                       : last_ == "E" || last_ == "e";
+    std::size_t at = 1;
+    while (at < rest_.size() && rest_[at] != quote)
+      at += has_escapes && rest_[at] == '\\' ? 2 : 1;
+    return at + 1;
+  }
+
+  [[nodiscard]] std::size_t next_size() const {
+    const char first = rest_.front();
+    if (rest_.starts_with("--") || (is_mysql_ && first == '#'))
+      return size_through("\n", 1);
+    if (rest_.starts_with("/*"))
+      return size_through("*/", 2);
+    if (first == '\'' || first == '"' || first == '`')
+      return quoted_size();
+    if (first != '?' && !is_sql_word_byte(first))
+      return 1;
+    const auto word = rest_.substr(
+      0, std::ranges::find_if_not(rest_.substr(1), is_sql_word_byte)
+           - rest_.begin());
+    if (first == '?') // SQLite numbers them as ?1
+      return std::min(word.find_first_not_of("0123456789", 1), word.size());
+    if (const auto tag = word.find('$', 1);
+        is_postgres_ && first == '$' && tag != std::string_view::npos)
+      return size_through(word.substr(0, tag + 1), tag + 1);
+    return word.size();
+  }
+
+  std::string_view rest_;
+  std::string_view last_;
+  bool is_postgres_;
+  bool is_mysql_;
+};
+
+/// Any other statement may commit, as DDL does on MySQL.
+bool stays_in_transaction(std::string_view first_word) {
+  constexpr std::array<std::string_view, 7> verbs{
+    "insert", "update", "delete", "replace", "merge", "select", "with"};
+  return std::ranges::any_of(verbs, [first_word](std::string_view verb) {
+    return std::ranges::equal(first_word, verb, {}, [](char letter) {
+      return std::tolower(static_cast<unsigned char>(letter));
+    });
+  });
+}
+
+bool is_numbered_placeholder(std::string_view token) {
+  return token.size() > 1 && (token.front() == '$' || token.front() == '?')
+         && std::isdigit(static_cast<unsigned char>(token[1])) != 0;
+}
+
+} // namespace
+
+expected<std::string> to_native_statement(const dialect& sql,
+                                          std::string_view text,
+                                          std::size_t values) {
+  const bool is_postgres = sql.name() == "postgres";
+  sql_tokens tokens{sql, text};
+  std::string native;
+  std::string_view verb;
+  std::size_t marks = 0;
+  bool is_numbered = false;
+  bool has_ended = false;
+  for (auto token = tokens.next(); !token.empty(); token = tokens.next()) {
+    if (!tokens.is_blank() && has_ended)
+      return refuse(errc::statement,
+                    "execute takes one statement; call it for each");
+    if (!tokens.is_blank() && verb.empty())
+      verb = token;
+    has_ended |= token == ";";
+    is_numbered |= is_numbered_placeholder(token);
+    marks += token == "?" ? 1 : 0;
+    if (token == "?" && is_postgres)
+      native.append("$").append(std::to_string(marks)).append(" ");
+    else
+      native += token;
+  }
+  if (!stays_in_transaction(verb) || text.find('\0') != std::string_view::npos)
+    return refuse(errc::statement, "execute takes an INSERT, UPDATE, DELETE, "
+                                   "REPLACE, MERGE, SELECT or WITH");
+  if (is_numbered)
+    return std::string{text};
+  if (marks != values)
+    return refuse(errc::statement, "the statement has " + std::to_string(marks)
+                                     + " placeholders, and "
+                                     + std::to_string(values)
+                                     + " values; write ? for each value");
+  return native;
+}
+
+} // namespace inbox
