@@ -97,6 +97,39 @@ CAF_TEST(a call is answered once and a late reply is no second answer) {
   });
 }
 
+CAF_TEST(no time out overtakes a reply that is in the mailbox) {
+  on_each_database([](workflow_shop& shop) {
+    constexpr int calls = 150; // more than one turn reads
+    const machines others{"others", {.table = shop.table}};
+    shop.server->serve(others, script{[](auto&, auto&, auto&) {}},
+                       quick_settings());
+    const running service{
+      shop, [&](machine& state, const std::string& text, effects& out) {
+        if (text.starts_with("got="))
+          state.log.resize(state.log.size() - text.size() - 1);
+        if (text == "got=timed_out")
+          state.log += "late;";
+        for (int call = 0; text == "ask" && call < calls; ++call)
+          out.ask(others, std::to_string(call), poke{}, 20s, answered{"got"});
+        if (text == "ask")
+          out.send("ada", poke{"block"});
+        if (text != "block")
+          return;
+        const auto watcher = shop.client();
+        eventually([&] {
+          return watcher->count("SELECT count(*) FROM inbox_jobs WHERE queue = "
+                                "'inbox.signals' AND status = 'done'")
+                 == (2 * calls) + 1;
+        });
+        shop.ahead = 21s;
+      }};
+    scripted::ask(shop, "ada", "ask");
+    await_log(shop, "ada", "ask;block;");
+    await_routed(shop);
+    CAF_CHECK_EQUAL(log_of(shop, "ada"), "ask;block;");
+  });
+}
+
 CAF_TEST(a repeat of a request with an open promise waits for the same reply) {
   on_each_database([](workflow_shop& shop) {
     const running service{shop, forwarding(shop)};
@@ -214,6 +247,35 @@ CAF_TEST(a workflow awaits a reply and sends each request once) {
   });
 }
 
+CAF_TEST(actors that stop their service wait for no other handler) {
+  run_in(cell::sqlite_lease, [](workflow_shop& shop) {
+    std::atomic<bool> may_end{false};
+    shop.server->serve(shop.helpers, [&](const std::string&) {
+      eventually([&] { return may_end.load(); });
+      return ack();
+    });
+    const script fails = [](auto&, auto&, auto&) {
+      throw std::runtime_error{"no luck"};
+    };
+    unbox(shop.server
+            ->serve(machines_of(shop, {.max_attempts = 1000}), fails,
+                    {.poll_interval = 10ms, .on_failure = fail_fast})
+            .start());
+    unbox(shop.helpers.enqueue(*shop.server, "slow"));
+    bank::await_jobs(shop, 1, "status = 'running'");
+    scripted::send(shop, "ada", "x");
+    CAF_CHECK(shop.server->wait(2min));
+    scripted::send(shop, "bob", "x");
+    CAF_CHECK(
+      !machines_of(shop).ask(shop.operators, "bob", poke{"refuse"}, 300ms));
+    bank::await_jobs(
+      shop, 1,
+      "unique_key = 'jobs/bob' AND attempts = 0 AND last_error IS NULL");
+    may_end = true;
+    CAF_CHECK(!shop.server->stop());
+  });
+}
+
 CAF_TEST(a drain serves the actors that running handlers wait for) {
   on_each_database([](workflow_shop& shop) {
     const machines front{"front", {.table = shop.table}};
@@ -244,7 +306,7 @@ CAF_TEST(a drain serves the actors that running handlers wait for) {
     CAF_REQUIRE(eventually([&] { return waiting == 2; }));
     shop.server->drain();
     has_drained = true;
-    CAF_CHECK(shop.server->wait(2min));
+    unbox(shop.server->stop());
     CAF_CHECK(shop.column(id, "result").starts_with("got="));
     CAF_CHECK(
       unbox(front.state(shop.operators, "ada")).log.starts_with("got="));

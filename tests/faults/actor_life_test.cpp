@@ -12,8 +12,6 @@ void erase_on_request(machine& /*state*/, const std::string& text,
                       effects& out) {
   if (text == "erase")
     out.erase();
-  if (text == "soon")
-    out.send_later(0s, ring{"late"});
 }
 
 std::int64_t count_actors(const workflow_shop& shop) {
@@ -124,29 +122,32 @@ CAF_TEST(an erased actor leaves no state and its mail goes to a new one) {
   });
 }
 
-CAF_TEST(a delayed message that waits behind an erase starts no actor) {
+CAF_TEST(delayed messages that wait behind an erase start no actor) {
   on_each_database([](workflow_shop& shop) {
-    std::atomic<bool> is_erasing{false};
+    constexpr int delayed = 100; // more than one turn reads
     const running service{
-      shop, [&](machine& state, const std::string& text, effects& out) {
-        if (text == "soon")
-          return out.send_later(1s, ring{"late"});
-        is_erasing = true;
+      shop, [&](machine&, const std::string& text, effects& out) {
+        for (int count = 0; text == "soon" && count < delayed; ++count)
+          out.send_later(10s, ring{"late"});
+        if (text != "erase")
+          return;
+        shop.ahead = 11s;
+        const auto watcher = shop.client();
         eventually([&] {
-          return shop.client()->count("SELECT count(*) FROM inbox_messages "
-                                      "WHERE body LIKE '%late%'")
-                 == 1;
+          return watcher->count("SELECT count(*) FROM inbox_messages "
+                                "WHERE body LIKE '%late%'")
+                 == delayed;
         });
-        erase_on_request(state, text, out);
+        out.erase();
       }};
-    scripted::send(shop, "ada", "soon");
+    scripted::ask(shop, "ada", "soon");
     scripted::ask(shop, "ada", "erase");
     await_routed(shop);
     CAF_REQUIRE(eventually([&] { return count_actors(shop) == 0; }));
   });
 }
 
-CAF_TEST(a layer cannot end an actor by changing the outcome of its turn) {
+CAF_TEST(an actor erases itself also behind a layer) {
   run_in(cell::sqlite_lease, [](workflow_shop& shop) {
     shop.server->layer([](const delivery& job, context& about,
                           const handler& next) { return next(job, about); });

@@ -68,18 +68,41 @@ CAF_TEST(a watchdog that is set 100 times stores one timer and fires once) {
 
 CAF_TEST(a timer that is cancelled or replaced while it is due never fires) {
   on_each_database([](workflow_shop& shop) {
-    {
-      const running service{shop, keep_time};
-      scripted::ask(shop, "ada", "start");
-      scripted::ask(shop, "ada", "watch");
-    }
-    pass(shop, 90min);
-    scripted::send(shop, "ada", "stop");
-    scripted::send(shop, "ada", "watch");
-    const running service{shop, keep_time};
-    await_log(shop, "ada", "start;watch;stop;watch;");
-    CAF_CHECK_EQUAL(scripted::ask(shop, "ada", "x"),
-                    "start;watch;stop;watch;x;");
+    const running service{
+      shop, [&](machine& state, const std::string& text, effects& out) {
+        if (text != "due")
+          return keep_time(state, text, out);
+        out.set_timer("meter", 0s, ring{"tick"});
+        out.set_timer("watchdog", 0s, ring{"silence"});
+        admin sender{shop.make_pool()};
+        for (const auto* next : {"stop", "watch"})
+          unbox(machines_of(shop).send(sender, "ada", poke{next}));
+      }};
+    scripted::send(shop, "ada", "due");
+    await_log(shop, "ada", "due;stop;watch;");
+    CAF_CHECK_EQUAL(scripted::ask(shop, "ada", "x"), "due;stop;watch;x;");
+  });
+}
+
+CAF_TEST(a mailbox that never empties does not starve a timer) {
+  on_each_database([](workflow_shop& shop) {
+    std::atomic<bool> has_fired{false};
+    const std::string large(300'000, 'x'); // ends each turn
+    admin sender{shop.make_pool()};
+    for (const auto* text : {"set", "x", "x"})
+      scripted::send(shop, "ada", text);
+    const running service{
+      shop, [&](machine& state, const std::string& text, effects& out) {
+        state.log.clear();
+        if (text == "set")
+          out.set_timer("soon", 0s, ring{"fire"});
+        has_fired = has_fired || text == "fire";
+        if (has_fired)
+          return;
+        out.execute("SELECT length(?)", {large});
+        unbox(machines_of(shop).send(sender, "ada", poke{"x"}));
+      }};
+    CAF_CHECK(eventually([&] { return has_fired.load(); }));
   });
 }
 
@@ -174,17 +197,19 @@ CAF_TEST(a timer waits for code that knows its message and holds back no mail) {
       scripted::ask(shop, "ada", "start");
       scripted::ask(shop, "bob", "watch");
     }
-    pass(shop, 1h);
     {
       const bank::process old_code{
         shop, bank::code_of<durable<machine_without_timers, poke>>(shop)};
+      pass(shop, 1h);
       bank::await_code_waits(shop, 2, "ring");
       CAF_CHECK_EQUAL(scripted::ask(shop, "ada", "x"), "start;x;");
       pass(shop, 6min);
       CAF_REQUIRE(
         eventually([&] { return bank::set_aside(shop).size() == 1; }));
     }
+    const auto passed = shop.ahead.exchange({}); // A start checks the clock.
     const running service{shop, keep_time};
+    pass(shop, passed + 1min);
     await_log(shop, "ada", "start;x;tick;");
     CAF_CHECK_EQUAL(log_of(shop, "bob"), "watch;");
   });

@@ -2,6 +2,7 @@
 //
 //   charging --serve=VERSION            a server on charging.db; prints its port
 //   charging --port=PORT --do=COMMAND   a node without a database: plug_in, wait or unplug
+//   charging --do=tow                   has a workflow end the first session
 //   charging --do=audit                 compares the wallets with the table of ticks
 
 #include <iostream>
@@ -32,7 +33,7 @@ struct config : caf::actor_system_config {
     opt_group{custom_options_, "global"}
       .add(version, "serve", "serve this version of the sessions")
       .add(port, "port", "the port of a server")
-      .add(command, "do", "plug_in, wait, unplug or audit");
+      .add(command, "do", "plug_in, wait, unplug, tow or audit");
   }
 
   std::uint32_t version = 0;
@@ -95,16 +96,20 @@ void run_driver(caf::event_based_actor* self, const session_handle& server, cons
         .then([] {}, on_error);
     else if (command == "wait")
       await_ticks(self, server, car);
-    else if (number > 0) // the audit has the first car towed away
+    else if (number > 0) // the first car is towed away
       inbox::actors::ask(self, server, 120s, car, unplug{})
         .then([car](const std::string& invoice) { std::cout << car + ": " + invoice + "\n"; }, on_error);
   }
 }
 
-void run_audit() {
+void run_towing() {
   inbox::admin admin{inbox::sqlite::pool(file, {.wal = true})};
   const auto towing = or_exit(towings.enqueue(admin, "car-0"));
   std::cout << "car-0: " << or_exit(towings.wait(admin, towing, 2min)) << ", towed away\n";
+}
+
+void run_audit() {
+  inbox::admin admin{inbox::sqlite::pool(file, {.wal = true})};
   check(or_exit(sessions.list(admin)).empty(), "a session has not ended");
 
   const SQLite::Database database{file, SQLite::OPEN_READONLY, 60'000};
@@ -133,6 +138,8 @@ void run_audit() {
 void caf_main(caf::actor_system& system, const config& cfg) {
   if (cfg.version > 0)
     run_server(system, cfg.version);
+  else if (cfg.command == "tow")
+    run_towing();
   else if (cfg.command == "audit")
     run_audit();
   else

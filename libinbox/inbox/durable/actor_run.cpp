@@ -89,7 +89,6 @@ private:
     write->agenda = std::move(result.agenda);
     write->mail = std::move(result.mail);
     write->handled = std::move(result.handled);
-    write->begun_at = turn.now();
     if (result.erases)
       write->erasure = end_writes();
     write->progress = std::move(result.progress);

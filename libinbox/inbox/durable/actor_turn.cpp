@@ -70,9 +70,11 @@ actor_turn::actor_turn(const detail::actor_type& type, const context& job,
     now_{now},
     order_{type, actor_, now},
     agenda_{actor_.agenda},
-    unique_key_{unique_key_of(job.job())},
-    has_started_{actor_.round > 0 || actor_.state != store::initial_state} {
+    unique_key_{unique_key_of(job.job())} {
   auto& progress = actor_.progress;
+  progress.is_unstarted |= actor_.round == 0
+                           && actor_.state == store::initial_state;
+  order_.place_due_entries(progress);
   if (const auto next = order_.next(0, agenda_, progress);
       next.ordinal() != 0) {
     if (progress.first.ordinal != next.ordinal())
@@ -81,7 +83,7 @@ actor_turn::actor_turn(const detail::actor_type& type, const context& job,
         && !turn_order::is_suspect(next, progress)) {
       if (!actor_.messages.empty())
         progress.alone_through = actor_.messages.back().ordinal;
-      progress.alone_until = agenda_.is_empty() ? 0 : to_stored_time(now);
+      progress.are_due_alone = progress.due_by > 0;
     }
   }
   const auto own_version = type.behavior().limits.version;
@@ -113,19 +115,17 @@ turn_result actor_turn::run(const std::function<bool()>& may_go_on) {
   const auto& replies = result_.mail.output.replies;
   for (;;) {
     const auto next = order_.next(result_.mail.read.size(), agenda_, progress);
-    if (next.ordinal() == 0)
+    const bool is_suspect = turn_order::is_suspect(next, progress);
+    if (next.ordinal() == 0 || (is_suspect && !result_.handled.empty()))
       break;
     if (progress.first.ordinal != next.ordinal())
       progress.first = {.ordinal = next.ordinal()};
     const bool is_alone = job_.attempt() > 1 || progress.first.rejections > 0
-                          || turn_order::is_suspect(next, progress);
+                          || is_suspect;
     const auto earlier_replies = replies.size();
     has_promised_ = false;
-    if (!take(incoming{next, agenda_})) {
-      if (next.entry) // New mail would make the actor forget its tries.
-        progress.alone_until = to_stored_time(next.entry->due);
+    if (!take(incoming{next, agenda_}))
       break;
-    }
     note_handled(next, has_promised_ || replies.size() > earlier_replies);
     if (is_alone || result_.erases || output_bytes_ > max_turn_output
         || !may_go_on())
@@ -157,11 +157,9 @@ void actor_turn::conclude() {
   if (!result_.has_more && !result_.error && !result_.wait)
     result_.wait = order_.leave_unknown(agenda_);
   result_.next_due = order_.next_due(agenda_);
-  if (!result_.next_due
-      || to_stored_time(*result_.next_due) > progress.alone_until)
-    progress.alone_until = 0;
+  order_.forget_passed_entries(agenda_, progress);
   result_.agenda = agenda_.save();
-  result_.erases |= !has_started_ && !result_.handled.empty()
+  result_.erases |= progress.is_unstarted && !result_.handled.empty()
                     && !result_.has_more;
   if (result_.erases) {
     result_.state = store::initial_state;
@@ -176,13 +174,13 @@ bool actor_turn::take(const incoming& message) {
     return true;
   const auto name = message.name();
   const auto* handler = type_.find(name);
-  has_started_ |= handler == nullptr || !handler->is_query;
   if (message.stored != nullptr)
     if (const auto& earlier = message.stored->earlier_reply) {
       if (!store::is_undelivered(*earlier))
         return repeat(message, *earlier);
       result_.mail.output.reopened.push_back(earlier->to);
     }
+  result_.progress.is_unstarted &= handler != nullptr && handler->is_query;
   const auto give_up = [&](std::string reason, ending how = ending::failed) {
     return fail(message, {errc::handler_failed, std::move(reason)}, how);
   };

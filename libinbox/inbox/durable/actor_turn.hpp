@@ -42,7 +42,6 @@ public:
   }
   /// Whether a message is unread, or an entry of the agenda is due.
   [[nodiscard]] bool has_work() const;
-  [[nodiscard]] time_point now() const noexcept { return now_; }
 
   /// Handles messages in order, while `may_go_on`. Called once.
   /// @pre there is no obstacle.
@@ -95,8 +94,6 @@ private:
   turn_result result_;
   std::size_t output_bytes_ = 0;
   bool has_promised_ = false; ///< the reply to the current message
-  /// False while only queries and obsolete messages have come to a new actor.
-  bool has_started_;
 };
 
 } // namespace inbox

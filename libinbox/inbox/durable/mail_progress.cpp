@@ -12,14 +12,15 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(mail_progress::first_message,
                                                 rejection, waits_since,
                                                 last_chance_until)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(mail_progress, first,
-                                                alone_through, alone_until,
-                                                expired_name, expired_through)
+                                                alone_through, due_by,
+                                                due_after, are_due_alone,
+                                                is_unstarted, expired_name,
+                                                expired_through)
 
 duration mail_progress::on_rejected(std::span<const std::int64_t> handled,
-                                    time_point begun_at, const failure& why) {
+                                    const failure& why) {
   const auto [lowest, highest] = std::ranges::minmax(handled);
-  if (lowest < 0)
-    alone_until = begun_at.time_since_epoch().count();
+  are_due_alone |= lowest < 0;
   if (handled.size() > 1) {
     alone_through = std::max(alone_through, highest);
     return duration::zero();
@@ -35,7 +36,8 @@ duration mail_progress::on_rejected(std::span<const std::int64_t> handled,
 std::string mail_progress::save() const {
   auto saved = nlohmann::json::array({store::actor_topic, last, true});
   if (first.tries > 0 || first.rejections > 0 || first.waits_since > 0
-      || alone_until > 0 || std::max(alone_through, expired_through) > last)
+      || due_by > 0 || is_unstarted
+      || std::max(alone_through, expired_through) > last)
     saved.push_back(*this);
   return saved.dump();
 }

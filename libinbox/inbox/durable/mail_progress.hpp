@@ -37,8 +37,13 @@ struct mail_progress {
   /// Each message up to this ordinal gets a turn of its own, because one of
   /// them has killed a process or had its commit rejected.
   std::int64_t alone_through = 0;
-  /// After them, so does each agenda entry that is due by this time.
-  std::int64_t alone_until = 0;
+  /// The agenda entries that are due by this time come after the messages up to
+  /// `due_after`, and before later ones. Zero if none is due.
+  std::int64_t due_by = 0;
+  std::int64_t due_after = 0;
+  bool are_due_alone = false; ///< As `alone_through`, for those entries.
+  /// Only queries and obsolete messages have come to this job so far.
+  bool is_unstarted = false;
   /// Unknown messages with this `message_tag`, up to that ordinal, have waited
   /// in vain already.
   std::uint32_t expired_name = 0;
@@ -48,7 +53,7 @@ struct mail_progress {
   /// @param handled its messages and entries, at least one.
   /// @returns how long the actor pauses.
   duration on_rejected(std::span<const std::int64_t> handled,
-                       time_point begun_at, const failure& why);
+                       const failure& why);
 
   [[nodiscard]] std::string save() const;
   /// What `save` has written; the start of the mailbox for anything else.

@@ -10,26 +10,53 @@ std::int64_t turn_order::item::ordinal() const noexcept {
   return entry ? -entry->serial : 0;
 }
 
+void turn_order::place_due_entries(mail_progress& progress) const {
+  forget_passed_entries(actor_.agenda, progress);
+  if (progress.due_by > 0
+      || next_due(actor_.agenda).value_or(time_point::max()) > now_)
+    return;
+  progress.due_by = now_.time_since_epoch().count();
+  progress.due_after = std::max(
+    actor_.last_ordinal,
+    actor_.messages.empty() ? 0 : actor_.messages.back().ordinal);
+}
+
+void turn_order::forget_passed_entries(const actor_agenda& agenda,
+                                       mail_progress& progress) const {
+  if (first_placed(agenda, progress))
+    return;
+  progress.due_by = 0;
+  progress.due_after = 0;
+  progress.are_due_alone = false;
+}
+
 turn_order::item turn_order::next(std::size_t read, const actor_agenda& agenda,
                                   const mail_progress& progress) const {
-  const item mail{.message = read < actor_.messages.size()
-                               ? &actor_.messages[read]
-                               : nullptr};
-  if (mail.message != nullptr
-      && (progress.alone_until == 0 || is_suspect(mail, progress)))
-    return mail;
-  item due{.entry = agenda.first([this](const agenda_entry& entry) {
-    return entry.due <= now_ && entry.serial < new_serial_
-           && !is_left_to_others(entry);
-  })};
-  return mail.message == nullptr || is_suspect(due, progress) ? due : mail;
+  const auto* mail = read < actor_.messages.size() ? &actor_.messages[read]
+                                                   : nullptr;
+  const bool is_mail_first = mail != nullptr
+                               ? mail->ordinal <= progress.due_after
+                               : actor_.has_more
+                                   && progress.last < progress.due_after;
+  if (auto due = is_mail_first ? nullptr : first_placed(agenda, progress))
+    return {.entry = std::move(due)};
+  return {.message = mail};
 }
 
 bool turn_order::is_suspect(const item& next, const mail_progress& progress) {
-  if (next.message != nullptr)
-    return next.message->ordinal <= progress.alone_through;
-  return next.entry
-         && next.entry->due <= time_point{duration{progress.alone_until}};
+  return next.message != nullptr
+           ? next.message->ordinal <= progress.alone_through
+           : progress.are_due_alone;
+}
+
+actor_agenda::entry
+turn_order::first_placed(const actor_agenda& agenda,
+                         const mail_progress& progress) const {
+  const auto due_by = std::min(now_, time_point{duration{progress.due_by}});
+  return agenda.first([&](const agenda_entry& entry) {
+    return entry.due <= due_by && entry.serial < new_serial_
+           && !is_left_to_others(entry);
+  });
 }
 
 std::optional<code_wait> turn_order::leave_unknown(actor_agenda& agenda) const {

@@ -13,9 +13,10 @@ struct code_wait {
   bool follows_fingerprint = true;
 };
 
-/// Decides what a typed actor handles next. Mail comes before the entries of
-/// its agenda that are due, because it may cancel or answer them. While a
-/// failure is being traced to its cause, the order stays the same in each turn.
+/// Decides what a typed actor handles next. A due entry of its agenda comes
+/// after the mail that is there already, which may cancel or answer it, and
+/// before later mail. That place is stored, so that a backlog cannot starve the
+/// entry, and a failure can be traced to it.
 class turn_order {
 public:
   /// A message or an entry; neither at the end of the turn.
@@ -35,6 +36,12 @@ public:
       now_{now},
       new_serial_{actor.agenda.next_serial()} {}
 
+  /// Gives the due entries their place, unless some have one already.
+  void place_due_entries(mail_progress& progress) const;
+  /// Frees that place once its entries have been handled.
+  void forget_passed_entries(const actor_agenda& agenda,
+                             mail_progress& progress) const;
+
   /// @param read the number of messages that the turn has handled.
   [[nodiscard]] item next(std::size_t read, const actor_agenda& agenda,
                           const mail_progress& progress) const;
@@ -50,6 +57,8 @@ public:
   next_due(const actor_agenda& agenda) const;
 
 private:
+  [[nodiscard]] actor_agenda::entry
+  first_placed(const actor_agenda& agenda, const mail_progress& progress) const;
   [[nodiscard]] bool is_left_to_others(const agenda_entry& entry) const;
   [[nodiscard]] time_point end_of_wait(const agenda_entry& entry) const;
 

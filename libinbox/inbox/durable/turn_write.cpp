@@ -142,7 +142,7 @@ expected<void> store_rejection(write_batch& batch, pending_write job,
   note.deletes_old_records = turn.deletes_old_records;
   note.resets_attempts = turn.resets_attempts;
   const auto pause = note.progress.emplace(turn.stored_progress)
-                       .on_rejected(turn.handled, turn.begun_at, why);
+                       .on_rejected(turn.handled, why);
   if (is_snoozed(job)) {
     job.end->delay = pause;
     job.end->error = to_ascii(error_text(why.message()));

@@ -30,7 +30,6 @@ public:
   std::optional<std::string> agenda;
   mail_write mail;
   std::vector<std::int64_t> handled; ///< see `turn_result`
-  time_point begun_at{};
   /// Nothing leaves the records and the round as they are.
   std::optional<mail_progress> progress;
 

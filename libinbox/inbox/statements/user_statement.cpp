@@ -106,14 +106,17 @@ expected<std::string> to_native_statement(const dialect& sql,
   std::string_view verb;
   std::size_t marks = 0;
   bool is_numbered = false;
-  bool has_ended = false;
+  auto end = std::string_view::npos; // SQLite takes no comment after a ";"
   for (auto token = tokens.next(); !token.empty(); token = tokens.next()) {
-    if (!tokens.is_blank() && has_ended)
+    if (token == ";")
+      end = std::min<std::size_t>(end, token.data() - text.data());
+    else if (end != std::string_view::npos && !tokens.is_blank())
       return refuse(errc::statement,
                     "execute takes one statement; call it for each");
-    if (!tokens.is_blank() && verb.empty())
+    if (end != std::string_view::npos)
+      continue;
+    if (verb.empty() && !tokens.is_blank())
       verb = token;
-    has_ended |= token == ";";
     is_numbered |= is_numbered_placeholder(token);
     marks += token == "?" ? 1 : 0;
     if (token == "?" && is_postgres)
@@ -125,7 +128,7 @@ expected<std::string> to_native_statement(const dialect& sql,
     return refuse(errc::statement, "execute takes an INSERT, UPDATE, DELETE, "
                                    "REPLACE, MERGE, SELECT or WITH");
   if (is_numbered)
-    return std::string{text};
+    return std::string{text.substr(0, end)};
   if (marks != values)
     return refuse(errc::statement, "the statement has " + std::to_string(marks)
                                      + " placeholders, and "

@@ -24,6 +24,11 @@ public:
     queues_.push_back({.stage = std::move(stage)});
   }
 
+  void put_first(std::size_t queue) {
+    if (queue < queues_.size())
+      queues_[queue].stage = [] { return drain_stage::jobs; };
+  }
+
   void on_end(std::size_t queue) {
     if (queue < queues_.size())
       queues_[queue].has_ended = true;

@@ -54,6 +54,14 @@ void service_end::drain(bool at_once) {
   changed_.notify_all();
 }
 
+void service_end::drain_from(std::size_t queue) {
+  {
+    const std::scoped_lock lock{mutex_};
+    order_.put_first(queue);
+  }
+  drain(false);
+}
+
 void service_end::on_queue_end(std::size_t queue, std::optional<failure> why) {
   const std::lock_guard lock{mutex_};
   ++ended_;

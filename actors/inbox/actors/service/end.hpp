@@ -24,6 +24,8 @@ public:
   /// Drains every queue, those added later too. Unless `at_once`, each waits
   /// for its stage.
   void drain(bool at_once);
+  /// The queue at that position stops the service, and so waits for no stage.
+  void drain_from(std::size_t queue);
   /// @param queue its position among the calls of `add`.
   void on_queue_end(std::size_t queue, std::optional<failure> why);
   /// Something beside the queues cannot go on, and ends the service.

@@ -170,7 +170,7 @@ queue_settings queue_set::settings_for(std::size_t queue,
   settings.on_end = [end, queue](auto why) {
     end->on_queue_end(queue, std::move(why));
   };
-  settings.on_stop = [end] { end->drain(false); };
+  settings.on_stop = [end, queue] { end->drain_from(queue); };
   settings.is_draining = [end, queue] { return end->is_draining(queue); };
   settings.on_death = context_.on_death;
   settings.publishes = publisher_;

@@ -69,9 +69,7 @@ concept handles = takes<State, Arguments...> || takes<
 /// Whether the message is the continuation of an `effects::ask`.
 template <class State, class Message>
 concept takes_result
-  = !handles<
-      State,
-      Message> && handles<State, Message, expected<typename Message::result_type>>;
+  = handles<State, Message, expected<typename Message::result_type>>;
 
 template <class Message>
 concept is_query = requires {
