@@ -239,7 +239,7 @@ inbox_library(core
     inbox/workflow/actor_mail.cpp
     inbox/workflow/job_reply.cpp
     inbox/steps/job_run.cpp
-    inbox/durable/actor_agenda.cpp
+    inbox/workflow/actor_agenda.cpp
     inbox/durable/actor_reads.cpp
     inbox/durable/actor_run.cpp
     inbox/durable/actor_turn.cpp

@@ -136,6 +136,9 @@ CAF_TEST(a repeating timer outlives exceptions and rejected commits) {
       await_failures(shop, failures);
     }
     CAF_CHECK_EQUAL(scripted::ask(shop, "ada", "x"), "start;x;");
+    const auto id = bank::id_of(shop, "ada");
+    CAF_CHECK(bank::has(shop.steps_of(id), "timer meter, every 1h:retrying"));
+    bank::await_jobs(shop, 1, "last_error LIKE '%meter%has failed%ticks%'");
     shop.db->run("CREATE TABLE ticks (number INTEGER)");
     pass(shop, 1min);
     await_log(shop, "ada", "start;x;tick;");

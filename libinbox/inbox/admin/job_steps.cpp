@@ -2,10 +2,12 @@
 
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/forgotten_steps.hpp"
+#include "inbox/store/actor_messages.hpp"
 #include "inbox/store/children.hpp"
 #include "inbox/store/mailbox.hpp"
 #include "inbox/store/signals.hpp"
 #include "inbox/store/steps.hpp"
+#include "inbox/workflow/actor_agenda.hpp"
 
 namespace inbox {
 
@@ -93,6 +95,21 @@ expected<void> count_mailbox(const detail::admin_call& call,
     });
 }
 
+/// Replaces the record of a typed actor's agenda with one for each entry.
+void expand_agenda(std::vector<step_record>& records) {
+  const auto stored = std::ranges::find_if(records, [](const auto& record) {
+    return record.kind == step_kind::signal
+           && record.name == store::agenda_record;
+  });
+  if (stored == records.end())
+    return;
+  auto entries = actor_agenda{{}, stored->result.value_or("")}.describe();
+  for (auto& entry : entries)
+    entry.started_at = stored->started_at;
+  records.erase(stored);
+  std::ranges::move(entries, std::back_inserter(records));
+}
+
 expected<std::vector<step_summary>>
 summarize_run(const detail::admin_call& call, std::string_view run_id) {
   auto records = store::read_steps(call.tables(), run_id);
@@ -111,6 +128,7 @@ summarize_run(const detail::admin_call& call, std::string_view run_id) {
       if (auto counted = count_mailbox(call, run_id, record); !counted)
         return tl::make_unexpected(std::move(counted).error());
   }
+  expand_agenda(*records);
   std::vector<step_summary> all(records->size());
   for (std::size_t at = 0; at < all.size(); ++at)
     static_cast<step_record&>(all[at]) = std::move((*records)[at]);

@@ -107,8 +107,12 @@ private:
       return ack();
     if (result.has_more || result.erases)
       return snooze(duration::zero());
-    return snooze(result.next_due ? *result.next_due - environment_.clock()
-                                  : max_delay);
+    const auto& failing = result.failing_timer;
+    return snooze(
+      result.next_due ? *result.next_due - environment_.clock() : max_delay,
+      failing
+        ? "the timer \"" + failing->name + "\" has failed: " + failing->error
+        : "");
   }
 
   [[nodiscard]] std::shared_ptr<const job_writes> end_writes() const {
@@ -201,7 +205,8 @@ private:
     for (const auto& timer : result.failed_ticks)
       if (std::has_single_bit(timer.failures))
         warn("a tick of the timer \"" + timer.name
-               + "\" has failed, and is tried again",
+               + "\" has failed, and is tried again at "
+               + to_rfc3339(timer.due),
              {"error", timer.error});
     const auto& field = result.dropped_field;
     if (!field.empty() && type_.is_news(field))

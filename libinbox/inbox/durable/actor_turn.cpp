@@ -158,6 +158,8 @@ void actor_turn::conclude() {
     result_.wait = order_.leave_unknown(agenda_);
   result_.next_due = order_.next_due(agenda_);
   order_.forget_passed_entries(agenda_, progress);
+  result_.failing_timer = agenda_.first(
+    [](const agenda_entry& entry) { return entry.failures > 0; });
   result_.agenda = agenda_.save();
   result_.erases |= progress.is_unstarted && !result_.handled.empty()
                     && !result_.has_more;

@@ -15,6 +15,7 @@ struct turn_result {
   /// What it has handled, as `turn_order::item::ordinal` names it.
   std::vector<std::int64_t> handled{};
   std::vector<agenda_entry> failed_ticks{};
+  actor_agenda::entry failing_timer{}; ///< any whose last tick has failed
   mail_progress progress{};
   bool has_more = false; ///< Messages are left.
   bool erases = false;

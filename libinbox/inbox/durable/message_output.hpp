@@ -1,7 +1,7 @@
 #pragma once
 
-#include "inbox/durable/actor_agenda.hpp"
 #include "inbox/durable/actor_type.hpp"
+#include "inbox/workflow/actor_agenda.hpp"
 #include "inbox/workflow/actor_mail.hpp"
 #include "inbox/workflow/mail_write.hpp"
 

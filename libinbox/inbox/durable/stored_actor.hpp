@@ -1,8 +1,8 @@
 #pragma once
 
-#include "inbox/durable/actor_agenda.hpp"
 #include "inbox/durable/mail_progress.hpp"
 #include "inbox/steps/run_loader.hpp"
+#include "inbox/workflow/actor_agenda.hpp"
 
 namespace inbox {
 

@@ -60,7 +60,9 @@ std::string steps::add_request(const subscription& actors,
     throw std::logic_error{"a workflow that asks an actor needs a standard "
                            "table, whose queue inbox.signals brings the reply"};
   const auto sender = mail_address::of(
-    job, std::string{store::reply_signal_prefix} + store::new_run_id());
+    job, std::string{store::reply_signal_prefix}
+           + store::new_run_id().substr(0, 16) + " from "
+           + to_ascii(to_printable(request.key.value_or(""), 40)));
   auto message = nlohmann::json::parse(request.json);
   message[store::sender_field] = sender;
   const mail_address receiver{.table = actors.description.name().qualified(),

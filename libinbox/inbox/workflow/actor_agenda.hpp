@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "inbox/values/error.hpp"
-#include "inbox/values/time.hpp"
+#include "inbox/workflow/step_record.hpp"
 
 namespace inbox {
 
@@ -65,6 +65,9 @@ public:
 
   /// Nothing if it is unchanged.
   [[nodiscard]] std::optional<std::string> save() const;
+
+  /// The entries as an operator sees them, in the order in which they are due.
+  [[nodiscard]] std::vector<step_record> describe() const;
 
   /// The entry that is due first, or null.
   [[nodiscard]] entry first(const filter& counts) const;

@@ -1,10 +1,9 @@
-#include "inbox/durable/actor_agenda.hpp"
+#include "inbox/workflow/actor_agenda.hpp"
 
 #include <algorithm>
 #include <charconv>
 
 #include "inbox/values/utf8.hpp"
-#include "inbox/workflow/step_record.hpp"
 
 namespace inbox {
 
@@ -60,6 +59,31 @@ agenda_entry read_agenda_entry(const nlohmann::json& stored) {
           .target = stored.value("target", reply_target{})};
 }
 
+step_record describe_entry(const agenda_entry& entry) {
+  step_record record{.kind = step_kind::sleep,
+                     .state = step_state::waiting,
+                     .due_at = entry.due,
+                     .result = entry.message.dump()};
+  if (entry.what == agenda_entry::kind::call) {
+    record.name = "reply for " + entry.message_name();
+  } else if (entry.what == agenda_entry::kind::promise) {
+    record.name = "promise " + std::to_string(entry.serial);
+    record.result.reset();
+  } else {
+    record.name = "timer " + entry.name
+                  + (entry.repeats() ? ", every " + to_string(entry.period)
+                                     : "");
+  }
+  if (entry.failures > 0) {
+    record.state = step_state::retrying;
+    record.result = nlohmann::json{
+      {"tries", entry.failures},
+      {"error",
+       entry.error}}.dump();
+  }
+  return record;
+}
+
 } // namespace
 
 std::string agenda_entry::message_name() const {
@@ -88,6 +112,15 @@ std::optional<std::string> actor_agenda::save() const {
   for (const auto& one : entries_)
     stored.push_back(write_agenda_entry(*one.value));
   return nlohmann::json{{"last", last_}, {"entries", std::move(stored)}}.dump();
+}
+
+std::vector<step_record> actor_agenda::describe() const {
+  std::vector<step_record> records;
+  records.reserve(entries_.size());
+  for (const auto& one : entries_)
+    records.push_back(describe_entry(*one.value));
+  std::ranges::stable_sort(records, {}, &step_record::due_at);
+  return records;
 }
 
 actor_agenda::entry actor_agenda::first(const filter& counts) const {
