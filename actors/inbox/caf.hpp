@@ -4,7 +4,8 @@
 // service, job queues, workflows, durable actors, and the actors and handles
 // that connect them to its actor system.
 
-#include "inbox/inbox.hpp" // first: it decides what the others include
+// First, because it decides what the others include.
+#include "inbox/inbox.hpp"
 
 #include "inbox/actors/actor_handler.hpp"
 #include "inbox/actors/caf_reports.hpp"

@@ -1,6 +1,7 @@
 #define CAF_SUITE actor_calls
 #include <future>
 
+#include "inbox/actors/outbox.hpp"
 #include "script_fixture.hpp"
 
 using namespace inbox;
@@ -273,6 +274,25 @@ CAF_TEST(actors that stop their service wait for no other handler) {
       "unique_key = 'jobs/bob' AND attempts = 0 AND last_error IS NULL");
     may_end = true;
     CAF_CHECK(!shop.server->stop());
+  });
+}
+
+CAF_TEST(a service with actors and a relay stops without waiting) {
+  run_in(cell::sqlite_lease, [](workflow_shop& shop) {
+    unbox(create_outbox(shop.make_pool()));
+    outbox records{shop.make_pool(),
+                   {.when = processed::when_sent, .relay = true}};
+    shop.server->use(records.track("sold"));
+    shop.server->route("sold",
+                       [](const outgoing&) { return expected<void>{}; });
+    unbox(shop.server
+            ->serve(machines_of(shop), forwarding(shop), {.drain_timeout = 1h})
+            .start());
+    auto stopped = std::async(std::launch::async,
+                              [&shop] { return shop.server->stop(); });
+    CAF_CHECK(stopped.wait_for(30s) == std::future_status::ready);
+    shop.server->drain(true);
+    unbox(stopped.get());
   });
 }
 

@@ -19,6 +19,11 @@ public:
   /// @param grace see `service_settings::drain_grace`.
   explicit service_end(duration grace) : grace_{grace} {}
 
+  /// The position of the queue that is added next.
+  [[nodiscard]] std::size_t next_place() const {
+    const std::scoped_lock lock{mutex_};
+    return queues_.size();
+  }
   void add(actors::supervisor s, std::weak_ptr<actors::workers> handlers,
            duration drain_timeout, std::function<actors::drain_stage()> stage);
   /// Drains every queue, those added later too. Unless `at_once`, each waits

@@ -167,11 +167,12 @@ queue_settings queue_set::settings_for(std::size_t queue,
   if (source().speaks().claims_pass_over_free_rows(
         statements_[queue]->description()))
     settings.second_look = longer_than_a_claim;
-  settings.on_end = [end, queue](auto why) {
-    end->on_queue_end(queue, std::move(why));
+  const auto place = end->next_place(); // A relay's queues have places too.
+  settings.on_end = [end, place](auto why) {
+    end->on_queue_end(place, std::move(why));
   };
-  settings.on_stop = [end, queue] { end->drain_from(queue); };
-  settings.is_draining = [end, queue] { return end->is_draining(queue); };
+  settings.on_stop = [end, place] { end->drain_from(place); };
+  settings.is_draining = [end, place] { return end->is_draining(place); };
   settings.on_death = context_.on_death;
   settings.publishes = publisher_;
   settings.connections = shard.pool;
