@@ -6,6 +6,7 @@
 // Whatever defines a message of services.
 #include "inbox/actors/actor_handler.hpp"
 #include "inbox/actors/caf_error.hpp"
+#include "inbox/actors/client/watcher_messages.hpp"
 #include "inbox/actors/control/control_actor.hpp"
 #include "inbox/actors/job_info.hpp"
 #include "inbox/actors/locks/lock_registry.hpp"

@@ -1,51 +1,14 @@
 #include "inbox/actors/client/result_watcher.hpp"
 
 #include <list>
-#include <variant>
 
+#include "inbox/actors/client/watcher_messages.hpp"
 #include "inbox/actors/ended_jobs.hpp"
 #include "inbox/actors/sessions/connection_pool.hpp"
 
 namespace inbox::actors {
 
 using inbox::detail::result_lookup;
-using reply_waits = polled_waits<for_replies>;
-
-struct add_wait {
-  using local = void;
-  std::shared_ptr<const subscription> queue;
-  std::variant<result_wait, reply_wait> wait;
-};
-
-/// What a read has found for some waits. Only the actor touches those.
-template <class Waits>
-struct read_for {
-  std::shared_ptr<Waits> waits;
-  expected<typename Waits::results> found;
-};
-
-struct waits_read {
-  using local = void;
-  std::variant<read_for<result_waits>, read_for<reply_waits>> read;
-};
-
-/// A service of this process has ended a job.
-struct job_ended {
-  using local = void;
-  std::shared_ptr<result_waits> waits;
-  value id;
-};
-
-struct call_later {
-  using local = void;
-  instant due;
-  std::function<void()> call;
-};
-
-struct forget_waits {
-  using local = void;
-  const void* owner = nullptr;
-};
 
 using watcher_actor
   = interface<caf::result<void>(add_wait), caf::result<void>(waits_read),
