@@ -306,7 +306,14 @@ CAF_TEST(a drain serves the actors that running handlers wait for) {
       const auto actors = machines_of(shop);
       unbox(actors.ask(caller, text, poke{"early"}, 2min));
       ++waiting;
-      eventually([&] { return has_drained.load(); });
+      const auto watcher = shop.client();
+      eventually([&] { // The actor asks when no job is left.
+        return has_drained
+               && (text == "job"
+                   || watcher->count("SELECT count(*) FROM inbox_jobs WHERE "
+                                     "queue = 'helpers' AND status = 'done'")
+                        == 1);
+      });
       return actors.ask(caller, text, defer{"ask " + text}, 10s)
         .value_or("no reply");
     };

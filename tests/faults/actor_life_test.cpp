@@ -179,7 +179,7 @@ CAF_TEST(actors are listed with their states page by page) {
         seen += key + "=" + (state ? state->log : "?;");
       page.after = found.back().key;
     }
-    CAF_CHECK_EQUAL(seen, "B=?;a=a;a =a ;a/1=a/1;b=b;\u00e4=\u00e4;");
+    CAF_CHECK(seen == "B=?;a=a;a =a ;a/1=a/1;b=b;\u00e4=\u00e4;");
     CAF_CHECK(!actors.list(shop.operators, {.limit = 1001}));
   });
 }

@@ -91,7 +91,7 @@ struct session {
     if (!driver.empty())
       return inbox::refuse(inbox::errc::constraint, "in use");
     driver = request.driver;
-    const auto caller = effects.make_promise();
+    auto caller = effects.make_promise();
     effects.ask(wallets, driver, debit{prices.fee}, 1min, paid{caller});
     return caller;
   }
@@ -118,7 +118,7 @@ struct session {
   // [unplug]
   inbox::reply_promise<std::string> on(unplug, inbox::effects& effects) {
     effects.cancel_timer("meter");
-    const auto caller = effects.make_promise<std::string>();
+    auto caller = effects.make_promise<std::string>();
     effects.ask(invoices, cents, 10min, invoiced{caller});
     return caller;
   }

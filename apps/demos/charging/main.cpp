@@ -98,7 +98,7 @@ void run_driver(caf::event_based_actor* self, const session_handle& server, cons
       await_ticks(self, server, car);
     else if (number > 0) // the first car is towed away
       inbox::actors::ask(self, server, 120s, car, unplug{})
-        .then([car](const std::string& invoice) { std::cout << car + ": " + invoice + "\n"; }, on_error);
+        .then([car](const std::string& invoice) { std::cout << car << ": " << invoice << '\n'; }, on_error);
   }
 }
 

@@ -1,6 +1,7 @@
 #include "inbox/steps/detail/actor_reads.hpp"
 
 #include "inbox/steps/detail/typed_actor.hpp"
+#include "inbox/store/actor_messages.hpp"
 #include "inbox/store/actors.hpp"
 
 namespace inbox::detail {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "inbox/statements/conditions.hpp"
 #include "inbox/statements/exact_text.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/store/actor_messages.hpp"
