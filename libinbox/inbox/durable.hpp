@@ -163,7 +163,8 @@ public:
 
   /// Reads an actor's committed state through a target of `ask`.
   template <class Target>
-  expected<State> state(Target& target, std::string_view key) const {
+  [[nodiscard]] expected<State> state(Target& target,
+                                      std::string_view key) const {
     return queue_
       .and_then([&](const subscription& queue) {
         return detail::read_state(detail::access_by(target, queue),
@@ -176,7 +177,7 @@ public:
   /// keys' bytes. A page with fewer actors than the limit is the last.
   /// @param target as for `ask`.
   template <class Target>
-  expected<std::vector<listed_actor<State>>>
+  [[nodiscard]] expected<std::vector<listed_actor<State>>>
   list(Target& target, const actor_page& options = {}) const {
     return queue_
       .and_then([&](const subscription& queue) {
