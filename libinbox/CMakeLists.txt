@@ -422,6 +422,14 @@ if(INBOX_TOML)
     inbox/settings/tree.cpp)
   # toml++ is read within one source alone and is no part of the interface.
   target_include_directories(inbox_core PRIVATE "${TOMLPLUSPLUS_INCLUDE_DIR}")
+else()
+  # host_options reads the same keys from CAF's configuration.
+  target_sources(inbox_core PRIVATE
+    inbox/settings.cpp
+    inbox/settings/ingest.cpp
+    inbox/settings/schedule.cpp
+    inbox/settings/tree.cpp)
+  target_compile_definitions(inbox_core PRIVATE INBOX_WITHOUT_TOML)
 endif()
 
 # Read by nearly every source of the project, and so compiled once.

@@ -1,5 +1,18 @@
 #include "inbox/settings/tree.hpp"
 
+#ifdef INBOX_WITHOUT_TOML
+
+inbox::expected<inbox::settings::node>
+inbox::settings::parse_tree(std::string_view /*text*/, const std::string& file,
+                            const environment_lookup& /*variables*/) {
+  return tl::make_unexpected(
+    fault_at(file, 0,
+             "this build reads no configuration files; build libinbox with "
+             "-DINBOX_TOML=ON"));
+}
+
+#else
+
 #include <algorithm>
 #include <utility>
 
@@ -193,3 +206,5 @@ expected<node> parse_tree(std::string_view text, const std::string& file,
 }
 
 } // namespace inbox::settings
+
+#endif
