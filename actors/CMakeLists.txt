@@ -107,6 +107,8 @@ inbox_library(actors
     inbox/actors/ingest/ingest_part.cpp
     inbox/actors/ingest/ingest_reader.cpp
     inbox/actors/ingest/ingest_store.cpp
+    inbox/actors/workflow/message_meter.cpp
+    inbox/actors/workflow/recent_keys.cpp
     inbox/actors/workflow/workflow_calls.cpp
     inbox/actors/workflow/signal_router.cpp
     inbox/actors/workflow/workflow_workers.cpp

@@ -221,6 +221,15 @@ inbox_library(core
     inbox/admin/wake.cpp
     inbox/admin/forgotten_steps.cpp
     inbox/admin/mail_checks.cpp
+    inbox/admin/actor_checks.cpp
+    inbox/admin/actors.cpp
+    inbox/admin/erase.cpp
+    inbox/admin/hanging_messages.cpp
+    inbox/admin/mail_failures.cpp
+    inbox/store/actor_view.cpp
+    inbox/store/erasure.cpp
+    inbox/store/mail_stamp.cpp
+    inbox/durable/message_scope.cpp
     inbox/admin/trouble_checks.cpp
     inbox/store/job_probes.cpp
     inbox/store/trouble_reports.cpp
@@ -274,6 +283,8 @@ inbox_library(core
     inbox/admin/detail/schedule_needs.hpp
     inbox/admin/job_steps.hpp
     inbox/admin/mail.hpp
+    inbox/values/actor_activity.hpp
+    inbox/admin/actors.hpp
     inbox/admin/migration_result.hpp
     inbox/admin/job_counter.hpp
     inbox/admin/job_result.hpp

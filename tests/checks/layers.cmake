@@ -10,7 +10,7 @@ set(core_libraries "${core_foreign}|^toml\\+\\+/|^date/p?tz\\.h$")
 set(posix "^(sys|linux|netinet|arpa)/|^(unistd|fcntl|poll|pthread|signal|spawn|time|errno|dlfcn|netdb|stdlib)\\.h$")
 
 # Installed headers that hold only data, and keep their released paths.
-set(plain_data "^inbox/(workflow/(child|job_signal|step_record)|admin/(mail|migration_result|process_status|record_counts|results|snapshot_holder)|checks/redrive)\\.hpp$")
+set(plain_data "^inbox/(workflow/(child|job_signal|step_record)|admin/(actors|mail|migration_result|process_status|record_counts|results|snapshot_holder)|checks/redrive)\\.hpp$")
 
 # layer(folder; our segments beside the layer's own; foreign headers)
 set(failures "")

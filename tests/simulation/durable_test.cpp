@@ -92,7 +92,7 @@ public:
       return;
     }
     next.offer = std::make_shared<request_offer>(
-      address.actor_key, false,
+      address.actor_key,
       [&next](auto result) { next.result = std::move(result); });
     next.offer->add(next.request);
     world_.claim_directly({next.offer});

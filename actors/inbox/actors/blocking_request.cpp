@@ -5,7 +5,6 @@
 #include "inbox/actors/body.hpp"
 #include "inbox/actors/ended_jobs.hpp"
 #include "inbox/store/actors.hpp"
-#include "inbox/values/trace.hpp"
 
 namespace inbox {
 
@@ -57,7 +56,7 @@ direct_answer ask_directly(const database& source, const subscription& queue,
   const auto result = std::make_shared<std::promise<request_offer::result>>();
   auto finished = result->get_future();
   const auto offer = std::make_shared<request_offer>(
-    request.key.value_or(""), trace_scope::here() != nullptr,
+    request.key.value_or(""),
     [result](auto outcome) { result->set_value(std::move(outcome)); });
   offer->add(request);
   if (!offer_locally(&source, queue, offer))

@@ -7,8 +7,25 @@
 #include <string_view>
 
 #include "inbox/actors/time_histogram.hpp"
+#include "inbox/values/actor_activity.hpp"
 
 namespace inbox {
+
+/// How many messages of one name have had one outcome.
+struct message_count {
+  std::string name{}; ///< "inbox.unknown" for all that the actors do not take
+  /// "handled", "refused", "retried", "set_aside" or "repeated"
+  std::string_view outcome{};
+  std::uint64_t messages = 0; ///< whose turns have committed
+};
+
+/// What the durable actors of a queue have done since its start.
+struct message_snapshot {
+  std::vector<message_count> counts{}; ///< empty for a queue of jobs
+  /// From a message's arrival, or a timer's due time, to the commit.
+  time_histogram delays{};
+  actor_activity activity{}; ///< at this moment
+};
 
 /// What a queue has done since its start, and what it holds: the figures that
 /// `queue_figures` describes.
@@ -48,6 +65,7 @@ struct queue_snapshot {
   /// The keys whose ready jobs this process passes over, because they are at a
   /// concurrency or rate limit. A table without keys counts as one key.
   std::uint64_t limited_keys = 0;
+  message_snapshot messages{}; ///< of durable actors
 };
 
 /// One figure of a queue, for whoever shows or exports them all.
@@ -117,7 +135,7 @@ inline constexpr std::array queue_figures{
 static_assert(sizeof(queue_snapshot)
                 == 2 * sizeof(std::string)
                      + (queue_figures.size() + 1) * sizeof(std::uint64_t)
-                     + 2 * sizeof(time_histogram),
+                     + 2 * sizeof(time_histogram) + sizeof(message_snapshot),
               "inbox: a metric of queue_snapshot is missing in queue_figures");
 
 } // namespace inbox

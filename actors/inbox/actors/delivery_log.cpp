@@ -1,7 +1,9 @@
 #include "inbox/actors/delivery_log.hpp"
 
 #include "inbox/actors/ended_jobs.hpp"
+#include "inbox/delivery/tracer.hpp"
 #include "inbox/values/in_words.hpp"
+#include "inbox/values/utf8.hpp"
 
 namespace inbox::actors {
 
@@ -21,6 +23,8 @@ log_entry job_entry(log_level level, std::string text, const delivery& job) {
   log_entry entry{level,
                   std::move(text),
                   {{"queue", job.of().name}, {"id", job.id().to_display()}}};
+  if (const auto key = inbox::detail::actor_key_of(job); !key.empty())
+    entry.fields.emplace_back("actor", to_printable(key, 255));
   if (job.attempt())
     entry.fields.emplace_back("attempt", std::to_string(*job.attempt()));
   return entry;

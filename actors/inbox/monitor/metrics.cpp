@@ -57,6 +57,31 @@ void add_queues(metrics_text& to, const std::vector<queue_snapshot>& all) {
   each([](const auto& queue) { return queue.runs; });
 }
 
+void add_messages(metrics_text& to, std::vector<queue_snapshot> all) {
+  std::erase_if(all, [](auto& queue) { return queue.messages.counts.empty(); });
+  if (all.empty())
+    return;
+  const auto label = metrics_text::label;
+  to.begin("inbox_actor_messages_total",
+           "Messages of durable actors by name and outcome", kind::counter);
+  for (const auto& queue : all)
+    for (const auto& [name, outcome, count] : queue.messages.counts)
+      to.add(label("queue", queue.name) + "," + label("message", name) + ","
+               + label("outcome", outcome),
+             static_cast<double>(count));
+  to.begin("inbox_actor_reply_seconds",
+           "Time from a message's arrival to the commit of its reply",
+           kind::histogram);
+  for (const auto& queue : all)
+    to.add(label("queue", queue.name), queue.messages.delays);
+  to.begin("inbox_actor_hanging_messages",
+           "Messages whose handlers have run for 30 seconds, or their timeout",
+           kind::gauge);
+  for (const auto& queue : all)
+    to.add(label("queue", queue.name),
+           static_cast<double>(queue.messages.activity.hanging.size()));
+}
+
 void add_ingests(metrics_text& to, const std::vector<ingest_snapshot>& all) {
   const auto each = [&](const char* name, const char* help, kind is,
                         auto member) {
@@ -129,6 +154,23 @@ void add_mail(metrics_text& to, const std::vector<queue_rows>& all) {
   }
 }
 
+void add_unread(metrics_text& to, const std::vector<queue_rows>& all) {
+  if (std::ranges::none_of(all,
+                           [](auto& each) { return each.actors.has_value(); }))
+    return;
+  const auto gauge = [&](const char* name, const char* help, auto member) {
+    to.begin(name, help, kind::gauge);
+    for (const auto& each : all)
+      if (each.actors)
+        to.add(metrics_text::label("queue", each.queue),
+               static_cast<double>((*each.actors).*member));
+  };
+  gauge("inbox_table_unread_messages", "Messages in the mailboxes of actors",
+        &actor_report::unread);
+  gauge("inbox_table_oldest_unread_seconds", "Age of the oldest unread message",
+        &actor_report::oldest_unread_seconds);
+}
+
 void add_waits(metrics_text& to, const std::vector<queue_rows>& all) {
   if (std::ranges::none_of(all,
                            [](auto& each) { return each.wait.has_value(); }))
@@ -164,6 +206,7 @@ void add_rows(metrics_text& to, const std::vector<queue_rows>& all) {
             each.by_state.empty() ? 0 : each.by_state.front().second,
             each.oldest_ready_seconds);
   add_mail(to, all);
+  add_unread(to, all);
   add_waits(to, all);
 }
 
@@ -233,6 +276,7 @@ void metrics_text::line(std::string_view suffix, const std::string& labels,
 std::string to_metrics(const service_snapshot& of) {
   metrics_text to;
   add_queues(to, of.queues);
+  add_messages(to, of.queues);
   if (!of.ingests.empty())
     add_ingests(to, of.ingests);
   if (!of.relays.empty())

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "inbox/actors/service.hpp"
-#include "inbox/admin/mail.hpp"
+#include "inbox/admin/actors.hpp"
 #include "inbox/admin/snapshot_holder.hpp"
 #include "inbox/admin/wait_report.hpp"
 
@@ -57,6 +57,8 @@ struct queue_rows {
   std::optional<mail_counts> mail{};
   /// Why ready jobs wait; nothing if that could not be read.
   std::optional<wait_report> wait{};
+  /// Nothing unless the queue has durable actors.
+  std::optional<actor_report> actors{};
 };
 
 /// What an outbox keeps of one name.

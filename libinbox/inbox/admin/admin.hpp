@@ -1,5 +1,6 @@
 #pragma once
 
+#include "inbox/admin/actors.hpp"
 #include "inbox/admin/job_result.hpp"
 #include "inbox/admin/job_steps.hpp"
 #include "inbox/admin/key_report.hpp"
@@ -198,7 +199,8 @@ public:
                            const mail_options& options = {});
   /// Takes a message from a waiting or dead workflow, and fails it if it is a
   /// request. The steps after a received message run again, for the next one.
-  /// @returns `errc::conflict` while the workflow runs, and
+  /// A typed actor that is running loses its turn, and repeats the rest of it.
+  /// @returns `errc::conflict` while any other workflow runs, and
   ///          `errc::invalid_setting` if it has no such message.
   expected<void> set_aside(const subscription& queue, const value& id,
                            const set_aside_options& which);
@@ -212,6 +214,44 @@ public:
   /// Deletes a message that was set aside.
   expected<void> discard_message(const subscription& queue, const value& id,
                                  std::int64_t number);
+
+  /// The 20 most frequent reasons among the first 10,000 messages that are set
+  /// aside.
+  [[nodiscard]] expected<std::vector<message_failure>>
+  message_failures(const subscription& queue);
+  /// Resends each message that was set aside with that text in its reason, in
+  /// any case. One whose sender has had `on_failed` counts as `kept`.
+  [[nodiscard]] expected<change_result>
+  resend_messages(const subscription& queue, const std::string& error,
+                  const change_options& options = {});
+
+  /// The mail, load and trouble of a queue's durable actors; nothing if it has
+  /// none. Reads only actors that have work or a timer.
+  [[nodiscard]] expected<std::optional<actor_report>>
+  actor_stats(const subscription& queue);
+  /// One page of the actors that have not ended, in the order of their keys.
+  [[nodiscard]] expected<std::vector<actor_summary>>
+  list_actors(const subscription& queue, const actor_filter& filter = {});
+  /// Those of the jobs that are durable actors, in the given order.
+  [[nodiscard]] expected<std::vector<actor_summary>>
+  describe_actors(const subscription& queue, std::span<const value> ids);
+  /// An actor's state, timers and mail. @returns `errc::no_such_job`.
+  [[nodiscard]] expected<actor_details>
+  show_actor(const subscription& queue, const std::string& key,
+             const mail_options& options = {});
+  /// Sets the actor's hanging message aside, and ends its lease. The state
+  /// stays, and the handler can no longer commit. A repeating timer rests for
+  /// an hour.
+  /// @returns `errc::conflict` if no process reports such a message.
+  [[nodiscard]] expected<hanging_message>
+  set_hanging_aside(const subscription& queue, const std::string& key,
+                    const std::string& reason = "its handler did not return");
+  /// Deletes an actor or a job for good, with its steps, timers, mail and
+  /// replies, in one transaction. An unfinished job is cancelled first.
+  /// @returns `errc::no_such_job` if nothing is stored, and `errc::busy` if a
+  ///          handler has not stopped in time.
+  [[nodiscard]] expected<erase_result> erase(const subscription& queue,
+                                             const erase_options& which);
 
   /// Reads a job's state, result or error, and progress.
   /// @returns `errc::no_such_job`, and `errc::missing_role` for a table without

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "inbox/admin/actor_checks.hpp"
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/control_check.hpp"
 #include "inbox/admin/diagnosis.hpp"
@@ -295,6 +296,9 @@ expected<findings> admin::doctor(const subscription& queue,
       find_unknown_groups(call, all);
     find_expired(same, queue, all);
     find_stuck_waits(call, all);
+    if (const auto actors = same.actor_stats(queue).value_or(std::nullopt))
+      std::ranges::move(check_actors(queue.name, *actors),
+                        std::back_inserter(all));
     check_mail(call.tables(), all);
     check_troubled_jobs(call.tables(), all);
     adopt::find_table_risks(call.link, **pool_.to, queue, all);

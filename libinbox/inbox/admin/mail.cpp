@@ -4,6 +4,7 @@
 
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/forgotten_steps.hpp"
+#include "inbox/store/actor_messages.hpp"
 #include "inbox/store/actors.hpp"
 #include "inbox/store/mail_view.hpp"
 #include "inbox/store/steps.hpp"
@@ -17,12 +18,13 @@ namespace {
 class mail_reader {
 public:
   mail_reader(const store::executor& tables, value id, mail_options options)
-    : tables_{tables}, id_{std::move(id)}, options_{options} {
-    options_.limit = std::clamp(options.limit, 1U, 1U << 30U) + 1;
+    : tables_{tables}, id_{std::move(id)}, options_{std::move(options)} {
+    options_.limit = std::clamp(options_.limit, 1U, 1U << 30U) + 1;
   }
 
   expected<mail_page> read(const std::string& run_id) && {
-    return (run_id.empty() ? expected<void>{} : add_run(run_id))
+    return (run_id.empty() || !options_.error.empty() ? expected<void>{}
+                                                      : add_run(run_id))
       .and_then([this] { return store::read_aside(tables_, id_, options_); })
       .map([this](std::vector<store::stored_aside> found) {
         if (exceeds_limit(found.size()))
@@ -64,6 +66,14 @@ private:
   mail_page page_;
 };
 
+void name_actor(const subscription& queue, const row& job, mail_page& page) {
+  const auto at = job.find("unique_key");
+  const auto key = at ? store::text_at(job, *at) : "";
+  for (auto& message : page.messages)
+    if (message.topic == store::actor_topic && store::is_actor_key(queue, key))
+      message.actor_key = store::bare_key(queue, key);
+}
+
 } // namespace
 
 std::string_view to_string(mail_state state) noexcept {
@@ -93,6 +103,8 @@ expected<mail_page> admin::mail(const subscription& queue, const value& id,
     if (page && page->messages.empty() && !*job && !id.is_null())
       return refuse(errc::no_such_job,
                     "there is no job with the id " + id.view().to_display());
+    if (page && *job)
+      name_actor(queue, **job, *page);
     return page;
   });
 }

@@ -29,13 +29,16 @@ struct mail_item {
   std::string json{};      ///< Its value.
   std::optional<std::string> message_key{}; ///< The sender's key, if known.
   std::string reason{};                     ///< Why it was set aside.
-  std::optional<time_point> at{}; ///< When it was received or set aside.
+  std::optional<time_point> at{}; ///< When it came, was received or set aside.
+  std::string actor_key{};        ///< Empty unless it is for a durable actor.
 };
 
 /// Which messages `admin::mail` lists.
 struct mail_options {
   std::uint32_t limit = 50; ///< The most messages of each state; at least 1.
   std::int64_t after = 0;   ///< Lists only messages with a greater number.
+  /// Lists only messages that were set aside with this text in their reason.
+  std::string error{};
 };
 
 /// Messages of a workflow.

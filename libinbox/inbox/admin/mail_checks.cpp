@@ -2,6 +2,7 @@
 
 #include <map>
 
+#include "inbox/store/actor_messages.hpp"
 #include "inbox/store/actors.hpp"
 #include "inbox/store/mail_view.hpp"
 #include "inbox/store/privileges.hpp"
@@ -26,7 +27,8 @@ void check_code_waits(const store::executor& tables, findings& into) {
     reason = reason.substr(0, reason.rfind("; tried by"));
     reason.erase(0, reason.find(": ") + 2);
     if (keys_by_reason.size() < most_reasons || keys_by_reason.contains(reason))
-      keys_by_reason[reason].push_back(store::text_at(actor, 2));
+      keys_by_reason[reason].emplace_back(
+        store::bare_key(*tables.of.queue, store::text_at(actor, 2)));
   }
   for (const auto& [reason, keys] : keys_by_reason) {
     const bool is_one = keys.size() == 1;
@@ -71,8 +73,9 @@ void check_mail(const store::executor& tables, findings& into) {
   if (counts->for_other_code > 0)
     check_code_waits(tables, into);
   if (counts->set_aside > 0)
-    warn("mail", messages_are(counts->set_aside) + " set aside",
-         "inboxctl mail" + queue + " # then --resend or --discard each");
+    warn(
+      "mail", messages_are(counts->set_aside) + " set aside",
+      "inboxctl mail" + queue + " # then --resend, --resend-all or --discard");
   if (store::has_any_message(tables)
       && !store::can_read(tables, "inbox_replies"))
     warn(

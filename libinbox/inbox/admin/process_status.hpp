@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "inbox/values/time.hpp"
+#include "inbox/values/actor_activity.hpp"
 
 namespace inbox {
 
@@ -25,6 +25,7 @@ struct served_queue {
   std::string group{};              ///< empty in a table without groups
   std::vector<std::string> nodes{}; ///< the connected nodes that run its jobs
   std::optional<queue_capacity> capacity{}; ///< Older versions report none.
+  actor_activity actors{}; ///< empty unless durable actors are at work
 
   /// Its group, or else its table.
   [[nodiscard]] const std::string& name() const noexcept {

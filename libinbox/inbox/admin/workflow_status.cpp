@@ -158,11 +158,10 @@ expected<std::optional<job_parent>> read_parent(connection& database,
     .map([](const std::vector<row>& found) -> std::optional<job_parent> {
       if (found.empty())
         return std::nullopt;
-      auto [queue, id] = store::read_parent_address(
-        store::text_at(found.front(), 0));
+      auto parent = store::read_parent_job(store::text_at(found.front(), 0));
       return job_parent{
-        .queue = std::move(queue),
-        .id = std::move(id),
+        .queue = std::move(parent.queue),
+        .id = std::move(parent.id),
         .seen_as = to_child_state(store::text_at(found.front(), 1))};
     });
 }

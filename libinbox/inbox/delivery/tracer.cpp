@@ -1,6 +1,7 @@
 #include "inbox/delivery/tracer.hpp"
 
 #include "inbox/delivery/delivery.hpp"
+#include "inbox/store/actor_messages.hpp"
 #include "inbox/values/trace.hpp"
 
 namespace inbox {
@@ -41,8 +42,7 @@ public:
 
 private:
   header_map parent() const {
-    return parent_ ? *parent_
-                   : find_trace(row_->headers().value_or(header_map{}));
+    return parent_ ? *parent_ : detail::trace_of(*row_);
   }
 
   void begin(const tracer& by, std::string_view step) noexcept {
@@ -53,7 +53,8 @@ private:
         return found == headers.end() ? "" : std::string_view{found->second};
       };
       span_ = by({row_->of().name, row_->id(), row_->attempt().value_or(1),
-                  text(traceparent_header), text(tracestate_header), step});
+                  text(traceparent_header), text(tracestate_header), step,
+                  detail::actor_key_of(*row_)});
     } catch (...) {
     }
   }
@@ -94,6 +95,20 @@ batch_handler traced(batch_handler to, tracer by) {
     return answers;
   };
   return to;
+}
+
+header_map detail::trace_of(const delivery& job) {
+  return job.of().holds_actors
+           ? header_map{}
+           : find_trace(job.headers().value_or(header_map{}));
+}
+
+std::string_view detail::actor_key_of(const delivery& job) {
+  const auto at = job.of().description.position(column_role::unique_key);
+  if (!job.of().holds_actors || !at || *at >= job.columns().size())
+    return {};
+  return store::bare_key(job.of(),
+                         job.columns().at(*at).as_octets().value_or(""));
 }
 
 expected<void> detail::trace_step(const tracer& by, const delivery& job,

@@ -15,8 +15,10 @@ struct traced_call {
     traceparent{};               ///< of whoever sent the row; empty without one
   std::string_view tracestate{}; ///< the same
   /// The name of a workflow's step, whose parent is the span of the job. Empty
-  /// for the span of a job.
+  /// for the span of a job. For a durable actor it is a message's name, and the
+  /// parent is the sender's span.
   std::string_view step{};
+  std::string_view actor_key{}; ///< of a durable actor; otherwise empty
 };
 
 /// What a tracer begins with a handler's call.
@@ -41,6 +43,12 @@ handler traced(handler to, tracer by);
 batch_handler traced(batch_handler to, tracer by);
 
 namespace detail {
+
+/// The trace in a job's headers. A durable actor has none: its messages do.
+header_map trace_of(const delivery& job);
+
+/// The key that the program uses; empty unless the job is a durable actor.
+std::string_view actor_key_of(const delivery& job);
 
 /// Runs a workflow's step in a span of its own, if there is a tracer.
 expected<void> trace_step(const tracer& by, const delivery& job,

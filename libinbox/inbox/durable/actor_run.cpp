@@ -78,11 +78,15 @@ private:
     const auto& actor = turn.actor();
     const auto begun = environment_.clock();
     const detail::ask_observer observer{[this] { type_.note_blocking_ask(); }};
-    auto result = turn.run([&] {
+    auto result = turn.run({environment_, job_.job()}, [&] {
       return !is_stopping() && environment_.clock() - begun < longest_turn;
     });
     report(result);
     auto write = new_write(actor);
+    if (environment_.observer && !result.ended.empty())
+      write->on_commit = std::bind_front(&message_observer::on_commit,
+                                         environment_.observer, actor_key(),
+                                         std::move(result.ended));
     if (actor.is_direct) {
       write->direct = job_.job().direct();
       write->direct_replies = write->direct->seal(actor, result);
@@ -234,8 +238,12 @@ private:
            .text = std::move(text),
            .fields = {{"queue", job_.job().of().name},
                       {"id", id_text(job_.id())},
-                      {"key", to_printable(unique_key_of(job_.job()), 255)},
+                      {"actor", to_printable(actor_key(), 255)},
                       {detail.first, to_printable(detail.second, 1000)}}});
+  }
+
+  [[nodiscard]] std::string actor_key() const {
+    return std::string{detail::actor_key_of(job_.job())};
   }
 
   [[nodiscard]] bool is_stopping() const {

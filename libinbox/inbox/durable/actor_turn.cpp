@@ -23,12 +23,6 @@ std::int64_t to_stored_time(time_point time) {
   return time.time_since_epoch().count();
 }
 
-/// The message that a call's continuation is handled as.
-nlohmann::json with_result(const agenda_entry& call, nlohmann::json result) {
-  result["message"] = call.message.front();
-  return {{call.message_name(), std::move(result)}};
-}
-
 } // namespace
 
 actor_turn::incoming::incoming(const turn_order::item& item,
@@ -38,20 +32,15 @@ actor_turn::incoming::incoming(const turn_order::item& item,
     stored{item.message},
     entry{item.entry},
     request_key{stored != nullptr ? stored->key : ""} {
-  if (entry && entry->what == agenda_entry::kind::call) {
-    value = with_result(
-      *entry,
-      error_result({errc::timed_out, "no reply has come in time; the request "
-                                     "may still run"}));
-  } else if (entry) {
-    value = entry->message;
+  if (entry) {
+    value = entry->due_message();
   } else if (name() == store::reply_name && value.front().is_object()) {
     auto& result = value.front();
     if (const auto& id = result["call"]; id.is_string())
       entry = agenda.find(agenda_entry::kind::call, id.get<std::string>());
     result.erase("call");
     if (entry)
-      value = with_result(*entry, std::move(result));
+      value = entry->with_result(std::move(result));
   }
 }
 
@@ -110,7 +99,8 @@ bool actor_turn::has_work() const {
   return order_.next(0, agenda_, actor_.progress).ordinal() != 0;
 }
 
-turn_result actor_turn::run(const std::function<bool()>& may_go_on) {
+turn_result actor_turn::run(const message_scope& scope,
+                            const std::function<bool()>& may_go_on) {
   auto& progress = result_.progress = actor_.progress;
   const auto& replies = result_.mail.output.replies;
   for (;;) {
@@ -124,7 +114,7 @@ turn_result actor_turn::run(const std::function<bool()>& may_go_on) {
                           || is_suspect;
     const auto earlier_replies = replies.size();
     has_promised_ = false;
-    if (!take(incoming{next, agenda_}))
+    if (!take_in(scope, incoming{next, agenda_}))
       break;
     note_handled(next, has_promised_ || replies.size() > earlier_replies);
     if (is_alone || result_.erases || output_bytes_ > max_turn_output
@@ -171,13 +161,40 @@ void actor_turn::conclude() {
   }
 }
 
-bool actor_turn::take(const incoming& message) {
+void actor_turn::note_failure(message_outcome outcome, const failure& why) {
+  outcome_ = outcome;
+  verdict_ = tl::make_unexpected(why);
+}
+
+bool actor_turn::take_in(const message_scope& scope, const incoming& message) {
   if (is_obsolete(message))
     return true;
-  const auto name = message.name();
+  auto name = message.name();
   const auto* handler = type_.find(name);
   if (actor_.is_direct && (handler == nullptr || handler->returns_promise))
     return false;
+  bool is_done = false;
+  const auto handle = [&] {
+    is_done = take(message);
+    return std::exchange(verdict_, {});
+  };
+  if (handler != nullptr)
+    scope.run({.message = message.stored, .entry = message.entry}, name,
+              actor_.is_direct, handle);
+  else
+    (void)handle(); // No handler runs, so no span gets the error.
+  if (const auto outcome = std::exchange(outcome_, std::nullopt))
+    result_.ended.push_back({.name = std::move(name),
+                             .outcome = *outcome,
+                             .sent_at = message.stored != nullptr
+                                          ? message.stored->stamp.sent_at
+                                          : message.entry->due});
+  return is_done;
+}
+
+bool actor_turn::take(const incoming& message) {
+  const auto name = message.name();
+  const auto* handler = type_.find(name);
   if (message.stored != nullptr)
     if (const auto& earlier = message.stored->earlier_reply) {
       if (!store::is_undelivered(*earlier))
@@ -255,6 +272,7 @@ bool actor_turn::call(const incoming& message,
     has_promised_ = handler.returns_promise;
     if (!handler.is_query)
       state_->apply(std::move(change));
+    outcome_ = message_outcome::handled;
     return true;
   } catch (const detail::undecodable_message& error) {
     if (message.entry && message.entry->repeats())
@@ -281,6 +299,7 @@ bool actor_turn::on_exception(const incoming& message) {
   if (is_stopped
       || (++result_.progress.first.tries < type_.behavior().limits.max_attempts
           && policy != keep && policy != drop && policy != skip && !is_tick)) {
+    note_failure(message_outcome::retried, error);
     result_.error = std::move(error);
     return false;
   }
@@ -322,6 +341,7 @@ bool actor_turn::wait_for_code(const incoming& message,
 /// Callers in this process get the stored reply, and compare its name.
 bool actor_turn::repeat(const incoming& message,
                         const store::stored_reply& earlier) {
+  outcome_ = message_outcome::repeated;
   if (!store::is_left_out(earlier))
     result_.mail.output.replies.push_back(earlier);
   const auto tag = earlier.to.message_tag;
@@ -337,6 +357,7 @@ bool actor_turn::fail(const incoming& message, const failure& why, ending how) {
   if (message.entry && message.entry->repeats())
     return postpone(*message.entry, why, duration::zero());
   const bool was_refused = how == ending::refused;
+  note_failure(message_outcome::refused, why);
   const bool is_told = answer_failure(message, why, how);
   const auto& key = message.request_key;
   const bool is_awaited = store::is_generated_key(key)
@@ -352,6 +373,7 @@ bool actor_turn::fail(const incoming& message, const failure& why, ending how) {
 
 bool actor_turn::postpone(const agenda_entry& timer, const failure& why,
                           duration least) {
+  note_failure(message_outcome::retried, why);
   result_.failed_ticks.push_back(agenda_.postpone(timer, why, now_, least));
   return true;
 }
@@ -402,6 +424,7 @@ void actor_turn::set_aside(const incoming& message, std::string reason,
   const bool is_as_stored = message.stored != nullptr && !message.entry
                             && message.sender.is_null();
   auto json = is_as_stored ? message.stored->json : message.value.dump();
+  outcome_ = message_outcome::set_aside;
   output_bytes_ += json.size();
   result_.mail.output.set_aside.push_back(
     {.topic = store::actor_topic,

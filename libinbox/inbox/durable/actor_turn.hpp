@@ -1,7 +1,7 @@
 #pragma once
 
 #include "inbox/durable/message_output.hpp"
-#include "inbox/durable/turn_order.hpp"
+#include "inbox/durable/message_scope.hpp"
 #include "inbox/durable/turn_state.hpp"
 
 namespace inbox {
@@ -14,6 +14,7 @@ struct turn_result {
   mail_write mail{};
   /// What it has handled, as `turn_order::item::ordinal` names it.
   std::vector<std::int64_t> handled{};
+  std::vector<ended_message> ended{}; ///< for the metrics
   std::vector<agenda_entry> failed_ticks{};
   actor_agenda::entry failing_timer{}; ///< any whose last tick has failed
   mail_progress progress{};
@@ -46,7 +47,8 @@ public:
 
   /// Handles messages in order, while `may_go_on`. Called once.
   /// @pre there is no obstacle.
-  turn_result run(const std::function<bool()>& may_go_on);
+  turn_result run(const message_scope& scope,
+                  const std::function<bool()>& may_go_on);
 
 private:
   /// A message, while it is handled. A reply or a time-out has become the
@@ -65,9 +67,11 @@ private:
   enum class ending : std::uint8_t { refused, failed, failed_quietly };
 
   void note_handled(const turn_order::item& item, bool keeps_key);
+  void note_failure(message_outcome outcome, const failure& why);
   void conclude();
 
   // Each returns whether the message has been dealt with.
+  bool take_in(const message_scope& scope, const incoming& message);
   bool take(const incoming& message);
   bool call(const incoming& message, const detail::named_handler& handler);
   bool on_exception(const incoming& message);
@@ -95,6 +99,9 @@ private:
   turn_result result_;
   std::size_t output_bytes_ = 0;
   bool has_promised_ = false; ///< the reply to the current message
+  /// Of the current message; nothing if it has not been tried.
+  std::optional<message_outcome> outcome_;
+  expected<void> verdict_; ///< for its span
 };
 
 } // namespace inbox

@@ -4,7 +4,6 @@
 #include <set>
 
 #include "inbox/decisions/job_history.hpp"
-#include "inbox/values/trace.hpp"
 
 namespace inbox {
 
@@ -25,12 +24,6 @@ void direct_turn::set_records(store::actor_records records) {
   records_ = std::move(records);
 }
 
-/// An actor without a trace continues its sender's, which the send stores.
-bool direct_turn::needs_trace(const stored_actor& actor) const {
-  return std::ranges::any_of(offers_, &request_offer::has_trace)
-         && !has_traceparent(actor.headers);
-}
-
 /// A repeat, and what follows it, is left to the mailbox.
 std::optional<stored_actor> direct_turn::load(const delivery& job) {
   auto actor = to_stored_actor(job, records_);
@@ -44,7 +37,7 @@ std::optional<stored_actor> direct_turn::load(const delivery& job) {
     return std::nullopt;
   }
   actor.is_direct = true;
-  if (records_.has_queued_mail || needs_trace(actor)) {
+  if (records_.has_queued_mail) {
     end();
     return actor;
   }

@@ -48,7 +48,6 @@ public:
 
 private:
   void finish(const replies& answers, bool has_committed);
-  [[nodiscard]] bool needs_trace(const stored_actor& actor) const;
 
   std::vector<shared_offer> offers_;
   store::actor_records records_;

@@ -2,6 +2,7 @@
 
 #include "inbox/statements/user_statement.hpp"
 #include "inbox/steps/run_loader.hpp"
+#include "inbox/values/trace.hpp"
 #include "inbox/values/utf8.hpp"
 #include "inbox/workflow/follow_up_write.hpp"
 #include "inbox/workflow/job_reply.hpp"
@@ -148,7 +149,8 @@ void message_output::set_timer(detail::pending_effect& timer) {
                      .message = std::move(timer.message),
                      .name = std::move(timer.name),
                      .period = repeats ? timer.delay : duration::zero(),
-                     .tick = due};
+                     .tick = due,
+                     .trace = trace_scope::copy()};
   check_is_handled(entry);
   agenda.add(std::move(entry));
 }
@@ -157,7 +159,8 @@ mail_address message_output::open_call(const detail::pending_effect& request) {
   agenda_entry entry{.what = agenda_entry::kind::call,
                      .due = after_delay(now_, request.delay),
                      .message = request.then,
-                     .promise = promise_};
+                     .promise = promise_,
+                     .trace = trace_scope::copy()};
   check_is_handled(entry);
   return mail_address::of(job_.job(),
                           agenda.id_of(agenda.add(std::move(entry))));

@@ -1,12 +1,15 @@
 #include "inbox/durable/request_offer.hpp"
 
 #include "inbox/store/actor_messages.hpp"
+#include "inbox/values/trace.hpp"
 
 namespace inbox {
 
 void request_offer::add(const job_signal& request) {
   requests_.push_back(
-    {.json = request.json, .key = request.message_key.value_or("")});
+    {.json = request.json,
+     .key = request.message_key.value_or(""),
+     .stamp = {.sent_at = host_now(), .trace = trace_scope::copy()}});
 }
 
 request_offer::withdrawal request_offer::withdraw() {

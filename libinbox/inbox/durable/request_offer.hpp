@@ -30,18 +30,15 @@ public:
     too_late,  ///< The turn is over, and the callback will follow.
   };
 
-  request_offer(std::string actor_key, bool has_trace, callback done)
-    : actor_key_{std::move(actor_key)},
-      has_trace_{has_trace},
-      done_{std::move(done)} {}
+  request_offer(std::string actor_key, callback done)
+    : actor_key_{std::move(actor_key)}, done_{std::move(done)} {}
 
-  /// Before it is shared. @pre the request has its key.
+  /// Before it is shared, in the caller's trace. @pre the request has its key.
   void add(const job_signal& request);
 
   [[nodiscard]] const std::string& actor_key() const noexcept {
     return actor_key_;
   }
-  [[nodiscard]] bool has_trace() const noexcept { return has_trace_; }
   [[nodiscard]] std::span<const store::stored_message>
   requests() const noexcept {
     return requests_;
@@ -62,7 +59,6 @@ public:
 
 private:
   std::string actor_key_;
-  bool has_trace_;
   std::vector<store::stored_message> requests_;
   mutable std::mutex mutex_;
   callback done_;

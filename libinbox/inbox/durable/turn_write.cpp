@@ -111,13 +111,19 @@ private:
   }
 
   void await_commit(std::span<const pending_write> turns) {
-    for (const auto& job : turns)
-      if (const auto& turn = job.as<turn_write>(); turn.direct) {
+    for (const auto& job : turns) {
+      const auto& turn = job.as<turn_write>();
+      if (!turn.direct && !turn.on_commit) // as the temporary of a rejection
+        continue;
+      if (turn.direct)
         turn.direct->on_written();
-        batch_.on_end.emplace_back([&turn](const expected<void>& committed) {
+      batch_.on_end.emplace_back([&turn](const expected<void>& committed) {
+        if (committed && turn.on_commit)
+          turn.on_commit();
+        if (turn.direct)
           turn.direct->on_committed(committed, turn.direct_replies);
-        });
-      }
+      });
+    }
   }
 
   /// These are the records of a workflow that waits in `receive` after a

@@ -42,6 +42,7 @@ public:
   std::shared_ptr<const job_writes> erasure;
 
   bool raises_priority = false;
+  std::function<void()> on_commit; ///< may be empty
 
   shared_turn direct; ///< null unless it has handled requests directly
   direct_turn::replies direct_replies;

@@ -9,6 +9,8 @@
 
 namespace inbox {
 
+class message_observer;
+
 /// What the workflows of one queue share. Any thread.
 struct workflow_environment {
   using work = std::function<expected<void>(connection&)>;
@@ -33,7 +35,8 @@ struct workflow_environment {
   /// Whether a workflow that has waited goes ahead of those that have not
   /// begun.
   bool raises_priority = false;
-  log_sink log{}; ///< may be empty
+  log_sink log{};                               ///< may be empty
+  std::shared_ptr<message_observer> observer{}; ///< may be null
 };
 
 } // namespace inbox

@@ -59,6 +59,12 @@ bool is_actor_key(const subscription& queue, std::string_view unique_key) {
          && unique_key.substr(group.size()).starts_with('/');
 }
 
+std::string_view bare_key(const subscription& queue,
+                          std::string_view unique_key) {
+  return unique_key.substr(
+    is_actor_key(queue, unique_key) ? queue.group().size() + 1 : 0);
+}
+
 bool is_for_actor(const subscription& queue, const job_signal& message) {
   return message.is_message && message.name == actor_topic && message.key
          && is_actor_key(queue, *message.key)

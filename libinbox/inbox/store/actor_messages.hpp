@@ -54,6 +54,10 @@ struct actor_message {
 /// Whether a unique key has the form of those of the queue's typed actors.
 bool is_actor_key(const subscription& queue, std::string_view unique_key);
 
+/// The key that the program uses. One of another form stays as it is.
+std::string_view bare_key(const subscription& queue,
+                          std::string_view unique_key);
+
 /// Whether a message is addressed as those to the queue's typed actors are.
 bool is_for_actor(const subscription& queue, const job_signal& message);
 

@@ -263,25 +263,48 @@ expected<actor_row> read_actor_state(const executor& tables,
 }
 
 /// It reads a range of the unique index. "0" follows "/".
-expected<std::vector<actor_row>> read_actor_page(const executor& tables,
-                                                 std::string_view after,
-                                                 std::size_t limit) {
+expected<std::vector<row>> select_actor_range(const executor& tables,
+                                              const char* columns,
+                                              const actor_filter& filter) {
   const auto& queue = tables.of.queue->group();
   const auto key = sql::literal(tables.sql.name() == "mysql" ? "active_key"
                                                              : "unique_key");
-  return tables
-    .rows("SELECT unique_key, payload FROM {jobs} WHERE ? > ? AND ? < ? AND "
-          "finished_at IS NULL AND {filter:in_queue} ORDER BY ? LIMIT ?",
-          {key, (queue + "/").append(after), key, queue + "0", key,
-           sql::literal(std::to_string(limit))})
+  auto found = tables.rows(
+    "SELECT ?, unique_key FROM {jobs} WHERE ? ? ? AND ? < ? AND finished_at IS "
+    "NULL AND {filter:in_queue} ORDER BY ? LIMIT ?",
+    {sql::literal(columns), key,
+     sql::literal(filter.prefix > filter.after ? ">=" : ">"),
+     queue + "/" + std::max(filter.prefix, filter.after), key, queue + "0", key,
+     sql::literal(std::to_string(std::min(filter.limit, 1000U)))});
+  if (found)
+    std::erase_if(*found,
+                  [start = queue + "/" + filter.prefix](const row& job) {
+                    return !text_at(job, job.size() - 1).starts_with(start);
+                  });
+  return found;
+}
+
+expected<std::vector<actor_row>> read_actor_page(const executor& tables,
+                                                 std::string_view after,
+                                                 std::size_t limit) {
+  return select_actor_range(tables, "payload",
+                            {.after = std::string{after},
+                             .limit = static_cast<std::uint32_t>(limit)})
     .map([](const std::vector<row>& found) {
       std::vector<actor_row> page;
       page.reserve(found.size());
       for (const auto& actor : found)
         page.push_back(
-          {.unique_key = text_at(actor, 0), .state = text_at(actor, 1)});
+          {.unique_key = text_at(actor, 1), .state = text_at(actor, 0)});
       return page;
     });
+}
+
+expected<void> write_agenda(const executor& tables, std::string_view run_id,
+                            const std::string& saved) {
+  return tables.execute("UPDATE {inbox_steps} SET result = ? WHERE run_id = ? "
+                        "AND kind = 'signal' AND name = ?",
+                        {saved, run_id, agenda_record});
 }
 
 expected<void> pass_on_unread_mail(const executor& tables,

@@ -5,6 +5,7 @@
 
 #include <map>
 
+#include "inbox/admin/actors.hpp"
 #include "inbox/admin/results.hpp"
 #include "inbox/store/executor.hpp"
 
@@ -64,10 +65,20 @@ struct actor_row {
 expected<actor_row> read_actor_state(const executor& tables,
                                      const std::string& unique_key);
 
+/// Columns of the unfinished jobs whose keys are those of the queue's actors,
+/// in the order of bytes.
+expected<std::vector<row>> select_actor_range(const executor& tables,
+                                              const char* columns,
+                                              const actor_filter& filter);
+
 /// The queue's typed actors whose keys follow `after`, in the order of bytes.
 expected<std::vector<actor_row>> read_actor_page(const executor& tables,
                                                  std::string_view after,
                                                  std::size_t limit);
+
+/// Replaces what an `actor_agenda` has saved. @pre the actor's job is locked.
+expected<void> write_agenda(const executor& tables, std::string_view run_id,
+                            const std::string& saved);
 
 /// Lets each unread message of an actor that ends start a new one.
 expected<void> pass_on_unread_mail(const executor& tables,

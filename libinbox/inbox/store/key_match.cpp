@@ -38,6 +38,10 @@ sql::fragment key_arrays(const key_match& keys) {
   return column_arrays(std::move(types), keys.values);
 }
 
+std::string grouping_of(const key_match& keys) {
+  return keys.group.empty() ? "" : " GROUP BY " + keys.group;
+}
+
 /// The query for Postgres. OFFSET keeps it from becoming a join over a scan.
 std::string lookup_of_each(const std::string& columns, const key_match& keys) {
   auto condition = keys.condition;
@@ -49,7 +53,8 @@ std::string lookup_of_each(const std::string& columns, const key_match& keys) {
   }
   return "SELECT found.* FROM unnest(?) AS wanted (" + names
          + "), LATERAL (SELECT " + columns + " FROM " + keys.table + " WHERE "
-         + condition + (keys.order.empty() ? "" : " ORDER BY " + keys.order)
+         + condition + grouping_of(keys)
+         + (keys.order.empty() ? "" : " ORDER BY " + keys.order)
          + " OFFSET 0) AS found";
 }
 
@@ -57,7 +62,7 @@ std::string lookup_of_each(const std::string& columns, const key_match& keys) {
 expected<std::vector<row>> run_for_keys(const executor& tables,
                                         const std::string& head,
                                         const key_match& keys) {
-  const auto text = head + " WHERE ?";
+  const auto text = head + " WHERE ?" + grouping_of(keys);
   std::vector<row> all;
   const auto run = [&](std::span<const value> some) {
     return tables.rows(text, {any_key_of(keys, some)})

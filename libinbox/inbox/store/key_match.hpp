@@ -15,6 +15,7 @@ struct key_match {
   std::span<const value> values;
   /// Columns whose order only the primary key gives, if another index competes.
   std::string order{};
+  std::string group{}; ///< for GROUP BY, if the columns have aggregates
 };
 
 /// The rows come in any order.

@@ -64,29 +64,33 @@ constexpr std::string_view add_postgres_mail = R"(WITH mail AS MATERIALIZED (
 expected<void> add_in_one_statement(const executor& tables,
                                     const mail_by_receiver& mail,
                                     time_point now) {
-  std::vector<const job_signal*> all;
+  std::vector<const batched_signal*> all;
   std::vector<std::array<std::string, 4>> receivers;
   for (const auto& [job, messages] : mail) {
     receivers.push_back({id_text(job->id), quoted_element(job->run_id),
                          std::to_string(all.size() + 1),
                          std::to_string(all.size() + messages.size())});
     for (const auto* message : messages)
-      all.push_back(message->signal);
+      all.push_back(message);
   }
   const auto column = [&receivers](std::size_t at) {
     return array_literal(receivers, [at](const auto& job) { return job[at]; });
   };
   const auto field = [&all](auto member) {
-    return array_literal(all, [member](const job_signal* message) {
-      const std::optional<std::string_view> text{message->*member};
+    return array_literal(all, [member](const batched_signal* message) {
+      const std::optional<std::string_view> text{message->signal->*member};
       return text ? quoted_element(*text) : "NULL";
     });
   };
+  const auto bodies = array_literal(all, [now](const batched_signal* message) {
+    return quoted_element(
+      stamped_body(*message->queue, *message->signal, now, message->trace));
+  });
   return tables
     .run(add_postgres_mail,
          {field(&job_signal::name), column(0), column(1), column(2), column(3),
-          field(&job_signal::message_key), field(&job_signal::json),
-          field(&job_signal::start), step_time(now), now})
+          field(&job_signal::message_key), bodies, field(&job_signal::start),
+          step_time(now), now})
     .map([&mail](const execution& sent) {
       std::size_t at = 0;
       for (const auto& [job, messages] : mail)
@@ -145,9 +149,11 @@ private:
       for (auto ordinal = boxes_[job->run_id].counter;
            const auto* next : messages) {
         const auto& message = *next->signal;
-        rows.insert(rows.end(), {job->run_id, message.name, ++ordinal,
-                                 text_or_null(message.message_key),
-                                 message.json, text_or_null(message.start)});
+        rows.insert(rows.end(),
+                    {job->run_id, message.name, ++ordinal,
+                     text_or_null(message.message_key),
+                     stamped_body(*next->queue, message, now_, next->trace),
+                     text_or_null(message.start)});
         if (message.message_key)
           keyed_.insert(keyed_.end(), {job->run_id, message.name, ordinal});
       }

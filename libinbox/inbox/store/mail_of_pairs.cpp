@@ -8,6 +8,7 @@
 #include "inbox/store/queued_mail.hpp"
 #include "inbox/store/signal_request.hpp"
 #include "inbox/table/standard_table.hpp"
+#include "inbox/values/trace.hpp"
 
 namespace inbox::store {
 
@@ -19,22 +20,22 @@ struct mail_bundle {
   std::vector<batched_signal> sent{};
   std::set<std::string> partitions{};
   bool is_plain = true; ///< All are messages to one key, without request keys.
-  bool has_trace = false;
   bool is_delivered = false;
 };
 
 void add_to_bundle(mail_bundle& bundle, const new_row& job) {
   auto request = parse_routed_request(job.payload);
   bundle.partitions.insert(job.partition_key.value_or(""));
-  bundle.has_trace |= !job.headers.empty();
   bundle.is_plain &= request && request->signal.key
                      && !request->signal.message_key
                      && (bundle.requests.empty()
                          || (request->signal.key
                                == bundle.requests[0].signal.key
                              && request->queue == bundle.requests[0].queue));
-  if (bundle.is_plain)
-    bundle.requests.push_back(std::move(*request));
+  if (!bundle.is_plain)
+    return;
+  bundle.requests.push_back(std::move(*request));
+  bundle.sent.push_back({.trace = find_trace(job.headers)});
 }
 
 /// A running actor may be settled by this transaction, which has read its
@@ -62,14 +63,14 @@ expected<bool> deliver_bundles(const executor& tables,
     const auto& first = bundle->requests.front().signal;
     auto* job = receivers.find(first);
     if (job == nullptr || !job->is_held || job->is_running
-        || (bundle->has_trace && !job->has_trace)
         || waiting.has_mail(first.key.value_or("")))
       continue;
-    for (const auto& request : bundle->requests)
-      bundle->sent.push_back(
-        {.queue = tables.of.queue, .signal = &request.signal});
-    for (auto& message : bundle->sent)
+    for (auto request = bundle->requests.begin();
+         auto& message : bundle->sent) {
+      message.queue = tables.of.queue;
+      message.signal = &request++->signal;
       mail[job].push_back(&message);
+    }
     bundle->is_delivered = wakes = true;
   }
   return add_messages(tables, mail, now).map([wakes] { return wakes; });

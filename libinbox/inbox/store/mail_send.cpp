@@ -4,6 +4,7 @@
 #include "inbox/store/actor_messages.hpp"
 #include "inbox/store/mailbox.hpp"
 #include "inbox/store/steps.hpp"
+#include "inbox/values/trace.hpp"
 
 namespace inbox::store {
 
@@ -22,6 +23,8 @@ expected<void> insert_message(const signal_statements& tables,
                               const std::string& run_id,
                               const job_signal& message, time_point now) {
   const auto& sql = tables.sql();
+  const auto body = stamped_body(tables.queue, message, now,
+                                 trace_scope::copy());
   return tables
     .run("INSERT INTO {inbox_steps}? (run_id, kind, name, state, position, "
          "started_at) VALUES (?, 'mailbox', 'mailbox', 'done', 1, ?)?",
@@ -37,7 +40,7 @@ expected<void> insert_message(const signal_statements& tables,
         "?, ?, ?, ? "
         "FROM {inbox_steps} WHERE run_id = ? AND kind = 'mailbox' AND name = "
         "'mailbox'?",
-        {message.name, text_or_null(message.message_key), message.json,
+        {message.name, text_or_null(message.message_key), body,
          text_or_null(message.start), run_id,
          on_conflict(sql, "topic = topic",
                      "(run_id, message_key) DO NOTHING")});

@@ -1,10 +1,13 @@
 #include "inbox/store/mail_view.hpp"
 
+#include <algorithm>
+
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/statements/plan_hints.hpp"
 #include "inbox/store/actors.hpp"
 #include "inbox/store/key_match.hpp"
+#include "inbox/store/mail_stamp.hpp"
 #include "inbox/store/privileges.hpp"
 #include "inbox/store/set_aside.hpp"
 #include "inbox/table/standard_table.hpp"
@@ -54,6 +57,16 @@ expected<std::uint64_t> count_mail_for_other_code(const executor& tables) {
     });
 }
 
+mail_item to_unread_item(const row& stored) {
+  mail_item message{.number = stored.at(0).as_integer().value_or(0),
+                    .topic = text_at(stored, 1),
+                    .json = text_at(stored, 2)};
+  if (!stored.at(3).is_null())
+    message.message_key = text_at(stored, 3);
+  message.at = take_stamp(message.json).sent_at;
+  return message;
+}
+
 } // namespace
 
 expected<job_of_key> read_job_of_key(const executor& tables,
@@ -98,15 +111,24 @@ expected<std::vector<mail_item>> read_unread(const executor& tables,
           "ORDER BY ordinal LIMIT ?",
           {run_id, which.after, sql::literal(std::to_string(which.limit))})
     .map([](const std::vector<row>& found) {
-      std::vector<mail_item> all;
-      for (const auto& one : found) {
-        all.push_back({.number = one.at(0).as_integer().value_or(0),
-                       .topic = text_at(one, 1),
-                       .json = text_at(one, 2)});
-        if (!one.at(3).is_null())
-          all.back().message_key = text_at(one, 3);
-      }
+      std::vector<mail_item> all(found.size());
+      std::ranges::transform(found, all.begin(), to_unread_item);
       return all;
+    });
+}
+
+expected<std::optional<mail_item>> find_unread(const executor& tables,
+                                               std::string_view run_id,
+                                               std::int64_t number,
+                                               const std::string& request_key) {
+  return tables
+    .rows("SELECT ordinal, topic, body, message_key FROM {inbox_messages} "
+          "WHERE run_id = ? AND topic = 'call' AND ? = ?",
+          {run_id, sql::literal(number == 0 ? "message_key" : "ordinal"),
+           number == 0 ? value{request_key} : value{number}})
+    .map([](const std::vector<row>& found) {
+      return found.empty() ? std::nullopt
+                           : std::optional{to_unread_item(found.front())};
     });
 }
 

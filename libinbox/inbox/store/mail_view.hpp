@@ -24,6 +24,12 @@ expected<std::vector<mail_item>> read_unread(const executor& tables,
                                              std::string_view run_id,
                                              const mail_options& which);
 
+/// A typed actor's unread message with that number or, for zero, that key.
+expected<std::optional<mail_item>> find_unread(const executor& tables,
+                                               std::string_view run_id,
+                                               std::int64_t number,
+                                               const std::string& request_key);
+
 /// Whether the table can hold workflows, and the user can read their messages.
 bool can_read_mail(const executor& tables);
 

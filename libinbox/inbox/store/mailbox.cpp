@@ -12,9 +12,11 @@ namespace inbox::store {
 namespace {
 
 stored_message to_stored_message(const row& found) {
-  return {.ordinal = found.at(0).as_integer().value_or(0),
-          .json = text_at(found, 1),
-          .key = text_at(found, 2)};
+  stored_message message{.ordinal = found.at(0).as_integer().value_or(0),
+                         .json = text_at(found, 1),
+                         .key = text_at(found, 2)};
+  message.stamp = take_stamp(message.json);
+  return message;
 }
 
 key_match message_ranges(std::span<const value> values) {

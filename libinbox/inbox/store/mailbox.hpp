@@ -9,6 +9,7 @@
 
 #include <map>
 
+#include "inbox/store/mail_stamp.hpp"
 #include "inbox/store/replies.hpp"
 
 namespace inbox::store {
@@ -21,6 +22,7 @@ struct stored_message {
   std::string json{};
   std::string key{};                           ///< empty if it has none
   std::optional<stored_reply> earlier_reply{}; ///< of a repeated request
+  mail_stamp stamp{};
 };
 
 using messages_by_run = std::map<std::string, std::vector<stored_message>>;

@@ -38,12 +38,14 @@ std::string parent_address(const subscription& queue, const value& id) {
   return address.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
-std::pair<std::string, std::string>
-read_parent_address(std::string_view address) {
+child_status read_parent_job(std::string_view address) {
   try {
     const auto fields = nlohmann::json::parse(address);
-    return {fields.at("group").get<std::string>(),
-            id_text(id_from_json(fields.at("id")))};
+    child_status parent;
+    parent.table = fields.at("table").get<std::string>();
+    parent.queue = fields.at("group").get<std::string>();
+    parent.id = id_text(id_from_json(fields.at("id")));
+    return parent;
   } catch (const nlohmann::json::exception&) {
     return {};
   }

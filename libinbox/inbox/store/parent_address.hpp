@@ -1,6 +1,7 @@
 #pragma once
 
 #include "inbox/store/executor.hpp"
+#include "inbox/workflow/child.hpp"
 
 namespace inbox::store {
 
@@ -8,10 +9,9 @@ namespace inbox::store {
 /// not know the parent's queue.
 std::string parent_address(const subscription& queue, const value& id);
 
-/// The group and the id in an address, as text. Both are empty if the address
-/// cannot be read.
-std::pair<std::string, std::string>
-read_parent_address(std::string_view address);
+/// The table, queue and id in an address. They are empty if the address cannot
+/// be read.
+child_status read_parent_job(std::string_view address);
 
 /// Makes the parent due now, if its row still belongs to that run.
 /// @returns whether there is such a row.

@@ -39,12 +39,45 @@ std::optional<queue_capacity> stored_capacity(const nlohmann::json& queue) {
                         .is_saturated = stored.at("saturated")};
 }
 
+nlohmann::json activity_json(const actor_activity& activity) {
+  auto hanging = nlohmann::json::array();
+  for (const auto& message : activity.hanging)
+    hanging.push_back({{"key", message.key},
+                       {"job", message.job},
+                       {"name", message.name},
+                       {"number", message.number},
+                       {"request_key", message.request_key},
+                       {"running_for", message.running_for.count()}});
+  return {{"rate", activity.messages_per_second},
+          {"busiest", activity.busiest},
+          {"hanging", std::move(hanging)}};
+}
+
+actor_activity stored_activity(const nlohmann::json& queue) {
+  if (!queue.contains("actors"))
+    return {};
+  const auto& stored = queue.at("actors");
+  actor_activity activity{.messages_per_second = stored.at("rate"),
+                          .busiest = stored.at("busiest")};
+  for (const auto& message : stored.at("hanging"))
+    activity.hanging.push_back(
+      {.key = message.at("key"),
+       .job = message.at("job"),
+       .name = message.at("name"),
+       .number = message.at("number"),
+       .request_key = message.at("request_key"),
+       .running_for = duration{message.at("running_for").get<std::int64_t>()}});
+  return activity;
+}
+
 std::string status_json(const process_status& process) {
   auto queues = nlohmann::json::array();
-  for (const auto& [table, group, nodes, capacity] : process.queues) {
+  for (const auto& [table, group, nodes, capacity, actors] : process.queues) {
     queues.push_back({{"table", table}, {"group", group}, {"nodes", nodes}});
     if (capacity)
       queues.back()["capacity"] = capacity_json(*capacity);
+    if (!actors.busiest.empty() || !actors.hanging.empty())
+      queues.back()["actors"] = activity_json(actors);
   }
   return nlohmann::json{{"host", process.host},
                         {"pid", process.pid},
@@ -74,7 +107,8 @@ std::optional<process_status> read_status(const row& stored) {
       process.queues.push_back({.table = queue.at("table"),
                                 .group = queue.at("group"),
                                 .nodes = queue.at("nodes"),
-                                .capacity = stored_capacity(queue)});
+                                .capacity = stored_capacity(queue),
+                                .actors = stored_activity(queue)});
     return process;
   } catch (const nlohmann::json::exception&) {
     return std::nullopt;

@@ -134,8 +134,7 @@ expected<void> insert_mail(const executor& tables,
 
 expected<void> queue_mail(const signal_statements& tables,
                           const job_signal& message, time_point now) {
-  const auto* trace = trace_scope::here();
-  const auto headers = to_json(trace != nullptr ? *trace : header_map{});
+  const auto headers = to_json(trace_scope::copy());
   const auto partition = mail_partition(no_sender, message.key.value_or(""));
   return write_signal_request(tables.queue.group(), message)
     .and_then([&](const std::string& payload) {

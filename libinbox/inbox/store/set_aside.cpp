@@ -1,14 +1,18 @@
 #include "inbox/store/set_aside.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include <nlohmann/json.hpp>
 
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/insertion.hpp"
+#include "inbox/store/actor_messages.hpp"
 #include "inbox/store/actors.hpp"
+#include "inbox/store/mail_stamp.hpp"
 #include "inbox/store/mail_view.hpp"
 #include "inbox/store/replies.hpp"
+#include "inbox/store/turn_ends.hpp"
 #include "inbox/values/stable_hash.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -39,7 +43,7 @@ std::string aside_details(const aside_message& message,
   return details.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
-stored_aside to_stored_aside(const row& stored) {
+stored_aside to_stored_aside(const subscription& queue, const row& stored) {
   const auto details = nlohmann::json::parse(text_at(stored, 3), nullptr,
                                              false);
   const auto text = [&details](const char* name) -> std::optional<std::string> {
@@ -49,14 +53,21 @@ stored_aside to_stored_aside(const row& stored) {
     return found->get<std::string>();
   };
   const auto number = stored.at(1).as_integer().value_or(0);
+  const auto key = text("key").value_or("");
+  auto json = text_at(stored, 2);
+  take_stamp(json); // 0.3.0 copies it
   return {.message = {.state = mail_state::set_aside,
                       .job = text_at(stored, 0),
                       .number = number,
                       .topic = text("topic").value_or(""),
-                      .json = text_at(stored, 2),
+                      .json = std::move(json),
                       .message_key = text("request_key"),
                       .reason = text("reason").value_or(""),
-                      .at = time_point{duration{number}}},
+                      .at = time_point{duration{number}},
+                      .actor_key = std::string{text("topic") == actor_topic
+                                                   && is_actor_key(queue, key)
+                                                 ? bare_key(queue, key)
+                                                 : ""}},
           .actor_key = text("key")};
 }
 
@@ -91,6 +102,32 @@ expected<void> fail_aside_request(const executor& tables, const mail_owner& job,
                    "the request was set aside: "
                      + to_printable(reason, max_aside_reason_size))};
   return insert_replies(tables, {&reply, 1}, host_now());
+}
+
+/// The reason is part of a JSON text, so SQL cannot compare it.
+expected<std::vector<stored_aside>>
+read_aside_with_reason(const executor& tables, const value& job_id,
+                       const mail_options& which) {
+  std::set<std::pair<std::int64_t, std::string>> first;
+  auto done = scan_aside(tables, [&](const stored_aside& stored) {
+    const auto& message = stored.message;
+    if (message.number > which.after && has_reason(message, which.error)
+        && (job_id.is_null() || message.job == id_text(job_id)))
+      first.emplace(message.number, message.job);
+    if (first.size() > which.limit)
+      first.erase(std::prev(first.end()));
+    return true;
+  });
+  std::vector<stored_aside> all;
+  for (auto next = first.begin(); done && next != first.end(); ++next)
+    done = read_aside(tables, next->second,
+                      {.limit = 1, .after = next->first - 1})
+             .map([&](std::vector<stored_aside> found) {
+               if (!found.empty()
+                   && found.front().message.number == next->first)
+                 all.push_back(std::move(found.front()));
+             });
+  return done.map([&all] { return std::move(all); });
 }
 
 } // namespace
@@ -157,6 +194,10 @@ expected<bool> exclude_workers(const executor& tables, const mail_owner& job,
                                time_point now) {
   if (!job.is_unfinished || job.lease_end < time_point{24h})
     return true;
+  if (job.is_typed_actor) // It keeps its attempt, so the next token differs.
+    return tables.any("UPDATE {jobs} SET status = 'pending', run_at = ?, "
+                      "locked_until = ? WHERE id = ?",
+                      {now, sql::literal(no_lease(tables.sql)), job.id});
   if (job.lease_end > now)
     return false;
   return tables.any("UPDATE {jobs} SET {locked_until} = ? WHERE {id} = ?",
@@ -199,16 +240,50 @@ expected<std::vector<stored_aside>> read_aside(const executor& tables,
     if (!job_id.is_null())
       out.text(" AND topic = ").bind_value(id_text(job_id));
   };
+  if (!which.error.empty())
+    return read_aside_with_reason(tables, job_id, which);
   return tables
     .rows("SELECT topic, ordinal, body, start_payload FROM {inbox_messages} "
           "WHERE run_id = ?? AND ordinal > ? ORDER BY ordinal, topic LIMIT ?",
           {aside_run_id(tables), of_job, which.after,
            sql::literal(std::to_string(which.limit))})
-    .map([](const std::vector<row>& found) {
-      std::vector<stored_aside> all(found.size());
-      std::ranges::transform(found, all.begin(), to_stored_aside);
+    .map([&tables](const std::vector<row>& found) {
+      std::vector<stored_aside> all;
+      all.reserve(found.size());
+      for (const auto& stored : found)
+        all.push_back(to_stored_aside(*tables.of.queue, stored));
       return all;
     });
+}
+
+expected<void>
+scan_aside(const executor& tables,
+           const std::function<bool(const stored_aside&)>& visit) {
+  constexpr std::size_t page_size = 1000;
+  for (stored_aside last;;) {
+    const auto page = tables.rows(
+      "SELECT topic, ordinal, NULL, start_payload FROM {inbox_messages} WHERE "
+      "run_id = ? AND topic >= ? AND (topic > ? OR ordinal > ?) ORDER BY "
+      "topic, ordinal LIMIT ?",
+      {aside_run_id(tables), last.message.job, last.message.job,
+       last.message.number, sql::literal(std::to_string(page_size))});
+    if (!page)
+      return tl::make_unexpected(page.error());
+    for (const auto& stored : *page) {
+      last = to_stored_aside(*tables.of.queue, stored);
+      if (!visit(last))
+        return {};
+    }
+    if (page->size() < page_size)
+      return {};
+  }
+}
+
+bool has_reason(const mail_item& message, std::string_view text) {
+  const auto lower = [](char c) {
+    return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c;
+  };
+  return !std::ranges::search(message.reason, text, {}, lower, lower).empty();
 }
 
 expected<bool> delete_aside(const executor& tables, const value& job_id,

@@ -47,7 +47,8 @@ struct mail_owner {
 expected<mail_owner> lock_mail_owner(const executor& tables, const value& id);
 
 /// Keeps a worker whose lease has ended from writing, by changing its token.
-/// @returns false, and changes nothing, while the lease lasts.
+/// A typed actor's turn is all or nothing, so its lease is ended at any time.
+/// @returns false, and changes nothing, while another workflow's lease lasts.
 expected<bool> exclude_workers(const executor& tables, const mail_owner& job,
                                time_point now);
 
@@ -69,6 +70,14 @@ struct stored_aside {
 expected<std::vector<stored_aside>> read_aside(const executor& tables,
                                                const value& job_id,
                                                const mail_options& which);
+
+/// Passes each message of the queue, without its value, until that gives false.
+expected<void>
+scan_aside(const executor& tables,
+           const std::function<bool(const stored_aside&)>& visit);
+
+/// Whether the reason contains the text. The case of ASCII letters is ignored.
+bool has_reason(const mail_item& message, std::string_view text);
 
 /// @returns whether the message existed.
 expected<bool> delete_aside(const executor& tables, const value& job_id,

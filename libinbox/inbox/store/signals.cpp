@@ -268,9 +268,8 @@ expected<signal_result> commit_signal(connection& database, const dialect& sql,
                                       const job_signal& signal, time_point now,
                                       const std::function<void()>& wake,
                                       duration timeout) {
-  store::batched_signal sent{.queue = &queue, .signal = &signal};
-  if (const auto* trace = trace_scope::here())
-    sent.trace = *trace;
+  store::batched_signal sent{
+    .queue = &queue, .signal = &signal, .trace = trace_scope::copy()};
   const auto send = [&] {
     return store::send_waiting(database, sql, sent, now);
   };

@@ -5,6 +5,10 @@
 
 namespace inbox::store {
 
+const char* no_lease(const dialect& sql) {
+  return sql.name() == "sqlite" ? "NULL" : "DEFAULT";
+}
+
 void turn_ends::add(const value& id, const std::optional<std::string>& state,
                     std::optional<time_point> due, bool raises_priority) {
   auto& group = groups_[{due.has_value(), raises_priority}];
@@ -26,7 +30,7 @@ expected<void> turn_ends::write(const executor& tables, time_point now,
     auto text = std::string{"UPDATE {jobs}? SET payload = COALESCE(CASE id? "
                             "ELSE payload END, payload), status = 'pending', "
                             "attempts = 0, locked_until = "}
-                + (tables.sql.name() == "sqlite" ? "NULL" : "DEFAULT")
+                + no_lease(tables.sql)
                 + (raises ? ", priority = priority - 1" : "")
                 + (has_due ? ", last_error = NULL, run_at = CASE id? ELSE "
                              "run_at END"

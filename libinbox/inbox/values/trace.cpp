@@ -79,4 +79,9 @@ const header_map* trace_scope::here() {
   return scope->trace_.contains(traceparent_header) ? &scope->trace_ : nullptr;
 }
 
+header_map trace_scope::copy() {
+  const auto* trace = here();
+  return trace != nullptr ? *trace : header_map{};
+}
+
 } // namespace inbox

@@ -48,6 +48,8 @@ public:
 
   /// The headers of this thread's trace; null when there is none.
   static const header_map* here();
+  /// A copy of them; empty when there is no trace.
+  static header_map copy();
 
 private:
   std::function<header_map()> unread_; ///< empty once it was called

@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "inbox/values/utf8.hpp"
+#include "inbox/workflow/actor_mail.hpp"
 
 namespace inbox {
 
@@ -36,6 +37,8 @@ nlohmann::json write_agenda_entry(const agenda_entry& entry) {
     stored.update({{"failures", entry.failures}, {"error", entry.error}});
   if (entry.promise != 0)
     stored["promise"] = entry.promise;
+  if (!entry.trace.empty())
+    stored["trace"] = entry.trace;
   return stored;
 }
 
@@ -56,7 +59,8 @@ agenda_entry read_agenda_entry(const nlohmann::json& stored) {
           .failures = stored.value("failures", 0U),
           .error = stored.value("error", ""),
           .promise = stored.value("promise", std::int64_t{0}),
-          .target = stored.value("target", reply_target{})};
+          .target = stored.value("target", reply_target{}),
+          .trace = stored.value("trace", header_map{})};
 }
 
 step_record describe_entry(const agenda_entry& entry) {
@@ -88,6 +92,18 @@ step_record describe_entry(const agenda_entry& entry) {
 
 std::string agenda_entry::message_name() const {
   return message.is_object() && !message.empty() ? message.begin().key() : "";
+}
+
+nlohmann::json agenda_entry::with_result(nlohmann::json result) const {
+  result["message"] = message.front();
+  return {{message_name(), std::move(result)}};
+}
+
+nlohmann::json agenda_entry::due_message() const {
+  if (what != kind::call)
+    return message;
+  return with_result(error_result(
+    {errc::timed_out, "no reply has come in time; the request may still run"}));
 }
 
 actor_agenda::actor_agenda(std::string_view run_id, std::string_view stored)
@@ -207,6 +223,7 @@ void actor_agenda::finish(const agenda_entry& done, time_point now) {
   next.tick = after_delay(done.tick + (missed * done.period), done.period);
   next.due = next.tick;
   next.failures = 0;
+  next.trace.clear();
   next.unknown_since.reset();
   replace(std::move(next));
 }

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "inbox/values/error.hpp"
+#include "inbox/values/headers.hpp"
 #include "inbox/workflow/step_record.hpp"
 
 namespace inbox {
@@ -43,12 +44,18 @@ struct agenda_entry {
   /// The serial of the promise that fails if the call's continuation does.
   std::int64_t promise = 0;
   reply_target target{}; ///< of a promise
+  /// Of the message that has added it. Only a timer's first tick continues it.
+  header_map trace{};
 
   [[nodiscard]] bool repeats() const noexcept {
     return period > duration::zero();
   }
   /// Empty for a promise.
   [[nodiscard]] std::string message_name() const;
+  /// The message that a call's continuation is handled as.
+  [[nodiscard]] nlohmann::json with_result(nlohmann::json result) const;
+  /// What is handled when it is due: for a call, a time-out.
+  [[nodiscard]] nlohmann::json due_message() const;
 };
 
 /// A typed actor's timers, open calls and open promises. They are stored in one

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
+#include "inbox/delivery/tracer.hpp"
 #include "inbox/statements/announcement.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/store/jobs.hpp"
 #include "inbox/store/mail_of_pairs.hpp"
 #include "inbox/store/queued_mail.hpp"
 #include "inbox/table/standard_table.hpp"
-#include "inbox/values/trace.hpp"
 #include "inbox/workflow/follow_ups.hpp"
 #include "inbox/workflow/job_channel.hpp"
 
@@ -152,7 +152,7 @@ follow_up_write_for(const delivery& job, const outcome& answer, bool ends_job) {
   if (!routes)
     return tl::make_unexpected(follow_up_error(
       "they need a queue in a database; over a broker, use a publisher"));
-  const auto trace = find_trace(job.headers().value_or(header_map{}));
+  const auto trace = detail::trace_of(job);
   auto write = std::make_shared<follow_up_write>();
   write->announces = routes->announces;
   for (auto& item : *items) {

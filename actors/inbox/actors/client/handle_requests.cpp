@@ -96,7 +96,7 @@ private:
         lanes_.on_result(*offered, std::move(outcome));
     };
     auto offered = std::make_shared<request_offer>(
-      requests.front().address.actor_key, false,
+      requests.front().address.actor_key,
       actor_.posting<request_offer::result>(on_result));
     *place = offered;
     for (const auto& next : requests)

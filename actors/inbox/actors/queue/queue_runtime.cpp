@@ -8,6 +8,7 @@
 #include "inbox/actors/queue/step_sender.hpp"
 #include "inbox/actors/queue/worker_factory.hpp"
 #include "inbox/actors/workers/actor_workers.hpp"
+#include "inbox/actors/workflow/message_meter.hpp"
 #include "inbox/actors/workflow/step_timer.hpp"
 #include "inbox/store/record_runs.hpp"
 #include "inbox/table/standard_table.hpp"
@@ -34,6 +35,23 @@ std::shared_ptr<request_line> request_line_for(const queue_settings& settings) {
     return nullptr;
   const auto& handler = std::get<workflow_handler>(settings.target);
   return std::make_shared<request_line>(handler, *handler.actor_type());
+}
+
+/// Gives a queue of typed actors its meter, and a log that names them.
+std::shared_ptr<message_meter> install_meter(queue_settings& settings) {
+  const auto& queue = settings.statements->of();
+  const auto* handler = std::get_if<workflow_handler>(&settings.target);
+  if (!queue.holds_actors || handler == nullptr)
+    return nullptr;
+  settings.meter = std::make_shared<message_meter>(*handler->actor_type(),
+                                                   queue, settings.clock);
+  if (settings.log)
+    settings.log = [meter = settings.meter,
+                    log = settings.log](log_entry entry) {
+      meter->name_actor(entry);
+      log(entry);
+    };
+  return settings.meter;
 }
 
 template <class Actor>
@@ -75,7 +93,8 @@ queue_runtime::queue_runtime(caf::actor_system& sys, queue_settings settings,
     after_{std::make_shared<after_calls>(settings.log)},
     cancelled_{std::make_shared<cancelled_calls>()},
     limits_{settings.limits},
-    requests_{request_line_for(settings)} {
+    requests_{request_line_for(settings)},
+    meter_{install_meter(settings)} {
   if (settings.on_death)
     on_death_ = [report = settings.on_death, name = of().name](failure why) {
       report(std::move(why).in_subscription(name));
@@ -284,6 +303,8 @@ queue_snapshot queue_runtime::snapshot() const {
   queue_snapshot s;
   s.name = of().name;
   counters_->copy_to(s);
+  if (meter_)
+    s.messages = meter_->snapshot();
   if (actor_)
     s.handler_problem = actor_->problem();
   return s;

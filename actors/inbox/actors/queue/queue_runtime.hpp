@@ -18,6 +18,7 @@ namespace inbox::actors {
 
 class actor_workers;
 class connection_pool;
+class message_meter;
 class session_threads;
 class worker_factory;
 
@@ -62,6 +63,7 @@ struct queue_settings {
     is_draining; ///< whether the service stops; may be empty
   /// See `workflow_environment`. The queue sets it.
   std::function<void(duration, std::stop_source)> stop_after;
+  std::shared_ptr<message_meter> meter; ///< The queue sets it, for actors.
 };
 
 /// The actors of one subscription and their way in and out. Owned by the
@@ -124,6 +126,7 @@ private:
   std::shared_ptr<cancelled_calls> cancelled_;
   std::shared_ptr<key_limits> limits_;
   std::shared_ptr<request_line> requests_;
+  std::shared_ptr<message_meter> meter_; ///< null unless it has actors
   std::shared_ptr<remote_calls>
     remote_; ///< where threads call an actor or node
   std::shared_ptr<actor_workers> actor_; ///< where the handler is an actor

@@ -5,6 +5,7 @@
 #include "inbox/actors/workers/actor_workers.hpp"
 #include "inbox/actors/workers/async_line.hpp"
 #include "inbox/actors/workers/batch_workers.hpp"
+#include "inbox/actors/workflow/message_meter.hpp"
 #include "inbox/actors/workflow/workflow_workers.hpp"
 #include "inbox/table/standard_table.hpp"
 
@@ -34,7 +35,8 @@ void worker_factory::take(const workflow_handler& function) {
       .is_draining = settings_.is_draining,
       .stop_after = settings_.stop_after,
       .raises_priority = is_standard_table(settings_.statements->description()),
-      .log = settings_.log});
+      .log = settings_.log,
+      .observer = settings_.meter});
   function_ = blocking_handler(workflows);
   line_ = [this, workflows](std::shared_ptr<call_ends> ends) {
     return hire<workflow_workers>(

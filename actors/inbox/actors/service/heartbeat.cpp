@@ -7,6 +7,8 @@
 
 #include "inbox/store/processes.hpp"
 #include "inbox/store/steps.hpp"
+#include "inbox/values/in_words.hpp"
+#include "inbox/values/utf8.hpp"
 #include "inbox/version.hpp"
 
 namespace inbox::actors {
@@ -15,6 +17,13 @@ namespace {
 
 /// After that, the heartbeat stays until it is too old.
 constexpr duration longest_leave = std::chrono::milliseconds{200};
+
+/// The interval of heartbeats while durable actors are at work.
+constexpr duration activity_interval = std::chrono::seconds{2};
+
+bool is_at_work(const actor_activity& actors) {
+  return actors.messages_per_second > 0 || !actors.hanging.empty();
+}
 
 std::string heartbeat_host() {
   std::array<char, 256> name{};
@@ -39,7 +48,10 @@ void apply_metrics(const queue_snapshot& now, const queue_snapshot& before,
 expected<void> heartbeat::start() {
   for (const auto& [queue, target, wrappers] : queues_.declared().all()) {
     const auto& table = queue.description.name();
-    auto& schemas = shards_[queues_.pool_of(queue)].schemas;
+    auto& part = shards_[queues_.pool_of(queue)];
+    if (queue.holds_actors)
+      part.activity.try_emplace(queues_.declared().served_name(queue));
+    auto& schemas = part.schemas;
     if (std::ranges::none_of(schemas, [&](const schema& known) {
           return known.beside.schema() == table.schema();
         }))
@@ -56,10 +68,17 @@ expected<void> heartbeat::start() {
 }
 
 duration heartbeat::beat(shard& part, connection* database) {
-  part.earlier_metrics = part.metrics;
-  for (const auto& queue : queues_.snapshot().queues) {
-    part.metrics[queue.name] = queue;
-    part.earlier_metrics.try_emplace(queue.name, queue);
+  const auto now = queues_.snapshot();
+  const bool has_news = note_activity(part, now);
+  if (part.activity.empty() || instant::clock::now() >= part.next_beat) {
+    part.next_beat = instant::clock::now() + store::heartbeat_interval;
+    part.earlier_metrics = part.metrics;
+    for (const auto& queue : now.queues) {
+      part.metrics[queue.name] = queue;
+      part.earlier_metrics.try_emplace(queue.name, queue);
+    }
+  } else if (!has_news) {
+    return activity_interval;
   }
   for (auto& in : part.schemas)
     if (const auto done = database ? write(*database, part, in)
@@ -71,7 +90,36 @@ duration heartbeat::beat(shard& part, connection* database) {
          .text = "doctor and the web UI cannot show this process; check its "
                  "privileges on inbox_processes",
          .fields = {{"error", done.error().message()}}});
-  return store::heartbeat_interval;
+  return part.activity.empty() ? store::heartbeat_interval : activity_interval;
+}
+
+bool heartbeat::note_activity(shard& part, const service_snapshot& now) const {
+  bool has_news = false;
+  for (const auto& queue : now.queues) {
+    const auto known = part.activity.find(queue.name);
+    if (known == part.activity.end())
+      continue;
+    const auto before = std::exchange(known->second, queue.messages.activity);
+    has_news |= is_at_work(before) || is_at_work(known->second);
+    for (const auto& message : known->second.hanging)
+      if (std::ranges::none_of(before.hanging, [&message](const auto& logged) {
+            return logged.job == message.job && logged.number == message.number;
+          }))
+        log_hang(queue.name, message);
+  }
+  return has_news;
+}
+
+void heartbeat::log_hang(const std::string& queue,
+                         const hanging_message& message) const {
+  context_.settings.log(
+    {.level = log_level::warning,
+     .text = "a message has been running for " + in_words(message.running_for)
+             + ", and blocks its actor and a worker; see inboxctl doctor",
+     .fields = {{"queue", queue},
+                {"id", message.job},
+                {"actor", to_printable(message.key, 255)},
+                {"message_name", message.name}}});
 }
 
 void heartbeat::repeat(duration (heartbeat::*job)(shard&, connection*)) {
@@ -99,6 +147,8 @@ served_queue heartbeat::describe(const shard& part,
   if (part.metrics.contains(name))
     apply_metrics(part.metrics.at(name), part.earlier_metrics.at(name),
                   *served.capacity);
+  if (part.activity.contains(name))
+    served.actors = part.activity.at(name);
   if (const auto* remote = std::get_if<own_workers>(&declared.target);
       remote && remote->nodes) {
     served.nodes = remote->nodes(declared.queue.name);

@@ -11,7 +11,7 @@ namespace inbox::actors {
 
 /// The part of a service that tells operators what it serves, in each schema
 /// that has the table inbox_processes. Recovery does not read that, so a
-/// failure is only logged.
+/// failure is only logged. It also reports what durable actors are doing.
 class heartbeat final : public service_part {
 public:
   /// The arguments outlive this.
@@ -36,12 +36,17 @@ private:
     std::vector<schema> schemas;
     /// By queue: at this heartbeat, and at the one before.
     std::map<std::string, queue_snapshot> metrics, earlier_metrics;
+    instant next_beat{};
+    std::map<std::string, actor_activity> activity; ///< by queue of actors
     std::optional<periodic_job> job; ///< Last: it uses the others.
   };
 
   /// Replaces the job of each shard that has schemas.
   void repeat(duration (heartbeat::*job)(shard&, connection*));
   duration beat(shard& part, connection* database);
+  /// @returns whether actors are at work, or were at the last call.
+  bool note_activity(shard& part, const service_snapshot& now) const;
+  void log_hang(const std::string& queue, const hanging_message& message) const;
   duration leave(shard& part, connection* database);
   served_queue describe(const shard& part,
                         const declared_queue& declared) const;

@@ -123,8 +123,7 @@ instant call_path::on_start(const delivery& job) const {
 
 void call_path::in_scope(const delivery& job,
                          const std::function<void()>& part) const {
-  const trace_scope trace{
-    [&job] { return job.headers().value_or(header_map{}); }};
+  const trace_scope trace{[&job] { return inbox::detail::trace_of(job); }};
   with_service(nullptr, [&part] { return part(), true; });
 }
 

@@ -134,8 +134,9 @@ private:
   expected<void> store_signals(part& next) {
     std::vector<store::batched_signal> signals;
     for (const auto* request : next.requests)
-      signals.push_back(
-        {.queue = request->queue.get(), .signal = &request->signal->signal});
+      signals.push_back({.queue = request->queue.get(),
+                         .signal = &request->signal->signal,
+                         .trace = request->signal->trace});
     suspects_ = signals.size();
     return store::send_signals(database_, jobs_.sql(), signals, now_).map([&] {
       for (std::size_t at = 0; at < signals.size(); ++at) {

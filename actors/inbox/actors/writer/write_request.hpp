@@ -8,6 +8,7 @@
 
 #include "inbox/table/new_row.hpp"
 #include "inbox/table/subscription.hpp"
+#include "inbox/values/trace.hpp"
 #include "inbox/workflow/job_signal.hpp"
 
 namespace inbox::actors {
@@ -16,6 +17,7 @@ namespace inbox::actors {
 struct signal_write {
   job_signal signal;
   expected<signal_result> result{};
+  header_map trace = trace_scope::copy(); ///< the sender's
 };
 
 struct prepared_rows;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "inbox/admin/actor_checks.hpp"
 #include "inbox/admin/recent_expiry.hpp"
 #include "inbox/values/in_words.hpp"
 
@@ -99,6 +100,7 @@ queue_rows queue_look::to_rows(std::string queue) const {
     all.by_state.emplace_back("idle", idle_actors_);
   all.mail = mail_;
   all.wait = wait_;
+  all.actors = actors_;
   return all;
 }
 
@@ -122,7 +124,8 @@ page_json queue_look::to_json() const {
 page_json queue_look::to_point(std::int64_t milliseconds) const {
   const auto [count, seconds]
     = (processed_.count ? processed_ : finished_).unplotted;
-  const auto rate = seconds > 0 ? count / seconds : finished_a_second();
+  const auto rate = seconds > 0 && !actors_ ? count / seconds
+                                            : finished_a_second();
   return page_json::array({milliseconds, ready(), in_work(), delayed_,
                            or_null(waits()), or_null(rate)});
 }
@@ -163,9 +166,27 @@ queue_look::judge_workers(bool hides_work) const {
               + ". There are too few workers, or their handlers are stuck."};
 }
 
+std::optional<queue_look::verdict> queue_look::judge_actors() const {
+  if (!actors_)
+    return std::nullopt;
+  auto found = check_actors({}, *actors_);
+  std::erase_if(found,
+                [](const finding& one) { return one.check == "retrying"; });
+  if (found.empty() && mail_ && mail_->set_aside > 0)
+    return verdict{"fails", "Messages are set aside. Resend or discard them."};
+  if (found.empty())
+    return std::nullopt;
+  auto why = found.front().text + ".";
+  why.front() = static_cast<char>(std::toupper(why.front()));
+  return verdict{actors_->hanging.empty() ? "lags" : "stands", std::move(why)};
+}
+
 queue_look::verdict queue_look::judge(bool hides_work) const {
   if (!has_begun())
     return {"unknown", ""};
+  const auto of_actors = judge_actors();
+  if (of_actors && of_actors->is == "stands")
+    return *of_actors;
   const bool is_held_back = wait_ && !wait_->cause.empty();
   if (const auto lacking = judge_workers(hides_work); lacking && !is_held_back)
     return *lacking;
@@ -184,7 +205,7 @@ queue_look::verdict queue_look::judge(bool hides_work) const {
   if (is_held_back)
     return {wait_->reason == wait_reason::blocked ? "blocked" : "limited",
             cause};
-  return {"runs", ""};
+  return of_actors.value_or(verdict{"runs", ""});
 }
 
 } // namespace inbox::actors

@@ -35,6 +35,11 @@ public:
   std::uint64_t dead() const noexcept { return dead_.value_or(0); }
   bool has_counted_dead() const noexcept { return dead_.has_value(); }
   void take_mail(std::optional<mail_counts> counts) noexcept { mail_ = counts; }
+  /// What `admin::actor_stats` has returned.
+  void take_actors(std::optional<actor_report> report) {
+    actors_ = std::move(report);
+  }
+  const std::optional<actor_report>& actors() const noexcept { return actors_; }
   void take_last_death(time_point at) noexcept { died_at_ = at; }
   std::uint64_t discarded() const noexcept { return discarded_; }
   void take_last_expiry(time_point at) noexcept { expired_at_ = at; }
@@ -84,6 +89,8 @@ private:
 
   /// Nothing if the workers keep up.
   std::optional<verdict> judge_workers(bool hides_work) const;
+  /// Nothing unless a durable actor hangs or lags, or messages are stuck.
+  std::optional<verdict> judge_actors() const;
   /// How long the oldest job has been ready, or else the queue has not moved.
   std::chrono::duration<double> waited() const;
   bool has_recent_work() const;
@@ -95,6 +102,8 @@ private:
   }
   /// The table knows better than its services, of which some may be unknown.
   std::optional<double> finished_a_second() const noexcept {
+    if (actors_) // They finish messages, and no jobs.
+      return actors_->messages_per_second;
     return processed_.count ? processed_.a_second : finished_.a_second;
   }
 
@@ -114,6 +123,7 @@ private:
   growth finished_;  ///< as services tell
   std::optional<std::uint64_t> dead_;
   std::optional<mail_counts> mail_;
+  std::optional<actor_report> actors_;
   std::optional<wait_report> wait_;
   time_point died_at_{}; ///< of the latest dead letter
   std::optional<time_point> expired_at_;

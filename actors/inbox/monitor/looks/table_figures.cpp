@@ -59,13 +59,16 @@ void table_figures::add_queue(const service_table& table,
     return wait.map([](const wait_report&) {});
   });
   if (table.of.description.has(column_role::run_id))
-    to.emplace_back([this, &at](connection& database) {
+    to.emplace_back([this, &at, source = table.in](connection& database) {
       std::unique_lock lock{mutex_};
       const bool has_dead = at.now.dead() > 0 || !at.now.has_counted_dead();
       lock.unlock();
       const auto counts = store::count_mail(
         {database, at.in->speaks(), at.counter.queue()}, has_dead);
+      const auto actors = admin{{.to = source}, database}.actor_stats(
+        at.counter.queue());
       lock.lock();
+      at.now.take_actors(actors.value_or(std::nullopt));
       at.now.take_mail(counts);
       return expected<void>{};
     });

@@ -1,0 +1,68 @@
+#include "inbox/admin/actor_checks.hpp"
+
+#include <algorithm>
+
+#include "inbox/values/detail/shell_quote.hpp"
+#include "inbox/values/in_words.hpp"
+#include "inbox/values/utf8.hpp"
+
+namespace inbox {
+
+namespace {
+
+std::string the_actor(const std::string& key) {
+  return "the actor \"" + to_printable(key, 255) + "\"";
+}
+
+std::string actor_command(const std::string& command, const std::string& queue,
+                          const std::string& key) {
+  return "inboxctl " + command + " --by-key -- " + detail::shell_word(queue)
+         + " " + detail::shell_word(key);
+}
+
+finding hang_finding(const std::string& queue, const hanging_message& message) {
+  const auto what = "the message \"" + to_printable(message.name, 200)
+                    + "\" of " + the_actor(message.key);
+  const auto where = to_printable(message.process, 300);
+  if (message.is_abandoned)
+    return {.check = "hanging",
+            .how = finding::level::advice,
+            .text = "a worker on " + where + " is still blocked by " + what
+                    + ", which can no longer commit",
+            .fix = "restart that process"};
+  return {.check = "hanging",
+          .how = finding::level::advice,
+          .text = what + " has been running for "
+                  + in_words(message.running_for) + " on " + where,
+          .fix = actor_command("mail --set-aside-hanging", queue, message.key)};
+}
+
+} // namespace
+
+findings check_actors(const std::string& queue, const actor_report& report) {
+  findings all;
+  for (const auto& message : report.hanging)
+    all.push_back(hang_finding(queue, message));
+  for (const auto& actor : report.retrying)
+    all.push_back({.check = "retrying",
+                   .how = finding::level::advice,
+                   .text = the_actor(actor.key)
+                           + " tries again after an error: "
+                           + to_printable(actor.last_error, 300),
+                   .fix = actor_command("show", queue, actor.key)});
+  const auto age = std::chrono::floor<std::chrono::seconds>(
+    std::chrono::duration<double>{report.oldest_unread_seconds});
+  const auto oldest = std::ranges::max_element(
+    report.busiest, {}, &busy_actor::oldest_unread_seconds);
+  if (age >= long_unread && oldest != report.busiest.end())
+    all.push_back({.check = "unread",
+                   .how = finding::level::advice,
+                   .text = "mail of " + the_actor(oldest->key)
+                           + " has been unread for " + in_words(age)
+                           + "; unread messages of the queue: "
+                           + std::to_string(report.unread),
+                   .fix = actor_command("show", queue, oldest->key)});
+  return all;
+}
+
+} // namespace inbox

@@ -1,0 +1,193 @@
+// The calls of `admin` that show durable actors.
+
+#include <algorithm>
+
+#include "inbox/admin/call.hpp"
+#include "inbox/admin/hanging_messages.hpp"
+#include "inbox/store/actor_messages.hpp"
+#include "inbox/store/actor_view.hpp"
+#include "inbox/store/mail_view.hpp"
+#include "inbox/values/utf8.hpp"
+#include "inbox/workflow/actor_agenda.hpp"
+
+namespace inbox {
+
+namespace {
+
+constexpr std::size_t most_named_actors = 5;
+
+using viewed_actors = std::vector<store::viewed_actor>;
+
+expected<viewed_actors> view_with_hangs(const store::executor& tables,
+                                        std::span<const value> ids) {
+  auto actors = store::view_actors(tables, ids);
+  if (!actors || actors->empty())
+    return actors;
+  return read_actor_activity(tables).map([&](const actor_activity& activity) {
+    for (const auto& message : activity.hanging)
+      for (auto& actor : *actors)
+        if (!message.is_abandoned && message.job == id_text(actor.id)) {
+          actor.status = actor_status::hanging;
+          actor.hanging = message;
+        }
+    return std::move(*actors);
+  });
+}
+
+std::vector<actor_timer> timers_in(const actor_agenda& agenda) {
+  constexpr std::array kinds{"timer", "request", "promise"};
+  std::vector<actor_timer> timers;
+  for (const auto& entry : agenda.all([](const auto&) { return true; }))
+    timers.push_back(
+      {.kind = kinds.at(static_cast<std::size_t>(entry->what)),
+       .name = entry->name,
+       .message = entry->message.is_null() ? "" : entry->message.dump(),
+       .due = entry->due,
+       .period = entry->period,
+       .failures = entry->failures,
+       .error = entry->failures > 0 ? entry->error : ""});
+  std::ranges::stable_sort(timers, {}, &actor_timer::due);
+  return timers;
+}
+
+expected<actor_details> read_actor_details(const store::executor& tables,
+                                           store::job_of_key job) {
+  auto found = view_with_hangs(tables, {&job.id, 1});
+  if (!found)
+    return tl::make_unexpected(found.error());
+  if (found->empty())
+    return refuse(errc::no_such_job, "the actor has just been deleted");
+  const auto& run_id = found->front().run_id;
+  return store::read_agenda(tables, run_id).map([&](const std::string& saved) {
+    actor_details actor;
+    static_cast<actor_summary&>(actor) = found->front();
+    actor.state = std::move(job.payload);
+    actor.version = store::state_version(
+      parse_headers(job.headers).value_or(header_map{}));
+    actor.timers = timers_in({run_id, saved});
+    return actor;
+  });
+}
+
+std::vector<busy_actor> busiest_of(std::map<std::string, busy_actor> by_key) {
+  std::vector<busy_actor> all;
+  all.reserve(by_key.size());
+  for (auto& [key, actor] : by_key)
+    all.emplace_back(std::move(actor)).key = key;
+  std::ranges::stable_sort(all, std::greater{}, [](const busy_actor& actor) {
+    return actor.recent_messages + actor.unread;
+  });
+  if (all.size() <= most_named_actors)
+    return all;
+  const auto oldest = std::ranges::max_element(
+    all, {}, &busy_actor::oldest_unread_seconds);
+  auto end = all.begin() + most_named_actors;
+  if (oldest >= end)
+    std::iter_swap(oldest, end++);
+  return {all.begin(), end};
+}
+
+actor_report sum_up_actors(const viewed_actors& active,
+                           actor_activity activity) {
+  actor_report report{.is_sampled = active.size() >= actor_report::sample_size,
+                      .messages_per_second = activity.messages_per_second,
+                      .hanging = std::move(activity.hanging)};
+  std::map<std::string, busy_actor> by_key;
+  for (const auto now = host_now(); const auto& actor : active) {
+    if (actor.status == actor_status::retrying
+        && report.retrying.size() < most_named_actors)
+      report.retrying.push_back(actor);
+    if (!actor.unread_since)
+      continue;
+    const auto age = std::max(
+      std::chrono::duration<double>{now - *actor.unread_since}.count(), 0.0);
+    by_key[actor.key] = {.unread = actor.unread, .oldest_unread_seconds = age};
+    report.unread += actor.unread;
+    report.oldest_unread_seconds = std::max(report.oldest_unread_seconds, age);
+  }
+  for (const auto& [key, messages] : activity.busiest)
+    by_key[key].recent_messages = messages;
+  report.busiest = busiest_of(std::move(by_key));
+  return report;
+}
+
+} // namespace
+
+std::string_view to_string(actor_status status) noexcept {
+  switch (status) {
+    case actor_status::idle: return "idle";
+    case actor_status::ready: return "ready";
+    case actor_status::running: return "running";
+    case actor_status::hanging: return "hanging";
+    case actor_status::retrying: return "retrying";
+    case actor_status::other_code: return "other_code";
+    case actor_status::dead: return "dead";
+    case actor_status::removed: return "removed";
+  }
+  return "unknown";
+}
+
+expected<std::optional<actor_report>>
+admin::actor_stats(const subscription& queue) {
+  using result = expected<std::optional<actor_report>>;
+  return run(queue, [](const detail::admin_call& call) -> result {
+    const auto tables = call.tables();
+    if (!store::has_any_actor(tables) || !store::can_read_mail(tables))
+      return std::nullopt;
+    return store::view_active_actors(tables, actor_report::sample_size)
+      .and_then([&tables](const viewed_actors& active) {
+        return read_actor_activity(tables).map([&](actor_activity activity) {
+          return std::optional{sum_up_actors(active, std::move(activity))};
+        });
+      });
+  });
+}
+
+expected<std::vector<actor_summary>>
+admin::list_actors(const subscription& queue, const actor_filter& filter) {
+  if (!is_standard_table(queue.description))
+    return {};
+  const auto read_ids_of_page = [&filter](const detail::admin_call& call) {
+    return store::read_actor_ids(call.tables(), filter);
+  };
+  return run(queue, read_ids_of_page).and_then([&](const auto& ids) {
+    return describe_actors(queue, ids);
+  });
+}
+
+expected<std::vector<actor_summary>>
+admin::describe_actors(const subscription& queue, std::span<const value> ids) {
+  return find_actors(queue, ids).and_then([&](const auto& actors) {
+    return run(queue, [&actors](const detail::admin_call& call) {
+      return view_with_hangs(call.tables(), actors).map([](const auto& found) {
+        return std::vector<actor_summary>(found.begin(), found.end());
+      });
+    });
+  });
+}
+
+expected<actor_details> admin::show_actor(const subscription& queue,
+                                          const std::string& key,
+                                          const mail_options& options) {
+  using result = expected<actor_details>;
+  auto actor = run(queue, [&](const detail::admin_call& call) -> result {
+    auto job = is_standard_table(queue.description)
+                 ? store::read_job_of_key(call.tables(),
+                                          queue.group() + "/" + key)
+                 : refuse(errc::no_such_job, "");
+    if (job)
+      return read_actor_details(call.tables(), std::move(*job));
+    if (job.error().code() != errc::no_such_job)
+      return tl::make_unexpected(job.error());
+    return refuse(errc::no_such_job, "there is no actor with the key \""
+                                       + to_printable(key, 255) + "\"");
+  });
+  if (!actor)
+    return actor;
+  return mail(queue, actor->id, options).map([&actor](mail_page page) {
+    actor->mail = std::move(page);
+    return std::move(*actor);
+  });
+}
+
+} // namespace inbox
