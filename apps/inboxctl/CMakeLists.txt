@@ -90,6 +90,9 @@ add_library(inboxctl_parts STATIC
   commands/ingest.cpp
   program/http_handler.cpp
   commands/signal.cpp
+  commands/actor_keys.cpp
+  commands/actor_text.cpp
+  commands/erase.cpp
   commands/mail.cpp
   commands/mail_list.cpp
   commands/step_list.cpp

@@ -44,6 +44,7 @@ void add_enqueue(CLI::App& to, action& chosen);
 void add_ingest(CLI::App& to, action& chosen);
 void add_init(CLI::App& to, action& chosen);
 void add_list(CLI::App& to, action& chosen);
+void add_erase(CLI::App& to, action& chosen);
 void add_mail(CLI::App& to, action& chosen);
 void add_metrics(CLI::App& to, action& chosen);
 void add_migrate(CLI::App& to, action& chosen);

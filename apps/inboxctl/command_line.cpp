@@ -213,6 +213,7 @@ int run_command_line(std::vector<std::string> words) {
   add_cancel(app, chosen);
   add_signal(app, chosen);
   add_mail(app, chosen);
+  add_erase(app, chosen);
   add_wake(app, chosen);
   add_redrive(app, chosen);
   add_release(app, chosen);
@@ -244,7 +245,7 @@ int run_command_line(std::vector<std::string> words) {
   common.expects_known_queues = is_command_in(
     app, {"pause", "resume", "stats", "top", "doctor", "list", "show", "cancel",
           "redrive", "release", "wake", "move", "prune", "mail", "result",
-          "signal", "message"});
+          "signal", "message", "erase"});
   std::optional<escaped_output> escaped;
   if (!is_output_exact(app, common.json))
     escaped.emplace(std::cout, common.json);

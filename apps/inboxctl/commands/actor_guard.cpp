@@ -63,10 +63,14 @@ expected<std::vector<inbox::value>> find_removable(const job_finder& finder,
   return ids;
 }
 
+bool would_ask(const actor_flags& flags) {
+  return !flags.assumes_yes && isatty(STDIN_FILENO) == 1
+         && isatty(STDERR_FILENO) == 1;
+}
+
 expected<void> confirm(const std::string& question, const actor_flags& flags,
                        const reporter& output) {
-  if (flags.assumes_yes || isatty(STDIN_FILENO) != 1
-      || isatty(STDERR_FILENO) != 1)
+  if (!would_ask(flags))
     return {};
   output.draw(question + " [y/N] ");
   if (std::string answer;

@@ -28,6 +28,9 @@ inbox::expected<std::vector<inbox::value>>
 find_removable(const job_finder& finder, const job_filter& filter,
                const actor_flags& flags);
 
+/// Whether `confirm` asks.
+bool would_ask(const actor_flags& flags);
+
 /// Asks at a terminal; elsewhere the answer is yes.
 /// @returns `errc::interrupted` if the user declines.
 inbox::expected<void> confirm(const std::string& question,

@@ -6,6 +6,8 @@
 
 #include "inbox/values/in_words.hpp"
 
+#include "commands/actor_text.hpp"
+
 namespace inboxctl {
 
 using inbox::expected;
@@ -68,6 +70,10 @@ expected<all_counted> count_all(const workspace& work) {
       all.queues.back().top_keys = std::move(*keys);
     else
       all.failures.push_back(std::move(keys.error()));
+    if (auto actors = admin->actor_stats(q.queue))
+      all.queues.back().actors = std::move(*actors);
+    else
+      all.failures.push_back(std::move(actors.error()));
   }
   for (const auto& o : work.outboxes) {
     const auto& of = o.records.queue;
@@ -116,6 +122,10 @@ json queues_json(const std::vector<counted>& all) {
       queues.back()["discarded"] = c.counts.discarded;
     if (c.counts.idle_actors > 0)
       queues.back()["idle_actors"] = c.counts.idle_actors;
+    if (c.actors) {
+      auto& actors = queues.back()["actors"] = actor_report_json(*c.actors);
+      actors["set_aside"] = c.counts.mail ? c.counts.mail->set_aside : 0;
+    }
     if (c.is_paused)
       queues.back()["paused"] = true;
     for (const auto& [key, ready, waited] : c.top_keys.keys) {

@@ -14,6 +14,7 @@ struct counted {
   inbox::queue_stats counts;
   bool is_paused = false;
   inbox::key_report top_keys{};
+  std::optional<inbox::actor_report> actors{};
 };
 
 /// What an outbox holds.

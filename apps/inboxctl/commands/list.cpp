@@ -4,6 +4,8 @@
 
 #include "inbox/values/utf8.hpp"
 
+#include "commands/actor_keys.hpp"
+#include "commands/actor_text.hpp"
 #include "commands/job_filter.hpp"
 #include "commands/job_status.hpp"
 #include "json_text.hpp"
@@ -121,10 +123,14 @@ json to_json(const job_summary& r, bool has_errors,
 
 void print_json(const list_options& how, const std::vector<job_summary>& rows,
                 bool has_errors, const std::vector<inbox::value>& payloads,
-                const inbox::workflow_statuses& statuses) {
+                const inbox::workflow_statuses& statuses,
+                const actors_by_id& actors) {
   auto all = json::array();
-  for (const auto& r : rows)
+  for (const auto& r : rows) {
     all.push_back(to_json(r, has_errors, status_in(statuses, r)));
+    if (const auto actor = actors.find(id_text(r.id)); actor != actors.end())
+      all.back()["actor"] = actor_json(actor->second);
+  }
   for (std::size_t at = 0; at < payloads.size(); ++at)
     all[at]["payload_preview"] = payloads[at].is_null()
                                    ? json{}
@@ -133,9 +139,33 @@ void print_json(const list_options& how, const std::vector<job_summary>& rows,
   std::cout << document({{"queue", how.queue}, {"rows", all}});
 }
 
+/// Replaces the columns that say nothing about an actor.
+void show_as_actors(const actors_by_id& actors,
+                    std::vector<std::vector<std::string>>& lines) {
+  constexpr std::ptrdiff_t first = 3;
+  const auto replace = [](auto& line, std::array<std::string, 4> cells) {
+    std::ranges::move(cells, line.begin() + first);
+  };
+  const auto time = [](auto at) { return at ? cell(inbox::value{*at}) : "-"; };
+  replace(lines.front(), {"actor", "unread", "unread since", "due"});
+  for (auto line = lines.begin() + 1; line != lines.end(); ++line) {
+    const auto found = actors.find(line->front());
+    if (found == actors.end()) {
+      replace(*line, {"-", "-", "-", line->at(first + 1)});
+      continue;
+    }
+    const auto& actor = found->second;
+    replace(*line, {actor.key, std::to_string(actor.unread),
+                    time(actor.unread_since), time(actor.due)});
+    if (actor.hanging)
+      line->at(first - 1) = "hanging";
+  }
+}
+
 void print_text(const list_options& how, const std::vector<job_summary>& rows,
                 bool has_errors, const std::vector<inbox::value>& payloads,
-                const inbox::workflow_statuses& statuses) {
+                const inbox::workflow_statuses& statuses,
+                const actors_by_id& actors) {
   std::vector<std::vector<std::string>> lines{
     {"id", "queue", "state", "attempts", "due", "leased until", "finished"}};
   if (!rows.empty() && has_errors)
@@ -159,6 +189,8 @@ void print_text(const list_options& how, const std::vector<job_summary>& rows,
       payloads[at].is_null()
         ? "-"
         : payload_start(payloads[at], text_preview_length));
+  if (!actors.empty())
+    show_as_actors(actors, lines);
   std::cout << aligned(lines);
   if (rows.size() == how.limit)
     std::cout << "There may be more: raise --limit, or add a filter.\n";
@@ -196,8 +228,12 @@ expected<exit_code> list(const list_options& how, const surroundings& with) {
       return status.is_actor && status.wait;
     });
   const auto payloads = read_payloads(*admin, queue, *jobs, with.tell);
-  with.options.json ? print_json(how, *jobs, has_errors, payloads, statuses)
-                    : print_text(how, *jobs, has_errors, payloads, statuses);
+  std::vector<inbox::value> ids(jobs->size());
+  std::ranges::transform(*jobs, ids.begin(), &job_summary::id);
+  const auto actors = read_actors(*admin, queue, ids);
+  with.options.json
+    ? print_json(how, *jobs, has_errors, payloads, statuses, actors)
+    : print_text(how, *jobs, has_errors, payloads, statuses, actors);
   if (how.filter.state.empty() && !how.filter.has_conditions()
       && !with.options.json)
     mention_dead_letters(*admin, queue, with.tell);

@@ -1,8 +1,11 @@
 #include <iostream>
 
 #include <CLI/CLI.hpp>
+#include <fmt/format.h>
 
+#include "commands/actor_keys.hpp"
 #include "commands/mail_list.hpp"
+#include "octets.hpp"
 #include "whole_number.hpp"
 #include "workspace.hpp"
 
@@ -16,6 +19,8 @@ constexpr auto mail_example
     "dead until it is redriven.\n"
     "Example:\n"
     "  inboxctl mail accounts ada --by-key\n"
+    "  inboxctl mail accounts ada --by-key --set-aside-hanging\n"
+    "  inboxctl mail accounts --error timeout --resend-all\n"
     "  inboxctl mail accounts 17 --set-aside 4 --reason 'unknown order'\n"
     "  inboxctl mail accounts 17 --set-aside-received next\n"
     "  inboxctl mail accounts 17 --resend 1767323045000000";
@@ -29,7 +34,55 @@ struct mail_arguments {
   std::optional<std::int64_t> resend;
   std::optional<std::int64_t> discard;
   std::string topic;
+  bool sets_hanging_aside = false;
+  bool resends_all = false;
+  bool dry_run = false;
 };
+
+inbox::expected<std::string> set_hanging_aside(inbox::admin& admin,
+                                               const inbox::subscription& queue,
+                                               const inbox::value& id,
+                                               const mail_arguments& given,
+                                               bool as_json) {
+  const auto actors = admin.describe_actors(queue, {&id, 1});
+  if (!actors)
+    return tl::unexpected{actors.error()};
+  if (actors->empty())
+    return inbox::refuse(inbox::errc::no_such_job,
+                         "job " + id_text(id) + " is no durable actor");
+  const auto& key = actors->front().key;
+  return (given.aside.reason == inbox::set_aside_options{}.reason
+            ? admin.set_hanging_aside(queue, key)
+            : admin.set_hanging_aside(queue, key, given.aside.reason))
+    .map([as_json](const inbox::hanging_message& message) {
+      if (as_json)
+        return document({{"result", "set_aside"},
+                         {"actor", message.key},
+                         {"message", message.name},
+                         {"process", message.process}});
+      return printable(fmt::format(
+               R"(took the message "{}" from the actor "{}", which keeps its state; to free the blocked worker, restart the process on {})",
+               message.name, message.key, message.process))
+             + '\n';
+    });
+}
+
+std::string resent_text(const inbox::change_result& result, bool dry_run,
+                        bool as_json) {
+  if (as_json)
+    return document(
+      {{"resent", result.rows},
+       {"kept", result.kept},
+       {"dry_run", dry_run},
+       {"error", result.why ? json(result.why->message()) : json()}});
+  auto text = fmt::format("{} {} message{} again\n",
+                          dry_run ? "would send" : "sent", result.rows,
+                          result.rows == 1 ? "" : "s");
+  if (result.why)
+    text += fmt::format("kept {} aside: {}\n", result.kept,
+                        printable(result.why->message()));
+  return text;
+}
 
 /// @returns what the command prints.
 inbox::expected<std::string> apply_to_mail(const workspace& work,
@@ -43,6 +96,14 @@ inbox::expected<std::string> apply_to_mail(const workspace& work,
       return as_json ? document({{"result", result}}) : std::string{text};
     };
   };
+  if (given.sets_hanging_aside)
+    return set_hanging_aside(admin, queue, id, given, as_json);
+  if (given.resends_all)
+    return admin
+      .resend_messages(queue, given.listing.error, {.dry_run = given.dry_run})
+      .map([&](const inbox::change_result& result) {
+        return resent_text(result, given.dry_run, as_json);
+      });
   if (given.aside.number || given.aside.step)
     return admin.set_aside(queue, id, given.aside)
       .map(report("set_aside", "set the message aside\n"));
@@ -74,7 +135,10 @@ inbox::expected<exit_code> run_mail(const mail_arguments& given,
   return id
     .and_then([&](const inbox::value& job) {
       return apply_to_mail(*work, admin, job, given, with.options.json)
-        .map_error(explaining(queue));
+        .map_error([&](const inbox::failure& why) {
+          return with_key_hint(explain(why, queue), given.id.value_or(""),
+                               given.is_by_key);
+        });
     })
     .or_else([&](const inbox::failure& error) {
       warn_of_unknown_queues(*work, admin, error);
@@ -87,7 +151,11 @@ inbox::expected<exit_code> run_mail(const mail_arguments& given,
 
 /// Each change needs a job, and excludes the others.
 void add_mail_changes(CLI::App& command, mail_arguments& given) {
-  std::vector<CLI::Option*> earlier;
+  std::vector<CLI::Option*> earlier{
+    command
+      .add_flag("--set-aside-hanging", given.sets_hanging_aside,
+                "Set the message aside whose handler hangs")
+      ->needs("ID")};
   const auto add = [&](const char* name, auto& target, const char* type,
                        const char* about) {
     auto* option = command.add_option(name, target, about);
@@ -116,10 +184,12 @@ void add_mail_changes(CLI::App& command, mail_arguments& given) {
 void add_mail(CLI::App& to, action& chosen) {
   const auto given = std::make_shared<mail_arguments>();
   auto* command = to.add_subcommand(
-    "mail", "List a workflow's messages, or set one aside");
+    "mail", "List, set aside or resend the messages of actors and workflows");
   command->add_option("QUEUE", given->queue, "The queue")->required();
   command->add_option("ID", given->id, "The job's id");
-  command->add_flag("--by-key", given->is_by_key, "ID is the job's unique key")
+  command
+    ->add_flag("--by-key", given->is_by_key,
+               "ID is an actor's key, or a unique key")
     ->needs("ID");
   command
     ->add_option("--limit", given->listing.limit,
@@ -130,6 +200,14 @@ void add_mail(CLI::App& to, action& chosen) {
                  "Only messages with a greater number")
     ->type_name("NUMBER")
     ->transform(decimal_number());
+  command->add_option("--error", given->listing.error,
+                      "Only messages that were set aside with this text");
+  command
+    ->add_flag("--resend-all", given->resends_all, "Send all of those again")
+    ->needs("--error")
+    ->excludes("ID", "--limit", "--after");
+  command->add_flag("--dry-run", given->dry_run, "Only count them")
+    ->needs("--resend-all");
   add_mail_changes(*command, *given);
   command->footer(mail_example);
   command->callback([given, &chosen] {

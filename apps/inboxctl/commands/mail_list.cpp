@@ -1,17 +1,26 @@
 #include "mail_list.hpp"
 
+#include <algorithm>
+
 #include "inbox/values/utf8.hpp"
 
 #include "text_table.hpp"
-#include "workspace.hpp"
 
 namespace inboxctl {
 
 namespace {
 
-std::string mail_cell(const std::string& text) {
-  constexpr std::size_t longest = 60;
+std::string mail_cell(const std::string& text, std::size_t longest = 60) {
   return text.empty() ? "-" : inbox::to_printable(text, longest);
+}
+
+/// All messages of actors have the same topic.
+void show_actors_for_topics(const inbox::mail_page& page,
+                            std::vector<std::vector<std::string>>& lines) {
+  constexpr std::size_t column = 3;
+  lines.front()[column] = "ACTOR";
+  for (std::size_t at = 0; at < page.messages.size(); ++at)
+    lines[at + 1][column] = mail_cell(page.messages[at].actor_key, 255);
 }
 
 json mail_item_json(const inbox::mail_item& message) {
@@ -26,23 +35,14 @@ json mail_item_json(const inbox::mail_item& message) {
     one["message_key"] = *message.message_key;
   if (message.state == inbox::mail_state::set_aside)
     one["reason"] = message.reason;
+  if (!message.actor_key.empty())
+    one["actor"] = message.actor_key;
   if (message.at)
     one["at"] = cell_json(inbox::value{*message.at});
   return one;
 }
 
 } // namespace
-
-inbox::expected<inbox::value> find_actor(inbox::admin& admin,
-                                         const inbox::subscription& queue,
-                                         const std::string& key) {
-  auto found = admin.find_by_key(queue, key).map_error(explaining(queue));
-  if (found ? admin.actor_state(queue, key).has_value()
-            : found.error().code() != inbox::errc::no_such_job)
-    return found;
-  auto typed = admin.find_by_key(queue, queue.group() + "/" + key);
-  return typed ? typed : found;
-}
 
 std::string mail_text(const inbox::mail_page& page) {
   if (page.messages.empty())
@@ -55,7 +55,11 @@ std::string mail_text(const inbox::mail_page& page) {
                        ? message.step
                        : std::to_string(message.number),
                      mail_cell(message.topic), mail_cell(message.json),
-                     mail_cell(message.reason)});
+                     mail_cell(message.reason, 160)});
+  if (std::ranges::any_of(page.messages, [](const auto& message) {
+        return !message.actor_key.empty();
+      }))
+    show_actors_for_topics(page, lines);
   return aligned(lines)
          + (page.has_more
               ? "and more; inboxctl mail lists them with --limit or --after\n"

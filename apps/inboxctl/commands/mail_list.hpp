@@ -6,12 +6,6 @@
 
 namespace inboxctl {
 
-/// The id of the job with that unique key, or else of the typed actor with that
-/// key, whose unique key is "QUEUE/KEY".
-inbox::expected<inbox::value> find_actor(inbox::admin& admin,
-                                         const inbox::subscription& queue,
-                                         const std::string& key);
-
 /// A table of messages, with long values cut short.
 std::string mail_text(const inbox::mail_page& page);
 /// Has each value whole, as JSON text.

@@ -23,6 +23,9 @@ inbox::queue_rows rows_of(const counted& c) {
   for (const auto state : inbox::job_states)
     all.by_state.emplace_back(to_string(state), c.counts.count(state));
   all.mail = c.counts.mail;
+  all.actors = c.actors;
+  if (c.counts.idle_actors > 0)
+    all.by_state.emplace_back("idle", c.counts.idle_actors);
   return all;
 }
 

@@ -4,6 +4,8 @@
 
 #include <CLI/CLI.hpp>
 
+#include "actor_keys.hpp"
+#include "actor_text.hpp"
 #include "job_status.hpp"
 #include "json_text.hpp"
 #include "mail_list.hpp"
@@ -22,7 +24,7 @@ namespace {
 constexpr auto show_example
   = "Also finds dead letters. The history and the payload are printed last,\n"
     "and then the steps, waits, children and mail of a workflow.\n"
-    "A durable actor's payload is its state.\n"
+    "For a durable actor it prints the state, timers and mail.\n"
     "Example:\n"
     "  inboxctl show emails 17\n"
     "  inboxctl show accounts ada --by-key";
@@ -41,7 +43,19 @@ struct found_job {
   std::vector<inbox::step_summary> steps{};
   inbox::workflow_status status{};
   inbox::mail_page mail{};
+  std::optional<inbox::actor_details> actor{};
 };
+
+/// Nothing for a job, and for an actor whose key has gone to another.
+std::optional<inbox::actor_details>
+read_details(inbox::admin& admin, const inbox::subscription& queue,
+             const inbox::value& id) {
+  for (const auto& [job, found] : read_actors(admin, queue, {&id, 1}))
+    if (auto actor = admin.show_actor(queue, found.key, {.limit = 1});
+        actor && actor->id == found.id)
+      return std::move(*actor);
+  return std::nullopt;
+}
 
 expected<found_job> read_row(row_shown which, const workspace& work) {
   using enum inbox::job_location;
@@ -58,7 +72,8 @@ expected<found_job> read_row(row_shown which, const workspace& work) {
   for (const auto where : {queue, dead_letters}) {
     auto found = admin->show(of, which.id, where).map_error(explaining(of));
     if (!found)
-      return tl::unexpected{found.error()};
+      return tl::unexpected{
+        with_key_hint(found.error(), which.id, which.is_by_key)};
     if (*found)
       return admin->steps(of, which.id)
         .map_error(explaining(of))
@@ -68,11 +83,14 @@ expected<found_job> read_row(row_shown which, const workspace& work) {
                         ? inbox::mail_page{}
                         : admin->mail(of, which.id, {.limit = shown_messages})
                             .value_or(inbox::mail_page{});
-          return found_job{
-            std::move(**found), where == dead_letters, std::move(steps),
-            where == queue ? read_status(work, *admin, of, which.id)
-                           : inbox::workflow_status{},
-            std::move(mail)};
+          return found_job{std::move(**found),
+                           where == dead_letters,
+                           std::move(steps),
+                           where == queue
+                             ? read_status(work, *admin, of, which.id)
+                             : inbox::workflow_status{},
+                           std::move(mail),
+                           read_details(*admin, of, which.id)};
         });
   }
   return inbox::refuse(inbox::errc::statement, which.queue
@@ -102,8 +120,16 @@ inbox::value attempts_made(const found_job& job, const inbox::table& of) {
     has_ended ? inbox::job_state::processed : inbox::job_state::ready);
 }
 
+void print_lines(std::ostream& out, std::string_view name,
+                 std::string_view text) {
+  out << '\n' << name << ":\n";
+  std::istringstream lines{std::string{text}};
+  for (std::string line; std::getline(lines, line);)
+    out << "  " << printable(line) << '\n';
+}
+
 /// Texts of several lines follow the others, each under its name.
-void print_text(const found_job& job, const inbox::table& of) {
+void print_job(const found_job& job, const inbox::table& of) {
   const auto& r = job.columns;
   const auto is_long = [&of](const std::string& name) {
     for (const auto role : {column_role::history, column_role::payload})
@@ -119,10 +145,7 @@ void print_text(const found_job& job, const inbox::table& of) {
       lines.push_back({r.name(at), cell(inbox::value::copy_of(r.at(at)))});
       continue;
     }
-    rest << '\n' << r.name(at) << ":\n";
-    std::istringstream text{std::string{*octets}};
-    for (std::string line; std::getline(text, line);)
-      rest << "  " << printable(line) << '\n';
+    print_lines(rest, r.name(at), *octets);
   }
   if (const auto made = attempts_made(job, of); !made.is_null())
     lines.push_back({"(attempts made)", cell(made)});
@@ -132,6 +155,17 @@ void print_text(const found_job& job, const inbox::table& of) {
     lines.push_back({"(state)", "cancelled"});
   std::cout << aligned(lines) << rest.str()
             << steps_text(job.steps, job.status.is_cancelled);
+}
+
+void print_text(const found_job& job, const inbox::table& of) {
+  if (job.actor) {
+    std::cout << actor_text(*job.actor);
+    if (const auto errors
+        = in_role(job.columns, of, column_role::history).as_octets())
+      print_lines(std::cout, "errors", *errors);
+  } else {
+    print_job(job, of);
+  }
   if (!job.mail.messages.empty())
     std::cout << "\nmail:\n" << mail_text(job.mail);
 }
@@ -139,16 +173,17 @@ void print_text(const found_job& job, const inbox::table& of) {
 void print_json(const found_job& job, const inbox::table& of) {
   const auto* message = of.find(column_role::payload);
   auto line = row_json(job.columns, message ? message->name : "");
-  if (!job.steps.empty()) {
-    auto steps = document(steps_json(job.steps));
-    steps.pop_back();
-    line.insert(line.rfind('}'), ",\"workflow_steps\":" + steps);
-  }
-  if (!job.mail.messages.empty()) {
-    auto mail = document(mail_json(job.mail));
-    mail.pop_back();
-    line.insert(line.rfind('}'), ",\"workflow_mail\":" + mail);
-  }
+  const auto append = [&line](const std::string& name, const json& field) {
+    auto text = document(field);
+    text.pop_back();
+    line.insert(line.rfind('}'), ",\"" + name + "\":" + text);
+  };
+  if (!job.steps.empty())
+    append("workflow_steps", steps_json(job.steps));
+  if (!job.mail.messages.empty())
+    append("workflow_mail", mail_json(job.mail));
+  if (job.actor)
+    append("actor", actor_json(*job.actor));
   std::ranges::replace(line, '\n', ' '); // between the values of a JSON column
   std::cout << line << '\n';
 }
@@ -171,7 +206,8 @@ void add_show(CLI::App& to, action& chosen) {
   auto* command = to.add_subcommand("show", "Show all fields of a job");
   command->add_option("QUEUE", which->queue, "The queue")->required();
   command->add_option("ID", which->id, "The job's id")->required();
-  command->add_flag("--by-key", which->is_by_key, "ID is the job's unique key");
+  command->add_flag("--by-key", which->is_by_key,
+                    "ID is an actor's key, or a unique key");
   command->footer(show_example);
   command->callback([which, &chosen] {
     chosen = [which](const surroundings& with) {

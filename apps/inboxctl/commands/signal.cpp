@@ -2,6 +2,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include "commands/actor_keys.hpp"
 #include "commands/job_status.hpp"
 #include "duration_option.hpp"
 #include "inbox/steps/ask.hpp"
@@ -90,15 +91,6 @@ void print_signal_result(inbox::signal_result result,
   std::cout << (as_json ? document(fields) : printable(text) + '\n');
 }
 
-inbox::failure with_key_hint(inbox::failure why,
-                             const signal_arguments& given) {
-  if (given.is_by_key
-      || given.id.find_first_not_of("0123456789") == std::string::npos
-      || why.message().find(given.id) == std::string::npos)
-    return why;
-  return {why.code(), why.message() + "; for a unique key, add --by-key"};
-}
-
 /// The actor chooses the code of an error, so it does not decide the exit code.
 exit_code print_reply(const inbox::expected<std::string>& reply,
                       const surroundings& with) {
@@ -121,7 +113,7 @@ bool is_for_typed_actor(const inbox::subscription& queue,
          && message.key.value_or("").starts_with(queue.group() + "/");
 }
 
-inbox::expected<exit_code> run_signal(const signal_arguments& given,
+inbox::expected<exit_code> run_signal(signal_arguments given,
                                       const surroundings& with) {
   using enum inbox::signal_result;
   const auto work = open_workspace(with, {given.queue});
@@ -129,6 +121,8 @@ inbox::expected<exit_code> run_signal(const signal_arguments& given,
     return tl::unexpected{work.error()};
   const auto& queue = work->queues.front().queue;
   auto admin = admin_of(*work);
+  if (given.is_by_key && given.signal.is_message && given.signal.name == "call")
+    given.id = to_unique_key(admin, queue, given.id);
   auto signal = given.signal;
   if (given.is_by_key)
     signal.key = given.id;
@@ -153,7 +147,8 @@ inbox::expected<exit_code> run_signal(const signal_arguments& given,
   const auto result = admin.signal(queue, signal);
   if (!result) {
     warn_of_unknown_queues(*work, admin, result.error());
-    return tl::unexpected{with_key_hint(explain(result.error(), queue), given)};
+    return tl::unexpected{
+      with_key_hint(explain(result.error(), queue), given.id, given.is_by_key)};
   }
   print_signal_result(*result,
                       *result == stored || *result == duplicate

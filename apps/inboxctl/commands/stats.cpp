@@ -4,7 +4,7 @@
 
 #include "inbox/values/utf8.hpp"
 
-#include "commands/counting.hpp"
+#include "commands/actor_text.hpp"
 #include "text_table.hpp"
 
 namespace inboxctl {
@@ -65,6 +65,7 @@ void print_text(const all_counted& all) {
   if (!all.queues.empty() || (all.outboxes.empty() && all.failures.empty()))
     std::cout << aligned(queue_lines(all.queues));
   print_top_keys(all.queues);
+  std::cout << actor_reports_text(all.queues);
   if (!all.queues.empty() && !all.outboxes.empty())
     std::cout << '\n';
   if (!all.outboxes.empty())

@@ -9,7 +9,7 @@
 #include <fmt/format.h>
 #include <unistd.h>
 
-#include "commands/counting.hpp"
+#include "commands/actor_text.hpp"
 #include "duration_option.hpp"
 #include "octets.hpp"
 #include "text_table.hpp"
@@ -24,7 +24,8 @@ namespace {
 
 constexpr auto top_example
   = "done/s is the number of jobs finished per second, if the table keeps "
-    "finished jobs. growth/s is the change in unfinished jobs per second; "
+    "finished jobs; for durable actors it counts messages. growth/s is the "
+    "change in unfinished jobs per second; "
     "below 0 the queue is shrinking. A large table is counted less often, so "
     "that counting takes a tenth of the time at most.\n"
     "Example:\n"
@@ -151,8 +152,11 @@ std::string table_of(const look& now, const paces& all) {
   };
   add(lines[0], "done/s", "growth/s");
   for (std::size_t at = 0; at < all.size(); ++at)
-    add(lines[at + 1], shown(all[at].done), shown(all[at].growth));
-  auto text = aligned(lines);
+    add(lines[at + 1],
+        shown(now.queues[at].actors ? now.queues[at].actors->messages_per_second
+                                    : all[at].done),
+        shown(all[at].growth));
+  auto text = aligned(lines) + actor_reports_text(now.queues);
   for (const auto& why : now.failures)
     text += printable(why.to_string()) + '\n';
   return text;

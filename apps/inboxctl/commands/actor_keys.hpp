@@ -1,0 +1,31 @@
+#pragma once
+
+// Finds durable actors by the keys that their programs use.
+
+#include "inbox/admin/admin.hpp"
+
+namespace inboxctl {
+
+/// The id of the job with that unique key, or else of the typed actor with that
+/// key, whose unique key is "QUEUE/KEY".
+inbox::expected<inbox::value> find_actor(inbox::admin& admin,
+                                         const inbox::subscription& queue,
+                                         const std::string& key);
+
+/// The unique key that the user means. In a queue of actors, that has the
+/// queue's name in front, which the user may leave out.
+std::string to_unique_key(inbox::admin& admin, const inbox::subscription& queue,
+                          const std::string& key);
+
+/// Suggests --by-key if the error is about an id that is no number.
+inbox::failure with_key_hint(inbox::failure why, const std::string& id,
+                             bool is_by_key);
+
+/// By the `id_text` of their jobs.
+using actors_by_id = std::map<std::string, inbox::actor_summary>;
+
+/// The actors among the jobs; none if the user cannot read their records.
+actors_by_id read_actors(inbox::admin& admin, const inbox::subscription& queue,
+                         std::span<const inbox::value> ids);
+
+} // namespace inboxctl

@@ -1,0 +1,120 @@
+#include <iostream>
+
+#include <CLI/CLI.hpp>
+#include <fmt/format.h>
+
+#include "commands/actor_guard.hpp"
+#include "commands/actor_keys.hpp"
+#include "json_text.hpp"
+#include "octets.hpp"
+#include "workspace.hpp"
+
+namespace inboxctl {
+
+namespace {
+
+constexpr auto erase_example
+  = "Deletes the state or payload, steps, timers, mail and replies. This "
+    "cannot "
+    "be undone. An unfinished job is cancelled first. A later message starts a "
+    "new actor.\n"
+    "Example:\n"
+    "  inboxctl erase accounts zoe --by-key --dry-run\n"
+    "  inboxctl erase emails 17";
+
+struct erase_arguments {
+  std::string queue;
+  std::string id;
+  bool is_by_key = false;
+  bool dry_run = false;
+  actor_flags flags;
+};
+
+/// `the actor "zoe" of accounts (jobs: 1, replies: 2)`
+std::string erased_text(const erase_arguments& given,
+                        const inbox::erase_result& result) {
+  auto text = !result.actor_key.empty()
+                ? fmt::format("the actor \"{}\"", result.actor_key)
+              : given.is_by_key ? fmt::format("the key \"{}\"", given.id)
+                                : "job " + given.id;
+  text += fmt::format(" of {} (jobs: {}", given.queue, result.jobs);
+  for (const auto& [name, count] : {std::pair{"unread messages", result.unread},
+                                    {"set aside", result.set_aside},
+                                    {"replies", result.replies},
+                                    {"in inbox.signals", result.routed}})
+    if (count > 0)
+      text += fmt::format(", {}: {}", name, count);
+  return printable(text + ')');
+}
+
+void print_erased(const erase_arguments& given,
+                  const inbox::erase_result& result, bool as_json) {
+  if (!as_json) {
+    std::cout << (given.dry_run ? "would erase " : "erased ")
+              << erased_text(given, result) << '\n';
+    return;
+  }
+  std::cout << document(
+    {{"queue", given.queue},
+     {"actor", result.actor_key.empty() ? json() : json(result.actor_key)},
+     {"dry_run", given.dry_run},
+     {"jobs", result.jobs},
+     {"unread", result.unread},
+     {"set_aside", result.set_aside},
+     {"replies", result.replies},
+     {"routed", result.routed}});
+}
+
+inbox::expected<exit_code> run_erase(const erase_arguments& given,
+                                     const surroundings& with) {
+  const auto work = open_workspace(with, {given.queue});
+  auto admin = work.and_then(open_admin);
+  if (!admin)
+    return tl::unexpected{admin.error()};
+  const auto& queue = work->queues.front().queue;
+  const auto erase = [&](bool dry_run) {
+    return admin
+      ->erase(queue,
+              {.id = given.is_by_key ? inbox::value{} : inbox::value{given.id},
+               .key = given.is_by_key ? std::optional{given.id} : std::nullopt,
+               .dry_run = dry_run})
+      .map_error([&](const inbox::failure& why) {
+        return with_key_hint(explain(why, queue), given.id, given.is_by_key);
+      });
+  };
+  const auto ask = [&](const inbox::erase_result& found) {
+    return confirm("Erase " + erased_text(given, found) + " for good?",
+                   given.flags, with.tell);
+  };
+  return (given.dry_run || !would_ask(given.flags) ? inbox::expected<void>{}
+                                                   : erase(true).and_then(ask))
+    .and_then([&] { return erase(given.dry_run); })
+    .map([&](const inbox::erase_result& result) {
+      print_erased(given, result, with.options.json);
+      return exit_code::success;
+    });
+}
+
+} // namespace
+
+void add_erase(CLI::App& to, action& chosen) {
+  const auto given = std::make_shared<erase_arguments>();
+  auto* command = to.add_subcommand(
+    "erase", "Delete one actor or job from all tables, for good");
+  command->add_option("QUEUE", given->queue, "The queue")->required();
+  command->add_option("ID", given->id, "The job's id")->required();
+  command->add_flag("--by-key", given->is_by_key,
+                    "ID is an actor's key, or a unique key");
+  command->add_flag("--dry-run", given->dry_run,
+                    "Count the rows, and change nothing");
+  command->add_flag("--yes", given->flags.assumes_yes,
+                    "Do not ask at a terminal");
+  command->footer(erase_example);
+  command->callback([given, &chosen] {
+    chosen = [given](const surroundings& with) {
+      return run_erase(*given, with);
+    };
+  });
+}
+
+} // namespace inboxctl
