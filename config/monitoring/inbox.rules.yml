@@ -54,6 +54,30 @@ groups:
         annotations:
           summary: "{{ $value }} messages of {{ $labels.queue }} are not being handled ({{ $labels.reason }})"
           description: "inboxctl doctor {{ $labels.queue }} shows why, and inboxctl mail lists those that were set aside."
+      - alert: InboxActorHangs
+        expr: inbox_actor_hanging_messages > 0
+        labels: {severity: page}
+        annotations:
+          summary: "A message of {{ $labels.queue }} hangs on {{ $labels.instance }}"
+          description: "inboxctl doctor {{ $labels.queue }} names the actor, and the command that sets the message aside. Do not cancel the actor: that removes its state."
+      - alert: InboxMailWaits
+        expr: |
+          max by (queue) (inbox_table_oldest_unread_seconds) > 60
+            unless on (queue) inbox_paused_queues > 0
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "A message of {{ $labels.queue }} has been unread for {{ $value | humanizeDuration }}"
+          description: "inboxctl doctor {{ $labels.queue }} names the actor, and inboxctl top the busiest keys."
+      - alert: InboxMessagesFail
+        expr: |
+          sum by (queue, message) (rate(inbox_actor_messages_total{outcome=~"retried|set_aside"}[15m]))
+            / sum by (queue, message) (rate(inbox_actor_messages_total[15m])) > 0.05
+        for: 20m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the tries of {{ $labels.message }} fail in {{ $labels.queue }}"
+          description: "inboxctl doctor {{ $labels.queue }} and the log name the actors and the errors."
       - alert: InboxJobsExpire
         expr: sum by (queue) (increase(inbox_expired_rows_total[15m])) > 0
         for: 5m

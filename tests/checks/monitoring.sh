@@ -77,8 +77,10 @@ echo "$figures" >>told
 (mkdir actors && cd actors && "$inboxctl" init sqlite:jobs.db >/dev/null \
   && "$inboxctl" message bank bank/ada call '{}' --by-key --start '{}' >/dev/null \
   && "$inboxctl" metrics) >>told
-# Relays and ingest need a broker, so their names are taken from the source.
-sed -nE 's/.*"(inbox_(relay|ingest)_[a-z_]+)".*/\1 /p' "$1/actors/inbox/monitor/metrics.cpp" >>told
+# Relays and ingest need a broker, and actors a program, so
+# their names are taken from the source.
+sed -nE 's/.*"(inbox_(actor|relay|ingest)_[a-z_]+)".*/\1 \n\1_bucket /p' \
+  "$1/actors/inbox/monitor/metrics.cpp" >>told
 grep 'query:' "$1/config/kubernetes.yaml" >scaler
 for name in $(grep -oh 'inbox_[a-z_]*' "$folder"/*.{yml,json} scaler | sort -u); do
   grep -q "^$name[{ ]" told || { echo "nobody tells $name"; exit 1; }

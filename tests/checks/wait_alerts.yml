@@ -70,3 +70,24 @@ tests:
           - {labels: '{alertname="InboxRelayFails",outbox="rejects"}', value: 1}
           - {labels: '{alertname="InboxIngestFails",ingest="down"}', value: 1}
           - {labels: '{alertname="InboxIngestDrops",ingest="drops"}', value: 1}
+  - interval: 1m
+    input_series:
+      - series: 'inbox_actor_hanging_messages{queue="hangs"}'
+        values: 0+0x39 1
+      - series: 'inbox_table_oldest_unread_seconds{queue="lags"}'
+        values: 0+5x40
+      - series: 'inbox_table_oldest_unread_seconds{queue="paused"}'
+        values: 0+60x40
+      - series: 'inbox_paused_queues{queue="paused"}'
+        values: 1+0x40
+      - series: 'inbox_actor_messages_total{queue="fails",message="tick",outcome="retried"}'
+        values: 0+1x40
+      - series: 'inbox_actor_messages_total{queue="fails",message="pay",outcome="refused"}'
+        values: 0+100x40
+    promql_expr_test:
+      - expr: count by (alertname, queue) (ALERTS{alertstate="firing",queue!=""})
+        eval_time: 40m
+        exp_samples:
+          - {labels: '{alertname="InboxActorHangs",queue="hangs"}', value: 1}
+          - {labels: '{alertname="InboxMailWaits",queue="lags"}', value: 1}
+          - {labels: '{alertname="InboxMessagesFail",queue="fails"}', value: 1}
