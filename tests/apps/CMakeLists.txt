@@ -80,7 +80,9 @@ if(TARGET inboxctl AND INBOX_SQLITE)
     "$<TARGET_FILE:inboxctl>")
   add_test(NAME inboxctl_actor_commands COMMAND
     "${CMAKE_CURRENT_SOURCE_DIR}/actor_commands.sh" "$<TARGET_FILE:inboxctl>")
-  set_tests_properties(inboxctl_mail inboxctl_actor_commands
+  add_test(NAME inboxctl_erase_described COMMAND
+    "${CMAKE_CURRENT_SOURCE_DIR}/erase_described.sh" "$<TARGET_FILE:inboxctl>")
+  set_tests_properties(inboxctl_mail inboxctl_actor_commands inboxctl_erase_described
     PROPERTIES LABELS apps TIMEOUT 300)
 endif()
 

@@ -98,3 +98,27 @@ row 0 'aside' 1234 mail bank 3 --set-aside 1
 row 0 . 1234 migrate
 row 2 'cannot be replaced' 1234 enqueue bank --payload '{}' --unique bank/idle --on-duplicate replace
 row 2 'holds durable actors' 1234 serve bank --until-empty --exec true
+
+row 0 '^ *2 +bank +ready +due +1 ' 1234 list bank
+row 0 '"actor":\{"key":"failing","status":"retrying","unread":1' 1234 list bank --json
+row 0 '^actor +idle$' 1234 show bank idle --by-key
+row 0 '^ *2 +unread +1 +due +\{"deposit": 1\}' 1234 mail bank due --by-key
+row 2 'add --by-key' 1234 show bank idle
+row 0 'actor "failing" tries again after an error: no luck' 1234 doctor bank
+row 0 . 1234 message bank due call '{"deposit": 1}' --by-key --start '{}'
+next 0 '^inbox_table_unread_messages.queue="bank". 3$' 1234 metrics bank
+next 0 '^bank +due +0 +2 ' 1234 stats bank
+next 1 'no process reports a hanging message' 1234 mail bank due --by-key --set-aside-hanging
+next 0 'aside' 1234 mail bank due --by-key --set-aside 1 --reason 'Time out'
+next 0 'set_aside .* due .* Time out' 1234 mail bank --error 'time OUT'
+next 2 'requires --error' 1234 mail bank --resend-all
+next 0 'would send 1 message again' 1234 mail bank --error time --resend-all --dry-run
+next 0 '"resent":1,"kept":0' 1234 mail bank --error time --resend-all --json
+
+row 2 'job 1 is the actor "idle"' 1234 erase bank 1
+row 1 'nothing is stored' 1234 erase bank 1 --by-key
+row 1 'nothing is stored' 1234 erase other bank/idle --by-key
+row 0 'would erase the actor "idle" .*unread messages: 1' 1234 erase bank idle --by-key --dry-run
+row 0 '"actor":"dead"' 123 erase bank bank/dead --by-key --json
+at_terminal n 1 'Erase the actor "idle" .* for good\?' 1234 'erase bank idle --by-key'
+at_terminal y 0 'erased the actor "idle"' 234 'erase bank idle --by-key'

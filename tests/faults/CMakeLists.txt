@@ -105,6 +105,11 @@ if(TARGET inbox::stand AND TARGET inboxctl AND INBOX_MYSQL AND TARGET inbox::nod
     LINK inbox::stand inbox::testing
     LABELS faults
     TIMEOUT 600)
+  inbox_suites(faults_actor_operations
+    SOURCES actor_metrics_test.cpp actor_repair_test.cpp
+    LINK inbox::stand inbox::monitor
+    LABELS faults
+    TIMEOUT 600)
   inbox_suites(faults_trouble
     SOURCES trouble_cases_test.cpp troubled_jobs_test.cpp
       troubled_requests_test.cpp unstarted_jobs_test.cpp

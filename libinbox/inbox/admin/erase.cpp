@@ -18,9 +18,10 @@ namespace {
 
 class job_eraser {
 public:
-  job_eraser(admin& api, const detail::admin_call& call,
-             const erase_options& options)
-    : api_{api}, call_{call}, options_{options} {}
+  job_eraser(const detail::admin_call& call, const erase_options& options)
+    : api_{call.database, call.link, call.settings},
+      call_{call},
+      options_{options} {}
 
   expected<erase_result> erase_id(const value& id) {
     return read_ids({&id, 1}, call_.link, call_.queue)
@@ -186,7 +187,7 @@ private:
     return result;
   }
 
-  admin& api_;
+  admin api_; ///< never replaces the connection of `call_`
   const detail::admin_call& call_;
   const erase_options& options_;
   std::optional<std::string> unique_key_;
@@ -202,7 +203,7 @@ expected<erase_result> admin::erase(const subscription& queue,
     if (which.id.is_null() == which.key.value_or("").empty())
       return refuse(errc::invalid_setting,
                     "name either an id, or a key that is not empty");
-    job_eraser eraser{*this, call, which};
+    job_eraser eraser{call, which};
     auto erased = which.id.is_null() ? eraser.erase_key(which.key.value_or(""))
                                      : eraser.erase_id(which.id);
     if (!erased || !job_eraser::is_empty(*erased))

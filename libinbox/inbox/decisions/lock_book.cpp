@@ -56,6 +56,11 @@ bool lock_book::is_free(const delivery& d, delivery_number first) const {
   return all;
 }
 
+delivery_number lock_book::holder_of(const delivery& d) const {
+  const auto at = held_.find(key{key::kind::id, d.id()});
+  return at == held_.end() ? 0 : at->second->number();
+}
+
 void lock_book::lock(shared_delivery d) {
   each_key(*d, [&](const key& k) { held_.emplace(k, d); });
 }

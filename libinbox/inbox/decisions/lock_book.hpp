@@ -46,6 +46,9 @@ public:
   /// @param first the first delivery of that claim.
   bool is_free(const delivery& d, delivery_number first) const;
 
+  /// The delivery that has the id of this one; zero if none has.
+  delivery_number holder_of(const delivery& d) const;
+
   /// @pre its keys are free.
   void lock(shared_delivery d);
 

@@ -117,6 +117,8 @@ hold lease_flow::take(const arrived& claim) {
     if (!claim.direct.empty())
       d->set_direct(claim.direct[i]);
     held.rows.push_back({d->number(), d->shared_id(), d->held()});
+    if (of_->of().holds_actors)
+      supersede_turn(*d);
     if (gate_)
       gate_->on_arrived(*d);
     fresh.push_back(std::move(*d));
@@ -124,6 +126,18 @@ hold lease_flow::take(const arrived& claim) {
   for (auto& d : share(std::move(fresh)))
     rows_.add(std::move(d));
   return held;
+}
+
+/// An earlier turn that still runs has lost its lease, and cannot commit. Its
+/// handler may never return, so the actor does not wait for it.
+void lease_flow::supersede_turn(const delivery& claimed) {
+  const auto earlier = rows_.find(locks_.holder_of(claimed));
+  if (!earlier || !line_ || !line_->runs(earlier->number()))
+    return;
+  line_->stop(earlier->number(), stop_reason::lease_lost);
+  locks_.unlock(*earlier);
+  if (earlier->direct())
+    earlier->direct()->end();
 }
 
 void lease_flow::collect(instant now) {

@@ -80,6 +80,7 @@ private:
   void put_off(const delivery& job);
   void take_back();
   void release_behind(const delivery& head);
+  void supersede_turn(const delivery& claimed);
   void release_unsafe();
 
   shared_statements of_;

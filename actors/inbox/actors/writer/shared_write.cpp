@@ -194,6 +194,7 @@ std::optional<write_failure> write_alone(connection& database,
   const auto& queue = *request.queue;
   request.is_skipped = false;
   const auto send = [&] {
+    const trace_scope trace{[&request] { return request.signal->trace; }};
     return jobs.signal_on(database, queue, request.signal->signal, lock_wait)
       .map([&](signal_result result) { request.signal->result = result; });
   };
