@@ -102,6 +102,12 @@ case $1 in
     after_blocks() {
       await has_row "inbox_replies WHERE request_key = 'order-18' AND reply IS NOT NULL"
     } ;;
+  erasing)
+    start_bank
+    inboxctl message accounts accounts/zoe call '{"deposit": {"cents": 5}}' \
+      --by-key --start '{}' --message-key first --wait
+    job mails 17 "$dead"
+    after_blocks() { ! has_row inbox_jobs && ! has_row inbox_replies; } ;;
   failure) job mails 17 "$dead" ;;
   http-handlers)
     MAIL_JOBS_SECRET=whsec_$(printf '%032d' 0 | base64)
