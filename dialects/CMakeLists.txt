@@ -82,6 +82,7 @@ if(INBOX_POSTGRES)
       inbox/postgres/surveyor.cpp
       inbox/postgres/endpoints.cpp
       inbox/postgres/hazards.cpp
+      inbox/postgres/sequences.cpp
       inbox/postgres/login.cpp
       inbox/postgres/unusable_indexes.cpp
       inbox/postgres/write_rows.cpp

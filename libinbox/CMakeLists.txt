@@ -17,6 +17,8 @@ inbox_library(core
     inbox/admin/doctor.cpp
     inbox/admin/explain_wait.cpp
     inbox/admin/ids.cpp
+    inbox/admin/id_sequences.cpp
+    inbox/admin/grant_checks.cpp
     inbox/admin/jobs.cpp
     inbox/store/mend.cpp
     inbox/store/mender.cpp
@@ -46,6 +48,7 @@ inbox_library(core
     inbox/decisions/trouble_book.cpp
     inbox/delivery/client.cpp
     inbox/delivery/delivery.cpp
+    inbox/delivery/detail/job_identity.cpp
     inbox/delivery/handler.cpp
     inbox/delivery/header.cpp
     inbox/delivery/layer.cpp
@@ -160,6 +163,7 @@ inbox_library(core
     inbox/store/set_aside.cpp
     inbox/store/key_match.cpp
     inbox/store/privileges.cpp
+    inbox/store/used_features.cpp
     inbox/store/processes.cpp
     inbox/store/signal_request.cpp
     inbox/steps/workflow_waits.cpp
@@ -308,6 +312,7 @@ inbox_library(core
     inbox/delivery/client.hpp
     inbox/delivery/context.hpp
     inbox/delivery/delivery.hpp
+    inbox/delivery/detail/job_identity.hpp
     inbox/delivery/handler.hpp
     inbox/delivery/handler_adapt.hpp
     inbox/delivery/handler_input.hpp

@@ -157,7 +157,7 @@ CAF_TEST(a batch comes as one JSON array and is answered row by row) {
     at.run({"enqueue", "emails", "--payload", "three"});
     const auto ended = serve(
       at, "emails",
-      "cat >> got; echo >> got\n"
+      "sed 's/,.idempotency_key.:.job_[^,]*//g' >> got; echo >> got\n"
       "[ -f again ] && exit 0\n"
       "touch again\n"
       "echo '[\"ack\", \"drop\", {\"retry_after\": \"0s\"}]'\n");

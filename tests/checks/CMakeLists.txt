@@ -10,6 +10,11 @@ if(INBOX_POSTGRES AND INBOX_MYSQL AND INBOX_SQLITE)
   set_tests_properties(statements_document PROPERTIES LABELS checks TIMEOUT 60)
 endif()
 
+inbox_program(privileges_page SOURCES privileges_page.cpp LINK inbox::core)
+add_test(NAME privileges_page COMMAND $<TARGET_FILE:privileges_page>
+  ${PROJECT_SOURCE_DIR}/config/site/privileges.md)
+set_tests_properties(privileges_page PROPERTIES LABELS checks TIMEOUT 60)
+
 add_test(NAME layers COMMAND ${CMAKE_COMMAND}
   -DSOURCE=${PROJECT_SOURCE_DIR} -P ${CMAKE_CURRENT_SOURCE_DIR}/layers.cmake)
 set_tests_properties(layers PROPERTIES LABELS checks TIMEOUT 60)

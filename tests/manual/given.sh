@@ -72,6 +72,9 @@ case $1 in
     createdb app
     psql -X app -c 'CREATE TABLE jobs (id bigserial PRIMARY KEY,
       payload text NOT NULL, processed_at timestamptz)' ;;
+  backup)
+    # shellcheck source=/dev/null
+    source "${here:?}/backup.sh" ;;
   brokers) configure '[outbox.orders]' ;;
   command-line) echo '{}' | tee mail.json >mails.jsonl ;;
   connecting) export DB_PASSWORD=example ;;

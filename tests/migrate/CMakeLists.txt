@@ -3,7 +3,7 @@ if(NOT (TARGET inboxctl AND INBOX_POSTGRES AND INBOX_MYSQL AND INBOX_SQLITE))
 endif()
 
 # Debian's Python, since it has the database drivers.
-foreach(script IN ITEMS tables waits long_wait)
+foreach(script IN ITEMS tables keys sequences grants waits long_wait)
   add_test(NAME migrate_${script} COMMAND /usr/bin/python3 -B
     "${CMAKE_CURRENT_SOURCE_DIR}/${script}_test.py")
   set_tests_properties(migrate_${script} PROPERTIES LABELS apps TIMEOUT 600

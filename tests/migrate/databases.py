@@ -3,6 +3,7 @@
 import json
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 import tempfile
@@ -13,6 +14,7 @@ import uuid
 from project import Process, wait_until
 from sql_clients import PythonClient
 
+MANUAL = pathlib.Path(__file__).resolve().parents[2] / "config/site"
 STANDARD = "[standard_table]"
 FAIR = "fair_by_key = true"
 
@@ -84,18 +86,27 @@ class Database(unittest.TestCase):
             self.configure(*lines)
         return self.start("migrate").finish(code)
 
-    def index_fixes(self):
-        """The SQL that the doctor advises for missing indexes."""
-        fixes = []
+    def become_new_user(self):
+        """Makes inboxctl connect without privileges. Returns the account."""
+        user = self.name[:30]
+        file = self.folder / "inboxctl.toml"
+        file.write_text(re.sub("//[^/]*@", f"//{user}:secret@",
+                               file.read_text(), count=1))
+        return self.create_user(user)
 
-        def collect(found):
-            if found.get("check") in ("index", "key index"):
-                fixes.append(found.get("fix", ""))
-
+    def findings(self, *checks):
+        objects = []
         doctor = self.start("--json", "--log-level", "error", "doctor")
         doctor.wait()
-        json.loads(doctor.log(), object_hook=collect)
-        self.assertTrue(fixes, doctor.log())
+        self.assertRegex(doctor.log(), "^{")
+        json.loads(doctor.log(), object_hook=objects.append)
+        return [found for found in objects if found.get("check") in checks]
+
+    def index_fixes(self):
+        """The SQL that the doctor advises for missing indexes."""
+        fixes = [found.get("fix", "")
+                 for found in self.findings("index", "key index")]
+        self.assertTrue(fixes)
         return [text for fix in fixes for text in fix.split(";") if text]
 
     def check_complete(self):
@@ -115,6 +126,13 @@ class Sqlite(Database):
 
 class Mysql(Database):
     kind, time, variable = "MySQL", "datetime(6)", "INBOX_TEST_MYSQL_URL"
+
+    def create_user(self, user):
+        host, = self.sql("SELECT SUBSTRING_INDEX(USER(), '@', -1)")
+        account = f"{user}@'{host}'"
+        self.sql(f"CREATE USER {account} IDENTIFIED BY 'secret'")
+        self.addCleanup(self.sql, f"DROP USER {account}")
+        return account
 
     def options_of(self, url):
         parts = urllib.parse.urlsplit(url)
@@ -136,6 +154,11 @@ class Postgres(Database):
         execute(server, "SELECT pg_terminate_backend(pid) FROM "
                 f"pg_stat_activity WHERE datname = '{self.name}'")
         super().drop_database(server)
+
+    def create_user(self, user):
+        self.sql(f"CREATE USER {user} PASSWORD 'secret'")
+        self.addCleanup(self.sql, f"DROP OWNED BY {user}; DROP USER {user}")
+        return user
 
     def invalid_indexes(self):
         return self.sql("SELECT indexrelid::regclass::text FROM pg_index "

@@ -141,10 +141,10 @@ class Mysql(ServerTables, databases.Mysql):
         self.assertIn("fair turns", self.migrate())
         self.check_complete()
 
-    def test_order_by_a_key_that_fits_no_index_is_an_error(self):
+    def test_order_by_a_key_that_fits_no_index_is_a_warning(self):
         self.create_jobs(key="text")
         self.assertIn("shorter varchar", self.migrate(
-            described(), "ordered_by_key = true", code=1))
+            described(), "ordered_by_key = true"))
 
 
 class Postgres(ServerTables, PartialIndexes, databases.Postgres):

@@ -195,6 +195,7 @@ inbox_suites(unit_threads
 inbox_suites(unit_service
   SOURCES
     actors/host_options_test.cpp
+    actors/idempotency_key_test.cpp
     actors/inspected_json_test.cpp
     actors/inspected_test.cpp
     actors/notify/listener_test.cpp

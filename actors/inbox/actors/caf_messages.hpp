@@ -293,6 +293,10 @@ auto inspect_fields(Inspector& f, const char* type, Fields&... fields) {
 
 #endif
 
+/// Whether an inspector of CAF 1.x or 0.17 writes to the fields.
+template <class Inspector>
+concept loading_inspector = Inspector::is_loading || Inspector::writes_state;
+
 /// A value in CAF's binary format; nothing when its type refuses.
 template <class T>
 std::optional<std::string> to_octets(const T& value) {

@@ -33,6 +33,8 @@ struct job_info {
   std::uint64_t attempt = 1; ///< deliveries so far, including this one
   header_map headers{};      ///< including the trace headers
   caf::actor caller{};       ///< receives the reports; may be null in a test
+  /// For calls to other services; see `delivery::idempotency_key`.
+  std::string idempotency_key{};
 
   /// Lets an actor that takes a `message` report progress:
   /// `job_info::of(job, self->current_sender())`.
@@ -41,7 +43,8 @@ struct job_info {
             .id = job.id,
             .attempt = job.attempt,
             .headers = parse_headers(job.headers).value_or(header_map{}),
-            .caller = caf::actor_cast<caf::actor>(sender)};
+            .caller = caf::actor_cast<caf::actor>(sender),
+            .idempotency_key = job.idempotency_key()};
   }
 
   /// Reports progress, as `context::report` does. Any thread; does not block.
@@ -54,10 +57,25 @@ struct job_info {
                                         .progress = std::move(progress)});
   }
 
+  /// The key travels as a header, so that older releases can read the fields.
   template <class Inspector>
   friend auto inspect(Inspector& f, job_info& info) {
-    return actors::inspect_fields(f, "inbox::job_info", info.queue, info.id,
-                                  info.attempt, info.headers, info.caller);
+    constexpr auto key_header = "inbox-idempotency-key";
+    const auto inspect_with = [&](header_map& all) {
+      return actors::inspect_fields(f, "inbox::job_info", info.queue, info.id,
+                                    info.attempt, all, info.caller);
+    };
+    if constexpr (actors::loading_inspector<Inspector>) {
+      auto result = inspect_with(info.headers);
+      const auto key = info.headers.extract(key_header);
+      info.idempotency_key = key ? key.mapped() : std::string{};
+      return result;
+    } else {
+      auto all = info.headers;
+      if (!info.idempotency_key.empty())
+        all[key_header] = info.idempotency_key;
+      return inspect_with(all);
+    }
   }
 };
 

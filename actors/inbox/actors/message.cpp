@@ -17,6 +17,7 @@
 #include "inbox/actors/service/scheduler_actor.hpp"
 #include "inbox/actors/spawn_service.hpp"
 #include "inbox/actors/workers/actor_workers.hpp"
+#include "inbox/delivery/detail/job_identity.hpp"
 #include "inbox/values/outcome.hpp"
 
 namespace inbox {
@@ -102,6 +103,18 @@ row message::to_row() const {
   if (const auto at = find_payload(all); at != all.end())
     at->octets = payload;
   return inbox::to_row(all);
+}
+
+/// The member `id` may be shortened, so the id's column is preferred.
+std::string message::idempotency_key() const {
+  detail::job_identity identity{
+    .queue = queue, .id = value_view::text(id), .payload = payload};
+  for (const auto& column : columns)
+    if (column.role == static_cast<std::uint8_t>(column_role::id))
+      identity.id = column.value();
+    else if (column.role == static_cast<std::uint8_t>(column_role::created_at))
+      identity.created_at = column.value().as_time();
+  return identity.idempotency_key();
 }
 
 void configure(caf::actor_system_config& host) {

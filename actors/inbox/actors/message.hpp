@@ -61,6 +61,9 @@ struct message {
   ///   const auto job = inbox::read_row<mail_job>(mail.to_row());
   row to_row() const;
 
+  /// For calls to other services; see `delivery::idempotency_key`.
+  [[nodiscard]] std::string idempotency_key() const;
+
   friend bool operator==(const message&, const message&) = default;
 
   template <class Inspector>

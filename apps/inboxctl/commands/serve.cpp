@@ -27,11 +27,13 @@ struct serve_options {
 
 constexpr auto serve_example
   = "The program reads the payload from standard input. Its environment has\n"
-    "INBOX_QUEUE, INBOX_ID, INBOX_ATTEMPT, INBOX_HEADERS and, if the table "
-    "has\n"
-    "them, INBOX_GROUP, INBOX_KEY and INBOX_LOCK. Exit code 0 means done, 75\n"
-    "retry, 65 drop; any other code, or a signal, is a failure. The last line\n"
-    "on standard error is the reason. With exit code 75, a line \"retry_after "
+    "INBOX_QUEUE, INBOX_ID, INBOX_ATTEMPT, INBOX_IDEMPOTENCY_KEY, "
+    "INBOX_HEADERS\n"
+    "and, if the table has them, INBOX_GROUP, INBOX_KEY and INBOX_LOCK.\n"
+    "Exit code 0 means done, 75 "
+    "retry, 65 drop; any other code, or a signal,\n"
+    "is a failure. The last line on standard error is the reason.\n"
+    "With exit code 75, a line \"retry_after "
     "30s\"\n"
     "on file descriptor 3 delays the retry; \"snooze 30s\" delays it without "
     "using\n"

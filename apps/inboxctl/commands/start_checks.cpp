@@ -32,10 +32,25 @@ inbox::detail::handler_kind handler_kind(const inbox::queue_settings& queue) {
   return single;
 }
 
+inbox::findings check_ingest_grants(const workspace& work,
+                                    const inbox::subscription& queue) {
+  if (std::ranges::count(work.config.ingests, queue.name,
+                         &inbox::configured_ingest::queue)
+      == 0)
+    return {};
+  const auto link = work.database().connect();
+  if (const auto opened = link->open(); !opened)
+    return {start_refusal("ingest", opened.error())};
+  return inbox::detail::check_ingest_needs(*link, work.database().speaks(),
+                                           queue);
+}
+
 } // namespace
 
 inbox::findings start_checks::check(const inbox::queue_settings& queue) {
   auto found = check_schedules(queue);
+  std::ranges::move(check_ingest_grants(work_, queue.queue),
+                    std::back_inserter(found));
   if (const auto valid = check_settings(queue); !valid)
     found.push_back(start_refusal("settings", valid.error()));
   return found;

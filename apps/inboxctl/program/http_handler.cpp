@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cctype>
 
-#include "inbox/delivery/delivery.hpp"
+#include "inbox/delivery/detail/job_identity.hpp"
 #include "inbox/http/client.hpp"
 #include "inbox/values/hex.hpp"
 #include "inbox/values/utf8.hpp"
@@ -32,38 +32,14 @@ namespace {
 constexpr std::size_t largest_response = (std::size_t{1} << 20) + 1;
 constexpr inbox::duration default_busy_wait = std::chrono::seconds{5};
 
-/// Writes each byte that `is_kept` refuses as `escape` and two hex digits.
-template <class Predicate>
-std::string escape_bytes(std::string_view text, char escape,
-                         Predicate is_kept) {
+std::string as_header_value(std::string_view text) {
   std::string escaped;
   for (const char c : text)
-    if (c != escape && is_kept(static_cast<unsigned char>(c)))
+    if (c > ' ' && c <= '~' && c != '%')
       escaped += c;
     else
-      escaped.append(1, escape).append(inbox::to_hex({&c, 1}));
+      escaped.append("%").append(inbox::to_hex({&c, 1}));
   return escaped;
-}
-
-std::string as_header_value(std::string_view text) {
-  return escape_bytes(text, '%', [](int c) { return c > ' ' && c <= '~'; });
-}
-
-/// The same at each attempt. The creation time tells jobs apart when a table
-/// uses an id again.
-std::string webhook_id(const inbox::delivery& job) {
-  const auto& table = job.of().description;
-  std::string id = "job";
-  const auto add = [&id](std::string_view part) {
-    id += "_" + escape_bytes(part, '-', [](int c) { return std::isalnum(c); });
-  };
-  add(job.of().name);
-  add(id_text(job.id()));
-  const auto created = table.position(inbox::column_role::created_at);
-  if (created && *created < job.columns().size())
-    if (const auto at = job.columns().at(*created).as_time())
-      add(std::to_string(at->time_since_epoch().count()));
-  return id;
 }
 
 /// A job's own headers cannot pose as those that describe it.
@@ -82,6 +58,7 @@ inbox::header_map request_headers(inbox::header_map headers,
                 [](const auto& header) { return is_job_header(header.first); });
   headers["inbox-queue"] = as_header_value(job.job().of().name);
   headers["inbox-id"] = as_header_value(id_text(job.id()));
+  headers["inbox-idempotency-key"] = job.idempotency_key();
   headers["inbox-attempt"] = std::to_string(job.attempt());
   if (!job.partition_key().is_null())
     headers["inbox-key"] = as_header_value(id_text(job.partition_key()));
@@ -134,7 +111,7 @@ public:
       return inbox::refuse(errc::not_started, "the URL is not reachable");
     const bool is_row = job.of().description.is_row_mode();
     const auto row = is_row ? row_json(job.columns()) : std::string{};
-    const auto id = webhook_id(job);
+    const auto id = inbox::detail::job_identity::of(job).webhook_id();
     return outcome_of(
       client_.post({.id = id,
                     .body = is_row ? std::string_view{row} : job.payload(),

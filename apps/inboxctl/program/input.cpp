@@ -23,10 +23,15 @@ namespace {
 constexpr std::size_t longest_headers = 96 * 1024;
 
 constexpr std::array our_variables{
-  std::string_view{"INBOX_QUEUE"},   std::string_view{"INBOX_ID"},
-  std::string_view{"INBOX_ATTEMPT"}, std::string_view{"INBOX_HEADERS"},
-  std::string_view{"INBOX_GROUP"},   std::string_view{"INBOX_HEADERS_FILE"},
-  std::string_view{"INBOX_KEY"},     std::string_view{"INBOX_LOCK"},
+  std::string_view{"INBOX_QUEUE"},
+  std::string_view{"INBOX_ID"},
+  std::string_view{"INBOX_ATTEMPT"},
+  std::string_view{"INBOX_HEADERS"},
+  std::string_view{"INBOX_GROUP"},
+  std::string_view{"INBOX_HEADERS_FILE"},
+  std::string_view{"INBOX_KEY"},
+  std::string_view{"INBOX_LOCK"},
+  std::string_view{"INBOX_IDEMPOTENCY_KEY"},
 };
 
 expected<void> put(program_input& in, std::string name,
@@ -89,25 +94,24 @@ expected<program_input>
 describe_delivery(const inbox::delivery& d, const inbox::context& ctx,
                   const expected<inbox::header_map>* headers) {
   program_input in;
-  auto told = put_octets(in, d)
-                .and_then([&] { return put(in, "INBOX_QUEUE", d.of().name); })
-                .and_then([&] { return put_value(in, "INBOX_ID", ctx.id()); })
-                .and_then([&] {
-                  return put(in, "INBOX_ATTEMPT",
-                             std::to_string(ctx.attempt()));
-                })
-                .and_then(
-                  [&] { return put_value(in, "INBOX_GROUP", ctx.group()); })
-                .and_then([&] {
-                  return put_value(in, "INBOX_KEY", ctx.partition_key());
-                })
-                .and_then([&]() -> expected<void> {
-                  const auto& key = d.lock_key();
-                  return key ? put(in, "INBOX_LOCK", *key) : expected<void>{};
-                })
-                .and_then([&] {
-                  return put_headers(in, headers ? *headers : ctx.headers());
-                });
+  auto told
+    = put_octets(in, d)
+        .and_then([&] { return put(in, "INBOX_QUEUE", d.of().name); })
+        .and_then([&] { return put_value(in, "INBOX_ID", ctx.id()); })
+        .and_then(
+          [&] { return put(in, "INBOX_IDEMPOTENCY_KEY", d.idempotency_key()); })
+        .and_then([&] {
+          return put(in, "INBOX_ATTEMPT", std::to_string(ctx.attempt()));
+        })
+        .and_then([&] { return put_value(in, "INBOX_GROUP", ctx.group()); })
+        .and_then(
+          [&] { return put_value(in, "INBOX_KEY", ctx.partition_key()); })
+        .and_then([&]() -> expected<void> {
+          const auto& key = d.lock_key();
+          return key ? put(in, "INBOX_LOCK", *key) : expected<void>{};
+        })
+        .and_then(
+          [&] { return put_headers(in, headers ? *headers : ctx.headers()); });
   if (!told)
     return tl::unexpected{std::move(told.error())};
   return in;
@@ -137,6 +141,7 @@ expected<std::string> describe_item(const inbox::delivery& d) {
     return tl::unexpected{headers.error()};
   return "{\"id\":" + id_json(d.id()).dump()
          + ",\"attempt\":" + std::to_string(d.attempt().value_or(1))
+         + ",\"idempotency_key\":" + json_string(d.idempotency_key())
          + ",\"headers\":" + *headers + "," + payload_member(d) + "}";
 }
 

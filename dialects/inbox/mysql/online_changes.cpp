@@ -85,19 +85,9 @@ void choose_prefixes(std::vector<index_part>& parts) {
   }
 }
 
-expected<std::string> fitting_columns(const index_request& request) {
-  auto parts = read_index_parts(request);
-  if (!parts)
-    return tl::make_unexpected(parts.error());
-  choose_prefixes(*parts);
-  const auto cut = std::ranges::find_if(*parts, &index_part::needs_prefix);
-  if (cut != parts->end() && !request.index.allows_prefix)
-    return refuse(errc::schema,
-                  "claims need all of the column " + cut->name
-                    + " in an index, and its type is too long for that; "
-                      "change it to a shorter varchar or varbinary");
+std::string index_columns(const std::vector<index_part>& parts) {
   std::string list;
-  for (const auto& part : *parts) {
+  for (const auto& part : parts) {
     list.append(list.empty() ? "" : ", ").append(part.name);
     // A tinytext counts bytes, of which a character may need four.
     const auto length = part.bytes <= 255 ? part.bytes / 4 : prefix_characters;
@@ -120,6 +110,20 @@ index_plan watched_plan(const std::string& text) {
                      + ", info) = 1"}}};
 }
 
+/// @param target the names of the index and its table.
+index_plan creation_plan(const needed_index& index, const std::string& target,
+                         std::vector<index_part> parts) {
+  choose_prefixes(parts);
+  const auto cut = std::ranges::find_if(parts, &index_part::needs_prefix);
+  if (cut != parts.end() && !index.allows_prefix)
+    return {.obstacle = "fast claims need all of the column " + cut->name
+                        + " in an index, and its type is too long for that; "
+                          "change it to a shorter varchar or varbinary"};
+  return watched_plan(
+    (index.is_unique ? "CREATE UNIQUE INDEX " : "CREATE INDEX ") + target + " ("
+    + index_columns(parts) + ") LOCK = NONE");
+}
+
 } // namespace
 
 expected<index_plan> online_changes::plan(const index_request& request) const {
@@ -134,10 +138,9 @@ expected<index_plan> online_changes::plan(const index_request& request) const {
   if (state->is == index_state::kind::invalid)
     return watched_plan("ALTER TABLE " + table + " ALTER INDEX " + name
                         + " /*M! NOT IGNORED */ /*!80000 VISIBLE */");
-  return fitting_columns(request).map([&](const std::string& columns) {
-    return watched_plan(
-      (request.index.is_unique ? "CREATE UNIQUE INDEX " : "CREATE INDEX ")
-      + name + " ON " + table + " (" + columns + ") LOCK = NONE");
+  return read_index_parts(request).map([&](std::vector<index_part> parts) {
+    return creation_plan(request.index, name + " ON " + table,
+                         std::move(parts));
   });
 }
 

@@ -195,9 +195,6 @@ std::string online_changes::advice_after(const failure& why) const {
     return "; migrate again to continue. Behind a transaction pooler the "
            "role's statement_timeout applies, so lift it, or connect directly "
            "without prepared_statements = false";
-  if (why.native() == "42P17")
-    return "; Postgres cannot index the text of an enum or a time, so use a "
-           "column of text, integers or UUIDs as the key";
   if (why.code() == errc::too_large)
     return "; shorten the keys to less than 2,000 bytes";
   return {};

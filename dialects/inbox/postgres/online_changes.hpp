@@ -11,6 +11,9 @@ public:
   migration_lock lock_for_index(const inbox::dialect& speaks,
                                 const table_name& table) const override;
   std::string advice_after(const failure& why) const override;
+  [[nodiscard]] expected<std::vector<sequence_lag>>
+  find_sequence_lags(inbox::connection& link, const inbox::dialect& speaks,
+                     const numbered_table& table) const override;
 };
 
 } // namespace inbox::postgres

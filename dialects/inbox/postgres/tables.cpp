@@ -42,7 +42,11 @@ SELECT a.attname::text, format_type(a.atttypid, a.atttypmod),
   a.atthasdef OR a.attidentity <> '', a.attidentity = 'a' OR a.attgenerated <> '',
   EXISTS (SELECT 1 FROM pg_index AS i WHERE i.indrelid = a.attrelid
     AND i.indisunique AND i.indnkeyatts = 1 AND i.indkey[0] = a.attnum)
-  AND ($2 OR has_column_privilege(a.attrelid, a.attnum, 'SELECT'))
+  AND ($2 OR has_column_privilege(a.attrelid, a.attnum, 'SELECT')),
+  (SELECT provolatile = 'i' FROM pg_proc WHERE oid = COALESCE(
+    (SELECT NULLIF(castfunc, 0) FROM pg_cast
+     WHERE castsource = a.atttypid AND casttarget = 'text'::regtype),
+    (SELECT typoutput::oid FROM pg_type WHERE oid = a.atttypid)))
 FROM pg_attribute AS a
 LEFT JOIN pg_attrdef AS d ON d.adrelid = a.attrelid AND d.adnum = a.attnum
 WHERE a.attrelid = to_regclass($1) AND a.attnum > 0 AND NOT a.attisdropped
@@ -51,7 +55,7 @@ ORDER BY a.attnum)";
 /// The role's rights, then whether row security lets it do the same, and then
 /// what keeps rows from being changed or deleted.
 constexpr auto table_query = R"(
-SELECT current_user::text, has_any_column_privilege(c.oid, 'SELECT'),
+SELECT quote_ident(current_user), has_any_column_privilege(c.oid, 'SELECT'),
   has_any_column_privilege(c.oid, 'UPDATE'),
   has_table_privilege(c.oid, 'DELETE'),
   has_any_column_privilege(c.oid, 'INSERT'),
@@ -74,7 +78,8 @@ SELECT current_user::text, has_any_column_privilege(c.oid, 'SELECT'),
      AND a.attnum = ANY (i.indkey) AND NOT a.attnotnull) LIMIT 1),
   (SELECT string_agg(DISTINCT f.conrelid::regclass::text, ', ')
    FROM pg_constraint AS f WHERE f.contype = 'f' AND f.confrelid = c.oid
-   AND f.conparentid = 0 AND f.confdeltype IN ('a', 'r'))
+   AND f.conparentid = 0 AND f.confdeltype IN ('a', 'r')),
+  quote_ident(n.nspname), quote_ident(c.relname)
 FROM pg_class AS c JOIN pg_namespace AS n ON n.oid = c.relnamespace
 CROSS JOIN LATERAL (
   SELECT COALESCE(string_agg(CASE p.polcmd WHEN '*' THEN 'rwda'
@@ -94,6 +99,15 @@ SELECT md5(ROW(c.oid, c.relpersistence, c.relrowsecurity, c.relreplident,
   ARRAY(SELECT indexrelid FROM pg_index WHERE indrelid = c.oid ORDER BY 1),
   ARRAY(SELECT oid FROM pg_policy WHERE polrelid = c.oid ORDER BY 1))::text)
 FROM pg_class AS c WHERE c.oid = )";
+
+std::vector<stored_column> stored_columns_in(const row_set& rows) {
+  constexpr std::size_t has_immutable_text = 8;
+  auto columns = columns_from(rows, types);
+  for (std::size_t at = 0; at < columns.size(); ++at)
+    columns[at].has_indexable_text
+      = rows.at(at, has_immutable_text).as_boolean().value_or(true);
+  return columns;
+}
 
 struct command {
   std::string_view name;
@@ -136,12 +150,19 @@ private:
   static constexpr std::size_t has_identity = 10;
   static constexpr std::size_t identity_index = 11;
   static constexpr std::size_t references = 12;
+  static constexpr std::size_t quoted_schema = 13;
+  static constexpr std::size_t quoted_table = 14;
 
   bool is(std::size_t column) const {
     return told_.at(0, column).as_boolean().value_or(false);
   }
   std::string text(std::size_t column) const {
     return std::string{told_.at(0, column).as_text().value_or("")};
+  }
+
+  std::string sql_name() const {
+    return (of_.schema().empty() ? "" : text(quoted_schema) + ".")
+           + text(quoted_table);
   }
 
   /// The commands that the server keeps from the role, as "UPDATE, DELETE".
@@ -157,7 +178,7 @@ private:
     return {"rights", level::fault,
             "the role " + text(0) + " lacks the right to " + commands + " on "
               + name_,
-            "GRANT " + commands + " ON " + name_ + " TO " + text(0)};
+            "GRANT " + commands + " ON " + sql_name() + " TO " + text(0)};
   }
 
   /// The server reports no error for a hidden row. The queue looks empty, or a
@@ -171,7 +192,7 @@ private:
               "give the role BYPASSRLS, unless this is intended"};
     return {"row security", level::fault,
             whose + ", and no policy lets it " + without + " any row",
-            "CREATE POLICY inbox ON " + name_ + " TO " + text(0)
+            "CREATE POLICY inbox ON " + sql_name() + " TO " + text(0)
               + " USING (true), or give the role BYPASSRLS"};
   }
 
@@ -182,7 +203,7 @@ private:
             name_
               + " is published and has no replica identity, so the server "
                 "refuses to update or delete its rows",
-            "ALTER TABLE " + name_ + " REPLICA IDENTITY "
+            "ALTER TABLE " + sql_name() + " REPLICA IDENTITY "
               + (index.empty() ? "FULL" : "USING INDEX " + index)};
   }
 
@@ -211,7 +232,7 @@ expected<table_facts> look_at(const check_context& p, const table_name& which) {
   const auto hazards = find_hazards(p, which, level::advice);
   if (!hazards)
     return tl::make_unexpected(hazards.error());
-  table_facts facts{columns_from(*columns->rows, types),
+  table_facts facts{stored_columns_in(*columns->rows),
                     table_judge{*told->rows, which, use}.judge()};
   if (use.is_queue && dialect::is_citus(p.speaks)) {
     const auto placement = check_citus_placement(p);

@@ -14,17 +14,53 @@ namespace {
 /// one comparison also finds the jobs without a key.
 /// A column of type char(n) is read with spaces that the cast removes, so keys
 /// of other tables than the standard one are trimmed.
-fragment indexed_key(const table& jobs) {
-  return expression(jobs.find(column_role::partition_key),
-                    is_standard_table(jobs)
-                      ? "(COALESCE('k' || $::text, ''))"
-                      : "(COALESCE('k' || rtrim($::text), ''))");
+/// A key whose text cannot be indexed goes into an array instead. The empty
+/// array stands for NULL, and sorts first.
+fragment indexed_key(const subscription& queue) {
+  const auto& jobs = queue.description;
+  const auto* key = jobs.find(column_role::partition_key);
+  if (!queue.native_key_type.empty())
+    return expression(key, "(CASE WHEN $ IS NULL THEN '{}' ELSE ARRAY[$] END)");
+  return expression(key, is_standard_table(jobs)
+                           ? "(COALESCE('k' || $::text, ''))"
+                           : "(COALESCE('k' || rtrim($::text), ''))");
+}
+
+/// What the index has for the jobs without a key.
+fragment indexed_null(const subscription& queue) {
+  return literal(queue.native_key_type.empty() ? "''" : "'{}'");
+}
+
+/// What the index has for the key with that text, which is not NULL.
+fragment indexed_text(const subscription& queue, fragment text) {
+  return [&queue, text = std::move(text)](writer& out) {
+    if (!queue.native_key_type.empty())
+      out.text("ARRAY[").put(text).text("::" + queue.native_key_type + "]");
+    else if (is_standard_table(queue.description))
+      out.text("'k' || (").put(text).text(")");
+    else
+      out.text("'k' || rtrim(").put(text).text(")");
+  };
+}
+
+/// What the index has for `inbox_name`, which may be NULL.
+void put_indexed_name(const subscription& queue, writer& out) {
+  const auto key = indexed_text(queue, literal("inbox_name"));
+  if (!queue.native_key_type.empty())
+    out.text("CASE WHEN inbox_name IS NULL THEN '{}' ELSE ")
+      .put(key)
+      .text(" END");
+  else if (is_standard_table(queue.description))
+    out.text("COALESCE('k' || inbox_name, '')");
+  else
+    out.text("COALESCE(").put(key).text(", '')");
 }
 
 /// With the key in it, only the index of turns has this order.
-std::vector<fragment> turn_order(const table& jobs) {
+std::vector<fragment> turn_order(const subscription& queue) {
+  const auto& jobs = queue.description;
   auto order = key_and_due_order(jobs);
-  order[0] = indexed_key(jobs);
+  order[0] = indexed_key(queue);
   if (!is_standard_table(jobs))
     order[2] = expression(jobs.find(column_role::retry_after), "$ NULLS FIRST");
   return order;
@@ -42,12 +78,10 @@ key_terms turn_terms(const table& jobs) {
           .running_keys = {}};
 }
 
-void put_turn_rows(const table& of, writer& out) {
+void put_turn_rows(const subscription& queue, writer& out) {
   using enum turn_part;
-  out.text(" FROM (SELECT *, COALESCE('k' || ");
-  out.text(is_standard_table(of) ? "inbox_name" : "rtrim(inbox_name)");
-  out.text(", '') AS inbox_turn");
-  out.text(" FROM unnest(");
+  put_indexed_name(queue, out.text(" FROM (SELECT *, "));
+  out.text(" AS inbox_turn FROM unnest(");
   out.list(std::array{
     bound_turn(key, "::text[]"), bound_turn(jobs, "::bigint[]"),
     bound_turn(priority, "::bigint[]"), bound_turn(due, "::timestamptz[]"),
@@ -57,18 +91,19 @@ void put_turn_rows(const table& of, writer& out) {
 }
 
 /// Selects `columns` of the jobs of one turn.
-fragment select_turn(const table& jobs, std::vector<fragment> columns) {
-  const fragment of_key = [&jobs](writer& out) {
+fragment select_turn(const subscription& queue, std::vector<fragment> columns) {
+  const auto& jobs = queue.description;
+  const fragment of_key = [&queue, &jobs](writer& out) {
     if (is_standard_table(jobs))
       out.text("(")
-        .list(turn_order(jobs))
+        .list(turn_order(queue))
         .text(") >= (inbox_turn, inbox_priority, inbox_time, inbox_from)");
     else
-      out.put(indexed_key(jobs)).text(" >= inbox_turn");
-    out.text(" AND ").put(indexed_key(jobs)).text(" <= inbox_turn");
+      out.put(indexed_key(queue)).text(" >= inbox_turn");
+    out.text(" AND ").put(indexed_key(queue)).text(" <= inbox_turn");
   };
   return [select = select_free_jobs(turn_terms(jobs), std::move(columns),
-                                    of_key, turn_order(jobs))](writer& out) {
+                                    of_key, turn_order(queue))](writer& out) {
     out.put(select).text(" LIMIT inbox_share");
   };
 }
@@ -77,37 +112,40 @@ statement claim_for_turns(const inbox::dialect& speaks,
                           const subscription& queue) {
   const auto& jobs = queue.description;
   if (is_ordered(queue))
-    return lease_claim_of_heads(speaks, jobs,
-                                std::bind_front(put_turn_rows, std::cref(jobs)),
-                                select_turn(jobs, id_and_key(jobs)));
-  return lease_claim_of(speaks, jobs, [&jobs](writer& out) {
-    put_turn_rows(jobs, out.text("SELECT inbox_job.*"));
-    out.text(", LATERAL (").put(select_turn(jobs, {named(&jobs.id())}));
+    return lease_claim_of_heads(
+      speaks, jobs, std::bind_front(put_turn_rows, std::cref(queue)),
+      select_turn(queue, id_and_key(jobs)));
+  return lease_claim_of(speaks, jobs, [&queue, &jobs](writer& out) {
+    put_turn_rows(queue, out.text("SELECT inbox_job.*"));
+    out.text(", LATERAL (").put(select_turn(queue, {named(&jobs.id())}));
     out.text(" FOR NO KEY UPDATE SKIP LOCKED) AS inbox_job");
   });
 }
 
-statement preview_of_turns(const inbox::dialect& speaks, const table& jobs) {
+statement preview_of_turns(const inbox::dialect& speaks,
+                           const subscription& queue) {
+  const auto& jobs = queue.description;
   writer out{speaks};
-  put_turn_rows(jobs, out.text("SELECT inbox_job.*"));
-  out.text(", LATERAL (").put(select_turn(jobs, key_and_due_order(jobs)));
+  put_turn_rows(queue, out.text("SELECT inbox_job.*"));
+  out.text(", LATERAL (").put(select_turn(queue, key_and_due_order(jobs)));
   return out.text(") AS inbox_job").finish();
 }
 
 /// Each step of the recursion reads the first due job of the next key.
 /// @param after the indexed key that the scan begins after; may be empty.
-statement scan_by_key(const inbox::dialect& speaks, const table& jobs,
+statement scan_by_key(const inbox::dialect& speaks, const subscription& queue,
                       const fragment& after) {
+  const auto& jobs = queue.description;
   auto columns = key_and_due_order(jobs);
-  columns.push_back([&jobs](writer& out) {
-    out.put(indexed_key(jobs)).text(" AS inbox_turn");
+  columns.push_back([&queue](writer& out) {
+    out.put(indexed_key(queue)).text(" AS inbox_turn");
   });
   const auto first_job_after = [&](const fragment& key) {
-    const fragment is_later = [&jobs, key](writer& out) {
-      out.put(indexed_key(jobs)).text(" > ").put(key);
+    const fragment is_later = [&queue, key](writer& out) {
+      out.put(indexed_key(queue)).text(" > ").put(key);
     };
     return select_free_jobs(turn_terms(jobs), columns,
-                            key ? is_later : fragment{}, turn_order(jobs));
+                            key ? is_later : fragment{}, turn_order(queue));
   };
   writer out{speaks};
   out.text("WITH RECURSIVE inbox_keys AS ((").put(first_job_after(after));
@@ -120,8 +158,9 @@ statement scan_by_key(const inbox::dialect& speaks, const table& jobs,
 
 /// The index has a spare name on a partition, or if its own was taken.
 void put_turn_index(turn_statements& turns, const inbox::dialect& speaks,
-                    const table& jobs) {
-  auto columns = turn_order(jobs);
+                    const subscription& queue) {
+  const auto& jobs = queue.description;
+  auto columns = turn_order(queue);
   columns.insert(columns.begin(), named(jobs.find(column_role::group)));
   const auto name = turn_index_name(jobs);
   const auto table = speaks.quote_table(jobs.name());
@@ -142,18 +181,16 @@ void put_turn_index(turn_statements& turns, const inbox::dialect& speaks,
 
 turn_statements turns_of(const inbox::dialect& speaks,
                          const subscription& queue) {
-  const auto& jobs = queue.description;
-  const fragment bound_key = [&jobs](writer& out) {
-    out.text(is_standard_table(jobs) ? "'k' || (" : "'k' || rtrim(");
-    out.put(bound_turn(turn_part::key, "::text")).text(")");
-  };
-  turn_statements turns{.takes_arrays = true,
-                        .claim = claim_for_turns(speaks, queue),
-                        .scans = {scan_by_key(speaks, jobs, {}),
-                                  scan_by_key(speaks, jobs, literal("''")),
-                                  scan_by_key(speaks, jobs, bound_key)},
-                        .preview = preview_of_turns(speaks, jobs)};
-  put_turn_index(turns, speaks, jobs);
+  const auto bound_key = indexed_text(queue,
+                                      bound_turn(turn_part::key, "::text"));
+  turn_statements turns{
+    .takes_arrays = true,
+    .claim = claim_for_turns(speaks, queue),
+    .scans = {scan_by_key(speaks, queue, {}),
+              scan_by_key(speaks, queue, indexed_null(queue)),
+              scan_by_key(speaks, queue, bound_key)},
+    .preview = preview_of_turns(speaks, queue)};
+  put_turn_index(turns, speaks, queue);
   return turns;
 }
 

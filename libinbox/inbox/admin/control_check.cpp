@@ -3,6 +3,7 @@
 #include "inbox/statements/dialect.hpp"
 #include "inbox/store/control_migration.hpp"
 #include "inbox/store/control_scope.hpp"
+#include "inbox/store/privileges.hpp"
 
 namespace inbox {
 
@@ -14,7 +15,11 @@ std::optional<finding> check_control_table(connection& database,
   if (!scope)
     return std::nullopt;
   const auto name = control_table_name(scope->queue_table().name);
-  const auto grant = "GRANT SELECT ON " + sql.quote_table(name) + " TO ...;";
+  const auto grant = "GRANT "
+                     + store::needed_on({database, sql, name},
+                                        store::needs::worker,
+                                        store::needs::control)
+                     + " TO ...;";
   if (const auto rows = scope->read(database);
       !rows && is_control_refusal(rows.error()))
     return finding{.check = "control",

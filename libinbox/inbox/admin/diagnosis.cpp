@@ -1,5 +1,6 @@
 #include "inbox/admin/diagnosis.hpp"
 
+#include "inbox/admin/id_sequences.hpp"
 #include "inbox/admin/needed_indexes.hpp"
 #include "inbox/admin/service_needs.hpp"
 #include "inbox/checks/claim_index.hpp"
@@ -107,6 +108,8 @@ expected<findings> run_diagnosis(const database& where,
   if (is_healthy({all.back()}))
     std::ranges::move(check_service_needs(*on, where, seen->of),
                       std::back_inserter(all));
+  std::ranges::move(check_sequences(*on, where, queue),
+                    std::back_inserter(all));
   const auto index = check_index(*on, speaks, queue.description);
   all.push_back(index ? *index : not_told("index", index.error()));
   const bool has_index = is_healthy({all.back()});

@@ -7,10 +7,10 @@
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/control_check.hpp"
 #include "inbox/admin/diagnosis.hpp"
+#include "inbox/admin/grant_checks.hpp"
 #include "inbox/admin/mail_checks.hpp"
 #include "inbox/admin/old_snapshot.hpp"
 #include "inbox/admin/recent_expiry.hpp"
-#include "inbox/admin/service_needs.hpp"
 #include "inbox/admin/stuck_waits.hpp"
 #include "inbox/admin/table_risks.hpp"
 #include "inbox/admin/trouble_checks.hpp"
@@ -281,16 +281,17 @@ expected<findings> admin::doctor(const subscription& queue,
     if (auto unreadable = check_control_table(call.link, call.sql, queue))
       all.push_back(std::move(*unreadable));
     admin same{pool_, call.link}; // never replaces the connection of `call`
+    const auto first = same
+                         .list(queue, {.limit = look_statements::first,
+                                       .order = job_order::preview})
+                         .value_or(job_page{});
     if (const auto since = same.paused_since(queue); since && *since)
       advise(all, "paused",
              "no jobs have been claimed since " + escape_controls(**since),
              command_for("resume", queue.name));
-    else if (const auto first = same.list(queue,
-                                          {.limit = look_statements::first,
-                                           .order = job_order::preview})) {
-      find_waiting(same, queue, *first, all);
-      check_child_needs(call.tables(), *first, all);
-    }
+    else
+      find_waiting(same, queue, first, all);
+    check_job_needs(call.tables(), first, all);
     if (queue.description.has(column_role::group)
         && !is_standard_table(queue.description))
       find_unknown_groups(call, all);

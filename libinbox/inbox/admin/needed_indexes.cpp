@@ -31,11 +31,12 @@ std::vector<needed_index> indexes_in_ddl(const database& target,
 }
 
 void adapt_index_fix(const online_changes& changes,
-                     const index_request& request, std::string& fix) {
+                     const index_request& request, finding& found) {
+  auto& fix = found.fix;
   const auto plan = changes.plan(request);
-  if (!plan && plan.error().code() == errc::schema)
-    fix = plan.error().message();
-  if (!plan || plan->steps.empty())
+  if (plan && !plan->obstacle.empty())
+    fix = plan->obstacle;
+  if (!plan || plan->steps.empty() || found.check != "key index")
     return;
   fix.clear();
   for (const auto& step : plan->steps)
@@ -91,14 +92,14 @@ void adapt_fixes(const database& target, connection& link,
   for (auto& found : all) {
     const auto advised = parse_index(found.fix, table);
     for (const auto& index : indexes)
-      if (found.check == "key index" && advised && advised->name == index.name)
+      if (advised && advised->name == index.name)
         adapt_index_fix(*changes,
                         {.link = link,
                          .sql = target.speaks(),
                          .table = table,
                          .index = index,
                          .needs_all_steps = true},
-                        found.fix);
+                        found);
     if (found.fix.starts_with("CREATE ") || found.fix.starts_with("ALTER "))
       found.fix.insert(0, changes->set_up_for_user(server));
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "inbox/admin/call.hpp"
+#include "inbox/admin/id_sequences.hpp"
 #include "inbox/admin/needed_indexes.hpp"
 #include "inbox/admin/schema_completion.hpp"
 #include "inbox/statements/key_turn.hpp"
@@ -76,8 +77,13 @@ expected<void> add_optional_parts(const admin_call& call,
     if (!added)
       return added;
   }
+  const auto repair = [&] {
+    return repair_sequences(call.link, **call.database.to, call.queue, waits);
+  };
   return schema.add_indexes(needed_indexes(**call.database.to, call.queue))
     .map([](const auto&) {})
+    .or_else(log_refusal)
+    .and_then([&] { return short_waits.repeat_while_busy(repair); })
     .or_else(log_refusal);
 }
 
@@ -106,10 +112,10 @@ expected<void> create_described(const admin_call& call,
   std::vector<std::string> tables;
   std::vector<needed_index> indexes;
   for (const auto& text : all) {
-    if (auto index = parse_index(text, name))
-      indexes.push_back(std::move(*index));
-    else
+    if (auto index = parse_index(text, name); !index)
       tables.push_back(text);
+    else if (index->ending != "_turns") // `add_turn_index` knows the key's type
+      indexes.push_back(std::move(*index));
   }
   const auto create = [&] {
     return resolve_table(call.link, call.sql, name)

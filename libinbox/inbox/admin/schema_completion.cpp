@@ -2,6 +2,7 @@
 
 #include "inbox/admin/needed_indexes.hpp"
 #include "inbox/checks/examine.hpp"
+#include "inbox/statements/key_turn.hpp"
 #include "inbox/store/control_migration.hpp"
 #include "inbox/store/control_scope.hpp"
 #include "inbox/store/ingested_ids.hpp"
@@ -106,7 +107,13 @@ schema_completion::add_indexes(std::span<const needed_index> indexes,
 }
 
 expected<bool> schema_completion::add_turn_index(on_rival rule) const {
-  const auto index = needed_turn_index(tables_.sql, queue_);
+  if (!takes_turns(queue_))
+    return false;
+  // The index depends on the type of the key.
+  const auto index = examine(tables_.database, queue_)
+                       .and_then([this](const examination& seen) {
+                         return needed_turn_index(tables_.sql, seen.of);
+                       });
   if (!index)
     return tl::make_unexpected(index.error());
   if (!*index)

@@ -1,8 +1,7 @@
 #include "inbox/admin/service_needs.hpp"
 
-#include <algorithm>
-
 #include "inbox/admin/detail/schedule_needs.hpp"
+#include "inbox/admin/grant_checks.hpp"
 #include "inbox/statements/dialect.hpp"
 #include "inbox/store/control_scope.hpp"
 #include "inbox/store/limit_scope.hpp"
@@ -33,33 +32,14 @@ expected<void> probe_locks(connection& link, const database& source,
     });
 }
 
-void report_privileges(const store::privileges& missing, finding::level level,
-                       const char* effect, findings& into) {
-  for (const auto& privilege : missing)
-    into.push_back({.check = "rights",
-                    .how = level,
-                    .text = "this user lacks " + privilege + ", so " + effect,
-                    .fix = "GRANT " + privilege + " TO ...;"});
-}
-
 /// @returns whether the queue's rate limit counts in `inbox_rates`.
 bool check_rate_table(const store::executor& tables, findings& into) {
-  constexpr auto effect = "most_a_minute counts in locks, which a restart "
-                          "resets and which are slow with many keys";
   const auto jobs = store::resolve_for_rates(tables).value_or(*tables.of.name);
-  const store::executor home{tables.database, tables.sql, jobs};
-  if (home.exists("inbox_rates").value_or(false)) {
-    const auto missing = store::missing_to_count_rates(home);
-    report_privileges(missing, finding::level::advice, effect, into);
-    return missing.empty();
-  }
-  into.push_back(
-    {.check = "rates",
-     .how = finding::level::advice,
-     .text = std::string{"this user sees no table inbox_rates, so "} + effect,
-     .fix = "run inboxctl migrate, and grant SELECT, INSERT, UPDATE and "
-            "DELETE on inbox_rates to the workers"});
-  return false;
+  return check_task({tables.database, tables.sql, jobs}, store::needs::limiter,
+                    {.level = finding::level::advice,
+                     .text = "most_a_minute counts in locks, which a restart "
+                             "resets and which are slow with many keys"},
+                    into);
 }
 
 void check_session_locks(connection& link, const database& source,
@@ -97,41 +77,33 @@ std::optional<finding> find_read_only(const store::executor& tables) {
     .fix = "connect to the primary, or turn the read-only setting off"};
 }
 
-void check_child_needs(const store::executor& tables, const job_page& next,
-                       findings& into) {
-  std::vector<value> ids;
-  std::ranges::transform(next.jobs, std::back_inserter(ids), &job_summary::id);
-  report_privileges(store::missing_to_settle_children(tables, ids),
-                    finding::level::fault, "its workers cannot settle children",
-                    into);
-}
-
 findings check_service_needs(connection& link, const database& source,
                              const subscription& queue) {
   const store::executor tables{link, source.speaks(), queue};
   findings all;
   check_session_locks(link, source, queue, all);
-  report_privileges(store::missing_to_settle(tables), finding::level::fault,
-                    "its workers cannot settle jobs", all);
+  check_heartbeat_needs(tables, all);
+  report_privileges(store::missing_to_settle(tables),
+                    {.text = "its workers cannot settle jobs"}, all);
   if (queue.settings.ordered_by_key)
     report_privileges(store::missing_to_read_locks(tables),
-                      finding::level::advice,
-                      "claims with ordered_by_key may be slow", all);
+                      {.level = finding::level::advice,
+                       .text = "claims with ordered_by_key may be slow"},
+                      all);
   return all;
 }
 
 findings detail::check_schedule_needs(connection& link, const dialect& sql,
                                       const subscription& queue) {
-  constexpr auto effect = "it cannot run the queue's schedules";
+  const need_effect effect{.text = "it cannot run the queue's schedules"};
   findings all;
-  report_privileges(store::missing_to_enqueue({link, sql, queue}),
-                    finding::level::fault, effect, all);
+  check_task({link, sql, queue}, store::needs::producer, effect, all);
   const auto scope = control_scope::find(link, sql, queue.description.name());
   if (!scope || (scope->legacy() && !scope->has_home()))
     return all;
   const store::executor home{link, sql, scope->queue_table().name};
-  report_privileges(store::missing_to_schedule(home), finding::level::fault,
-                    effect, all);
+  report_privileges(store::missing_for(home, store::needs::scheduler), effect,
+                    all);
   if (!scope->has_home() && !scope->blind_spot()
       && store::cannot_create_control_table(home))
     all.push_back({.check = "control",
@@ -139,6 +111,18 @@ findings detail::check_schedule_needs(connection& link, const dialect& sql,
                    .text = "schedules need inbox_control, which is missing, "
                            "and this user may not create it",
                    .fix = "run inboxctl migrate as the table's owner"});
+  return all;
+}
+
+/// These are warnings, because another user than the worker's may ingest.
+findings detail::check_ingest_needs(connection& link, const dialect& sql,
+                                    const subscription& queue) {
+  const store::executor tables{link, sql, queue};
+  const need_effect effect{.level = finding::level::advice,
+                           .text = "ingest can fail"};
+  findings all;
+  check_task(tables, store::needs::producer, effect, all);
+  check_task(tables, store::needs::ingester, effect, all);
   return all;
 }
 

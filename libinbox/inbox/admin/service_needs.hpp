@@ -2,7 +2,6 @@
 
 // The doctor's checks of what a service needs besides a sound table.
 
-#include "inbox/admin/results.hpp"
 #include "inbox/statements/finding.hpp"
 #include "inbox/store/executor.hpp"
 
@@ -10,10 +9,6 @@ namespace inbox {
 
 /// Finds a read-only database. The connection may be closed after a finding.
 std::optional<finding> find_read_only(const store::executor& tables);
-
-/// Checks that the user may settle the children among the queue's next jobs.
-void check_child_needs(const store::executor& tables, const job_page& next,
-                       findings& into);
 
 /// Checks the locks and privileges that the queue's settings need.
 /// @param link an open connection of `source`.

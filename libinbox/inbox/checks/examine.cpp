@@ -117,7 +117,8 @@ finding too_short(const char* check, const table_name& of,
 /// know no dialect, so they describe the fix in words for any other name.
 bool is_plain_sql_name(std::string_view name) {
   return std::ranges::all_of(name, [](unsigned char c) {
-    return c >= 0x80 || std::isalnum(c) != 0 || c == '_' || c == '.';
+    return c >= 0x80 || std::islower(c) != 0 || std::isdigit(c) != 0 || c == '_'
+           || c == '.';
   });
 }
 
@@ -322,6 +323,14 @@ static duration find_lease_step(const table& jobs,
            : stored->time_step;
 }
 
+static std::string
+find_native_key_type(const table& jobs,
+                     std::span<const stored_column> columns) {
+  const auto* key = jobs.find(column_role::partition_key);
+  const auto* stored = key ? find_named(columns, key->name) : nullptr;
+  return stored && !stored->has_indexable_text ? stored->declared : "";
+}
+
 expected<examination> examine(connection& on, const subscription& of) {
   examination seen{{}, of};
   const auto& t = of.description;
@@ -332,6 +341,7 @@ expected<examination> examine(connection& on, const subscription& of) {
     append(seen.found, check_columns(t, queue->columns));
   seen.columns = queue->columns;
   seen.of.lease_step = find_lease_step(t, queue->columns);
+  seen.of.native_key_type = find_native_key_type(t, queue->columns);
   examine_key_order(seen);
   const auto to = of.dead_letter_table();
   if (to && t.has_custom(event::dead_letter))

@@ -66,6 +66,8 @@ public:
   std::uint64_t attempt() const noexcept;
   /// Valid until the handler returns, as all views are.
   value_view id() const noexcept;
+  /// For calls to other services; see `delivery::idempotency_key`.
+  [[nodiscard]] std::string idempotency_key() const;
   /// The row's group; NULL where the table has none.
   value_view group() const noexcept;
   /// The row's partition key; NULL where the table has none.

@@ -4,6 +4,7 @@
 #include <limits>
 #include <utility>
 
+#include "inbox/delivery/detail/job_identity.hpp"
 #include "inbox/table/header_column.hpp"
 #include "inbox/values/trace.hpp"
 #include "inbox/values/utf8.hpp"
@@ -160,6 +161,10 @@ expected<delivery> delivery::from_row(shared_statements of,
   if (rows.locked_until)
     d.held_ = token{*rows.locked_until, counted(attempt)};
   return d;
+}
+
+std::string delivery::idempotency_key() const {
+  return detail::job_identity::of(*this).idempotency_key();
 }
 
 std::optional<duration> delivery::age() const noexcept {

@@ -42,6 +42,12 @@ public:
   /// The id as a value of its own, which keeps the row's octets.
   value shared_id() const { return value::kept(id(), row_.set()); }
 
+  /// Lets another service recognise a repeated call. It is the same in every
+  /// attempt. A job that gets this id after a restore has another key, because
+  /// the key contains the creation time, or without that column a hash of the
+  /// payload. It consists of ASCII letters, digits, `-` and `_`.
+  [[nodiscard]] std::string idempotency_key() const;
+
   /// The number of this attempt: 1 for a fresh row, also where the column
   /// counts from 0. Nothing when the table counts none or the column does not
   /// read.

@@ -53,6 +53,10 @@ void context::report(job_progress progress) const {
     report(delivery_, std::move(progress));
 }
 
+std::string context::idempotency_key() const {
+  return delivery_.idempotency_key();
+}
+
 std::uint64_t context::attempt() const noexcept {
   return delivery_.attempt().value_or(1);
 }

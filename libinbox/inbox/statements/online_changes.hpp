@@ -23,6 +23,9 @@ struct index_plan {
   std::vector<index_step> steps{};
   /// Names a connection that is changing the table's indexes now, if any.
   std::string rival{};
+  /// Why the table cannot have the index, and what to do. The queue then works
+  /// without it, and there are no steps.
+  std::string obstacle{};
 };
 
 /// What a plan is made for. Everything it refers to outlives it.
@@ -34,7 +37,28 @@ struct index_request {
   bool needs_all_steps = false; ///< Otherwise the first one is enough.
 };
 
-/// Implemented by a `database` that can add indexes to a table in use.
+/// A table whose ids may come from a sequence.
+struct numbered_table {
+  table_name name;
+  std::string id_column{};
+  std::optional<table_name> dead_letters{};
+};
+
+/// A sequence that would give out numbers which rows have already.
+struct sequence_lag {
+  std::string sequence{}; ///< quoted
+  std::string column{};   ///< that has the numbers, with its table
+  /// If not, the user lacks a privilege, and the sequence may be correct.
+  bool is_known = false;
+  /// Dead letters have the numbers, and bring them back in a redrive.
+  bool awaits_redrive = false;
+  std::int64_t next = 0;
+  std::int64_t highest = 0;
+  /// Statements for one transaction. They never move the sequence back.
+  std::vector<std::string> repair{};
+};
+
+/// Implemented by a `database` that can change a table in use.
 class online_changes {
 public:
   virtual ~online_changes() = default;
@@ -64,6 +88,13 @@ public:
 
   /// What a user's client must run before it changes a table on that server.
   virtual std::string set_up_for_user(const server_facts&) const { return {}; }
+
+  /// Changes nothing. Empty for a database whose counters follow inserted ids,
+  /// and for a missing table.
+  [[nodiscard]] virtual expected<std::vector<sequence_lag>>
+  find_sequence_lags(connection&, const dialect&, const numbered_table&) const {
+    return {};
+  }
 
 protected:
   /// Drivers count milliseconds in 31 bits, which is 24 days.

@@ -25,6 +25,8 @@ struct stored_column {
   bool is_unique = false;   ///< No two rows have the same value.
   /// The smallest step of time that it is known to keep.
   duration time_step = std::chrono::seconds{1};
+  /// Whether an index can hold its value as text.
+  bool has_indexable_text = true;
 };
 
 /// The column of that name; null without one. Databases differ in whether case

@@ -198,7 +198,9 @@ expected<void> executor::create(std::string_view table,
   return tl::make_unexpected(
     failure{made.error().code(),
             made.error().message()
-              + "; have a user who may create tables run: " + ddl + ";"}
+              + "; if the table exists, run inboxctl doctor for the missing "
+                "grant; otherwise have a user who may create tables run: "
+              + ddl + ";"}
       .on_table(name.qualified())
       .with_native(made.error().native()));
 }

@@ -41,6 +41,9 @@ private:
     const auto plan = changes_.plan(request_);
     if (!plan)
       return tl::make_unexpected(plan.error());
+    if (!plan->obstacle.empty())
+      waits_.log(log_level::warning, "the index " + request_.index.name
+                                       + " is skipped: " + plan->obstacle);
     is_finished_ = plan->steps.empty();
     if (is_finished_)
       return {};

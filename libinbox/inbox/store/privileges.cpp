@@ -30,31 +30,104 @@ privileges privileges_in(const expected<std::vector<row>>& found) {
 }
 
 /// An identity column has no default, and needs no privilege on its sequence.
-privileges missing_to_enqueue_on_postgres(const executor& tables,
-                                          const std::string& name) {
+privileges missing_on_sequences(const executor& tables) {
+  if (tables.sql.name() != "postgres")
+    return {};
   return privileges_in(tables.rows(
-    "WITH t AS (SELECT ?::text AS name) SELECT 'INSERT ON ' || name FROM t "
-    "WHERE NOT has_any_column_privilege(name, 'INSERT') UNION ALL "
+    "WITH t AS (SELECT ?::text AS name) "
     "SELECT 'USAGE ON SEQUENCE ' || ids FROM t, LATERAL (SELECT "
     "pg_get_serial_sequence(name, attname) AS ids FROM pg_attribute WHERE "
     "attrelid = to_regclass(name) AND atthasdef OFFSET 0) AS serials "
     "WHERE NOT has_sequence_privilege(ids, 'USAGE, UPDATE')",
-    {name}));
+    {tables.sql.quote_table(*tables.of.name)}));
+}
+
+struct privilege_probe {
+  std::string_view privilege;
+  std::string_view statement; ///< takes the table, and then a column
+};
+
+constexpr std::array<privilege_probe, 4> privilege_probes{{
+  {.privilege = "SELECT",
+   .statement = "EXPLAIN SELECT 1 FROM ? WHERE ? IS NULL"},
+  {.privilege = "INSERT",
+   .statement = "EXPLAIN INSERT INTO ? (?) VALUES (NULL)"},
+  {.privilege = "UPDATE", .statement = "EXPLAIN UPDATE ? SET ? = NULL"},
+  {.privilege = "DELETE", .statement = "EXPLAIN DELETE FROM ? WHERE ? IS NULL"},
+}};
+
+table_name granted_table(const executor& tables, needs::used_table table) {
+  return table == needs::jobs ? *tables.of.name
+                              : own_table(*tables.of.name, table.name);
+}
+
+/// A producer may be allowed to write only some columns of a job.
+sql::fragment probed_column(const executor& tables, needs::used_table table) {
+  if (table != needs::jobs)
+    return [table](sql::writer& out) { out.text(table.column); };
+  const auto* payload = tables.of.jobs->find(column_role::payload);
+  return column_name_of(payload ? *payload : tables.of.jobs->columns().back());
+}
+
+/// Postgres would log a refused EXPLAIN, and a service asks repeatedly.
+bool lacks_privilege(const executor& tables, needs::used_table table,
+                     const privilege_probe& probe) {
+  const auto name = granted_table(tables, table);
+  if (tables.sql.name() != "postgres")
+    return is_forbidden(tables, probe.statement,
+                        {name, probed_column(tables, table)});
+  const bool allows_columns = table == needs::jobs
+                              && probe.privilege != "DELETE";
+  return tables.any(
+           allows_columns
+             ? "SELECT 1 WHERE NOT "
+               "has_any_column_privilege(to_regclass(?::text), ?::text)"
+             : "SELECT 1 WHERE NOT has_table_privilege(to_regclass(?::text), "
+               "?::text)",
+           {tables.sql.quote_table(name), std::string{probe.privilege}})
+         == true;
+}
+
+std::string privileges_on(const executor& tables, std::string_view list,
+                          needs::used_table table) {
+  return std::string{list} + " ON "
+         + tables.sql.quote_table(granted_table(tables, table));
 }
 
 } // namespace
 
-privileges missing_to_enqueue(const executor& tables) {
-  const auto name = tables.sql.quote_table(*tables.of.name);
-  if (tables.of.jobs->has_custom(event::insert))
+privileges missing_of(const executor& tables, const needs::grant& needed) {
+  const auto includes = [&needed](std::string_view privilege) {
+    return needed.privileges.find(privilege) != std::string_view::npos;
+  };
+  const bool adds_jobs = needed.table == needs::jobs && includes("INSERT");
+  if (adds_jobs && tables.of.jobs->has_custom(event::insert))
     return {};
-  if (tables.sql.name() == "postgres")
-    return missing_to_enqueue_on_postgres(tables, name);
-  if (is_forbidden(tables,
-                   tables.of.jobs->has(column_role::payload)
-                     ? "EXPLAIN INSERT INTO {jobs} ({payload}) VALUES (NULL)"
-                     : "EXPLAIN INSERT INTO {jobs} () VALUES ()"))
-    return {"INSERT ON " + name};
+  std::string list;
+  for (const auto& probe : privilege_probes)
+    if (includes(probe.privilege)
+        && lacks_privilege(tables, needed.table, probe))
+      list.append(list.empty() ? "" : ", ").append(probe.privilege);
+  auto missing = adds_jobs ? missing_on_sequences(tables) : privileges{};
+  if (!list.empty())
+    missing.push_back(privileges_on(tables, list, needed.table));
+  return missing;
+}
+
+privileges missing_for(const executor& tables, needs::task user) {
+  privileges missing;
+  for (const auto& needed : needs::grants)
+    if (needed.user == user)
+      std::ranges::move(missing_of(tables, needed),
+                        std::back_inserter(missing));
+  return missing;
+}
+
+std::string needed_on(const executor& tables, needs::task user,
+                      needs::used_table table) {
+  for (const auto& needed : needs::grants)
+    if (needed.user == user && needed.table == table)
+      return privileges_on(tables, needed.privileges, table);
   return {};
 }
 
@@ -76,57 +149,6 @@ privileges missing_to_settle(const executor& tables) {
       missing.push_back(
         write(tables.sql, jobs, "UPDATE (?) ON {jobs}", {name}).text);
   return missing;
-}
-
-privileges missing_to_settle_children(const executor& tables,
-                                      std::span<const value> ids) {
-  if (ids.empty() || !tables.of.jobs->has(column_role::parent))
-    return {};
-  const auto has_child = tables.any(
-    "SELECT 1 FROM {jobs} WHERE {id} IN (?) AND {parent} IS NOT NULL", {ids});
-  if (!has_child.value_or(false))
-    return {};
-  if (!is_forbidden(tables, "EXPLAIN UPDATE {inbox_children} SET state = state")
-      && !is_forbidden(
-        tables, "EXPLAIN UPDATE {inbox_fan_outs} SET remaining = remaining"))
-    return {};
-  privileges missing;
-  for (const auto* name : {"inbox_steps", "inbox_fan_outs", "inbox_children"})
-    missing.push_back(
-      "SELECT, INSERT, UPDATE, DELETE ON "
-      + tables.sql.quote_table(own_table(*tables.of.name, name)));
-  return missing;
-}
-
-privileges missing_to_schedule(const executor& tables) {
-  if (is_forbidden(tables, "EXPLAIN INSERT INTO {inbox_control} "
-                           "(kind, name, value) VALUES ('', '', '')")
-      || is_forbidden(tables, "EXPLAIN UPDATE {inbox_control} SET value = '' "
-                              "WHERE kind = ''"))
-    return {
-      write(tables.sql, tables.of, "SELECT, INSERT, UPDATE ON {inbox_control}")
-        .text};
-  return {};
-}
-
-/// Postgres would log a refused EXPLAIN, and a service asks repeatedly.
-privileges missing_to_count_rates(const executor& tables) {
-  const auto name = write(tables.sql, tables.of, "{inbox_rates}").text;
-  const auto grant = "SELECT, INSERT, UPDATE, DELETE ON " + name;
-  if (tables.sql.name() == "postgres")
-    return privileges_in(tables.rows(
-      "SELECT ?::text FROM unnest(ARRAY['SELECT', 'INSERT', 'UPDATE', "
-      "'DELETE']) AS needed WHERE NOT "
-      "has_table_privilege(to_regclass(?::text), needed) LIMIT 1",
-      {grant, name}));
-  if (tables.sql.name() == "mysql"
-      && (is_forbidden(tables,
-                       "EXPLAIN INSERT INTO {inbox_rates} (id) VALUES (0)")
-          || is_forbidden(tables,
-                          "EXPLAIN UPDATE {inbox_rates} SET stamp = stamp")
-          || is_forbidden(tables, "EXPLAIN DELETE FROM {inbox_rates}")))
-    return {grant};
-  return {};
 }
 
 privileges missing_to_read_locks(const executor& tables) {

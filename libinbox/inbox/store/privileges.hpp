@@ -5,27 +5,25 @@
 // reason finds nothing.
 
 #include "inbox/store/executor.hpp"
+#include "inbox/store/needs.hpp"
 
 namespace inbox::store {
 
 using privileges = std::vector<std::string>;
 
-/// What the user lacks to add jobs to the queue with the built-in statement.
-privileges missing_to_enqueue(const executor& tables);
+/// What the user lacks of that grant; nothing if its table is known to be
+/// missing. INSERT on the job table includes the sequences of its columns.
+privileges missing_of(const executor& tables, const needs::grant& needed);
+
+/// What the user lacks of all grants of that task.
+privileges missing_for(const executor& tables, needs::task user);
+
+/// All that the task needs on that table.
+std::string needed_on(const executor& tables, needs::task user,
+                      needs::used_table table);
 
 /// What the user lacks to write the columns of claims and settlements.
 privileges missing_to_settle(const executor& tables);
-
-/// What the user lacks to settle those of these jobs that are children.
-privileges missing_to_settle_children(const executor& tables,
-                                      std::span<const value> ids);
-
-/// What the user lacks to store a schedule's position in the control table of
-/// the executor's schema.
-privileges missing_to_schedule(const executor& tables);
-
-/// What the user lacks to use `inbox_rates`, which exists.
-privileges missing_to_count_rates(const executor& tables);
 
 /// What the user lacks to see the locks of other connections.
 privileges missing_to_read_locks(const executor& tables);

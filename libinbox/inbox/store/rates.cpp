@@ -163,7 +163,7 @@ expected<table_name> resolve_for_rates(const executor& tables) {
 expected<bool> can_count_rates(const executor& tables) {
   if (auto found = tables.exists("inbox_rates"); !found || !*found)
     return found;
-  const auto missing = missing_to_count_rates(tables);
+  const auto missing = missing_for(tables, needs::limiter);
   if (tables.database.is_lost()) // a probe that fails finds nothing
     return refuse(errc::connection_lost,
                   "the connection ended while inbox_rates was checked");

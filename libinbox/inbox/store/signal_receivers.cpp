@@ -193,10 +193,13 @@ expected<void> signal_receivers::start(addresses messages) {
         jobs.insert(jobs.end(),
                     {tables_.of.queue->group(), *message->key, *message->start,
                      *new_runs_.insert(new_run_id()).first, now_, now_});
-    return tables_.insert("INSERT INTO {jobs} (queue, unique_key, payload, "
-                          "run_id, run_at, created_at) VALUES ??",
-                          6, jobs,
-                          on_conflict(tables_.sql, "id = id", "DO NOTHING"));
+    return tables_.insert(
+      "INSERT INTO {jobs} (queue, unique_key, payload, "
+      "run_id, run_at, created_at) VALUES ??",
+      6, jobs,
+      on_conflict(tables_.sql, "id = id",
+                  "(unique_key) WHERE unique_key IS NOT NULL AND finished_at "
+                  "IS NULL DO NOTHING"));
   });
 }
 

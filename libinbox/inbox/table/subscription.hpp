@@ -144,6 +144,9 @@ struct subscription {
   /// Its jobs are typed actors, which only a cancel ends. Set by whoever serves
   /// the queue.
   bool holds_actors = false;
+  /// The SQL type of a partition key whose text no index can hold, such as an
+  /// enum on Postgres; otherwise empty. `examine` finds it.
+  std::string native_key_type{};
 
   /// The `poll_interval` of typed actors, unless another one is set.
   static constexpr duration actor_poll_interval = 100ms;

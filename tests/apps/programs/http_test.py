@@ -65,6 +65,8 @@ class HttpHandler(unittest.TestCase):
             ["q", "1", "a%20b", "1", "en"])
         self.assertEqual(second["inbox-attempt"], "2")
         self.assertEqual(first["webhook-id"], second["webhook-id"])
+        self.assertRegex(first["webhook-id"], r"^job_q_1_\d{16}$")
+        self.assertEqual(first["inbox-idempotency-key"], first["webhook-id"])
         self.assertEqual(len({r["webhook-id"] for r in self.requests()}), 2)
         signed = "{webhook-id}.{webhook-timestamp}.{body}".format_map(first)
         digest = hmac.digest(KEY, signed.encode(), "sha256")

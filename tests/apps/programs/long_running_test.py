@@ -48,6 +48,7 @@ class LongRunning(unittest.TestCase):
         self.project.enqueue(b"\xff")
         self.project.run("serve", "q", "--until-empty")
         text, binary = map(json.loads, self.project.events("line"))
+        self.assertRegex(text.pop("idempotency_key"), r"^job_q_1_\d{16}$")
         self.assertEqual(text, {
             "call": 1, "queue": "q", "group": "q", "key": "k", "id": 1,
             "attempt": 1, "headers": {"lang": "en"}, "payload": "echo"})

@@ -70,6 +70,7 @@ expected<void> examine_and_prepare(connection& on, const dialect& speaks,
          find_unmapped_status(on, speaks, seen->of, seen->columns))
       note(notes, f);
   if (!seen->of.moved.columns.empty()
+      || seen->of.native_key_type != queue->of().native_key_type
       || seen->of.lease_step != queue->of().lease_step
       || seen->of.description.id().type != queue->description().id().type) {
     auto again = speaks.build(seen->of);

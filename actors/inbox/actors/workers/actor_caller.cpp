@@ -81,7 +81,8 @@ private:
             .id = call.id,
             .attempt = job.attempt().value_or(1),
             .headers = job.headers().value_or(header_map{}),
-            .caller = caf::actor_cast<caf::actor>(actor_caller{self_})});
+            .caller = caf::actor_cast<caf::actor>(actor_caller{self_}),
+            .idempotency_key = job.idempotency_key()});
   }
 
   void send(std::uint64_t number, actor_call& call) {

@@ -1,5 +1,6 @@
 #include "inbox/admin/detail/queue_migration.hpp"
 
+#include "inbox/admin/id_sequences.hpp"
 #include "inbox/admin/needed_indexes.hpp"
 #include "inbox/admin/schema_completion.hpp"
 #include "inbox/store/ingested_ids.hpp"
@@ -28,6 +29,9 @@ public:
       return tl::unexpected{served.error()};
     if (auto added = add_tables(schema, one); !added)
       return added;
+    if (auto moved = repair_sequences(*link_, database_, one.queue, waits);
+        !moved)
+      return moved;
     // Only a relay claims records, so their form may be unsupported.
     if (is_standard_table(table)
         || (one.is_outbox && !database_.speaks().build(*served)))

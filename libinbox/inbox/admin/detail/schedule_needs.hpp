@@ -9,4 +9,8 @@ namespace inbox::detail {
 findings check_schedule_needs(connection& link, const dialect& sql,
                               const subscription& queue);
 
+/// Checks that the user may copy a broker's messages into the queue.
+findings check_ingest_needs(connection& link, const dialect& sql,
+                            const subscription& queue);
+
 } // namespace inbox::detail
