@@ -1,5 +1,7 @@
 #include "duration_option.hpp"
 
+#include "inbox/values/time_input.hpp"
+
 namespace inboxctl {
 
 namespace {
@@ -34,12 +36,12 @@ CLI::Option* add_date(CLI::App& to, const std::string& name,
                       std::optional<inbox::time_point>& into,
                       const std::string& about) {
   const auto read = [name, &into](const std::string& text) {
-    into = inbox::parse_time(text);
+    into = inbox::detail::parse_time_input(text, inbox::host_now());
     if (!into)
       throw CLI::ValidationError(
         name, '"' + text
                 + "\" is not a date and time; write \"2030-01-02 09:00\" for "
-                  "UTC, or \"2030-01-02T09:00+01:00\"");
+                  "UTC, \"2030-01-02T09:00+01:00\" or \"now\"");
   };
   return to.add_option_function<std::string>(name, read, about)
     ->type_name("DATE");

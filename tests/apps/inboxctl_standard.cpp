@@ -139,6 +139,22 @@ CAF_TEST(every command takes a queue that is not declared) {
   });
 }
 
+CAF_TEST(a schedule with a unique key has one unfinished job) {
+  with_standard_table(
+    "[schedule.sync]\nat = \"@yearly\"\nqueue = \"q\"\nmissed = \"run_all\"\n"
+    "unique_key = \"sync\"\npartition_key = \"k\"\npriority = -3\n"
+    "delay = \"1h 30m\"\nexpires = \"1d\"\n",
+    [](const place& at) {
+      at.sql("INSERT INTO @inbox_control (kind, name, value) VALUES "
+             "('schedule', 'sync', '2020-01-01T00:00:00Z')");
+      output(at, {"serve", "q", "--until-empty", "--exec", "true"});
+      CAF_CHECK_EQUAL(queues(at)[0]["delayed"], 1);
+      const auto job = output(at, {"show", "q", "sync", "--by-key"});
+      for (const auto* option : {" k\n", " -3\n", "inbox-expires"})
+        CAF_CHECK(job.find(option) != std::string::npos);
+    });
+}
+
 CAF_TEST(a section overrides the settings of all queues) {
   with_standard_table(
     "max_attempts = 1\nexec = [\"false\"]\n"

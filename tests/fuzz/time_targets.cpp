@@ -1,4 +1,5 @@
 #include "inbox/schedule/cron_expression.hpp"
+#include "inbox/values/time_input.hpp"
 
 #include "targets.hpp"
 
@@ -17,9 +18,11 @@ bool run_duration(std::string_view input) {
 }
 
 bool run_time(std::string_view input) {
-  const auto parsed = parse_time(input);
+  const auto parsed = inbox::detail::parse_time_input(input, time_point{});
   if (!parsed)
     return false;
+  require(parse_time(input).value_or(*parsed) == *parsed,
+          "a time means the same typed and stored");
   // An offset can move a time out of the years that have four digits.
   const bool has_plain_year = to_rfc3339(*parsed).find('-') == 4;
   for (const auto& text : {to_rfc3339(*parsed), to_sql_text(*parsed)})
@@ -51,11 +54,11 @@ targets time_targets() {
   return {
     {.name = "duration",
      .run = run_duration,
-     .seeds = {"30s", "500ms", "3650d", "0us"}},
+     .seeds = {"30s", "500ms", "3650d", "0us", "1h 30m"}},
     {.name = "time",
      .run = run_time,
      .seeds = {"2026-01-02T03:04:05.678901Z", "0000-01-01",
-               "9999-12-31 23:59 -02:30"}},
+               "9999-12-31 23:59 -02:30", "2026-01-02 03:04 UTC"}},
     {.name = "cron",
      .run = run_cron,
      .seeds = {"*/5 2 * * *  Europe/Berlin", "30 2 29 feb *",

@@ -4,6 +4,7 @@
 #include <array>
 #include <charconv>
 
+#include "inbox/values/time_input.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -151,6 +152,26 @@ std::string_view take_leading(std::string_view& text, std::string_view set) {
   return taken;
 }
 
+constexpr std::string_view time_blanks = " \t";
+
+std::string_view trimmed_time(std::string_view text) {
+  take_leading(text, time_blanks);
+  return text.substr(0, text.find_last_not_of(time_blanks) + 1);
+}
+
+/// Reads the texts before and after "utc". A time that has another offset
+/// contradicts that word.
+std::optional<time_point> parse_around_utc(std::string_view time,
+                                           std::string_view offset) {
+  if (offset.starts_with('+') || offset.starts_with('-'))
+    return parse_time(std::string{time}.append(offset));
+  if (!offset.empty())
+    return std::nullopt;
+  const auto sign = time.find_first_of("+-", sizeof "2026-01-02");
+  const auto parsed = parse_time(time);
+  return parsed == parse_time(time.substr(0, sign)) ? parsed : std::nullopt;
+}
+
 /// Zero for an unknown unit.
 duration duration_unit(std::string_view name) {
   constexpr std::pair<std::string_view, duration> units[] = {
@@ -217,6 +238,28 @@ std::optional<time_point> parse_time(std::string_view text) {
   return t;
 }
 
+std::optional<time_point> detail::parse_time_input(std::string_view text,
+                                                   time_point now) {
+  std::string lower{trimmed_time(text)};
+  for (char& c : lower)
+    if (c >= 'A' && c <= 'Z')
+      c = static_cast<char>(c - 'A' + 'a');
+  text = lower;
+  const auto utc = text.find("utc");
+  if (utc == std::string_view::npos)
+    return text == "now" ? now : parse_time(text);
+  return parse_around_utc(trimmed_time(text.substr(0, utc)),
+                          text.substr(utc + 3));
+}
+
+std::optional<time_point> detail::parse_time_or_age(std::string_view text,
+                                                    time_point now) {
+  // A time before 1970 does not fit every database's columns.
+  if (const auto age = parse_duration(text))
+    return std::max(now - *age, time_point{});
+  return parse_time_input(text, now);
+}
+
 expected<duration> parse_duration(std::string_view text) {
   const auto refused = [text](const std::string& why) {
     return refuse(errc::invalid_setting,
@@ -224,9 +267,10 @@ expected<duration> parse_duration(std::string_view text) {
   };
   duration sum{};
   auto previous_unit = duration::max();
-  auto rest = text;
+  auto rest = trimmed_time(text);
   do {
     const auto number = take_leading(rest, "0123456789.");
+    take_leading(rest, time_blanks);
     const auto unit = duration_unit(
       take_leading(rest, "abcdefghijklmnopqrstuvwxyz"));
     // The order keeps "1m15d" from being read with minutes for months.
@@ -239,6 +283,7 @@ expected<duration> parse_duration(std::string_view text) {
                      "\"1.5h\" or \"1h30m\"");
     sum += *part;
     previous_unit = unit;
+    take_leading(rest, time_blanks);
   } while (!rest.empty());
   if (sum > max_delay)
     return refused("is longer than " + to_string(max_delay)

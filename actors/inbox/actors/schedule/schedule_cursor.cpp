@@ -21,6 +21,15 @@ expected<void> check_clock(time_point last_slot, time_point now) {
                     "schedule's row in inbox_control");
 }
 
+new_row scheduled_job(const declared_schedule& schedule) {
+  auto job = job_for_message(schedule.message);
+  job.on_duplicate = schedule.settings.on_duplicate;
+  job.longest_wait = schedule.settings.longest_wait;
+  job.expires = schedule.settings.expires;
+  job.group = schedule.settings.group;
+  return job;
+}
+
 } // namespace
 
 failure in_schedule(const std::string& name, const failure& why) {
@@ -33,7 +42,7 @@ expected<void> check_schedule(connection& database, const dialect& sql,
   const auto now = host_now();
   const slot_line cursor{sql, queue, schedule.settings.name, schedule.times};
   row_values unused;
-  return put_values(queue, job_for_message(schedule.message), now, unused)
+  return put_values(queue, scheduled_job(schedule), now, unused)
     .and_then([&] { return cursor.read(database); })
     .and_then([now](const std::optional<slot_line::last>& previous) {
       return check_clock(previous ? previous->slot : now, now);
@@ -112,7 +121,7 @@ schedule_cursor::take_slots(connection& database, const slot_line& cursor,
 }
 
 new_row schedule_cursor::job_for_slot(time_point slot) const {
-  auto job = job_for_message(schedule_.message);
+  auto job = scheduled_job(schedule_);
   if (queue_.description.has(column_role::headers))
     job.headers.insert_or_assign(std::string{slot_header}, to_rfc3339(slot));
   return job;

@@ -2,7 +2,7 @@
 #include "inbox/test/random.hpp"
 
 #include "inbox/values/in_words.hpp"
-#include "inbox/values/time.hpp"
+#include "inbox/values/time_input.hpp"
 #include "inbox/values/utf8.hpp"
 
 using namespace inbox;
@@ -118,17 +118,32 @@ CAF_TEST(durations are read with their units) {
 
 CAF_TEST(a duration may have a fraction or several units) {
   const std::pair<const char*, duration> cases[] = {
-    {"5min", 5min},       {"1h30m", 90min}, {"1.5h", 90min}, {"1w", 168h},
-    {"1m0.07s", 60070ms}, {"0.0s", 0s},     {"0.1us", 1us},
+    {"5min", 5min}, {"1h30m", 90min},     {"1.5h", 90min},
+    {"1w", 168h},   {"1m0.07s", 60070ms}, {"0.0s", 0s},
+    {"0.1us", 1us}, {"1h 30m", 90min},    {" 1 h 30 min ", 90min},
   };
   for (const auto& [text, span] : cases)
     CAF_CHECK_EQUAL(unbox(parse_duration(text)).count(), span.count());
 }
 
+CAF_TEST(a user may type times that no column may hold) {
+  const auto now = at("2026-01-02");
+  for (const auto* text :
+       {"now", " Now ", "2026-01-02 UTC", "2026-01-02T00:00utc",
+        "2026-01-02 00:00:00 +0000 UTC", "2026-01-02 09:00 UTC+09:00"}) {
+    CAF_CHECK(inbox::detail::parse_time_input(text, now) == now);
+    CAF_CHECK(!parse_time(text));
+  }
+  for (const auto* text : {"", "UTC", "1h", "2026-01-02 09:00+01:00 UTC",
+                           "2026-01-02 09:00 UTC:30", "2026-01-02 09:00 CET"})
+    CAF_CHECK(!inbox::detail::parse_time_input(text, now));
+  CAF_CHECK(inbox::detail::parse_time_or_age("1h 30m", now) == now - 90min);
+}
+
 CAF_TEST(what is no duration is refused with the units) {
   for (const auto* text :
        {"",        "5",      "s",      "-1s",   "1.s",
-        ".s",      "1.2.3s", "1,5h",   "1e3s",  "5 s",
+        ".s",      "1.2.3s", "1,5h",   "1e3s",  "1 5s",
         "1h30",    "1m15d",  "1m1min", "1M",    "3650d1us",
         "3650.1d", "522w",   "+5s",    "3651d", "99999999999999999999s"}) {
     const auto why = refusal(parse_duration(text));
