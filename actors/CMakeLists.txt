@@ -197,8 +197,8 @@ if(INBOX_MONITOR)
   foreach(name IN ITEMS index.html page.css
       actions.js ask.js drawing.js job.js job_parts.js job_table.js outboxes.js
       keys.js matches.js page.js plots.js processes.js
-      route.js rows.js schedules.js search.js timeline.js
-      words.js)
+      redraw.js route.js rows.js schedules.js search.js timeline.js
+      words.js zones.js)
     set(file "${CMAKE_CURRENT_SOURCE_DIR}/inbox/monitor/ui/page/${name}")
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${file}")
     file(READ "${file}" text)

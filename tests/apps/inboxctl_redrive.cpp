@@ -126,6 +126,8 @@ CAF_TEST(a mistaken filter is refused with its cause) {
     {{"cancel", "emails"}, "or one of --state"},
     {{"cancel", "emails", "1", "--key", "k"}, "excludes"},
     {{"cancel", "emails", "--since", "noon"}, "an age such as 2h"},
+    {{"list", "emails", "--since", "now", "--until", "1h 30m"}, "swap them"},
+    {{"redrive", "emails", "--since", "1h", "--until", "1h"}, "a later end"},
     {{"cancel", "emails", "--since", "1h"}, "add --until"},
     {{"cancel", "emails", "--error", "x", "--since", "1h"}, "omit --since"},
     {{"redrive", "emails", "--children", "--key", "k"}, "excludes"},

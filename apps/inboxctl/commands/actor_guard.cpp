@@ -3,7 +3,6 @@
 #include <unistd.h>
 
 #include <iostream>
-#include <set>
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
@@ -40,27 +39,21 @@ expected<std::vector<inbox::value>> find_removable(const job_finder& finder,
   auto ids = finder.ids(filter);
   if (!ids || filter.state == "waiting" || filter.state == "unfinished")
     return ids;
-  auto actors = admin_of(finder.work).find_actors(finder.queue, *ids);
-  if (!actors)
-    return actors;
+  auto admin = admin_of(finder.work);
+  auto matches = inbox::detail::separate_actors(admin, finder.queue, *ids);
+  if (!matches)
+    return tl::unexpected{matches.error()};
   auto statuses = filter.state == "delayed"
-                    ? read_statuses(finder.work, finder.queue, *actors)
+                    ? read_statuses(finder.work, finder.queue, matches->actors)
                     : inbox::workflow_statuses{};
-  std::set<std::string> left_out;
-  std::uint64_t kept = 0;
-  for (const auto& id : *actors) {
-    const bool is_idle = statuses[id_text(id)].wait.has_value();
-    const bool is_kept = !is_idle && !flags.with_actors
-                         && !filter.is_unique_key;
-    kept += is_kept ? 1 : 0;
-    if (is_idle || is_kept)
-      left_out.insert(id_text(id));
-  }
-  std::erase_if(*ids, [&left_out](const inbox::value& id) {
-    return left_out.contains(id_text(id));
+  const auto idle = std::erase_if(*ids, [&statuses](const inbox::value& id) {
+    const auto status = statuses.find(id_text(id));
+    return status != statuses.end() && status->second.wait;
   });
-  report_kept_actors(kept, finder.output);
-  return ids;
+  if (flags.with_actors || filter.is_unique_key)
+    return ids;
+  report_kept_actors(matches->actors.size() - idle, finder.output);
+  return std::move(matches->jobs);
 }
 
 bool would_ask(const actor_flags& flags) {

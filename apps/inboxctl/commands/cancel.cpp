@@ -264,12 +264,8 @@ expected<exit_code> run(const cancel_options& how, const surroundings& with) {
     return inbox::refuse(inbox::errc::invalid_setting,
                          "an ID is required, or one of --state, --error, "
                          "--key, --unique, --since and --until");
-  if (how.filter.search.from && !how.filter.search.until)
-    return inbox::refuse(
-      inbox::errc::invalid_setting,
-      "--since compares due times, so alone it matches every delayed job and "
-      "waiting workflow; add --until, such as --until 0s for now, or omit "
-      "--since to include jobs that wait for a retry");
+  if (auto ends = check_period_ends(how.filter.search, period_flags); !ends)
+    return tl::unexpected{std::move(ends.error())};
   const auto rows
     = open_workspace(with, {how.queue}).and_then([&](const workspace& work) {
         return cancel(how, work, with.tell);

@@ -5,6 +5,8 @@
 
 #include <CLI/CLI.hpp>
 
+#include "inbox/values/time_input.hpp"
+
 #include "commands/job_status.hpp"
 #include "progress.hpp"
 
@@ -84,6 +86,8 @@ bool has_wanted_key(const job_filter& filter, const inbox::job_preview& job) {
 /// Calls `visit` for each match until it returns false.
 expected<void> visit_matches(const job_finder& finder, const job_filter& filter,
                              const std::function<bool(job_summary&)>& visit) {
+  if (auto possible = check_period(filter.search, period_flags); !possible)
+    return possible;
   auto search = search_of(filter, finder.queue.description);
   if (search.state == job_state::dead && !finder.queue.has_dead_letters())
     return inbox::refuse(
@@ -131,13 +135,13 @@ CLI::Option* add_time_condition(CLI::App& command, const std::string& name,
                                 std::optional<inbox::time_point>& target,
                                 const std::string& about) {
   const auto read = [name, &target](const std::string& text) {
-    const auto age = inbox::parse_duration(text);
-    // A time before 1970 does not fit every database's columns.
-    target = age ? std::max(inbox::host_now() - *age, inbox::time_point{})
-                 : inbox::parse_time(text);
+    // Both ends of a period count from the same instant.
+    static const auto now = inbox::host_now();
+    target = inbox::detail::parse_time_or_age(text, now);
     if (!target)
-      throw CLI::ValidationError(
-        name, "give a time such as 2026-01-02T03:04:05Z, or an age such as 2h");
+      throw CLI::ValidationError(name,
+                                 "give a time such as 2026-01-02T03:04:05Z or "
+                                 "now, or an age such as 2h");
   };
   return command.add_option_function<std::string>(name, read, about)
     ->type_name("TIME");
@@ -173,7 +177,7 @@ void add_conditions(CLI::App& command, job_filter& filter) {
       ->each([&filter](const std::string&) { filter.is_unique_key = true; }),
     add_time_condition(command, "--since", search.from,
                        "Only jobs that ended, or are due, from this time on: "
-                       "2h (ago), 2026-01-02T03:04 (UTC)"),
+                       "2h (ago), now, 2026-01-02T03:04 (UTC)"),
     add_time_condition(command, "--until", search.until,
                        "Only jobs that ended, or are due, before this time")};
   for (const auto* name :

@@ -1,8 +1,13 @@
 #pragma once
 
+#include "inbox/admin/search_guards.hpp"
+
 #include "workspace.hpp"
 
 namespace inboxctl {
+
+inline constexpr inbox::detail::period_names period_flags{.from = "--since",
+                                                          .until = "--until"};
 
 /// The jobs that --state, --error, --key, --unique, --since and --until select.
 struct job_filter {

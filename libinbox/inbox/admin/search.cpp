@@ -1,5 +1,8 @@
 // The calls of `admin` that search for jobs and preview their payloads.
 
+#include <set>
+
+#include "inbox/admin/search_guards.hpp"
 #include "inbox/admin/search_reader.hpp"
 
 namespace inbox {
@@ -108,6 +111,48 @@ private:
 };
 
 } // namespace
+
+expected<void> detail::check_period(const search_options& search,
+                                    period_names names) {
+  if (!search.from || !search.until || *search.from < *search.until)
+    return {};
+  const auto shown = [](std::string_view name, time_point time) {
+    return std::string{name} + " (" + to_sql_text(time).substr(0, 19) + " UTC)";
+  };
+  return refuse(
+    errc::invalid_setting,
+    shown(names.from, *search.from) + " is not before "
+      + shown(names.until, *search.until) + ", so no job can match; "
+      + (search.from == search.until ? "choose a later end" : "swap them"));
+}
+
+expected<void> detail::check_period_ends(const search_options& search,
+                                         period_names names) {
+  if (!search.from || search.until)
+    return {};
+  const std::string from{names.from};
+  return refuse(errc::invalid_setting,
+                from
+                  + " compares due times, so alone it matches every delayed "
+                    "job and waiting workflow; add "
+                  + std::string{names.until}
+                  + ", which may be \"now\", or omit " + from
+                  + " to include jobs that wait for a retry");
+}
+
+expected<detail::separated_matches>
+detail::separate_actors(admin& api, const subscription& queue,
+                        std::vector<value> ids) {
+  return api.find_actors(queue, ids).map([&](std::vector<value> actors) {
+    std::set<std::string> texts;
+    for (const auto& id : actors)
+      texts.insert(id_text(id));
+    std::erase_if(ids,
+                  [&](const value& id) { return texts.contains(id_text(id)); });
+    return separated_matches{.jobs = std::move(ids),
+                             .actors = std::move(actors)};
+  });
+}
 
 expected<search_page> admin::search(const subscription& queue,
                                     const search_options& options) {

@@ -130,6 +130,47 @@ class PageTest(unittest.TestCase):
         self.assertEqual(self.statuses(), ["pending"] * 450 + ["failed"] * 60
                          + ["discarded"] * 210 + ["failed"])
 
+    def test_a_period_needs_an_end_before_unfinished_matches_change(self):
+        self.site.add(run_at="2026-01-02 00:00:00")
+        self.site.add(2, **LATER)
+        self.site.add(**DEAD)
+        self.open("queue=mail&state=all&from=2026-01-01")
+        browser.see("#match-note", "add Until")
+        self.assertEqual(browser.texts("#matches button"), ["Redrive: all 1"])
+        self.search(until="now")
+        browser.see("#cancel-matches", "Cancel: all 1")
+        for until, error in (("2025-12-31 23:00 UTC", "swap them"),
+                             ("2026-01-01 09:00", "a later end"),
+                             ("2026-02-30 09:00", "use a time such as")):
+            browser.each("[name=until]", "e.value = ''")
+            self.search(until=until)
+            browser.see("#summary", error)
+
+    def test_a_refresh_keeps_the_place_in_a_job(self):
+        self.site.add(payload=str(list(range(200))), **LATER)
+        self.open("queue=mail&job=1")
+        browser.see("#job-body", "2099-01-01 00:00:00 UTC")
+        browser.each(".role-payload", "e.scrollTop = 300")
+        browser.each(".role-payload", "getSelection().selectAllChildren(e)")
+        self.site.sql("UPDATE inbox_jobs SET last_error = 'no luck'")
+        browser.see("#job-body", "no luck")
+        self.assertEqual(browser.each(".role-payload", "e.scrollTop"), [300])
+        self.assertIn("199", browser.evaluate("String(getSelection())"))
+
+    def test_a_refresh_keeps_the_selection_in_a_list_that_changes(self):
+        self.site.add(**LATER)
+        self.site.add(payload="marked", **LATER)
+        self.open("queue=mail&state=all")
+        browser.click("#job-rows [value='2']")
+        self.assertEqual(browser.each("#job-rows time", "e.title"),
+                         ["2099-01-01 09:00:00 UTC+09:00"] * 2)
+        browser.each("#job-rows code", "getSelection().selectAllChildren(e)")
+        self.site.run("cancel", "mail", "1")
+        browser.each("#refresh", "e.click()")
+        self.see_jobs(2, 1)
+        self.assertEqual(browser.evaluate("String(getSelection())"), "marked")
+        browser.see("#cancel-selected", "Cancel (1)")
+
     def test_many_matches_are_counted_on_request(self):
         self.site.add(5100, partition_key="k")
         self.open("queue=mail&state=all&key=k", "--read-only")
@@ -226,7 +267,7 @@ class PageTest(unittest.TestCase):
         self.open("queue=mail&job=1")
         browser.see("#job-state", "Delayed")
         self.site.sql("ALTER TABLE inbox_jobs RENAME TO away")
-        browser.see("#job-body .alarm", "inbox_jobs")
+        browser.see("#job-error", "inbox_jobs")
         self.site.sql("ALTER TABLE away RENAME TO inbox_jobs")
         browser.see("#job-state", "Delayed")
 
@@ -324,6 +365,12 @@ class PageTest(unittest.TestCase):
         browser.click("#select-all")
         self.confirm("#redrive-selected", "shared with the dead letters of b")
         browser.see("#said", "Returned 1 job to a.")
+        self.site.sql("UPDATE shared_jobs SET queue = 'dead'")
+        self.search(id="1")
+        self.confirm("#redrive-matches", "Redrive 1 job?")
+        browser.see("#confirm-error", "cannot tell the queues apart")
+        self.fill("#confirm-error", with_others="")
+        browser.see("#said", "Returned 1 job to a.")
 
     def test_schedules_and_outboxes_are_shown(self):
         self.site.configure(SCHEDULE_AND_OUTBOX)
@@ -335,7 +382,7 @@ class PageTest(unittest.TestCase):
         self.open("")
         browser.see("#name", "mail")  # The links move while the page loads.
         browser.click("#schedules-link")
-        browser.see("#schedule-list", "0 7 * * *")
+        browser.see("#schedule-list", "0 7 * * * UTC")
         browser.see("#schedule-list [data-title=Next]", "in ")
         self.assert_fits()
         browser.click("#outboxes-link")

@@ -5,6 +5,7 @@
 #include "inbox/monitor/ui/page_api.hpp"
 #include "inbox/store/dead_letters.hpp"
 #include "inbox/values/hex.hpp"
+#include "inbox/values/time_input.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox::actors {
@@ -80,7 +81,11 @@ page_json error_preview(const value& error) {
 } // namespace
 
 expected<search_options> read_search_options(const query_parameter& parameter) {
-  constexpr auto a_time = "a time such as 2026-01-02T03:04:05Z";
+  constexpr auto a_time
+    = "a time such as 2026-01-02T03:04:05Z or now, or an age such as 2h";
+  const auto read_time = [now = host_now()](std::string_view text) {
+    return inbox::detail::parse_time_or_age(text, now);
+  };
   search_options options{.key = parameter("key"),
                          .error = parameter("error"),
                          .cursor = parameter("cursor"),
@@ -92,13 +97,13 @@ expected<search_options> read_search_options(const query_parameter& parameter) {
   for (const auto& read :
        {read_parameter(parameter, "state", options.state, parse_job_state,
                        "ready, in-work, delayed, processed or dead"),
-        read_parameter(parameter, "from", options.from, parse_time, a_time),
-        read_parameter(parameter, "until", options.until, parse_time, a_time),
+        read_parameter(parameter, "from", options.from, read_time, a_time),
+        read_parameter(parameter, "until", options.until, read_time, a_time),
         read_parameter(parameter, "limit", options.limit, parse_limit,
                        "a number from 1 to 1000")})
     if (!read)
       return tl::make_unexpected(read.error());
-  return options;
+  return check_period(options, period_fields).map([&] { return options; });
 }
 
 page_json preview_json(const job_preview& job) {

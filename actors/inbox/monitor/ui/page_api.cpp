@@ -32,19 +32,7 @@ page_json records_json(const record_page& page) {
   return records;
 }
 
-} // namespace
-
-expected<page_json> set_paused(admin& api, const subscription& queue,
-                               bool paused) {
-  return (paused ? api.pause(queue, operator_name) : api.resume(queue))
-    .and_then([&](bool changed) {
-      return api.paused_since(queue).map([changed](const auto& since) {
-        return page_json{{"changed", changed}, {"paused", since.value_or("")}};
-      });
-    });
-}
-
-expected<page_json> cancel_jobs(admin& api, const subscription& queue,
+expected<page_json> cancel_each(admin& api, const subscription& queue,
                                 const std::vector<value>& ids,
                                 cancel_options options) {
   std::uint64_t unread = 0;
@@ -66,6 +54,32 @@ expected<page_json> cancel_jobs(admin& api, const subscription& queue,
         result["unread_messages"] = unread;
       if (completed > 0)
         result["completed"] = completed;
+      return result;
+    });
+}
+
+} // namespace
+
+expected<page_json> set_paused(admin& api, const subscription& queue,
+                               bool paused) {
+  return (paused ? api.pause(queue, operator_name) : api.resume(queue))
+    .and_then([&](bool changed) {
+      return api.paused_since(queue).map([changed](const auto& since) {
+        return page_json{{"changed", changed}, {"paused", since.value_or("")}};
+      });
+    });
+}
+
+expected<page_json> cancel_jobs(admin& api, const subscription& queue,
+                                const std::vector<value>& ids,
+                                const cancel_options& options) {
+  if (!options.in_bulk)
+    return cancel_each(api, queue, ids, options);
+  return inbox::detail::separate_actors(api, queue, ids)
+    .and_then([&](const auto& matches) {
+      auto result = cancel_each(api, queue, matches.jobs, options);
+      if (result && !matches.actors.empty())
+        (*result)["actors_kept"] = matches.actors.size();
       return result;
     });
 }

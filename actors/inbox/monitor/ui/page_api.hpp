@@ -2,13 +2,17 @@
 
 #include <functional>
 
-#include "inbox/admin/admin.hpp"
+#include "inbox/admin/search_guards.hpp"
 #include "inbox/monitor/looks/queue_look.hpp"
 
 namespace inbox::actors {
 
 // The page's requests that translate into one or two calls of the admin API.
 // Each returns the JSON body of the response.
+
+/// The labels of the search form.
+inline constexpr inbox::detail::period_names period_fields{.from = "From",
+                                                           .until = "Until"};
 
 /// Returns a query parameter of the request; empty if it is missing.
 using query_parameter = std::function<std::string(const char* name)>;
@@ -43,10 +47,11 @@ page_json queue_features(const subscription& queue,
 expected<page_json> set_paused(admin& api, const subscription& queue,
                                bool paused);
 
-/// Waits some seconds for running handlers to stop.
+/// Waits some seconds for running handlers to stop. With `in_bulk`, the ids
+/// are the matches of a search, and typed actors among them are kept.
 expected<page_json> cancel_jobs(admin& api, const subscription& queue,
                                 const std::vector<value>& ids,
-                                cancel_options options);
+                                const cancel_options& options);
 
 expected<page_json> retry_jobs(admin& api, const subscription& queue,
                                const std::vector<value>& ids);

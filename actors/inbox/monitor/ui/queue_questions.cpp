@@ -215,12 +215,14 @@ expected<page_json> queue_questions::job(const subscription& queue,
 
 expected<page_json> queue_questions::search(const subscription& queue,
                                             const search_options& options) {
+  const auto ends = check_period_ends(options, period_fields);
   const auto to_json = [&](const search_page& page) {
     return page_json{
       {"jobs", previews_json(*link_, (*over_.to)->speaks(), queue, page.jobs)},
       {"next", page.next},
       {"timed_out", page.timed_out},
-      {"scanned", page.scanned}};
+      {"scanned", page.scanned},
+      {"unfinished_refusal", ends ? "" : ends.error().message()}};
   };
   return read(
     [&](admin& api) { return api.search(queue, options).map(to_json); });

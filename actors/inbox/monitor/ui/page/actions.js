@@ -105,8 +105,9 @@ export const jobActions = [{
   fields: (selected) => selected.some((job) => job.handles_cancel)
     ? [{name: "force", label: "Do not let the workflow clean up", type: "checkbox"}] : [],
   report: ({cancelled, running, missing, cleaning_up: cleaningUp, requested, too_late: tooLate,
-            unread_messages: unread = 0, completed = 0}) =>
+            unread_messages: unread = 0, completed = 0, actors_kept: actorsKept = 0}) =>
     `Cancelled ${jobs(cancelled.length - completed)}.` + skipped(missing.length + completed, "finished or started meanwhile")
+    + skipped(actorsKept, "a search does not remove actors")
     + (cleaningUp?.length > 0 ? ` Cleaning up first: ${someIds(cleaningUp)}.` : "")
     + (requested ? ` Not received yet, so they may still finish: ${someIds(requested)}.` : "")
     + (tooLate ? ` Ended without a clean-up: ${someIds(tooLate)}.` : "")
@@ -188,20 +189,29 @@ function addResult(total, result) {
       total[key] = typeof value === "number" ? (total[key] ?? 0) + value : total[key] || value;
 }
 
+/** What --with-others is to inboxctl redrive. */
+const sharingConsent = {
+  fields: [{name: "with_others", label: "Include the jobs of other queues", type: "checkbox"}],
+  check: (/** @type {Record<string, any>} */ given) => given.with_others ? ""
+    : "A search cannot tell the queues apart. Tick the box, or go back and select the jobs.",
+};
+
 /**
  * @param {Action} action
  * @param {Queue} queue
  * @param {Target[]} selected
  * @param {HTMLElement} status
- * @param {object} settings further fields of each request.
+ * @param {{in_bulk?: boolean}} settings further fields of each request.
  * @returns {Promise<boolean>} false if the user declined.
  */
 export async function changeJobs(action, queue, selected, status, settings = {}) {
   const ids = selected.map((job) => job.id);
   const amount = jobs(ids.length);
   const question = action.question(amount);
+  const isShared = settings.in_bulk && action.path === "redrive" && queue.features.shared_dead_letters;
   const options = await confirmed({question, effect: action.effect(queue, selected),
-                                   label: question.slice(0, -1), ids, fields: action.fields?.(selected)});
+                                   label: question.slice(0, -1), ids, fields: action.fields?.(selected),
+                                   ...(isShared ? sharingConsent : {})});
   if (!options)
     return false;
   await report(status, async () => {

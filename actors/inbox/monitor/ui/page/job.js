@@ -3,9 +3,11 @@
 import {changeJobs, jobActions, sendSignal} from "./actions.js";
 import {ask} from "./ask.js";
 import {indentJson, progressBar, stateBadge, stateOf, waitWords} from "./job_parts.js";
+import {redraw} from "./redraw.js";
 import {amendRoute, byId, linkTo, route} from "./route.js";
 import {mailList, timeline} from "./timeline.js";
 import {count, element, moment, say} from "./words.js";
+import {parseStored, withZone} from "./zones.js";
 
 /** @typedef {import("./job_parts.js").Queue} Queue */
 /** @typedef {{name: string, role: string, text?: string | null, octets?: string, size?: number}} Column */
@@ -20,7 +22,6 @@ const body = byId("job-body");
 
 /** @type {{queue: Queue, id: string, dead: boolean, readOnly: boolean, queues: string[]} | null} */
 let shown = null;
-let drawn = ""; // the response that the dialog shows
 /** @type {import("./job_parts.js").Job | null} */
 let shownJob = null;
 let mayChange = false; // what the dialog shows
@@ -66,16 +67,22 @@ function block(title, column) {
           element("pre", {class: `role-${column.role}`}, indentJson(text)), notes(column)];
 }
 
+const timeRoles = ["created_at", "retry_after", "locked_until", "processed_at"];
+
+/** @param {Column} column */
+const columnText = ({role, octets, text}) =>
+  text && timeRoles.includes(role) ? withZone(text) : octets ?? text ?? "NULL";
+
 /** @param {Column[]} columns */
 function fields(columns) {
   return element("dl", {}, ...columns.flatMap((column) => [
     element("dt", {}, column.name),
-    element("dd", {}, element("code", {}, column.octets ?? column.text ?? "NULL"), notes(column))]));
+    element("dd", {}, element("code", {}, columnText(column)), notes(column))]));
 }
 
 /** @param {HistoryEvent} event */
 function historyItem({at, what, why}) {
-  return element("li", {}, element("span", {}, moment(at)),
+  return element("li", {"data-key": `${at} ${what}`}, element("span", {}, moment(at)),
                  element("span", {}, why ? `${what}: ${why}` : what));
 }
 
@@ -100,7 +107,7 @@ function sections({job, parent, columns, history, steps = [], steps_error: steps
   // Without a payload column, the job's own columns are its payload.
   const data = withRole("payload") ? [] : columns.filter(({role}) => role === "data");
   const shownAbove = ["payload", "last_error", "result", "progress", "history"];
-  const now = job.processed_at ? Date.parse(job.processed_at) : Date.now();
+  const now = job.processed_at ? parseStored(job.processed_at) : Date.now();
   const hasSucceeded = job.status === "done" || Boolean(withRole("result")?.text);
   const end = job.state === "dead" ? "Became a dead letter" : job.is_cancelled ? "Cancelled" : "Finished";
   history = history.map((event) => event.what === "Finished" ? {...event, what: end} : event);
@@ -125,14 +132,16 @@ function sections({job, parent, columns, history, steps = [], steps_error: steps
 }
 
 /**
- * Replaces the dialog's body, and keeps the steps open that the user opened.
- * @param {Node[]} parts
+ * Keeps what the dialog shows, because the user may be reading it.
+ * @param {Error} error
  */
-function redraw(parts) {
-  const open = [...body.querySelectorAll("details")].filter((d) => d.open).map((d) => d.dataset.name);
-  body.replaceChildren(...parts);
-  for (const details of body.querySelectorAll("details"))
-    details.open = open.includes(details.dataset.name);
+function showFailure(error) {
+  offerActions(null);
+  mayChange = error.cause !== 404;
+  if (!shownJob)
+    redraw(body, []);
+  redraw(byId("job-state"), []);
+  say(byId("job-error"), error.message);
 }
 
 /** @param {string | null} state null hides all buttons. */
@@ -151,21 +160,20 @@ async function load() {
   /** @type {Details | Error} */
   const details = await ask("job", {queue: wanted.queue.name, id: wanted.id,
                                     state: wanted.dead ? "dead" : ""}).catch((error) => error);
-  const text = details instanceof Error ? "" : JSON.stringify(details);
-  if (wanted !== shown || (text !== "" && text === drawn))
+  if (wanted !== shown)
     return;
-  drawn = text;
-  const failed = details instanceof Error;
-  shownJob = failed ? null : {...details.job, is_child: Boolean(details.parent),
+  if (details instanceof Error) {
+    showFailure(details);
+    return;
+  }
+  say(byId("job-error"), "");
+  shownJob = {...details.job, is_child: Boolean(details.parent),
     awaited_signals: details.awaited_signals,
     has_received: details.mail?.messages.some(({state}) => state === "received"),
     has_steps: Boolean(details.steps?.length), handles_cancel: details.steps?.some(({kind}) => kind === "cancel")};
-  offerActions(shownJob && stateOf(shownJob));
-  mayChange ||= failed && details.cause !== 404;
-  byId("job-state").replaceChildren(shownJob
-    ? element("span", {}, stateBadge(shownJob, wanted.queue), " ", ...waitWords(shownJob)) : "");
-  redraw(failed ? [element("p", {class: "alarm"}, details.message)]
-                : sections(details, wanted.queues));
+  offerActions(stateOf(shownJob));
+  redraw(byId("job-state"), [element("span", {}, stateBadge(shownJob, wanted.queue), " ", ...waitWords(shownJob))]);
+  redraw(body, sections(details, wanted.queues));
 }
 
 /**
@@ -183,8 +191,9 @@ export function showJob(queue, readOnly, queues) {
   if (shown?.id === id && shown.queue.name === queue.name)
     return;
   shown = {queue, id, dead: Boolean(dead), readOnly, queues};
-  drawn = "";
   say(byId("job-name"), `Job ${id} of ${queue.name}`);
+  shownJob = null;
+  say(byId("job-error"), "");
   say(byId("job-said"), "");
   byId("job-link").setAttribute("href", linkTo({queue: queue.name, job: id, dead}));
   byId("job-state").replaceChildren();

@@ -2,6 +2,7 @@
 
 import {changeJobs, jobActions} from "./actions.js";
 import {jobLink, progressBar, stateBadge, stateOf, waitWords} from "./job_parts.js";
+import {redraw} from "./redraw.js";
 import {byId} from "./route.js";
 import {element, moment, say} from "./words.js";
 
@@ -25,8 +26,10 @@ const buttons = jobActions.map((action) => {
   /** @type {HTMLButtonElement} */
   const button = element("button", {id: `${action.path}-selected`, hidden: true});
   button.addEventListener("click", async () => {
-    if (await changeJobs(action, shownQueue, selectedJobs(action), byId("said")))
+    if (await changeJobs(action, shownQueue, selectedJobs(action), byId("said"))) {
+      selectEach(false);
       byId("refresh").click();
+    }
   });
   byId("actions").append(button);
   return {action, button};
@@ -45,21 +48,21 @@ function showSelection() {
   }
 }
 
-selectAll.addEventListener("change", () => {
+/** @param {boolean} checked */
+function selectEach(checked) {
   for (const {box} of selectable)
-    box.checked = selectAll.checked;
+    box.checked = checked;
   showSelection();
-});
+}
+
+selectAll.addEventListener("change", () => selectEach(selectAll.checked));
+byId("job-rows").addEventListener("change", showSelection);
 
 /** @param {Job} job */
 function checkbox(job) {
   if (!jobActions.some(({states}) => states.includes(stateOf(job))))
     return "";
-  const box = element("input", {type: "checkbox", value: job.id,
-                                "aria-label": `Select job ${job.id}`});
-  box.addEventListener("change", showSelection);
-  selectable.push({job, box});
-  return box;
+  return element("input", {type: "checkbox", value: job.id, "aria-label": `Select job ${job.id}`});
 }
 
 /** @param {Job} job */
@@ -91,7 +94,8 @@ function timeOf(job) {
  * @param {boolean} readOnly
  */
 function tableRow(job, readOnly) {
-  return element("tr", {},
+  // A dead letter in a separate table may have the id of another job.
+  return element("tr", {"data-key": `${job.state === "dead"} ${job.id}`},
     element("td", {class: "select"}, readOnly ? "" : checkbox(job)),
     element("th", {scope: "row", class: "id"},
             element("a", {href: jobLink(job, shownQueue)}, job.id)),
@@ -102,26 +106,19 @@ function tableRow(job, readOnly) {
 }
 
 /**
- * Replaces the table, and clears the selection.
+ * Updates the table. A job that stays in it stays selected.
  * @param {Job[]} jobs
  * @param {Queue} queue
  * @param {boolean} readOnly
  */
 export function showJobs(jobs, queue, readOnly) {
   shownQueue = queue;
-  selectable = [];
-  byId("job-rows").replaceChildren(...jobs.map((job) => tableRow(job, readOnly)));
+  const body = byId("job-rows");
+  redraw(body, jobs.map((job) => tableRow(job, readOnly)));
+  selectable = jobs.flatMap((job, at) => {
+    const box = body.children[at].querySelector("input");
+    return box ? [{job, box}] : [];
+  });
   byId("rows").hidden = jobs.length === 0;
-  showSelection();
-}
-
-/**
- * Appends jobs to the table, and keeps the selection.
- * @param {Job[]} jobs
- * @param {boolean} readOnly
- */
-export function appendJobs(jobs, readOnly) {
-  byId("job-rows").append(...jobs.map((job) => tableRow(job, readOnly)));
-  byId("rows").hidden &&= jobs.length === 0;
   showSelection();
 }

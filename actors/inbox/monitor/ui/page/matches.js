@@ -4,8 +4,9 @@
 import {changeJobs, jobActions} from "./actions.js";
 import {ask} from "./ask.js";
 import {stateOf} from "./job_parts.js";
+import {redraw} from "./redraw.js";
 import {byId} from "./route.js";
-import {count, element, say} from "./words.js";
+import {button, count, say} from "./words.js";
 
 /** @typedef {import("./search.js").Page} Page */
 
@@ -15,6 +16,7 @@ import {count, element, say} from "./words.js";
  * @property {import("./job_parts.js").Queue} queue
  * @property {boolean} readOnly
  * @property {Map<string, import("./actions.js").Target & {state: string}>} jobs
+ * @property {string} refusal why no action may change all unfinished matches, if so.
  * @property {string | null} cursor where the count continues; null when it is complete.
  */
 
@@ -32,7 +34,8 @@ function addPage(search, {jobs, next}) {
   // A dead letter in a separate table may have the id of another job.
   for (const job of jobs)
     search.jobs.set(`${job.state === "dead"} ${job.id}`,
-                    {id: job.id, state: stateOf(job), is_child: job.is_child, is_actor: job.is_actor});
+                    {id: job.id, state: stateOf(job), is_child: job.is_child, is_actor: job.is_actor,
+                     unique_key: job.unique_key, partition_key: job.partition_key});
   search.cursor = next || null;
 }
 
@@ -42,26 +45,30 @@ function addPage(search, {jobs, next}) {
  */
 function draw(text, buttons = []) {
   say(byId("match-total"), text);
-  byId("match-actions").replaceChildren(...buttons);
+  redraw(byId("match-actions"), buttons);
 }
 
 /**
- * @param {string} id
- * @param {string} label
- * @param {() => void} onClick
+ * Explains the actions that are not offered, and matches that may be unexpected.
+ * @param {Search} search
  */
-function button(id, label, onClick) {
-  const made = element("button", {id}, label);
-  made.addEventListener("click", onClick);
-  return made;
+function warnings({jobs, query: {key}, refusal}) {
+  const unfinished = [...jobs.values()].filter(({state}) => !["processed", "removed", "dead"].includes(state));
+  const byUniqueKey = key ? [...jobs.values()].filter((job) => job.partition_key !== key).length : 0;
+  return [
+    refusal && unfinished.length > 0 && `To change the unfinished jobs, narrow the search. ${refusal}.`,
+    unfinished.some((job) => job.is_actor) && "Cancelling all matches keeps the actors among them.",
+    byUniqueKey > 0 && byUniqueKey < jobs.size
+      && `This is the unique key of ${count(byUniqueKey)} of them, and the partition key of the rest.`,
+  ].filter(Boolean).join(" ");
 }
 
 /** @param {Search} search */
-function actionButtons({jobs, queue, query}) {
+function actionButtons({jobs, queue, query, refusal}) {
   const settings = {in_bulk: true, skips_running: query.state === "ready" || query.state === "delayed"};
   // Lowest id first, so that the jobs of an ordered key change in order.
   const all = [...jobs.values()].sort((a, b) => a.id.length - b.id.length || (a.id < b.id ? -1 : 1));
-  return jobActions.flatMap((action) => {
+  return jobActions.filter(({states}) => !refusal || states.includes("dead")).flatMap((action) => {
     // A search neither removes nor restores actors; the user selects those.
     const targets = all.filter(({state, is_actor: isActor}) => action.states.includes(state)
       && !(isActor && (action.path === "cancel" || state === "removed")));
@@ -70,7 +77,7 @@ function actionButtons({jobs, queue, query}) {
         byId("refresh").click();
     };
     return targets.length === 0 ? []
-      : [button(`${action.path}-matches`, `${action.label}: all ${count(targets.length)}`, change)];
+      : [button({id: `${action.path}-matches`}, `${action.label}: all ${count(targets.length)}`, change)];
   });
 }
 
@@ -90,17 +97,25 @@ async function countMatches(search, pages) {
   }
   if (search !== shown)
     return;
+  say(byId("match-note"), search.readOnly ? "" : warnings(search));
   const total = search.jobs.size === 1 ? "1 job matches" : `${count(search.jobs.size)} jobs match`;
   if (search.cursor === null)
     draw(`${total}.`, search.readOnly ? [] : actionButtons(search));
   else
     draw(`${total} so far.${failure}`,
-         [button("count-matches", "Count all", () => countMatches(search, Infinity))]);
+         [button({id: "count-matches"}, "Count all", () => countMatches(search, Infinity))]);
 }
 
-/** Also ends a count that is running. */
-export function hideMatches() {
+/** Ends a count that is running, and disables the actions until the next one. */
+export function suspendMatches() {
   shown = null;
+  for (const action of byId("match-actions").querySelectorAll("button"))
+    action.disabled = true;
+}
+
+export function hideMatches() {
+  suspendMatches();
+  say(byId("match-note"), "");
   byId("matches").hidden = true;
 }
 
@@ -111,7 +126,7 @@ export function hideMatches() {
  * @param {boolean} readOnly
  */
 export function showMatches(query, page, queue, readOnly) {
-  shown = {query, queue, readOnly, jobs: new Map(), cursor: ""};
+  shown = {query, queue, readOnly, jobs: new Map(), cursor: "", refusal: page.unfinished_refusal};
   if (!query.cursor)
     addPage(shown, page);
   byId("matches").hidden = shown.cursor === null && shown.jobs.size === 0;

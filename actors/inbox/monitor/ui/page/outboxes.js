@@ -1,6 +1,7 @@
 // The outboxes, with their lag and their oldest waiting records.
 
 import {ask} from "./ask.js";
+import {redraw} from "./redraw.js";
 import {byId} from "./route.js";
 import {count, element, moment, span} from "./words.js";
 
@@ -15,7 +16,7 @@ function table(records) {
     element("caption", {class: "note"}, "First waiting records"),
     element("thead", {}, element("tr", {},
       ...["Id", "Key", "Added", "Last error"].map((title) => element("th", {scope: "col"}, title)))),
-    element("tbody", {}, ...records.map(({id, key, created_at, last_error}) => element("tr", {},
+    element("tbody", {}, ...records.map(({id, key, created_at, last_error}) => element("tr", {"data-key": id},
       element("th", {scope: "row"}, id),
       element("td", {"data-title": "Key"}, key ?? "–"),
       element("td", {"data-title": "Added"}, moment(created_at)),
@@ -46,6 +47,6 @@ export async function showOutboxes(names) {
     sections.push(element("article", {}, element("h3", {}, name),
       ...await ask("outbox", {name}).then(
         contents, (error) => [element("p", {class: "alarm"}, error.message)])));
-  byId("outbox-list").replaceChildren(...(sections.length > 0 ? sections : [
-    element("p", {}, "There are no outboxes. Add a section [outbox.NAME] to inboxctl.toml.")]));
+  redraw(byId("outbox-list"), sections.length > 0 ? sections : [
+    element("p", {}, "There are no outboxes. Add a section [outbox.NAME] to inboxctl.toml.")]);
 }

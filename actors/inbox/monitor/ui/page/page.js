@@ -8,6 +8,7 @@ import {showKeys} from "./keys.js";
 import {showOutboxes} from "./outboxes.js";
 import {showPlots} from "./plots.js";
 import {readProcesses, showProcesses} from "./processes.js";
+import {arrange} from "./redraw.js";
 import {amendRoute, byId, route} from "./route.js";
 import {firstState, showRows} from "./rows.js";
 import {showSchedules} from "./schedules.js";
@@ -148,10 +149,7 @@ function showQueues({queues: all, read_only}) {
   queues.sort((a, b) => order.indexOf(a.is) - order.indexOf(b.is));
   const chosen = choose(queues);
   const rows = queues.map((queue) => showLine(queue, queue === chosen));
-  const body = document.querySelector("#queues tbody");
-  // Rows that are in their places stay there, and so does the focus.
-  if (rows.some((row, i) => row !== body.children[i]))
-    body.replaceChildren(...rows);
+  arrange(document.querySelector("#queues tbody"), rows);
   byId("queue").hidden = !chosen;
   filterQueues();
   if (chosen)

@@ -3,6 +3,7 @@
 
 import {draw} from "./drawing.js";
 import {clock, count, element, rate, say, shape, shortCount, span} from "./words.js";
+import {zoneAt} from "./zones.js";
 
 const plots = [
   {title: "Jobs", words: count, axis: shortCount, lines: [
@@ -56,7 +57,8 @@ function show(which) {
   const seen = points[index ?? points.length - 1] ?? [];
   slider.max = Math.max(points.length - 1, 0);
   slider.value = index ?? slider.max;
-  say(when, index === null ? "now" : clock(seen[0]));
+  say(when, index === null ? "now" : `${clock(seen[0])} ${zoneAt(seen[0])}`);
+  say(document.querySelector("#charts summary"), `Charts (times in ${zoneAt(Date.now())})`);
   for (const plot of plots) {
     const is_dumb = Boolean(plot.without) && !is_told;
     plot.note.hidden = !is_dumb;

@@ -1,6 +1,7 @@
 // The running processes, and what none of them serves.
 
 import {ask} from "./ask.js";
+import {redraw} from "./redraw.js";
 import {byId, linkTo} from "./route.js";
 import {element, moment} from "./words.js";
 
@@ -28,7 +29,7 @@ export function readProcesses() {
 function tableRow({host, pid, version, started_at: started, seen_at: seen, queues, schedules}) {
   const served = queues.map(({queue, nodes}) => element("div", {},
     element("a", {href: linkTo({queue})}, queue), nodes.length > 0 ? ` on the nodes ${nodes.join(", ")}` : ""));
-  return element("tr", {},
+  return element("tr", {"data-key": `${host} ${pid}`},
     element("th", {scope: "row"}, `${host}, pid ${pid}`),
     element("td", {"data-title": "Version"}, version),
     element("td", {"data-title": "Serves"}, element("div", {}, ...served,
@@ -52,5 +53,5 @@ function table({processes, known, error}) {
 
 export async function showProcesses() {
   askedAt = 0;
-  byId("process-list").replaceChildren(table(await readProcesses()));
+  redraw(byId("process-list"), [table(await readProcesses())]);
 }

@@ -1,8 +1,8 @@
 // The jobs of a queue by state and search, one page at a time. A page stays as
 // it is until the user asks for another, so that a selection does not move.
 
-import {appendJobs, showJobs} from "./job_table.js";
-import {hideMatches, showMatches} from "./matches.js";
+import {showJobs} from "./job_table.js";
+import {hideMatches, showMatches, suspendMatches} from "./matches.js";
 import {byId, navigate, route} from "./route.js";
 import {conditionsOf, readPage, showSearch} from "./search.js";
 import {count, element, say} from "./words.js";
@@ -69,6 +69,7 @@ export function showRows(of, isReadOnly) {
   say(byId("said"), "");
   showSearch(wanted, of);
   showJobs([], of, readOnly);
+  hideMatches();
   list();
 }
 
@@ -108,8 +109,7 @@ function showSharing(jobs) {
 
 async function list() {
   const request = ++requests;
-  let shown = null; ///< jobs of the quick first response
-  hideMatches();
+  suspendMatches();
   summary.className = "";
   say(summary, "Loading…");
   byId("jobs").setAttribute("aria-busy", "true");
@@ -117,15 +117,14 @@ async function list() {
     const page = await readPage(query, (first) => {
       if (request !== requests || hasAll(first))
         return false;
-      showJobs(first.jobs, queue, readOnly);
-      shown = first.jobs.length;
+      if (byId("rows").hidden) // A refresh must not shorten the list meanwhile.
+        showJobs(first.jobs, queue, readOnly);
       say(summary, "Searching…");
       return true;
     });
     if (request !== requests)
       return;
-    shown === null ? showJobs(page.jobs, queue, readOnly)
-                   : appendJobs(page.jobs.slice(shown), readOnly);
+    showJobs(page.jobs, queue, readOnly);
     say(summary, describe(page));
     showPager(page);
     showSharing(page.jobs);
@@ -136,7 +135,7 @@ async function list() {
       return;
     summary.className = "alarm";
     say(summary, why.message);
-    showJobs([], queue, readOnly);
+    hideMatches();
     showPager({jobs: [], next: ""});
   }
   byId("jobs").removeAttribute("aria-busy");

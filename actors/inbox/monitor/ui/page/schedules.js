@@ -2,6 +2,7 @@
 
 import {ask} from "./ask.js";
 import {readProcesses} from "./processes.js";
+import {redraw} from "./redraw.js";
 import {byId, linkTo} from "./route.js";
 import {element, moment} from "./words.js";
 
@@ -11,13 +12,19 @@ import {element, moment} from "./words.js";
  *   next?: string, error?: string, warning?: string}} Schedule
  */
 
+/** @param {string} cron */
+function cronWithZone(cron) {
+  const fields = cron.trim().split(/\s+/);
+  return fields.length > (fields[0].startsWith("@") ? 1 : 5) ? cron : `${cron} UTC`;
+}
+
 /** @param {Schedule} schedule */
 function tableRow({name, queue, cron, last, next, error, warning}) {
   return element("tr", {},
     element("th", {scope: "row"}, name, warning ? element("div", {class: "note error"}, warning) : ""),
     element("td", {"data-title": "Queue"},
             queue ? element("a", {href: linkTo({queue})}, queue) : "–"),
-    element("td", {"data-title": "Times"}, element("code", {}, cron ?? "–")),
+    element("td", {"data-title": "Times"}, element("code", {}, cron ? cronWithZone(cron) : "–")),
     element("td", {"data-title": "Last"}, moment(last)),
     element("td", {"data-title": "Next", class: error ? "error" : null}, error ?? moment(next)));
 }
@@ -38,7 +45,7 @@ export async function showSchedules() {
   /** @param {Schedule} schedule */
   const withWarning = (schedule) => !known || processes.some((one) => one.schedules.includes(schedule.name))
     ? schedule : {...schedule, warning: "No process runs this schedule."};
-  byId("schedule-list").replaceChildren(await ask("schedules").then(
+  redraw(byId("schedule-list"), [await ask("schedules").then(
     ({schedules}) => table(schedules.map(withWarning)),
-    (error) => element("p", {class: "alarm"}, error.message)));
+    (error) => element("p", {class: "alarm"}, error.message))]);
 }

@@ -2,6 +2,7 @@
 
 import {ask} from "./ask.js";
 import {byId, navigate} from "./route.js";
+import {isoForm, lacksZone, localTime, withZone, zoneAt} from "./zones.js";
 
 /** @typedef {Record<string, string | undefined>} Route */
 
@@ -18,6 +19,7 @@ foldSearch();
  * @property {string} next
  * @property {boolean} timed_out
  * @property {number} scanned
+ * @property {string} unfinished_refusal why no action may change all unfinished matches, if so.
  */
 
 const pageSize = 50;
@@ -29,20 +31,31 @@ function field(name) {
   return /** @type {HTMLInputElement} */ (form.querySelector(`[name=${name}]`));
 }
 
+/** @param {string} name */
+const isTime = (name) => name === "from" || name === "until";
+
+for (const label of form.querySelectorAll(".zone"))
+  label.textContent = `(${zoneAt(Date.now())})`;
+
 /**
  * A link has its times in UTC, and the form shows them in the browser's zone.
- * @param {string} utc
+ * @param {string} text
  */
-function localTime(utc) {
-  const time = new Date(utc);
-  if (Number.isNaN(time.getTime()))
-    return "";
-  return new Date(time.getTime() - time.getTimezoneOffset() * 60e3).toISOString().slice(0, 16);
+function timeInForm(text) {
+  const time = text.endsWith(".000Z") ? Date.parse(text) : NaN;
+  return Number.isNaN(time) ? withZone(text) : localTime(time);
 }
 
-/** @param {HTMLInputElement} input */
-function conditionIn({type, value}) {
-  return type === "datetime-local" && value ? new Date(value).toISOString() : value.trim();
+/**
+ * The server reads all times but local ones, and explains mistakes.
+ * @param {HTMLInputElement} input
+ */
+function conditionIn({name, value}) {
+  const text = value.trim();
+  const time = isTime(name) && lacksZone(text) ? Date.parse(isoForm(text)) : NaN;
+  // A browser may read February 30 as a day in March.
+  const exists = !Number.isNaN(time) && new Date(text.slice(0, 10)).getUTCDate() === Number(text.slice(8, 10));
+  return exists ? new Date(time).toISOString() : text;
 }
 
 /**
@@ -66,7 +79,7 @@ export function showSearch(route, {features}) {
   for (const name of conditions) {
     const input = field(name);
     const value = route[name] ?? "";
-    input.value = input.type === "datetime-local" ? localTime(value) : value;
+    input.value = isTime(name) ? timeInForm(value) : value;
     /** @type {HTMLElement} */ (input.parentElement).hidden = !offered[name];
   }
   byId("clear").hidden = Object.keys(conditionsOf(route)).length === 0;

@@ -33,7 +33,7 @@ function elapsed(milliseconds) {
  */
 function childItem({queue, id, state, result}, queues) {
   const name = `${queue} ${id}`;
-  return element("li", {},
+  return element("li", {"data-key": name},
     queues.includes(queue) ? element("a", {href: linkTo({queue, job: id})}, name) : name,
     " ", element("span", {class: `badge child-${state}`}, state),
     result ? element("code", {class: "preview"}, result) : "");
@@ -49,14 +49,14 @@ function hasFailedChildren({children_by_state: counts}) {
  * @param {string[]} queues
  */
 function details(step, queues) {
-  const {name, result, child_count: total, children_by_state: counts, children} = step;
+  const {result, child_count: total, children_by_state: counts, children} = step;
   if (total === 0 && (result === null || result === "null"))
     return "";
   if (total === 0)
-    return element("details", {"data-name": name}, element("summary", {}, "Result"),
+    return element("details", {}, element("summary", {}, "Result"),
                    element("pre", {}, indentJson(result ?? "")));
   const more = total - children.length;
-  return element("details", {"data-name": name},
+  return element("details", {},
     element("summary", {class: hasFailedChildren(step) && "error"},
             `Children: ${counts.map((some) => `${count(some.count)} ${some.state}`).join(", ")}`),
     element("ul", {}, ...children.map((child) => childItem(child, queues))),
@@ -84,7 +84,7 @@ export function timeline(steps, now, queues) {
       ? [step.kind === "sleep" ? ", ends " : ", times out ", moment(step.due_at)] : [];
     const took = step.started_at && step.state !== "stored" ? `, ${elapsed(ends[i] - starts[i])}` : "";
     const track = element("div", {class: "track", "aria-hidden": "true"}, bar);
-    return element("li", {},
+    return element("li", {"data-key": `${step.kind} ${step.name}`},
       element("div", {}, element("b", {}, step.name), element("div", {class: "note"},
         `${step.kind}, ${step.state.replace("_", " ")}${took}`, ...due)),
       element("div", {}, step.started_at ? track : "", details(step, queues)));
@@ -96,7 +96,7 @@ export function timeline(steps, now, queues) {
 
 /** @param {Mail} mail */
 export function mailList({messages, has_more: hasMore}) {
-  const items = messages.map(({state, name, topic, value, reason}) => element("li", {},
+  const items = messages.map(({state, name, topic, value, reason}) => element("li", {"data-key": name},
     element("div", {}, element("b", {}, name),
             element("div", {class: "note"}, state.replace("_", " "), topic ? `, topic ${topic}` : "")),
     element("div", {}, element("pre", {}, value), reason ? element("div", {class: "error"}, reason) : "")));

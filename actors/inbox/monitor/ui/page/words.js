@@ -1,6 +1,9 @@
 // Elements, and figures in words. Whatever comes from a database becomes text
 // and never HTML.
 
+import {redraw} from "./redraw.js";
+import {localTime, parseStored, zoneAt} from "./zones.js";
+
 // Control characters and those that reorder text can disguise what a job holds.
 // Tabs and line ends stay.
 const invisible = /(?!\t|\r?\n)[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
@@ -26,15 +29,18 @@ function fill(made, attributes, children) {
   for (const [key, value] of Object.entries(attributes))
     if (value !== null && value !== false)
       made.setAttribute(key, value === true ? "" : value);
-  made.append(...children.map((c) => typeof c === "string" ? escaped(c) : c));
+  made.append(...children.filter((c) => c !== "").map((c) => typeof c === "string" ? escaped(c) : c));
   return made;
 }
 
-/// Writes a text, unless it is there already: a reader may have marked it.
+/// Writes a text, and keeps what a reader has marked in it.
 export function say(into, text) {
-  const shown = escaped(text);
-  if (into.textContent !== shown)
-    into.textContent = shown;
+  redraw(into, [escaped(text)]);
+}
+
+/// Makes a button that keeps working when it is redrawn.
+export function button(attributes, label, onclick) {
+  return Object.assign(element("button", attributes, label), {onclick});
 }
 
 const whole = new Intl.NumberFormat("en");
@@ -69,11 +75,11 @@ export const clock = (milliseconds) =>
 
 /// A time as "12 min ago", which says the whole one when it is pointed at.
 export function moment(text) {
-  const at = Date.parse(text ?? "");
+  const at = parseStored(text ?? "");
   if (Number.isNaN(at))
     return text ?? "–";
   const ago = (Date.now() - at) / 1000;
   const words = Math.abs(ago) < 1 ? "now"
     : ago > 0 ? `${span(ago)} ago` : `in ${span(-ago)}`;
-  return element("time", {datetime: text, title: new Date(at).toString()}, words);
+  return element("time", {datetime: text, title: `${localTime(at)} ${zoneAt(at)}`}, words);
 }
