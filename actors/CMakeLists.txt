@@ -195,6 +195,7 @@ if(INBOX_MONITOR)
   # The page's files become texts of the library.
   set(page_files "")
   foreach(name IN ITEMS index.html page.css
+      actor_list.js actor_mail.js actor_parts.js actor_report.js mail_actions.js
       actions.js ask.js drawing.js job.js job_parts.js job_table.js outboxes.js
       keys.js matches.js page.js plots.js processes.js
       redraw.js route.js rows.js schedules.js search.js timeline.js
@@ -213,6 +214,8 @@ if(INBOX_MONITOR)
       inbox/monitor/looks/table_figures.cpp
       inbox/monitor/monitor.cpp
       inbox/monitor/ui.cpp
+      inbox/monitor/ui/actor_routes.cpp
+      inbox/monitor/ui/actor_views.cpp
       inbox/monitor/ui/job_search.cpp
       inbox/monitor/ui/page_access.cpp
       inbox/monitor/ui/page_api.cpp

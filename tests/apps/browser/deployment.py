@@ -1,6 +1,7 @@
 """A folder with a SQLite file, and the inboxctl processes that use it."""
 
 import contextlib
+import json
 import sqlite3
 import subprocess
 
@@ -66,6 +67,31 @@ class Deployment:
             "WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n "
             f"WHERE i < {count}) INSERT INTO inbox_jobs ({', '.join(columns)}) "
             f"SELECT {', '.join('?' * len(columns))} FROM n", *columns.values())
+
+    def add_actor(self, key, *messages):
+        """Adds a typed actor to the queue bank, as its first turn leaves it."""
+        self.add(queue="bank", run_id=key, unique_key=f"bank/{key}",
+                 priority=-1, payload='{"cents":500}',
+                 run_at="2099-01-01 00:00:00")
+        self.add_step(key, "mailbox", "mailbox", "done", "call")
+        self.add_step(key, "message", "next", "waiting", '["call",0,true]')
+        for message in messages:
+            self.run("message", "bank", f"bank/{key}", "call", message,
+                     "--by-key")
+
+    def add_step(self, *columns):
+        self.sql("INSERT INTO inbox_steps (run_id, kind, name, state, result, "
+                 "position, started_at) VALUES (?, ?, ?, ?, ?, 0, 1)", *columns)
+
+    def report_actors(self, **activity):
+        """Writes a lasting heartbeat of a process that serves bank."""
+        queue = {"table": "inbox_jobs", "group": "bank", "nodes": [],
+                 "actors": activity}
+        self.sql("INSERT INTO inbox_processes (id, seen_at, status) "
+                 "VALUES ('p', 4000000000000000, ?)",
+                 json.dumps({"host": "web", "pid": 7, "version": "1",
+                             "started_at": 1, "schedules": [],
+                             "queues": [queue]}))
 
     def stop(self):
         for process in self.processes:

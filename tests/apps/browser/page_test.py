@@ -4,6 +4,7 @@
     page_test.py INBOXCTL [UNITTEST_ARGUMENT...]
 """
 
+import json
 import os
 import shutil
 import sys
@@ -421,6 +422,11 @@ class PageTest(unittest.TestCase):
         self.open("queue=mail&state=all&error=luck")
         browser.see("#match-actions", "Wake: all 1")
         self.assertEqual(browser.texts("#cancel-matches"), [])
+        browser.evaluate("""import("./ask.js").then(async ({ask}) => {
+          window.reply = await ask("cancel", {queue: "mail"},
+                                   {ids: ["1"], in_bulk: true}); })""")
+        reply = browser.wait(lambda: browser.evaluate("window.reply"), "it")
+        self.assertEqual(reply.get("actors_kept"), 1)
         browser.open(f"{self.url}&queue=mail&state=delayed&job=1")
         browser.see("#states", "0 (idle actors: 1)")
         browser.click("#cancel-job")
@@ -432,6 +438,90 @@ class PageTest(unittest.TestCase):
         browser.click("#confirm-yes")
         browser.see("#job-state", "Ready")
         self.assertEqual(self.statuses(), ["pending"])
+
+    def test_an_actor_is_found_and_shown_by_its_key(self):
+        key = "ada/<img src=x>&%"
+        self.site.add_actor(key)
+        self.site.add_step(key, "signal", "inbox.timers", "done", json.dumps({
+            "last": 1, "entries": [{
+                "kind": 0, "serial": 1, "name": "<b>fee", "due": 4 * 10**15,
+                "period": 3600 * 10**6, "message": {"charge": 1}}]}))
+        for number in range(10, 60):
+            self.site.add_actor(f"Bob{number}")
+        browser.emulate(390)
+        self.open("queue=bank")
+        browser.see("#why", "No process")  # It moves the list.
+        browser.click("#next-actors")
+        browser.see("#actor-summary", "1 actor on this page")
+        browser.click("#actor-prefix")
+        browser.type("Bob2")
+        browser.press("Enter")
+        browser.see("#actor-summary", "10 actors")
+        self.assert_fits()
+        browser.emulate(1280)
+        browser.click("#states [value=all]")
+        self.search(key=key)
+        self.see_jobs(key)
+        browser.click("#job-rows a")
+        browser.see("#job-state", "Idle")
+        browser.open(browser.each("#job-link", "e.href")[0])
+        browser.see("#job-name", f"Actor {key} of bank")
+        browser.see("#job-body", '"cents": 500')
+        browser.see("#actor-timers", "<b>fee")
+        browser.see("#actor-timers", "every 1 h")
+        self.assertNotRegex(browser.texts("#job")[0], "2099|Steps|Job")
+        self.assertEqual(browser.evaluate("document.images.length"), 0)
+        self.fill("#signal-job", value='{"deposit":1}')
+        browser.see("#actor-unread", '{"deposit":1}')
+        self.confirm("#actor-unread .set-aside", "Set aside message")
+        self.confirm("#actor-aside .discard", "cannot be undone")
+        browser.see("#job-said", "Discarded the message.")
+        self.assertEqual(self.site.sql("SELECT body FROM inbox_messages"), [])
+
+    def test_a_hanging_message_is_named_and_set_aside(self):
+        self.site.add_actor("ada", '{"lookup":1}', '{"deposit":1}')
+        self.site.report_actors(rate=42, busiest={"hot": 2500}, hanging=[{
+            "key": "ada", "job": "1", "name": "lookup", "number": 1,
+            "request_key": "", "running_for": 90 * 10**6}])
+        self.open("queue=bank&actor=ada", "--read-only")
+        browser.see("#job-state", "Hanging")
+        browser.see("#hanging", '"lookup" of ada has been running for 1 min')
+        self.assertEqual(browser.texts("button"),
+                         ["Search", "Refresh", "Close"])
+        self.open("queue=bank")
+        browser.see("#queues", "Stalled")
+        browser.see("#busiest", "hot\t2,500")
+        browser.see("figure:last-child", "Messages per second")
+        browser.see("figure:last-child b", "42")
+        self.confirm("#hanging button", 'the message "lookup" of ada aside?')
+        browser.see("#hanging", "Restart the process on web, pid 7")
+        browser.click("#failure-rows a")
+        browser.see("#actor-unread", "deposit")
+        browser.see("#actor-aside", "lookup")
+        self.confirm("#actor-aside .resend", "Resend message")
+        browser.see("#actor-unread", "lookup")
+
+    def test_all_messages_with_an_error_are_resent(self):
+        for key, error in (("a", "<b>down"), ("b", "<b>down"), ("c", "bad"),
+                           ("d", "order 1 is late"), ("e", "order 2 is late")):
+            self.site.add_actor(key, '{"lookup":1}')
+            self.site.run("mail", "bank", key, "--by-key", "--set-aside", "1",
+                          "--reason", error)
+        self.site.report_actors(rate=0, busiest={}, hanging=[])
+        browser.emulate(390)
+        self.open("queue=bank")
+        browser.see("#queues", "Messages failing")
+        self.confirm("#failure-rows button", 'contains "<b>down"')
+        browser.see("#mail-said", "Resent 2 messages.")
+        self.assert_fits()
+        browser.tab_to("#resend-error")
+        browser.type("IS LATE")
+        browser.press("Enter")
+        browser.see("#confirm", "Resend 2 messages?")
+        browser.click("#confirm-yes")
+        browser.see("#actor-totals", "Unread\n4")
+        browser.wait(lambda: browser.texts("#failure-rows .error") == ["bad"],
+                     "one error")
 
     def test_the_children_of_a_job_show_their_progress(self):
         self.site.add(run_id="r", **LATER)

@@ -109,6 +109,8 @@ void page_routes::add_to(page_server& server) {
   add_overviews(server);
   add_job_views(server);
   add_actions(server);
+  add_actor_views(server);
+  add_mail_actions(server);
 }
 
 void page_routes::add_overviews(page_server& server) {

@@ -28,6 +28,8 @@ private:
   void add_overviews(page_server& server);
   void add_job_views(page_server& server);
   void add_actions(page_server& server);
+  void add_actor_views(page_server& server);
+  void add_mail_actions(page_server& server);
   /// A route about the queue that the parameter `queue` names.
   page_server::route for_queue(queue_route respond) const;
   expected<const subscription*> find(const std::string& name) const;

@@ -4,8 +4,10 @@
 
 #include "inbox/admin/admin.hpp"
 #include "inbox/admin/recent_expiry.hpp"
+#include "inbox/monitor/ui/actor_views.hpp"
 #include "inbox/statements/sharded_schemas.hpp"
 #include "inbox/store/jobs.hpp"
+#include "inbox/store/mail_view.hpp"
 #include "inbox/store/pause.hpp"
 
 namespace inbox::actors {
@@ -50,6 +52,11 @@ void queue_plots::add(job_counter counter,
   seen_.push_back(
     {.counter = std::move(counter), .control = {where_->speaks(), table}});
   auto& queue = seen_.back();
+  // It comes first, because the page chooses its list after the first count.
+  if (is_standard_table(queue.counter.queue().description))
+    looks.emplace_back([this, &queue](connection& database) {
+      return note_actors(database, queue);
+    });
   for (const auto scope : queue.counter.scopes())
     looks.emplace_back(
       [this, &queue, scope](connection& on) { return look(on, queue, scope); });
@@ -128,7 +135,7 @@ void queue_plots::set_paused(const std::string& queue,
 
 expected<void> queue_plots::look(connection& on, seen_queue& queue,
                                  count_scope scope) {
-  auto& [counter, control, seen, points, paused, trouble] = queue;
+  auto& [counter, control, seen, points, paused, trouble, actors] = queue;
   const auto answer = counter.count(on, scope);
   const auto now = host_now();
   const auto dead = answer && scope == count_scope::dead
@@ -175,6 +182,24 @@ expected<void> queue_plots::look(connection& on, seen_queue& queue,
   while (at - time_of(points.front()) > kept_for)
     points.pop_front();
   return {};
+}
+
+/// After an error the last report stays, so that the page keeps its view.
+expected<void> queue_plots::note_actors(connection& database,
+                                        seen_queue& queue) {
+  const auto& jobs = queue.counter.queue();
+  admin api{{.to = where_}, database};
+  return api.actor_stats(jobs).map([&](std::optional<actor_report> report) {
+    const auto mail = report ? store::count_mail(
+                        {database, where_->speaks(), jobs}, false)
+                             : std::nullopt;
+    const std::lock_guard lock{mutex_};
+    queue.actors = report ? actor_report_json(jobs, *report,
+                                              mail.value_or(mail_counts{}))
+                          : page_json{};
+    queue.now.take_actors(std::move(report));
+    queue.now.take_mail(mail);
+  });
 }
 
 /// Who may count need not be allowed to read who paused.
@@ -228,7 +253,7 @@ page_json queue_plots::tell(std::int64_t after) const {
 
 page_json queue_plots::tell(const seen_queue& queue, std::int64_t after) {
   const auto& of = queue.counter.queue();
-  const auto& [counter, control, seen, points, paused, trouble] = queue;
+  const auto& [counter, control, seen, points, paused, trouble, actors] = queue;
   const bool hides_work = of.description.kind() == form::row_lock
                           && !counter.has(count_scope::locked);
   const auto how = paused.empty() ? seen.judge(hides_work)
@@ -245,6 +270,7 @@ page_json queue_plots::tell(const seen_queue& queue, std::int64_t after) {
           {"paused", paused},
           {"trouble", trouble.empty() ? "" : trouble.begin()->second},
           {"now", seen.to_json()},
+          {"actors", actors},
           {"points", std::move(newer)}};
 }
 

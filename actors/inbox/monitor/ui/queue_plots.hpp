@@ -52,12 +52,15 @@ private:
     std::string paused{};           ///< since when and by whom
     /// Why a statement failed last.
     std::map<count_scope, std::string> trouble{};
+    page_json actors{}; ///< null unless it has durable actors
   };
 
   std::vector<look_loop::look> first_looks(std::vector<job_counter> queues);
   void add(job_counter counter, std::vector<look_loop::look>& looks);
   expected<void> find_new_queues(connection& database);
   expected<void> look(connection& on, seen_queue& queue, count_scope scope);
+  [[nodiscard]] expected<void> note_actors(connection& database,
+                                           seen_queue& queue);
   void note_pause(connection& on, seen_queue& queue);
   void count_finished();
   void lose_sight(const failure& why);

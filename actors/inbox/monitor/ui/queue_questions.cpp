@@ -1,6 +1,6 @@
 #include "inbox/monitor/ui/queue_questions.hpp"
 
-#include "inbox/monitor/ui/page_api.hpp"
+#include "inbox/monitor/ui/actor_views.hpp"
 #include "inbox/monitor/ui/row_history.hpp"
 #include "inbox/values/in_words.hpp"
 #include "inbox/values/utf8.hpp"
@@ -189,43 +189,64 @@ expected<page_json> queue_questions::row(const subscription& queue,
 expected<page_json> queue_questions::job(const subscription& queue,
                                          const std::string& id,
                                          bool prefers_dead) {
+  return read(
+    [&](admin& api) { return read_job(api, queue, id, prefers_dead); });
+}
+
+expected<page_json> queue_questions::actor(const subscription& queue,
+                                           const std::string& key) {
+  return read([&](admin& api) {
+    return api.show_actor(queue, key, {.limit = 1})
+      .and_then([&](const actor_details& found) {
+        return read_job(api, queue, found.id, false);
+      });
+  });
+}
+
+expected<page_json> queue_questions::read_job(admin& api,
+                                              const subscription& queue,
+                                              const value& id,
+                                              bool prefers_dead) {
   const auto gone = refuse(errc::no_such_job, "the queue has no job with this "
                                               "id; it may have been deleted");
-  return read([&](admin& api) -> expected<page_json> {
-    const auto page = api.search(queue, {.id = id});
-    if (!page || page->jobs.empty())
-      return page ? gone : tl::make_unexpected(page.error());
-    const auto& found = prefers_dead ? page->jobs.back() : page->jobs.front();
-    const auto where = found.summary.state == job_state::dead
-                         ? job_location::dead_letters
-                         : job_location::anywhere;
-    const auto whole = api.show(queue, id, where);
-    if (!whole || !*whole)
-      return whole ? gone : tl::make_unexpected(whole.error());
-    const auto& sql = (*over_.to)->speaks();
-    return with_steps(
-      {{"job", previews_json(*link_, sql, queue, {&found, 1}).front()},
-       {"awaited_signals", awaited_signals(*link_, sql, queue, **whole)},
-       {"parent", parent_json(*link_, sql, queue, **whole)},
-       {"columns", columns_of(queue.description, **whole)},
-       {"history", history_of(queue.description, **whole)}},
-      api, queue, id);
-  });
+  const auto page = api.search(queue, {.id = id});
+  if (!page || page->jobs.empty())
+    return page ? gone : tl::make_unexpected(page.error());
+  const auto& found = prefers_dead ? page->jobs.back() : page->jobs.front();
+  const auto where = found.summary.state == job_state::dead
+                       ? job_location::dead_letters
+                       : job_location::anywhere;
+  const auto whole = api.show(queue, id, where);
+  if (!whole || !*whole)
+    return whole ? gone : tl::make_unexpected(whole.error());
+  const auto& sql = (*over_.to)->speaks();
+  const auto listed = with_actors(
+    previews_json(*link_, sql, queue, {&found, 1}), api, queue);
+  auto view = with_steps(
+    {{"job", listed.front()},
+     {"awaited_signals", awaited_signals(*link_, sql, queue, **whole)},
+     {"parent", parent_json(*link_, sql, queue, **whole)},
+     {"columns", columns_of(queue.description, **whole)},
+     {"history", history_of(queue.description, **whole)}},
+    api, queue, id);
+  return with_timers(std::move(view), api, queue);
 }
 
 expected<page_json> queue_questions::search(const subscription& queue,
                                             const search_options& options) {
   const auto ends = check_period_ends(options, period_fields);
-  const auto to_json = [&](const search_page& page) {
-    return page_json{
-      {"jobs", previews_json(*link_, (*over_.to)->speaks(), queue, page.jobs)},
-      {"next", page.next},
-      {"timed_out", page.timed_out},
-      {"scanned", page.scanned},
-      {"unfinished_refusal", ends ? "" : ends.error().message()}};
-  };
-  return read(
-    [&](admin& api) { return api.search(queue, options).map(to_json); });
+  return read([&](admin& api) {
+    return api.search(queue, options).map([&](const search_page& page) {
+      auto jobs = previews_json(*link_, (*over_.to)->speaks(), queue,
+                                page.jobs);
+      return page_json{
+        {"jobs", with_actors(std::move(jobs), api, queue)},
+        {"next", page.next},
+        {"timed_out", page.timed_out},
+        {"scanned", page.scanned},
+        {"unfinished_refusal", ends ? "" : ends.error().message()}};
+    });
+  });
 }
 
 expected<page_json> queue_questions::read(const question& calls) {

@@ -38,6 +38,10 @@ public:
   expected<page_json> job(const subscription& queue, const std::string& id,
                           bool prefers_dead);
 
+  /// Like `job`, for the durable actor with that key.
+  [[nodiscard]] expected<page_json> actor(const subscription& queue,
+                                          const std::string& key);
+
   /// One page of the jobs that match.
   expected<page_json> search(const subscription& queue,
                              const search_options& options);
@@ -72,6 +76,10 @@ private:
 
   expected<page_json> answer(const question& by, duration at_most,
                              connection_kind kind = connection_kind::pooled);
+  [[nodiscard]] expected<page_json> read_job(admin& api,
+                                             const subscription& queue,
+                                             const value& id,
+                                             bool prefers_dead);
   expected<void> connect();
   expected<void> connect_temporarily();
   expected<void> use(std::shared_ptr<connection> database);

@@ -57,7 +57,9 @@ page_json mail_page_json(const mail_page& page) {
                               : std::to_string(message.number)},
                    {"topic", message.topic},
                    {"value", to_printable(message.json, step_result_length)},
-                   {"reason", message.reason}});
+                   {"reason", message.reason},
+                   {"at", time_or_null(message.at)},
+                   {"request_key", message.message_key.value_or("")}});
   return {{"messages", std::move(all)}, {"has_more", page.has_more}};
 }
 

@@ -4,7 +4,7 @@
 import {ask} from "./ask.js";
 import {parseJson} from "./job_parts.js";
 import {byId} from "./route.js";
-import {count, element, say} from "./words.js";
+import {count, counted, element, say} from "./words.js";
 
 /** @typedef {import("./job_parts.js").Job} Job */
 /** @typedef {import("./job_parts.js").Queue} Queue */
@@ -27,11 +27,11 @@ import {count, element, say} from "./words.js";
  * @property {(amount: string) => string} question
  * @property {(queue: Queue, selected: Target[]) => string} effect
  * @property {(selected: Target[]) => Field[]} [fields]
- * @property {(result: any, asked: number, queue: Queue) => string} report
+ * @property {(result: any, asked: number, queue: Queue, noun: string) => string} report
  */
 
 /** @param {number} amount */
-const jobs = (amount) => `${count(amount)} ${amount === 1 ? "job" : "jobs"}`;
+const jobs = (amount) => counted(amount, "job");
 
 /**
  * @param {number} amount
@@ -46,6 +46,14 @@ const someIds = (ids) =>
 
 /** @param {Target[]} selected */
 const actorsAmong = (selected) => selected.filter((job) => job.is_actor).length;
+
+/** @param {Target[]} targets */
+function namesOf(targets) {
+  const keys = targets.flatMap(({actor}) => actor ? [actor.key] : []);
+  const ids = targets.flatMap(({actor, id}) => actor ? [] : [id]);
+  return [keys.length > 0 && `Actors: ${someIds(keys)}`, ids.length > 0 && `Ids: ${someIds(ids)}`]
+    .filter(Boolean).join(". ");
+}
 
 /** @param {number} actors */
 const removalWarning = (actors) =>
@@ -66,13 +74,13 @@ export const jobActions = [{
         + ` Check that the selected ones came from ${name}.` : "")
     + (selected.some((job) => job.is_child)
       ? " A child runs again, but its parent still sees it as dead, until you redrive the parent with its children." : ""),
-  fields: (selected) => selected.some((job) => job.has_steps) ? [
+  fields: (selected) => selected.some((job) => job.has_steps && !job.actor) ? [
     {name: "children", label: "Also run its dead children again", type: "checkbox"},
     {name: "from_step", label: "Run again from this step (optional)"},
     ...(selected.some((job) => job.has_received)
       ? [{name: "skip_message", label: "Set the message that it received last aside", type: "checkbox"}] : [])] : [],
-  report: ({redriven, kept, why, may_fail_again: unrepaired}, asked, {name}) =>
-    `Returned ${jobs(redriven)} to ${name}.` + skipped(kept, why)
+  report: ({redriven, kept, why, may_fail_again: unrepaired}, asked, {name}, noun) =>
+    `Returned ${counted(redriven, noun)} to ${name}.` + skipped(kept, why)
     + skipped(asked - redriven - kept, "no longer among the dead letters")
     + (unrepaired ? ` Will probably fail again, because of a dead child, a failed step or a rejected value: ${
       someIds(unrepaired)}. Open such a job to redrive it with its children, or from a step.` : ""),
@@ -82,8 +90,8 @@ export const jobActions = [{
   states: ["delayed"],
   question: (amount) => `Retry ${amount} now?`,
   effect: () => "Each becomes due now, and keeps its count of attempts.",
-  report: ({retried, missing}) =>
-    `Made ${jobs(retried)} due now.`
+  report: ({retried, missing}, _asked, _queue, noun) =>
+    `Made ${counted(retried, noun)} due now.`
     + skipped(missing.length, "no longer delayed, or waiting for children"),
 }, {
   path: "wake",
@@ -91,8 +99,8 @@ export const jobActions = [{
   states: ["waiting"],
   question: (amount) => `Wake ${amount}?`,
   effect: () => "Each replays with the current code, and waits again unless that code finds a signal or a message. No wait ends early.",
-  report: ({woken}, asked) =>
-    `Woke ${jobs(woken)}.` + skipped(asked - woken, "no longer waiting, or waiting for children"),
+  report: ({woken}, asked, _queue, noun) =>
+    `Woke ${counted(woken, noun)}.` + skipped(asked - woken, "no longer waiting, or waiting for children"),
 }, {
   path: "cancel",
   label: "Cancel",
@@ -105,8 +113,8 @@ export const jobActions = [{
   fields: (selected) => selected.some((job) => job.handles_cancel)
     ? [{name: "force", label: "Do not let the workflow clean up", type: "checkbox"}] : [],
   report: ({cancelled, running, missing, cleaning_up: cleaningUp, requested, too_late: tooLate,
-            unread_messages: unread = 0, completed = 0, actors_kept: actorsKept = 0}) =>
-    `Cancelled ${jobs(cancelled.length - completed)}.` + skipped(missing.length + completed, "finished or started meanwhile")
+            unread_messages: unread = 0, completed = 0, actors_kept: actorsKept = 0}, _asked, _queue, noun) =>
+    `Cancelled ${counted(cancelled.length - completed, noun)}.` + skipped(missing.length + completed, "finished or started meanwhile")
     + skipped(actorsKept, "a search does not remove actors")
     + (cleaningUp?.length > 0 ? ` Cleaning up first: ${someIds(cleaningUp)}.` : "")
     + (requested ? ` Not received yet, so they may still finish: ${someIds(requested)}.` : "")
@@ -129,11 +137,11 @@ function fieldElement({name, label, type = "text", checked = false, choices = []
 }
 
 /**
- * @param {{question: string, effect: string, label: string, ids?: string[], fields?: Field[],
+ * @param {{question: string, effect: string, label: string, targets?: Target[], fields?: Field[],
  *   check?: (given: Record<string, any>) => string}} texts An error from `check` keeps the dialog open.
  * @returns {Promise<Record<string, any> | null>} the fields that were set; null if the user declined.
  */
-function confirmed({question, effect, label, ids = [], fields = [], check = () => ""}) {
+export function confirmed({question, effect, label, targets = [], fields = [], check = () => ""}) {
   byId("confirm-fields").replaceChildren(...fields.map(fieldElement));
   const inputs = [...dialog.querySelectorAll("input")];
   const chosen = () => Object.fromEntries(inputs
@@ -148,7 +156,7 @@ function confirmed({question, effect, label, ids = [], fields = [], check = () =
   say(byId("confirm-error"), "");
   say(byId("confirm-question"), question);
   say(byId("confirm-effect"), effect);
-  say(byId("confirm-ids"), ids.length > 0 ? `Ids: ${someIds(ids)}` : "");
+  say(byId("confirm-ids"), namesOf(targets));
   say(byId("confirm-yes"), label);
   dialog.returnValue = "";
   dialog.showModal();
@@ -161,7 +169,7 @@ function confirmed({question, effect, label, ids = [], fields = [], check = () =
  * @param {HTMLElement} status
  * @param {() => Promise<string>} change
  */
-async function report(status, change) {
+export async function report(status, change) {
   status.className = "status";
   say(status, "Working…");
   status.focus();
@@ -206,11 +214,12 @@ const sharingConsent = {
  */
 export async function changeJobs(action, queue, selected, status, settings = {}) {
   const ids = selected.map((job) => job.id);
-  const amount = jobs(ids.length);
+  const noun = actorsAmong(selected) === ids.length ? "actor" : "job";
+  const amount = counted(ids.length, noun);
   const question = action.question(amount);
   const isShared = settings.in_bulk && action.path === "redrive" && queue.features.shared_dead_letters;
   const options = await confirmed({question, effect: action.effect(queue, selected),
-                                   label: question.slice(0, -1), ids, fields: action.fields?.(selected),
+                                   label: question.slice(0, -1), targets: selected, fields: action.fields?.(selected),
                                    ...(isShared ? sharingConsent : {})});
   if (!options)
     return false;
@@ -222,10 +231,10 @@ export async function changeJobs(action, queue, selected, status, settings = {})
       const body = {ids: ids.slice(done, done + idsPerRequest), ...options, ...settings};
       addResult(total, await ask(action.path, {queue: queue.name}, body).catch((error) => {
         throw done === 0 ? error
-          : new Error(`${action.report(total, done, queue)} Then a request failed: ${error.message}`);
+          : new Error(`${action.report(total, done, queue, noun)} Then a request failed: ${error.message}`);
       }));
     }
-    return action.report(total, ids.length, queue);
+    return action.report(total, ids.length, queue, noun);
   });
   return true;
 }
@@ -246,26 +255,38 @@ function checkSignal({name, value = "null"}) {
     : 'The value is not JSON. Put text in double quotes, as in "ada" or {"name": "ada"}.';
 }
 
+/** @param {string} key */
+const actorMessageForm = (key) => ({
+  question: `Send a message to ${key}?`,
+  fields: [{name: "value", label: 'Its name and fields as JSON, such as {"deposit": {"cents": 5}}'}],
+  check: (/** @type {Record<string, any>} */ {value = ""}) => {
+    const message = parseJson(value);
+    return value.trim().startsWith("{") && Object.keys(message ?? {}).length === 1 ? ""
+      : "Write a JSON object with one member, which has the name of the message.";
+  },
+});
+
 /**
  * @param {Queue} queue
  * @param {Job} job
  * @param {HTMLElement} status
  * @returns {Promise<boolean>} false if the user declined.
  */
-export async function sendSignal(queue, {id, wait, awaited_signals: awaited}, status) {
+export async function sendSignal(queue, {id, actor, wait, awaited_signals: awaited}, status) {
   const given = await confirmed({
     question: `Send a signal to job ${id}?`, effect: "This cannot be undone.", label: "Send",
     check: checkSignal,
     fields: [{name: "name", label: "Name", choices: wait?.topic ? [wait.topic] : awaited},
              {name: "value", label: "Value as JSON (optional)"},
              {name: "message", label: "It is a message, and the name is its topic", type: "checkbox",
-              checked: Boolean(wait?.topic)}]});
+              checked: Boolean(wait?.topic)}],
+    ...(actor && actorMessageForm(actor.key))});
   if (given)
     await report(status, async () => {
       const value = given.value ?? "null"; // sent as text, so that large numbers stay exact
-      const address = JSON.stringify({id, [given.message ? "topic" : "signal"]: given.name});
+      const address = JSON.stringify(actor ? {id, topic: "call"} : {id, [given.message ? "topic" : "signal"]: given.name});
       const {result} = await ask("signal", {queue: queue.name}, `${address.slice(0, -1)},"value":${value}}`);
-      return signalReports[result];
+      return actor && result !== "too_late" ? "Sent." : signalReports[result];
     });
   return given !== null;
 }

@@ -1,8 +1,10 @@
-// One job in a dialog: the payload first, then what happened to it.
+// One job or actor in a dialog: the payload or state first, then what happened to it.
 
 import {changeJobs, jobActions, sendSignal} from "./actions.js";
+import {mailAndTimers} from "./actor_mail.js";
 import {ask} from "./ask.js";
 import {indentJson, progressBar, stateBadge, stateOf, waitWords} from "./job_parts.js";
+import {hangingNotice} from "./mail_actions.js";
 import {redraw} from "./redraw.js";
 import {amendRoute, byId, linkTo, route} from "./route.js";
 import {mailList, timeline} from "./timeline.js";
@@ -15,25 +17,29 @@ import {parseStored, withZone} from "./zones.js";
 /** @typedef {{queue: string, id: string, seen_as: string}} Parent */
 /** @typedef {{job: import("./job_parts.js").Job, parent: Parent | null, columns: Column[],
  *   history: HistoryEvent[], steps?: import("./timeline.js").Step[],
+ *   timers?: import("./actor_mail.js").Timer[], timer_count?: number, state_version?: number,
  *   awaited_signals: string[], steps_error?: string, mail?: import("./timeline.js").Mail}} Details */
 
 const dialog = /** @type {HTMLDialogElement} */ (byId("job"));
 const body = byId("job-body");
 
-/** @type {{queue: Queue, id: string, dead: boolean, readOnly: boolean, queues: string[]} | null} */
+/** @type {{queue: Queue, id?: string, key?: string, dead: boolean, readOnly: boolean, queues: string[]} | null} */
 let shown = null;
 /** @type {import("./job_parts.js").Job | null} */
 let shownJob = null;
 let mayChange = false; // what the dialog shows
 let hasChanged = false;
 
+function onChange() {
+  hasChanged = true;
+  load();
+}
+
 const buttons = jobActions.map((action) => {
   const button = element("button", {id: `${action.path}-job`, hidden: true}, action.label);
   button.addEventListener("click", async () => {
-    if (shown && shownJob && await changeJobs(action, shown.queue, [shownJob], byId("job-said"))) {
-      hasChanged = true;
-      await load();
-    }
+    if (shown && shownJob && await changeJobs(action, shown.queue, [shownJob], byId("job-said")))
+      onChange();
   });
   byId("job-actions").append(button);
   return {action, button};
@@ -41,10 +47,8 @@ const buttons = jobActions.map((action) => {
 
 const signalButton = element("button", {id: "signal-job", hidden: true}, "Send signal");
 signalButton.addEventListener("click", async () => {
-  if (shown && shownJob && await sendSignal(shown.queue, shownJob, byId("job-said"))) {
-    hasChanged = true;
-    await load();
-  }
+  if (shown && shownJob && await sendSignal(shown.queue, shownJob, byId("job-said")))
+    onChange();
 });
 byId("job-actions").prepend(signalButton);
 
@@ -132,6 +136,37 @@ function sections({job, parent, columns, history, steps = [], steps_error: steps
 }
 
 /**
+ * An actor's steps and columns are internal.
+ * @param {import("./actor_parts.js").Actor} actor
+ * @param {Details} details
+ * @param {import("./mail_actions.js").View} view
+ */
+function actorSections(actor, details, view) {
+  const {columns, history, state_version: version, steps_error: mailError} = details;
+  return [
+    actor.hanging ? hangingNotice(view, actor.hanging) : "",
+    ...block(version ? `State (version ${version})` : "State", columns.find(({role}) => role === "payload")),
+    ...block("Last error", columns.find(({role}) => role === "last_error")),
+    ...(mailError ? [element("p", {class: "alarm"}, `The mail cannot be read: ${mailError}`)]
+                  : mailAndTimers(actor, details, view)),
+    element("h3", {}, "History"),
+    element("ul", {class: "history"}, ...history.map(historyItem)),
+  ];
+}
+
+/**
+ * @param {string} queue
+ * @param {{id?: string, key?: string, dead?: boolean}} target The link prefers the id.
+ */
+function showName(queue, {id, key, dead}) {
+  say(byId("job-name"), `${key ? `Actor ${key}` : `Job ${id}`} of ${queue}`);
+  say(byId("job-link"), `Link to this ${key ? "actor" : "job"}`);
+  say(byId("cancel-job"), key ? "Remove" : "Cancel");
+  say(signalButton, key ? "Send message" : "Send signal");
+  byId("job-link").setAttribute("href", linkTo(id ? {queue, job: id, dead: dead ? "1" : null} : {queue, actor: key}));
+}
+
+/**
  * Keeps what the dialog shows, because the user may be reading it.
  * @param {Error} error
  */
@@ -157,9 +192,11 @@ async function load() {
   const wanted = shown;
   if (!wanted)
     return;
+  const queue = wanted.queue.name;
+  const request = wanted.key ? ask("actor", {queue, key: wanted.key})
+    : ask("job", {queue, id: wanted.id, state: wanted.dead ? "dead" : ""});
   /** @type {Details | Error} */
-  const details = await ask("job", {queue: wanted.queue.name, id: wanted.id,
-                                    state: wanted.dead ? "dead" : ""}).catch((error) => error);
+  const details = await request.catch((error) => error);
   if (wanted !== shown)
     return;
   if (details instanceof Error) {
@@ -173,7 +210,11 @@ async function load() {
     has_steps: Boolean(details.steps?.length), handles_cancel: details.steps?.some(({kind}) => kind === "cancel")};
   offerActions(stateOf(shownJob));
   redraw(byId("job-state"), [element("span", {}, stateBadge(shownJob, wanted.queue), " ", ...waitWords(shownJob))]);
-  redraw(body, sections(details, wanted.queues));
+  const {actor} = shownJob;
+  if (actor) // The key of one that has ended may go to another.
+    showName(queue, {key: actor.key, id: shownJob.processed_at ? actor.id : undefined});
+  const view = {queue, readOnly: wanted.readOnly, status: byId("job-said"), onChange};
+  redraw(body, actor ? actorSections(actor, details, view) : sections(details, wanted.queues));
 }
 
 /**
@@ -183,19 +224,18 @@ async function load() {
  * @param {string[]} queues the names of all queues of the page.
  */
 export function showJob(queue, readOnly, queues) {
-  const {job: id, dead} = route();
-  if (!queue || !id) {
+  const {job: id, actor: key, dead} = route();
+  if (!queue || !(id || key)) {
     dialog.close();
     return;
   }
-  if (shown?.id === id && shown.queue.name === queue.name)
+  if (shown && shown.id === id && shown.key === key && shown.queue.name === queue.name)
     return;
-  shown = {queue, id, dead: Boolean(dead), readOnly, queues};
-  say(byId("job-name"), `Job ${id} of ${queue.name}`);
+  shown = {queue, id, key, dead: Boolean(dead), readOnly, queues};
+  showName(queue.name, shown);
   shownJob = null;
   say(byId("job-error"), "");
   say(byId("job-said"), "");
-  byId("job-link").setAttribute("href", linkTo({queue: queue.name, job: id, dead}));
   byId("job-state").replaceChildren();
   body.replaceChildren("Loading…");
   offerActions(null);
@@ -210,10 +250,10 @@ dialog.addEventListener("close", () => {
   if (dialog.open) // A link opened another job before this event arrived.
     return;
   shown = null;
-  amendRoute({job: null, dead: null});
+  amendRoute({job: null, actor: null, dead: null});
   if (hasChanged) {
     byId("refresh").click();
-    byId("summary").focus();
+    byId(byId("job-list").hidden ? "actor-summary" : "summary").focus();
   }
   hasChanged = false;
 });

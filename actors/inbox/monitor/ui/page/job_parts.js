@@ -1,7 +1,8 @@
 // The parts of a job that lists and the job's own view both show.
 
+import {actorBadge} from "./actor_parts.js";
 import {linkTo, route} from "./route.js";
-import {count, element, moment} from "./words.js";
+import {count, counted, element, moment} from "./words.js";
 
 /**
  * @typedef {object} Job
@@ -20,6 +21,7 @@ import {count, element, moment} from "./words.js";
  * @property {boolean} payload_is_binary
  * @property {boolean} [is_child]
  * @property {boolean} [is_actor]
+ * @property {import("./actor_parts.js").Actor} [actor]
  * @property {boolean} [has_steps]
  * @property {boolean} [has_received]
  * @property {boolean} [handles_cancel]
@@ -59,11 +61,17 @@ export function stateOf(job) {
   return job.state === "delayed" && job.wait ? "waiting" : job.state;
 }
 
+/** @param {{is_actor?: boolean}[]} jobs */
+export const countJobs = (jobs) =>
+  counted(jobs.length, jobs.length > 0 && jobs.every((job) => job.is_actor) ? "actor" : "job");
+
 /**
  * 'for signal "approved", ends in 2 d'; nothing if the job does not wait.
  * @param {Job} job
  */
-export function waitWords({wait}) {
+export function waitWords({wait, actor}) {
+  if (actor)
+    return actor.unread > 0 ? [counted(actor.unread, "unread message")] : actor.due ? ["wakes ", moment(actor.due)] : [];
   if (!wait)
     return [];
   return [`for ${wait.for}`, ...(wait.until ? [", ends ", moment(wait.until)] : [])];
@@ -76,6 +84,8 @@ export function waitWords({wait}) {
 export function stateBadge(job, {features}) {
   if (job.is_cancelled && job.state === "processed")
     return element("span", {class: "badge"}, "Cancelled");
+  if (job.actor)
+    return actorBadge(job.actor);
   if (job.state === "processed" && /^expired at .*, before it could start/.test(job.last_error ?? ""))
     return element("span", {class: "badge"}, "Expired");
   if (job.status !== null && job.status === features.discarded_status)
@@ -91,7 +101,7 @@ export function stateBadge(job, {features}) {
  * @param {Queue} queue
  */
 export function jobLink(job, queue) {
-  return linkTo({...route(), queue: queue.name, job: job.id,
+  return linkTo({...route(), queue: queue.name, job: job.id, actor: null,
                  dead: job.state === "dead" ? "1" : null});
 }
 

@@ -62,12 +62,13 @@ byId("job-rows").addEventListener("change", showSelection);
 function checkbox(job) {
   if (!jobActions.some(({states}) => states.includes(stateOf(job))))
     return "";
-  return element("input", {type: "checkbox", value: job.id, "aria-label": `Select job ${job.id}`});
+  return element("input", {type: "checkbox", value: job.id,
+                           "aria-label": job.actor ? `Select actor ${job.actor.key}` : `Select job ${job.id}`});
 }
 
 /** @param {Job} job */
 function contents(job) {
-  const keys = [job.unique_key, job.partition_key].filter(Boolean).join(", ");
+  const keys = job.actor ? "" : [job.unique_key, job.partition_key].filter(Boolean).join(", ");
   const payload = job.payload_is_binary ? `0x${job.payload}` : job.payload;
   return [
     element("code", {class: "preview"}, payload || "–"),
@@ -82,7 +83,7 @@ function contents(job) {
  * @param {Job} job
  */
 function timeOf(job) {
-  if (job.wait)
+  if (job.wait || (job.actor && !job.processed_at))
     return [element("span", {class: "note wait"}, ...waitWords(job))];
   const [label, time] = job.processed_at ? ["finished", job.processed_at]
     : job.retry_after ? ["due", job.retry_after] : ["added", job.created_at];
@@ -98,10 +99,10 @@ function tableRow(job, readOnly) {
   return element("tr", {"data-key": `${job.state === "dead"} ${job.id}`},
     element("td", {class: "select"}, readOnly ? "" : checkbox(job)),
     element("th", {scope: "row", class: "id"},
-            element("a", {href: jobLink(job, shownQueue)}, job.id)),
+            element("a", {href: jobLink(job, shownQueue)}, job.actor?.key ?? job.id)),
     element("td", {class: "state"}, stateBadge(job, shownQueue)),
     element("td", {class: "contents"}, ...contents(job)),
-    element("td", {class: "attempts number"}, job.attempts_made ?? "–"),
+    element("td", {class: "attempts number"}, job.actor ? "–" : job.attempts_made ?? "–"),
     element("td", {class: "time"}, ...timeOf(job)));
 }
 
@@ -119,6 +120,9 @@ export function showJobs(jobs, queue, readOnly) {
     const box = body.children[at].querySelector("input");
     return box ? [{job, box}] : [];
   });
+  const titles = jobs.some((job) => job.actor) ? ["Key", "Status", "State and last error"]
+    : ["Id", "State", "Payload and last error"];
+  titles.forEach((title, at) => say(byId("rows").querySelectorAll("th")[at], title));
   byId("rows").hidden = jobs.length === 0;
   showSelection();
 }

@@ -3,7 +3,7 @@
 
 import {changeJobs, jobActions} from "./actions.js";
 import {ask} from "./ask.js";
-import {stateOf} from "./job_parts.js";
+import {countJobs, stateOf} from "./job_parts.js";
 import {redraw} from "./redraw.js";
 import {byId} from "./route.js";
 import {button, count, say} from "./words.js";
@@ -35,7 +35,7 @@ function addPage(search, {jobs, next}) {
   for (const job of jobs)
     search.jobs.set(`${job.state === "dead"} ${job.id}`,
                     {id: job.id, state: stateOf(job), is_child: job.is_child, is_actor: job.is_actor,
-                     unique_key: job.unique_key, partition_key: job.partition_key});
+                     actor: job.actor, partition_key: job.partition_key});
   search.cursor = next || null;
 }
 
@@ -98,7 +98,7 @@ async function countMatches(search, pages) {
   if (search !== shown)
     return;
   say(byId("match-note"), search.readOnly ? "" : warnings(search));
-  const total = search.jobs.size === 1 ? "1 job matches" : `${count(search.jobs.size)} jobs match`;
+  const total = `${countJobs([...search.jobs.values()])} ${search.jobs.size === 1 ? "matches" : "match"}`;
   if (search.cursor === null)
     draw(`${total}.`, search.readOnly ? [] : actionButtons(search));
   else

@@ -1,6 +1,7 @@
 // All queues, those first that need somebody, and one of them below.
 
 import {togglePause} from "./actions.js";
+import {showActorReport} from "./actor_report.js";
 import {ask} from "./ask.js";
 import {sketch} from "./drawing.js";
 import {showJob} from "./job.js";
@@ -63,7 +64,8 @@ function showLine(queue, is_chosen) {
     lines.set(queue.name, makeLine(queue.name));
   const {row, cells, sketched} = lines.get(queue.name);
   const now = queue.now ?? {};
-  const texts = [kinds[queue.is], count(now.ready ?? null), count(now.in_work ?? null),
+  const kind = queue.actors && queue.is === "fails" ? "▲ Messages failing" : kinds[queue.is];
+  const texts = [kind, count(now.ready ?? null), count(now.in_work ?? null),
                  span(now.oldest_ready_seconds ?? null), count(now.dead ?? null)];
   texts.forEach((text, i) => say(cells[i], text));
   cells[4].classList.toggle("dead", now.dead > 0);
@@ -98,11 +100,13 @@ function showQueue(queue, readOnly) {
   say(document.getElementById("name"), queue.name);
   const at = queue.now ? `, as of ${span((Date.now() - Date.parse(queue.now.at)) / 1000)} ago` : "";
   say(document.getElementById("place"), `table ${queue.table}${at}`);
+  const hasHang = queue.actors?.hanging.some((message) => !message.is_abandoned); // It has its own notice.
   const why = document.getElementById("why");
   say(why, queue.trouble ? `The last query failed: ${queue.trouble}` : queue.why);
-  why.hidden = why.textContent === "";
+  why.hidden = why.textContent === "" || (queue.is === "stands" && hasHang);
   why.classList.toggle("lags", ["lags", "fails", "unserved", "blocked", "limited", "paused"].includes(queue.is));
-  showPlots(points.get(queue.name), queue.now);
+  showActorReport(queue, readOnly);
+  showPlots(points.get(queue.name), queue);
   showKeys(queue.name);
   showRows(queue, readOnly);
 }

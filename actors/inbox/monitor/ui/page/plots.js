@@ -6,13 +6,13 @@ import {clock, count, element, rate, say, shape, shortCount, span} from "./words
 import {zoneAt} from "./zones.js";
 
 const plots = [
-  {title: "Jobs", words: count, axis: shortCount, lines: [
+  {title: "Jobs", of_actors: "Actors", words: count, axis: shortCount, lines: [
     {at: 1, name: "ready", kind: "ready"},
     {at: 2, name: "running", kind: "work"},
     {at: 3, name: "delayed", kind: "delayed"}]},
-  {title: "Wait of the oldest ready job", words: span, is_time: true,
+  {title: "Wait of the oldest ready job", of_actors: "Wait of the oldest ready actor", words: span, is_time: true,
    lines: [{at: 4, name: "", kind: "ready"}]},
-  {title: "Jobs finished per second", words: rate, least: 0.1,
+  {title: "Jobs finished per second", of_actors: "Messages per second", words: rate, least: 0.1,
    lines: [{at: 5, name: "", kind: "work"}],
    without: "This table deletes finished jobs, so only its services can count "
      + "them: start the services with inboxctl serve --monitor 9188, and this page "
@@ -27,7 +27,8 @@ let index = null; ///< of the point that is looked at; null for the newest
 
 for (const plot of plots) {
   plot.figures = plot.lines.map(() => element("b"));
-  plot.image = shape("svg", {role: "img", "aria-label": plot.title});
+  plot.image = shape("svg", {role: "img"});
+  plot.caption = element("figcaption");
   plot.note = element("p", {class: "note", hidden: true}, plot.without ?? "");
   plot.legend = element("ul", {}, ...plot.lines.map(({name, kind}, i) =>
     element("li", {},
@@ -35,7 +36,7 @@ for (const plot of plots) {
                   shape("path", {class: kind, d: "M2 6H26"})),
             ` ${name} `, plot.figures[i])));
   document.getElementById("plots").append(
-    element("figure", {}, element("figcaption", {}, plot.title), plot.legend,
+    element("figure", {}, plot.caption, plot.legend,
             plot.note, plot.image));
   plot.image.addEventListener("pointermove", (event) =>
     look(plot.time_at(event.clientX - plot.image.getBoundingClientRect().left)));
@@ -73,7 +74,11 @@ function show(which) {
 }
 
 /// Draws the plots of a queue; a time that somebody looks at stays.
-export function showPlots(of, now) {
+export function showPlots(of, {now, actors}) {
+  for (const plot of plots) {
+    say(plot.caption, actors ? plot.of_actors : plot.title);
+    plot.image.setAttribute("aria-label", plot.caption.textContent);
+  }
   const time = index === null ? null : points[index]?.[0];
   points = of;
   is_told = now?.processed !== null || points.some((p) => (p[5] ?? null) !== null);

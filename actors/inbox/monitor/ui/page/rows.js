@@ -1,6 +1,8 @@
 // The jobs of a queue by state and search, one page at a time. A page stays as
 // it is until the user asks for another, so that a selection does not move.
 
+import {refreshActors, showActors} from "./actor_list.js";
+import {countJobs} from "./job_parts.js";
 import {showJobs} from "./job_table.js";
 import {hideMatches, showMatches, suspendMatches} from "./matches.js";
 import {byId, navigate, route} from "./route.js";
@@ -8,6 +10,7 @@ import {conditionsOf, readPage, showSearch} from "./search.js";
 import {count, element, say} from "./words.js";
 
 const states = [
+  {name: "actors", title: "By key"},
   {name: "all", title: "All"},
   {name: "ready", title: "Ready", at: "ready"},
   {name: "in-work", title: "Running", at: "in_work"},
@@ -42,6 +45,8 @@ const idleIn = (state) => (state === "delayed" && queue.now?.idle_actors) || 0;
 
 /// The state to show when the link names none.
 export function firstState(of) {
+  if (of.actors && Object.keys(conditionsOf(route())).length === 0)
+    return "actors";
   return of.now?.dead && ["runs", "fails", "unserved"].includes(of.is) ? "dead" : "ready";
 }
 
@@ -54,17 +59,22 @@ export function showRows(of, isReadOnly) {
   readOnly = isReadOnly;
   query = {queue: of.name, state: state === "all" ? "" : state,
            ...conditionsOf(wanted), cursor: wanted.cursor ?? ""};
+  if (of.actors && query.key && !query.key.startsWith(of.actors.key_prefix))
+    query.key = of.actors.key_prefix + query.key;
+  say(document.querySelector("#states legend"), of.actors ? "Actors" : "Jobs");
+  byId("job-list").hidden = state === "actors";
+  showActors(state === "actors" ? of.name : null);
   for (const s of states) {
     const jobs = of.now?.[s.at] ?? null;
     s.choice.checked = s.name === state;
-    s.label.hidden = Boolean(s.at) && jobs === null && !s.choice.checked;
+    s.label.hidden = (s.name === "actors" ? !of.actors : Boolean(s.at) && jobs === null) && !s.choice.checked;
     // The counts are those of the queue, and not of the search.
     const discarded = s.name === "processed" && of.now?.discarded
       ? ` (${count(of.now.discarded)} discarded)` : "";
     const idle = idleIn(s.name) > 0 ? ` (idle actors: ${count(idleIn(s.name))})` : "";
     say(s.figure, jobs === null || isSearch() ? "" : count(jobs) + discarded + idle);
   }
-  if (JSON.stringify(before) === JSON.stringify(query))
+  if (state === "actors" || JSON.stringify(before) === JSON.stringify(query))
     return;
   say(byId("said"), "");
   showSearch(wanted, of);
@@ -81,13 +91,14 @@ function hasAll(page) {
 }
 
 function describe(page) {
-  const found = `${count(page.jobs.length)} ${page.jobs.length === 1 ? "job" : "jobs"}`;
+  const found = countJobs(page.jobs);
   if (page.timed_out && !hasAll(page))
     return `Found ${found} among ${count(page.scanned)}. The search stopped at its `
       + "time limit, and more jobs may match.";
   if (page.jobs.length > 0)
     return page.next || query.cursor ? `${found} on this page` : found;
-  return query.cursor ? "No more jobs." : isSearch() ? "No job matches." : "No jobs.";
+  const noun = queue.actors ? "actor" : "job";
+  return query.cursor ? `No more ${noun}s.` : isSearch() ? `No ${noun} matches.` : `No ${noun}s.`;
 }
 
 function showPager(page) {
@@ -146,7 +157,7 @@ function turnTo(cursor) {
   summary.focus();
 }
 
-byId("refresh").addEventListener("click", list);
+byId("refresh").addEventListener("click", () => query.state === "actors" ? refreshActors() : list());
 byId("previous").addEventListener("click", () => turnTo(earlier.get(query.cursor)));
 byId("next").addEventListener("click", () => {
   earlier.set(next, query.cursor);

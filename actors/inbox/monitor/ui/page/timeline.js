@@ -91,7 +91,8 @@ export function timeline(steps, now, queues) {
   }));
 }
 
-/** @typedef {{state: string, name: string, topic: string, value: string, reason: string}} Message */
+/** @typedef {{state: string, name: string, topic: string, value: string, reason: string,
+ *   at: string | null, request_key: string}} Message */
 /** @typedef {{messages: Message[], has_more: boolean}} Mail */
 
 /** @param {Mail} mail */

@@ -48,6 +48,7 @@ const rough = new Intl.NumberFormat("en", {maximumSignificantDigits: 3});
 const brief = new Intl.NumberFormat("en", {notation: "compact"});
 
 export const count = (n) => n === null ? "–" : whole.format(n);
+export const counted = (n, noun) => `${count(n)} ${noun}${n === 1 ? "" : "s"}`;
 export const shortCount = (n) => brief.format(n);
 export const rate = (n) => n === null ? "–" : rough.format(n);
 
