@@ -128,6 +128,18 @@ void print_lines(std::ostream& out, std::string_view name,
     out << "  " << printable(line) << '\n';
 }
 
+/// SQLite stores times as text, in UTC and usually without a zone.
+std::string cell_with_zone(const inbox::row& job, std::size_t at,
+                           const inbox::table& jobs) {
+  using enum column_role;
+  auto text = cell(inbox::value::copy_of(job.at(at)));
+  for (const auto role : {created_at, retry_after, locked_until, processed_at})
+    if (const auto* column = jobs.find(role);
+        column && column->name == job.name(at) && inbox::parse_time(text + "Z"))
+      return text + " UTC";
+  return text;
+}
+
 /// Texts of several lines follow the others, each under its name.
 void print_job(const found_job& job, const inbox::table& of) {
   const auto& r = job.columns;
@@ -142,7 +154,7 @@ void print_job(const found_job& job, const inbox::table& of) {
   for (std::size_t at = 0; at < r.size(); ++at) {
     const auto octets = r.at(at).as_octets();
     if (!is_long(r.name(at)) || !octets) {
-      lines.push_back({r.name(at), cell(inbox::value::copy_of(r.at(at)))});
+      lines.push_back({r.name(at), cell_with_zone(r, at, of)});
       continue;
     }
     print_lines(rest, r.name(at), *octets);

@@ -151,6 +151,7 @@ class PageTest(unittest.TestCase):
         self.site.add(payload=str(list(range(200))), **LATER)
         self.open("queue=mail&job=1")
         browser.see("#job-body", "2099-01-01 00:00:00 UTC")
+        self.assertRegex(self.site.run("show", "mail", "1"), "run_at .* UTC")
         browser.each(".role-payload", "e.scrollTop = 300")
         browser.each(".role-payload", "getSelection().selectAllChildren(e)")
         self.site.sql("UPDATE inbox_jobs SET last_error = 'no luck'")
