@@ -74,10 +74,10 @@ next 1 'job 5 has its key' 234 redrive bank 1
 next 0 'would delete 1 finished job of bank, with the state of 1' 234 prune bank --older-than 0s --dry-run
 next 0 'deleted 1 finished job of bank, with the state of 1' 234 prune bank --older-than 0s
 
-at_terminal n 1 'Remove the state of 1 durable actor\?' 1234 'cancel bank 1'
-at_terminal y 0 'Remove the state of 1 durable actor\?' 234 'cancel bank 1'
+at_terminal n 1 'Remove the state of 1 durable actor \("idle"\)\?' 1234 'cancel bank 1'
+at_terminal y 0 'Remove the state of 1 durable actor \("idle"\)\?' 234 'cancel bank 1'
 at_terminal n 0 'has removed' 234 'cancel bank 1 --yes'
-at_terminal n 1 'Move 1 durable actor\?' 1234 'move bank 1 --to other'
+at_terminal n 1 'Move 1 durable actor \("idle"\)\?' 1234 'move bank 1 --to other'
 
 row 0 'kept 1 durable actor' 1234 prune bank --dead --older-than 1s
 row 0 'would delete 0' 1234 prune bank --dead --older-than 1s --dry-run
@@ -101,16 +101,21 @@ row 2 'holds durable actors' 1234 serve bank --until-empty --exec true
 
 row 0 '^ *2 +bank +ready +due +1 ' 1234 list bank
 row 0 '"actor":\{"key":"failing","status":"retrying","unread":1' 1234 list bank --json
+row 0 'cancelled 2 .the actor "due"' 134 cancel bank 2
+next 0 'restores 1' 1234 redrive bank --unique due
+row 0 'removed the state of 1' 234 cancel bank --unique idle
+row 1 'the actor "idle" has no result' 1234 result bank 1
 row 0 '^actor +idle$' 1234 show bank idle --by-key
 row 0 '^ *2 +unread +1 +due +\{"deposit": 1\}' 1234 mail bank due --by-key
 row 2 'add --by-key' 1234 show bank idle
 row 0 'actor "failing" tries again after an error: no luck' 1234 doctor bank
-row 0 . 1234 message bank due call '{"deposit": 1}' --by-key --start '{}'
+row 0 'mailbox of the actor "due"' 1234 message bank due call '{"deposit": 1}' --by-key --start '{}'
 next 0 '^inbox_table_unread_messages.queue="bank". 3$' 1234 metrics bank
 next 0 '^bank +due +0 +2 ' 1234 stats bank
 next 1 'no process reports a hanging message' 1234 mail bank due --by-key --set-aside-hanging
 next 0 'aside' 1234 mail bank due --by-key --set-aside 1 --reason 'Time out'
 next 0 'set_aside .* due .* Time out' 1234 mail bank --error 'time OUT'
+next 0 'inboxctl mail' 1234 list bank --error 'time out'
 next 2 'requires --error' 1234 mail bank --resend-all
 next 0 'would send 1 message again' 1234 mail bank --error time --resend-all --dry-run
 next 0 '"resent":1,"kept":0' 1234 mail bank --error time --resend-all --json

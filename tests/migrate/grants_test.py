@@ -44,6 +44,20 @@ class Grants:
         self.send("q/ada", "call")
         self.check_doctor_leads_to("actors")
 
+    def test_an_operator_reads_repairs_and_erases_with_the_listed_grants(self):
+        self.send("q/ada", "call")
+        user = self.become_new_user()
+        for roles, commands in (
+                ("reader|actor_reader", ["show q ada --by-key", "stats q"]),
+                ("eraser", ["mail q ada --by-key --set-aside 1",
+                            "mail q --error operator --resend-all",
+                            "erase q ada --by-key"])):
+            self.sql(*(f"GRANT {privilege} ON {table} TO {user}"
+                       for privilege, table in listed(roles)
+                       if table != "inbox_outbox"))
+            for command in commands:
+                self.start(*command.split()).finish()
+
     def test_a_paused_workflow_with_a_mailbox(self):
         self.send("cart", "items")
         self.start("pause", "q").finish()

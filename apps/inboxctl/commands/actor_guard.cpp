@@ -7,7 +7,9 @@
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
 
+#include "commands/actor_keys.hpp"
 #include "commands/job_status.hpp"
+#include "octets.hpp"
 
 namespace inboxctl {
 
@@ -25,6 +27,21 @@ void add_yes(CLI::App& command, actor_flags& flags) {
 
 std::string actors_text(std::uint64_t count) {
   return fmt::format("{} durable actor{}", count, count == 1 ? "" : "s");
+}
+
+std::string named_actors_text(inbox::admin& admin,
+                              const inbox::subscription& queue,
+                              std::span<const inbox::value> ids) {
+  constexpr std::size_t most_named = 5;
+  std::string keys;
+  for (const auto& [id, actor] :
+       read_actors(admin, queue, ids.first(std::min(ids.size(), most_named))))
+    keys += fmt::format("{}\"{}\"", keys.empty() ? "" : ", ",
+                        printable(actor.key));
+  return actors_text(ids.size())
+         + (keys.empty()
+              ? ""
+              : " (" + keys + (ids.size() > most_named ? ", ...)" : ")"));
 }
 
 void report_kept_actors(std::uint64_t count, const reporter& output) {

@@ -18,6 +18,11 @@ void add_yes(CLI::App& command, actor_flags& flags);
 /// "1 durable actor".
 std::string actors_text(std::uint64_t count);
 
+/// `2 durable actors ("ada", "bob")`, with the keys of the first five.
+std::string named_actors_text(inbox::admin& admin,
+                              const inbox::subscription& queue,
+                              std::span<const inbox::value> ids);
+
 /// Says that a command has left so many actors alone, if any.
 void report_kept_actors(std::uint64_t count, const reporter& output);
 

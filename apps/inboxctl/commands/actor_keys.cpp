@@ -7,19 +7,24 @@ namespace inboxctl {
 inbox::expected<inbox::value> find_actor(inbox::admin& admin,
                                          const inbox::subscription& queue,
                                          const std::string& key) {
-  return admin.find_by_key(queue, to_unique_key(admin, queue, key))
-    .map_error(explaining(queue));
+  auto found = admin.find_by_key(queue, key).map_error(explaining(queue));
+  if (found ? admin.actor_state(queue, key).has_value()
+            : found.error().code() != inbox::errc::no_such_job)
+    return found;
+  auto typed = admin.find_by_key(queue, queue.group() + "/" + key);
+  return typed ? typed : found;
 }
 
 std::string to_unique_key(inbox::admin& admin, const inbox::subscription& queue,
                           const std::string& key) {
-  if (key.empty() || !inbox::is_standard_table(queue.description))
+  if (key.empty() || !inbox::is_standard_table(queue.description)
+      || admin.actor_state(queue, key))
     return key;
   const auto prefix = queue.group() + "/";
   if (const auto id = admin.find_by_key(queue, prefix + key);
       id && !read_actors(admin, queue, {&*id, 1}).empty())
     return prefix + key;
-  if (key.starts_with(prefix) || admin.actor_state(queue, key))
+  if (key.starts_with(prefix))
     return key;
   const auto any = admin.list_actors(queue, {.limit = 1});
   return any && !any->empty() ? prefix + key : key;

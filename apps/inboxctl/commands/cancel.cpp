@@ -10,8 +10,10 @@
 #include "inbox/values/detail/shell_quote.hpp"
 
 #include "commands/actor_guard.hpp"
+#include "commands/actor_keys.hpp"
 #include "duration_option.hpp"
 #include "json_text.hpp"
+#include "octets.hpp"
 #include "progress.hpp"
 #include "who.hpp"
 #include "workspace.hpp"
@@ -56,6 +58,7 @@ struct row_found {
   inbox::cancel_report report{};
   bool handles_cancel = false; ///< in a dry run
   bool is_actor = false;
+  std::string actor_key{};
 };
 
 void add_workflow_facts(row_found& job,
@@ -140,7 +143,8 @@ cancel_selected(inbox::admin& admin, const inbox::subscription& queue,
     return tl::unexpected{actors.error()};
   if (!how.dry_run && !actors->empty())
     if (auto agreed = confirm(
-          fmt::format("Remove the state of {}?", actors_text(actors->size())),
+          fmt::format("Remove the state of {}?",
+                      named_actors_text(admin, queue, *actors)),
           how.actors, tell);
         !agreed)
       return tl::unexpected{std::move(agreed.error())};
@@ -150,9 +154,14 @@ cancel_selected(inbox::admin& admin, const inbox::subscription& queue,
   std::set<std::string> actor_ids;
   for (const auto& id : *actors)
     actor_ids.insert(id_text(id));
-  if (rows)
-    for (auto& row : *rows)
-      row.is_actor = actor_ids.contains(id_text(row.id));
+  if (!rows)
+    return rows;
+  auto described = read_actors(admin, queue, *actors);
+  for (auto& row : *rows) {
+    row.is_actor = actor_ids.contains(id_text(row.id));
+    if (row.is_actor)
+      row.actor_key = described[id_text(row.id)].key;
+  }
   return rows;
 }
 
@@ -199,7 +208,7 @@ void print_json(const cancel_options& how, const std::vector<row_found>& rows) {
     if (r.report.has_completed)
       all.back()["completed"] = true;
     if (r.is_actor)
-      all.back()["actor"] = true;
+      all.back().update({{"actor", true}, {"actor_key", r.actor_key}});
   }
   std::cout << document(
     {{"queue", how.queue}, {"dry_run", how.dry_run}, {"rows", std::move(all)}});
@@ -210,7 +219,10 @@ void print_text(const cancel_options& how, const std::vector<row_found>& rows) {
   const bool sums_up = how.ids.empty();
   std::size_t total = 0;
   for (const auto& r : rows) {
-    const auto id = id_text(r.id);
+    const auto id = id_text(r.id)
+                    + (r.is_actor
+                         ? " (the actor \"" + printable(r.actor_key) + "\")"
+                         : "");
     if (r.report.has_completed)
       std::cout << id << " ended by itself before it could be cancelled\n";
     else if (sums_up && (how.dry_run || r.state == "ended"))

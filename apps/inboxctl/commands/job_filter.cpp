@@ -7,6 +7,7 @@
 
 #include "inbox/values/time_input.hpp"
 
+#include "commands/actor_keys.hpp"
 #include "commands/job_status.hpp"
 #include "progress.hpp"
 
@@ -84,17 +85,19 @@ bool has_wanted_key(const job_filter& filter, const inbox::job_preview& job) {
 }
 
 /// Calls `visit` for each match until it returns false.
-expected<void> visit_matches(const job_finder& finder, const job_filter& filter,
+expected<void> visit_matches(const job_finder& finder, job_filter filter,
                              const std::function<bool(job_summary&)>& visit) {
   if (auto possible = check_period(filter.search, period_flags); !possible)
     return possible;
+  auto admin = admin_of(finder.work);
+  if (filter.is_unique_key)
+    filter.search.key = to_unique_key(admin, finder.queue, filter.search.key);
   auto search = search_of(filter, finder.queue.description);
   if (search.state == job_state::dead && !finder.queue.has_dead_letters())
     return inbox::refuse(
       inbox::errc::declaration,
       finder.queue.name
         + " has no dead letters; set dead_letter and max_attempts");
-  auto admin = admin_of(finder.work);
   progress bar{finder.output, "jobs searched", 0};
   std::uint64_t scanned = 0;
   do {
@@ -172,7 +175,7 @@ void add_conditions(CLI::App& command, job_filter& filter) {
                        "Only jobs with this partition key"),
     add_text_condition(
       command, "--unique", search.key,
-      "Only jobs with this unique key; an actor's is QUEUE/KEY")
+      "Only jobs with this unique key, or the actor with this key")
       ->excludes("--key")
       ->each([&filter](const std::string&) { filter.is_unique_key = true; }),
     add_time_condition(command, "--since", search.from,

@@ -56,6 +56,17 @@ void mention_dead_letters(inbox::admin& admin, const inbox::subscription& queue,
                 {}});
 }
 
+/// An actor has no error once the failed message is set aside.
+void mention_failed_mail(inbox::admin& admin, const inbox::subscription& queue,
+                         const std::string& error, const reporter& output) {
+  const auto mail = admin.mail(queue, {}, {.limit = 1, .error = error});
+  if (mail && !mail->messages.empty())
+    output.log({.level = inbox::log_level::info,
+                .text = "messages were set aside with this error; inboxctl "
+                        "mail lists them with the same --error",
+                .fields = {}});
+}
+
 /// One value per job, or none. A user who may list jobs need not be allowed to
 /// read their payloads, so a failure is only logged.
 std::vector<inbox::value> read_payloads(inbox::admin& admin,
@@ -237,6 +248,8 @@ expected<exit_code> list(const list_options& how, const surroundings& with) {
   if (how.filter.state.empty() && !how.filter.has_conditions()
       && !with.options.json)
     mention_dead_letters(*admin, queue, with.tell);
+  if (!how.filter.search.error.empty() && !with.options.json)
+    mention_failed_mail(*admin, queue, how.filter.search.error, with.tell);
   return exit_code::success;
 }
 

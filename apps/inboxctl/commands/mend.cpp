@@ -73,14 +73,17 @@ expected<void> confirm_move(const workspace& work,
                             const actor_flags& flags, const reporter& tell) {
   if (ids.empty())
     return {};
-  return admin_of(work)
-    .find_actors(work.queues.front().queue, ids)
+  auto admin = admin_of(work);
+  return admin.find_actors(work.queues.front().queue, ids)
     .and_then([&](const std::vector<inbox::value>& actors) {
-      return actors.empty() ? expected<void>{}
-                            : confirm("An actor gets messages only in the "
-                                      "queue that its key names. Move "
-                                        + actors_text(actors.size()) + "?",
-                                      flags, tell);
+      return actors.empty()
+               ? expected<void>{}
+               : confirm(
+                 "An actor gets messages only in the "
+                 "queue that its key names. Move "
+                   + named_actors_text(admin, work.queues.front().queue, actors)
+                   + "?",
+                 flags, tell);
     });
 }
 

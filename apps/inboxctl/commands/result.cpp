@@ -6,6 +6,7 @@
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
 
+#include "commands/actor_keys.hpp"
 #include "commands/job_status.hpp"
 #include "duration_option.hpp"
 #include "json_text.hpp"
@@ -173,8 +174,12 @@ expected<exit_code> print_result(const workspace& work, inbox::admin& admin,
       || (job->state == inbox::result_state::done && job->error.empty()))
     return exit_code::success;
   const bool has_timed_out = request.waits && !job->has_ended();
-  with.tell.complain((has_timed_out ? "the wait timed out; " : "")
-                     + describe_result(*job, id, wait));
+  auto text = describe_result(*job, id, wait);
+  if (!job->has_ended())
+    for (const auto& [same, actor] : read_actors(admin, queue, {&id, 1}))
+      text = printable("the actor \"" + actor.key
+                       + "\" has no result; inboxctl show prints its state");
+  with.tell.complain((has_timed_out ? "the wait timed out; " : "") + text);
   return exit_code::failed;
 }
 

@@ -56,6 +56,7 @@ std::string_view signal_sentence(inbox::signal_result result) {
 struct signal_receiver {
   std::optional<inbox::job_wait> wait{};
   std::string advice{}; ///< for a stored signal
+  std::optional<inbox::actor_summary> actor{};
 };
 
 /// Naming the open wait exposes a misspelled signal.
@@ -88,6 +89,11 @@ void print_signal_result(inbox::signal_result result,
   }
   if (result == inbox::signal_result::stored)
     text += receiver.advice;
+  if (const auto& actor = receiver.actor;
+      actor && actor->status < inbox::actor_status::dead
+      && result <= inbox::signal_result::stored)
+    text = std::string{to_string(result)}
+           + ": it is in the mailbox of the actor \"" + actor->key + "\"";
   std::cout << (as_json ? document(fields) : printable(text) + '\n');
 }
 
@@ -111,6 +117,16 @@ bool is_for_typed_actor(const inbox::subscription& queue,
                         const inbox::job_signal& message) {
   return message.name == "call" && message.start.value_or("{}") == "{}"
          && message.key.value_or("").starts_with(queue.group() + "/");
+}
+
+std::optional<inbox::actor_summary>
+read_receiving_actor(inbox::admin& admin, const inbox::subscription& queue,
+                     const inbox::job_signal& message) {
+  if (!message.is_message || !is_for_typed_actor(queue, message))
+    return std::nullopt;
+  const auto id = admin.find_by_key(queue, message.key.value_or(""));
+  const auto found = id ? read_actors(admin, queue, {&*id, 1}) : actors_by_id{};
+  return found.empty() ? std::nullopt : std::optional{found.begin()->second};
 }
 
 inbox::expected<exit_code> run_signal(signal_arguments given,
@@ -150,11 +166,11 @@ inbox::expected<exit_code> run_signal(signal_arguments given,
     return tl::unexpected{
       with_key_hint(explain(result.error(), queue), given.id, given.is_by_key)};
   }
-  print_signal_result(*result,
-                      *result == stored || *result == duplicate
-                        ? read_receiver(*work, admin, given)
-                        : signal_receiver{},
-                      with.options.json);
+  auto receiver = *result == stored || *result == duplicate
+                    ? read_receiver(*work, admin, given)
+                    : signal_receiver{};
+  receiver.actor = read_receiving_actor(admin, queue, signal);
+  print_signal_result(*result, receiver, with.options.json);
   return *result == too_late ? exit_code::failed : exit_code::success;
 }
 
@@ -172,7 +188,8 @@ CLI::App* add_sender(CLI::App& to, action& chosen,
                  is_message ? "The message's topic" : "The signal's name")
     ->required();
   command->add_option("VALUE", given->signal.json, "Its value as JSON (null)");
-  command->add_flag("--by-key", given->is_by_key, "ID is the job's unique key");
+  command->add_flag("--by-key", given->is_by_key,
+                    "ID is an actor's key, or a unique key");
   command->footer(is_message ? message_example : signal_example);
   command->callback([given, &chosen] {
     chosen = [given](const surroundings& with) {

@@ -133,6 +133,20 @@ void find_waiting(admin& api, const subscription& queue, const job_page& first,
              : "check that a service is running for this queue");
 }
 
+/// A hanging message explains why jobs wait, and more workers are no cure.
+void find_troubled_actors(admin& api, const subscription& queue,
+                          findings& into) {
+  const auto actors = api.actor_stats(queue).value_or(std::nullopt);
+  if (!actors)
+    return;
+  if (!actors->hanging.empty())
+    std::erase_if(into, [](const finding& found) {
+      return found.check == "waiting" || found.check == "in work";
+    });
+  std::ranges::move(check_actors(queue.name, *actors),
+                    std::back_inserter(into));
+}
+
 /// A described table may have no index of its finished jobs, so it is only read
 /// if the queue has a deadline.
 void find_expired(admin& api, const subscription& queue, findings& into) {
@@ -297,9 +311,7 @@ expected<findings> admin::doctor(const subscription& queue,
       find_unknown_groups(call, all);
     find_expired(same, queue, all);
     find_stuck_waits(call, all);
-    if (const auto actors = same.actor_stats(queue).value_or(std::nullopt))
-      std::ranges::move(check_actors(queue.name, *actors),
-                        std::back_inserter(all));
+    find_troubled_actors(same, queue, all);
     check_mail(call.tables(), all);
     check_troubled_jobs(call.tables(), all);
     adopt::find_table_risks(call.link, **pool_.to, queue, all);

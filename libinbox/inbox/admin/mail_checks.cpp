@@ -5,7 +5,6 @@
 #include "inbox/store/actor_messages.hpp"
 #include "inbox/store/actors.hpp"
 #include "inbox/store/mail_view.hpp"
-#include "inbox/store/privileges.hpp"
 #include "inbox/values/detail/shell_quote.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -56,9 +55,8 @@ void check_mail(const store::executor& tables, findings& into) {
   const auto counts = store::count_mail(tables);
   if (!counts)
     return;
-  const auto warn = [&into](const char* check, std::string text,
-                            std::string fix) {
-    into.push_back({.check = check,
+  const auto warn = [&into](std::string text, std::string fix) {
+    into.push_back({.check = "mail",
                     .how = finding::level::advice,
                     .text = std::move(text),
                     .fix = std::move(fix)});
@@ -66,7 +64,6 @@ void check_mail(const store::executor& tables, findings& into) {
   const auto queue = " -- " + detail::shell_word(tables.of.queue->name);
   if (counts->for_dead_jobs > 0)
     warn(
-      "mail",
       messages_are(counts->for_dead_jobs)
         + " unread in the mailboxes of dead letters",
       "inboxctl list --state dead" + queue + " # then show and redrive them");
@@ -74,15 +71,8 @@ void check_mail(const store::executor& tables, findings& into) {
     check_code_waits(tables, into);
   if (counts->set_aside > 0)
     warn(
-      "mail", messages_are(counts->set_aside) + " set aside",
+      messages_are(counts->set_aside) + " set aside",
       "inboxctl mail" + queue + " # then --resend, --resend-all or --discard");
-  if (store::has_any_message(tables)
-      && !store::can_read(tables, "inbox_replies"))
-    warn(
-      "replies",
-      "requests to actors need the table inbox_replies, which is missing or "
-      "forbidden",
-      "run inboxctl migrate, and grant SELECT, INSERT, UPDATE, DELETE on it");
 }
 
 } // namespace inbox

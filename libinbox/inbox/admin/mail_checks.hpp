@@ -5,8 +5,7 @@
 
 namespace inbox {
 
-/// Reports messages that wait for an operator, and what keeps requests from
-/// getting replies.
+/// Reports messages that wait for an operator.
 void check_mail(const store::executor& tables, findings& into);
 
 } // namespace inbox

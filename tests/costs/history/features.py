@@ -89,6 +89,9 @@ def workflows(app):
             app.wait_for_job(job, "status = 'done'")
         app.wait_for_job(cancelled, "status = 'discarded'")
         app.wait_for_job(dead, "status = 'failed'")
+    for command in ("show players first --by-key", "mail players --error x",
+                    "list players --unique first"):
+        app.run(command)
     app.run(f"show flows {family}")
     app.run(f"result flows {parent} --children")
     app.run(f"cancel flows {family}")
