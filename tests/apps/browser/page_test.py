@@ -478,6 +478,8 @@ class PageTest(unittest.TestCase):
         self.confirm("#actor-aside .discard", "cannot be undone")
         browser.see("#job-said", "Discarded the message.")
         self.assertEqual(self.site.sql("SELECT body FROM inbox_messages"), [])
+        browser.open(f"{self.url}&queue=bank&actor=%00")
+        browser.see("#job-error", "without a NUL character")
 
     def test_a_hanging_message_is_named_and_set_aside(self):
         self.site.add_actor("ada", '{"lookup":1}', '{"deposit":1}')
@@ -496,6 +498,7 @@ class PageTest(unittest.TestCase):
         browser.see("figure:last-child b", "42")
         self.confirm("#hanging button", 'the message "lookup" of ada aside?')
         browser.see("#hanging", "Restart the process on web, pid 7")
+        self.assertEqual(browser.texts("#why"), [])
         browser.click("#failure-rows a")
         browser.see("#actor-unread", "deposit")
         browser.see("#actor-aside", "lookup")

@@ -5,6 +5,7 @@
 #include "inbox/monitor/ui/actor_views.hpp"
 #include "inbox/monitor/ui/page_routes.hpp"
 #include "inbox/values/detail/json_depth.hpp"
+#include "inbox/values/utf8.hpp"
 
 namespace inbox::actors {
 
@@ -20,6 +21,17 @@ expected<std::string> required_text(const page_json& body, const char* name) {
                   "the request's body must be a JSON object with the string \""
                     + std::string{name} + "\"");
   return field->get<std::string>();
+}
+
+/// A database would refuse other text with an error about its SQL.
+expected<void> check_key_parameters(const page_request& request) {
+  for (const auto* name : {"key", "prefix", "after"})
+    if (const auto text = request.parameter(name);
+        !is_utf8(text) || text.find('\0') != std::string::npos)
+      return refuse(
+        errc::invalid_setting,
+        std::string{name} + " must be UTF-8, without a NUL character");
+  return {};
 }
 
 /// Calls `change` with the job and the number of the message that `body` names.
@@ -98,7 +110,11 @@ expected<page_json> resend_by_error(admin& api, const subscription& queue,
 
 void page_routes::add_actor_views(page_server& server) {
   const auto get = [&](const char* path, queue_route respond) {
-    server.get(path, for_queue(std::move(respond)));
+    server.get(path, [route = for_queue(std::move(respond))](
+                       const page_request& request) {
+      return check_key_parameters(request).and_then(
+        [&] { return route(request); });
+    });
   };
   get("/api/actors", [this](const auto& queue, const page_request& request) {
     return questions_.read([&](admin& api) {

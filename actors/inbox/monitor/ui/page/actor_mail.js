@@ -55,6 +55,7 @@ export function mailAndTimers(actor, {mail, timers, timer_count: total = 0}, vie
   return [
     ...(timers ? section("actor-timers", "Timers", timers.map(timerItem)) : []),
     timers && total > timers.length ? note(`Not listed: ${count(total - timers.length)} more.`) : "",
+    timers ? note("Messages of send_later are not listed. They wait in the queue inbox.signals.") : "",
     ...section("actor-aside", "Messages set aside", items("set_aside")),
     ...section("actor-unread", "Unread mail", items("unread")),
     mail?.has_more ? note("There are more messages. inboxctl mail lists them.") : "",

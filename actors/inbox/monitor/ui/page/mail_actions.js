@@ -34,7 +34,7 @@ async function changeMail({status, onChange}, texts, change) {
 function setHangingAside(view, {key, name}) {
   return changeMail(view, {
     question: `Set the message "${name}" of ${key} aside?`, label: "Set aside",
-    effect: "The actor keeps its state, and goes on with its next message. The handler can no longer "
+    effect: "The actor keeps its state, and goes on as soon as a worker is free. The handler can no longer "
       + "commit, and a waiting sender gets an error. A repeating timer rests for an hour instead.",
   }, async () => {
     const taken = await ask("set-aside-hanging", {queue: view.queue}, {key});

@@ -100,7 +100,7 @@ function showQueue(queue, readOnly) {
   say(document.getElementById("name"), queue.name);
   const at = queue.now ? `, as of ${span((Date.now() - Date.parse(queue.now.at)) / 1000)} ago` : "";
   say(document.getElementById("place"), `table ${queue.table}${at}`);
-  const hasHang = queue.actors?.hanging.some((message) => !message.is_abandoned); // It has its own notice.
+  const hasHang = queue.actors?.hanging.length > 0; // It has its own notice.
   const why = document.getElementById("why");
   say(why, queue.trouble ? `The last query failed: ${queue.trouble}` : queue.why);
   why.hidden = why.textContent === "" || (queue.is === "stands" && hasHang);
