@@ -126,6 +126,11 @@ void page_routes::add_actor_views(page_server& server) {
   get("/api/actor", [this](const auto& queue, const page_request& request) {
     return questions_.actor(queue, request.parameter("key"));
   });
+  get("/api/actor-report", [this](const auto& queue, const page_request&) {
+    return questions_.query([&](connection& database) {
+      return history_.read_actors(database, queue);
+    });
+  });
   get("/api/failures", [this](const auto& queue, const page_request&) {
     return questions_.read(
       [&](admin& api) { return message_failures_json(api, queue); });

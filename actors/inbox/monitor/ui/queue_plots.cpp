@@ -153,7 +153,6 @@ expected<void> queue_plots::look(connection& on, seen_queue& queue,
   if (answer && scope == count_scope::processed
       && answer->discarded != seen.discarded())
     expired = read_recent_expiry(api, counter.queue());
-  const auto at = in_milliseconds(now);
   std::unique_lock lock{mutex_};
   // The counts appear with their reason, or the queue would seem stalled first.
   if (answer && scope == count_scope::unfinished) {
@@ -175,13 +174,31 @@ expected<void> queue_plots::look(connection& on, seen_queue& queue,
     return tl::make_unexpected(answer.error());
   }
   seen.take(scope, &*answer, now);
+  add_point(queue, now);
+  return {};
+}
+
+void queue_plots::add_point(seen_queue& queue, time_point now) {
+  const auto at = in_milliseconds(now);
+  auto& points = queue.points;
   if (points.empty() || at - time_of(points.back()) >= point_every) {
-    points.push_back(seen.to_point(at));
-    seen.begin_point();
+    points.push_back(queue.now.to_point(at));
+    queue.now.begin_point();
   }
   while (at - time_of(points.front()) > kept_for)
     points.pop_front();
-  return {};
+}
+
+expected<page_json> queue_plots::read_actors(connection& database,
+                                             const subscription& queue) {
+  std::unique_lock lock{mutex_};
+  auto& seen = *std::ranges::find(
+    seen_, &queue, [](const seen_queue& one) { return &one.counter.queue(); });
+  lock.unlock();
+  return note_actors(database, seen).map([&] {
+    lock.lock();
+    return page_json{{"actors", seen.actors}};
+  });
 }
 
 /// After an error the last report stays, so that the page keeps its view.
@@ -199,6 +216,8 @@ expected<void> queue_plots::note_actors(connection& database,
                           : page_json{};
     queue.now.take_actors(std::move(report));
     queue.now.take_mail(mail);
+    if (queue.now.actors() && queue.now.has_begun())
+      add_point(queue, host_now());
   });
 }
 

@@ -40,6 +40,12 @@ public:
   /// @param since empty if the queue is not paused.
   void set_paused(const std::string& queue, const std::string& since);
 
+  /// Reads the report of a queue's actors now. Beside the slow counts of a
+  /// large table, the periodic one is rare. Any thread.
+  /// @param queue one of `queues`.
+  [[nodiscard]] expected<page_json> read_actors(connection& database,
+                                                const subscription& queue);
+
   /// Lends the connections that the counts use.
   const look_loop& connections() const noexcept { return loop_; }
 
@@ -62,6 +68,7 @@ private:
   [[nodiscard]] expected<void> note_actors(connection& database,
                                            seen_queue& queue);
   void note_pause(connection& on, seen_queue& queue);
+  static void add_point(seen_queue& queue, time_point now);
   void count_finished();
   void lose_sight(const failure& why);
   static page_json tell(const seen_queue& queue, std::int64_t after);

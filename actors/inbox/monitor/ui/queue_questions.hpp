@@ -49,6 +49,11 @@ public:
   using question = std::function<expected<page_json>(admin&)>;
   /// Runs calls that only read, with a short deadline.
   expected<page_json> read(const question& calls);
+  /// Like `read`, for statements that are no calls of `admin`.
+  [[nodiscard]] expected<page_json>
+  query(const std::function<expected<page_json>(connection&)>& statements) {
+    return read([&](admin&) { return statements(*link_); });
+  }
   /// Runs calls that change something, with a longer deadline.
   expected<page_json> change(const question& calls);
 

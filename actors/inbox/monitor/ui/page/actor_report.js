@@ -28,8 +28,18 @@ const longestReason = 500;
 let view = {queue: "", readOnly: true, status: byId("mail-said"), onChange: refreshAll};
 /** @type {number | null} Reading the reasons is costly, so they follow this count. */
 let setAside = null;
+let nextReportAt = 0;
+
+/** The new report arrives with the next poll of the queues. A slow one is requested less often. */
+async function renewReport() {
+  const start = performance.now();
+  nextReportAt = Infinity;
+  await ask("actor-report", {queue: view.queue}).catch(() => null); // The last one stays.
+  nextReportAt = start + Math.max(5e3, 20 * (performance.now() - start));
+}
 
 function refreshAll() {
+  renewReport();
   refreshActors();
   refreshFailures();
   setAside = null; // The messages may fail again before the next count.
@@ -88,6 +98,8 @@ export function showActorReport({name, actors}, readOnly) {
   byId("actor-report").hidden = !actors;
   if (!actors)
     return;
+  if (!document.hidden && performance.now() >= nextReportAt)
+    renewReport();
   byId("resend-form").hidden = readOnly;
   redraw(byId("hanging"), actors.hanging.map((message) => hangingNotice(view, message)));
   redraw(byId("actor-totals"), totals(actors));

@@ -26,13 +26,15 @@ function tableRow(queue, {key, ready, oldest_ready_seconds}, sampled) {
     element("td", {class: "number"}, span(oldest_ready_seconds)));
 }
 
-/** @param {string} queue */
+/** @param {string} queue empty for a queue of actors, which have no partition keys. */
 export async function showKeys(queue) {
   if (queue === shown.queue && Date.now() - shown.at < refreshInterval)
     return;
   if (queue !== shown.queue)
     byId("keys").hidden = true;
   shown = {queue, at: Date.now()};
+  if (!queue)
+    return;
   /** @type {{keys: Backlog[], sampled: boolean} | null} */
   const report = await ask("keys", {queue}).catch(() => null); // The queue's state shows errors.
   if (!report || queue !== shown.queue)

@@ -107,7 +107,7 @@ function showQueue(queue, readOnly) {
   why.classList.toggle("lags", ["lags", "fails", "unserved", "blocked", "limited", "paused"].includes(queue.is));
   showActorReport(queue, readOnly);
   showPlots(points.get(queue.name), queue);
-  showKeys(queue.name);
+  showKeys(queue.actors ? "" : queue.name);
   showRows(queue, readOnly);
 }
 
