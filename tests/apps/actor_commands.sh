@@ -108,10 +108,10 @@ row 1 'the actor "idle" has no result' 1234 result bank 1
 row 0 '^actor +idle$' 1234 show bank idle --by-key
 row 0 '^ *2 +unread +1 +due +\{"deposit": 1\}' 1234 mail bank due --by-key
 row 2 'add --by-key' 1234 show bank idle
-row 0 'actor "failing" tries again after an error: no luck' 1234 doctor bank
+row 0 'actor "failing" tries again at .* after an error: no luck' 1234 doctor bank
 row 0 'mailbox of the actor "due"' 1234 message bank due call '{"deposit": 1}' --by-key --start '{}'
 next 0 '^inbox_table_unread_messages.queue="bank". 3$' 1234 metrics bank
-next 0 '^bank +due +0 +2 ' 1234 stats bank
+next 0 '^bank +due +- +2 ' 1234 stats bank
 next 1 'no process reports a hanging message' 1234 mail bank due --by-key --set-aside-hanging
 next 0 'aside' 1234 mail bank due --by-key --set-aside 1 --reason 'Time out'
 next 0 'set_aside .* due .* Time out' 1234 mail bank --error 'time OUT'
@@ -124,6 +124,31 @@ row 2 'job 1 is the actor "idle"' 1234 erase bank 1
 row 1 'nothing is stored' 1234 erase bank 1 --by-key
 row 1 'nothing is stored' 1234 erase other bank/idle --by-key
 row 0 'would erase the actor "idle" .*unread messages: 1' 1234 erase bank idle --by-key --dry-run
-row 0 '"actor":"dead"' 123 erase bank bank/dead --by-key --json
+row 0 '"actor":"dead"' 123 erase bank dead --by-key --json
 at_terminal n 1 'Erase the actor "idle" .* for good\?' 1234 'erase bank idle --by-key'
 at_terminal y 0 'erased the actor "idle"' 234 'erase bank idle --by-key'
+
+# A key that looks like another actor's whole key.
+row 0 . 1234 message bank bank/bank/idle call '{"deposit": 1}' --by-key --start '{}'
+next 0 'erased the actor "bank/idle"' 1234 erase bank bank/idle --by-key
+next 2 'job 1 is the actor "idle"' 1234 erase bank bank/idle --by-key
+
+row 0 . 1234 enqueue bank --payload '{"cents":5}' --unique bank/imported
+next 2 'erase it by that whole key' 1234 erase bank imported --by-key
+next 0 'jobs: 1' 1234 erase bank bank/imported --by-key
+row 0 'needs its whole key' 1234 message new ada call '{"deposit": 1}' --by-key --start '{}'
+next 0 . 1234 message new new/ada call '{"deposit": 1}' --by-key --start '{}'
+next 0 'jobs: 2, unread messages: 2' 1234 erase new ada --by-key
+
+# Another actor gets the id of one whose message is set aside.
+row 0 aside 1234 mail bank due --by-key --set-aside 1
+sql "UPDATE inbox_jobs SET unique_key = 'bank/zoe' WHERE id = 2"
+next 0 'no messages' 1234 mail bank zoe --by-key
+next 0 '\(jobs: 1\)' 134 erase bank zoe --by-key
+next 0 'set aside: 1' 134 erase bank due --by-key
+
+# The trigger stands for a router that starts the actor during the erase.
+row 0 . 1234 enqueue inbox.signals --payload '{"queue": "bank", "key": "bank/zoe", "topic": "call"}'
+sql "CREATE TRIGGER router AFTER DELETE ON inbox_jobs WHEN old.id = 5
+  BEGIN UPDATE inbox_jobs SET unique_key = 'bank/zoe' WHERE id = 2; END"
+next 0 'erased the actor "zoe"' 134 erase bank zoe --by-key

@@ -40,3 +40,10 @@ check dead_jobs ''
 check dead_jobs 'processed_at = "done_at"'
 check mails.dead 'group = "name"'
 check mails.dead $'group = "name"\nprocessed_at = "done_at"'
+
+# A dead letter and another customer's job have the same id.
+check dead_jobs 'unique_key = "customer"'
+sqlite3 jobs.db "UPDATE jobs SET customer = 'bob'; UPDATE dead_jobs SET id = 4, customer = 'zoe'"
+[[ $("$inboxctl" erase mails 4 2>&1) == *'both a job and a dead letter'* ]]
+"$inboxctl" erase mails zoe --by-key
+[[ $(sqlite3 jobs.db 'SELECT customer FROM jobs UNION SELECT customer FROM dead_jobs') == bob ]]

@@ -24,7 +24,7 @@ std::string to_unique_key(inbox::admin& admin, const inbox::subscription& queue,
   if (const auto id = admin.find_by_key(queue, prefix + key);
       id && !read_actors(admin, queue, {&*id, 1}).empty())
     return prefix + key;
-  if (key.starts_with(prefix))
+  if (key.starts_with(prefix) || admin.find_by_key(queue, key))
     return key;
   const auto any = admin.list_actors(queue, {.limit = 1});
   return any && !any->empty() ? prefix + key : key;

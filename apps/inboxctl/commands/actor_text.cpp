@@ -133,7 +133,9 @@ std::string actor_reports_text(const std::vector<counted>& queues) {
          queue.counts.mail.value_or(inbox::mail_counts{}).set_aside)});
     for (const auto& actor : report.busiest)
       keys.push_back({queue.queue, inbox::to_printable(actor.key, 60),
-                      std::to_string(actor.recent_messages),
+                      actor.recent_messages > 0
+                        ? std::to_string(actor.recent_messages)
+                        : "-",
                       std::to_string(actor.unread),
                       unread_age(actor.unread, actor.oldest_unread_seconds)});
     for (const auto& found :

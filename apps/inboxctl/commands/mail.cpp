@@ -39,6 +39,19 @@ struct mail_arguments {
   bool dry_run = false;
 };
 
+std::string fate_of(inbox::admin& admin, const inbox::subscription& queue,
+                    const inbox::hanging_message& message) {
+  const auto actor
+    = admin.show_actor(queue, message.key).value_or(inbox::actor_details{});
+  for (const auto& timer : actor.timers)
+    if (message.number < 0 && timer.failures > 0
+        && timer.message.starts_with("{" + json_string(message.name)))
+      return fmt::format(
+        "the timer \"{}\" rests until {}, unless the actor sets it again",
+        timer.name, inbox::to_rfc3339(timer.due));
+  return fmt::format("set the message \"{}\" aside", message.name);
+}
+
 inbox::expected<std::string> set_hanging_aside(inbox::admin& admin,
                                                const inbox::subscription& queue,
                                                const inbox::value& id,
@@ -54,15 +67,16 @@ inbox::expected<std::string> set_hanging_aside(inbox::admin& admin,
   return (given.aside.reason == inbox::set_aside_options{}.reason
             ? admin.set_hanging_aside(queue, key)
             : admin.set_hanging_aside(queue, key, given.aside.reason))
-    .map([as_json](const inbox::hanging_message& message) {
+    .map([&](const inbox::hanging_message& message) {
       if (as_json)
         return document({{"result", "set_aside"},
                          {"actor", message.key},
                          {"message", message.name},
                          {"process", message.process}});
       return printable(fmt::format(
-               R"(took the message "{}" from the actor "{}", which keeps its state; to free the blocked worker, restart the process on {})",
-               message.name, message.key, message.process))
+               "{}; the actor \"{}\" keeps its state. To free the blocked "
+               "worker, restart the process on {}",
+               fate_of(admin, queue, message), message.key, message.process))
              + '\n';
     });
 }

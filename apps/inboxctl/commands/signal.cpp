@@ -153,6 +153,13 @@ inbox::expected<exit_code> run_signal(signal_arguments given,
         why = {why.code(), why.message() + "; the job is " + wait_text(*wait)};
     return why;
   };
+  if (signal.name == "call" && signal.start == "{}"
+      && !is_for_typed_actor(queue, signal)
+      && !admin.actor_state(queue, given.id))
+    work->log({.level = inbox::log_level::warning,
+               .text = "this starts a workflow; the first durable actor of a "
+                       "queue needs its whole key",
+               .fields = {{"key", queue.group() + "/" + given.id}}});
   if (given.waits && is_for_typed_actor(queue, signal))
     inbox::detail::make_awaited(signal, signal.message_key);
   if (given.waits)

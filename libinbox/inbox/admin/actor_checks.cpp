@@ -14,10 +14,13 @@ std::string the_actor(const std::string& key) {
   return "the actor \"" + to_printable(key, 255) + "\"";
 }
 
+/// A key that looks like a whole unique key would name another actor.
 std::string actor_command(const std::string& command, const std::string& queue,
                           const std::string& key) {
   return "inboxctl " + command + " --by-key -- " + detail::shell_word(queue)
-         + " " + detail::shell_word(key);
+         + " "
+         + detail::shell_word(key.starts_with(queue + "/") ? queue + "/" + key
+                                                           : key);
 }
 
 finding hang_finding(const std::string& queue, const hanging_message& message) {
@@ -44,12 +47,13 @@ findings check_actors(const std::string& queue, const actor_report& report) {
   for (const auto& message : report.hanging)
     all.push_back(hang_finding(queue, message));
   for (const auto& actor : report.retrying)
-    all.push_back({.check = "retrying",
-                   .how = finding::level::advice,
-                   .text = the_actor(actor.key)
-                           + " tries again after an error: "
-                           + to_printable(actor.last_error, 300),
-                   .fix = actor_command("show", queue, actor.key)});
+    all.push_back(
+      {.check = "retrying",
+       .how = finding::level::advice,
+       .text = the_actor(actor.key) + " tries again"
+               + (actor.due ? " at " + to_rfc3339(*actor.due) : "")
+               + " after an error: " + to_printable(actor.last_error, 300),
+       .fix = actor_command("show", queue, actor.key)});
   const auto age = std::chrono::floor<std::chrono::seconds>(
     std::chrono::duration<double>{report.oldest_unread_seconds});
   const auto oldest = std::ranges::max_element(

@@ -16,6 +16,18 @@ namespace inbox {
 
 namespace {
 
+bool is_nothing(const erase_result& result) {
+  return result.jobs + result.set_aside + result.replies + result.routed == 0;
+}
+
+void add_erased(const erase_result& part, erase_result& sum) {
+  sum.jobs += part.jobs;
+  sum.unread += part.unread;
+  sum.set_aside += part.set_aside;
+  sum.replies += part.replies;
+  sum.routed += part.routed;
+}
+
 class job_eraser {
 public:
   job_eraser(const detail::admin_call& call, const erase_options& options)
@@ -23,40 +35,72 @@ public:
       call_{call},
       options_{options} {}
 
-  expected<erase_result> erase_id(const value& id) {
+  expected<void> erase_id(const value& id) {
     return read_ids({&id, 1}, call_.link, call_.queue)
       .and_then([this](const std::vector<value>& ids) { return add(ids); })
-      .and_then([this] { return check_is_no_actor(); })
+      .and_then([this] { return take_key_of_job(); })
       .and_then([this] { return keep_key_of_others(); })
       .and_then([this] { return erase(); });
   }
 
-  /// An actor goes before jobs whose unique key is the same text. Mail and
-  /// replies can be all that is left of either.
-  expected<erase_result> erase_key(const std::string& key) {
+  /// Erases the actor with that key, and the other jobs with that unique key.
+  /// Mail and replies can be all that is left of either.
+  expected<void> erase_key(const std::string& key) {
+    if (!is_standard_table(call_.queue.description))
+      return find(key).and_then([this] { return erase(); });
     const auto whole = call_.queue.group() + "/" + key;
-    const bool may_be_actor = is_standard_table(call_.queue.description);
-    auto found = may_be_actor ? find(whole) : expected<void>{};
-    if (!found || has_actor())
-      return found.and_then([this] { return erase(); });
-    const bool is_unused = may_be_actor && jobs_.empty();
-    auto result = find(key).and_then([this] { return erase(); });
-    if (!result || !is_empty(*result) || !is_unused)
-      return result;
-    return find(whole).and_then([this] { return erase(); });
+    auto done = find(whole);
+    const bool is_no_actor = !jobs_.empty() && !has_actor();
+    if (done && !is_no_actor)
+      done = erase_with_successor(whole);
+    done = done.and_then([&] { return erase_unique_key(key); });
+    if (done && is_no_actor && is_nothing(result))
+      return refuse(
+        errc::invalid_setting,
+        "the job with the unique key \"" + to_printable(whole, 255)
+          + "\" is not recognised as an actor; erase it by that whole key");
+    return done;
   }
 
-  static bool is_empty(const erase_result& result) {
-    return result.jobs + result.set_aside + result.replies + result.routed == 0;
-  }
+  erase_result result;
 
 private:
+  /// "QUEUE/KEY" may be another actor's own key, so it never stands for KEY.
+  /// A repeated command would otherwise erase a second actor.
+  expected<void> erase_unique_key(const std::string& key) {
+    if (auto found = find(key); !found)
+      return found;
+    const bool has_prefix = store::is_actor_key(call_.queue, key);
+    if ((has_prefix && jobs_.empty())
+        || ((has_prefix || has_actor()) && !is_nothing(result)))
+      return {};
+    if (has_prefix && has_actor())
+      return refuse_actor();
+    return erase_with_successor(key);
+  }
+
+  /// Mail that was being delivered may have started a job since the search.
+  expected<void> erase_with_successor(const std::string& key) {
+    if (auto done = erase(); !done || options_.dry_run)
+      return done;
+    return find(key).and_then(
+      [this] { return jobs_.empty() ? expected<void>{} : erase(); });
+  }
+
+  /// A table of dead letters may have ids of its own, and the database may
+  /// compare keys loosely. So each row's key is compared here.
   expected<void> find(const std::string& unique_key) {
     jobs_.clear();
     unique_key_ = unique_key;
     return store::read_ids_with_key(call_.tables(), unique_key)
       .and_then([this](const std::vector<value>& ids) { return add(ids); })
-      .and_then([this] { return keep_key_of_others(); });
+      .and_then([&] {
+        std::erase_if(jobs_, [&](const store::erased_job& job) {
+          return job.unique_key != unique_key
+                 && job.unique_key != id_text(value::bytes(unique_key));
+        });
+        return keep_key_of_others();
+      });
   }
 
   /// Skips the ids of other queues.
@@ -70,10 +114,10 @@ private:
         const auto job = api_.show(call_.queue, id, where);
         if (!job)
           return tl::make_unexpected(job.error());
-        if (const auto& found = *job) {
+        if (const auto& found = *job)
           add(id, *found, where, actors->contains(id_text(id)));
+        if (*job && !call_.queue.dead_letter_table())
           break;
-        }
       }
     return {};
   }
@@ -86,11 +130,10 @@ private:
     };
     jobs_.push_back({.id = id,
                      .run_id = text(column_role::run_id),
+                     .unique_key = text(column_role::unique_key),
                      .parent = text(column_role::parent),
                      .is_dead_letter = where == job_location::dead_letters,
                      .is_actor = is_actor});
-    if (auto key = text(column_role::unique_key); !key.empty() && !unique_key_)
-      unique_key_ = std::move(key);
   }
 
   [[nodiscard]] bool has_actor() const {
@@ -101,14 +144,22 @@ private:
     return std::string{store::bare_key(call_.queue, unique_key_.value_or(""))};
   }
 
-  /// Keys are often numbers, and one must never be taken for an id.
-  expected<void> check_is_no_actor() const {
-    if (!has_actor())
-      return {};
+  [[nodiscard]] expected<void> refuse_actor() const {
     return refuse(errc::invalid_setting,
                   "job " + id_text(jobs_.front().id) + " is the actor \""
                     + to_printable(actor_key(), 255)
-                    + "\"; erase an actor by its key (--by-key)");
+                    + "\"; erase it by exactly that key (--by-key)");
+  }
+
+  /// Keys of actors are often numbers, and one must never be taken for an id.
+  expected<void> take_key_of_job() {
+    if (jobs_.size() > 1)
+      return refuse(errc::conflict,
+                    "both a job and a dead letter have this id; erase one by "
+                    "its unique key, or with SQL");
+    if (!jobs_.empty() && !jobs_.front().unique_key.empty())
+      unique_key_ = jobs_.front().unique_key;
+    return has_actor() ? refuse_actor() : expected<void>{};
   }
 
   /// What is stored under a key stays while another job has that key.
@@ -170,21 +221,22 @@ private:
     return {};
   }
 
-  expected<erase_result> erase() {
+  expected<void> erase() {
     for (const auto& job : jobs_)
       if (auto may = check_parent_has_ended(job); !may)
-        return tl::make_unexpected(std::move(may).error());
+        return may;
     const auto work = [this] {
       return store::erasure{call_.tables(), unique_key_, options_.dry_run}.run(
         jobs_);
     };
-    auto result = options_.dry_run ? work() : end_jobs().and_then([&] {
+    const auto erased = options_.dry_run ? work() : end_jobs().and_then([&] {
       return store::repeat_after_conflict(
         [&] { return store::transact(call_.link, work); });
     });
-    if (result && has_actor())
-      result->actor_key = actor_key();
-    return result;
+    if (has_actor())
+      result.actor_key = actor_key();
+    return erased.map(
+      [this](const erase_result& part) { add_erased(part, result); });
   }
 
   admin api_; ///< never replaces the connection of `call_`
@@ -206,8 +258,8 @@ expected<erase_result> admin::erase(const subscription& queue,
     job_eraser eraser{call, which};
     auto erased = which.id.is_null() ? eraser.erase_key(which.key.value_or(""))
                                      : eraser.erase_id(which.id);
-    if (!erased || !job_eraser::is_empty(*erased))
-      return erased;
+    if (!erased || !is_nothing(eraser.result))
+      return erased.map([&eraser] { return eraser.result; });
     return refuse(errc::no_such_job,
                   which.key ? "nothing is stored under the key \""
                                 + to_printable(*which.key, 255) + "\""

@@ -69,6 +69,11 @@ private:
 void name_actor(const subscription& queue, const row& job, mail_page& page) {
   const auto at = job.find("unique_key");
   const auto key = at ? store::text_at(job, *at) : "";
+  std::erase_if(page.messages,
+                [&](const mail_item& message) { // see `may_belong_to`
+                  return !key.empty() && !message.actor_key.empty()
+                         && message.actor_key != store::bare_key(queue, key);
+                });
   for (auto& message : page.messages)
     if (message.topic == store::actor_topic && store::is_actor_key(queue, key))
       message.actor_key = store::bare_key(queue, key);

@@ -45,7 +45,8 @@ void check_code_waits(const store::executor& tables, findings& into) {
                 ? "deploy code that can read the state; the actor keeps its "
                   "state and mail until then"
                 : "deploy code that knows the message; otherwise it is set "
-                  "aside, after 5 minutes by default"});
+                  "aside, after 5 minutes by default, or now by inboxctl mail "
+                  "--set-aside"});
   }
 }
 

@@ -265,6 +265,10 @@ expected<void> earlier_mail::lock_runs() {
 /// Mail that cannot move holds nothing back.
 expected<void> earlier_mail::emit(receiver& target,
                                   std::vector<batched_signal*>& order) {
+  // The rollback undoes the start of an actor whose mail was just erased.
+  if (target.job != nullptr && target.job->is_new && target.run.empty()
+      && std::ranges::all_of(target.own, &batched_signal::was_routed))
+    return refuse(errc::interrupted, "the message has been sent or deleted");
   for (auto& [id, next] : target.run)
     order.push_back(next.own != nullptr ? next.own : &next.sent);
   const bool is_behind = target.has_left_mail

@@ -53,7 +53,7 @@ expected<std::vector<value>> read_ids_with_key(const executor& tables,
 expected<erase_result> erasure::run(std::span<const erased_job> jobs) && {
   expected<void> done;
   for (const auto& job : jobs) {
-    ids_.insert(id_text(job.id));
+    ids_.emplace(id_text(job.id), job.unique_key);
     if (!job.run_id.empty())
       run_ids_.emplace_back(job.run_id);
     if (done && !dry_run_)
@@ -71,7 +71,7 @@ expected<erase_result> erasure::run(std::span<const erased_job> jobs) && {
 expected<void> erasure::erase_row(const erased_job& job) {
   const auto& queue = *tables_.of.queue;
   if (const auto other = queue.dead_letter_table(); other && job.is_dead_letter)
-    return tables_.execute("DELETE FROM ? WHERE {id} = ?", {*other, job.id});
+    return erase_dead_letter(*other, job);
   const auto is_gone = tables_.any(
     job.is_actor ? "DELETE FROM {jobs} WHERE {id} = ?"
                  : "DELETE FROM {jobs} WHERE {id} = ? AND NOT ({in_queue} AND "
@@ -86,6 +86,19 @@ expected<void> erasure::erase_row(const erased_job& job) {
       return refuse(errc::busy, "job " + job.id.view().to_display()
                                   + " has not ended; erase it again once its "
                                     "handler has stopped");
+    });
+}
+
+expected<void> erasure::erase_dead_letter(const table_name& table,
+                                          const erased_job& job) const {
+  return tables_.run("DELETE FROM ? WHERE {id} = ?", {table, job.id})
+    .and_then([&](const execution& done) -> expected<void> {
+      if (done.affected <= 1)
+        return {};
+      return refuse(errc::conflict, "several rows of " + table.qualified()
+                                      + " have the id "
+                                      + job.id.view().to_display()
+                                      + "; delete the right one with SQL");
     });
 }
 
@@ -116,7 +129,8 @@ expected<void> erasure::erase_mail() {
 expected<void> erasure::erase_set_aside() {
   std::vector<mail_item> found;
   auto done = scan_aside(tables_, [&](const stored_aside& stored) {
-    if (ids_.contains(stored.message.job)
+    const auto job = ids_.find(stored.message.job);
+    if ((job != ids_.end() && stored.may_belong_to(job->second))
         || (unique_key_ && stored.actor_key == unique_key_))
       found.push_back(stored.message);
     return true;
@@ -192,7 +206,7 @@ sql::fragment erasure::may_be_routed() const {
       return;
     if (unique_key_)
       out.text(" OR payload LIKE ").bind_value(json_like_pattern(*unique_key_));
-    for (const auto& id : ids_) {
+    for (const auto& [id, key] : ids_) {
       out.text(" OR payload LIKE ").bind_value("%\"id\"%" + id + "%");
       out.text(" OR partition_key LIKE ").bind_value(id + ">%");
     }

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <set>
+#include <map>
 
 #include "inbox/admin/actors.hpp"
 #include "inbox/store/executor.hpp"
@@ -11,7 +11,8 @@ namespace inbox::store {
 struct erased_job {
   value id{};
   std::string run_id{};
-  std::string parent{}; ///< its link, if it is a child
+  std::string unique_key{}; ///< empty if it has none
+  std::string parent{};     ///< its link, if it is a child
   bool is_dead_letter = false;
   bool is_actor = false; ///< Any other job has to end before it is erased.
 };
@@ -34,6 +35,8 @@ public:
 
 private:
   expected<void> erase_row(const erased_job& job);
+  expected<void> erase_dead_letter(const table_name& table,
+                                   const erased_job& job) const;
   expected<void> erase_outcome(const erased_job& job) const;
   expected<void> erase_mail();
   expected<void> erase_set_aside();
@@ -45,7 +48,7 @@ private:
   executor tables_;
   std::optional<std::string> unique_key_;
   bool dry_run_;
-  std::set<std::string> ids_;
+  std::map<std::string, std::string> ids_; ///< with their unique keys
   std::vector<value> run_ids_;
   erase_result result_;
 };

@@ -280,6 +280,10 @@ scan_aside(const executor& tables,
 }
 
 bool has_reason(const mail_item& message, std::string_view text) {
+  // While a message is retried, its error begins with this.
+  if (constexpr std::string_view thrown = "the handler threw: ";
+      text.starts_with(thrown))
+    text.remove_prefix(thrown.size());
   const auto lower = [](char c) {
     return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c;
   };

@@ -64,6 +64,12 @@ expected<void> reopen_request(const executor& tables,
 struct stored_aside {
   mail_item message{};
   std::optional<std::string> actor_key{};
+
+  /// Whether the job that has its id now, and that key, may be its own. The id
+  /// of a deleted job can be used again after a move to another database.
+  [[nodiscard]] bool may_belong_to(std::string_view unique_key) const {
+    return unique_key.empty() || actor_key == unique_key;
+  }
 };
 
 /// @param job_id NULL for all jobs of the queue.

@@ -172,6 +172,8 @@ std::optional<queue_look::verdict> queue_look::judge_actors() const {
   auto found = check_actors({}, *actors_);
   std::erase_if(found,
                 [](const finding& one) { return one.check == "retrying"; });
+  if (found.empty() && mail_ && mail_->for_other_code > 0)
+    return verdict{"blocked", "Actors wait for a process with other code."};
   if (found.empty() && mail_ && mail_->set_aside > 0)
     return verdict{"fails", "Messages are set aside. Resend or discard them."};
   if (found.empty())
