@@ -159,6 +159,8 @@ def web_ui(app):
                            for view in ("rows", "jobs"))):
                 if queue != "tasks" or "error" not in path:
                     app.request(f"{url}api/{path}&deep=1&queue={queue}", token)
+        for path in "actors", "failures":
+            app.request(f"{url}api/{path}?queue=mails", token)
         for action in "retry", "cancel":
             app.request(f"{url}api/{action}?queue=mails", token, delayed)
 
