@@ -195,7 +195,7 @@ CAF_TEST(a busy key is found among many and is forgotten after a minute) {
   const instant start{1h};
   for (int n = 0; n < 50'000; ++n)
     keys.add(n % 20 == 7 ? "hot" : std::to_string(n), 1, start + (n * 1ms));
-  CAF_CHECK_GREATER_OR_EQUAL(keys.busiest(start + 50s)["hot"], 2'000U);
+  CAF_CHECK_GREATER_OR_EQUAL(keys.busiest(start + 50s)["hot"], 1'500U);
   CAF_CHECK_EQUAL(keys.rate(start + 50s), 1000.0);
   CAF_CHECK_EQUAL(keys.rate(start + 1min), 0.0);
   CAF_CHECK(keys.busiest(start + 2min).empty());

@@ -83,10 +83,11 @@ private:
     });
     report(result);
     auto write = new_write(actor);
-    if (environment_.observer && !result.ended.empty())
-      write->on_commit = std::bind_front(&message_observer::on_commit,
-                                         environment_.observer, actor_key(),
-                                         std::move(result.ended));
+    if (!result.ended.empty()) {
+      write->observer = environment_.observer;
+      write->actor_key = actor_key();
+      write->ended = std::move(result.ended);
+    }
     if (actor.is_direct) {
       write->direct = job_.job().direct();
       write->direct_replies = write->direct->seal(actor, result);

@@ -175,12 +175,12 @@ bool actor_turn::take_in(const message_scope& scope, const incoming& message) {
     return false;
   bool is_done = false;
   const auto handle = [&] {
-    is_done = take(message);
+    is_done = take(message, name, handler);
     return std::exchange(verdict_, {});
   };
   if (handler != nullptr)
     scope.run({.message = message.stored, .entry = message.entry}, name,
-              actor_.is_direct, handle);
+              actor_.is_direct, std::cref(handle));
   else
     (void)handle(); // No handler runs, so no span gets the error.
   if (const auto outcome = std::exchange(outcome_, std::nullopt))
@@ -192,9 +192,8 @@ bool actor_turn::take_in(const message_scope& scope, const incoming& message) {
   return is_done;
 }
 
-bool actor_turn::take(const incoming& message) {
-  const auto name = message.name();
-  const auto* handler = type_.find(name);
+bool actor_turn::take(const incoming& message, const std::string& name,
+                      const detail::named_handler* handler) {
   if (message.stored != nullptr)
     if (const auto& earlier = message.stored->earlier_reply) {
       if (!store::is_undelivered(*earlier))

@@ -72,7 +72,8 @@ private:
 
   // Each returns whether the message has been dealt with.
   bool take_in(const message_scope& scope, const incoming& message);
-  bool take(const incoming& message);
+  bool take(const incoming& message, const std::string& name,
+            const detail::named_handler* handler);
   bool call(const incoming& message, const detail::named_handler& handler);
   bool on_exception(const incoming& message);
   bool wait_for_code(const incoming& message, const std::string& reason,

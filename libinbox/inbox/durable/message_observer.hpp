@@ -1,9 +1,11 @@
 #pragma once
 
 #include <array>
+#include <optional>
 #include <span>
+#include <string>
 
-#include "inbox/values/actor_activity.hpp"
+#include "inbox/values/time.hpp"
 
 namespace inbox {
 
@@ -18,6 +20,15 @@ enum class message_outcome : std::uint8_t {
 
 inline constexpr std::array<std::string_view, 5> message_outcome_names{
   "handled", "refused", "retried", "set_aside", "repeated"};
+
+/// The fields of a `hanging_message`, as views into the turn.
+struct running_message {
+  std::string_view key{};
+  std::int64_t job = 0;
+  std::string_view name{};
+  std::int64_t number = 0;
+  std::string_view request_key{};
+};
 
 struct ended_message {
   std::string name{};
@@ -34,8 +45,8 @@ public:
   message_observer& operator=(const message_observer&) = delete;
 
   /// A handler is called. The message stays in place until `on_return`.
-  virtual void on_call(const hanging_message& message) = 0;
-  virtual void on_return(const hanging_message& message) = 0;
+  virtual void on_call(const running_message& message) = 0;
+  virtual void on_return(const running_message& message) = 0;
   /// A turn has committed.
   virtual void on_commit(const std::string& key,
                          std::span<const ended_message> messages)

@@ -8,8 +8,8 @@ namespace {
 
 class observed_call {
 public:
-  observed_call(message_observer* observer, hanging_message message)
-    : observer_{observer}, message_{std::move(message)} {
+  observed_call(message_observer* observer, const running_message& message)
+    : observer_{observer}, message_{message} {
     if (observer_ != nullptr)
       observer_->on_call(message_);
   }
@@ -22,7 +22,7 @@ public:
 
 private:
   message_observer* observer_;
-  hanging_message message_;
+  running_message message_;
 };
 
 } // namespace
@@ -33,11 +33,11 @@ void message_scope::run(const turn_order::item& item, const std::string& name,
                         const std::function<expected<void>()>& handle) const {
   const observed_call call{
     environment_.observer.get(),
-    {.key = std::string{detail::actor_key_of(job_)},
-     .job = id_text(job_.id()),
+    {.key = detail::actor_key_of(job_),
+     .job = job_.id().as_integer().value_or(0),
      .name = name,
      .number = is_direct ? 0 : item.ordinal(),
-     .request_key = is_direct ? store::late_key(item.message->key) : ""}};
+     .request_key = is_direct ? std::string_view{item.message->key} : ""}};
   const auto& trace = item.entry ? item.entry->trace
                                  : item.message->stamp.trace;
   std::optional<trace_scope> senders_trace;

@@ -113,13 +113,13 @@ private:
   void await_commit(std::span<const pending_write> turns) {
     for (const auto& job : turns) {
       const auto& turn = job.as<turn_write>();
-      if (!turn.direct && !turn.on_commit) // as the temporary of a rejection
+      if (!turn.direct && !turn.observer) // A rejection's note ends too early.
         continue;
       if (turn.direct)
         turn.direct->on_written();
       batch_.on_end.emplace_back([&turn](const expected<void>& committed) {
-        if (committed && turn.on_commit)
-          turn.on_commit();
+        if (committed && turn.observer)
+          turn.observer->on_commit(turn.actor_key, turn.ended);
         if (turn.direct)
           turn.direct->on_committed(committed, turn.direct_replies);
       });

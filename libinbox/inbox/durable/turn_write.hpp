@@ -42,7 +42,11 @@ public:
   std::shared_ptr<const job_writes> erasure;
 
   bool raises_priority = false;
-  std::function<void()> on_commit; ///< may be empty
+
+  /// Is told of `ended` after the commit; may be null.
+  std::shared_ptr<message_observer> observer;
+  std::string actor_key;
+  std::vector<ended_message> ended;
 
   shared_turn direct; ///< null unless it has handled requests directly
   direct_turn::replies direct_replies;

@@ -1,5 +1,6 @@
 #include "inbox/actors/workflow/message_meter.hpp"
 
+#include "inbox/store/replies.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox::actors {
@@ -25,18 +26,20 @@ message_meter::message_meter(const inbox::detail::actor_type& type,
     counts_.try_emplace(handler.name);
 }
 
-std::size_t message_meter::slot_of(const std::string& job) const {
-  return std::strtoull(job.c_str(), nullptr, 10) % known_.size();
+std::size_t message_meter::slot_of(std::int64_t job) const {
+  return static_cast<std::size_t>(job) % known_.size();
 }
 
-void message_meter::on_call(const hanging_message& message) {
-  const std::scoped_lock lock{mutex_};
+void message_meter::on_call(const running_message& message) {
+  const std::scoped_lock lock{calls_mutex_};
   calls_.emplace_back(&message, instant::clock::now());
-  known_[slot_of(message.job)] = {.job = message.job, .key = message.key};
+  auto& known = known_[slot_of(message.job)];
+  known.job = message.job;
+  known.key = message.key;
 }
 
-void message_meter::on_return(const hanging_message& message) {
-  const std::scoped_lock lock{mutex_};
+void message_meter::on_return(const running_message& message) {
+  const std::scoped_lock lock{calls_mutex_};
   std::erase_if(calls_,
                 [&](const auto& call) { return call.first == &message; });
 }
@@ -44,7 +47,7 @@ void message_meter::on_return(const hanging_message& message) {
 void message_meter::on_commit(const std::string& key,
                               std::span<const ended_message> messages) {
   const auto now = clock_();
-  const std::scoped_lock lock{mutex_};
+  const std::scoped_lock lock{counts_mutex_};
   keys_.add(key, messages.size(), instant::clock::now());
   for (const auto& message : messages) {
     auto counts = counts_.find(message.name);
@@ -57,7 +60,7 @@ void message_meter::on_commit(const std::string& key,
 }
 
 message_snapshot message_meter::snapshot() const {
-  const std::scoped_lock lock{mutex_};
+  const std::scoped_lock lock{counts_mutex_, calls_mutex_};
   const auto now = instant::clock::now();
   message_snapshot seen{.delays = delays_.seen(),
                         .activity = {.messages_per_second = keys_.rate(now),
@@ -69,8 +72,13 @@ message_snapshot message_meter::snapshot() const {
                              .messages = counts.at(at)});
   for (const auto& [message, since] : calls_)
     if (now - since >= hang_after_)
-      seen.activity.hanging.emplace_back(*message).running_for
-        = std::chrono::floor<std::chrono::seconds>(now - since);
+      seen.activity.hanging.push_back(
+        {.key = std::string{message->key},
+         .job = std::to_string(message->job),
+         .name = std::string{message->name},
+         .number = message->number,
+         .request_key = store::late_key(message->request_key),
+         .running_for = std::chrono::floor<std::chrono::seconds>(now - since)});
   return seen;
 }
 
@@ -82,8 +90,9 @@ void message_meter::name_actor(log_entry& entry) const {
   const auto id = field("id");
   if (id == entry.fields.end() || field("actor") != entry.fields.end())
     return;
-  const std::scoped_lock lock{mutex_};
-  if (const auto& known = known_[slot_of(id->second)]; known.job == id->second)
+  const std::scoped_lock lock{calls_mutex_};
+  const std::int64_t job = std::strtoll(id->second.c_str(), nullptr, 10);
+  if (const auto& known = known_[slot_of(job)]; known.job == job)
     entry.fields.emplace(std::next(id), "actor", to_printable(known.key, 255));
 }
 

@@ -16,8 +16,8 @@ public:
   message_meter(const inbox::detail::actor_type& type,
                 const subscription& queue, clock_source clock);
 
-  void on_call(const hanging_message& message) override;
-  void on_return(const hanging_message& message) override;
+  void on_call(const running_message& message) override;
+  void on_return(const running_message& message) override;
   void on_commit(const std::string& key,
                  std::span<const ended_message> messages) override;
 
@@ -32,19 +32,21 @@ private:
     = std::array<std::uint64_t, message_outcome_names.size()>;
 
   struct known_actor {
-    std::string job;
+    std::int64_t job = -1;
     std::string key;
   };
 
-  [[nodiscard]] std::size_t slot_of(const std::string& job) const;
+  [[nodiscard]] std::size_t slot_of(std::int64_t job) const;
 
   clock_source clock_;
   duration hang_after_;
   time_counter delays_;
-  mutable std::mutex mutex_;
+  mutable std::mutex counts_mutex_;
   std::map<std::string, outcome_counts, std::less<>> counts_; ///< by name
-  std::vector<std::pair<const hanging_message*, instant>> calls_;
   recent_keys keys_;
+  /// Guards the rest, so that workers do not wait for a commit's counting.
+  mutable std::mutex calls_mutex_;
+  std::vector<std::pair<const running_message*, instant>> calls_;
   std::vector<known_actor> known_;
 };
 

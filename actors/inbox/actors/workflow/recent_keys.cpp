@@ -10,6 +10,8 @@ namespace {
 constexpr auto key_period = 5s;
 constexpr auto key_memory = 1min;
 constexpr std::size_t most_counted_keys = 100;
+/// Beyond this total of a period, one call in 16 is counted for all of them.
+constexpr std::uint64_t unsampled_total = 1000;
 constexpr std::size_t most_reported_keys = 10;
 
 instant start_of_period(instant now) {
@@ -25,11 +27,17 @@ void recent_keys::add(const std::string& key, std::uint64_t count,
   while (now - periods_.front().start > key_memory)
     periods_.pop_front();
   periods_.back().total += count;
+  const std::uint64_t weight = periods_.back().total > unsampled_total ? 16 : 1;
+  draw_ = (draw_ * 6364136223846793005U) + 1;
+  if ((draw_ >> 32U) % weight != 0)
+    return;
   auto& counts = periods_.back().counts;
-  while (counts.size() >= most_counted_keys && !counts.contains(key))
-    for (auto next = counts.begin(); next != counts.end();)
-      next = --next->second == 0 ? counts.erase(next) : std::next(next);
-  counts[key] += count;
+  while (counts.size() >= most_counted_keys && !counts.contains(key)) {
+    for (auto& [other, sum] : counts)
+      sum -= std::min(sum, weight);
+    std::erase_if(counts, [](const auto& one) { return one.second == 0; });
+  }
+  counts[key] += count * weight;
 }
 
 double recent_keys::rate(instant now) const {

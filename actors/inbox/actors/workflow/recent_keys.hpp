@@ -10,8 +10,8 @@
 namespace inbox::actors {
 
 /// Finds the most frequent keys of the last minute in bounded memory, with a
-/// Misra-Gries summary for each five seconds. A count is too low by at most a
-/// hundredth of the total. No I/O, and no clock.
+/// Misra-Gries summary for each five seconds. A count is too low by up to a
+/// hundredth of the total, and sampled under load. No I/O, and no clock.
 class recent_keys {
 public:
   void add(const std::string& key, std::uint64_t count, instant now);
@@ -29,6 +29,7 @@ private:
   };
 
   std::deque<period> periods_; ///< the oldest first
+  std::uint64_t draw_ = 0;     ///< of a linear congruential generator
 };
 
 } // namespace inbox::actors
