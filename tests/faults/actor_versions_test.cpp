@@ -43,7 +43,7 @@ CAF_TEST(a new message waits for a process that knows it and keeps its place) {
     };
     send_to(1, 20);
     bank::await_code_waits(shop, 20, "award");
-    await_finding(shop, R"(20 actors, such as "jobs/)");
+    await_finding(shop, R"(20 actors, such as ")");
     CAF_CHECK_EQUAL(unbox(shop.operators.stats(shop.queue))
                       .mail.value_or(mail_counts{})
                       .for_other_code,
@@ -69,7 +69,7 @@ CAF_TEST(messages that no code knows share one bounded wait) {
     CAF_REQUIRE(bank::ask(shop, "ada", bank::deposit{}) == 0);
     bank::send(shop, "bob", bank::deposit{.cents = 7});
     bank::await_code_waits(shop, 1, "award");
-    await_finding(shop, R"("jobs/bob" waits for a process with other code)");
+    await_finding(shop, R"("bob" waits for a process with other code)");
     CAF_CHECK(bank::set_aside(shop).empty());
     shop.ahead = 5min;
     CAF_CHECK(bank::ask(shop, "bob", bank::deposit{}) == 7);

@@ -262,7 +262,8 @@ expected<actor_row> read_actor_state(const executor& tables,
     });
 }
 
-/// It reads a range of the unique index. "0" follows "/".
+/// It reads a range of the unique index. "0" follows "/". COALESCE keeps SQLite
+/// from the claim index, in which it would read every actor.
 expected<std::vector<row>> select_actor_range(const executor& tables,
                                               const char* columns,
                                               const actor_filter& filter) {
@@ -271,11 +272,11 @@ expected<std::vector<row>> select_actor_range(const executor& tables,
                                                              : "unique_key");
   auto found = tables.rows(
     "SELECT ?, unique_key FROM {jobs} WHERE ? ? ? AND ? < ? AND finished_at IS "
-    "NULL AND {filter:in_queue} ORDER BY ? LIMIT ?",
+    "NULL AND COALESCE(queue, queue) = ? ORDER BY ? LIMIT ?",
     {sql::literal(columns), key,
      sql::literal(filter.prefix > filter.after ? ">=" : ">"),
-     queue + "/" + std::max(filter.prefix, filter.after), key, queue + "0", key,
-     sql::literal(std::to_string(std::min(filter.limit, 1000U)))});
+     queue + "/" + std::max(filter.prefix, filter.after), key, queue + "0",
+     queue, key, sql::literal(std::to_string(std::min(filter.limit, 1000U)))});
   if (found)
     std::erase_if(*found,
                   [start = queue + "/" + filter.prefix](const row& job) {
