@@ -225,7 +225,7 @@ inbox_library(core
     inbox/admin/wake.cpp
     inbox/admin/forgotten_steps.cpp
     inbox/admin/mail_checks.cpp
-    inbox/admin/actor_checks.cpp
+    inbox/admin/detail/actor_checks.cpp
     inbox/admin/actors.cpp
     inbox/admin/erase.cpp
     inbox/admin/hanging_messages.cpp
@@ -289,6 +289,9 @@ inbox_library(core
     inbox/admin/mail.hpp
     inbox/values/actor_activity.hpp
     inbox/admin/actors.hpp
+    inbox/values/detail/time_input.hpp
+    inbox/admin/detail/search_guards.hpp
+    inbox/admin/detail/actor_checks.hpp
     inbox/admin/migration_result.hpp
     inbox/admin/job_counter.hpp
     inbox/admin/job_result.hpp

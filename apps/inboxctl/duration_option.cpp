@@ -1,6 +1,6 @@
 #include "duration_option.hpp"
 
-#include "inbox/values/time_input.hpp"
+#include "inbox/values/detail/time_input.hpp"
 
 namespace inboxctl {
 

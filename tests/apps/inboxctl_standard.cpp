@@ -141,7 +141,7 @@ CAF_TEST(every command takes a queue that is not declared) {
 
 CAF_TEST(a schedule with a unique key has one unfinished job) {
   with_standard_table(
-    "[schedule.sync]\nat = \"@yearly\"\nqueue = \"q\"\nmissed = \"run_all\"\n"
+    "[schedule.sync]\nat = \"0 0 1 1 *\"\nqueue = \"q\"\nmissed = \"run_all\"\n"
     "unique_key = \"sync\"\npartition_key = \"k\"\npriority = -3\n"
     "delay = \"1h 30m\"\nexpires = \"1d\"\n",
     [](const place& at) {

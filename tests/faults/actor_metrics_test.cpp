@@ -135,7 +135,7 @@ CAF_TEST(each request keeps its trace through mail and timers and replies) {
       traces += headers.empty() ? '-' : headers.at("traceparent").at(3);
       CAF_CHECK(headers.empty() || headers == trace_with(traces.back()));
     }
-    CAF_CHECK_EQUAL(traces, "aaaaaabbbbbbcccccc-");
+    CAF_CHECK_EQUAL(std::string{traces}, "aaaaaabbbbbbcccccc-");
   });
 }
 
@@ -160,7 +160,8 @@ CAF_TEST(a tracer gets a span for each message below the span of its sender) {
     }
     CAF_CHECK(!code.ask(shop.operators, "ada", poke{"refuse"}, 2min));
     unbox(server.stop());
-    CAF_CHECK_EQUAL(spans, "adapoke" + parent_of('a') + ";adapokenot today");
+    CAF_CHECK_EQUAL(std::string{spans},
+                    "adapoke" + parent_of('a') + ";adapokenot today");
     const auto job = shop.db->ask(
       "SELECT headers FROM inbox_jobs WHERE queue = 'helpers'");
     CAF_CHECK(bank::has(job.at(0).at(0).value_or(""), parent_of('f')));
@@ -186,7 +187,7 @@ CAF_TEST(a stamp changes nothing for a reader that does not know it) {
     CAF_CHECK(plain.sender.is_null() || stamped.sender == plain.sender);
     const auto stamp = store::take_stamp(body);
     CAF_CHECK_EQUAL(stamp.trace.size(), plain.name().size());
-    CAF_CHECK_EQUAL(body, json);
+    CAF_CHECK_EQUAL(std::string{body}, json);
   }
 }
 

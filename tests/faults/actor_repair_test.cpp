@@ -203,7 +203,7 @@ CAF_TEST(an erased actor leaves nothing in any table) {
                       "jobs steps messages replies ");
       const auto result = unbox(
         admin.erase(shop.queue, {.key = key, .dry_run = dry_run}));
-      CAF_CHECK_EQUAL(result.actor_key, key);
+      CAF_CHECK(result.actor_key == key);
       CAF_CHECK_EQUAL(result.jobs, 2U);
       CAF_CHECK_EQUAL(result.unread, 1U);
       CAF_CHECK_EQUAL(result.set_aside, 2U);

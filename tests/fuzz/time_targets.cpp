@@ -1,5 +1,5 @@
 #include "inbox/schedule/cron_expression.hpp"
-#include "inbox/values/time_input.hpp"
+#include "inbox/values/detail/time_input.hpp"
 
 #include "targets.hpp"
 

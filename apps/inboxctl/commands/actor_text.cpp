@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "inbox/admin/actor_checks.hpp"
+#include "inbox/admin/detail/actor_checks.hpp"
 #include "inbox/values/in_words.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -139,7 +139,7 @@ std::string actor_reports_text(const std::vector<counted>& queues) {
                       std::to_string(actor.unread),
                       unread_age(actor.unread, actor.oldest_unread_seconds)});
     for (const auto& found :
-         inbox::check_actors(queue.queue, {.hanging = report.hanging}))
+         inbox::detail::check_actors(queue.queue, {.hanging = report.hanging}))
       hangs += printable(queue.queue + ": " + found.text) + '\n';
   }
   return (types.size() > 1 ? '\n' + aligned(types) : "")

@@ -5,7 +5,7 @@
 
 #include <CLI/CLI.hpp>
 
-#include "inbox/values/time_input.hpp"
+#include "inbox/values/detail/time_input.hpp"
 
 #include "commands/actor_keys.hpp"
 #include "commands/job_status.hpp"

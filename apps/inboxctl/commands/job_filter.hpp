@@ -1,6 +1,6 @@
 #pragma once
 
-#include "inbox/admin/search_guards.hpp"
+#include "inbox/admin/detail/search_guards.hpp"
 
 #include "workspace.hpp"
 

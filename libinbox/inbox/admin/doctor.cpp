@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-#include "inbox/admin/actor_checks.hpp"
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/control_check.hpp"
+#include "inbox/admin/detail/actor_checks.hpp"
 #include "inbox/admin/diagnosis.hpp"
 #include "inbox/admin/grant_checks.hpp"
 #include "inbox/admin/mail_checks.hpp"
@@ -143,7 +143,7 @@ void find_troubled_actors(admin& api, const subscription& queue,
     std::erase_if(into, [](const finding& found) {
       return found.check == "waiting" || found.check == "in work";
     });
-  std::ranges::move(check_actors(queue.name, *actors),
+  std::ranges::move(detail::check_actors(queue.name, *actors),
                     std::back_inserter(into));
 }
 

@@ -2,7 +2,7 @@
 
 #include <set>
 
-#include "inbox/admin/search_guards.hpp"
+#include "inbox/admin/detail/search_guards.hpp"
 #include "inbox/admin/search_reader.hpp"
 
 namespace inbox {

@@ -1,7 +1,7 @@
 #include "inbox/store/actor_view.hpp"
 
 #include "inbox/statements/conditions.hpp"
-#include "inbox/statements/insertion.hpp"
+#include "inbox/statements/exact_text.hpp"
 #include "inbox/store/actor_messages.hpp"
 #include "inbox/store/actors.hpp"
 #include "inbox/store/key_match.hpp"

@@ -4,7 +4,7 @@
 #include <array>
 #include <charconv>
 
-#include "inbox/values/time_input.hpp"
+#include "inbox/values/detail/time_input.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "inbox/admin/actor_checks.hpp"
+#include "inbox/admin/detail/actor_checks.hpp"
 #include "inbox/admin/recent_expiry.hpp"
 #include "inbox/values/in_words.hpp"
 
@@ -169,7 +169,7 @@ queue_look::judge_workers(bool hides_work) const {
 std::optional<queue_look::verdict> queue_look::judge_actors() const {
   if (!actors_)
     return std::nullopt;
-  auto found = check_actors({}, *actors_);
+  auto found = inbox::detail::check_actors({}, *actors_);
   std::erase_if(found,
                 [](const finding& one) { return one.check == "retrying"; });
   if (found.empty() && mail_ && mail_->for_other_code > 0)

@@ -4,8 +4,8 @@
 
 #include "inbox/monitor/ui/page_api.hpp"
 #include "inbox/store/dead_letters.hpp"
+#include "inbox/values/detail/time_input.hpp"
 #include "inbox/values/hex.hpp"
-#include "inbox/values/time_input.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox::actors {

@@ -2,7 +2,7 @@
 
 #include <functional>
 
-#include "inbox/admin/search_guards.hpp"
+#include "inbox/admin/detail/search_guards.hpp"
 #include "inbox/monitor/looks/queue_look.hpp"
 
 namespace inbox::actors {

@@ -1,8 +1,8 @@
 #define CAF_SUITE time
 #include "inbox/test/random.hpp"
 
+#include "inbox/values/detail/time_input.hpp"
 #include "inbox/values/in_words.hpp"
-#include "inbox/values/time_input.hpp"
 #include "inbox/values/utf8.hpp"
 
 using namespace inbox;

@@ -3,7 +3,7 @@
 #include "inbox/admin/actors.hpp"
 #include "inbox/statements/finding.hpp"
 
-namespace inbox {
+namespace inbox::detail {
 
 /// Mail that has been unread for longer is reported.
 inline constexpr duration long_unread = std::chrono::minutes{1};
@@ -12,4 +12,4 @@ inline constexpr duration long_unread = std::chrono::minutes{1};
 /// Those that hang come first, under the check "hanging".
 findings check_actors(const std::string& queue, const actor_report& report);
 
-} // namespace inbox
+} // namespace inbox::detail

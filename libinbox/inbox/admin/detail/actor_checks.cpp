@@ -1,4 +1,4 @@
-#include "inbox/admin/actor_checks.hpp"
+#include "inbox/admin/detail/actor_checks.hpp"
 
 #include <algorithm>
 
@@ -6,7 +6,7 @@
 #include "inbox/values/in_words.hpp"
 #include "inbox/values/utf8.hpp"
 
-namespace inbox {
+namespace inbox::detail {
 
 namespace {
 
@@ -17,10 +17,8 @@ std::string the_actor(const std::string& key) {
 /// A key that looks like a whole unique key would name another actor.
 std::string actor_command(const std::string& command, const std::string& queue,
                           const std::string& key) {
-  return "inboxctl " + command + " --by-key -- " + detail::shell_word(queue)
-         + " "
-         + detail::shell_word(key.starts_with(queue + "/") ? queue + "/" + key
-                                                           : key);
+  return "inboxctl " + command + " --by-key -- " + shell_word(queue) + " "
+         + shell_word(key.starts_with(queue + "/") ? queue + "/" + key : key);
 }
 
 finding hang_finding(const std::string& queue, const hanging_message& message) {
@@ -69,4 +67,4 @@ findings check_actors(const std::string& queue, const actor_report& report) {
   return all;
 }
 
-} // namespace inbox
+} // namespace inbox::detail
