@@ -129,16 +129,23 @@ def nothing_stale(history, tables):
 
 
 def fair_turns(history, tables):
-    """Any fault may hold a job back, or the process that knows of its key."""
+    """Any fault may hold a job back, or the process that knows of its key.
+    The other key also gets a turn for each earlier job of the job's own."""
     keys = by_key(committed(history, tables, {"fair"}))
     large = sorted(run.start for job in keys["fair", "large"]
                    for run in history.runs_of(job))
+    waits = []
     for job in keys["fair", "small"]:
         if history.result_of(job.offer) != "confirmed":
             continue
         added = history.results[job.offer]["time"]
         begun = min((run.start for run in history.runs_of(job)), default=added)
+        waits.append((job, added, begun))
+    for job, added, begun in waits:
         passed = bisect.bisect(large, begun) - bisect.bisect(large, added)
+        if passed > MOST_PASSING:
+            passed -= sum(since < added < start < begun
+                          for _, since, start in waits)
         if passed > MOST_PASSING and not any(
                 f["begun"] < begun and added < f["time"] + SECONDS_TO_RECOVER
                 for f in history.events["fault"]):
