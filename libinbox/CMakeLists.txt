@@ -125,6 +125,7 @@ inbox_library(core
     inbox/store/limit_scope.cpp
     inbox/store/resolved_table.cpp
     inbox/schedule/zone_file.cpp
+    inbox/schedule/zone_rule.cpp
     inbox/values/detail/small_file.cpp
     inbox/values/detail/text_decoder.cpp
     inbox/transport/broker_url.cpp

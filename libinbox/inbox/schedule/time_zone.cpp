@@ -8,17 +8,8 @@
 // Debian 12's standard library has no time zones yet.
 #include <date/tz.h>
 
-// ptz.h defines a function that is not inline. In a namespace of our own it
-// cannot collide with that of a program which includes the header too. Its
-// unqualified hh_mm_ss would be ambiguous in C++20.
-namespace inbox_posix {
-using date::hh_mm_ss;
-} // namespace inbox_posix
-#define Posix inbox_posix
-#include <date/ptz.h>
-#undef Posix
-
 #include "inbox/schedule/zone_file.hpp"
+#include "inbox/schedule/zone_rule.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -35,44 +26,25 @@ std::string zone_file_bytes(const std::string& name) {
   return std::move(bytes).str();
 }
 
-/// Delays both transitions of a rule such as "<-02>2<-01>,M3.5.0/-1,M10.5.0".
-std::string delayed(const std::string& rule, hours delay) {
-  std::istringstream parts{rule};
-  std::string result;
-  std::getline(parts, result, ',');
-  for (std::string part; std::getline(parts, part, ',');) {
-    const auto slash = part.find('/');
-    const auto time = slash == std::string::npos ? "2" : part.substr(slash + 1);
-    std::size_t digits = 0;
-    const auto hour = std::stoi(time, &digits) + delay.count();
-    result += ',' + part.substr(0, slash) + '/' + std::to_string(hour)
-              + time.substr(digits);
-  }
-  return result;
-}
-
 } // namespace
 
 /// The rule for times after the last transition in a zone's file, which the
-/// date library does not read. Its parser also rejects negative transition
-/// times, as Greenland has them, so such a rule is evaluated one day late.
+/// date library does not read.
 class time_zone::final_rule {
 public:
+  /// Throws if the rule is damaged.
   explicit final_rule(const zone_footer& footer)
-    : delay_{footer.rule.find("/-") == std::string::npos ? 0 : 24},
-      rule_{delayed(footer.rule, delay_)},
+    : rule_{zone_rule::parse(footer.rule).value()},
       begin_{footer.last_transition} {}
 
   span extend(const span& listed, time_point when) const {
     if (begin_ && std::chrono::floor<std::chrono::seconds>(when) < *begin_)
       return {listed.ahead, std::min<time_point>(listed.end, *begin_)};
-    const auto info = rule_.get_info(when + delay_);
-    return {info.offset, info.end - delay_};
+    return rule_.at(when);
   }
 
 private:
-  hours delay_;
-  inbox_posix::time_zone rule_;
+  zone_rule rule_;
   std::optional<std::chrono::sys_seconds> begin_;
 };
 
