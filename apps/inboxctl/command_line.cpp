@@ -3,9 +3,7 @@
 #include <algorithm>
 #include <iostream>
 
-#include <CLI/Config.hpp>
-#include <CLI/Formatter.hpp>
-#include <CLI/Validators.hpp>
+#include <CLI/CLI.hpp>
 #include <unistd.h>
 
 #include "inbox/version.hpp"

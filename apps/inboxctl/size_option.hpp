@@ -3,8 +3,7 @@
 #include <cstdint>
 #include <string>
 
-#include <CLI/App.hpp>
-#include <CLI/Validators.hpp>
+#include <CLI/CLI.hpp>
 
 #include "octets.hpp"
 

@@ -86,7 +86,8 @@ CAF_TEST(a session that is given over to handlers plans as any other does) {
   const auto on = connect();
   const auto given = on->serve_handlers();
   CAF_REQUIRE(given->begin(nullptr));
-  auto& own = *static_cast<pqxx::connection_base*>(given->native());
+  auto& own = *static_cast<client_of<postgres_db>::connection*>(
+    given->native());
   CAF_CHECK_EQUAL(pqxx::nontransaction{own}.exec(tuned)[0][0].as<int>(), 0);
 }
 

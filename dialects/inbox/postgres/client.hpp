@@ -18,7 +18,7 @@ public:
   lent_session(link& of, bool has_names)
     : on_{of.raw()}, has_names_{has_names} {}
 
-  pqxx::connection_base& operator*() noexcept { return *on_; }
+  pqxx_connection& operator*() noexcept { return *on_; }
 
   /// @returns the name that it runs by; empty when it is prepared for one run.
   std::string prepare(std::string_view text);

@@ -74,7 +74,7 @@ lent_connection::handle lent_connection::do_startconnect(handle now) {
   return now ? now : std::exchange(lent_, nullptr);
 }
 
-borrowed_transaction::borrowed_transaction(pqxx::connection_base& lent)
+borrowed_transaction::borrowed_transaction(pqxx_connection& lent)
   : pqxx::internal::namedclass{"borrowed_transaction"},
     pqxx::dbtransaction{lent} {
   Begin(); // only then does libpqxx report a commit or an abort
@@ -91,7 +91,7 @@ pqxx::result borrowed_transaction::do_exec(const char query[]) {
 
 #else
 
-borrowed_transaction::borrowed_transaction(pqxx::connection_base& lent)
+borrowed_transaction::borrowed_transaction(pqxx_connection& lent)
   : pqxx::dbtransaction{lent} {
   register_transaction();
 }
@@ -103,13 +103,9 @@ borrowed_transaction::~borrowed_transaction() noexcept {
 
 #endif
 
-void borrowed_transaction::do_commit() {
-  misuse_ = "commit";
-}
-
-void borrowed_transaction::do_abort() {
+void borrowed_transaction::note_misuse(const char* call) {
   if (!ending_)
-    misuse_ = "abort";
+    misuse_ = call;
 }
 
 } // namespace inbox::postgres

@@ -1,7 +1,7 @@
 #pragma once
 
-// The seam over libpqxx's versions: everything that differs between 6 and 7 is
-// said here and in pqxx.cpp, but for one call in the installed transaction.hpp.
+// The seam over libpqxx's versions: everything that differs between 6, 7 and 8
+// is here, in pqxx.cpp and in the installed transaction.hpp.
 
 #include <optional>
 #include <string>
@@ -19,6 +19,12 @@
 #endif
 
 namespace inbox::postgres {
+
+#if PQXX_VERSION_MAJOR < 7
+using pqxx_connection = pqxx::connection_base;
+#else
+using pqxx_connection = pqxx::connection;
+#endif
 
 /// The values of a statement's placeholders; nothing stands for NULL.
 using texts = std::vector<std::optional<std::string>>;
@@ -40,7 +46,7 @@ public:
   explicit lent_connection(PGconn* lent);
   ~lent_connection() noexcept;
 
-  pqxx::connection_base& operator*() noexcept { return *this; }
+  pqxx_connection& operator*() noexcept { return *this; }
 
 private:
   handle do_startconnect(handle now) override;
@@ -58,7 +64,7 @@ public:
     : on_{pqxx::connection::seize_raw_connection(lent)} {}
   ~lent_connection() noexcept { std::move(on_).release_raw_connection(); }
 
-  pqxx::connection_base& operator*() noexcept { return on_; }
+  pqxx_connection& operator*() noexcept { return on_; }
 
 private:
   pqxx::connection on_;
@@ -71,7 +77,7 @@ private:
 class borrowed_transaction final : public pqxx::dbtransaction {
 public:
   /// @pre the session has begun a transaction.
-  explicit borrowed_transaction(pqxx::connection_base& lent);
+  explicit borrowed_transaction(pqxx_connection& lent);
   ~borrowed_transaction() noexcept override;
 
   /// The call that a handler must not make; nothing when it made none.
@@ -82,8 +88,22 @@ private:
   void do_begin() override {}
   pqxx::result do_exec(const char query[]) override;
 #endif
-  void do_commit() override;
-  void do_abort() override;
+#if PQXX_VERSION_MAJOR < 8
+  void do_commit() override {
+    note_misuse("commit");
+  }
+  void do_abort() override {
+    note_misuse("abort");
+  }
+#else
+  void do_commit(pqxx::sl) override {
+    note_misuse("commit");
+  }
+  void do_abort(pqxx::sl) override {
+    note_misuse("abort");
+  }
+#endif
+  void note_misuse(const char* call);
 
   std::optional<std::string> misuse_;
   bool ending_ = false;

@@ -18,7 +18,7 @@ failure failure_of(const pqxx::sql_error& e) {
   if (const auto at = text.find(":  "); at != std::string_view::npos)
     text.remove_prefix(at + 3);
   return failure{classify(e.sqlstate()), std::string{text}}.with_native(
-    e.sqlstate());
+    std::string{e.sqlstate()});
 }
 
 /// Turns the exceptions of libpqxx into failures.

@@ -22,7 +22,11 @@ namespace inbox {
 template <>
 struct client_of<postgres_db> {
   using type = pqxx::transaction_base;
+#if PQXX_VERSION_MAJOR < 8
   using connection = pqxx::connection_base;
+#else
+  using connection = pqxx::connection;
+#endif
 
   static expected<std::vector<row_id>>
   add(type& in, const table& to, const new_rows& rows, bool announces) {

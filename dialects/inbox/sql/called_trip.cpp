@@ -41,7 +41,8 @@ private:
     for (const auto& row : rest_.settlements)
       called.push_back(set_.call_of(row.what) ? std::optional{settle(row)}
                                               : std::nullopt);
-    if (std::ranges::none_of(called, &std::optional<settled>::has_value))
+    if (std::ranges::none_of(called,
+                             [](const auto& one) { return one.has_value(); }))
       return steps_.by_form(rest_);
     std::size_t at = 0;
     std::erase_if(rest_.settlements,

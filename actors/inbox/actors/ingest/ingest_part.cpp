@@ -68,7 +68,8 @@ expected<void> ingest_part::start() {
     if (auto started = start_one(ingest); !started)
       return started;
   // Without this, reading would go on until `stop` is called.
-  context_.end->when_draining([stop = stop_] { stop.request_stop(); });
+  context_.end->when_draining(
+    [stop = stop_]() mutable { stop.request_stop(); });
   return {};
 }
 

@@ -30,7 +30,8 @@ std::int64_t run(pqxx::transaction_base& by, const std::string& sql) {
            : rows[0][0].as<std::int64_t>();
 }
 
-std::int64_t run(pqxx::connection_base& by, const std::string& sql) {
+std::int64_t run(client_of<postgres_db>::connection& by,
+                 const std::string& sql) {
   pqxx::nontransaction each{by};
   return run(each, sql);
 }
