@@ -24,8 +24,6 @@ include(InboxPkgConfig)
 include(InboxCheckStatements)
 include(InboxPrecompile)
 
-option(INBOX_APPS "Build inboxctl, the demos and the benchmarks" ${PROJECT_IS_TOP_LEVEL})
-option(INBOX_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})
 option(INBOX_WERROR "Treat warnings as errors" OFF)
 option(INBOX_FAULTS "Compile in the named fault points the kill tests use" OFF)
 set(INBOX_SANITIZE "" CACHE STRING "Sanitizers, as -fsanitize takes them")

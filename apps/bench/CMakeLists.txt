@@ -1,8 +1,4 @@
 # bench: the library beside raw loops on the databases' C interfaces.
-find_path(CLI11_INCLUDE_DIR CLI/CLI.hpp REQUIRED)
-mark_as_advanced(CLI11_INCLUDE_DIR)
-find_package(fmt REQUIRED)
-
 inbox_program(bench
   SOURCES
     check_raw.cpp
@@ -79,7 +75,6 @@ if(MARIADB_FOUND)
 endif()
 
 if(INBOX_SQLITE)
-  find_package(SQLite3 REQUIRED)
   target_sources(bench PRIVATE
     sqlite_enqueue.cpp
     sqlite_file.cpp
@@ -87,7 +82,7 @@ if(INBOX_SQLITE)
     sqlite_scenarios.cpp
     sqlite_stage.cpp)
   target_compile_definitions(bench PRIVATE BENCH_SQLITE)
-  target_link_libraries(bench PRIVATE inbox::sqlite SQLiteCpp SQLite::SQLite3)
+  target_link_libraries(bench PRIVATE inbox::sqlite SQLiteCpp)
 endif()
 
 if(INBOX_POSTGRES)
@@ -97,7 +92,6 @@ if(INBOX_POSTGRES)
   function(bench_broker name package library)
     string(TOUPPER ${name} option)
     if(INBOX_${option})
-      find_package(${package} REQUIRED)
       target_sources(bench PRIVATE broker_${name}.cpp)
       target_compile_definitions(bench PRIVATE BENCH_${option})
       target_link_libraries(bench PRIVATE ${package}::${library})

@@ -1,7 +1,3 @@
-find_path(CLI11_INCLUDE_DIR CLI/CLI.hpp REQUIRED)
-mark_as_advanced(CLI11_INCLUDE_DIR)
-find_package(fmt REQUIRED)
-
 # What programs are started through, in half a millisecond, and what ends them
 # when inboxctl dies. Linked to no library of ours.
 add_executable(inboxctl-launch program/launch.cpp)

@@ -1,33 +1,30 @@
-# Finds hiredis and defines Hiredis::hiredis. Its own package file, which
-# Debian's 0.14 lacks, has other names in other versions.
-# If hiredis_ssl lies beside it, the target links that too, and HIREDIS_HAS_TLS is set.
-include(FindPackageHandleStandardArgs)
+# Finds hiredis and defines Hiredis::hiredis. If it has hiredis_ssl, the target
+# links that too, and HIREDIS_HAS_TLS is set.
+include("${CMAKE_CURRENT_LIST_DIR}/InboxFindLibrary.cmake")
 
-find_path(HIREDIS_INCLUDE_DIR hiredis/hiredis.h)
-find_library(HIREDIS_LIBRARY hiredis)
+inbox_find_library(Hiredis PACKAGE hiredis TARGETS hiredis::hiredis
+  HEADER hiredis/hiredis.h LIBRARY hiredis MODULE hiredis)
+find_package(OpenSSL QUIET)
 
-find_package_handle_standard_args(Hiredis
-  REQUIRED_VARS HIREDIS_LIBRARY HIREDIS_INCLUDE_DIR)
-
-set(HIREDIS_HAS_TLS OFF)
-if(Hiredis_FOUND AND EXISTS "${HIREDIS_INCLUDE_DIR}/hiredis/hiredis_ssl.h")
+set(_hiredis_tls "")
+if(TARGET "${Hiredis_LINK}")
+  # Conan has both targets in one package.
+  if(NOT TARGET hiredis::hiredis_ssl)
+    find_package(hiredis_ssl CONFIG QUIET PATHS "${hiredis_DIR}/.." NO_DEFAULT_PATH)
+  endif()
+  if(TARGET hiredis::hiredis_ssl)
+    set(_hiredis_tls hiredis::hiredis_ssl)
+  endif()
+elseif(Hiredis_LINK AND EXISTS "${HIREDIS_INCLUDE_DIR}/hiredis/hiredis_ssl.h")
   get_filename_component(_hiredis_folder "${HIREDIS_LIBRARY}" DIRECTORY)
   find_library(HIREDIS_SSL_LIBRARY hiredis_ssl PATHS "${_hiredis_folder}" NO_DEFAULT_PATH)
-  find_package(OpenSSL 1.1.1 QUIET)
-  if(HIREDIS_SSL_LIBRARY AND OPENSSL_FOUND)
-    set(HIREDIS_HAS_TLS ON)
-  endif()
+  set(_hiredis_tls "${HIREDIS_SSL_LIBRARY}")
 endif()
 
-if(Hiredis_FOUND AND NOT TARGET Hiredis::hiredis)
-  add_library(Hiredis::hiredis UNKNOWN IMPORTED)
-  set_target_properties(Hiredis::hiredis PROPERTIES
-    IMPORTED_LOCATION "${HIREDIS_LIBRARY}"
-    INTERFACE_INCLUDE_DIRECTORIES "${HIREDIS_INCLUDE_DIR}")
-  if(HIREDIS_HAS_TLS)
-    set_target_properties(Hiredis::hiredis PROPERTIES
-      IMPORTED_LOCATION "${HIREDIS_SSL_LIBRARY}"
-      INTERFACE_LINK_LIBRARIES "${HIREDIS_LIBRARY};OpenSSL::SSL"
-      INTERFACE_COMPILE_DEFINITIONS INBOX_HIREDIS_HAS_TLS)
-  endif()
+set(HIREDIS_HAS_TLS OFF)
+if(_hiredis_tls AND TARGET OpenSSL::SSL)
+  set(HIREDIS_HAS_TLS ON)
+  set(Hiredis_LINK "${_hiredis_tls}" "${Hiredis_LINK}" OpenSSL::SSL)
+  set(Hiredis_DEFINITIONS INBOX_HIREDIS_HAS_TLS)
 endif()
+inbox_provide_target(Hiredis Hiredis::hiredis)

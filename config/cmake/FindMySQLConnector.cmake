@@ -1,19 +1,19 @@
-# Finds mysql-connector-c++ 1.1, whose headers need Boost's, and defines
-# MySQLConnector::MySQLConnector.
-include(FindPackageHandleStandardArgs)
+# Finds the JDBC library of mysql-connector-c++, and the headers of Boost, and
+# defines MySQLConnector::MySQLConnector.
+include("${CMAKE_CURRENT_LIST_DIR}/InboxFindLibrary.cmake")
 
-find_path(MYSQLCONNECTOR_INCLUDE_DIR mysql_driver.h)
-find_path(MYSQLCONNECTOR_BOOST_INCLUDE_DIR boost/scoped_ptr.hpp)
-find_library(MYSQLCONNECTOR_LIBRARY mysqlcppconn)
-
-find_package_handle_standard_args(MySQLConnector
-  REQUIRED_VARS MYSQLCONNECTOR_LIBRARY MYSQLCONNECTOR_INCLUDE_DIR
-    MYSQLCONNECTOR_BOOST_INCLUDE_DIR)
-
-if(MySQLConnector_FOUND AND NOT TARGET MySQLConnector::MySQLConnector)
-  add_library(MySQLConnector::MySQLConnector UNKNOWN IMPORTED)
-  set_target_properties(MySQLConnector::MySQLConnector PROPERTIES
-    IMPORTED_LOCATION "${MYSQLCONNECTOR_LIBRARY}"
-    INTERFACE_INCLUDE_DIRECTORIES
-      "${MYSQLCONNECTOR_INCLUDE_DIR};${MYSQLCONNECTOR_BOOST_INCLUDE_DIR}")
+set(_mysql_folders jdbc mysql-cppconn/jdbc mysql-cppconn-8/jdbc)
+inbox_find_library(MySQLConnector
+  PACKAGE mysql-concpp TARGETS mysql::concpp-jdbc mysql::concpp-jdbc-static
+  HEADER mysql_driver.h PATH_SUFFIXES ${_mysql_folders} LIBRARY mysqlcppconn)
+if(TARGET "${MySQLConnector_LINK}")
+  # The package names the folder above the one that has the headers.
+  get_target_property(_mysql_includes ${MySQLConnector_LINK} INTERFACE_INCLUDE_DIRECTORIES)
+  find_path(MYSQLCONNECTOR_INCLUDE_DIR mysql_driver.h
+    HINTS ${_mysql_includes} PATH_SUFFIXES ${_mysql_folders})
 endif()
+find_path(MYSQLCONNECTOR_BOOST_INCLUDE_DIR boost/scoped_ptr.hpp)
+
+set(MySQLConnector_INCLUDES "${MYSQLCONNECTOR_INCLUDE_DIR}" "${MYSQLCONNECTOR_BOOST_INCLUDE_DIR}")
+inbox_provide_target(MySQLConnector MySQLConnector::MySQLConnector
+  MYSQLCONNECTOR_INCLUDE_DIR MYSQLCONNECTOR_BOOST_INCLUDE_DIR)

@@ -1,28 +1,13 @@
 # Finds rabbitmq-c and defines Rabbitmq::rabbitmq.
-include(FindPackageHandleStandardArgs)
+include("${CMAKE_CURRENT_LIST_DIR}/InboxFindLibrary.cmake")
 
-# vcpkg's library is static, and only its CMake package lists what it links to.
-if(VCPKG_TOOLCHAIN)
-  find_package(rabbitmq-c CONFIG QUIET)
-  if(TARGET rabbitmq::rabbitmq-static)
-    if(NOT TARGET Rabbitmq::rabbitmq)
-      add_library(Rabbitmq::rabbitmq INTERFACE IMPORTED)
-      target_link_libraries(Rabbitmq::rabbitmq INTERFACE rabbitmq::rabbitmq-static)
-    endif()
-    set(Rabbitmq_FOUND TRUE)
-    return()
-  endif()
+# Debian 12's package links files of OpenSSL that may not be installed.
+inbox_find_library(Rabbitmq
+  PACKAGE rabbitmq-c TARGETS rabbitmq::rabbitmq rabbitmq::rabbitmq-static
+  HEADER rabbitmq-c/amqp.h amqp.h LIBRARY rabbitmq MODULE librabbitmq SKIP_SYSTEM_PACKAGE)
+if(TARGET "${Rabbitmq_LINK}" AND Rabbitmq_VERSION VERSION_LESS 0.12)
+  # That package does not say where its headers are.
+  find_path(RABBITMQ_INCLUDE_DIR amqp.h)
+  set(Rabbitmq_INCLUDES "${RABBITMQ_INCLUDE_DIR}")
 endif()
-
-find_path(RABBITMQ_INCLUDE_DIR amqp.h)
-find_library(RABBITMQ_LIBRARY rabbitmq)
-
-find_package_handle_standard_args(Rabbitmq
-  REQUIRED_VARS RABBITMQ_LIBRARY RABBITMQ_INCLUDE_DIR)
-
-if(Rabbitmq_FOUND AND NOT TARGET Rabbitmq::rabbitmq)
-  add_library(Rabbitmq::rabbitmq UNKNOWN IMPORTED)
-  set_target_properties(Rabbitmq::rabbitmq PROPERTIES
-    IMPORTED_LOCATION "${RABBITMQ_LIBRARY}"
-    INTERFACE_INCLUDE_DIRECTORIES "${RABBITMQ_INCLUDE_DIR}")
-endif()
+inbox_provide_target(Rabbitmq Rabbitmq::rabbitmq)

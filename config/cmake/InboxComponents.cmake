@@ -11,30 +11,156 @@ set(INBOX_NATS AUTO CACHE STRING "NATS JetStream, over nats.c")
 set(INBOX_RABBITMQ AUTO CACHE STRING "RabbitMQ, over rabbitmq-c")
 set(INBOX_KAFKA AUTO CACHE STRING "Kafka, over librdkafka")
 set(INBOX_HTTP AUTO CACHE STRING "Webhooks and HTTP handlers, over libcurl")
+set(INBOX_TOML AUTO CACHE STRING "The TOML reader and adoption, which inboxctl needs")
+set(inbox_extras OFF)
+if(PROJECT_IS_TOP_LEVEL)
+  set(inbox_extras AUTO)
+endif()
+set(INBOX_APPS ${inbox_extras} CACHE STRING "inboxctl, the demos and the benchmarks")
+set(INBOX_TESTS ${inbox_extras} CACHE STRING "The tests")
 set_property(CACHE INBOX_ACTORS INBOX_NODES INBOX_MONITOR INBOX_POSTGRES
   INBOX_MYSQL INBOX_SQLITE INBOX_REDIS INBOX_NATS INBOX_RABBITMQ INBOX_KAFKA
-  INBOX_HTTP PROPERTY STRINGS AUTO ON OFF)
-option(INBOX_TOML "The TOML reader and adoption, which inboxctl needs" ON)
+  INBOX_HTTP INBOX_TOML INBOX_APPS INBOX_TESTS PROPERTY STRINGS AUTO ON OFF)
 
-# Settles one of the options above: ON or OFF afterwards. Behind Debian's package
-# stands what a user of pkg-config needs: its modules, or -l where it has none.
-macro(inbox_settle_component option component library debian)
-  if(${option})
-    find_package(${library} QUIET)
-    if(${library}_FOUND)
-      set(${option} ON)
-      set_property(GLOBAL APPEND PROPERTY INBOX_DEBIAN_PACKAGES ${debian})
-      set_property(GLOBAL PROPERTY INBOX_PKG_CONFIG_${component} ${ARGN})
-    elseif("${${option}}" STREQUAL "AUTO")
-      message(STATUS "inbox: ${library} was not found, so the component "
-        "${component} is left out (on Debian, install ${debian})")
-      set(${option} OFF)
+# inbox_require(OPTION SEVERITY NEED CONDITION...): unless the condition holds,
+# turns an AUTO option off, and reports an ON option with that severity.
+function(inbox_require option severity need)
+  if(NOT ${option} OR (${ARGN}))
+    return()
+  endif()
+  string(REPLACE INBOX_ "" component ${option})
+  string(TOLOWER ${component} component)
+  string(TOUPPER ${${option}} choice)
+  if(choice STREQUAL "AUTO")
+    message(STATUS "inbox: the component ${component} is left out, because it needs ${need}")
+    set(${option} OFF PARENT_SCOPE)
+  else()
+    message(${severity} "inbox: the component ${component} needs ${need}. "
+      "To build without it, configure with -D${option}=OFF.")
+  endif()
+endfunction()
+
+# Finds a package that an option needs. An old version is only a warning for an
+# ON option, since a distribution may have patched it.
+macro(inbox_require_package option package minimum debian)
+  # Conan prefers CMake packages, and some have the name of one of our modules.
+  if(${option} AND EXISTS "${PROJECT_SOURCE_DIR}/config/cmake/Find${package}.cmake")
+    find_package(${package} MODULE QUIET)
+  elseif(${option})
+    find_package(${package} QUIET)
+  endif()
+  inbox_require(${option} FATAL_ERROR
+    "${package}, which was not found (on Debian, install ${debian})" ${package}_FOUND)
+  string(REGEX MATCH "[0-9][0-9.]*" inbox_found_version
+    "${${package}_VERSION} ${${package}_VERSION_STRING} ${minimum}")
+  inbox_require(${option} WARNING
+    "${package} ${minimum} or later, and ${inbox_found_version} was found"
+    inbox_found_version VERSION_GREATER_EQUAL ${minimum})
+endmacro()
+
+# Finds the folder of a header-only library, by its CMake package first. The
+# package's target is not linked, because its options would change the headers.
+macro(inbox_require_headers option package header debian)
+  string(TOUPPER ${package}_INCLUDE_DIR inbox_variable)
+  if(${option} AND NOT ${inbox_variable})
+    find_package(${package} CONFIG QUIET)
+    if(TARGET ${package}::${package})
+      set(${inbox_variable}
+        "$<TARGET_PROPERTY:${package}::${package},INTERFACE_INCLUDE_DIRECTORIES>")
     else()
-      message(FATAL_ERROR "inbox: the component ${component} needs "
-        "${library}, which was not found. Install it (on Debian, ${debian}) "
-        "or leave the component out with -D${option}=OFF.")
+      find_path(${inbox_variable} ${header})
     endif()
   endif()
+  inbox_require(${option} FATAL_ERROR
+    "${package}, which was not found (on Debian, install ${debian})" ${inbox_variable})
+endmacro()
+
+# Records what the users of a component need: a Debian package, and for
+# pkg-config its modules, or -l where it has none.
+function(inbox_note_needs component debian)
+  string(TOUPPER INBOX_${component} option)
+  if(${option})
+    set_property(GLOBAL APPEND PROPERTY INBOX_DEBIAN_PACKAGES ${debian})
+    set_property(GLOBAL APPEND PROPERTY INBOX_PKG_CONFIG_${component} ${ARGN})
+  endif()
+endfunction()
+
+# CAF 1.x is installed in a place of its own, without a pkg-config file.
+function(inbox_note_caf_folders)
+  get_target_property(type CAF::core TYPE)
+  if(CAF_DIR AND type MATCHES "STATIC|SHARED")
+    get_target_property(headers CAF::core INTERFACE_INCLUDE_DIRECTORIES)
+    list(TRANSFORM headers PREPEND -I)
+    get_target_property(library CAF::core LOCATION_${CMAKE_BUILD_TYPE})
+    cmake_path(GET library PARENT_PATH folder)
+    inbox_note_needs(actors "" ${headers} "-L${folder}")
+  endif()
+endfunction()
+
+macro(inbox_find_for_actors)
+  inbox_require_package(INBOX_ACTORS CAF 0.17 libcaf-dev)
+  inbox_require(INBOX_ACTORS FATAL_ERROR "CAF 0.17 or 1.x, and ${CAF_VERSION} was found"
+    NOT CAF_VERSION MATCHES "^0[.]1[89]")
+  if(INBOX_ACTORS)
+    inbox_note_caf_folders()
+  endif()
+  inbox_note_needs(actors libcaf-dev -lcaf_core)
+  foreach(option IN ITEMS INBOX_NODES INBOX_MONITOR INBOX_APPS INBOX_TESTS)
+    inbox_require(${option} FATAL_ERROR "the component actors" INBOX_ACTORS)
+  endforeach()
+
+  inbox_require_package(INBOX_NODES OpenSSL 0 libssl-dev)
+  inbox_require(INBOX_NODES FATAL_ERROR "a CAF with the module openssl" TARGET CAF::openssl)
+  inbox_note_needs(nodes libssl-dev -lcaf_openssl -lcaf_io openssl)
+
+  inbox_require_package(INBOX_MONITOR Httplib 0.11 libcpp-httplib-dev)
+  inbox_note_needs(monitor libcpp-httplib-dev ${Httplib_PKG_CONFIG})
+endmacro()
+
+function(inbox_check_std_format)
+  include(CheckIncludeFileCXX)
+  set(CMAKE_CXX_STANDARD 20)
+  check_include_file_cxx(format INBOX_HAS_STD_FORMAT)
+endfunction()
+
+macro(inbox_find_for_databases)
+  inbox_require_package(INBOX_POSTGRES Pqxx 6.4 libpqxx-dev)
+  if(INBOX_POSTGRES AND Pqxx_VERSION VERSION_GREATER_EQUAL 8)
+    inbox_check_std_format()
+    inbox_require(INBOX_POSTGRES WARNING
+      "either libpqxx 7, or for libpqxx ${Pqxx_VERSION} a compiler with <format>, such as g++ 13"
+      INBOX_HAS_STD_FORMAT)
+  endif()
+  inbox_note_needs(postgres libpqxx-dev libpqxx libpq)
+
+  inbox_require_package(INBOX_MYSQL MySQLConnector 1.1 libmysqlcppconn-dev)
+  inbox_note_needs(mysql libmysqlcppconn-dev -lmysqlcppconn -ldl)
+
+  inbox_require_package(INBOX_SQLITE SQLiteCpp 0 libsqlitecpp-dev)
+  inbox_note_needs(sqlite libsqlitecpp-dev -lSQLiteCpp sqlite3)
+endmacro()
+
+macro(inbox_find_for_transports)
+  inbox_require_package(INBOX_REDIS Hiredis 0.14 libhiredis-dev)
+  if(HIREDIS_HAS_TLS)
+    inbox_note_needs(redis libssl-dev -lhiredis_ssl openssl)
+  elseif(INBOX_REDIS)
+    message(STATUS "inbox: hiredis_ssl or OpenSSL was not found, so rediss:// is refused")
+  endif()
+  inbox_note_needs(redis libhiredis-dev hiredis)
+
+  inbox_require_package(INBOX_NATS Nats 3.4 libnats-dev)
+  inbox_note_needs(nats libnats-dev libnats)
+
+  inbox_require_package(INBOX_RABBITMQ Rabbitmq 0.11 librabbitmq-dev)
+  inbox_note_needs(rabbitmq librabbitmq-dev librabbitmq)
+
+  inbox_require_package(INBOX_KAFKA Rdkafka 1.9 librdkafka-dev)
+  inbox_note_needs(kafka librdkafka-dev rdkafka)
+
+  inbox_require_package(INBOX_HTTP CURL 7.85 libcurl4-openssl-dev)
+  inbox_require_package(INBOX_HTTP OpenSSL 0 libssl-dev)
+  inbox_note_needs(http libcurl4-openssl-dev libcurl libcrypto)
 endmacro()
 
 # Finds what the components need, and turns off what cannot be built.
@@ -46,50 +172,12 @@ macro(inbox_find_dependencies)
   set_property(GLOBAL PROPERTY INBOX_DEBIAN_PACKAGES
     nlohmann-json3-dev libexpected-dev libhowardhinnant-date-dev)
   set_property(GLOBAL PROPERTY INBOX_PKG_CONFIG_core nlohmann_json -ldate-tz)
-  if(INBOX_TOML)
-    # Header-only, so that no user of an installed inbox needs it.
-    find_path(TOMLPLUSPLUS_INCLUDE_DIR toml++/toml.h REQUIRED)
-    mark_as_advanced(TOMLPLUSPLUS_INCLUDE_DIR)
-  elseif(INBOX_TESTS)
-    message(STATUS "inbox: without INBOX_TOML there are no tests")
-    set(INBOX_TESTS OFF)
-  endif()
-  inbox_settle_component(INBOX_ACTORS actors CAF libcaf-dev -lcaf_core)
-  if(CAF_DIR) # a CAF 1.x, at a place of its own
-    get_target_property(caf_headers CAF::core INTERFACE_INCLUDE_DIRECTORIES)
-    set_property(GLOBAL PROPERTY INBOX_PKG_CONFIG_actors
-      "-I${caf_headers}" "-L${CAF_DIR}/../.." -lcaf_core)
-  endif()
-  inbox_settle_component(INBOX_NODES nodes OpenSSL libssl-dev
-    -lcaf_io -lcaf_openssl openssl)
-  if(INBOX_NODES AND NOT TARGET CAF::openssl)
-    message(STATUS "inbox: the component nodes is left out, since CAF was "
-      "built without its module openssl")
-    set(INBOX_NODES OFF)
-  endif()
-  inbox_settle_component(INBOX_MONITOR monitor Httplib libcpp-httplib-dev
-    cpp-httplib openssl)
-  inbox_settle_component(INBOX_POSTGRES postgres Pqxx libpqxx-dev libpqxx libpq)
-  inbox_settle_component(INBOX_MYSQL mysql MySQLConnector libmysqlcppconn-dev
-    -lmysqlcppconn)
-  inbox_settle_component(INBOX_SQLITE sqlite SQLiteCpp libsqlitecpp-dev
-    -lSQLiteCpp sqlite3)
-  inbox_settle_component(INBOX_REDIS redis Hiredis libhiredis-dev hiredis)
-  if(INBOX_REDIS AND HIREDIS_HAS_TLS)
-    set_property(GLOBAL APPEND PROPERTY INBOX_PKG_CONFIG_redis -lhiredis_ssl openssl)
-    set_property(GLOBAL APPEND PROPERTY INBOX_DEBIAN_PACKAGES libssl-dev)
-  elseif(INBOX_REDIS)
-    message(STATUS "inbox: hiredis_ssl or OpenSSL was not found, so rediss:// is refused")
-  endif()
-  inbox_settle_component(INBOX_NATS nats Nats libnats-dev libnats)
-  inbox_settle_component(INBOX_RABBITMQ rabbitmq Rabbitmq librabbitmq-dev
-    librabbitmq)
-  inbox_settle_component(INBOX_KAFKA kafka Rdkafka librdkafka-dev rdkafka)
-  inbox_settle_component(INBOX_HTTP http CURL libcurl4-openssl-dev libcurl
-    libcrypto)
-  if(NOT INBOX_ACTORS AND (INBOX_APPS OR INBOX_TESTS))
-    message(STATUS "inbox: without CAF there are no programs and no tests")
-    set(INBOX_APPS OFF)
-    set(INBOX_TESTS OFF)
-  endif()
+  inbox_require_headers(INBOX_TOML tomlplusplus toml++/toml.h libtomlplusplus-dev)
+  inbox_find_for_actors()
+  inbox_find_for_databases()
+  inbox_find_for_transports()
+  inbox_require_headers(INBOX_APPS CLI11 CLI/CLI.hpp libcli11-dev)
+  inbox_require_package(INBOX_APPS fmt 0 libfmt-dev)
+  inbox_require_package(INBOX_TESTS fmt 0 libfmt-dev)
+  inbox_require(INBOX_TESTS FATAL_ERROR "the component toml" INBOX_TOML)
 endmacro()

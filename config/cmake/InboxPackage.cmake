@@ -14,6 +14,7 @@ function(inbox_install_package)
     "${PROJECT_BINARY_DIR}/inbox-config.cmake"
     "${PROJECT_BINARY_DIR}/inbox-config-version.cmake"
     "${PROJECT_SOURCE_DIR}/config/cmake/InboxCheckStatements.cmake"
+    "${PROJECT_SOURCE_DIR}/config/cmake/InboxFindLibrary.cmake"
     "${PROJECT_SOURCE_DIR}/config/cmake/InboxPrecompile.cmake"
     "${PROJECT_SOURCE_DIR}/config/cmake/FindCAF.cmake"
     "${PROJECT_SOURCE_DIR}/config/cmake/FindHiredis.cmake"
