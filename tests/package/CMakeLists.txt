@@ -63,6 +63,12 @@ add_test(NAME shared_libraries COMMAND "${CMAKE_COMMAND}" -S "${PROJECT_SOURCE_D
 set_tests_properties(shared_libraries PROPERTIES
   LABELS package TIMEOUT 120 PASS_REGULAR_EXPRESSION "builds only static libraries")
 
+add_test(NAME components COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/components.sh"
+  "${PROJECT_SOURCE_DIR}" "-DCMAKE_CXX_COMPILER=${INBOX_USER_COMPILER}")
+add_test(NAME install_script COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/install_script.sh"
+  "${PROJECT_SOURCE_DIR}/config/packages/install")
+set_tests_properties(components install_script PROPERTIES LABELS package TIMEOUT 300)
+
 # These two compile for minutes, so only `tests/run --long` runs them.
 if(NOT INBOX_SANITIZE)
   add_test(NAME fetch_content COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/fetch_content.sh"
