@@ -113,6 +113,7 @@ if(INBOX_MYSQL)
       inbox/mysql/cells.cpp
       inbox/mysql/claim.cpp
       inbox/mysql/client.cpp
+      inbox/mysql/client_options.cpp
       inbox/mysql/connection.cpp
       inbox/mysql/dialect.cpp
       inbox/mysql/enqueue.cpp
@@ -154,7 +155,7 @@ if(INBOX_MYSQL)
       inbox/mysql/pool.hpp
       inbox/mysql/transaction.hpp
     PUBLIC inbox::core
-    PRIVATE inbox::sql MySQLConnector::MySQLConnector Threads::Threads)
+    PRIVATE inbox::sql MySQLConnector::MySQLConnector Threads::Threads ${CMAKE_DL_LIBS})
 endif()
 
 # SQLite
@@ -305,7 +306,6 @@ endif()
 
 # Webhooks
 if(INBOX_HTTP)
-  find_package(OpenSSL REQUIRED COMPONENTS Crypto)
   inbox_library(http
     SOURCES
       inbox/http/client.cpp

@@ -2,8 +2,13 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cstdlib>
 #include <mutex>
 #include <random>
+#include <typeinfo>
+
+#include <dlfcn.h>
+#include <unistd.h>
 
 #include <cppconn/driver.h>
 #include <mysql_connection.h>
@@ -29,15 +34,44 @@ struct thread_stay {
   ~thread_stay() { driver().threadEnd(); }
 };
 
-std::string host_of(const address& where) {
-  if (!where.socket.empty())
-    return "unix://" + where.socket;
-  const bool is_v6 = where.host.find(':') != std::string::npos;
-  return "tcp://" + (is_v6 ? "[" + where.host + "]" : where.host) + ":"
-         + std::to_string(where.port);
+/// Searches only the connector's own dependencies, because a program may load
+/// both client libraries. The name of the driver's type lies in the connector.
+product find_client_vendor() {
+  Dl_info place{};
+  const auto& loaded = driver();
+  void* connector = ::dladdr(typeid(loaded).name(), &place) != 0
+                      ? ::dlopen(place.dli_fname, RTLD_LAZY | RTLD_NOLOAD)
+                      : nullptr;
+  const bool is_mariadb = ::dlsym(connector ? connector : RTLD_DEFAULT,
+                                  "mariadb_get_infov")
+                          != nullptr;
+  if (connector)
+    ::dlclose(connector);
+  return is_mariadb ? product::mariadb : product::mysql;
+}
+
+/// The variable's value, or else the first of the paths that exists.
+std::string configured_path(const char* variable,
+                            std::initializer_list<const char*> usual) {
+  if (const char* path = std::getenv(variable); path && *path != 0)
+    return path;
+  const auto* found = std::ranges::find_if(
+    usual, [](const char* path) { return ::access(path, R_OK) == 0; });
+  return found == usual.end() ? "" : *found;
 }
 
 } // namespace
+
+const client_library& loaded_client_library() {
+  static const client_library library{
+    .vendor = find_client_vendor(),
+    .ca_file = configured_path("SSL_CERT_FILE",
+                               {"/etc/ssl/certs/ca-certificates.crt",
+                                "/etc/pki/tls/certs/ca-bundle.crt",
+                                "/etc/ssl/ca-bundle.pem", "/etc/ssl/cert.pem"}),
+    .ca_folder = configured_path("SSL_CERT_DIR", {"/etc/ssl/certs"})};
+  return library;
+}
 
 void enter_thread() {
   thread_local const thread_stay stay;
@@ -71,32 +105,18 @@ std::uint64_t changed_rows(::sql::Connection& on) {
 connection_ptr open_client(const address& where,
                            const session_settings& bounds) {
   enter_thread();
-  const auto read = static_cast<int>(read_timeout(bounds) / 1s);
-  const auto text = [](const std::string& s) { return ::sql::SQLString{s}; };
+  const client_timeouts timeouts{
+    .connect_seconds = whole_seconds(bounds.connect_timeout),
+    .read_seconds = static_cast<int>(read_timeout(bounds) / 1s)};
   ::sql::ConnectOptionsMap options;
-  options["hostName"] = text(host_of(where));
-  options["userName"] = text(where.user);
-  options["password"] = text(where.password);
-  options["schema"] = text(where.database);
-  options["OPT_CHARSET_NAME"] = text("utf8mb4");
-  options["OPT_CONNECT_TIMEOUT"] = whole_seconds(bounds.connect_timeout);
-  options["OPT_READ_TIMEOUT"] = read;
-  options["OPT_WRITE_TIMEOUT"] = read;
-  // A second session without notice would lack the locks, the transaction and
-  // the settings.
-  options["OPT_RECONNECT"] = false;
-  // Counts the rows that an UPDATE met, also when it gave them the values that
-  // they had.
-  options["CLIENT_FOUND_ROWS"] = true;
-  if (where.tls)
-    options["sslEnforce"] = true;
-  if (where.verify)
-    options["sslVerify"] = true;
-  if (!where.ca.empty())
-    options["sslCA"] = text(where.ca);
-  if (!where.cert.empty()) {
-    options["sslCert"] = text(where.cert);
-    options["sslKey"] = text(where.key.empty() ? where.cert : where.key);
+  for (const auto& [name, value] :
+       choose_client_options(where, loaded_client_library(), timeouts)) {
+    if (const auto* text = std::get_if<std::string>(&value))
+      options[name] = ::sql::SQLString{*text};
+    else if (const auto* number = std::get_if<int>(&value))
+      options[name] = *number;
+    else
+      options[name] = std::get<bool>(value);
   }
   return connection_ptr{driver().connect(options)};
 }

@@ -9,6 +9,7 @@
 #include <cppconn/statement.h>
 
 #include "inbox/mysql/address.hpp"
+#include "inbox/mysql/client_options.hpp"
 #include "inbox/statements/driver.hpp"
 
 namespace inbox::mysql {
@@ -21,6 +22,9 @@ using connection_ptr = std::unique_ptr<::sql::Connection>;
 using statement_ptr = std::unique_ptr<::sql::Statement>;
 using prepared_ptr = std::unique_ptr<::sql::PreparedStatement>;
 using result_ptr = std::unique_ptr<::sql::ResultSet>;
+
+/// The library that the connector uses in this process. Any thread.
+const client_library& loaded_client_library();
 
 /// Registers the calling thread with the client library until the thread ends.
 /// Any thread; costs nothing the second time.

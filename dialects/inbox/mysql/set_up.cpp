@@ -1,5 +1,6 @@
 #include "inbox/mysql/set_up.hpp"
 
+#include "inbox/mysql/client.hpp"
 #include "inbox/mysql/cluster.hpp"
 #include "inbox/mysql/tls.hpp"
 
@@ -144,7 +145,8 @@ expected<server> set_up(link& on, const address& where,
   if (found->cluster == galera)
     if (auto done = wait_for_other_nodes(on); !done)
       return tl::make_unexpected(done.error());
-  if (auto warning = tls_warning(where, found->offers_tls))
+  if (auto warning = tls_warning(where, found->offers_tls,
+                                 loaded_client_library().vendor))
     found->facts.notes.push_back(std::move(*warning));
   return found;
 }

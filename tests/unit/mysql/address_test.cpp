@@ -74,7 +74,8 @@ CAF_TEST(a URL that cannot be read is refused without a password in the words) {
 
 CAF_TEST(TLS that is unverified or offered and unused gets a warning) {
   const auto warns = [](const std::string& rest, bool is_offered = true) {
-    return tls_warning(unbox(read_address("mysql://" + rest)), is_offered)
+    return tls_warning(unbox(read_address("mysql://" + rest)), is_offered,
+                       product::mariadb)
       .has_value();
   };
   for (const auto* url : {"db/a", "db/a?tls=true", "db/a?cert=c.pem"})
