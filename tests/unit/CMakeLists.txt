@@ -41,6 +41,7 @@ inbox_suites(unit_core
     core/describe/described_handler_test.cpp
     core/describe/read_row_test.cpp
     core/schedule/cron_expression_test.cpp
+    core/schedule/zone_rule_test.cpp
     core/schedule/due_slots_test.cpp
     core/settings/example_config_test.cpp
     core/settings/settings_refusals_test.cpp
@@ -95,6 +96,7 @@ if(INBOX_POSTGRES AND INBOX_MYSQL AND INBOX_SQLITE)
       postgres/schema_test.cpp
       postgres/statements_test.cpp
       mysql/address_test.cpp
+      mysql/client_options_test.cpp
       mysql/product_test.cpp
       mysql/statements_test.cpp
       sqlite/custom_statements_test.cpp
@@ -197,6 +199,7 @@ inbox_suites(unit_service
     actors/host_options_test.cpp
     actors/idempotency_key_test.cpp
     actors/inspected_json_test.cpp
+      actors/inspector_access_test.cpp
     actors/inspected_test.cpp
     actors/notify/listener_test.cpp
     actors/service/service_test.cpp

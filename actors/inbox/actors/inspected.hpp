@@ -6,7 +6,8 @@
 
 /// Defines `to_json` and `from_json` by a type's `inspect` function, so that it
 /// can be a job, a result or a published message. Use it in the type's
-/// namespace. The types of its fields need only `inspect`.
+/// namespace. The types of its fields need only `inspect`, or a specialization
+/// of `caf::inspector_access`.
 #define INBOX_JSON_FROM_INSPECT(Type)                                          \
   [[maybe_unused]] inline void to_json(nlohmann::json& json,                   \
                                        const Type& value) {                    \

@@ -3,6 +3,7 @@
 // Runs a type's `inspect` function, in the style of CAF 0.17 or of 1.x, on
 // nlohmann_json. CAF's own JSON writer rounds numbers, and 0.17 has none.
 
+#include <any>
 #include <functional>
 
 #include "inbox/actors/caf.hpp"
@@ -67,8 +68,23 @@ public:
 
   template <class T>
   void run(T& value) {
-    require_success([&] { return inspect(*this, value); });
+    using access = caf::inspector_access<T>;
+    if constexpr (requires { inspect(*this, value); })
+      require_success([&] { return inspect(*this, value); });
+    else if constexpr (custom_optional<T>)
+      convert_custom_optional<typename access::traits>(json_, value);
+    else if constexpr (custom_variant<T>)
+      convert_custom_variant<typename access::traits>(json_, value);
+    else
+      require_success([&] {
+        whole_ = std::addressof(value);
+        return access::apply(*this, value);
+      });
   }
+
+  /// The caller returns false afterwards, which reports the field.
+  void set_error(const caf::error&) {}
+  void emplace_error(const auto&...) {}
 
   template <class... Fields>
   caf::error operator()(Fields&&... all) {
@@ -78,7 +94,7 @@ public:
 
   template <class T>
   bool apply(T&& value) {
-    convert_json(json_, value);
+    convert_part(json_, value);
     return true;
   }
 
@@ -91,6 +107,11 @@ public:
   template <class T>
   bool value(T&& plain) {
     return apply(plain);
+  }
+
+  template <class T>
+  bool tuple(T& values) {
+    return apply(values);
   }
 
   template <class T>
@@ -124,6 +145,17 @@ public:
   }
 
 private:
+  /// An `inspector_access` whose `apply` passes on the value itself relies on
+  /// its `save_field` and `load_field`. Here it would recurse without end.
+  template <class T>
+  void convert_part(Json& json, T& part) const {
+    const auto* whole = std::any_cast<T*>(&whole_);
+    require_json(!whole || *whole != std::addressof(part),
+                 "the type's inspector_access needs save_field and load_field; "
+                 "define to_json and from_json for it");
+    convert_json(json, part);
+  }
+
   json_inspector& after_fields(bool applies, auto call) {
     if (applies)
       after_fields_ = [call]() mutable { require_success(call); };
@@ -147,7 +179,7 @@ private:
       auto* member = next_member(one.name);
       one.access([&](T& value) {
         if (member)
-          convert_json(*member, value);
+          convert_part(*member, value);
         else if (one.set_default)
           one.set_default(value);
         else
@@ -176,6 +208,7 @@ private:
   }
 
   Json& json_;
+  std::any whole_; ///< Points to the value that `inspector_access` converts.
   std::size_t position_ = 0;
   std::function<void()> after_fields_;
 };

@@ -11,6 +11,12 @@
 
 #include <nlohmann/json.hpp>
 
+namespace caf {
+class uri;
+template <class T>
+struct inspector_access; // defined only in 1.x
+} // namespace caf
+
 namespace inbox::detail {
 
 template <class Json>
@@ -28,6 +34,37 @@ inline constexpr bool is_instance<Template<Arguments...>, Template> = true;
 template <class T>
 concept optional_value = requires(T optional) {
   optional.value_or(*optional);
+};
+
+template <class T>
+concept plain_value = requires(nlohmann::json json, T value) {
+  json = value;
+  json.get_to(value);
+};
+
+template <class T>
+auto empty_element() {
+  if constexpr (requires { typename T::mapped_type; })
+    return std::pair<typename T::key_type, typename T::mapped_type>{};
+  else
+    return typename T::value_type{};
+}
+
+template <class T>
+concept container_value = std::ranges::range<T> && requires(T values) {
+  typename T::value_type;
+  values.clear();
+  values.insert(values.end(), empty_element<T>());
+};
+
+/// CAF prefers `inspector_access` to all else. Here it comes last, because the
+/// other forms may already be stored for a type that has both.
+template <class T>
+concept accessed_value = requires {
+  sizeof(caf::inspector_access<T>);
+}
+&&!plain_value<T> && !container_value<T> && !requires(T tuple) {
+  std::get<0>(tuple);
 };
 
 inline void require_json(bool holds, const char* problem) {
@@ -79,14 +116,6 @@ void convert_variant(Json& json, T& value) {
   }
 }
 
-template <class T>
-auto empty_element() {
-  if constexpr (requires { typename T::mapped_type; })
-    return std::pair<typename T::key_type, typename T::mapped_type>{};
-  else
-    return typename T::value_type{};
-}
-
 /// An array. The elements of a map are pairs.
 template <class Json, class T>
 void convert_container(Json& json, T& values) {
@@ -105,6 +134,66 @@ void convert_container(Json& json, T& values) {
   }
 }
 
+/// A string. CAF's own conversion cannot read an empty URI back.
+template <class Json, class Uri>
+void convert_uri(Json& json, Uri& value) {
+  if constexpr (!std::is_const_v<Json>)
+    json = value.empty() ? std::string{} : to_string(value);
+  const auto text = json.template get<std::string>();
+  Uri parsed;
+  require_json(text.empty() || !parse(text, parsed), "it is not a URI");
+  if constexpr (std::is_const_v<Json>)
+    value = std::move(parsed);
+}
+
+/// A type with `caf::optional_inspector_access`, stored like an optional.
+template <class Traits, class Json, class T>
+void convert_custom_optional(Json& json, T& value) {
+  if constexpr (!std::is_const_v<Json>) {
+    if (value)
+      convert_json(json, Traits::deref_save(value));
+  } else if (json.is_null()) {
+    value.reset();
+  } else {
+    Traits::emplace(value);
+    convert_json(json, Traits::deref_load(value));
+  }
+}
+
+/// A type with `caf::variant_inspector_access`, stored like a variant.
+template <class Traits, class Json, class T>
+void convert_custom_variant(Json& json, T& value) {
+  if constexpr (std::is_const_v<Json>) {
+    auto assign = [&](auto& held) {
+      convert_json(json.at(1), held);
+      Traits::assign(value, std::move(held));
+    };
+    std::size_t index = 0;
+    convert_plain(json.at(0), index);
+    require_json(index < std::size(Traits::allowed_types)
+                   && Traits::load(Traits::allowed_types[index], assign),
+                 "the variant has no such alternative");
+  } else {
+    json[0] = Traits::type_index(value);
+    Traits::visit(
+      [&json](auto&& held) {
+        convert_json(json[1], held);
+        return true;
+      },
+      value);
+  }
+}
+
+template <class T>
+concept custom_optional = requires {
+  typename caf::inspector_access<T>::traits::container_type;
+};
+
+template <class T>
+concept custom_variant = requires {
+  caf::inspector_access<T>::traits::allowed_types;
+};
+
 template <class Json, class T>
 void convert_json(Json& json, T& value) {
   json_inspector<Json> inspector{json};
@@ -112,6 +201,8 @@ void convert_json(Json& json, T& value) {
     convert_json(json, const_cast<std::remove_const_t<T>&>(value));
   else if constexpr (optional_value<T>)
     convert_optional(json, value);
+  else if constexpr (std::is_same_v<T, caf::uri> && !plain_value<T>)
+    convert_uri(json, value);
   else if constexpr (requires { inspect(inspector, value); })
     inspector.run(value);
   else if constexpr (is_instance<T, std::variant>)
@@ -120,13 +211,14 @@ void convert_json(Json& json, T& value) {
     convert_as(json, value, value.count());
   else if constexpr (is_instance<T, std::chrono::time_point>)
     convert_as(json, value, value.time_since_epoch());
+  else if constexpr (accessed_value<T>)
+    inspector.run(value);
   else if constexpr (requires { std::tuple_size<T>::value; })
     (void)std::apply(inspector, value);
-  else if constexpr (
-    std::ranges::range<
-      T> && !std::is_convertible_v<T, std::string_view> && !std::is_array_v<T>)
+  else if constexpr (container_value<
+                       T> && !std::is_convertible_v<T, std::string_view>)
     convert_container(json, value);
-  else
+  else if constexpr (!std::is_empty_v<T> || plain_value<T>) // else null
     convert_plain(json, value);
 }
 
