@@ -8,26 +8,30 @@ from pathlib import Path
 from conan import ConanFile
 from conan.tools.build import check_min_cppstd
 from conan.tools.cmake import CMake, CMakeDeps, CMakeToolchain, cmake_layout
-from conan.tools.files import copy
+from conan.tools.files import copy, rm, rmdir
+from conan.tools.scm import Version
 
-# Components that are an option, each with the library it needs. Those for MySQL and
-# for monitoring are left out: nobody has tried them with libraries that Conan brings.
+OPENSSL = "openssl/[>=3 <4]"
+
+# The optional components, and the libraries whose headers they include: Conan hides
+# the headers of an indirect requirement. The recipe omits MySQL and the monitor.
 OPTIONAL = {
-    "actors": "caf/[>=0.17.6 <2]",
-    "http": "libcurl/[>=7.88 <9]",
-    "kafka": "librdkafka/[>=2 <3]",
-    "nats": "cnats/[>=3.4 <4]",
-    "nodes": "openssl/[>=3 <4]",
-    "postgres": "libpqxx/[>=6.4 <8]",
-    "rabbitmq": "rabbitmq-c/[>=0.11 <1]",
-    "redis": "hiredis/[>=0.14 <2]",
-    "sqlite": "sqlitecpp/[>=3.2 <4]",
+    "actors": ["caf/[>=1 <2]"],
+    "http": ["libcurl/[>=7.88 <9]", OPENSSL],
+    "kafka": ["librdkafka/[>=2 <3]"],
+    "nats": ["cnats/[>=3.4 <4]"],
+    "nodes": [OPENSSL],
+    "postgres": ["libpqxx/[>=6.4 <9]", "libpq/[>=12]"],
+    "rabbitmq": ["rabbitmq-c/[>=0.11 <1]"],
+    "redis": ["hiredis/[>=1 <2]", OPENSSL],
+    "sqlite": ["sqlitecpp/[>=3.2 <4]", "sqlite3/[>=3.35 <4]"],
 }
 
 # ConanCenter builds these libraries without TLS or compression by default.
 LIBRARY_OPTIONS = {
-    "kafka": {"ssl": True, "zlib": True, "zstd": True},
-    "rabbitmq": {"ssl": True},
+    "hiredis": {"with_ssl": True},
+    "librdkafka": {"ssl": True, "zlib": True, "zstd": True},
+    "rabbitmq-c": {"ssl": True},
 }
 
 # What the components stand on, beside the libraries above.
@@ -51,6 +55,9 @@ NEEDS = {
 }
 
 TRANSPORTS = ("http", "kafka", "nats", "rabbitmq", "redis")
+
+# They define inbox_check_statements and inbox_precompile for users.
+CMAKE_MODULES = ("InboxCheckStatements.cmake", "InboxPrecompile.cmake")
 
 
 class Inbox(ConanFile):
@@ -77,16 +84,27 @@ class Inbox(ConanFile):
             copy(self, pattern, Path(self.recipe_folder, "../.."),
                  self.export_sources_folder)
 
+    def configure(self) -> None:
+        if not self.options.actors:
+            self.options.rm_safe("nodes")
+
+    @property
+    def has_std_format(self) -> bool:
+        compiler = self.settings.compiler
+        first = {"gcc": "13", "clang": "17"}.get(str(compiler), "0")
+        return bool(Version(compiler.version) >= first)
+
     def requirements(self):
         self.requires("date/[>=3 <4]", options={"tz_db": "system"})
         self.requires("nlohmann_json/[>=3.11 <4]", transitive_headers=True)
         self.requires("tl-expected/[>=1 <2]", transitive_headers=True)
         self.requires("tomlplusplus/[>=3.3 <4]")
-        for name in self.chosen:
-            self.requires(OPTIONAL[name], transitive_headers=True,
-                          options=LIBRARY_OPTIONS.get(name))
-        if "http" in self.chosen and "nodes" not in self.chosen:
-            self.requires(OPTIONAL["nodes"])  # OpenSSL signs webhooks
+        for library in dict.fromkeys(one for name in self.chosen for one in OPTIONAL[name]):
+            package = library.split("/")[0]
+            if package == "libpqxx" and not self.has_std_format:
+                library = library.replace("<9", "<8")
+            self.requires(library, transitive_headers=True, transitive_libs=True,
+                          options=LIBRARY_OPTIONS.get(package))
 
     def validate(self):
         check_min_cppstd(self, 20)
@@ -95,18 +113,11 @@ class Inbox(ConanFile):
         cmake_layout(self)
 
     def generate(self):
-        libraries = CMakeDeps(self)
-        for package, name, target in (("libpqxx", "Pqxx", "Pqxx::pqxx"),
-                                      ("hiredis", "Hiredis", "Hiredis::hiredis"),
-                                      ("cnats", "Nats", "Nats::nats"),
-                                      ("rabbitmq-c", "Rabbitmq", "Rabbitmq::rabbitmq"),
-                                      ("librdkafka", "Rdkafka", "Rdkafka::rdkafka")):
-            libraries.set_property(package, "cmake_file_name", name)
-            libraries.set_property(package, "cmake_target_name", target)
-        libraries.generate()
+        CMakeDeps(self).generate()
         toolchain = CMakeToolchain(self)
         for left_out in ("APPS", "MONITOR", "MYSQL", "TESTS"):
             toolchain.cache_variables[f"INBOX_{left_out}"] = "OFF"
+        toolchain.cache_variables["INBOX_TOML"] = "ON"
         for name in OPTIONAL:
             toolchain.cache_variables[f"INBOX_{name.upper()}"] = (
                 "ON" if name in self.chosen else "OFF")
@@ -121,9 +132,15 @@ class Inbox(ConanFile):
         copy(self, "LICENSE", self.source_folder,
              Path(self.package_folder, "licenses"))
         CMake(self).install()
+        # Conan generates its own package files, with the paths on the user's machine.
+        rmdir(self, Path(self.package_folder, "lib/pkgconfig"))
+        rm(self, "*", Path(self.package_folder, "lib/cmake/inbox"), excludes=CMAKE_MODULES)
 
     def package_info(self):
         self.cpp_info.set_property("cmake_file_name", "inbox")
+        self.cpp_info.set_property("cmake_config_version_compat", "AnyNewerVersion")
+        self.cpp_info.set_property(
+            "cmake_build_modules", [f"lib/cmake/inbox/{name}" for name in CMAKE_MODULES])
         for name, needs in NEEDS.items():
             if {name, *needs} & (OPTIONAL.keys() - self.chosen):
                 continue
@@ -132,12 +149,10 @@ class Inbox(ConanFile):
             part.set_property("pkg_config_name", f"inbox-{name}")
             part.libs = [f"inbox_{name}"]
             part.requires = list(needs)
-            if name in OPTIONAL:
-                package = OPTIONAL[name].split("/")[0]
+            for library in OPTIONAL.get(name, []):
+                package = library.split("/")[0]
                 part.requires.append(f"{package}::{package}")
         self.cpp_info.components["any"].requires += [
             name for name in self.chosen if name in ("postgres", "sqlite")]
         self.cpp_info.components["transports"].requires += [
             name for name in self.chosen if name in TRANSPORTS]
-        if "http" in self.chosen:
-            self.cpp_info.components["http"].requires.append("openssl::openssl")

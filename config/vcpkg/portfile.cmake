@@ -13,7 +13,7 @@ vcpkg_check_features(OUT_FEATURE_OPTIONS components FEATURES
   redis INBOX_REDIS
   sqlite INBOX_SQLITE)
 vcpkg_cmake_configure(SOURCE_PATH "${SOURCE_PATH}" OPTIONS ${components}
-  -DINBOX_APPS=OFF -DINBOX_MONITOR=OFF -DINBOX_MYSQL=OFF -DINBOX_TESTS=OFF)
+  -DINBOX_APPS=OFF -DINBOX_MONITOR=OFF -DINBOX_MYSQL=OFF -DINBOX_TESTS=OFF -DINBOX_TOML=ON)
 vcpkg_cmake_install()
 vcpkg_cmake_config_fixup(PACKAGE_NAME inbox CONFIG_PATH lib/cmake/inbox)
 vcpkg_fixup_pkgconfig()
