@@ -21,8 +21,8 @@ ROOT = Path(__file__).resolve().parents[2]
 Part = namedtuple("Part", "preset minutes pattern")
 
 # A test belongs to the first part of its preset whose pattern matches the start
-# of FOLDER/NAME. The last part of each preset but release takes the rest, so
-# no test is left out.
+# of FOLDER/NAME. The last part of each preset but release and newest takes the
+# rest, so no test is left out.
 # The minutes are estimates for 2 cores and an empty build folder.
 PARTS = {
     "fault-run-postgres": Part("debug", 35, "faults/fault_run_long_postgres"),
@@ -33,6 +33,12 @@ PARTS = {
     "upgrade": Part("debug", 30, "faults/fault_run_(upgrade|release)"),
     # tests/run gives it 100,000 seeds, which need an optimized build.
     "seeds": Part("release", 35, "simulation/"),
+    # conda-forge's newest compiler, CMake and libraries.
+    "newest": Part("newest", 40,
+                   "newest/|conformance/(monitor|ui)$|demos/(bank|first_job)$"
+                   "|faults/(postgres_|ask$|typed_actors|durable_handle"
+                   "|actor_(failures|settings|versions))"
+                   "|apps/(completion|manual_page|inboxctl_results)"),
     "headers": Part("debug", 30, "package/headers_alone"),
     "package": Part("debug", 20, "package/"),
     "compat": Part("debug", 30, "compat/"),
