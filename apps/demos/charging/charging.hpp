@@ -45,11 +45,9 @@ struct ticks_so_far {
 };
 // [query]
 
-// [tick]
 struct tick {
   static constexpr std::string_view message_name = "tick";
 };
-// [tick]
 
 // [continuation]
 struct paid {

@@ -7,6 +7,7 @@
 #include "inbox/workflow.hpp"
 
 namespace workflow_examples {
+namespace {
 
 using namespace std::chrono_literals;
 
@@ -122,6 +123,8 @@ void a_workflow_replies() {
   // [ask]
   check(total == 105, "the reply is the new total");
 }
+
+} // namespace
 
 void run() {
   a_cancel_releases_the_room();
