@@ -43,9 +43,9 @@ public:
 
   /// The other one answers nobody any more.
   monitor(monitor&&) noexcept;
-  /// Ends what this one told.
+  /// Stops this monitor's HTTP server, and takes over the other one's.
   monitor& operator=(monitor&&) noexcept;
-  /// Answers nobody any more.
+  /// Stops the HTTP server and closes its port.
   ~monitor();
 
   /// The port that it answers at, also where any free one was asked for.
