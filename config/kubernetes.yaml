@@ -1,8 +1,8 @@
 # inboxctl on Kubernetes with Postgres: a migration, workers that KEDA scales, a
 # relay and the web UI. site/kubernetes.md explains it.
 #
-# It needs a Secret "inbox" with the keys database-url and ui-token, and an image
-# that starts FROM the one of config/Dockerfile and adds your programs.
+# It needs a Secret "inbox" with the keys database-password and ui-token, and an
+# image that starts FROM the one of config/Dockerfile and adds your programs.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -10,7 +10,10 @@ metadata:
 data:
   inboxctl.toml: |
     [database]
-    url = "${INBOX_DATABASE_URL}"
+    url = "postgres://app@postgres/shop"
+    # Read for each new connection, so a new password needs no restart. Do not
+    # mount it with subPath: Kubernetes does not update such files.
+    password_file = "/etc/inbox-secret/password"
 
     [standard_table]
     name = "inbox_jobs"
@@ -37,15 +40,16 @@ spec:
         - name: migrate
           image: registry.example.org/shop-jobs:1
           args: [--config, /etc/inbox/inboxctl.toml, migrate]
-          env:
-            - name: INBOX_DATABASE_URL
-              valueFrom:
-                secretKeyRef: {name: inbox, key: database-url}
           volumeMounts:
             - {name: config, mountPath: /etc/inbox}
+            - {name: password, mountPath: /etc/inbox-secret, readOnly: true}
       volumes:
         - name: config
           configMap: {name: inbox}
+        - name: password
+          secret:
+            secretName: inbox
+            items: [{key: database-password, path: password}]
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -67,10 +71,6 @@ spec:
           image: registry.example.org/shop-jobs:1
           args: [--config, /etc/inbox/inboxctl.toml,
                  serve, mails, --wait, --monitor, "0.0.0.0:9188"]
-          env:
-            - name: INBOX_DATABASE_URL
-              valueFrom:
-                secretKeyRef: {name: inbox, key: database-url}
           ports:
             - {name: monitor, containerPort: 9188}
           livenessProbe:
@@ -79,9 +79,14 @@ spec:
             httpGet: {path: /health/ready, port: monitor}
           volumeMounts:
             - {name: config, mountPath: /etc/inbox}
+            - {name: password, mountPath: /etc/inbox-secret, readOnly: true}
       volumes:
         - name: config
           configMap: {name: inbox}
+        - name: password
+          secret:
+            secretName: inbox
+            items: [{key: database-password, path: password}]
 ---
 apiVersion: keda.sh/v1alpha1
 kind: ScaledObject
@@ -121,10 +126,6 @@ spec:
           image: registry.example.org/shop-jobs:1
           args: [--config, /etc/inbox/inboxctl.toml,
                  relay, --wait, --monitor, "0.0.0.0:9188"]
-          env:
-            - name: INBOX_DATABASE_URL
-              valueFrom:
-                secretKeyRef: {name: inbox, key: database-url}
           ports:
             - {name: monitor, containerPort: 9188}
           livenessProbe:
@@ -133,9 +134,14 @@ spec:
             httpGet: {path: /health/ready, port: monitor}
           volumeMounts:
             - {name: config, mountPath: /etc/inbox}
+            - {name: password, mountPath: /etc/inbox-secret, readOnly: true}
       volumes:
         - name: config
           configMap: {name: inbox}
+        - name: password
+          secret:
+            secretName: inbox
+            items: [{key: database-password, path: password}]
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -155,9 +161,6 @@ spec:
           args: [--config, /etc/inbox/inboxctl.toml,
                  ui, --listen, "0.0.0.0:9189"]
           env:
-            - name: INBOX_DATABASE_URL
-              valueFrom:
-                secretKeyRef: {name: inbox, key: database-url}
             - name: INBOXCTL_TOKEN
               valueFrom:
                 secretKeyRef: {name: inbox, key: ui-token}
@@ -169,9 +172,14 @@ spec:
             httpGet: {path: /health/ready, port: http}
           volumeMounts:
             - {name: config, mountPath: /etc/inbox}
+            - {name: password, mountPath: /etc/inbox-secret, readOnly: true}
       volumes:
         - name: config
           configMap: {name: inbox}
+        - name: password
+          secret:
+            secretName: inbox
+            items: [{key: database-password, path: password}]
 ---
 apiVersion: v1
 kind: Service
