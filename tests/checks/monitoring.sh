@@ -3,6 +3,20 @@
 # services and tables tell.
 #   monitoring.sh SOURCE_DIRECTORY INBOXCTL
 set -euo pipefail
+
+# Each alert names its runbook, and each runbook belongs to an alert.
+rules=$1/config/monitoring/inbox.rules.yml
+runbooks=config/site/runbooks.md
+alerts=$(sed -n 's/^ *- alert: *//p' "$rules")
+diff <(sort <<<"$alerts") <(sed -n 's/^## //p' "$1/$runbooks" | sort) \
+  || { echo "<: an alert without a section in $runbooks; >: the reverse"; exit 1; }
+links=$(awk '$2 == "alert:" { alert = $3 } $1 == "runbook:" { print alert, $2 }' "$rules")
+for alert in $alerts; do
+  link="\"$runbooks#${alert,,}\""
+  grep -qxF "$alert $link" <<<"$links" \
+    || { echo "$alert needs the annotation runbook: $link"; exit 1; }
+done
+
 if ! command -v promtool >/dev/null; then
   echo "SKIPPED: prometheus is not installed"
   [[ -z ${CI:-} ]]
@@ -15,7 +29,7 @@ service=
 trap '[[ -z $service ]] || kill "$service"; wait; rm -rf "$work"' EXIT
 cd "$work"
 
-promtool check rules "$folder/inbox.rules.yml"
+promtool check rules "$rules"
 promtool test rules "$1/tests/checks/wait_alerts.yml"
 
 {
@@ -85,3 +99,10 @@ grep 'query:' "$1/config/kubernetes.yaml" >scaler
 for name in $(grep -oh 'inbox_[a-z_]*' "$folder"/*.{yml,json} scaler | sort -u); do
   grep -q "^$name[{ ]" told || { echo "nobody tells $name"; exit 1; }
 done
+
+# A reader must find each metric in the manual by its whole name.
+grep -o '^inbox_[a-z_]*' told | sed -E 's/_(bucket|sum|count)$//' | sort -u \
+  | while read -r name; do
+    grep -qw "$name" "$1/config/site/monitoring.md" \
+      || { echo "monitoring.md does not list $name"; exit 1; }
+  done

@@ -49,14 +49,15 @@ esac
 
 case $1 in
   actor-mail)
-    next_id 17
     start_bank
     inboxctl message accounts accounts/ada call '{"deposit": {"cents": 5}}' \
       --by-key --start '{}' --message-key first --wait
     stop_services
-    # As if the actor had received another message, and then failed.
-    sql "UPDATE inbox_jobs SET $dead;
-         UPDATE inbox_steps SET state = 'done', result = '{}' WHERE kind = 'message'" ;;
+    # As if a workflow had received a message, and then failed.
+    job carts 18 "$dead, run_id = 'cart'"
+    sql "INSERT INTO inbox_steps (run_id, kind, name, state, position, result, started_at)
+         SELECT 'cart', kind, name, 'done', position, '{}', started_at
+         FROM inbox_steps WHERE kind = 'message'" ;;
   actors)
     # A reader waits for the shop before starting its clients.
     is_open() { [[ -n $(ss -Hltn 'sport = 4710') ]]; }
@@ -140,6 +141,20 @@ case $1 in
     next_id 17
     printf 'to be\nor not\n' >pages.txt
     inboxctl serve pages --exec sh -c 'echo result 2 >&3' ;;
+  runbooks)
+    configure 'outbox.orders.url = "nats://localhost"
+      ingest.orders.from = "nats://localhost"'
+    inboxctl migrate
+    job mails 19 "$dead"
+    job reports 23
+    job imports 31 "run_at = now() + interval '1 hour'"
+    # Roles outlive the database, so an earlier page may have created this one.
+    has_row "pg_roles WHERE rolname = 'worker'" || sql 'CREATE ROLE worker'
+    sql "ALTER ROLE worker LOGIN;
+         GRANT ALL ON ALL TABLES IN SCHEMA public TO worker;
+         INSERT INTO inbox_outbox (name, payload) VALUES ('orders', '{}')"
+    inboxctl pause mails
+    inboxctl serve mails --monitor 9188 --exec ./send-mail ;;
   scaling) sql 'CREATE SCHEMA acme; CREATE SCHEMA globex' ;;
   schema-changes) sql 'CREATE TABLE jobs (id serial PRIMARY KEY)' ;;
   tables)
