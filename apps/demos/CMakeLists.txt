@@ -42,10 +42,14 @@ if(INBOX_POSTGRES)
     LINK inbox::actors inbox::postgres)
   inbox_demo(outbox_relay SOURCES outbox_relay.cpp
     LINK inbox::actors inbox::postgres inbox::transports)
-  inbox_demo(18_postgres_tutorial SOURCES 18_postgres_tutorial.cpp
-    LINK inbox::actors inbox::postgres)
   inbox_demo(order_consumer SOURCES order_pipeline/consumer.cpp
     LINK inbox::actors inbox::postgres inbox::transports)
+endif()
+
+if(INBOX_POSTGRES AND INBOX_SQLITE AND TARGET inbox::monitor)
+  inbox_demo(guide_shop SOURCES guide/main.cpp
+    LINK inbox::actors inbox::postgres inbox::transports inbox::monitor)
+  inbox_demo(guide_test SOURCES guide/test.cpp LINK inbox::testing inbox::sqlite inbox::postgres)
 endif()
 
 if(INBOX_SQLITE)

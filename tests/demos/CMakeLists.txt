@@ -54,6 +54,12 @@ if(TARGET orders AND INBOX_FAULTS)
   set_tests_properties(orders PROPERTIES LABELS "apps;kill" TIMEOUT 300)
 endif()
 
+# manual_blocks runs the guide's commands.
+if(TARGET guide_test)
+  add_test(NAME guide_test COMMAND guide_test)
+  set_tests_properties(guide_test PROPERTIES LABELS apps TIMEOUT 120)
+endif()
+
 if(TARGET approval_workflow)
   add_test(NAME approval_workflow COMMAND approval_workflow)
   set_tests_properties(approval_workflow PROPERTIES LABELS apps TIMEOUT 120)
@@ -69,7 +75,7 @@ if(TARGET order_workflow AND TARGET inboxctl AND INBOX_FAULTS)
   endforeach()
 endif()
 
-foreach(demo IN ITEMS 00_first_job 18_postgres_tutorial fair_turns shopping_cart)
+foreach(demo IN ITEMS 00_first_job fair_turns shopping_cart)
   if(TARGET ${demo})
     string(REGEX REPLACE "^[0-9]+_" "" name ${demo})
     add_test(NAME ${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/standard_table.sh

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs a demo of the standard table in an empty folder.
-#   standard_table.sh first_job|fair_turns|postgres_tutorial|shopping_cart PROGRAM
+#   standard_table.sh first_job|fair_turns|guide|shopping_cart PROGRAM
 set -euo pipefail
 program=$2
 demos=$(realpath "$(dirname "$0")/../../apps/demos")
@@ -77,26 +77,25 @@ shopping_cart() {
     || fail "the stock is $(stock)"
 }
 
-postgres_tutorial() {
+guide() {
   if [[ -z ${INBOX_TEST_POSTGRES_URL:-} ]]; then
     [[ -z ${CI:-} ]] || fail "INBOX_TEST_POSTGRES_URL is not set"
     echo "SKIPPED: INBOX_TEST_POSTGRES_URL is not set"
     return
   fi
-  schema=tutorial_$$
+  schema=guide_$$
   export DATABASE_URL=$INBOX_TEST_POSTGRES_URL PGOPTIONS="-c search_path=$schema"
   psql -qX "$DATABASE_URL" -c "CREATE SCHEMA $schema"
-  "$program" order "o'hara@example.org" >output 2>&1 || fail "exit code $?"
-  work_until "receipt for order 1 to o'hara@example.org" work
-  [[ $(psql -AtX "$DATABASE_URL" -c "SELECT status FROM inbox_jobs JOIN orders
-    ON orders.id = (payload::jsonb ->> 'order_id')::bigint") == "done" ]] \
-    || fail "the order's job should be done"
+  "$program" welcome "o'hara" >output 2>&1 || fail "exit code $?"
+  work_until "mail to o'hara: welcome" work
+  [[ $(psql -AtX "$DATABASE_URL" -c "SELECT status FROM inbox_jobs") == "done" ]] \
+    || fail "the job should be done"
 }
 
 case $1 in
   first_job) first_job ;;
   fair_turns) fair_turns ;;
   shopping_cart) shopping_cart ;;
-  postgres_tutorial) postgres_tutorial ;;
+  guide) guide ;;
   *) fail "unknown demo $1" ;;
 esac

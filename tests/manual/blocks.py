@@ -12,6 +12,7 @@ import sys
 import tempfile
 from collections import namedtuple
 from contextlib import suppress
+from itertools import chain, groupby
 from pathlib import Path
 from textwrap import dedent
 
@@ -27,6 +28,12 @@ PLACEHOLDERS = {"queue": "'mails'", "payload": "'hello'", "key": "'k'",
                 "longest_wait": "60", "id": "1"}
 
 Block = namedtuple("Block", "place mark language text")
+
+
+def pages():
+    """Names and their files. The guide runs in order, as one page."""
+    files = [ROOT / "README.md", *sorted(ROOT.glob("config/site/*.md"))]
+    return groupby(files, lambda file: re.sub("^guide-.*", "guide", file.stem))
 
 
 def blocks_of(page):
@@ -66,8 +73,9 @@ def commands_of(block):
 
 
 def script_of(page, blocks):
-    lines = [shlex.join(["source", str(HERE / name), page.stem])
-             for name in ("reader.sh", "given.sh")]
+    setup = "guide.sh" if page == "guide" else "given.sh"
+    lines = [shlex.join(["source", str(HERE / name), page])
+             for name in ("reader.sh", setup)]
     for block in blocks:
         # `set -e` alone ignores a failure on the left of `&&`.
         lines += [f"echo '== {block.place}'", *commands_of(block),
@@ -87,7 +95,7 @@ def passes(page, blocks):
         os.killpg(shell.pid, signal.SIGKILL)
     if code == 0 and (folder / "finished").exists():
         return True
-    print(f"FAILED: {page.name} stopped early, with exit code {code}")
+    print(f"FAILED: {page} stopped early, with exit code {code}")
     for log in sorted(folder.glob("*.log")):
         print(log.read_text(errors="replace"), flush=True)
     return False
@@ -98,18 +106,18 @@ def main():
         sys.exit("use tests/manual/run, which isolates the blocks")
     selection = os.environ["INBOX_TEST_CASES"].split()
     count, failed = 0, []
-    for page in [ROOT / "README.md", *sorted(ROOT.glob("config/site/*.md"))]:
-        if selection and page.stem not in selection:
+    for page, files in pages():
+        if selection and page not in selection:
             continue
         blocks = []
-        for block in blocks_of(page):
+        for block in chain.from_iterable(map(blocks_of, files)):
             if re.match(r"not run: \S", block.mark or ""):
                 print(f"{block.place}: {block.mark}", flush=True)
             else:
                 blocks.append(block)
         count += len(blocks)
         if blocks and not passes(page, blocks):
-            failed.append(page.name)
+            failed.append(page)
     print(f"{count} blocks; failed pages: {', '.join(failed) or 'none'}")
     return 1 if failed or not count else 0
 
