@@ -54,6 +54,7 @@ endif()
 
 if(INBOX_SQLITE)
   inbox_demo(approval_workflow SOURCES approval_workflow.cpp LINK inbox::testing inbox::sqlite SQLiteCpp)
+  add_subdirectory(reference)
 endif()
 
 if(INBOX_SQLITE AND INBOX_POSTGRES AND INBOX_MYSQL)

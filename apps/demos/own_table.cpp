@@ -16,7 +16,7 @@ consteval auto inbox_table(std::type_identity<job>) {
   using namespace inbox::role;
   return inbox::describe<job, "jobs">(
     id<&job::id>(generated), group<&job::kind>(), payload<&job::args>(),
-    retry_after<"run_at">(generated), attempt<"tries">(generated),
+    retry_after<"run_at">(generated), attempt<"tries">(generated), attempts_from<0>(),
     processed_at<"done_at">(generated), locked_until<"locked_until">(generated));
 }
 // [table]

@@ -60,6 +60,11 @@ if(TARGET guide_test)
   set_tests_properties(guide_test PROPERTIES LABELS apps TIMEOUT 120)
 endif()
 
+if(TARGET reference_examples)
+  add_test(NAME reference_examples COMMAND reference_examples)
+  set_tests_properties(reference_examples PROPERTIES LABELS apps TIMEOUT 120)
+endif()
+
 if(TARGET approval_workflow)
   add_test(NAME approval_workflow COMMAND approval_workflow)
   set_tests_properties(approval_workflow PROPERTIES LABELS apps TIMEOUT 120)

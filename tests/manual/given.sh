@@ -43,7 +43,7 @@ export DATABASE_URL=postgres://app@db/shop
 program send send-mail handle-order publish-order
 dropdb --if-exists --force shop 2>/dev/null
 case $1 in
-  README | actors | adopting | standard-table | tutorial) ;;
+  README | actors | adopting | standard-table) ;;
   *) create_shop ;;
 esac
 
@@ -161,14 +161,6 @@ case $1 in
     check_settings() {
       sql "DROP TABLE IF EXISTS jobs; $(inboxctl ddl mail)"
       inboxctl doctor
-    } ;;
-  tutorial)
-    unset DATABASE_URL
-    build/shop() {
-      case $1 in
-        work) start 'receipt for order 1' 18_postgres_tutorial "$@" ;;
-        *) 18_postgres_tutorial "$@" ;;
-      esac
     } ;;
   worker-protocol)
     sed -n '/^#!/,/^`/p' "$here/../../config/site/worker-protocol.md" \

@@ -301,7 +301,7 @@ expected<findings> admin::doctor(const subscription& queue,
                          .value_or(job_page{});
     if (const auto since = same.paused_since(queue); since && *since)
       advise(all, "paused",
-             "no jobs have been claimed since " + escape_controls(**since),
+             "no jobs are claimed; paused at " + escape_controls(**since),
              command_for("resume", queue.name));
     else
       find_waiting(same, queue, first, all);

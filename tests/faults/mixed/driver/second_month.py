@@ -18,7 +18,7 @@ from .servers import Failure, pause
 from .trips import begin_trips
 
 ACCOUNTS = 5
-# What production.md advises for the alerts that a bank can cause, and the
+# What the manual of 0.3.0 advised for the alerts that a bank can cause, and the
 # command with which an operator ends the retries of a queue.
 RUNBOOK = [["doctor", "accounts"],
            ["cancel", "accounts", "--state", "running"],

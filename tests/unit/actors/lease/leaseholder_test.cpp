@@ -178,6 +178,12 @@ CAF_TEST(B17 an extension that is late shows in the counters) {
   CAF_CHECK(counters->get<&queue_snapshot::extension_lateness>() <= 700'000);
 }
 
+CAF_TEST(a stall that outlasts the lease shows in the counters) {
+  claim(1, 1);
+  advance(20s);
+  CAF_CHECK(counters->get<&queue_snapshot::extension_lateness>() >= 14'000'000);
+}
+
 CAF_TEST(a closed pool ends neither timer nor telling) {
   claim(1, 1);
   advance(5s);
