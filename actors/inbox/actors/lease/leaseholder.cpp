@@ -135,8 +135,8 @@ private:
       return;
     armed_.reset();
     const auto now = steady_now(self_);
+    note_lateness(now); // first, because a lost lease is no longer due
     tell_lost(now);
-    note_lateness(now);
     ask_if_due(now);
     arm();
   }
