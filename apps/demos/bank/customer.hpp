@@ -22,8 +22,8 @@ public:
   }
 
   /// Repeats the unanswered transfers, and orders new ones until the bank's process dies.
-  void order_until_down(const bank_handle& bank) {
-    self_->wait_for(self_->spawn([this, bank](caf::event_based_actor* self) -> caf::behavior {
+  void order_until_down(const bank_handle& server) {
+    const auto start = [this](caf::event_based_actor* self, const bank_handle& bank) -> caf::behavior {
       inbox::actors::on_down(self, bank, [self](const caf::error&) { self->quit(); });
       while (orders_.size() < answered_ + in_flight)
         add_order();
@@ -31,7 +31,8 @@ public:
         if (!order.reply)
           send(self, bank, order);
       return {[](caf::ok_atom) {}}; // stays alive for the down message
-    }));
+    };
+    self_->wait_for(self_->spawn(start, server));
   }
 
   /// Whether the accounts match the ledger, after every transfer was sent once more.

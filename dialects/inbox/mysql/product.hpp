@@ -31,7 +31,8 @@ public:
   }
 
 private:
-  struct state {
+  /// Aligned, so that clang needs no libatomic.
+  struct alignas(2) state {
     product which;
     bool was_met;
   };

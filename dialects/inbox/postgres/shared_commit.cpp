@@ -18,7 +18,8 @@ void add_texts(session& on, const trip& request,
     for (const auto& text : set.at(s.what))
       to.push_back(text.text);
   // Tells how exact due times are, which a delayed retry asks.
-  to.push_back(set.claims().front().text.text);
+  const auto claims = set.claims();
+  to.push_back(claims.front().text.text);
   if (!request.claim)
     return;
   for (const auto& text : set.at(event::guard))

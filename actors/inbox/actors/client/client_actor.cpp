@@ -4,6 +4,7 @@
 
 #include "inbox/actors/caf_error.hpp"
 #include "inbox/actors/caf_lifetime.hpp"
+#include "inbox/actors/spawn_function.hpp"
 #include "inbox/statements/sharded_schemas.hpp"
 
 namespace inbox::actors {
@@ -39,9 +40,9 @@ caf::actor client_actor::spawn(caf::actor_system& host,
   };
   // A published actor is never unreachable, so the host must not wait for it.
   const auto sentinel = shutdown_sentinel(host);
-  auto actor = has_thread ? host.spawn<caf::detached>(start)
-               : sentinel ? host.spawn<caf::hidden>(start)
-                          : host.spawn(start);
+  auto actor = has_thread ? spawn_function<caf::detached>(host, start)
+               : sentinel ? spawn_function<caf::hidden>(host, start)
+                          : spawn_function(host, start);
   actor->attach_functor(
     [state = shared_from_this(), &host] { state->on_end(host); });
   if (sentinel && !has_thread)
@@ -158,7 +159,7 @@ void client_actor::on_end(caf::actor_system& host) {
   // copies the function, so the reference is kept in one shared place.
   const auto last = std::make_shared<std::shared_ptr<database_client>>(
     std::move(*client_));
-  host.spawn<caf::detached>([last] { last->reset(); });
+  spawn_function<caf::detached>(host, [last] { last->reset(); });
 }
 
 } // namespace inbox::actors

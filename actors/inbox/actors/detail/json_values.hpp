@@ -165,7 +165,9 @@ template <class Traits, class Json, class T>
 void convert_custom_variant(Json& json, T& value) {
   if constexpr (std::is_const_v<Json>) {
     auto assign = [&](auto& held) {
-      convert_json(json.at(1), held);
+      // An empty config_value has itself as its alternative.
+      if constexpr (!std::is_same_v<decltype(held), T&>)
+        convert_json(json.at(1), held);
       Traits::assign(value, std::move(held));
     };
     std::size_t index = 0;

@@ -5,6 +5,7 @@
 #include "inbox/actors/nodes/network.hpp"
 #include "inbox/actors/nodes/node_workers.hpp"
 #include "inbox/actors/random.hpp"
+#include "inbox/actors/spawn_function.hpp"
 #include "inbox/actors/supervision.hpp"
 #include "inbox/decisions/expiry.hpp"
 #include "inbox/table/policy.hpp"
@@ -95,7 +96,7 @@ private:
   /// detached actor that ends with the call.
   template <class Call>
   auto run_blocking(Call call) {
-    return self_->home_system().spawn<caf::detached>(std::move(call));
+    return spawn_function<caf::detached>(self_->home_system(), std::move(call));
   }
 
   void connect() {

@@ -13,10 +13,10 @@ namespace inbox::actors {
 namespace {
 
 tl::unexpected<failure> no_route(std::string_view name) {
-  return refuse(
-    errc::no_route,
-    "no route maps the name \"" + std::string{name}
-      + "\" to a table; add one with service::route before publishing");
+  return refuse(errc::no_route,
+                "no route maps the name \"" + std::string{name}
+                  + "\" to a table; add one with service::route before "
+                    "publishing, or track the name in an outbox");
 }
 
 } // namespace

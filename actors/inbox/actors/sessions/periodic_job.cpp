@@ -1,4 +1,5 @@
 #include "inbox/actors/sessions/periodic_job.hpp"
+#include "inbox/actors/spawn_function.hpp"
 
 namespace inbox::actors {
 
@@ -90,9 +91,10 @@ private:
 
 periodic_job::periodic_job(caf::actor_system& system, settings options)
   : state_{std::make_shared<state>(std::move(options))} {
-  state_->start(system.spawn([shared = state_]() -> job_timer::behavior_type {
-    return {[shared](tick) { shared->submit(); }};
-  }));
+  state_->start(
+    spawn_function(system, [shared = state_]() -> job_timer::behavior_type {
+      return {[shared](tick) { shared->submit(); }};
+    }));
 }
 
 periodic_job::~periodic_job() {

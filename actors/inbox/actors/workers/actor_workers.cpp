@@ -2,6 +2,7 @@
 
 #include "inbox/actors/caf_lifetime.hpp"
 #include "inbox/actors/random.hpp"
+#include "inbox/actors/spawn_function.hpp"
 
 namespace inbox::actors {
 
@@ -29,13 +30,14 @@ void actor_workers::open(caf::actor_system& system,
                          std::function<void(bool)> on_available) {
   const std::lock_guard lock{mutex_};
   on_available_ = std::move(on_available);
-  timer_ = system.spawn([owner = weak_from_this()]() -> timer::behavior_type {
-    return {[owner](tick) {
-              if (const auto self = owner.lock())
-                self->run_factory();
-            },
-            [](const work& order) { return_unstarted(order); }};
-  });
+  timer_ = spawn_function(
+    system, [owner = weak_from_this()]() -> timer::behavior_type {
+      return {[owner](tick) {
+                if (const auto self = owner.lock())
+                  self->run_factory();
+              },
+              [](const work& order) { return_unstarted(order); }};
+    });
   monitor_actor(timer_, "restart timer", settings_.on_death);
   if (!handler_.factory)
     return adopt(handler_);

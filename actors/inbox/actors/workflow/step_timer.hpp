@@ -5,6 +5,7 @@
 #include <stop_token>
 
 #include "inbox/actors/sessions/session_protocol.hpp"
+#include "inbox/actors/spawn_function.hpp"
 
 namespace inbox::actors {
 
@@ -14,8 +15,8 @@ public:
   using timer_actor = interface<caf::result<void>(tick)>;
 
   explicit step_timer(caf::actor_system& system)
-    : actor_{
-      system.spawn([shared = deadlines_]() -> timer_actor::behavior_type {
+    : actor_{spawn_function(
+      system, [shared = deadlines_]() -> timer_actor::behavior_type {
         return {[shared](tick) { shared->stop_first(); }};
       })} {}
 
