@@ -457,7 +457,7 @@ if(INBOX_TOML)
     inbox/settings/schedule.cpp
     inbox/settings/tree.cpp)
   # toml++ is read within one source alone and is no part of the interface.
-  target_include_directories(inbox_core PRIVATE "${TOMLPLUSPLUS_INCLUDE_DIR}")
+  target_include_directories(inbox_core SYSTEM PRIVATE "${TOMLPLUSPLUS_INCLUDE_DIR}")
 else()
   # host_options reads the same keys from CAF's configuration.
   target_sources(inbox_core PRIVATE

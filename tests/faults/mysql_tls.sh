@@ -1,6 +1,7 @@
 #!/bin/bash
 # Verified TLS and client certificates.
 #   mysql_tls.sh INBOXCTL
+client_libraries=$(ldd "$1")
 # shellcheck source=/dev/null
 source "$(dirname "${BASH_SOURCE[0]}")/mysql_own_server.sh"
 
@@ -49,8 +50,12 @@ prints "has TLS enabled"
 
 say "a server that requires TLS"
 serve_tls_as server
-doctor 1
-prints "requires TLS"
+if [[ $client_libraries == *libmysqlclient* ]]; then # Oracle's encrypts unasked
+  doctor 0
+else
+  doctor 1
+  prints "requires TLS"
+fi
 doctor 0 tls=true
 prints "not verified"
 expect 0 serve --until-empty
