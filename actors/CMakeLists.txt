@@ -139,6 +139,7 @@ inbox_library(actors
     inbox/actors/detail/queue_requests.hpp
     inbox/actors/detail/typed_jobs.hpp
     inbox/actors/detail/json_values.hpp
+    inbox/actors/detail/uri_text.hpp
     inbox/actors/counters.hpp
     inbox/actors/inspected.hpp
     inbox/actors/message.hpp

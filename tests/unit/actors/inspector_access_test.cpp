@@ -85,7 +85,8 @@ void check_kept(std::initializer_list<const char*> fields) {
 
 CAF_TEST(a URI is stored as its text) {
   check_kept<caf::uri>(
-    {R"("https://example.org:8443/a%20b?page=2#top")", R"("")"});
+    {R"("https://example.org:8443/a%20b?page=2#top")", R"("")",
+     R"("https://ada@[::1]/%C3%A4/a%2541?q=%26&r=%C3%A4")", R"("file:/a/b")"});
   CAF_CHECK_EQUAL(rewritten<caf::uri>(R"("no scheme")"),
                   "field held: it is not a URI");
 }
@@ -101,6 +102,10 @@ CAF_TEST(a type that has another form keeps it) {
   check_kept<std::byte>({"7"});
   check_kept<caf::timespan>({"1500"});
   check_kept<std::filesystem::path>({R"("a/b")"});
+}
+
+CAF_TEST(an optional of a type without fields keeps whether it is set) {
+  check_kept<std::optional<std::monostate>>({"{}", "null"});
 }
 
 CAF_TEST(an apply function that passes on its own value is refused) {

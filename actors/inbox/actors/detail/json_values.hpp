@@ -11,6 +11,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "inbox/actors/detail/uri_text.hpp"
+
 namespace caf {
 class uri;
 template <class T>
@@ -97,8 +99,14 @@ template <class Json, class T>
 void convert_optional(Json& json, T& value) {
   if constexpr (std::is_const_v<Json>)
     value = json.is_null() ? T{} : T{std::decay_t<decltype(*value)>{}};
-  if (value)
-    convert_json(json, *value);
+  if (!value)
+    return;
+  convert_json(json, *value);
+  // A type without fields would be null, and so read back as absent.
+  if constexpr (!std::is_const_v<
+                  Json> && std::is_empty_v<std::decay_t<decltype(*value)>>)
+    if (json.is_null())
+      json = Json::object();
 }
 
 /// An array of the alternative's index and its value.
@@ -134,16 +142,19 @@ void convert_container(Json& json, T& values) {
   }
 }
 
-/// A string. CAF's own conversion cannot read an empty URI back.
+/// A string.
 template <class Json, class Uri>
 void convert_uri(Json& json, Uri& value) {
   if constexpr (!std::is_const_v<Json>)
-    json = value.empty() ? std::string{} : to_string(value);
-  const auto text = json.template get<std::string>();
-  Uri parsed;
-  require_json(text.empty() || !parse(text, parsed), "it is not a URI");
+    json = uri_text(value);
+  auto parsed = parse_uri<Uri>(json.template get<std::string>());
+  if (!parsed)
+    throw std::invalid_argument{"it is not a URI"};
   if constexpr (std::is_const_v<Json>)
-    value = std::move(parsed);
+    value = std::move(*parsed);
+  else
+    require_json(json == uri_text(*parsed),
+                 "CAF would read the URI back as another one");
 }
 
 /// A type with `caf::optional_inspector_access`, stored like an optional.
