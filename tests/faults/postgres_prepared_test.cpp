@@ -19,7 +19,7 @@ struct fixture : test::postgres_fixture {
   fixture() { run("CREATE TABLE t (id int)"); }
 
   /// One call of a handler. @returns -1 when the statement was refused.
-  int call(const std::string& text, int with) {
+  int call(const std::string& text, const auto& with) {
     unbox(db().begin());
     const auto lent = db().lend();
     int answer = -1;
@@ -47,6 +47,14 @@ CAF_TEST(a text is prepared once for all calls on a session) {
   CAF_CHECK_EQUAL(count("SELECT count(*) FROM t"), 3);
   CAF_CHECK_EQUAL(prepared(), 1);
 }
+
+#if PQXX_VERSION_MAJOR >= 7
+CAF_TEST(a value can be an array of texts) {
+  CAF_CHECK_EQUAL(
+    call("SELECT cardinality($1::text[])", std::vector<std::string>{"a", "b"}),
+    2);
+}
+#endif
 
 CAF_TEST(a statement that has gone stale fails one call and no more) {
   CAF_CHECK_EQUAL(call(add, 1), 1);

@@ -58,7 +58,9 @@ pqxx::result exec_prepared(const transaction<postgres_db>& in,
                            std::string_view text, const Values&... values) {
   const auto name = detail::prepare(in.lent(), text);
   try {
-#if PQXX_VERSION_MAJOR * 100 + PQXX_VERSION_MINOR >= 710
+#if PQXX_VERSION_MAJOR >= 8 // arrays of text need the transaction's encoding
+    return in->exec(pqxx::prepped{name}, pqxx::params{*in, values...});
+#elif PQXX_VERSION_MAJOR * 100 + PQXX_VERSION_MINOR >= 710
     return in->exec(pqxx::prepped{name}, pqxx::params{values...});
 #else
     return in->exec_prepared(name, values...);
