@@ -56,6 +56,7 @@ else
   doctor 1
   prints "requires TLS"
 fi
+doctor 1 tls=false
 doctor 0 tls=true
 prints "not verified"
 expect 0 serve --until-empty

@@ -32,6 +32,8 @@ void add_for_oracle(client_options& options, const address& server,
   // Without TLS, the first login after a server's restart needs its public key.
   if (!server.tls)
     options["OPT_GET_SERVER_PUBLIC_KEY"] = true;
+  if (!server.tls && server.plain_text)
+    options["OPT_SSL_MODE"] = static_cast<int>(::sql::SSL_MODE_DISABLED);
   // The connector applies this last. `sslVerify` alone ignores the host's name.
   if (server.tls)
     options["OPT_SSL_MODE"] = static_cast<int>(

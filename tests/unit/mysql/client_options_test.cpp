@@ -48,9 +48,10 @@ CAF_TEST(the library of Oracle is given the authorities of the system) {
 }
 
 CAF_TEST(the library of Oracle sends no token without verified TLS) {
-  for (const auto* settings : {"", "?tls=false"})
-    CAF_CHECK_EQUAL(options_for(product::mysql, settings),
-                    "OPT_GET_SERVER_PUBLIC_KEY=1");
+  CAF_CHECK_EQUAL(options_for(product::mysql, ""),
+                  "OPT_GET_SERVER_PUBLIC_KEY=1");
+  CAF_CHECK_EQUAL(options_for(product::mysql, "?tls=false"),
+                  "OPT_GET_SERVER_PUBLIC_KEY=1 OPT_SSL_MODE=1");
   CAF_CHECK_EQUAL(options_for(product::mysql, "?tls=true"),
                   "OPT_SSL_MODE=3 sslEnforce=1");
   CAF_CHECK_EQUAL(options_for(product::mysql, "?cert=c.pem"),
