@@ -63,7 +63,7 @@ endmacro()
 macro(inbox_require_headers option package header debian)
   string(TOUPPER ${package}_INCLUDE_DIR inbox_variable)
   if(${option} AND NOT ${inbox_variable})
-    find_package(${package} CONFIG QUIET)
+    find_package(${package} CONFIG QUIET NO_SYSTEM_ENVIRONMENT_PATH)
     if(TARGET ${package}::${package})
       set(${inbox_variable}
         "$<TARGET_PROPERTY:${package}::${package},INTERFACE_INCLUDE_DIRECTORIES>")

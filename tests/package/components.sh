@@ -48,6 +48,12 @@ package hiredis_ssl 1.3.0 hiredis::hiredis_ssl tls_from_package
 package libpqxx 8.0.1 libpqxx::pqxx pqxx_from_package
 package RdKafka 1.8.0 RdKafka::rdkafka rdkafka_from_package
 package cnats 3.10.1 cnats::nats_static nats_from_package
+PATH=$PATH:$work/prefix/bin configure 0
+if grep -o '[a-z]*_from_package' build/build.ninja; then
+  echo "a prefix on the PATH replaced the system's libraries"
+  exit 1
+fi
+
 export CMAKE_PREFIX_PATH=$work/prefix
 configure 0 -DCMAKE_FIND_PACKAGE_PREFER_CONFIG=ON -DINBOX_HAS_STD_FORMAT=ON
 for library in httplib hiredis tls pqxx nats; do

@@ -180,7 +180,8 @@ CAF_TEST(B17 an extension that is late shows in the counters) {
 
 CAF_TEST(a stall that outlasts the lease shows in the counters) {
   claim(1, 1);
-  advance(20s);
+  sched.clock().advance_time(20s);
+  messages();
   CAF_CHECK(counters->get<&queue_snapshot::extension_lateness>() >= 14'000'000);
 }
 
