@@ -25,7 +25,7 @@ struct fixture : test::postgres_fixture {
     int answer = -1;
     const bool failed = test::throws<pqxx::sql_error>([&] {
       const transaction<postgres_db> in{*lent};
-      answer = postgres::exec_prepared(in, text, with)[0][0].as<int>();
+      answer = postgres::exec_prepared(in, text, with)[0][0].template as<int>();
     });
     CAF_CHECK(!lent->let_go());
     failed ? db().roll_back() : unbox(db().commit());

@@ -17,6 +17,12 @@
 
 using namespace std::chrono_literals;
 
+#if CAF_MAJOR_VERSION > 0
+CAF_BEGIN_TYPE_ID_BLOCK(shared_writes, caf::id_block::bank::end)
+CAF_ADD_TYPE_ID(shared_writes, (std::vector<std::string>))
+CAF_END_TYPE_ID_BLOCK(shared_writes)
+#endif
+
 namespace {
 
 constexpr int callers = 12;
@@ -100,6 +106,9 @@ int main(int argc, char** argv) {
   caf::actor_system_config config;
   inbox::configure(config);
   inbox::add_types<caf::id_block::bank>(config);
+#if CAF_MAJOR_VERSION > 0
+  inbox::add_types<caf::id_block::shared_writes>(config);
+#endif
   caf::actor_system system{config};
   const caf::scoped_actor self{system};
   self->wait_for(system.spawn(send_requests,
