@@ -56,6 +56,9 @@ macro(inbox_require_package option package minimum debian)
   inbox_require(${option} WARNING
     "${package} ${minimum} or later, and ${inbox_found_version} was found"
     inbox_found_version VERSION_GREATER_EQUAL ${minimum})
+  if(${option} AND ${package}_VERSION)
+    list(APPEND inbox_versions "${package} ${${package}_VERSION}")
+  endif()
 endmacro()
 
 # Finds the folder of a header-only library, by its CMake package first. The
@@ -167,6 +170,7 @@ endmacro()
 macro(inbox_find_dependencies)
   find_package(Threads REQUIRED)
   find_package(nlohmann_json 3.11 REQUIRED)
+  set(inbox_versions "nlohmann_json ${nlohmann_json_VERSION}")
   find_package(tl-expected REQUIRED)
   find_package(date REQUIRED)
   set_property(GLOBAL PROPERTY INBOX_DEBIAN_PACKAGES
@@ -180,4 +184,7 @@ macro(inbox_find_dependencies)
   inbox_require_package(INBOX_APPS fmt 0 libfmt-dev)
   inbox_require_package(INBOX_TESTS fmt 0 libfmt-dev)
   inbox_require(INBOX_TESTS FATAL_ERROR "the component toml" INBOX_TOML)
+  list(REMOVE_DUPLICATES inbox_versions)
+  list(JOIN inbox_versions ", " inbox_versions)
+  message(STATUS "inbox: building with ${inbox_versions}")
 endmacro()

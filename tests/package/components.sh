@@ -61,6 +61,7 @@ for library in httplib hiredis tls pqxx nats; do
 done
 has build/build.ninja -DINBOX_HIREDIS_HAS_TLS
 has build/inbox-monitor.pc "Requires: inbox-actors Libs:"
+has output "Pqxx 8.0.1, "
 has output "kafka is left out, because it needs Rdkafka 1.9 or later, and 1.8.0 was found"
 
 configure 0 -DINBOX_HAS_STD_FORMAT=OFF -DINBOX_KAFKA=ON

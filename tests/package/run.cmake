@@ -97,7 +97,7 @@ must_refuse("a component that is not installed is refused" absent
 must_refuse("a component whose library is not found is refused" no_caf
   "-DCMAKE_DISABLE_FIND_PACKAGE_CAF=ON"
   "inbox's component \"actors\" needs CAF, which was not found"
-  "libcaf-dev")
+  "libcaf-dev" "inbox was built with version")
 foreach(version IN ITEMS 0.1 0.2 0.3)
   must("asking for version ${version}" ${configure} -DWANTED=${version})
 endforeach()
