@@ -12,7 +12,7 @@ using namespace inbox::mysql;
 namespace {
 
 address server_with(const std::string& settings) {
-  return unbox(read_address("mysql://app:secret@db/shop" + settings));
+  return read_address("mysql://app:secret@db/shop" + settings).value();
 }
 
 /// The options, except for those that every connection has.
