@@ -14,10 +14,11 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 # The demos instantiate the templates of jobs, actors and workflows.
-TARGETS = re.compile(r"(?<!tests/)\b(libinbox|dialects|actors|inboxctl)/CMakeFiles/"
+TARGETS = re.compile(r"(libinbox|dialects|actors|inboxctl)/CMakeFiles/"
                      r"|/(bank|caf_shop|order_workflow)\.dir/")
 # char is unsigned on arm64.
-OPTIONS = ["-stdlib=libc++", "-std=c++23", "-funsigned-char", "-fsyntax-only", "-w"]
+OPTIONS = ["-stdlib=libc++", "-std=c++23", "-funsigned-char", "-fsyntax-only",
+           "-w"]
 
 
 def preprocessor_options(command):
@@ -31,15 +32,17 @@ def preprocessor_options(command):
 
 def compiles(compiler, unit):
     result = subprocess.run(
-        [compiler, *OPTIONS, *preprocessor_options(unit["command"]), unit["file"]],
+        [compiler, *OPTIONS, *preprocessor_options(unit["command"]),
+         unit["file"]],
         cwd=unit["directory"], capture_output=True, text=True)
     print(result.stderr, end="", flush=True)
     return result.returncode == 0
 
 
 def main(compiler, build):
-    units = [unit for unit in json.loads(Path(build, "compile_commands.json").read_text())
-             if TARGETS.search(unit["output"]) and "cmake_pch" not in unit["file"]]
+    commands = json.loads(Path(build, "compile_commands.json").read_text())
+    units = [unit for unit in commands if TARGETS.search(unit["output"])
+             and "cmake_pch" not in unit["file"]]
     with ThreadPoolExecutor(os.cpu_count()) as pool:
         results = list(pool.map(lambda unit: compiles(compiler, unit), units))
     print(f"{sum(results)} of {len(units)} units compile")

@@ -59,15 +59,29 @@ concept container_value = std::ranges::range<T> && requires(T values) {
   values.insert(values.end(), empty_element<T>());
 };
 
+template <class T>
+concept time_value = (is_instance<T, std::chrono::duration>)
+                     || (is_instance<T, std::chrono::time_point>);
+
+/// A standard tuple, pair, array or variant.
+template <class T>
+concept indexed_value = requires(T values) {
+  std::get<0>(values);
+};
+
+template <class T>
+concept has_other_form
+  = plain_value<T> || container_value<T> || time_value<T> || indexed_value<T>;
+
+template <class T>
+concept has_inspector_access = requires {
+  sizeof(caf::inspector_access<T>);
+};
+
 /// CAF prefers `inspector_access` to all else. Here it comes last, because the
 /// other forms may already be stored for a type that has both.
 template <class T>
-concept accessed_value = requires {
-  sizeof(caf::inspector_access<T>);
-}
-&&!plain_value<T> && !container_value<T> && !requires(T tuple) {
-  std::get<0>(tuple);
-};
+concept accessed_value = has_inspector_access<T> && !has_other_form<T>;
 
 inline void require_json(bool holds, const char* problem) {
   if (!holds)
@@ -216,7 +230,8 @@ void convert_json(Json& json, T& value) {
     convert_optional(json, value);
   else if constexpr (std::is_same_v<T, caf::uri> && !plain_value<T>)
     convert_uri(json, value);
-  else if constexpr (requires { inspect(inspector, value); })
+  else if constexpr (requires { inspect(inspector, value); }
+                     || accessed_value<T>)
     inspector.run(value);
   else if constexpr (is_instance<T, std::variant>)
     convert_variant(json, value);
@@ -224,8 +239,6 @@ void convert_json(Json& json, T& value) {
     convert_as(json, value, value.count());
   else if constexpr (is_instance<T, std::chrono::time_point>)
     convert_as(json, value, value.time_since_epoch());
-  else if constexpr (accessed_value<T>)
-    inspector.run(value);
   else if constexpr (requires { std::tuple_size<T>::value; })
     (void)std::apply(inspector, value);
   else if constexpr (container_value<
