@@ -2,6 +2,7 @@
 
 import bisect
 import collections
+import dataclasses
 import datetime
 import itertools
 import math
@@ -66,10 +67,10 @@ class Excuses:
         return kind in OF_ALL_PROCESSES or (
             kind in OF_ONE_PROCESS and target in (run.process, *feeders))
 
-    def find(self, *runs, without=()):
+    def find(self, *runs, without=(), before=math.inf):
         """Returns the kind of such a fault, or None."""
         for run in runs:
-            settled = run.end + SECONDS_TO_SETTLE
+            settled = min(run.end + SECONDS_TO_SETTLE, before)
             first = bisect.bisect(self.ends, run.start - SECONDS_TO_RECOVER)
             last = bisect.bisect(self.ends, settled + self.longest)
             for fault in self.faults[first:last]:
@@ -80,7 +81,19 @@ class Excuses:
 
     def for_duplicate(self, earlier, later):
         """A fault can delay a start past its lease, but a kill cannot."""
-        return self.find(earlier) or self.find(later, without=KILLS)
+        return (self.find(earlier) or self.find(later, without=KILLS)
+                or self.while_locked(earlier, later))
+
+    def while_locked(self, earlier, later):
+        """An outcome waits in memory for as long as its row is locked."""
+        for lock in self.faults:
+            if (lock["kind"] == "lock_rows"
+                    and lock["begun"] - SECONDS_TO_SETTLE < earlier.end
+                    < lock["time"]):
+                return self.find(
+                    dataclasses.replace(earlier, end=lock["time"]),
+                    before=later.start)
+        return None
 
 
 def committed(history, tables, queues=None):
