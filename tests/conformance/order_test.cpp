@@ -42,7 +42,7 @@ CONFORMANCE("B01", "whatever the statistics, a claim takes what was asked") {
   unbox(served.start());
   INBOX_UNTIL(s, s.count() == 0);
   INBOX_UNTIL(s, s.figures(served).acked == 1500);
-  CAF_CHECK_EQUAL(s.figures(served).claimed, 1500u);
+  INBOX_UNTIL(s, s.figures(served).claimed == 1500);
   CAF_CHECK_EQUAL(s.seen.size(), 1500u);
   CAF_MESSAGE("held at most: " << most.load());
   // The rows that settle are still held beside the five in hand.

@@ -156,8 +156,9 @@ CONFORMANCE("E-4", "what fits an exception goes before the policy for all") {
         throw std::runtime_error{"they are busy"};
     }));
   INBOX_UNTIL(s, s.count() == 0);
+  // Outcomes that are saved on different connections are counted in any order.
   INBOX_UNTIL(s, s.figures(served).acked == 1);
-  CAF_CHECK_EQUAL(s.figures(served).dropped, 1u);
-  CAF_CHECK_EQUAL(s.figures(served).retried, 1u);
+  INBOX_UNTIL(s, s.figures(served).dropped == 1);
+  INBOX_UNTIL(s, s.figures(served).retried == 1);
   CAF_CHECK_EQUAL(s.figures(served).failed, 2u);
 }
