@@ -71,11 +71,17 @@ CAF_TEST(a failure is tried again and only exit code 65 is for good) {
     CAF_CHECK(!all[1]["processed_at"].is_null());
     CAF_CHECK_EQUAL(all[1]["last_error"], "exit code 65: no such address");
     write_file(at.folder() / "up", "");
+    const auto doctor_warns = [&at] {
+      return at.run({"doctor"}).out.find("1 record could not be sent")
+             != std::string::npos;
+    };
+    CAF_CHECK(doctor_warns());
     CAF_CHECK_EQUAL(at.run({"outbox", "resend", "emails", "--id", "1"}).code,
                     0);
     const auto again = at.run({"relay", "--until-empty"});
     CAF_CHECK_EQUAL(contents(at.folder() / "sent"), "a\n");
     CAF_CHECK(!again.says("still wait"));
+    CAF_CHECK(!doctor_warns());
   });
 }
 

@@ -278,6 +278,18 @@ void advise_column(const table& records, column_role role, const char* purpose,
            "add such a column, and give it that role in the description");
 }
 
+/// Finds none if the table has no column for errors.
+void find_failed_records(admin& reader, const subscription& outbox,
+                         findings& into) {
+  const auto failed = reader.count_failed_records(outbox).value_or(0);
+  if (failed == 0)
+    return;
+  advise(into, "failed",
+         std::to_string(failed) + (failed == 1 ? " record" : " records")
+           + " could not be sent, and may hold back later ones",
+         command_for("outbox list", outbox.name) + " # shows why");
+}
+
 } // namespace
 
 expected<findings> admin::doctor(const subscription& queue,
@@ -340,6 +352,8 @@ expected<findings> admin::doctor_outbox(const subscription& outbox,
     const auto& records = outbox.description;
     advise_column(records, column_role::last_error, "why a record waits", all);
     advise_column(records, column_role::created_at, "how old a record is", all);
+    admin same{pool_, call.link};
+    find_failed_records(same, outbox, all);
     find_unknown_names(call, all);
     return all;
   });
