@@ -24,6 +24,7 @@ include(InboxPkgConfig)
 include(InboxCheckStatements)
 include(InboxPrecompile)
 
+option(INBOX_WARNINGS "Turn on the compiler's warnings" ON)
 option(INBOX_WERROR "Treat warnings as errors" OFF)
 option(INBOX_FAULTS "Compile in the named fault points the kill tests use" OFF)
 set(INBOX_SANITIZE "" CACHE STRING "Sanitizers, as -fsanitize takes them")

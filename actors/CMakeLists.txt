@@ -167,8 +167,8 @@ endif()
 
 # CAF takes most of the time that a source of actors is compiled for.
 target_precompile_headers(inbox_actors PRIVATE
-  <algorithm> <map> <random> <inbox/actors/caf.hpp>
-  <inbox/statements/driver.hpp>)
+  <algorithm> <filesystem> <future> <map> <random> <ranges> <nlohmann/json.hpp>
+  <inbox/actors/caf.hpp> <inbox/statements/driver.hpp>)
 
 # For tests of services that use the others
 inbox_library(testing

@@ -470,8 +470,9 @@ endif()
 
 # Read by nearly every source of the project, and so compiled once.
 target_precompile_headers(inbox_core PRIVATE
-  <algorithm> <chrono> <functional> <map> <memory> <optional> <string>
-  <unordered_map> <vector> <inbox/statements/driver.hpp>)
+  <algorithm> <chrono> <deque> <filesystem> <functional> <map> <memory> <mutex>
+  <optional> <ranges> <set> <sstream> <string> <thread> <unordered_map> <vector>
+  <nlohmann/json.hpp> <inbox/statements/driver.hpp>)
 
 # The sources that read or write JSON are all in "jobs", so that its parser is
 # compiled once.

@@ -4,7 +4,8 @@
 # PRIVATE, so that it never reaches a user of the library.
 add_library(inbox_warnings INTERFACE)
 add_library(inbox::warnings ALIAS inbox_warnings)
-target_compile_options(inbox_warnings INTERFACE -Wall -Wextra -Wpedantic
+target_compile_options(inbox_warnings INTERFACE
+  "$<$<BOOL:${INBOX_WARNINGS}>:-Wall;-Wextra;-Wpedantic>"
   $<$<BOOL:${INBOX_WERROR}>:-Werror>)
 
 # Makes a dropped inbox::expected an error in the library's own sources.
@@ -59,6 +60,14 @@ if(NOT CMAKE_BUILD_TYPE STREQUAL "Debug")
   if(INBOX_HAS_GC_SECTIONS)
     add_link_options(-Wl,--gc-sections)
   endif()
+endif()
+
+# An unoptimized build otherwise has a function for each type that is moved or
+# forwarded: one in twenty. clang-tidy, which reads the commands of debug builds,
+# does not know this option.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 12
+   AND CMAKE_CXX_FLAGS_RELEASE MATCHES "-O0")
+  add_compile_options(-ffold-simple-inlines)
 endif()
 
 if(INBOX_FAULTS)
