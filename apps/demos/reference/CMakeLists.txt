@@ -1,6 +1,6 @@
 # Examples of the manual's reference pages, in one program that checks them.
 inbox_demo(reference_examples
-  SOURCES actors.cpp handlers.cpp main.cpp workflows.cpp
+  SOURCES actors.cpp descriptions.cpp handlers.cpp main.cpp workflows.cpp
   LINK inbox::testing inbox::sqlite SQLiteCpp)
 if(TARGET inbox::monitor)
   target_sources(reference_examples PRIVATE monitor.cpp)

@@ -33,6 +33,7 @@ struct fixture {
 
 // Each throws or exits if one of its examples does not do what the manual says.
 namespace actor_examples { void run(); }
+namespace description_examples { void run(); }
 namespace handler_examples { void run(); }
 namespace monitor_example { void run(); }
 namespace workflow_examples { void run(); }

@@ -5,6 +5,7 @@
 int main() {
   try {
     handler_examples::run();
+    description_examples::run();
     workflow_examples::run();
     actor_examples::run();
 #ifdef REFERENCE_WITH_MONITOR

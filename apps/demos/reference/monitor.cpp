@@ -1,7 +1,8 @@
-// Serves a service's metrics and health checks on the loopback interface.
+// Serves a service's metrics, health checks and web UI on the loopback interface.
 
 #include "examples.hpp"
 #include "inbox/monitor/monitor.hpp"
+#include "inbox/monitor/ui.hpp"
 
 namespace monitor_example {
 
@@ -24,7 +25,14 @@ void run() {
   inbox::or_exit(service.start());
   // [monitor]
 
+  // [ui]
+  // Serves the web UI until it is destroyed.
+  const auto ui = inbox::or_exit(inbox::ui::open(service, {.port = port}));
+  std::cout << "open " << ui.url() << '\n';
+  // [ui]
+
   check(monitor.port() != 0, "the monitor listens");
+  check(ui.url().find("#token=") != std::string::npos, "the UI's URL has a token");
   inbox::or_exit(service.stop());
 }
 
