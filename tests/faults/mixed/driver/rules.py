@@ -85,7 +85,10 @@ class Excuses:
                 or self.while_locked(earlier, later))
 
     def while_locked(self, earlier, later):
-        """An outcome waits in memory for as long as its row is locked."""
+        """An outcome waits in memory for as long as its row is locked.
+
+        A job that was claimed ahead can be locked long before it starts.
+        """
         for lock in self.faults:
             if (lock["kind"] == "lock_rows"
                     and lock["begun"] - SECONDS_TO_SETTLE < earlier.end
