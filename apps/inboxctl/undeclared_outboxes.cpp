@@ -15,6 +15,26 @@ namespace inboxctl {
 
 namespace {
 
+inbox::expected<inbox::table> standard_outbox_of(const workspace& work) {
+  const auto& jobs = work.config.standard;
+  return inbox::standard_outbox(
+    outbox_beside(jobs ? jobs->queue.description.name().qualified() : ""));
+}
+
+/// Two names may mean the same table. They do not if a record waits in one both
+/// before and after the other was seen empty.
+bool waits_only_in(inbox::admin& admin, const inbox::subscription& one,
+                   const inbox::subscription& other) {
+  const auto before = admin.list_records(one, {.limit = 1});
+  if (!before || before->records.empty())
+    return false;
+  const auto others = admin.list_records(other, {.limit = 1});
+  if (!others || !others->records.empty())
+    return false;
+  const auto after = admin.list_records(one, {.limit = 1});
+  return after && after->next == before->next;
+}
+
 void add_outbox_unless_declared(workspace& work, const inbox::table& records,
                                 const std::string& name) {
   const auto sends_it = [&](const inbox::record_settings& declared) {
@@ -48,9 +68,7 @@ std::string outbox_beside(const std::string& job_table) {
 }
 
 void add_undeclared_outboxes(workspace& work) {
-  const auto& jobs = work.config.standard;
-  const auto records = inbox::standard_outbox(
-    outbox_beside(jobs ? jobs->queue.description.name().qualified() : ""));
+  const auto records = standard_outbox_of(work);
   if (!records)
     return;
   const auto database = work.database().connect();
@@ -85,6 +103,29 @@ inbox::finding undeclared_outbox_warning(const inbox::record_settings& outbox) {
           .fix = printable(fmt::format(
             "add [outbox.{}]{}; set its url unless a C++ service sends them",
             toml_key(queue.name), keys))};
+}
+
+std::optional<inbox::finding>
+check_outbox_schema(const workspace& work, inbox::admin& admin,
+                    const inbox::subscription& outbox) {
+  const auto records = standard_outbox_of(work);
+  const auto& own = outbox.description.name();
+  if (!work.config.standard || !records || own == records->name()
+      || own.name() != records->name().name())
+    return std::nullopt;
+  const inbox::subscription beside{
+    .name = outbox.name, .description = *records, .settings = {}};
+  if (!waits_only_in(admin, beside, outbox))
+    return std::nullopt;
+  const auto table = records->name().qualified();
+  return inbox::finding{
+    .check = "section",
+    .how = inbox::finding::level::advice,
+    .text = printable("records of this name wait in " + table
+                      + ", which this section does not read"),
+    .fix = printable(
+      fmt::format("set preset = \"standard\" and table = {} in [outbox.{}]",
+                  json_string(table), toml_key(outbox.name)))};
 }
 
 } // namespace inboxctl

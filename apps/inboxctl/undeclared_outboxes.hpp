@@ -18,4 +18,10 @@ bool is_undeclared(const inbox::record_settings& outbox);
 /// The doctor's warning about such an outbox, with the section to add.
 inbox::finding undeclared_outbox_warning(const inbox::record_settings& outbox);
 
+/// Warns of records that wait beside the job table, while the section of their
+/// name reads a table in another schema.
+std::optional<inbox::finding>
+check_outbox_schema(const workspace& work, inbox::admin& admin,
+                    const inbox::subscription& outbox);
+
 } // namespace inboxctl

@@ -186,6 +186,30 @@ CAF_TEST(a server refuses a binary payload and a name that is too long) {
   });
 }
 
+CAF_TEST(doctor warns of records in a schema that their relay does not read) {
+  with_standard_table("", [](const place& at) {
+    if (at.product() == "SQLite")
+      return;
+    const auto relay_from = [&at](const place& schema) {
+      at.configure("[standard_table]\nname = \"@inbox_jobs\"\n[outbox.orders]\n"
+                   "preset = \"standard\"\ntable = \""
+                   + schema.table("inbox_outbox") + "\"\n");
+      output(at, {"migrate"});
+    };
+    const auto warnings = [&at] {
+      return count_of(output(at, {"doctor"}), "this section does not read");
+    };
+    relay_from(at);
+    at.sql("INSERT INTO @inbox_outbox (name, payload) VALUES ('orders', 'x')");
+    CAF_CHECK_EQUAL(warnings(), 0U);
+    for (const auto& other : places())
+      if (other->product() == at.product()) {
+        relay_from(*other);
+        CAF_CHECK_EQUAL(warnings(), 1U);
+      }
+  });
+}
+
 CAF_TEST(top shows a queue that appears while it runs) {
   const auto at = sqlite_place();
   output(*at, init_line(*at));

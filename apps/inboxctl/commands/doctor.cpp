@@ -123,6 +123,9 @@ public:
         if (const auto relay = is_locked(found) ? std::nullopt
                                                 : check_destination(of))
           found.insert(found.begin(), *relay);
+        if (!is_locked(found))
+          if (auto elsewhere = check_outbox_schema(work_, admin_, records))
+            found.push_back(std::move(*elsewhere));
         if (!of.relay.url.empty()
             && !records.description.has(inbox::column_role::retry_after))
           found.push_back(
