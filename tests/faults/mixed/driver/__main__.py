@@ -161,7 +161,8 @@ def finish(database, running):
 
 def cause_faults(options, database, builds):
     chance = random.Random(options.seed)
-    plans = (faults.plan_round(chance, database) for _ in itertools.count())
+    plans = (faults.plan_round(chance, database, number)
+             for number in itertools.count())
     first = next(plans)
     queues = [*configuration.standard_queues(builds[-1].get("release")),
               "reserve", "charge", "close",

@@ -29,7 +29,7 @@ class Fault:
     variant: bool = False  # see the method of its kind
 
 
-def plan_round(chance, database):
+def plan_round(chance, database, number):
     """Three series that run at the same time, with each kind at least once.
 
     Faults of the whole database begin late. They could explain any duplicate,
@@ -37,6 +37,7 @@ def plan_round(chance, database):
     """
     connected = [name for name in processes.ALL if database.ports
                  or name in processes.WORKERS + processes.NODES]
+    lock_seconds = LEASE * (10 if number % 8 == 7 else 1.25)
 
     def series(delay, *kinds):
         faults = [Fault(kind, chance.choice(targets or [""]),
@@ -54,7 +55,7 @@ def plan_round(chance, database):
                ("freeze", SERVICES, 1.5 * LEASE), ("cut", connected, 1),
                ("silence", connected, 1.5 * LEASE)),
         series(17, *((kind, None, 0) for kind in database.faults),
-               ("fill_disk", None, 2), ("lock_rows", None, 1.25 * LEASE),
+               ("fill_disk", None, 2), ("lock_rows", None, lock_seconds),
                ("shift_clock", processes.WORKERS, 2)),
         series(3, ("restart_broker", None, 2), ("hold_snapshot", None, 15))]
 
@@ -156,11 +157,14 @@ class Injector:
     def lock_rows(self, fault):
         """Locks running jobs, directly and by a foreign key, and a unique key.
 
-        Most jobs are short, so it looks for running ones many times.
+        Most jobs are short, so it looks for running ones many times. Each look
+        scans the table. Those that would begin late do nothing, or a large
+        table would keep the server scanning for a minute.
         """
+        deadline = int(time.time()) + 3
         with self.database.transaction(self.database.begin_locking) as send:
             for _ in range(20):
-                send(self.database.lock_rows)
+                send(self.database.lock_rows.format(deadline=deadline))
                 pause(0.05)
             send(self.database.lock_key)
             pause(fault.seconds)

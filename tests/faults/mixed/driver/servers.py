@@ -62,8 +62,9 @@ def free_port():
     return next(PORTS)
 
 
-def lock_running_jobs(shared_lock):
-    running = "SELECT id FROM inbox_jobs WHERE status = 'running' LIMIT 10"
+def lock_running_jobs(shared_lock, now):
+    running = ("SELECT id FROM inbox_jobs WHERE status = 'running' "
+               f"AND {now} < {{deadline}} LIMIT 10")
     return (f"{running} FOR UPDATE SKIP LOCKED; INSERT INTO job_notes "
             f"{running} OFFSET 10 {shared_lock} SKIP LOCKED;")
 
@@ -140,7 +141,7 @@ class Sqlite(Database):
 class Mariadb(Database):
     faults = ("crash",)
     begin_locking = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; BEGIN;"
-    lock_rows = lock_running_jobs("LOCK IN SHARE MODE")
+    lock_rows = lock_running_jobs("LOCK IN SHARE MODE", "unix_timestamp()")
     lock_key = f"INSERT IGNORE {INTO_TAKEN_KEY};"
 
     def __init__(self):
@@ -199,7 +200,8 @@ class Postgres(Database):
     begin_snapshot = ("BEGIN ISOLATION LEVEL REPEATABLE READ;"
                       "SELECT count(*) FROM offers;")
     begin_locking = "BEGIN;"
-    lock_rows = lock_running_jobs("FOR KEY SHARE")
+    lock_rows = lock_running_jobs(
+        "FOR KEY SHARE", "extract(epoch FROM statement_timestamp())")
     lock_key = f"INSERT {INTO_TAKEN_KEY} ON CONFLICT DO NOTHING;"
 
     def __init__(self):
