@@ -41,7 +41,7 @@ public:
   /// @returns `errc::invalid_setting` when the address cannot be bound.
   static expected<monitor> open(const service& of, monitor_settings how = {});
 
-  /// Takes over the server. The moved-from object serves nothing.
+  /// The other one answers nobody any more.
   monitor(monitor&&) noexcept;
   /// Stops this monitor's HTTP server, and takes over the other one's.
   monitor& operator=(monitor&&) noexcept;

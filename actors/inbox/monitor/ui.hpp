@@ -79,7 +79,7 @@ public:
   /// @param shown outlives this.
   static expected<ui> open(const service& shown, ui_settings how = {});
 
-  /// Takes over the server. The moved-from object serves nothing.
+  /// The other one answers nobody any more.
   ui(ui&&) noexcept;
   /// Ends what this one showed.
   ui& operator=(ui&&) noexcept;
