@@ -25,8 +25,8 @@ namespace {
 constexpr std::uint32_t jobs_per_claim = 10;
 
 /// A MySQL connection finds these in the catalog.
-const mysql::key_claim_indexes standard_indexes{.claim = "inbox_jobs_claim",
-                                                .key = "inbox_jobs_key"};
+const mysql::claim_indexes standard_indexes{.claim = "inbox_jobs_claim",
+                                            .key = "inbox_jobs_key"};
 
 const postgres::dialect postgres_sql;
 const mysql::dialect mysql_sql{mysql::product::mysql};
@@ -144,8 +144,12 @@ void print_turns(bool is_ordered) {
   for (const auto* speaks : all_dialects) {
     auto turns = *speaks->build(queue).value()->turns();
     if (speaks == &mysql_sql)
-      turns.claim
-        = mysql::turns_of(*speaks, queue, true, standard_indexes.key).claim;
+      turns.claim = mysql::turns_of(
+                      *speaks, queue,
+                      {.claim = sql::turn_index_name(queue.description),
+                       .key = standard_indexes.key,
+                       .id = "PRIMARY"})
+                      .claim;
     print(*speaks, "claim", turns.claim);
     if (is_ordered)
       continue;

@@ -103,8 +103,8 @@ double most(stand& s) {
     return is_mariadb(where) ? 300 : 80;
   if (is_mariadb(where) && !is_lease(where))
     return 80;
-  if (is_mariadb(where)) // a row from MySQL costs two more
-    return s.db().count("SELECT version() LIKE '%MariaDB%'") == 1 ? 9 : 11;
+  if (is_mariadb(where))
+    return 11;
   return is_lease(where) ? 2 : 12;
 }
 

@@ -33,6 +33,7 @@ if(INBOX_MYSQL)
       mysql_enqueue_refusals_test.cpp
       mysql_enqueue_test.cpp
       mysql_lease_trip_test.cpp
+      mysql_lock_scope_test.cpp
       mysql_outages_test.cpp
       mysql_session_test.cpp
       mysql_privileges_test.cpp

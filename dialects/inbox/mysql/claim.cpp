@@ -9,20 +9,11 @@ using namespace sql;
 
 namespace {
 
-/// Locks rows in claim order, and passes over those that others have locked.
-/// One condition is enough, because NULL comes first in the index as in the
-/// order. Without FORCE INDEX the server may sort a table that is small beside
-/// the limit, and would lock every row of it.
 statement claim(const inbox::dialect& speaks, const table& t,
-                std::uint32_t limit, std::string_view index,
+                std::uint32_t limit, const claim_indexes& indexes,
                 const fragment& is_ready) {
-  writer w{speaks};
-  w.text("SELECT ").list(before_claim(t)).put(from_index(t, index));
-  w.where(
-    {of_group(t), is_from_marks(t), is_ready, not_processed(t), not_leased(t)});
-  w.order_by(due_order(t));
-  return w.text(" LIMIT " + std::to_string(limit) + " FOR UPDATE SKIP LOCKED")
-    .finish();
+  return lock_free_jobs(speaks, t, indexes, {is_ready}, is_from_marks(t),
+                        literal(std::to_string(limit)));
 }
 
 /// It also finds a job that is locked. The server plans each range anew, so it
@@ -121,20 +112,60 @@ fragment is_from_marks(const table& t, std::size_t marks) {
   };
 }
 
+/// One condition is enough, because NULL comes first in the index as in the
+/// order. Without FORCE INDEX the server may sort a table that is small beside
+/// the limit, and would lock every row of it.
+///
+/// MariaDB keeps a lock on each row that a locking read passes in a secondary
+/// index. Back-to-back claims would thus keep running jobs locked, and starve
+/// their outcomes and lease extensions. So a subquery reads the index without
+/// locks. The server merges it into the join, which stops at the limit.
+statement lock_free_jobs(const inbox::dialect& speaks, const table& t,
+                         const claim_indexes& indexes,
+                         std::vector<fragment> is_ready,
+                         const fragment& is_in_range, const fragment& limit) {
+  is_ready.insert(is_ready.begin(), of_group(t));
+  is_ready.insert(is_ready.end(), {not_processed(t), not_leased(t)});
+  auto is_candidate = is_ready;
+  is_candidate.insert(is_candidate.begin() + 1, is_in_range);
+  writer w{speaks};
+  w.text("SELECT ").list(before_claim(t));
+  if (t.kind() != form::lease || indexes.id.empty()) {
+    w.put(from_index(t, indexes.claim));
+    w.where(is_candidate).order_by(due_order(t));
+  } else {
+    const auto* priority = t.find(column_role::priority);
+    const auto* due = t.find(column_role::retry_after);
+    w.text(" FROM (SELECT ");
+    w.list(std::array{expression(priority, "$ AS inbox_priority"),
+                      expression(due, "$ AS inbox_due"),
+                      expression(&t.id(), "$ AS inbox_id")});
+    w.put(from_index(t, indexes.claim)).where(is_candidate);
+    w.text(") AS inbox_free STRAIGHT_JOIN ").name(t.name());
+    w.text(" FORCE INDEX (").name(indexes.id).text(") ON ").name(t.id());
+    w.text(" = inbox_id").where(is_ready);
+    w.order_by({expression(priority, "inbox_priority"),
+                expression(due, "inbox_due"), literal("inbox_id")});
+  }
+  return w.text(" LIMIT ").put(limit).text(" FOR UPDATE SKIP LOCKED").finish();
+}
+
 statement resumed_claim(const inbox::dialect& speaks, const table& t,
                         std::uint32_t limit, std::string_view index) {
-  return claim(speaks, t, limit, index,
+  return claim(speaks, t, limit, {.claim = std::string{index}},
                expression(&t.id(), "$ > ?", bound(placeholder::meaning::id)));
 }
 
 void put_claims(statement_set& to, const inbox::dialect& speaks,
-                std::string_view index) {
+                const claim_indexes& indexes) {
   const auto& t = to.description();
+  const auto& index = indexes.claim;
   to.put_probe(probe(speaks, t, index));
   if (t.kind() == form::advisory)
     return put_advisory(to, speaks, index);
   if (takes_turns(to.of()))
-    to.put_turns(std::make_shared<turn_statements>(turns_of(speaks, to.of())));
+    to.put_turns(std::make_shared<turn_statements>(
+      turns_of(speaks, to.of(), {.id = indexes.id})));
   if (is_ordered(to.of())) {
     to.put(event::guard, key_guard(speaks, t));
     mysql::put_key_claims(to, speaks, index);
@@ -145,7 +176,7 @@ void put_claims(statement_set& to, const inbox::dialect& speaks,
   sql::put_claims(to, [&](std::uint32_t limit, from begin) {
     return t.is_fifo()
              ? head_claim(speaks, t, index)
-             : claim(speaks, t, limit, index, sql::is_due(t, now(t), begin));
+             : claim(speaks, t, limit, indexes, sql::is_due(t, now(t), begin));
   });
   if (t.kind() == form::lease)
     to.put_acquire(acquire(speaks, t));

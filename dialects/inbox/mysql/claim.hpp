@@ -1,5 +1,6 @@
 #pragma once
 
+#include "inbox/mysql/claim_indexes.hpp"
 #include "inbox/sql/claims.hpp"
 
 namespace inbox::mysql {
@@ -28,6 +29,16 @@ std::vector<sql::fragment> before_claim(const table& t);
 /// ` FROM` the table, walking this index unless its name is empty.
 sql::fragment from_index(const table& t, std::string_view index);
 
+/// Locks and reads free jobs in claim order, and skips those that others have
+/// locked.
+/// @param is_ready what else a job has to meet.
+/// @param is_in_range limits the part of the index that is read; may be empty.
+statement lock_free_jobs(const inbox::dialect& speaks, const table& t,
+                         const claim_indexes& indexes,
+                         std::vector<sql::fragment> is_ready,
+                         const sql::fragment& is_in_range,
+                         const sql::fragment& limit);
+
 /// Locks and reads the first unfinished row of a FIFO group, if it is due and
 /// no row of the group is in work.
 statement head_claim(const inbox::dialect& speaks, const table& t,
@@ -42,10 +53,8 @@ statement resumed_claim(const inbox::dialect& speaks, const table& t,
 std::vector<statement> guard(const inbox::dialect& speaks, const table& t);
 
 /// Puts the claims, and the statements that take the rows they select.
-/// @param index the index that claims walk whatever the server's plan is. Empty
-///        leaves the choice to the server.
 void put_claims(statement_set& to, const inbox::dialect& speaks,
-                std::string_view index);
+                const claim_indexes& indexes);
 
 /// The same for the advisory form, with the statements that lock and unlock a
 /// key.

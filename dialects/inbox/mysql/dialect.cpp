@@ -34,9 +34,8 @@ std::vector<fragment> held(const table& t) {
   return {has_id(t)};
 }
 
-/// MariaDB answers which rows it deleted, and they need not be selected before.
-spelling spell(const inbox::dialect& speaks, const table& t, product of) {
-  const bool says_deleted = of == product::mariadb && t.kind() == form::lease;
+/// MariaDB's DELETE .. RETURNING is not used, because it takes no index hint.
+spelling spell(const inbox::dialect& speaks, const table& t) {
   return {
     .speaks = speaks,
     .of = t,
@@ -45,7 +44,6 @@ spelling spell(const inbox::dialect& speaks, const table& t, product of) {
     .due_later = due_later(t),
     .next_attempt = next_attempt(t),
     .locking = " FOR UPDATE",
-    .gives = says_deleted ? returning::deletes : returning::none,
     .history = {// The column may have letters of another set.
                 .begin = "RIGHT(CONCAT(COALESCE(CONVERT(",
                 .behind_old = " USING utf8mb4), '')",
@@ -108,11 +106,13 @@ expected<std::string> dialect::level(const table& t) const {
 }
 
 expected<shared_statements> dialect::build(const subscription& s) const {
-  return build(s, claim_index_name(s.description));
+  // A claim in the order of the primary key unlocks the rows that it passes.
+  const auto index = claim_index_name(s.description);
+  return build(s, {.claim = index, .id = index.empty() ? "" : "PRIMARY"});
 }
 
 expected<shared_statements> dialect::build(const subscription& s,
-                                           const std::string& index) const {
+                                           const claim_indexes& indexes) const {
   const name_limit names{longest_name, "characters", "MySQL", characters};
   return sql::build(
     s,
@@ -123,8 +123,8 @@ expected<shared_statements> dialect::build(const subscription& s,
                   .and_then([&] {
                     return level(s.description).map([](const auto&) {});
                   }),
-     .put_claims = [&](statement_set& to) { put_claims(to, *this, index); },
-     .how = spell(*this, s.description, of_)});
+     .put_claims = [&](statement_set& to) { put_claims(to, *this, indexes); },
+     .how = spell(*this, s.description)});
 }
 
 statement dialect::returning_id(statement insert, const table& t) const {
@@ -162,7 +162,7 @@ dialect::insert_unique(const table& t,
                        std::span<const std::uint16_t> columns) const {
   return insert(t, columns, 1).map([&](statement s) {
     auto made = sql::insert_unique(*this, t, std::move(s), {.now = now(t)},
-                                   spell(*this, t, of_).history, not_leased(t),
+                                   spell(*this, t).history, not_leased(t),
                                    " LOCK IN SHARE MODE");
     avoid_gap_locks(made, *this, of_, t);
     return made;

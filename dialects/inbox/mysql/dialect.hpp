@@ -1,5 +1,6 @@
 #pragma once
 
+#include "inbox/mysql/claim_indexes.hpp"
 #include "inbox/mysql/portable_sql.hpp"
 #include "inbox/mysql/product.hpp"
 #include "inbox/statements/dialect.hpp"
@@ -39,10 +40,9 @@ public:
   ///          `errc::declaration`.
   expected<shared_statements> build(const subscription& s) const override;
 
-  /// The same with claims that walk this index of the table. Empty leaves the
-  /// choice to the server.
+  /// The same with claims that use these indexes of the table.
   expected<shared_statements> build(const subscription& s,
-                                    const std::string& index) const;
+                                    const claim_indexes& indexes) const;
 
   expected<statement> insert(const table& t,
                              std::span<const std::uint16_t> columns,
@@ -91,6 +91,9 @@ public:
 
   /// A query of the name of the key index, for a queue with `ordered_by_key`.
   std::string find_key_index(const table& t) const;
+
+  /// A query of the name of an index on the id. Empty outside the lease form.
+  std::string find_id_index(const table& t) const;
 
   /// A query of the table's time columns: the name, 1 where the server writes
   /// the time at every change of the row, and the digits behind the second of

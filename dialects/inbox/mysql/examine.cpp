@@ -60,12 +60,17 @@ finding check_isolation(const check_context& p) {
                        "clients' writes at this level wait for claims");
 }
 
-/// The index that the sessions' claims walk; empty when there is none to walk.
-std::string index_of(const check_context& p) {
-  const auto query = dialect{product::mysql}.find_claim_index(p.of.description);
-  if (query.empty())
-    return {};
-  return ask(p.on, query).value_or(std::nullopt).value_or("");
+/// The indexes that the connections' claims use.
+claim_indexes indexes_of(const check_context& p) {
+  const dialect speaks{product::mysql};
+  const auto found_by = [&p](const std::string& query) {
+    return query.empty() ? ""
+                         : ask(p.on, query).value_or(std::nullopt).value_or("");
+  };
+  return {.claim = found_by(speaks.find_claim_index(p.of.description)),
+          .id = found_by(find_derived_merge).empty()
+                  ? ""
+                  : found_by(speaks.find_id_index(p.of.description))};
 }
 
 /// The value in the column of that name, whatever its case.
@@ -78,9 +83,9 @@ std::string cell(const row_set& rows, std::size_t at, std::string_view name) {
 }
 
 finding check_claim(const check_context& p) {
-  const auto index = index_of(p);
+  const auto indexes = indexes_of(p);
   const auto set = dialect{product::mysql}.build(without_key_order(p.of),
-                                                 index);
+                                                 indexes);
   if (!set)
     return not_told("plan", set.error());
   const auto& claim = (*set)->claim(1).text;
@@ -89,7 +94,7 @@ finding check_claim(const check_context& p) {
                                  sample_values(claim, p.of));
   if (!told)
     return not_told("plan", told.error());
-  plan seen{.index = index};
+  plan seen{.index = indexes.claim};
   for (std::size_t at = 0; at < told->rows->size(); ++at)
     seen.sorts = seen.sorts
                  || cell(*told->rows, at, "Extra").find("filesort")
@@ -139,7 +144,7 @@ findings dialect::diagnose(inbox::connection& link,
   std::ranges::move(check_keepalive(link), std::back_inserter(all));
   std::ranges::move(check_unique_key(p, of_), std::back_inserter(all));
   std::ranges::move(check_similar_groups(p), std::back_inserter(all));
-  if (claim_index(s.description) && index_of(p).empty())
+  if (claim_index(s.description) && indexes_of(p).claim.empty())
     std::ranges::move(check_hidden_indexes(p, of_), std::back_inserter(all));
   return all;
 }

@@ -32,7 +32,7 @@ fragment running_keys(const table& jobs) {
   };
 }
 
-key_terms terms_of(const table& jobs, const key_claim_indexes& indexes) {
+key_terms terms_of(const table& jobs, const claim_indexes& indexes) {
   return {.jobs = &jobs,
           .key = jobs.find(column_role::partition_key),
           .from_keys = from_index(jobs, indexes.key),
@@ -142,9 +142,9 @@ key_claim make_key_claim(const inbox::dialect& speaks,
 
 } // namespace
 
-std::map<std::uint32_t, key_claim>
-key_claims(const inbox::dialect& speaks, const subscription& queue,
-           const key_claim_indexes& indexes) {
+std::map<std::uint32_t, key_claim> key_claims(const inbox::dialect& speaks,
+                                              const subscription& queue,
+                                              const claim_indexes& indexes) {
   const auto terms = terms_of(queue.description, indexes);
   std::map<std::uint32_t, key_claim> claims;
   for (const auto limit : claim_limits(queue))
@@ -163,7 +163,7 @@ void put_key_claims(statement_set& set, const inbox::dialect& speaks,
 
 statement claim_of_heads(const inbox::dialect& speaks, const table& jobs,
                          const std::string& key_index, const fragment& due) {
-  const key_claim_indexes indexes{.key = key_index};
+  const claim_indexes indexes{.key = key_index};
   const auto terms = terms_of(jobs, indexes);
   const fragment heads = [&](writer& out) {
     out.put(select_heads_for(terms, due, "$ = inbox_key")).text(no_limit);

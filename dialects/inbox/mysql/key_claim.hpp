@@ -2,15 +2,10 @@
 
 #include <map>
 
+#include "inbox/mysql/claim_indexes.hpp"
 #include "inbox/sql/key_order.hpp"
 
 namespace inbox::mysql {
-
-/// The indexes that a claim walks. An empty name lets the server choose.
-struct key_claim_indexes {
-  std::string claim{};
-  std::string key{};
-};
 
 /// A claim of a queue with `ordered_by_key`. The server would run all parts of
 /// a single statement, so the connection runs them one by one, as needed.
@@ -25,7 +20,7 @@ struct key_claim {
 /// The claims of a queue with `ordered_by_key`, by their limit.
 std::map<std::uint32_t, key_claim> key_claims(const inbox::dialect& speaks,
                                               const subscription& queue,
-                                              const key_claim_indexes& indexes);
+                                              const claim_indexes& indexes);
 
 /// Puts the first statement of each of these claims.
 void put_key_claims(statement_set& set, const inbox::dialect& speaks,

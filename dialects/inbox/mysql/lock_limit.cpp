@@ -1,10 +1,27 @@
 #include "inbox/mysql/lock_limit.hpp"
 
+#include <algorithm>
+#include <array>
+
 #include "inbox/mysql/errors.hpp"
 #include "inbox/mysql/unique_keys.hpp"
 #include "inbox/table/custom_text.hpp"
 
 namespace inbox::mysql {
+
+namespace {
+
+constexpr std::string_view delete_from = "DELETE FROM ";
+
+/// Whether the syntax for several tables allows all of its clauses.
+bool is_simple_delete(std::string_view text) {
+  return text.starts_with(delete_from)
+         && std::ranges::none_of(
+           std::array{"limit", "order", "returning", "select"},
+           [text](const char* word) { return has_word(text, word); });
+}
+
+} // namespace
 
 std::string lock_limit::take_change(const server& peer) {
   std::optional<std::int64_t> seconds;
@@ -31,38 +48,55 @@ std::string lock_limit::take_change(const server& peer) {
          + ", lock_wait_timeout = " + time;
 }
 
+void lock_limit::set_id_index(const std::string& table, const std::string& id,
+                              const std::string& index) {
+  if (index.empty())
+    id_lookups_.erase(table);
+  else
+    id_lookups_[table] = {.condition = " WHERE " + id + " IN (",
+                          .hint = " FORCE INDEX (" + index + ")"};
+}
+
 /// The servers scan a table if a list has most of its ids. A statement that
 /// does not wait would then fail for the lock of any other row.
-std::size_t lock_limit::place_of_index_hint(std::string_view text) const {
-  for (const auto& [table, id_list] : id_lists_) {
-    const auto list = text.find(id_list);
+lock_limit::index_hint lock_limit::hint_for(std::string_view text) const {
+  for (const auto& [table, lookup] : id_lookups_) {
+    const auto list = text.find(lookup.condition);
     if (list == std::string_view::npos)
       continue;
     if (constexpr std::string_view update = "UPDATE ";
         text.starts_with(update)
         && text.substr(update.size()).starts_with(table)
         && text.substr(update.size() + table.size()).starts_with(" SET "))
-      return update.size() + table.size();
+      return {.position = update.size() + table.size(), .text = lookup.hint};
     if (const auto head = text.substr(0, list);
-        head.starts_with("SELECT ") && head.ends_with(table)
+        (head.starts_with("SELECT ") || is_simple_delete(text))
+        && head.ends_with(table)
         && head.substr(0, list - table.size()).ends_with(" FROM "))
-      return list;
+      return {.position = list, .text = lookup.hint};
   }
-  return std::string_view::npos;
+  return {};
 }
 
 std::optional<std::string>
 lock_limit::without_waiting(std::string_view text, const server& peer) const {
   if (!is_short())
     return std::nullopt;
-  const auto hint = place_of_index_hint(text);
-  const bool has_hint = hint != std::string_view::npos;
+  const auto hint = hint_for(text);
+  const bool has_hint = !hint.text.empty();
   const auto between = [&](std::string_view before, std::string_view after) {
-    const std::string_view index = has_hint ? " FORCE INDEX (PRIMARY)" : "";
-    const auto head = text.substr(0, hint);
+    const auto head = text.substr(0, hint.position);
     std::string sent;
-    sent.reserve(before.size() + text.size() + index.size() + after.size());
-    sent.append(before).append(head).append(index);
+    sent.reserve(before.size() + text.size() + hint.text.size() + after.size());
+    sent.append(before);
+    // Only the DELETE for several tables takes a hint.
+    if (has_hint && head.starts_with(delete_from)) {
+      const auto table = head.substr(delete_from.size());
+      sent.append("DELETE ").append(table).append(" FROM ").append(table);
+    } else {
+      sent.append(head);
+    }
+    sent.append(hint.text);
     sent.append(text.substr(head.size())).append(after);
     return sent;
   };

@@ -27,10 +27,10 @@ public:
     return is_short() && peer.which == product::mysql;
   }
 
-  /// Notes a table whose primary key is its id column. Both names are quoted.
-  void add_keyed_table(const std::string& table, const std::string& id) {
-    id_lists_[table] = " WHERE " + id + " IN (";
-  }
+  /// Notes the index on a table's id, which is empty if there is none. All
+  /// names are quoted.
+  void set_id_index(const std::string& table, const std::string& id,
+                    const std::string& index);
 
   /// What to send in place of a statement; nothing if it stays as it is.
   [[nodiscard]] std::optional<std::string>
@@ -41,13 +41,23 @@ public:
                                   const server& peer) const;
 
 private:
+  struct id_lookup {
+    std::string condition;
+    std::string hint;
+  };
+
+  struct index_hint {
+    std::size_t position = std::string_view::npos; ///< in the statement
+    std::string_view text{};                       ///< empty for no hint
+  };
+
   [[nodiscard]] bool is_short() const noexcept {
     return wanted_ && *wanted_ < std::chrono::seconds{1};
   }
 
-  [[nodiscard]] std::size_t place_of_index_hint(std::string_view text) const;
+  [[nodiscard]] index_hint hint_for(std::string_view text) const;
 
-  std::map<std::string, std::string> id_lists_; ///< conditions, by table
+  std::map<std::string, id_lookup> id_lookups_; ///< by table
   std::optional<duration> wanted_;
   std::optional<std::int64_t> applied_seconds_;
 };

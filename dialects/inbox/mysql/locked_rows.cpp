@@ -50,8 +50,6 @@ expected<bool> delete_all(session& on, const statement& how,
   return true;
 }
 
-} // namespace
-
 expected<bool> is_keyed_by_id(link& on, const table& t) {
   const dialect speaks{product::mysql};
   constexpr std::size_t column_name = 4;
@@ -63,6 +61,8 @@ expected<bool> is_keyed_by_id(link& on, const table& t) {
              && key.rows->at(0, column_name).as_octets() == t.id().name;
     });
 }
+
+} // namespace
 
 expected<std::optional<statement>> find_ack_of_many(link& on,
                                                     const statement_set& set) {

@@ -9,9 +9,6 @@ namespace inbox::mysql {
 
 struct session;
 
-/// Whether the id column is the table's primary key.
-[[nodiscard]] expected<bool> is_keyed_by_id(link& on, const table& t);
-
 /// The ack of many rows. It names the primary key and waits for no lock: the
 /// server may walk a small table, and meet rows that others have in work.
 /// @returns nothing unless the server is a MariaDB, commits are shared, an ack

@@ -133,19 +133,29 @@ expected<void> prepared_queue::find_index(link& on) {
                                   is_ordered ? speaks().find_key_index(t) : "");
   if (!key)
     return tl::make_unexpected(key.error());
+  const auto id = index_found_by(on, speaks().find_id_index(t));
+  if (!id)
+    return tl::make_unexpected(id.error());
+  id_index_ = *id;
+  const auto merges = index_found_by(on, id->empty() ? "" : find_derived_merge);
+  if (!merges)
+    return tl::make_unexpected(merges.error());
+  const claim_indexes indexes{
+    .claim = *name, .key = *key, .id = merges->empty() ? "" : *id};
   if (is_ordered)
-    by_key_ = key_claims(speaks(), set_->of(), {*name, *key});
+    by_key_ = key_claims(speaks(), set_->of(), indexes);
   if (const auto* turns = set_->turns()) {
     const auto found = on.run(turns->index.find);
     if (!found)
       return tl::make_unexpected(found.error());
-    turn_claim_
-      = turns_of(speaks(), set_->of(), found->rows->size() > 0, *key).claim;
+    auto of_turns = indexes;
+    of_turns.claim = found->rows->size() > 0 ? sql::turn_index_name(t) : "";
+    turn_claim_ = turns_of(speaks(), set_->of(), of_turns).claim;
   }
   if (claim_index_name(t).empty())
     return {};
   index_ = *name;
-  return speaks().build(set_->of(), *name).map([this](auto walking) {
+  return speaks().build(set_->of(), indexes).map([this](auto walking) {
     walking_ = std::move(walking);
   });
 }

@@ -36,6 +36,9 @@ public:
   /// The claim for so many rows that begins after the bound id.
   statement resumed_claim(std::uint32_t wanted) const;
 
+  /// The index that finds a leased job by its id; may be empty.
+  const std::string& id_index() const noexcept { return id_index_; }
+
   /// The column of a claim's result that counts attempts.
   const std::optional<count_column>& counts() const noexcept { return counts_; }
   const sql::column_bounds& bounds() const noexcept { return bounds_; }
@@ -54,6 +57,7 @@ private:
   shared_statements set_;
   shared_statements walking_; ///< its claims walk the table's index
   std::string index_;         ///< which they walk; may be empty
+  std::string id_index_;
   std::map<std::uint32_t, key_claim> by_key_;
   statement turn_claim_;
   std::optional<count_column> counts_;

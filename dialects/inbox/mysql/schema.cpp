@@ -242,6 +242,13 @@ std::string dialect::find_key_index(const table& t) const {
          + " ORDER BY LENGTH(k.cols), k.ix LIMIT 1";
 }
 
+std::string dialect::find_id_index(const table& t) const {
+  if (t.kind() != form::lease)
+    return {};
+  return "SELECT k.ix" + from_indexes(t, t.id().name)
+         + " ORDER BY k.ix <> 'PRIMARY', LENGTH(k.cols), k.ix LIMIT 1";
+}
+
 std::string dialect::find_times(const table& t) const {
   std::string names;
   for (const auto role : {column_role::retry_after, column_role::locked_until,

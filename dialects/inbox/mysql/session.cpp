@@ -5,7 +5,6 @@
 
 #include "inbox/mysql/dialect.hpp"
 #include "inbox/mysql/errors.hpp"
-#include "inbox/mysql/locked_rows.hpp"
 #include "inbox/sql/answers.hpp"
 #include "inbox/sql/contended_jobs.hpp"
 #include "inbox/sql/fetch.hpp"
@@ -106,12 +105,12 @@ session::queue_of(const shared_statements& statements) {
   if (!made)
     return tl::make_unexpected(made.error());
   if (const auto& jobs = statements->description();
-      jobs.kind() == form::lease
-      && (jobs.layout() != table_layout::described
-          || is_keyed_by_id(on, jobs).value_or(false))) {
+      jobs.kind() == form::lease) {
     const dialect names{on.peer().which};
-    on.lock_waits().add_keyed_table(names.quote_table(jobs.name()),
-                                    names.quote(jobs.id().name));
+    const auto& index = made->id_index();
+    on.lock_waits().set_id_index(names.quote_table(jobs.name()),
+                                 names.quote(jobs.id().name),
+                                 index.empty() ? "" : names.quote(index));
   }
   return &queues.emplace(statements, std::move(*made)).first->second;
 }

@@ -44,31 +44,37 @@ statement preview_of_turn(const inbox::dialect& speaks,
                bound_turn(turn_part::key)));
 }
 
+statement claim_of_turn(const inbox::dialect& speaks, const subscription& queue,
+                        const key_terms& terms, const claim_indexes& indexes) {
+  constexpr std::string_view same_key = "$ <=> ?";
+  const auto& jobs = queue.description;
+  if (is_ordered(queue))
+    return claim_of_heads(
+      speaks, jobs, indexes.key,
+      select_jobs_of_turn(terms, id_and_key(jobs), same_key));
+  return lock_free_jobs(
+    speaks, jobs, indexes,
+    {expression(terms.key, same_key, bound_turn(turn_part::key)), terms.is_due},
+    {}, bound_turn(turn_part::jobs));
+}
+
 } // namespace
 
 turn_statements turns_of(const inbox::dialect& speaks,
-                         const subscription& queue, bool forces_index,
-                         const std::string& key_index) {
+                         const subscription& queue,
+                         const claim_indexes& indexes) {
   const auto& jobs = queue.description;
-  const auto index = forces_index ? turn_index_name(jobs) : "";
   const key_terms terms{.jobs = &jobs,
                         .key = jobs.find(column_role::partition_key),
                         .from_keys = {},
-                        .from_due = from_index(jobs, index),
+                        .from_due = from_index(jobs, indexes.claim),
                         .is_due = mysql::is_due(jobs),
                         .is_free = not_leased(jobs),
                         .running_keys = {}};
-  const auto due = select_jobs_of_turn(
-    terms, is_ordered(queue) ? id_and_key(jobs) : before_claim(jobs),
-    "$ <=> ?");
-  return {
-    .claim
-    = is_ordered(queue)
-        ? claim_of_heads(speaks, jobs, key_index, due)
-        : writer{speaks}.put(due).text(" FOR UPDATE SKIP LOCKED").finish(),
-    .scans = scans_by_job(speaks, terms),
-    .index = turn_index(speaks, jobs),
-    .preview = preview_of_turn(speaks, terms)};
+  return {.claim = claim_of_turn(speaks, queue, terms, indexes),
+          .scans = scans_by_job(speaks, terms),
+          .index = turn_index(speaks, jobs),
+          .preview = preview_of_turn(speaks, terms)};
 }
 
 } // namespace inbox::mysql

@@ -1,14 +1,14 @@
 #pragma once
 
+#include "inbox/mysql/claim_indexes.hpp"
 #include "inbox/sql/turns.hpp"
 
 namespace inbox::mysql {
 
 /// The statements of a queue whose keys take turns. A claim is for one turn.
-/// @param forces_index whether the table is known to have the index of turns.
-/// @param key_index as in `key_claim_indexes`.
+/// @param indexes `claim` is the index of turns, if the table has it.
 turn_statements turns_of(const inbox::dialect& speaks,
-                         const subscription& queue, bool forces_index = false,
-                         const std::string& key_index = {});
+                         const subscription& queue,
+                         const claim_indexes& indexes);
 
 } // namespace inbox::mysql

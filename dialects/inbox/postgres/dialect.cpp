@@ -97,7 +97,7 @@ spelling spell(const inbox::dialect& speaks, const subscription& s) {
           .due_later = due_later(t),
           .next_attempt = next_attempt(speaks, t),
           .locking = " FOR NO KEY UPDATE",
-          .gives = takes_many ? returning::all : returning::none,
+          .returns_ids = takes_many,
           .history = history_of(speaks),
           .move_at_once = to_table,
           .held_and_unlocked = held_and_unlocked};

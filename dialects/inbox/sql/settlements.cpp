@@ -8,9 +8,9 @@ namespace {
 
 /// Ends a settlement by its conditions and, where the database gives them back,
 /// by the ids.
-statement finish(writer& w, const spelling& how, returning least) {
+statement finish(writer& w, const spelling& how) {
   w.where(how.held);
-  if (how.gives >= least)
+  if (how.returns_ids)
     w.text(" RETURNING ").name(how.of.id());
   return w.finish();
 }
@@ -19,7 +19,7 @@ statement settle(const spelling& how,
                  const std::vector<fragment>& assignments) {
   writer w{how.speaks};
   w.text("UPDATE ").name(how.of.name()).set(assignments);
-  return finish(w, how, returning::all);
+  return finish(w, how);
 }
 
 fragment no_lease(const spelling& how) {
@@ -59,7 +59,7 @@ fragment set_ready(const table& t) {
 statement deletion(const spelling& how) {
   writer w{how.speaks};
   w.text("DELETE FROM ").name(how.of.name());
-  return finish(w, how, returning::deletes);
+  return finish(w, how);
 }
 
 /// Marks the row as finished where the table has a column for it, and deletes

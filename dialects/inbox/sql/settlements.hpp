@@ -7,10 +7,6 @@
 
 namespace inbox::sql {
 
-/// Which settlements give back the ids of the rows that they changed. Each of
-/// many rows then gets its own answer.
-enum class returning : std::uint8_t { none, deletes, all };
-
 /// How one database spells the settlements that all of them share.
 struct spelling {
   const dialect& speaks;
@@ -23,7 +19,8 @@ struct spelling {
   /// What a row without a lease holds. The column's default is NULL, or an
   /// instant in the past where the column may not be NULL.
   std::string_view no_lease = "DEFAULT";
-  returning gives = returning::none;
+  /// Whether settlements return the ids of the rows that they have changed.
+  bool returns_ids = false;
   history_style history{};
   /// Moves a dead letter to another table by one statement. Empty where this
   /// takes an INSERT and a DELETE.
