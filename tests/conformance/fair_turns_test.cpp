@@ -228,6 +228,29 @@ CAF_TEST(a limit applies to a key that is a number) {
   }
 }
 
+CAF_TEST(claims work in the table of an application that has inboxes) {
+  for (const auto where : lease_cells) {
+    stand s{where, {.priority = true}};
+    for (const std::string name : {"inbox_id", "inbox_key", "inbox_priority"})
+      s.db().run("ALTER TABLE jobs ADD COLUMN " + name + " integer DEFAULT 7");
+    for (const auto& settings : std::vector<subscription_settings>{
+           {}, {.ordered_by_key = true}, {.fair_by_key = true}}) {
+      s.add_many(3);
+      auto& served = s.serve(
+        test::by_key::redescribed(s.queue(settings),
+                                  [](table_spec& spec) {
+                                    spec.columns.push_back(
+                                      {.name = "inbox_id",
+                                       .role = column_role::partition_key});
+                                  }),
+        ack());
+      INBOX_UNTIL(s, s.count() == 0);
+      s.stop(served);
+    }
+    CAF_CHECK_EQUAL(s.seen.size(), 9U);
+  }
+}
+
 CAF_TEST(building the index blocks no writer and replaces an invalid one) {
   standard_stand s{cell::postgres_lease};
   const auto queue = unbox(s.jobs.to_subscription(one_by_one));

@@ -61,7 +61,7 @@ void put_keys(writer& out, const key_terms& terms) {
   const auto* finished = jobs.find(column_role::processed_at);
   out.text("SELECT DISTINCT ");
   out.list(std::array{named(group), named(finished),
-                      expression(terms.key, "$ AS inbox_key")});
+                      expression(terms.key, "$ AS libinbox_key")});
   out.put(terms.from_keys);
   out.where({expression(group, "$ = ?", bound(placeholder::meaning::group)),
              expression(finished, "$ IS NULL"),
@@ -70,14 +70,14 @@ void put_keys(writer& out, const key_terms& terms) {
 
 void put_join(writer& out, const table& jobs) {
   out.text(" STRAIGHT_JOIN ").name(jobs.name());
-  out.text(" ON ").name(jobs.id()).text(" = inbox_id");
+  out.text(" ON ").name(jobs.id()).text(" = libinbox_id");
 }
 
 fragment from_heads(const key_terms& terms) {
   return [&terms](writer& out) {
     out.text(" FROM (SELECT (");
-    out.put(select_head(terms, {named(&terms.jobs->id())}, "$ = inbox_key"));
-    put_keys(out.text(") AS inbox_id FROM ("), terms);
+    out.put(select_head(terms, {named(&terms.jobs->id())}, "$ = libinbox_key"));
+    put_keys(out.text(") AS libinbox_id FROM ("), terms);
     out.text(") AS inbox_keys").text(no_limit).text(") AS inbox_heads");
     put_join(out, *terms.jobs);
   };
@@ -133,7 +133,7 @@ key_claim make_key_claim(const inbox::dialect& speaks,
   behind.put(select_due(terms)).text(" LIMIT 1 OFFSET " + std::to_string(size));
   return {.rows = rows,
           .window = take_from(speaks, terms, window,
-                              is_claimable_in_window(terms, "$ = inbox_key"),
+                              is_claimable_in_window(terms, "$ = libinbox_key"),
                               rows),
           .is_full = behind.finish(),
           .keyed = from_all_keys(keyless::skipped),
@@ -166,7 +166,7 @@ statement claim_of_heads(const inbox::dialect& speaks, const table& jobs,
   const claim_indexes indexes{.key = key_index};
   const auto terms = terms_of(jobs, indexes);
   const fragment heads = [&](writer& out) {
-    out.put(select_heads_for(terms, due, "$ = inbox_key")).text(no_limit);
+    out.put(select_heads_for(terms, due, "$ = libinbox_key")).text(no_limit);
   };
   return take_from(speaks, terms, heads, {}, UINT32_MAX);
 }

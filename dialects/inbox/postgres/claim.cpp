@@ -54,14 +54,14 @@ void next_priority(writer& w, const table& t, const fragment& above,
 
 /// Selects the priorities in use, lazily and from the lowest.
 void put_priorities(writer& w, const table& t) {
-  w.text("WITH RECURSIVE inbox_priorities (inbox_priority) AS (SELECT ");
+  w.text("WITH RECURSIVE inbox_priorities (libinbox_priority) AS (SELECT ");
   next_priority(w, t, {}, literal("0"));
   w.text(" UNION ALL SELECT ");
-  next_priority(w, t,
-                expression(t.find(column_role::priority), "$ > inbox_priority"),
-                expression(&t.id(), "width_bucket(inbox_priority, ?)",
-                           marked_priorities()));
-  w.text(" FROM inbox_priorities WHERE inbox_priority IS NOT NULL)");
+  next_priority(
+    w, t, expression(t.find(column_role::priority), "$ > libinbox_priority"),
+    expression(&t.id(), "width_bucket(libinbox_priority, ?)",
+               marked_priorities()));
+  w.text(" FROM inbox_priorities WHERE libinbox_priority IS NOT NULL)");
 }
 
 /// The job is due, and not before the mark with that number, if there is one.
@@ -85,14 +85,14 @@ void pass_by_priority(writer& w, const table& t,
                       const std::vector<fragment>& names,
                       const pass_ends& ends) {
   const auto* priority = t.find(column_role::priority);
-  const auto mark = expression(priority, "array_position(?, inbox_priority)",
+  const auto mark = expression(priority, "array_position(?, libinbox_priority)",
                                marked_priorities());
   put_priorities(w, t);
   w.text(" SELECT ").list(names).text(" FROM inbox_priorities, LATERAL (");
-  one_pass(
-    w, t, what,
-    expression(priority, "$ = inbox_priority AND ?", is_due_from_mark(t, mark)),
-    ends.each);
+  one_pass(w, t, what,
+           expression(priority, "$ = libinbox_priority AND ?",
+                      is_due_from_mark(t, mark)),
+           ends.each);
   w.text(") AS due").text(ends.all);
 }
 

@@ -58,21 +58,21 @@ fragment bound_floor() {
   return bound_mark(claim_start::part::floor, "::bigint");
 }
 
-/// The jobs of `inbox_key` from an id on. An equality would let the planner
+/// The jobs of `libinbox_key` from an id on. An equality would let the planner
 /// walk the primary key.
 constexpr std::string_view key_from_id
-  = "($, id) >= (inbox_key, ?) AND $ <= inbox_key";
+  = "($, id) >= (libinbox_key, ?) AND $ <= libinbox_key";
 
-/// The id from which the jobs of `inbox_key` are read. A job below the floor is
-/// no head until its key is known as an old one.
+/// The id from which the jobs of `libinbox_key` are read. A job below the floor
+/// is no head until its key is known as an old one.
 void put_floor_of_key(writer& out) {
   out.text("COALESCE((").put(bound_old_heads()).text(")[array_position(");
-  out.put(bound_old_keys()).text(", inbox_key)], ");
+  out.put(bound_old_keys()).text(", libinbox_key)], ");
   out.put(bound_floor()).text(")");
 }
 
 std::string_view same_key_in(const table& jobs) {
-  return has_claim_start(jobs) ? key_from_id : "$ >= inbox_key";
+  return has_claim_start(jobs) ? key_from_id : "$ >= libinbox_key";
 }
 
 std::vector<fragment> head_columns(const key_terms& terms) {
@@ -87,7 +87,7 @@ std::vector<fragment> head_columns(const key_terms& terms) {
 /// index passes over ids below the floor without reading their rows.
 void put_heads(writer& out, const key_terms& terms) {
   auto columns = head_columns(terms);
-  columns.push_back(expression(terms.key, "$ AS inbox_key"));
+  columns.push_back(expression(terms.key, "$ AS libinbox_key"));
   const auto above_floor = has_claim_start(*terms.jobs) ? expression(
                              &terms.jobs->id(), " AND $ >= ?", bound_floor())
                                                         : fragment{};
@@ -95,7 +95,7 @@ void put_heads(writer& out, const key_terms& terms) {
   out.put(select_head(terms, columns, "$ IS NOT NULL?", above_floor));
   out.text(") UNION ALL SELECT inbox_next.* FROM inbox_heads, LATERAL (");
   out.put(
-    select_head(terms, columns, "$ > inbox_heads.inbox_key?", above_floor));
+    select_head(terms, columns, "$ > inbox_heads.libinbox_key?", above_floor));
   out.text(") AS inbox_next)");
 }
 
@@ -104,12 +104,13 @@ void put_heads(writer& out, const key_terms& terms) {
 /// sort before it.
 void put_old_heads(writer& out, const key_terms& terms) {
   const auto order = due_order(*terms.jobs);
-  out.text(", inbox_old AS MATERIALIZED (SELECT id AS inbox_id, ((")
+  out.text(", inbox_old AS MATERIALIZED (SELECT id AS libinbox_id, ((")
     .list(order);
   out.text(") < (SELECT ").list(order);
   out.text(" FROM inbox_window LIMIT 1)) IS NOT FALSE AS inbox_is_first");
   out.text(" FROM unnest(").put(bound_old_keys()).text(", ");
-  out.put(bound_old_heads()).text(") AS inbox_known (inbox_key, inbox_head), ");
+  out.put(bound_old_heads())
+    .text(") AS inbox_known (libinbox_key, inbox_head), ");
   out.text("LATERAL (")
     .put(select_head(terms, head_columns(terms), key_from_id,
                      literal("inbox_head")));
@@ -123,7 +124,7 @@ void put_old_heads(writer& out, const key_terms& terms) {
 
 void put_window(writer& out, const table& jobs, std::uint32_t size) {
   auto columns = id_and_key(jobs);
-  std::vector names{literal("inbox_id"), literal("inbox_key")};
+  std::vector names{literal("libinbox_id"), literal("libinbox_key")};
   if (has_claim_start(jobs))
     for (const auto& column : due_order(jobs)) {
       columns.push_back(column);
@@ -152,14 +153,15 @@ void put_candidates(writer& out, const subscription& queue, std::uint32_t limit,
   put_heads(out, terms);
   if (has_floor) {
     put_old_heads(out, terms);
-    out.text(" SELECT inbox_id FROM inbox_old WHERE inbox_is_first UNION ALL");
+    out.text(
+      " SELECT libinbox_id FROM inbox_old WHERE inbox_is_first UNION ALL");
   }
-  out.text(" SELECT inbox_id FROM inbox_window WHERE ");
+  out.text(" SELECT libinbox_id FROM inbox_window WHERE ");
   out.put(
     is_claimable_in_window(terms, same_key_in(*terms.jobs), put_floor_of_key));
   if (has_floor)
-    out.text(" UNION ALL SELECT inbox_id FROM inbox_old WHERE NOT "
-             "inbox_is_first AND inbox_id NOT IN (SELECT inbox_id FROM "
+    out.text(" UNION ALL SELECT libinbox_id FROM inbox_old WHERE NOT "
+             "inbox_is_first AND libinbox_id NOT IN (SELECT libinbox_id FROM "
              "inbox_window)");
   const auto heads = has_floor
                        ? expression(terms.key,
@@ -167,11 +169,11 @@ void put_candidates(writer& out, const subscription& queue, std::uint32_t limit,
                                     "<> ALL (?)) AS inbox_new",
                                     bound_old_keys())
                        : literal(" FROM inbox_heads");
-  out.text(" UNION ALL SELECT inbox_id FROM (");
+  out.text(" UNION ALL SELECT libinbox_id FROM (");
   out.put(select_all_claimable(terms, heads, window, others));
   out.text(") AS inbox_rest WHERE (SELECT count(*) FROM inbox_window) = ");
   out.text(std::to_string(window));
-  out.text(" AND inbox_id NOT IN (SELECT inbox_id FROM inbox_window)");
+  out.text(" AND libinbox_id NOT IN (SELECT libinbox_id FROM inbox_window)");
 }
 
 /// The number of an advisory lock on a text, within the queue.
@@ -197,14 +199,14 @@ statement wait_for_other_claims(const inbox::dialect& speaks,
 
 /// The conditions are checked again on the newest version of a locked row. IS
 /// TRUE leaves the planner only the primary key to find that row.
-/// @param candidates ` FROM` ids that are called `inbox_id`.
+/// @param candidates ` FROM` ids that are called `libinbox_id`.
 void select_candidates(writer& out, const table& jobs,
                        const fragment& candidates,
                        const std::vector<fragment>& columns,
                        std::string_view locking) {
   out.text("SELECT inbox_job.*").put(candidates);
   out.text(", LATERAL (SELECT ").list(columns);
-  std::vector conditions{expression(&jobs.id(), "$ = inbox_id")};
+  std::vector conditions{expression(&jobs.id(), "$ = libinbox_id")};
   for (auto& condition : {of_group(jobs), postgres::is_due(jobs),
                           not_processed(jobs), not_leased(jobs)})
     if (condition)
@@ -252,9 +254,10 @@ statement row_lock_claim_by_key(const inbox::dialect& speaks,
   writer out{speaks};
   out.text("SELECT ").names(jobs.claimed()).text(" FROM (");
   select_by_key(out, queue, columns, limit, others, lock_job);
-  out.text(" OFFSET 0) AS inbox_locked WHERE CASE WHEN inbox_key IS NULL THEN "
-           "TRUE ELSE pg_try_advisory_xact_lock(");
-  out.put(lock_number(jobs, literal("inbox_key::text")));
+  out.text(
+    " OFFSET 0) AS inbox_locked WHERE CASE WHEN libinbox_key IS NULL THEN "
+    "TRUE ELSE pg_try_advisory_xact_lock(");
+  out.put(lock_number(jobs, literal("libinbox_key::text")));
   return out.text(") END LIMIT " + std::to_string(limit)).finish();
 }
 

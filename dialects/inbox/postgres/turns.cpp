@@ -86,7 +86,7 @@ void put_turn_rows(const subscription& queue, writer& out) {
     bound_turn(key, "::text[]"), bound_turn(jobs, "::bigint[]"),
     bound_turn(priority, "::bigint[]"), bound_turn(due, "::timestamptz[]"),
     bound_turn(id, "::bigint[]")});
-  out.text(") AS inbox_bound (inbox_name, inbox_share, inbox_priority, "
+  out.text(") AS inbox_bound (inbox_name, inbox_share, libinbox_priority, "
            "inbox_time, inbox_from)) AS inbox_turns");
 }
 
@@ -97,7 +97,7 @@ fragment select_turn(const subscription& queue, std::vector<fragment> columns) {
     if (is_standard_table(jobs))
       out.text("(")
         .list(turn_order(queue))
-        .text(") >= (inbox_turn, inbox_priority, inbox_time, inbox_from)");
+        .text(") >= (inbox_turn, libinbox_priority, inbox_time, inbox_from)");
     else
       out.put(indexed_key(queue)).text(" >= inbox_turn");
     out.text(" AND ").put(indexed_key(queue)).text(" <= inbox_turn");

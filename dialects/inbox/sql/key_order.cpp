@@ -135,8 +135,8 @@ fragment from_table(const table& jobs) {
 }
 
 std::vector<fragment> id_and_key(const table& jobs) {
-  return {expression(&jobs.id(), "$ AS inbox_id"),
-          expression(key_column(jobs), "$ AS inbox_key")};
+  return {expression(&jobs.id(), "$ AS libinbox_id"),
+          expression(key_column(jobs), "$ AS libinbox_key")};
 }
 
 /// IS TRUE keeps a planner from reading an index of all unfinished jobs.
@@ -169,12 +169,12 @@ fragment select_head(const key_terms& terms, std::vector<fragment> columns,
 fragment is_claimable_in_window(const key_terms& terms,
                                 std::string_view same_key, fragment operand) {
   return [terms, same_key, operand = std::move(operand)](writer& out) {
-    out.text("CASE WHEN inbox_key IS NULL THEN TRUE ");
+    out.text("CASE WHEN libinbox_key IS NULL THEN TRUE ");
     if (terms.running_keys)
-      out.text("WHEN inbox_key IN (")
+      out.text("WHEN libinbox_key IN (")
         .put(terms.running_keys)
         .text(") THEN FALSE ");
-    out.text("ELSE inbox_id = (");
+    out.text("ELSE libinbox_id = (");
     out.put(select_head(terms, {named(&terms.jobs->id())}, same_key, operand));
     out.text(") END");
   };
@@ -184,14 +184,14 @@ fragment select_heads_for(const key_terms& terms, fragment jobs,
                           std::string_view same_key, fragment operand) {
   return [terms, jobs = std::move(jobs), same_key,
           operand = std::move(operand)](writer& out) {
-    out.text("SELECT CASE WHEN inbox_key IS NULL THEN inbox_id ");
+    out.text("SELECT CASE WHEN libinbox_key IS NULL THEN libinbox_id ");
     if (terms.running_keys)
-      out.text("WHEN inbox_key IN (")
+      out.text("WHEN libinbox_key IN (")
         .put(terms.running_keys)
         .text(") THEN NULL ");
     out.text("ELSE (");
     out.put(select_head(terms, {named(&terms.jobs->id())}, same_key, operand));
-    out.text(") END AS inbox_id FROM (").put(jobs).text(") AS inbox_due");
+    out.text(") END AS libinbox_id FROM (").put(jobs).text(") AS inbox_due");
   };
 }
 

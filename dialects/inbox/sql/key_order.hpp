@@ -65,7 +65,7 @@ struct key_terms {
 /// ` FROM` the table.
 fragment from_table(const table& jobs);
 
-/// The id as `inbox_id` and the key as `inbox_key`.
+/// The id as `libinbox_id` and the key as `libinbox_key`.
 std::vector<fragment> id_and_key(const table& jobs);
 
 /// Selects the keys of unfinished jobs for which `is_leased` holds.
@@ -78,15 +78,15 @@ fragment select_head(const key_terms& terms, std::vector<fragment> columns,
                      std::string_view condition, fragment operand = {});
 
 /// A row of the window, with the columns of `id_and_key`, may be claimed.
-/// @param same_key compares `$` with `inbox_key`, as for `select_head`.
+/// @param same_key compares `$` with `libinbox_key`, as for `select_head`.
 fragment is_claimable_in_window(const key_terms& terms,
                                 std::string_view same_key,
                                 fragment operand = {});
 
-/// Selects as `inbox_id` what may run for each of `jobs`, which selects
+/// Selects as `libinbox_id` what may run for each of `jobs`, which selects
 /// `id_and_key`: the head of its key, or NULL while the key runs. A job without
 /// a key stands for itself.
-/// @param same_key compares `$` with `inbox_key`, as for `select_head`.
+/// @param same_key compares `$` with `libinbox_key`, as for `select_head`.
 fragment select_heads_for(const key_terms& terms, fragment jobs,
                           std::string_view same_key, fragment operand = {});
 

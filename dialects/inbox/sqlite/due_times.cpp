@@ -33,7 +33,7 @@ constexpr auto stretches
 /// not be the first by instant.
 void ids_apart(writer& w, const table& t) {
   const auto& c = due(t);
-  w.text("SELECT * FROM (SELECT ").name(t.id()).text(" AS inbox_id FROM ");
+  w.text("SELECT * FROM (SELECT ").name(t.id()).text(" AS libinbox_id FROM ");
   w.put(around(c, stretches)).name(t.name());
   w.where({of_group(t), around(c, "$ > inbox_low AND $ < inbox_high"),
            has_come(c), not_processed(t), is_free(t)});
@@ -75,11 +75,11 @@ void put_lowest_priority(writer& w, const table& t, const fragment& above) {
 
 /// Selects the priorities in use, from the lowest.
 void put_priorities(writer& w, const table& t) {
-  w.text("(WITH RECURSIVE inbox_priorities (inbox_priority) AS (SELECT ");
+  w.text("(WITH RECURSIVE inbox_priorities (libinbox_priority) AS (SELECT ");
   put_lowest_priority(w, t, {});
   w.text(" UNION ALL SELECT ");
-  put_lowest_priority(w, t, literal("priority > inbox_priority"));
-  w.text(" FROM inbox_priorities WHERE inbox_priority IS NOT NULL) SELECT * "
+  put_lowest_priority(w, t, literal("priority > libinbox_priority"));
+  w.text(" FROM inbox_priorities WHERE libinbox_priority IS NOT NULL) SELECT * "
          "FROM inbox_priorities)");
 }
 
@@ -148,7 +148,7 @@ fragment due_apart(const table& t) {
     w.text(" UNION ALL ");
     ids_among_delayed(w, t);
     w.text(") CROSS JOIN ").name(t.name());
-    w.text(" ON ").name(t.id()).text(" = inbox_id");
+    w.text(" ON ").name(t.id()).text(" = libinbox_id");
   };
 }
 
@@ -158,7 +158,7 @@ fragment from_due_by_priority(const table& t) {
     put_priorities(w.text(" FROM "), t);
     put_stretches_from_horizon(w.text(" CROSS JOIN "), t);
     w.text(" CROSS JOIN ").name(t.name());
-    w.where({of_group(t), literal("priority = inbox_priority"),
+    w.where({of_group(t), literal("priority = libinbox_priority"),
              around(due(t), "$ > inbox_low AND $ <= inbox_high"),
              has_come(due(t)), not_processed(t), is_free(t)});
   };

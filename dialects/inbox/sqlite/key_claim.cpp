@@ -25,11 +25,11 @@ key_terms terms_of(const table& jobs) {
                        "$ BETWEEN -1e999 AND x'ff' AND NOT ?", is_free(jobs)))};
 }
 
-/// Joins the jobs whose ids are in `inbox_id`.
+/// Joins the jobs whose ids are in `libinbox_id`.
 fragment join_jobs(const table& jobs) {
   return [&jobs](writer& out) {
     out.text(" CROSS JOIN ").name(jobs.name());
-    out.text(" ON ").name(jobs.id()).text(" = inbox_id");
+    out.text(" ON ").name(jobs.id()).text(" = libinbox_id");
   };
 }
 
@@ -56,7 +56,7 @@ void put_heads(writer& out, const key_terms& terms, const fragment& only_if) {
   out.text(" UNION ALL SELECT ").list(id_and_key(jobs));
   out.text(" FROM inbox_heads CROSS JOIN ").name(jobs.name()).text(" ON ");
   out.put(expression(&jobs.id(), "$ = (?))",
-                     select_head(terms, id, "$ > inbox_heads.inbox_key")));
+                     select_head(terms, id, "$ > inbox_heads.libinbox_key")));
 }
 
 statement claim_by_key(const inbox::dialect& speaks, const subscription& queue,
@@ -75,11 +75,11 @@ statement claim_by_key(const inbox::dialect& speaks, const subscription& queue,
   put_heads(out.text(", "), terms, is_full);
   out.text(" SELECT ").list(columns).text(" FROM inbox_window");
   out.put(join_jobs(jobs));
-  out.where({is_claimable_in_window(terms, "$ = inbox_key")});
+  out.where({is_claimable_in_window(terms, "$ = libinbox_key")});
   out.text(" UNION ALL SELECT ").list(columns).text(" FROM (");
   out.put(select_all_claimable(terms, heads, window, others, is_full));
   out.text(")").put(join_jobs(jobs));
-  out.text(" WHERE inbox_id NOT IN (SELECT inbox_id FROM inbox_window)");
+  out.text(" WHERE libinbox_id NOT IN (SELECT libinbox_id FROM inbox_window)");
   return out.finish();
 }
 
@@ -115,7 +115,7 @@ turn_statements turns_of(const inbox::dialect& speaks,
   writer claim{speaks};
   if (is_ordered(queue)) {
     claim.text("SELECT ").list(columns).text(" FROM (");
-    claim.put(select_heads_for(terms, due, "$ = inbox_key")).text(")");
+    claim.put(select_heads_for(terms, due, "$ = libinbox_key")).text(")");
     claim.put(join_jobs(jobs)).where({terms.is_due, terms.is_free});
   } else {
     claim.put(due);
