@@ -26,6 +26,19 @@ struct lock_scope_fixture : test::mysql_lease_fixture {
     run(statements->turns()->index.create);
   }
 
+  void change_primary_key() {
+    run("ALTER TABLE jobs DROP PRIMARY KEY, ADD UNIQUE `by id` (id), "
+        "ADD region int NOT NULL DEFAULT 1, ADD PRIMARY KEY (region, id)");
+    unbox(db().prepare(statements));
+  }
+
+  extension extension_of(const claimed_rows& claimed) {
+    const auto job = end(claimed, 0, event::extend);
+    return {.delivery = job.delivery,
+            .id = job.id,
+            .held = job.held.value_or(token{})};
+  }
+
   /// Runs `request` until it writes the lease of job 4, and calls `meanwhile`.
   void during_claim(const trip& request,
                     const std::function<void()>& meanwhile) {
@@ -58,12 +71,9 @@ struct lock_scope_fixture : test::mysql_lease_fixture {
   void check_writes_beside(const trip& open_claim) {
     enqueue(5);
     const auto running = claim(db(), 2);
-    const auto slow = end(claim(db()), 0, event::extend);
     auto request = brief_trip(
       {end(running, 0, event::ack), end(running, 1, event::retry_after, 1h)});
-    request.extensions.push_back({.delivery = slow.delivery,
-                                  .id = slow.id,
-                                  .held = slow.held.value_or(token{})});
+    request.extensions.push_back(extension_of(claim(db())));
     during_claim(open_claim, [&] {
       const auto result = db().run(request, now());
       CAF_CHECK(hows(result) == std::vector(2, how::done));
@@ -93,10 +103,20 @@ CAF_TEST(nor does the claim of a fair turn) {
 
 CAF_TEST(nor does a claim in a table with another primary key) {
   begin(products().front());
-  run("ALTER TABLE jobs DROP PRIMARY KEY, ADD UNIQUE `by id` (id), "
-      "ADD region int NOT NULL DEFAULT 1, ADD PRIMARY KEY (region, id)");
-  unbox(db().prepare(statements));
+  change_primary_key();
   check_writes_beside(ask());
+}
+
+CAF_TEST(outcomes and extensions go on when the index on the id is renamed) {
+  begin(products().front());
+  change_primary_key();
+  enqueue(3);
+  auto request = brief_trip(ends(claim(db(), 2), event::ack));
+  request.extensions.push_back(extension_of(claim(db())));
+  run("ALTER TABLE jobs RENAME INDEX `by id` TO renamed");
+  const auto result = db().run(request, now());
+  CAF_CHECK(hows(result) == std::vector(2, how::done));
+  CAF_CHECK(result.extensions.at(0).went == how::done);
 }
 
 CAF_TEST(a claim reads no backlog if the server does not merge subqueries) {

@@ -138,14 +138,14 @@ statement lock_free_jobs(const inbox::dialect& speaks, const table& t,
     const auto* due = t.find(column_role::retry_after);
     w.text(" FROM (SELECT ");
     w.list(std::array{expression(priority, "$ AS libinbox_priority"),
-                      expression(due, "$ AS inbox_due"),
+                      expression(due, "$ AS libinbox_due"),
                       expression(&t.id(), "$ AS libinbox_id")});
     w.put(from_index(t, indexes.claim)).where(is_candidate);
     w.text(") AS inbox_free STRAIGHT_JOIN ").name(t.name());
     w.text(" FORCE INDEX (").name(indexes.id).text(") ON ").name(t.id());
     w.text(" = libinbox_id").where(is_ready);
     w.order_by({expression(priority, "libinbox_priority"),
-                expression(due, "inbox_due"), literal("libinbox_id")});
+                expression(due, "libinbox_due"), literal("libinbox_id")});
   }
   return w.text(" LIMIT ").put(limit).text(" FOR UPDATE SKIP LOCKED").finish();
 }

@@ -187,14 +187,15 @@ expected<answer> link::within_lock_limit(std::string_view text, F run) {
   if (auto ready = take_back(); !ready)
     return tl::make_unexpected(ready.error());
   const auto changed = lock_limit_.without_waiting(text, peer_);
-  if (changed)
-    text = *changed;
+  const auto sent = changed ? std::string_view{*changed} : text;
   const auto begun = std::chrono::steady_clock::now();
   for (duration wait = 250us;; wait = std::min<duration>(wait * 2, 2ms)) {
-    auto done = run(text);
+    auto done = run(sent);
+    if (!done && lock_limit_.forget_missing_index(text, done.error()))
+      return within_lock_limit(text, run);
     if (done
         || std::chrono::steady_clock::now() - begun
-             >= lock_limit_.patience(text, done.error(), peer_)
+             >= lock_limit_.patience(sent, done.error(), peer_)
         || !pause(wait))
       return done;
   }

@@ -57,6 +57,13 @@ void lock_limit::set_id_index(const std::string& table, const std::string& id,
                           .hint = " FORCE INDEX (" + index + ")"};
 }
 
+bool lock_limit::forget_missing_index(std::string_view text,
+                                      const failure& why) {
+  constexpr int no_such_index = 1176;
+  return number_of(why) == no_such_index
+         && id_lookups_.erase(std::string{hint_for(text).table}) > 0;
+}
+
 /// The servers scan a table if a list has most of its ids. A statement that
 /// does not wait would then fail for the lock of any other row.
 lock_limit::index_hint lock_limit::hint_for(std::string_view text) const {
@@ -68,12 +75,14 @@ lock_limit::index_hint lock_limit::hint_for(std::string_view text) const {
         text.starts_with(update)
         && text.substr(update.size()).starts_with(table)
         && text.substr(update.size() + table.size()).starts_with(" SET "))
-      return {.position = update.size() + table.size(), .text = lookup.hint};
+      return {.table = table,
+              .position = update.size() + table.size(),
+              .text = lookup.hint};
     if (const auto head = text.substr(0, list);
         (head.starts_with("SELECT ") || is_simple_delete(text))
         && head.ends_with(table)
         && head.substr(0, list - table.size()).ends_with(" FROM "))
-      return {.position = list, .text = lookup.hint};
+      return {.table = table, .position = list, .text = lookup.hint};
   }
   return {};
 }

@@ -32,6 +32,10 @@ public:
   void set_id_index(const std::string& table, const std::string& id,
                     const std::string& index);
 
+  /// Stops naming an index if the statement has failed because it is gone.
+  /// @returns whether it did, so that the statement is worth sending again.
+  bool forget_missing_index(std::string_view text, const failure& why);
+
   /// What to send in place of a statement; nothing if it stays as it is.
   [[nodiscard]] std::optional<std::string>
   without_waiting(std::string_view text, const server& peer) const;
@@ -47,6 +51,7 @@ private:
   };
 
   struct index_hint {
+    std::string_view table{};
     std::size_t position = std::string_view::npos; ///< in the statement
     std::string_view text{};                       ///< empty for no hint
   };
