@@ -42,6 +42,7 @@ class Excuses:
             and offer["time"] - offer.get("begun", math.inf) > LEASE / 3]
         self.faults = sorted([*history.events["fault"], *long_writes],
                              key=lambda f: f["time"])
+        self.locks = [f for f in self.faults if f["kind"] == "lock_rows"]
         self.ends = [fault["time"] for fault in self.faults]
         self.longest = max((f["time"] - f["begun"] for f in self.faults),
                            default=0)
@@ -85,18 +86,20 @@ class Excuses:
                 or self.while_locked(earlier, later))
 
     def while_locked(self, earlier, later):
+        end = self.unlocked_at(earlier)
+        if end == earlier.end:
+            return None
+        return self.find(dataclasses.replace(earlier, end=end),
+                         before=later.start)
+
+    def unlocked_at(self, run):
         """An outcome waits in memory for as long as its row is locked.
 
         A job that was claimed ahead can be locked long before it starts.
         """
-        for lock in self.faults:
-            if (lock["kind"] == "lock_rows"
-                    and lock["begun"] - SECONDS_TO_SETTLE < earlier.end
-                    < lock["time"]):
-                return self.find(
-                    dataclasses.replace(earlier, end=lock["time"]),
-                    before=later.start)
-        return None
+        return next((lock["time"] for lock in self.locks
+                     if lock["begun"] - SECONDS_TO_SETTLE < run.end
+                     < lock["time"]), run.end)
 
 
 def committed(history, tables, queues=None):
@@ -283,11 +286,15 @@ def refusals_explained(history, tables):
     """Only an unfinished job with the same unique key keeps a new one out."""
     offered = {e["offer"]: e["time"] for e in history.events["offer"]}
     holders = by_key(committed(history, tables, {"unique"}))
+    excuses = Excuses(history)
+    finished = {job.name: max(map(excuses.unlocked_at, history.runs_of(job)),
+                              default=-math.inf)
+                for jobs in holders.values() for job in jobs}
     for refusal in history.events["refusal"]:
         since = refusal["begun"] - SECONDS_TO_FREE_A_KEY
-        if not any(since < run.end for job in holders["unique", refusal["key"]]
-                   if offered[job.offer] < refusal["time"]
-                   for run in history.runs_of(job)):
+        if not any(since < finished[job.name]
+                   for job in holders["unique", refusal["key"]]
+                   if offered[job.offer] < refusal["time"]):
             yield f"no job had the key of {refusal}"
 
 
