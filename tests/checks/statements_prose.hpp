@@ -150,7 +150,7 @@ inline constexpr auto reference = R"(
 | literal statuses | The planner can use a partial index, and an enum needs no cast. |
 | `FOR NO KEY UPDATE` | A handler can write rows that refer to its job by a foreign key. MySQL has no such lock: in the row lock form, write them in the job's transaction. |
 | `FORCE INDEX` | MySQL might sort the whole table, and it locks every row that it reads. A missing index is not named. |
-| the subquery `inbox_free` | It reads the claim index without locks, so that MariaDB locks no running job. It needs an index on the id and the server's default `derived_merge=on`, and is left out otherwise. |
+| the subquery `inbox_free` | It reads the claim index without locks, so that MariaDB locks no running job. It is left out without an index on the id, and under [some server settings](../config/site/connecting.md#mariadb-settings). |
 | `LIMIT 18446744073709551615` | MySQL computes the derived table once, before the join. |
 | `CASE` around the attempt | The count stops at its type's maximum. An overflow would stop the queue. |
 | `locked_until = DEFAULT` | The default is NULL or a past time. With a past time, a claim on MariaDB makes no row longer. |

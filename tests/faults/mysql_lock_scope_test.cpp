@@ -60,6 +60,11 @@ struct lock_scope_fixture : test::mysql_lease_fixture {
     CAF_CHECK_EQUAL(rows("id = 4 AND attempt = 2"), 1);
   }
 
+  int status(const std::string& name) {
+    return std::stoi(
+      run("SHOW STATUS LIKE '" + name + "'")->at(0, 1).to_display());
+  }
+
   trip brief_trip(std::vector<settlement> outcomes) {
     trip request;
     request.statements = statements;
@@ -124,13 +129,22 @@ CAF_TEST(a claim reads no backlog if the server does not merge subqueries) {
   enqueue(200);
   run("SET optimizer_switch = 'derived_merge=off'");
   unbox(db().prepare(statements));
-  const auto reads = [this] {
-    return std::stoi(
-      run("SHOW STATUS LIKE 'Handler_read_next'")->at(0, 1).to_display());
-  };
-  const auto before = reads();
+  const auto before = status("Handler_read_next");
   CAF_CHECK_EQUAL(claim(db(), 2).rows->size(), 2U);
-  CAF_CHECK_LESS(reads() - before, 10);
+  CAF_CHECK_LESS(status("Handler_read_next") - before, 10);
+}
+
+CAF_TEST(a batch takes one DELETE under limits on joins and on unsafe writes) {
+  begin(products().front());
+  enqueue(2000);
+  run("ANALYZE TABLE jobs");
+  run("SET sql_safe_updates = 1, max_join_size = 3000");
+  unbox(db().prepare(statements));
+  const auto acks = brief_trip(ends(claim(db(), 5), event::ack));
+  const auto before = status("Com_delete_multi");
+  CAF_CHECK(hows(db().run(acks, now())) == std::vector(5, how::done));
+  CAF_CHECK_EQUAL(status("Com_delete_multi") - before, 1);
+  CAF_CHECK_EQUAL(count("SELECT @@sql_safe_updates"), 1);
 }
 
 CAF_TEST(most jobs of a small table are deleted beside an open insert) {

@@ -53,22 +53,6 @@ CAF_TEST(a session pins time zone and isolation whatever the server says) {
   CAF_CHECK_EQUAL(seen.rows->at(0, 3).to_display(), "READ-COMMITTED");
 }
 
-CAF_TEST(a connection turns off the settings that refuse claims and acks) {
-  const auto pinned = [this](const std::string& name, const std::string& global,
-                             const std::string& read) {
-    run("SET GLOBAL " + name + " = " + global);
-    const auto fresh = connect();
-    run("SET GLOBAL " + name + " = DEFAULT");
-    return unbox(fresh->execute("SELECT @@" + read + " + 0", {}))
-      .rows->at(0, 0)
-      .to_display();
-  };
-  CAF_CHECK_EQUAL(pinned("sql_safe_updates", "ON", "sql_safe_updates"), "0");
-  CAF_CHECK_EQUAL(pinned("max_join_size", "100000", "sql_big_selects"), "1");
-  if (const std::string name = "innodb_snapshot_isolation"; is_mariadb())
-    CAF_CHECK_EQUAL(pinned(name, "ON", name), "0");
-}
-
 CAF_TEST(a refused statement says why with its number and leaves the session) {
   run("CREATE TABLE u (id int PRIMARY KEY, n int NOT NULL)");
   run("INSERT INTO u VALUES (1, 1)");

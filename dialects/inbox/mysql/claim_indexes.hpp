@@ -12,9 +12,13 @@ struct claim_indexes {
   std::string id{};
 };
 
-/// Returns a row unless the server would compute a claim's subquery for the
-/// whole backlog. Claims must then do without `claim_indexes::id`.
-inline constexpr auto find_derived_merge
-  = "SELECT 'on' FROM DUAL WHERE @@optimizer_switch LIKE '%derived_merge=on%'";
+/// Names the settings under which a claim must do without `claim_indexes::id`.
+/// Its join would read the whole backlog, be refused as too large, or conflict
+/// with other claims. They stay as they are, because handlers may rely on them.
+inline constexpr auto find_settings_against_join
+  = "SHOW VARIABLES WHERE (Variable_name = 'optimizer_switch' AND "
+    "@@optimizer_switch LIKE '%derived_merge=off%') OR "
+    "(Variable_name = 'sql_big_selects' AND Value = 'OFF') OR "
+    "(Variable_name = 'innodb_snapshot_isolation' AND Value = 'ON')";
 
 } // namespace inbox::mysql

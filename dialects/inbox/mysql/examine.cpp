@@ -68,7 +68,7 @@ claim_indexes indexes_of(const check_context& p) {
                          : ask(p.on, query).value_or(std::nullopt).value_or("");
   };
   return {.claim = found_by(speaks.find_claim_index(p.of.description)),
-          .id = found_by(find_derived_merge).empty()
+          .id = !found_by(find_settings_against_join).empty()
                   ? ""
                   : found_by(speaks.find_id_index(p.of.description))};
 }

@@ -21,6 +21,17 @@ bool is_simple_delete(std::string_view text) {
            [text](const char* word) { return has_word(text, word); });
 }
 
+/// Only that syntax takes an index hint, and `sql_safe_updates` refuses it.
+/// @param head a DELETE up to the end of its table's name.
+std::string hinted_delete(std::string_view head, product which) {
+  const auto table = head.substr(delete_from.size());
+  std::string text = which == product::mariadb
+                       ? "SET STATEMENT sql_safe_updates = 0 FOR DELETE "
+                       : "DELETE /*+ SET_VAR(sql_safe_updates = 0) */ ";
+  text.append(table).append(" FROM ").append(table);
+  return text;
+}
+
 } // namespace
 
 std::string lock_limit::take_change(const server& peer) {
@@ -93,19 +104,15 @@ lock_limit::without_waiting(std::string_view text, const server& peer) const {
     return std::nullopt;
   const auto hint = hint_for(text);
   const bool has_hint = !hint.text.empty();
+  if (has_hint && text.starts_with(delete_from))
+    return hinted_delete(text.substr(0, hint.position), peer.which)
+      .append(hint.text)
+      .append(text.substr(hint.position));
   const auto between = [&](std::string_view before, std::string_view after) {
     const auto head = text.substr(0, hint.position);
     std::string sent;
     sent.reserve(before.size() + text.size() + hint.text.size() + after.size());
-    sent.append(before);
-    // Only the DELETE for several tables takes a hint.
-    if (has_hint && head.starts_with(delete_from)) {
-      const auto table = head.substr(delete_from.size());
-      sent.append("DELETE ").append(table).append(" FROM ").append(table);
-    } else {
-      sent.append(head);
-    }
-    sent.append(hint.text);
+    sent.append(before).append(head).append(hint.text);
     sent.append(text.substr(head.size())).append(after);
     return sent;
   };

@@ -73,7 +73,8 @@ expected<std::optional<statement>> find_ack_of_many(link& on,
       || std::max(how.batch, how.commit_every) < fewest_acks)
     return std::nullopt;
   sql::writer w{either};
-  w.text("SET STATEMENT innodb_lock_wait_timeout = 0 FOR DELETE ");
+  w.text("SET STATEMENT innodb_lock_wait_timeout = 0, "
+         "sql_safe_updates = 0 FOR DELETE ");
   w.name(t.name()).text(" FROM ").name(t.name());
   w.text(" FORCE INDEX (PRIMARY)").where({sql::has_id_in_list(t)});
   return can_refuse_to_wait(on)

@@ -137,11 +137,12 @@ expected<void> prepared_queue::find_index(link& on) {
   if (!id)
     return tl::make_unexpected(id.error());
   id_index_ = *id;
-  const auto merges = index_found_by(on, id->empty() ? "" : find_derived_merge);
-  if (!merges)
-    return tl::make_unexpected(merges.error());
+  const auto obstacle = index_found_by(
+    on, id->empty() ? "" : find_settings_against_join);
+  if (!obstacle)
+    return tl::make_unexpected(obstacle.error());
   const claim_indexes indexes{
-    .claim = *name, .key = *key, .id = merges->empty() ? "" : *id};
+    .claim = *name, .key = *key, .id = obstacle->empty() ? *id : ""};
   if (is_ordered)
     by_key_ = key_claims(speaks(), set_->of(), indexes);
   if (const auto* turns = set_->turns()) {

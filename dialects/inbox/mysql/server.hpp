@@ -24,8 +24,6 @@ struct server {
   /// The kind of cluster, if other nodes accept writes without seeing this
   /// node's locks. Empty otherwise.
   std::string_view cluster;
-  /// MariaDB's `innodb_snapshot_isolation` is on for new connections.
-  bool has_snapshot_isolation = false;
 };
 
 /// Checks that the server's SQL and locks are those that the statements are

@@ -28,16 +28,14 @@ std::int64_t to_number(std::string_view text) {
 /// runs (B49). MySQL takes a year at most.
 constexpr auto for_ever = "31536000";
 
-/// These settings count before those of the server. The last two would refuse
-/// a DELETE with an index hint, and a claim from a long backlog.
+/// These settings count before those of the server.
 expected<void> choose_settings(link& on) {
   const auto locks = seconds_text(on.bounds().busy_timeout);
   const std::string texts[] = {
     "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED",
     std::string{"SET time_zone = '+00:00', autocommit = 1, sql_mode = "}
       + strict_mode + ", innodb_lock_wait_timeout = " + locks
-      + ", lock_wait_timeout = " + locks + ", wait_timeout = " + for_ever
-      + ", sql_safe_updates = 0, sql_big_selects = 1"};
+      + ", lock_wait_timeout = " + locks + ", wait_timeout = " + for_ever};
   for (const auto& text : texts)
     if (auto done = on.run(text); !done)
       return tl::make_unexpected(done.error());
@@ -60,8 +58,7 @@ expected<server> find_out(link& on, const server_rules& rules) {
                      "'max_allowed_packet', 'innodb_rollback_on_timeout', "
                      "'log_bin', 'binlog_format', 'have_ssl', 'wsrep_on', "
                      "'wsrep_provider', 'group_replication_group_name', "
-                     "'group_replication_single_primary_mode', "
-                     "'innodb_snapshot_isolation')");
+                     "'group_replication_single_primary_mode')");
   if (!told)
     return tl::make_unexpected(told.error());
   const auto& rows = told->rows;
@@ -78,26 +75,23 @@ expected<server> find_out(link& on, const server_rules& rules) {
   found->rolls_back_on_timeout = setting(*rows, "innodb_rollback_on_timeout")
                                  != "OFF";
   found->cluster = cluster_of(*rows);
-  found->has_snapshot_isolation = setting(*rows, "innodb_snapshot_isolation")
-                                  == "ON";
   return found;
 }
 
-/// MariaDB ends every statement after this time. With snapshot isolation, it
-/// refuses to lock a row that has changed since the statement began, where a
-/// claim has to pass over it.
+/// MariaDB ends every statement after this time. Since 11.6.2 it also refuses
+/// to lock a row that has changed since the statement began, where a claim has
+/// to pass over it; the comment is read by those versions alone.
 /// A limit on idle transactions would roll back the claim of a slow handler,
 /// and its job would run again without using up an attempt.
-expected<void> choose_mariadb_settings(link& on, const server& peer) {
+expected<void> choose_mariadb_settings(link& on) {
   const auto seconds = static_cast<double>(
                          on.bounds().statement_timeout.count())
                        / 1e6;
-  auto done = on.run(
-    "SET max_statement_time = " + std::to_string(seconds)
-    + ", idle_transaction_timeout = 0"
-      ", idle_readonly_transaction_timeout = 0"
-      ", idle_write_transaction_timeout = 0"
-    + (peer.has_snapshot_isolation ? ", innodb_snapshot_isolation = OFF" : ""));
+  auto done = on.run("SET max_statement_time = " + std::to_string(seconds)
+                     + ", idle_transaction_timeout = 0"
+                       ", idle_readonly_transaction_timeout = 0"
+                       ", idle_write_transaction_timeout = 0"
+                       "/*M!110602 , innodb_snapshot_isolation = OFF*/");
   return done ? expected<void>{} : tl::make_unexpected(done.error());
 }
 
@@ -114,7 +108,7 @@ expected<void> check_encryption(link& on) {
                 "there, or leave tls out of the URL");
 }
 
-expected<void> apply_settings(link& on, const server& peer,
+expected<void> apply_settings(link& on, product which,
                               const server_rules& rules) {
   if (rules.set_up) {
     for (const auto& text : *rules.set_up)
@@ -123,9 +117,7 @@ expected<void> apply_settings(link& on, const server& peer,
     return {};
   }
   auto done = choose_settings(on);
-  return done && peer.which == product::mariadb
-           ? choose_mariadb_settings(on, peer)
-           : done;
+  return done && which == product::mariadb ? choose_mariadb_settings(on) : done;
 }
 
 /// A lease may be settled on another node than the one that wrote it. Reads,
@@ -143,7 +135,7 @@ expected<server> set_up(link& on, const address& where,
   auto found = find_out(on, rules);
   if (!found)
     return found;
-  if (auto done = apply_settings(on, *found, rules); !done)
+  if (auto done = apply_settings(on, found->which, rules); !done)
     return tl::make_unexpected(done.error());
   if (where.tls)
     if (auto done = check_encryption(on); !done)
