@@ -20,17 +20,22 @@ void on_each_table(void (*check)(standard_stand&)) {
     }
 }
 
+constexpr int slow_job = 101;
+
 /// Quick jobs make the queue claim far ahead, until it reaches a slow one.
 void add_around_slow_job(standard_stand& place, const job_options& behind) {
-  place.add_backlog("", 100);
+  place.add_backlog("", slow_job - 1);
   place.enqueue("slow");
   place.add_backlog("", 50, behind);
 }
 
+/// @param after the last id that a crash would not harm. Such a job may wait
+///        behind the slow one, because two claims can overtake each other.
 /// @returns how many jobs a crash during the slow job would find claimed,
 ///          although they have not started.
 std::int64_t claimed_during_slow_job(standard_stand& place,
-                                     subscription_settings settings) {
+                                     subscription_settings settings,
+                                     int after = 0) {
   std::atomic<std::int64_t> claimed{-1};
   const auto client = place.client();
   const auto has_not_started = [&place](const auto& job) {
@@ -44,7 +49,9 @@ std::int64_t claimed_during_slow_job(standard_stand& place,
       while (job.payload == "slow" && claimed != 0
              && (claimed < 0 || instant::clock::now() < end))
         claimed = std::ranges::count_if(
-          client->ask("SELECT id FROM inbox_jobs WHERE status = 'running'"),
+          client->ask(
+            "SELECT id FROM inbox_jobs WHERE status = 'running' AND id > "
+            + std::to_string(after)),
           has_not_started);
       return ack();
     });
@@ -64,8 +71,10 @@ CAF_TEST(a job on its last attempt is not claimed ahead of a free worker) {
   });
   on_each_table([](standard_stand& place) {
     add_around_slow_job(place, {});
-    place.db().run("UPDATE inbox_jobs SET attempts = 2 WHERE id > 101");
-    CAF_CHECK_EQUAL(claimed_during_slow_job(place, {.max_attempts = 3}), 0);
+    place.db().run("UPDATE inbox_jobs SET attempts = 2 WHERE id > "
+                   + std::to_string(slow_job));
+    CAF_CHECK_EQUAL(
+      claimed_during_slow_job(place, {.max_attempts = 3}, slow_job), 0);
   });
 }
 
@@ -76,7 +85,7 @@ CAF_TEST(a job with a deadline is not claimed ahead of a free worker) {
   });
   on_each_table([](standard_stand& place) {
     add_around_slow_job(place, {.expires = 1h});
-    CAF_CHECK_EQUAL(claimed_during_slow_job(place, {}), 0);
+    CAF_CHECK_EQUAL(claimed_during_slow_job(place, {}, slow_job), 0);
   });
 }
 
