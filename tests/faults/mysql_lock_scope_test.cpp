@@ -112,6 +112,18 @@ CAF_TEST(nor does a claim in a table with another primary key) {
   check_writes_beside(ask());
 }
 
+CAF_TEST(without a claim index the row lock form holds only its own job) {
+  begin(products().front());
+  run("ALTER TABLE jobs DROP INDEX jobs_claim");
+  statements = unbox(mysql::dialect{products().front()}.build(
+    test::emails_in(test::jobs_table(schema(), {.lease = false}))));
+  enqueue(2);
+  const auto first = connect();
+  const auto second = connect();
+  CAF_CHECK_EQUAL(claim(*first).rows->size(), 1U);
+  CAF_CHECK_EQUAL(claim(*second).rows->size(), 1U);
+}
+
 CAF_TEST(outcomes and extensions go on when the index on the id is renamed) {
   begin(products().front());
   change_primary_key();

@@ -9,6 +9,18 @@ using namespace sql;
 
 namespace {
 
+/// The row lock form needs that only without a claim index, where a sort would
+/// lock all due jobs until the handler ends. Above READ COMMITTED, the subquery
+/// would take locks itself, or begin the handler's snapshot too early.
+bool reads_without_locks(const table& t, const claim_indexes& indexes) {
+  const bool is_read_committed = t.opens() == transaction_mode::standard
+                                 || t.opens()
+                                      == transaction_mode::read_committed;
+  return !indexes.id.empty()
+         && (t.kind() == form::lease
+             || (indexes.claim.empty() && is_read_committed));
+}
+
 statement claim(const inbox::dialect& speaks, const table& t,
                 std::uint32_t limit, const claim_indexes& indexes,
                 const fragment& is_ready) {
@@ -130,7 +142,7 @@ statement lock_free_jobs(const inbox::dialect& speaks, const table& t,
   is_candidate.insert(is_candidate.begin() + 1, is_in_range);
   writer w{speaks};
   w.text("SELECT ").list(before_claim(t));
-  if (t.kind() != form::lease || indexes.id.empty()) {
+  if (!reads_without_locks(t, indexes)) {
     w.put(from_index(t, indexes.claim));
     w.where(is_candidate).order_by(due_order(t));
   } else {

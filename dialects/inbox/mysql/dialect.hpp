@@ -92,7 +92,7 @@ public:
   /// A query of the name of the key index, for a queue with `ordered_by_key`.
   std::string find_key_index(const table& t) const;
 
-  /// A query of the name of an index on the id. Empty outside the lease form.
+  /// A query of the name of an index on the id. Empty in the advisory form.
   std::string find_id_index(const table& t) const;
 
   /// A query of the table's time columns: the name, 1 where the server writes

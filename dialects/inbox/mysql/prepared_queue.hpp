@@ -36,7 +36,7 @@ public:
   /// The claim for so many rows that begins after the bound id.
   statement resumed_claim(std::uint32_t wanted) const;
 
-  /// The index that finds a leased job by its id; may be empty.
+  /// The index that finds a job by its id; may be empty.
   const std::string& id_index() const noexcept { return id_index_; }
 
   /// The column of a claim's result that counts attempts.

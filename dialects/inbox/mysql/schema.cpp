@@ -243,7 +243,7 @@ std::string dialect::find_key_index(const table& t) const {
 }
 
 std::string dialect::find_id_index(const table& t) const {
-  if (t.kind() != form::lease)
+  if (t.kind() == form::advisory)
     return {};
   return "SELECT k.ix" + from_indexes(t, t.id().name)
          + " ORDER BY k.ix <> 'PRIMARY', LENGTH(k.cols), k.ix LIMIT 1";
