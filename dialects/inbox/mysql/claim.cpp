@@ -9,6 +9,7 @@ using namespace sql;
 
 namespace {
 
+/// Whether a claim finds its jobs by a subquery that takes no locks.
 /// The row lock form needs that only without a claim index, where a sort would
 /// lock all due jobs until the handler ends. Above READ COMMITTED, the subquery
 /// would take locks itself, or begin the handler's snapshot too early.

@@ -40,7 +40,7 @@ public:
   ///          `errc::declaration`.
   expected<shared_statements> build(const subscription& s) const override;
 
-  /// The same with claims that use these indexes of the table.
+  /// Builds statements whose claims use these indexes of the table.
   expected<shared_statements> build(const subscription& s,
                                     const claim_indexes& indexes) const;
 
