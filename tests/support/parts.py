@@ -74,6 +74,8 @@ MORE_TARGETS = {
     "order_pipeline_": ["order_consumer", "inboxctl"],
 }
 WITHOUT_DATABASES = {"checks", "compile_fail", "fuzz", "simulation", "unit"}
+# The tests of those folders that do need a server.
+WITH_DATABASES = {"postgres_prepares"}
 
 
 def output_of(*command):
@@ -136,7 +138,8 @@ def print_selection(preset, part, regex):
                  f"ctest --preset {preset} --show-only")
     print(*tests)
     print(*targets_of(build, tests))
-    print("no" if folders <= WITHOUT_DATABASES else "yes")
+    needs_databases = folders - WITHOUT_DATABASES or WITH_DATABASES & set(tests)
+    print("yes" if needs_databases else "no")
 
 
 def print_parts():
