@@ -312,6 +312,30 @@ CONFORMANCE("T-23", "two services prune a table of the user's") {
   CAF_CHECK_EQUAL(s.logged("could not be deleted"), 0u);
 }
 
+CAF_TEST(pruning soon retries a locked job and reports only a lasting lock) {
+  for (const auto where : {cell::postgres_lease, cell::mariadb_row_lock}) {
+    stand s{where, {.processed_at = true}};
+    s.add_many(3, ", processed_at", ", " + s.db().instant(host_now() - 2h));
+    s.db().run("CREATE TABLE notes (job_id bigint PRIMARY KEY, FOREIGN KEY "
+               "(job_id) REFERENCES jobs (id) ON DELETE CASCADE)");
+    s.db().run("INSERT INTO notes VALUES (1), (2)");
+    const auto lock_note = [&s](const std::string& id) {
+      auto holder = s.client();
+      holder->run("BEGIN");
+      holder->run("DELETE FROM notes WHERE job_id = " + id);
+      return holder;
+    };
+    const auto brief = lock_note("1");
+    const auto lasting = lock_note("2");
+    s.serve(s.queue({.keep_finished = 1h}), ack());
+    INBOX_UNTIL(s, s.count() == 2);
+    brief->run("ROLLBACK");
+    INBOX_UNTIL(s, s.logged("could not be deleted") == 1);
+    CAF_CHECK_EQUAL(s.count(), 1);
+    lasting->run("ROLLBACK");
+  }
+}
+
 CONFORMANCE("T-23", "pruning reports a refused job and goes on") {
   stand s{where, {.processed_at = true}};
   s.add_many(3, ", processed_at", ", " + s.db().instant(host_now() - 2h));

@@ -12,6 +12,20 @@ namespace {
 
 constexpr std::uint32_t most_quiet_conflicts = 10;
 
+/// Whether a batch met locks that may soon be gone. Two processes that prune a
+/// small table can block each other on MariaDB. One is rolled back or stops
+/// waiting, and the other has skipped its rows.
+bool has_prune_conflict(const expected<pruned_batch>& batch) {
+  if (!batch)
+    return batch.error().code() == errc::conflict;
+  // A retry waits for each locked job again.
+  constexpr std::uint64_t max_locked_jobs = 10;
+  const auto& why = batch->deleted.why;
+  if (why && why->code() == errc::busy)
+    return batch->deleted.kept <= max_locked_jobs;
+  return why && why->code() == errc::conflict;
+}
+
 /// Runs the batches of one pruning. The actor runs one batch at a time.
 struct prune_task {
   /// @returns when the next batch is due.
@@ -21,13 +35,10 @@ struct prune_task {
     const auto pause = pace.end_batch(
       batch.map([](const pruned_batch& done) { return done.is_full; }),
       interval);
-    const auto error = batch ? batch->deleted.why : batch.error();
-    // Two processes that prune a small table can deadlock on MariaDB. One is
-    // rolled back, and the other has skipped its rows.
-    conflicts = error && error->code() == errc::conflict ? conflicts + 1 : 0;
+    conflicts = has_prune_conflict(batch) ? conflicts + 1 : 0;
     if (conflicts > 0 && conflicts <= most_quiet_conflicts)
       return settings.clock() + 100ms;
-    report(error, settings.log);
+    report(batch ? batch->deleted.why : batch.error(), settings.log);
     // A batch skips locked rows, so a short one may not be a backlog's end.
     if (batch && batch->is_full) {
       rechecks = 2;
