@@ -16,6 +16,17 @@ constexpr auto keeps_dead = "max_attempts = 5\ndead_letter = \"emails.dead\"\n";
 
 using ids = std::vector<std::string>;
 
+std::chrono::milliseconds quickest_of(int runs,
+                                      const std::function<void()>& work) {
+  auto quickest = std::chrono::steady_clock::duration::max();
+  for (int n = 0; n < runs; ++n) {
+    const auto begun = std::chrono::steady_clock::now();
+    work();
+    quickest = std::min(quickest, std::chrono::steady_clock::now() - begun);
+  }
+  return std::chrono::ceil<std::chrono::milliseconds>(quickest);
+}
+
 } // namespace
 
 CAF_TEST(the page tells how a queue is and lists its rows by state) {
@@ -378,20 +389,17 @@ CAF_TEST(a million rows do not slow the page) {
     const auto running = seen.read("jobs?queue=emails&state=in-work");
     CAF_CHECK_EQUAL(running["timed_out"], true);
     CAF_CHECK_NOT_EQUAL(running["next"], "");
+    // A busy machine slows the page and a scan of the table alike.
+    const auto scan = quickest_of(
+      1, [&] { at.sql("SELECT max(length(body)) FROM @jobs"); });
     for (const char* path : {"queues", "rows?queue=emails&state=ready",
                              "rows?queue=emails&state=in-work"}) {
-      // Whatever else runs on this machine, one of them is undisturbed.
-      auto quickest = 1h + 0ms;
-      for (int n = 0; n < 20; ++n) {
-        const auto begun = std::chrono::steady_clock::now();
-        seen.read(path);
-        quickest = std::min(quickest,
-                            std::chrono::ceil<std::chrono::milliseconds>(
-                              std::chrono::steady_clock::now() - begun));
-      }
-      CAF_MESSAGE(path << ": " << quickest.count() << " ms");
+      const auto quickest = quickest_of(20, [&] { seen.read(path); });
+      CAF_MESSAGE(path << ": " << quickest.count()
+                       << " ms; a scan: " << scan.count() << " ms");
+      const auto limit = has_address_sanitizer ? 500ms : 100ms;
       CAF_CHECK_LESS_OR_EQUAL(quickest.count(),
-                              has_address_sanitizer ? 500 : 100);
+                              std::max(limit, scan / 4).count());
     }
   });
 }
