@@ -232,3 +232,30 @@ CAF_TEST(closing interrupts the check of a silent lock connection) {
   INBOX_UNTIL(s, closed.wait_for(0s) == std::future_status::ready);
   CAF_CHECK_EQUAL(s.logged("lost the connection"), 0u);
 }
+
+CAF_TEST(a high limit reaches all of its locks and sends few while they are free) {
+  for (const auto where : {cell::postgres_lease, cell::mariadb_lease}) {
+    stand s{where};
+    const auto rival = locks_of(s);
+    std::atomic<std::size_t> sent{0};
+    proxy network{s.server_port()};
+    s.other_url = s.over_tcp(network.port());
+    const auto locks = locks_of(s);
+    network.filter([&sent](const std::string& request) {
+      sent += request.size();
+      return fault::none;
+    });
+    const auto all = permits_of(s.queue(), at_once(1000), "key");
+    CAF_CHECK(unbox(locks->lock_one(all)) == all.front());
+    CAF_CHECK_LESS(sent.load(), 4000U);
+    unbox(locks->unlock(all.front()));
+
+    const auto some = std::span{all}.first(90);
+    for (const auto number : some) {
+      CAF_REQUIRE(unbox(locks->lock_one(some)) == number);
+      unbox(locks->unlock(number));
+      CAF_REQUIRE(unbox(rival->lock_one({&number, 1})) == number);
+    }
+    CAF_CHECK(unbox(locks->lock_one(some)) == std::nullopt);
+  }
+}

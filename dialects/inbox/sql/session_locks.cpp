@@ -1,5 +1,7 @@
 #include "inbox/sql/session_locks.hpp"
 
+#include <algorithm>
+
 namespace inbox::sql {
 
 expected<void> session_locks::open() {
@@ -8,14 +10,21 @@ expected<void> session_locks::open() {
   });
 }
 
+/// The server parses every number of a statement, although one of the first is
+/// usually free. So the statements start short, and grow.
 expected<std::optional<std::int64_t>>
 session_locks::lock_one(std::span<const std::int64_t> of) {
-  return on_->execute(words_.lock_one(of), {})
-    .map([](const execution& e) -> std::optional<std::int64_t> {
-      if (e.rows->size() == 0)
-        return std::nullopt;
-      return e.rows->at(0, 0).as_integer();
-    });
+  for (std::size_t most = 16; !of.empty(); most *= 4) {
+    const auto tried = of.first(std::min(most, of.size()));
+    const auto found = on_->execute(words_.lock_one(tried), {});
+    if (!found)
+      return tl::make_unexpected(found.error());
+    if (found->rows->size() > 0)
+      if (const auto taken = found->rows->at(0, 0).as_integer())
+        return taken;
+    of = of.subspan(tried.size());
+  }
+  return std::nullopt;
 }
 
 expected<void> session_locks::unlock(std::int64_t number) {
