@@ -3,6 +3,7 @@
 #include <condition_variable>
 
 #include "inbox/actors/workers/log_queue.hpp"
+#include "inbox/test/sanitizer.hpp"
 #include "inbox/test/stand.hpp"
 #include "inbox/test/unit.hpp"
 
@@ -11,7 +12,8 @@ namespace inbox::test {
 namespace {
 
 constexpr auto step = 5ms;
-constexpr int rounds = 30s / step;
+/// Sanitized tests take about four times as long.
+constexpr int rounds = (has_address_sanitizer ? 120s : 30s) / step;
 
 } // namespace
 
