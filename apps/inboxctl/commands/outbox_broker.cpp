@@ -26,7 +26,8 @@ std::string naming_broker(const std::string& broker, const std::string& error) {
 std::string broker_advice(inbox::errc code) {
   if (code == inbox::errc::no_route)
     return "create the topic on the broker (on NATS, a stream for the "
-           "subject), or set topic in the configuration";
+           "subject; on RabbitMQ, the queue or exchange), or set topic in the "
+           "configuration";
   if (code == inbox::errc::login_refused)
     return "check the user and the password in url";
   return "check url, and that the broker is running";
