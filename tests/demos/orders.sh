@@ -16,11 +16,11 @@ fail() {
   exit 1
 }
 
-# check POINT URL...: the program dies at that point, as often as it gets there
-# within three runs, and then runs to its end.
+# check POINT COUNT URL...: the program dies when it has reached that point so
+# often, in up to three runs, and then runs to its end.
 check() {
-  local point=$1 at=$((RANDOM % orders + 1)) kills=0 code
-  shift
+  local point=$1 at=$2 kills=0 code
+  shift 2
   rm -f "$db"*
   for _ in 1 2 3; do
     code=0
@@ -31,6 +31,12 @@ check() {
     [ "$code" = 137 ] || fail "exit $code at $point:$at"
     kills=$((kills + 1))
   done 2>/dev/null
+  # Records are marked in batches, so some points come less often than orders.
+  if [ "$kills" = 0 ]; then
+    [ "$at" -gt 1 ] || fail "the program never reached $point"
+    check "$point" $(((at + 3) / 4)) "$@"
+    return
+  fi
   timeout 60 "$program" "$db" "$orders" "$@" >"$folder/output" 2>&1 \
     || fail "exit $? after $point:$at"
   [ "$(sqlite3 "$db" "SELECT count(*), count(DISTINCT for_order),
@@ -43,9 +49,9 @@ all=0
 for round in 1 2 3 4 5; do
   for point in recorded sent handled marked; do
     if [ -n "${INBOX_TEST_REDIS_URL:-}" ] && [ "$round" -gt 3 ]; then
-      check "$point" "$INBOX_TEST_REDIS_URL"
+      check "$point" $((RANDOM % orders + 1)) "$INBOX_TEST_REDIS_URL"
     else
-      check "$point"
+      check "$point" $((RANDOM % orders + 1))
     fi
   done
 done
