@@ -249,7 +249,8 @@ private:
       put_aside({std::move(end), true, ++tries_[number]});
     else if (result.went == how::held)
       batch_->add(std::move(end));
-    else if (result.was_skipped && tries_[number] < most_skips)
+    else if (result.was_skipped && tries_[number] < most_skips
+             && has_new_lease(end))
       put_aside({std::move(end), read_back, ++tries_[number]}, locked_wait);
     else if (keeper_ && !read_back
              && delayed_outcomes::takes(settings_.statements->of(), end,
@@ -272,6 +273,14 @@ private:
   /// makes the write change nothing.
   bool may_try_again(const settlement& end) const {
     return end.held && settings_.clock() < end.held->locked_until;
+  }
+
+  /// Nobody extends or reports the lease of a job that waits here, and each of
+  /// the next round trips may be slow.
+  bool has_new_lease(const settlement& end) const {
+    const auto lease = settings_.statements->of().settings.lease;
+    return end.held
+           && settings_.clock() + lease * 9 / 10 < end.held->locked_until;
   }
 
   void put_aside(again a, const backoff& pause = retry_wait) {

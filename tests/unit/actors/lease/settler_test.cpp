@@ -48,6 +48,29 @@ struct fixture : test::supervisor_log, test::actor_fixture {
     }
   }
 
+  /// Settles a job that each round trip of that length skips as locked.
+  /// @returns the number of trips until the job's keeper has it back.
+  int trips_until_kept(std::int64_t id, duration each) {
+    written.clear();
+    send(settles, settle_now{{held_row(id)}, outcome_keeper{work}});
+    int trips = 0;
+    for (; written.empty(); ++trips) {
+      advance(50ms);
+      lend();
+      const auto sent = std::exchange(on.waiting, {}).at(0);
+      trip_done done;
+      done.loan = sent.loan;
+      done.ends = sent.request.settlements;
+      done.result.settlements = {{.delivery = done.ends.at(0).delivery,
+                                  .went = settled::how::failed,
+                                  .why = failure{errc::busy, "it is locked"},
+                                  .was_skipped = true}};
+      advance(each);
+      send(sent.asks, std::move(done));
+    }
+    return trips;
+  }
+
   settled::how how(std::size_t batch, std::size_t row = 0) {
     CAF_REQUIRE(batch < written.size());
     CAF_REQUIRE(row < written[batch].results.size());
@@ -207,6 +230,11 @@ CAF_TEST(after a lock has outlasted one batch the next ones wait less) {
   CAF_CHECK(has_short_wait(2));
   serve(1s);
   CAF_CHECK(!has_short_wait(3));
+}
+
+CAF_TEST(slow round trips do not keep a locked job from its leaseholder) {
+  CAF_CHECK_GREATER(trips_until_kept(1, 1ms), 1);
+  CAF_CHECK_EQUAL(trips_until_kept(2, of->of().settings.lease / 5), 1);
 }
 
 CAF_TEST(B33 a passing failure is tried again until the lease ends) {
