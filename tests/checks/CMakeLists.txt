@@ -61,7 +61,7 @@ if(INBOX_CLANG_FORMAT)
 endif()
 
 # .ci/run calls tests/lint itself; this shows that its checks can fail.
-find_program(INBOX_CLANG_TIDY NAMES clang-tidy-19 DOC "For the test of tests/lint")
+find_program(INBOX_CLANG_TIDY NAMES clang-tidy-22 DOC "For the test of tests/lint")
 if(INBOX_CLANG_TIDY AND NOT INBOX_SANITIZE)
   add_test(NAME lint_faults COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint_faults.sh)
   set_tests_properties(lint_faults PROPERTIES LABELS "checks;long" TIMEOUT 600)

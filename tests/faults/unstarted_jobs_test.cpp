@@ -239,8 +239,9 @@ CAF_TEST(after one end of an actor its jobs run together again) {
   server.serve(place.jobs, supervised([&] { return system.spawn(gathering); }),
                {.workers = open_jobs, .poll_interval = 20ms});
   unbox(server.start());
-  INBOX_UNTIL(place, place.jobs_where("status = 'done' AND attempts = 1")
-                       == open_jobs);
+  INBOX_UNTIL(
+    place, std::cmp_equal(place.jobs_where("status = 'done' AND attempts = 1"),
+                          open_jobs));
   CAF_CHECK_EQUAL(actors.load(), 2);
   place.stop(server);
 }

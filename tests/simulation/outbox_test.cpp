@@ -92,7 +92,9 @@ private:
     else if (happens(10))
       is_broker_away_ = !is_broker_away_;
     else if (happens(40) && !jobs_.empty()) // the broker duplicates a message
-      jobs_.push_back({++last_job_, jobs_.back().record, jobs_.back().payload});
+      jobs_.push_back({.number = ++last_job_,
+                       .record = jobs_.back().record,
+                       .payload = jobs_.back().payload});
     else
       publish();
   }
@@ -124,8 +126,9 @@ private:
   void consume() {
     for (const auto& message : std::exchange(world_.received, {}))
       jobs_.push_back(
-        {++last_job_, *world_.table->read_id(message.headers.at("x-outbox-id")),
-         message.payload});
+        {.number = ++last_job_,
+         .record = *world_.table->read_id(message.headers.at("x-outbox-id")),
+         .payload = message.payload});
     jobs_.remove_if([this](job& each) { return !happens(50) && step(each); });
   }
 

@@ -10,6 +10,7 @@ namespace inbox::test {
 
 /// Runs a shell command that must succeed, and returns its output.
 inline std::string run_shell(const std::string& command) {
+  // NOLINTNEXTLINE(bugprone-command-processor): tests write the command.
   auto* pipe = ::popen(command.c_str(), "r");
   if (pipe == nullptr)
     CAF_FAIL("cannot start: " << command);

@@ -208,7 +208,8 @@ CAF_TEST(threads that share a handle store every write and their own) {
   std::vector<std::vector<planned_write>> plans(threads);
   for (int round = 0; round < threads * rounds; ++round)
     for (const auto& row : all_writes())
-      plans[round % threads].push_back({row, prepare(shop, row)});
+      plans[round % threads].push_back(
+        {.row = row, .input = prepare(shop, row)});
   std::vector<std::jthread> running;
   for (auto& plan : plans)
     running.emplace_back([&] {

@@ -121,7 +121,7 @@ send_result batch_publisher::publish(const outgoing& message,
     return failed(send_status::rejected, valid.error().message());
   const auto limit = natsConnection_GetMaxPayload(server_.get());
   auto status = NATS_MAX_PAYLOAD;
-  if (static_cast<std::int64_t>(message.payload.size()) <= limit) {
+  if (std::ssize(message.payload) <= limit) {
     const auto copy = to_nats(message, replies_.subject_for(position));
     status = copy ? natsConnection_PublishMsg(server_.get(), copy.get())
                   : NATS_NO_MEMORY;

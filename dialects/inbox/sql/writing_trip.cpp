@@ -180,11 +180,15 @@ private:
     for (std::size_t at = 0; at < ends.size(); ++at)
       if (const auto& job = request_.settlements[at]; is_mine(job))
         batch.jobs.push_back(
-          {&job, nullptr, &(ends[at] = {.delivery = job.delivery})});
+          {.end = &job,
+           .step = nullptr,
+           .answer = &(ends[at] = {.delivery = job.delivery})});
     for (std::size_t at = 0; at < steps.size(); ++at) {
       const auto& job = request_.checkpoints[at];
       batch.jobs.push_back(
-        {nullptr, &job, &(steps[at] = {.delivery = job.delivery})});
+        {.end = nullptr,
+         .step = &job,
+         .answer = &(steps[at] = {.delivery = job.delivery})});
     }
     write_batch(*this, batch);
     auto result = run_usual(rest);

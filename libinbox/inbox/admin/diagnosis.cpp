@@ -21,7 +21,7 @@ findings check_server(const server_facts& facts) {
                 .how = level::fine,
                 .text = facts.product + " " + facts.version}};
   for (const auto& note : facts.notes)
-    all.push_back({"server", level::advice, note});
+    all.push_back({.check = "server", .how = level::advice, .text = note});
   return all;
 }
 

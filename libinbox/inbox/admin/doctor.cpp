@@ -39,8 +39,10 @@ constexpr auto end_hanging
 
 void advise(findings& into, std::string check, std::string text,
             std::string fix = {}) {
-  into.push_back({std::move(check), finding::level::advice, std::move(text),
-                  std::move(fix)});
+  into.push_back({.check = std::move(check),
+                  .how = finding::level::advice,
+                  .text = std::move(text),
+                  .fix = std::move(fix)});
 }
 
 /// Quotes and joins the first few names; `more` stands for the others.

@@ -61,8 +61,9 @@ control_table::read(connection& on, std::string_view kind) const {
   return found.map([](const std::vector<row>& rows) {
     std::vector<control_line> lines;
     for (const auto& one : rows)
-      lines.push_back({store::text_at(one, 0), store::text_at(one, 1),
-                       store::text_at(one, 2)});
+      lines.push_back({.kind = store::text_at(one, 0),
+                       .name = store::text_at(one, 1),
+                       .value = store::text_at(one, 2)});
     return lines;
   });
 }

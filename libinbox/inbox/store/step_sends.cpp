@@ -92,7 +92,10 @@ expected<signal_result> step_sends::add(const signal_statements& tables,
   if (counter_.empty()) // It sorts before all runs, where no scan ends.
     counter_ = "-" + new_run_id();
   const auto* trace = trace_scope::here();
-  kept_.push_back({tables.queue, signal, job, trace ? *trace : header_map{}});
+  kept_.push_back({.queue = tables.queue,
+                   .signal = signal,
+                   .job = job,
+                   .trace = trace ? *trace : header_map{}});
   return signal_statements{.transaction = tables.transaction,
                            .queue = *tables_.of.queue}
     .run("INSERT INTO {inbox_steps} (run_id, kind, name, state, position, "

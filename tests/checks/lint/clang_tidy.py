@@ -12,7 +12,7 @@ from .batches import batches_of, flags_of, texts_of
 from .tools import cache_folder, output_of, require, run
 from .translation_units import HEADER_SUFFIXES, SOURCE_SUFFIXES
 
-CLANG_TIDY = "clang-tidy-19"
+CLANG_TIDY = "clang-tidy-22"
 FINDING = re.compile(r"^(?=(?:.+:\d+:\d+: )?(?:error|warning): )", re.MULTILINE)
 PLACE = re.compile(r"^(.+?):(\d+)(?=:\d+: )", re.MULTILINE)
 GUTTER = re.compile(r"^ +\d* \|", re.MULTILINE)

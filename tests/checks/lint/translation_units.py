@@ -24,18 +24,18 @@ def scan(project, flags, files, folder):
     units = {str(file): Unit(file, flags.of(file)) for file in files}
     if not units:
         return []
-    compiler = shutil.which("clang++-19")
+    compiler = shutil.which("clang++-22")
     database = folder / "scan.json"
     database.write_text(json.dumps([
         {"directory": str(project.build), "file": name,
          "arguments": [compiler, *unit.flags, "-xc++", "-c", name]}
         for name, unit in units.items()]))
-    result = run(["clang-scan-deps-19", f"-compilation-database={database}",
+    result = run(["clang-scan-deps-22", f"-compilation-database={database}",
                   "-format=experimental-full", "-j", str(project.jobs)],
                  capture_output=True)
     # A file that fails here is left out of the result; clang-tidy reports it.
     if not result.stdout:
-        raise LintError(f"clang-scan-deps-19 failed: {result.stderr.strip()}")
+        raise LintError(f"clang-scan-deps-22 failed: {result.stderr.strip()}")
     resolved = {}
     for entry in json.loads(result.stdout)["translation-units"]:
         for command in entry["commands"]:

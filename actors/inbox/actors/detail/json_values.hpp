@@ -239,6 +239,7 @@ void convert_json(Json& json, T& value) {
     convert_as(json, value, value.count());
   else if constexpr (is_instance<T, std::chrono::time_point>)
     convert_as(json, value, value.time_since_epoch());
+  // NOLINTNEXTLINE(modernize-type-traits): `_v` is an error for other types.
   else if constexpr (requires { std::tuple_size<T>::value; })
     (void)std::apply(inspector, value);
   else if constexpr (container_value<

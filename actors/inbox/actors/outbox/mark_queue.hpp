@@ -39,7 +39,8 @@ public:
                && batch.ids.size() < limit;
       });
     if (open == batches_.end())
-      batches_.push_back({std::move(table), kind, {std::move(id)}});
+      batches_.push_back(
+        {.table = std::move(table), .kind = kind, .ids = {std::move(id)}});
     else
       open->ids.push_back(std::move(id));
     return true;

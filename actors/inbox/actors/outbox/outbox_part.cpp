@@ -43,7 +43,10 @@ std::vector<service_table> outbox_part::tables() const {
     borrowed = [core = core_] { return core->service_pool(); };
   if (const auto source = core_->source())
     for (const auto& records : core_->names()->tables())
-      all.push_back({*source->to, records->of(), true, borrowed});
+      all.push_back({.in = *source->to,
+                     .of = records->of(),
+                     .has_records = true,
+                     .pool = borrowed});
   return all;
 }
 

@@ -11,7 +11,9 @@ void scheduler::add(std::string_view times, expected<outgoing> message,
   const auto parsed = message.and_then(
     [times](const outgoing&) { return cron_expression::parse(times); });
   if (parsed)
-    declared_.push_back({std::move(settings), *parsed, std::move(*message)});
+    declared_.push_back({.settings = std::move(settings),
+                         .times = *parsed,
+                         .message = std::move(*message)});
   else if (!invalid_)
     invalid_ = in_schedule(settings.name, parsed.error());
 }
@@ -87,7 +89,7 @@ expected<void> scheduler::start() {
       return tl::make_unexpected(next.error());
     settings.schedules.push_back(
       {.next = *next, .run = run, .pool = pool->actor()});
-    times.push_back({cursor->name(), *next});
+    times.push_back({.name = cursor->name(), .next = *next});
   }
   times_->set(std::move(times));
   actor_.reset(spawn_scheduler(context_.system, std::move(settings)));

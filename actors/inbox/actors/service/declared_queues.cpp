@@ -80,7 +80,7 @@ void declared_queues::add(expected<subscription> queue, handler_target target) {
       served.settings.group = queue->group();
     served.name = name_with_table(*queue);
   }
-  queues_.push_back({std::move(*queue), std::move(target)});
+  queues_.push_back({.queue = std::move(*queue), .target = std::move(target)});
 }
 
 std::vector<subscription> declared_queues::subscriptions() const {
@@ -160,7 +160,7 @@ bool declared_queues::crowd_the_pool() const {
   const auto leased = std::ranges::count_if(queues_, [](const auto& declared) {
     return !declared.queue.keeps_session();
   });
-  return leased > pool_size();
+  return std::cmp_greater(leased, pool_size());
 }
 
 std::vector<connection_use>
@@ -171,15 +171,18 @@ declared_queues::connections(std::size_t pools) const {
     const auto& [name, settings] = std::tie(declared.queue.name,
                                             declared.queue.settings);
     if (const auto& size = settings.handler_pool)
-      uses.push_back({*size, "for the handler_pool of \"" + name + "\""});
+      uses.push_back({.count = *size,
+                      .purpose = "for the handler_pool of \"" + name + "\""});
     if (key_limits::are_set(settings))
-      uses.push_back({1, "for the limits of \"" + name + "\""});
+      uses.push_back(
+        {.count = 1, .purpose = "for the limits of \"" + name + "\""});
   }
   if (pool_.listen_notify)
-    uses.push_back({1, "for notifications"});
+    uses.push_back({.count = 1, .purpose = "for notifications"});
   if (const auto shards = static_cast<std::uint32_t>(pools - 1); shards > 0)
-    uses.push_back({shards * (pool_size() + (pool_.listen_notify ? 1 : 0)),
-                    "for " + std::to_string(shards) + " distributed schemas"});
+    uses.push_back(
+      {.count = shards * (pool_size() + (pool_.listen_notify ? 1 : 0)),
+       .purpose = "for " + std::to_string(shards) + " distributed schemas"});
   return uses;
 }
 

@@ -6,11 +6,6 @@ namespace inbox::actors {
 
 namespace {
 
-/// How many due jobs a search tests. A claim by key may fail for a job that is
-/// far behind, so each search without a result makes the next one deeper.
-constexpr std::size_t first_search_depth = 1024;
-constexpr std::size_t last_search_depth = 16 * first_search_depth;
-
 /// When to repeat probes that have run since `begun`, so that they use a tenth
 /// of a connection's time at most.
 instant after_probes(instant begun, duration shortest) {
@@ -33,8 +28,7 @@ trouble_watch::trouble_watch(shared_statements queue, const database& source,
   : queue_{std::move(queue)},
     source_{source},
     log_{std::move(log)},
-    jobs_{queue_->of().settings.lease},
-    search_depth_{first_search_depth} {
+    jobs_{queue_->of().settings.lease} {
   if (queue_->of().keeps_session()) // Its jobs need no extensions.
     next_read_ = instant::max();
 }

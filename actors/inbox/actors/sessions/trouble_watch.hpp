@@ -46,6 +46,11 @@ public:
   bool find_unclaimable(connection& database, time_point now);
 
 private:
+  /// How many due jobs a search tests. A claim by key may fail for a job that
+  /// is far behind, so each search without a result makes the next one deeper.
+  static constexpr std::size_t first_search_depth = 1024;
+  static constexpr std::size_t last_search_depth = 16 * first_search_depth;
+
   [[nodiscard]] store::executor tables(connection& database) const {
     return {database, source_.speaks(), queue_->of()};
   }
@@ -66,7 +71,7 @@ private:
   shared_statements skipping_; ///< null if they cannot be built
   bool has_table_ = false;
   bool is_reporting_ = false;
-  std::size_t search_depth_;
+  std::size_t search_depth_ = first_search_depth;
   instant next_table_check_{};
   instant next_read_{};
   instant next_test_ = instant::max();

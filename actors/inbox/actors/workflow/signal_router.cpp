@@ -91,8 +91,10 @@ public:
       = parse_routed_request(job.payload())
           .and_then([&](signal_request request) {
             return target_of(request, job).map([&](const subscription* target) {
-              requests_.push_back(
-                {&job, &answer, target, std::move(request.signal)});
+              requests_.push_back({.job = &job,
+                                   .answer = &answer,
+                                   .target = target,
+                                   .signal = std::move(request.signal)});
             });
           });
     if (!added)

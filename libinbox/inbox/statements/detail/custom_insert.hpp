@@ -31,8 +31,8 @@ inline expected<statement> custom_insert(const dialect& sql,
     const auto column = step.name == "now" ? std::nullopt
                                            : insert_column(target, step.name);
     insert.params.push_back(
-      {column ? placeholder::meaning::value : placeholder::meaning::now,
-       column.value_or(0)});
+      {.what = column ? placeholder::meaning::value : placeholder::meaning::now,
+       .column = column.value_or(0)});
     insert.text += sql.placeholder(insert.params.size());
   }
   if (has_word(text, "returning") || !has_word(text, "insert"))
