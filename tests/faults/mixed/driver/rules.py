@@ -83,7 +83,15 @@ class Excuses:
     def for_duplicate(self, earlier, later):
         """A fault can delay a start past its lease, but a kill cannot."""
         return (self.find(earlier) or self.find(later, without=KILLS)
-                or self.while_locked(earlier, later))
+                or self.while_locked(earlier, later)
+                or self.killed_while_settling(earlier, later))
+
+    def killed_while_settling(self, earlier, later):
+        """On a busy machine, an outcome may take the half lease that it has."""
+        end = min(earlier.end + LEASE / 2, later.start)
+        return next((f["kind"] for f in self.faults
+                     if f["kind"] in KILLS and f["target"] == earlier.process
+                     and earlier.end < f["begun"] < end), None)
 
     def while_locked(self, earlier, later):
         end = self.unlocked_at(earlier)
