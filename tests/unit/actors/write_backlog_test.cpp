@@ -15,7 +15,7 @@ using inbox::actors::write_request;
 namespace {
 
 /// A database in which the key "locked" is locked and "bad" payloads fail.
-// NOLINTNEXTLINE(bugprone-random-generator-seed): each run sets its own seed.
+// NOLINTNEXTLINE(bugprone-random-generator-seed): tests must be repeatable.
 struct model {
   void add(new_row row) {
     backlog.add({.queue = queue, .rows = {std::move(row)}}, now);

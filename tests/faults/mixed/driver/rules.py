@@ -43,6 +43,7 @@ class Excuses:
         self.faults = sorted([*history.events["fault"], *long_writes],
                              key=lambda f: f["time"])
         self.locks = [f for f in self.faults if f["kind"] == "lock_rows"]
+        self.kills = [f for f in self.faults if f["kind"] in KILLS]
         self.ends = [fault["time"] for fault in self.faults]
         self.longest = max((f["time"] - f["begun"] for f in self.faults),
                            default=0)
@@ -84,14 +85,13 @@ class Excuses:
         """A fault can delay a start past its lease, but a kill cannot."""
         return (self.find(earlier) or self.find(later, without=KILLS)
                 or self.while_locked(earlier, later)
-                or self.killed_while_settling(earlier, later))
+                or self.killed_while_settling(earlier, before=later.start))
 
-    def killed_while_settling(self, earlier, later):
+    def killed_while_settling(self, run, before=math.inf):
         """On a busy machine, an outcome may take the half lease that it has."""
-        end = min(earlier.end + LEASE / 2, later.start)
-        return next((f["kind"] for f in self.faults
-                     if f["kind"] in KILLS and f["target"] == earlier.process
-                     and earlier.end < f["begun"] < end), None)
+        end = min(run.end + LEASE / 2, before)
+        return next((f["kind"] for f in self.kills if f["target"] == run.process
+                     and run.end < f["begun"] < end), None)
 
     def while_locked(self, earlier, later):
         end = self.unlocked_at(earlier)
@@ -379,7 +379,8 @@ def enough_happened(history, _tables):
 def share_without_excuse(history):
     excuses = Excuses(history)
     runs = [run for runs in history.runs.values() for run in runs]
-    return sum(not excuses.find(run) for run in runs) / max(1, len(runs))
+    return sum(not (excuses.find(run) or excuses.killed_while_settling(run))
+               for run in runs) / max(1, len(runs))
 
 
 RULES = [nothing_lost, nothing_invented, exactly_once, key_order,
