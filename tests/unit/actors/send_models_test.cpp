@@ -29,6 +29,23 @@ void check_scenario(const char* name, std::vector<destination_phase> phases,
   }
 }
 
+/// Whether a new relay confirms 500 messages in 10 seconds, while a third of
+/// the requests is refused at random. A few early replies take `delay` seconds.
+bool gets_up_to_speed(unsigned seed, double delay) {
+  model_clock clock;
+  model_destination destination{clock, seed};
+  model_relay relay{clock, destination, {.is_webhook = true}};
+  const auto run = [&](double length, double work) {
+    destination.enter({.workers = 200, .work = work, .noise = 0.33});
+    clock.run_for(length);
+  };
+  run(0.02 * (seed % 5), 0.02);
+  run(0.03, delay);
+  while (clock.now() < 10 && relay.confirmed() < 500)
+    run(0.1, 0.02);
+  return relay.confirmed() >= 500;
+}
+
 } // namespace
 
 CAF_TEST(the relay adapts to serial destinations) {
@@ -117,6 +134,16 @@ CAF_TEST(the relay adapts to refusals that do not depend on the load) {
                  {.poison_keys = 30});
   check_scenario("much poison", {{.length = 100, .workers = 10, .work = 0.1}},
                  {.poison_keys = 1000});
+}
+
+CAF_TEST(an unlucky start does not throttle a fast destination) {
+  for (const auto delay : {0.02, 0.3, 1.0}) {
+    std::string throttled_seeds;
+    for (unsigned seed = 1; seed <= 120; ++seed)
+      if (!gets_up_to_speed(seed, delay))
+        throttled_seeds += fmt::format(" {}", seed);
+    CAF_CHECK_EQUAL(throttled_seeds, "");
+  }
 }
 
 CAF_TEST(the relay adapts to hanging messages) {

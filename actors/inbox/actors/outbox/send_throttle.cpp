@@ -16,6 +16,12 @@ constexpr double tolerated_refusals = 0.1; ///< for each answer, beside noise
 constexpr double max_noise = 0.55;
 constexpr double noise_memory = 0.8; ///< the weight of earlier calm rounds
 
+// A fast destination has many rounds, so chance soon causes a cut. It also
+// corrects too high a limit soon, so these rules err on that side.
+constexpr duration brief_round = 2s;
+constexpr double largest_undo = 3;
+constexpr double first_cut_floor = 4; ///< messages for each round trip
+
 // These bound the time to recover: a slow start needs three answers and four
 // seconds, and the answers are no further apart than the longest gap.
 constexpr double slow_start_answers = 3;
@@ -53,12 +59,15 @@ double send_throttle::rate_in(const period& past) const {
   return past.answered * (latency_ / std::max(latency_, now_ - past.start));
 }
 
-/// By two standard deviations, so that chance rarely explains them.
-bool send_throttle::has_more_refusals_than(double share) const {
-  const auto all = round_.answered + round_.refused;
-  const auto deviation = 1 + std::sqrt(all * share * (1 - share));
-  return round_.refused >= (all * share) + (2 * deviation)
-                             + (tolerated_refusals * round_.answered);
+/// By two standard deviations, so that chance rarely explains them. A share
+/// that few calm replies have measured adds its own variance.
+bool send_throttle::has_more_refusals(const period& round, double share) const {
+  const auto all = round.answered + round.refused;
+  auto variance = all * share * (1 - share);
+  if (!is_calm_ && now_ - round.start < brief_round)
+    variance *= 1 + (all / (1 + calm_rounds_.answered + calm_rounds_.refused));
+  return round.refused >= (all * share) + (2 * (1 + std::sqrt(variance)))
+                            + (tolerated_refusals * round.answered);
 }
 
 bool send_throttle::is_overloaded() const {
@@ -67,7 +76,7 @@ bool send_throttle::is_overloaded() const {
                               && (round_.answered < round_answers
                                   || rate_in(round_) > limit_ / deepest_cut);
   return now_ - since_cut_.start >= 2 * latency_
-         && has_more_refusals_than(measures_noise ? max_noise : noise_);
+         && has_more_refusals(round_, measures_noise ? max_noise : noise_);
 }
 
 void send_throttle::update_slow_start(const send_sample& call) {
@@ -101,15 +110,31 @@ void send_throttle::end_round() {
   calm.refused = (noise_memory * calm.refused) + ended.refused;
   noise_ = std::min(max_noise, calm.refused / (calm.refused + calm.answered));
   limit_ = std::max(limit_, headroom * capacity_ / (1 - noise_));
+  undo_needless_cut(ended);
+}
+
+/// If the cut has not lowered the share of refusals, the load did not cause
+/// them.
+void send_throttle::undo_needless_cut(const period& calm) {
+  const auto share = calm.refused / (calm.refused + calm.answered);
+  if (now_ - calm.start < brief_round && !has_more_refusals(cut_round_, share))
+    limit_ = std::clamp(uncut_limit_, limit_, largest_undo * limit_);
+}
+
+/// One low average may come from an outage, and the first from one slow reply.
+double send_throttle::least_accepted() const {
+  if (std::isinf(limit_))
+    return std::min(first_cut_floor, shortest_round / latency_);
+  return is_calm_ ? 0 : calm_limit_ / deepest_cut;
 }
 
 /// A burst distorts the rate of one round, and not that from cut to cut.
 void send_throttle::cut(instant now) {
   const auto average = rate_in(since_cut_);
   capacity_ = std::clamp(rate_in(round_), average, 1.5 * average);
-  // One low average may come from an outage.
-  const auto accepted = std::max(average,
-                                 is_calm_ ? 0 : calm_limit_ / deepest_cut);
+  cut_round_ = round_;
+  uncut_limit_ = is_calm_ || std::isinf(limit_) ? 0 : limit_;
+  const auto accepted = std::max(average, least_accepted());
   // This makes up for only a part of the noise, which may be overestimated.
   const auto calm = accepted / std::sqrt(1 - noise_);
   const auto lowest = std::min(1 / gap_round_trips, latency_ / longest_gap);

@@ -12,8 +12,9 @@ namespace inbox::actors {
 /// This follows TCP Westwood. Too many refusals cut the limit to just below the
 /// rate that the destination has accepted, and any other round raises it. The
 /// round after a cut is calm: the load does not cause its refusals, so their
-/// share is tolerated as noise. After a few seconds without a refusal, a slow
-/// start looks for a much higher capacity.
+/// share is tolerated as noise. A cut that this share explains is undone. After
+/// a few seconds without a refusal, a slow start looks for a much higher
+/// capacity.
 class send_throttle {
 public:
   using seconds = send_sample::seconds;
@@ -34,22 +35,26 @@ private:
   };
 
   [[nodiscard]] double rate_in(const period& past) const;
-  [[nodiscard]] bool has_more_refusals_than(double share) const;
+  [[nodiscard]] bool has_more_refusals(const period& round, double share) const;
   [[nodiscard]] bool is_overloaded() const;
   void update_slow_start(const send_sample& call);
   void end_round();
+  void undo_needless_cut(const period& calm);
+  [[nodiscard]] double least_accepted() const;
   void cut(instant now);
 
   double limit_ = std::numeric_limits<double>::infinity();
-  double slow_start_ = 0; ///< the limit until the next refusal
-  double calm_limit_ = 0; ///< of the last cut
-  double capacity_ = 0;   ///< the rate of answers before it
+  double slow_start_ = 0;  ///< the limit until the next refusal
+  double calm_limit_ = 0;  ///< of the last cut
+  double capacity_ = 0;    ///< the rate of answers before it
+  double uncut_limit_ = 0; ///< before it; 0 if it cannot be undone
   double noise_ = 0;
   seconds idle_{};
   seconds now_{}; ///< without `idle_`
   seconds latency_{};
   instant lowered_at_; ///< Earlier calls say nothing about the limit.
   period round_;
+  period cut_round_; ///< the cause of the last cut
   period since_cut_;
   period since_refusal_;
   period calm_rounds_;
