@@ -231,7 +231,9 @@ CAF_TEST(a limit applies to a key that is a number) {
 CAF_TEST(claims work in the table of an application that has inboxes) {
   for (const auto where : lease_cells) {
     stand s{where, {.priority = true}};
-    for (const std::string name : {"inbox_id", "inbox_key", "inbox_priority"})
+    for (const std::string name :
+         {"inbox_id", "inbox_key", "inbox_priority", "inbox_name", "inbox_turn",
+          "inbox_share", "inbox_time", "inbox_from", "inbox_head", "inbox_due"})
       s.db().run("ALTER TABLE jobs ADD COLUMN " + name + " integer DEFAULT 7");
     for (const auto& settings : std::vector<subscription_settings>{
            {}, {.ordered_by_key = true}, {.fair_by_key = true}}) {

@@ -110,10 +110,10 @@ void put_old_heads(writer& out, const key_terms& terms) {
   out.text(" FROM inbox_window LIMIT 1)) IS NOT FALSE AS inbox_is_first");
   out.text(" FROM unnest(").put(bound_old_keys()).text(", ");
   out.put(bound_old_heads())
-    .text(") AS inbox_known (libinbox_key, inbox_head), ");
+    .text(") AS inbox_known (libinbox_key, libinbox_head), ");
   out.text("LATERAL (")
     .put(select_head(terms, head_columns(terms), key_from_id,
-                     literal("inbox_head")));
+                     literal("libinbox_head")));
   out.text(") AS inbox_next");
   out.where({terms.is_due, terms.is_free,
              terms.running_keys

@@ -81,13 +81,13 @@ key_terms turn_terms(const table& jobs) {
 void put_turn_rows(const subscription& queue, writer& out) {
   using enum turn_part;
   put_indexed_name(queue, out.text(" FROM (SELECT *, "));
-  out.text(" AS inbox_turn FROM unnest(");
+  out.text(" AS libinbox_turn FROM unnest(");
   out.list(std::array{
     bound_turn(key, "::text[]"), bound_turn(jobs, "::bigint[]"),
     bound_turn(priority, "::bigint[]"), bound_turn(due, "::timestamptz[]"),
     bound_turn(id, "::bigint[]")});
-  out.text(") AS inbox_bound (inbox_name, inbox_share, libinbox_priority, "
-           "inbox_time, inbox_from)) AS inbox_turns");
+  out.text(") AS inbox_bound (inbox_name, libinbox_share, libinbox_priority, "
+           "libinbox_time, libinbox_from)) AS inbox_turns");
 }
 
 /// Selects `columns` of the jobs of one turn.
@@ -97,14 +97,15 @@ fragment select_turn(const subscription& queue, std::vector<fragment> columns) {
     if (is_standard_table(jobs))
       out.text("(")
         .list(turn_order(queue))
-        .text(") >= (inbox_turn, libinbox_priority, inbox_time, inbox_from)");
+        .text(") >= (libinbox_turn, libinbox_priority, libinbox_time, "
+              "libinbox_from)");
     else
-      out.put(indexed_key(queue)).text(" >= inbox_turn");
-    out.text(" AND ").put(indexed_key(queue)).text(" <= inbox_turn");
+      out.put(indexed_key(queue)).text(" >= libinbox_turn");
+    out.text(" AND ").put(indexed_key(queue)).text(" <= libinbox_turn");
   };
   return [select = select_free_jobs(turn_terms(jobs), std::move(columns),
                                     of_key, turn_order(queue))](writer& out) {
-    out.put(select).text(" LIMIT inbox_share");
+    out.put(select).text(" LIMIT libinbox_share");
   };
 }
 
@@ -138,7 +139,7 @@ statement scan_by_key(const inbox::dialect& speaks, const subscription& queue,
   const auto& jobs = queue.description;
   auto columns = key_and_due_order(jobs);
   columns.push_back([&queue](writer& out) {
-    out.put(indexed_key(queue)).text(" AS inbox_turn");
+    out.put(indexed_key(queue)).text(" AS libinbox_turn");
   });
   const auto first_job_after = [&](const fragment& key) {
     const fragment is_later = [&queue, key](writer& out) {
@@ -151,7 +152,7 @@ statement scan_by_key(const inbox::dialect& speaks, const subscription& queue,
   out.text("WITH RECURSIVE inbox_keys AS ((").put(first_job_after(after));
   out.text(
     " LIMIT 1) UNION ALL SELECT inbox_next.* FROM inbox_keys, LATERAL (");
-  out.put(first_job_after(literal("inbox_keys.inbox_turn")));
+  out.put(first_job_after(literal("inbox_keys.libinbox_turn")));
   out.text(" LIMIT 1) AS inbox_next) SELECT * FROM inbox_keys LIMIT ");
   return out.put(bound_turn(turn_part::jobs, "::bigint")).finish();
 }
