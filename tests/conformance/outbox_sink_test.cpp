@@ -194,6 +194,32 @@ CONFORMANCE("B60", "a sink's outage costs no attempt and is logged once") {
   CAF_CHECK_EQUAL(s.logged("is available again"), 1U);
 }
 
+CAF_TEST(a second sink needs a second outbox and otherwise gives a warning) {
+  for (const bool shares_outbox : {false, true}) {
+    stand s{cell::sqlite_lease};
+    unbox(create_outbox(s.make_pool()));
+    const auto confirm = [](const outgoing&) { return send_status::confirmed; };
+    const auto first = std::make_shared<scripted_sink>(confirm);
+    const auto second = std::make_shared<scripted_sink>(confirm);
+    outbox orders{s.make_pool(), {.log = s.log()}};
+    outbox spare{s.make_pool(), {.log = s.log()}};
+    auto& refunds = shares_outbox ? orders : spare;
+    orders.track("orders").relay_to(first);
+    orders.track("returns").relay_to(first);
+    refunds.track("refunds").relay_to(second);
+    record_in_transaction(s, orders, {.name = "orders", .payload = "1"}, true);
+    record_in_transaction(s, refunds, {.name = "refunds", .payload = "2"},
+                          true);
+    auto& relay = s.make_service().use(orders).use(spare);
+    unbox(relay.start());
+    INBOX_UNTIL(s, s.db().count("SELECT count(*) FROM inbox_outbox") == 0);
+    unbox(relay.stop());
+    CAF_CHECK_EQUAL(first->offered().size(), shares_outbox ? 0U : 1U);
+    CAF_CHECK_EQUAL(second->offered().size(), shares_outbox ? 2U : 1U);
+    CAF_CHECK_EQUAL(s.logged("relay_to replaced"), shares_outbox ? 1U : 0U);
+  }
+}
+
 CONFORMANCE("B58", "each result of a sink decides about its own record") {
   recorded s{where, true, true};
   s.leave("good");

@@ -99,7 +99,8 @@ int main(int argc, char** argv) try {
   // [events]
   inbox::or_exit(inbox::create_outbox(pool));
   inbox::outbox outbox{pool};
-  outbox.track("shipped").relay_to(inbox::make_sink("http://127.0.0.1:8099/events"));
+  outbox.track("shipped");
+  outbox.relay_to(inbox::make_sink("http://127.0.0.1:8099/events"));
   service.use(outbox);
   if (is_command("ship", 1)) {
     pqxx::connection connection{url};

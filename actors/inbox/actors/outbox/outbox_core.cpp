@@ -56,6 +56,8 @@ void outbox_core::relay_to(expected<shared_sink> target) {
     invalid_ = target.error();
   if (invalid_)
     return;
+  if (settings_.sink && settings_.sink != *target)
+    has_replaced_sink_ = true;
   use_sink(std::move(*target));
   if (source_) // it has succeeded for these tables before
     for (auto& name : names_->all())

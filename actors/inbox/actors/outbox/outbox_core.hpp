@@ -23,6 +23,8 @@ public:
   expected<void> check() const;
 
   const outbox_settings& settings() const noexcept { return settings_; }
+  /// Whether `relay_to` has taken the place of an earlier sink.
+  bool has_replaced_sink() const noexcept { return has_replaced_sink_; }
   std::shared_ptr<const tracked_names> names() const { return names_; }
   /// @returns `errc::no_route` for a name that is not tracked.
   expected<const subscription*> find(std::string_view name) const;
@@ -57,6 +59,7 @@ private:
   expected<void> prepare(tracked_name& name, const pool& source) const;
 
   outbox_settings settings_;
+  bool has_replaced_sink_ = false;
   std::shared_ptr<tracked_names> names_ = std::make_shared<tracked_names>();
   std::atomic<bool> has_relay_{false};
 

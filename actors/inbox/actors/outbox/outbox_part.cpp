@@ -19,6 +19,18 @@ publish_layer waking_layer(std::shared_ptr<const tracked_names> names,
   };
 }
 
+void warn_of_setup(const outbox_core& core, const log_sink& log) {
+  const auto warn = [&log](const std::string& text) {
+    log({.level = log_level::warning, .text = text, .fields = {}});
+  };
+  if (!core.source())
+    warn("the outbox has no database, and resends nothing until it has one");
+  if (core.has_replaced_sink())
+    warn("relay_to replaced an earlier sink, so messages of all names go to "
+         + core.settings().sink->description()
+         + "; use one outbox for each destination");
+}
+
 } // namespace
 
 outbox_part::outbox_part(std::shared_ptr<outbox_core> core,
@@ -120,12 +132,7 @@ expected<void> outbox_part::start() {
         [tracking = tracker_, name](handler_call inner) {
           return tracking->wrap(*name, std::move(inner));
         });
-  if (!core_->source())
-    settings_.log(
-      {.level = log_level::warning,
-       .text
-       = "the outbox has no database, and resends nothing until it has one",
-       .fields = {}});
+  warn_of_setup(*core_, settings_.log);
   return core_->when_open(this, [this] { return start_client(); });
 }
 
