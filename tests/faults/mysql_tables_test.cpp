@@ -57,6 +57,25 @@ struct custom_table : test::mysql_lease_fixture {
 
 CAF_TEST_FIXTURE_SCOPE(mysql_tables_tests, custom_table)
 
+CAF_TEST(the doctor names a setting under which claims lock running jobs) {
+  CAF_CHECK(diagnose("claim locks").how == level::fine);
+  std::vector<std::pair<std::string, std::string>> settings{
+    {"optimizer_switch", "'derived_merge=off'"}, {"max_join_size", "100000"}};
+  if (is_mariadb())
+    settings.emplace_back("innodb_snapshot_isolation", "ON");
+  for (const auto& [name, setting] : settings) {
+    run(std::string{"SET "}.append(name).append(" = ").append(setting));
+    auto found = diagnose("claim locks");
+    CAF_REQUIRE(found.how == (is_mariadb() ? level::advice : level::fine));
+    if (!is_mariadb())
+      continue;
+    const std::string global = "SET GLOBAL ";
+    CAF_REQUIRE(found.fix.starts_with(global + name));
+    run(found.fix.replace(0, global.size(), "SET "));
+    CAF_CHECK(diagnose("claim locks").how == level::fine);
+  }
+}
+
 CAF_TEST(groups compare exactly under every collation) {
   for (const std::string collation :
        {"utf8mb4_general_ci", "latin1_swedish_ci", "utf8mb4_bin"}) {

@@ -73,6 +73,34 @@ claim_indexes indexes_of(const check_context& p) {
                   : found_by(speaks.find_id_index(p.of.description))};
 }
 
+/// @param variable a result of `find_settings_against_join`.
+std::string assignment_allowing_join(const std::string& variable) {
+  if (variable == "optimizer_switch")
+    return "optimizer_switch = 'derived_merge=on'";
+  if (variable == "sql_big_selects")
+    return "max_join_size = DEFAULT";
+  return variable + " = OFF";
+}
+
+/// MariaDB keeps the locks of the rows that a claim without its join passes.
+findings check_claim_locks(const check_context& context, product server) {
+  if (server != product::mariadb
+      || context.of.description.kind() != form::lease)
+    return {};
+  const auto setting = ask(context.on, find_settings_against_join);
+  if (!setting)
+    return {not_told("claim locks", setting.error())};
+  const auto name = setting->value_or("");
+  if (name.empty())
+    return {};
+  return {{.check = "claim locks",
+           .how = level::advice,
+           .text = "a server setting makes claims lock running jobs, so under "
+                   "load a lease can expire and its job run again; change the "
+                   "setting, and restart the workers",
+           .fix = "SET GLOBAL " + assignment_allowing_join(name) + ";"}};
+}
+
 /// The value in the column of that name, whatever its case.
 std::string cell(const row_set& rows, std::size_t at, std::string_view name) {
   const auto& columns = rows.columns();
@@ -140,6 +168,7 @@ findings dialect::diagnose(inbox::connection& link,
   const check_context p{link, *this, s};
   findings all{check_claim(p), check_binlog(p), check_time_zone(p),
                check_isolation(p)};
+  std::ranges::move(check_claim_locks(p, of_), std::back_inserter(all));
   std::ranges::move(check_own_engines(p), std::back_inserter(all));
   std::ranges::move(check_keepalive(link), std::back_inserter(all));
   std::ranges::move(check_unique_key(p, of_), std::back_inserter(all));
