@@ -57,6 +57,13 @@ CAF_TEST(a refused statement says why with its SQLSTATE and leaves the session) 
   CAF_CHECK_EQUAL(count("SELECT 41 + 1"), 42);
 }
 
+CAF_TEST(without a usable schema the error names the grants) {
+  run("SET search_path = nowhere");
+  const auto why = refusal(db().execute("CREATE TABLE u (id int)", {}));
+  CAF_CHECK_EQUAL(why.code(), errc::schema);
+  CAF_CHECK(why.message().find("USAGE") != std::string::npos);
+}
+
 CAF_TEST(a transaction commits or rolls back) {
   run("CREATE TABLE t (id int)");
   unbox(db().begin());

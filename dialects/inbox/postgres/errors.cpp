@@ -47,6 +47,11 @@ std::string_view field(const PGresult* r, int which) noexcept {
   return text ? std::string_view{text} : std::string_view{};
 }
 
+/// The server ignores a schema in search_path that the user may not use.
+constexpr std::string_view missing_schema_advice
+  = "; check that the schema exists, that search_path or the table's name "
+    "names it, and that the user has USAGE on it";
+
 /// What to do about a failure, where the server's own words do not say it.
 std::string_view advice(errc code) noexcept {
   switch (code) {
@@ -151,7 +156,8 @@ failure failure_of(const PGresult* refused,
                       ? errc::connection_lost
                       : classify(state);
   const bool waited = code == errc::timed_out && waited_for_row(refused);
-  message += advice(waited ? errc::busy : code);
+  message += state == "3F000" ? missing_schema_advice
+                              : advice(waited ? errc::busy : code);
   return failure{code, std::move(message)}.with_native(state);
 }
 
