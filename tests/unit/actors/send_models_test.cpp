@@ -227,6 +227,31 @@ CAF_TEST(half of the rate is back 15 seconds after a recovery) {
     }
 }
 
+CAF_TEST(slow replies at the end of an outage do not stall the relay) {
+  const destination_phase healthy{.workers = 100, .work = 0.001};
+  for (const auto delay : {2.0, 7.0, 12.0})
+    for (const auto noise : {0.98, 1.0}) {
+      model_clock clock;
+      model_destination destination{clock, 1};
+      model_relay relay{clock, destination, {.keys = 5}};
+      const auto run = [&](const destination_phase& phase, double length) {
+        destination.enter(phase);
+        clock.run_for(length);
+      };
+      for (int outages = 0; outages < 3; ++outages) {
+        run(healthy, 0.1);
+        run({.workers = 100, .work = 0.001, .noise = noise}, 20);
+      }
+      run({.workers = 100, .work = delay}, 6);
+      run(healthy, delay);
+      const auto before = relay.confirmed();
+      for (int seconds = 0; seconds < 30 && relay.confirmed() < before + 100;
+           ++seconds)
+        run(healthy, 1);
+      CAF_CHECK_GREATER_OR_EQUAL(relay.confirmed() - before, 100);
+    }
+}
+
 CAF_TEST(overload is not reported as an outage) {
   CAF_CHECK_EQUAL(
     simulate({.phases = {{.length = 60, .work = 0.1, .queue = 0},

@@ -226,6 +226,8 @@ void send_policy::on_call_end(batch_id id, instant now) {
     window_.update(sent);
   if (is_limited() && !is_late && window_.latency() > 0s)
     throttle_.update(sent, window_.latency());
+  else
+    throttle_.follow_latency(window_.latency());
   // Messages that are known to fail do not use up the rate.
   paced_messages_ -= sent.failed - sent.refused;
   if (sent.is_probe || !is_outage_) {

@@ -33,6 +33,7 @@ constexpr double gap_round_trips = 6; ///< for a slow destination
 
 void send_throttle::update(const send_sample& call, seconds latency) {
   now_ = call.ended_at.time_since_epoch() - idle_;
+  follow_latency(latency);
   if (std::exchange(latency_, latency) == 0s)
     since_cut_ = since_refusal_ = {.start = now_ - call.elapsed()};
   since_cut_.answered += call.answered;
@@ -52,6 +53,21 @@ void send_throttle::update(const send_sample& call, seconds latency) {
   else if (round_.answered >= round_answers
            && now_ - round_.start >= std::max<seconds>(latency, shortest_round))
     end_round();
+}
+
+/// A limit below one is a pause of many round trips. One reply that took
+/// seconds instead of a millisecond would turn it into an hour.
+void send_throttle::follow_latency(seconds latency) {
+  if (latency_ == 0s)
+    return;
+  const auto rise = latency / std::exchange(latency_, latency);
+  if (limit_ < 1 && rise > 2)
+    limit_ = std::min(1.0, limit_ * rise);
+  limit_ = std::max(limit_, lowest_limit());
+}
+
+double send_throttle::lowest_limit() const {
+  return std::min(1 / gap_round_trips, latency_ / longest_gap);
 }
 
 /// Answers for each round trip.
@@ -137,8 +153,8 @@ void send_throttle::cut(instant now) {
   const auto accepted = std::max(average, least_accepted());
   // This makes up for only a part of the noise, which may be overestimated.
   const auto calm = accepted / std::sqrt(1 - noise_);
-  const auto lowest = std::min(1 / gap_round_trips, latency_ / longest_gap);
-  limit_ = calm_limit_ = std::max(lowest, headroom * std::min(limit_, calm));
+  limit_ = calm_limit_ = std::max(lowest_limit(),
+                                  headroom * std::min(limit_, calm));
   since_cut_ = {.start = now_};
   lowered_at_ = now;
   is_calm_ = awaits_answer_ = true;

@@ -21,6 +21,8 @@ public:
 
   /// @param latency of recent calls; above zero.
   void update(const send_sample& call, seconds latency);
+  /// Keeps slower replies from lengthening the pause between two messages.
+  void follow_latency(seconds latency);
   /// Time without anything to send says nothing about the destination.
   void add_idle_time(seconds length) { idle_ += length; }
 
@@ -41,6 +43,7 @@ private:
   void end_round();
   void undo_needless_cut(const period& calm);
   [[nodiscard]] double least_accepted() const;
+  [[nodiscard]] double lowest_limit() const;
   void cut(instant now);
 
   double limit_ = std::numeric_limits<double>::infinity();
