@@ -137,13 +137,12 @@ CAF_TEST(the relay adapts to refusals that do not depend on the load) {
 }
 
 CAF_TEST(an unlucky start does not throttle a fast destination) {
-  for (const auto delay : {0.02, 0.3, 1.0}) {
-    std::string throttled_seeds;
-    for (unsigned seed = 1; seed <= 120; ++seed)
-      if (!gets_up_to_speed(seed, delay))
-        throttled_seeds += fmt::format(" {}", seed);
-    CAF_CHECK_EQUAL(throttled_seeds, "");
-  }
+  for (const auto delay : {0.02, 0.3, 1.0})
+    for (unsigned seed = 1; seed <= 120; ++seed) {
+      const auto report = fmt::format("seed {}, delay {}", seed, delay);
+      CAF_CHECK_EQUAL(gets_up_to_speed(seed, delay) ? std::string{} : report,
+                      "");
+    }
 }
 
 CAF_TEST(the relay adapts to hanging messages) {
