@@ -6,6 +6,7 @@
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/exact_text.hpp"
 #include "inbox/statements/insertion.hpp"
+#include "inbox/statements/plan_hints.hpp"
 #include "inbox/store/actor_messages.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail_view.hpp"
@@ -272,11 +273,12 @@ expected<std::vector<row>> select_actor_range(const executor& tables,
                                                              : "unique_key");
   auto found = tables.rows(
     "SELECT ?, unique_key FROM {jobs} WHERE ? ? ? AND ? < ? AND finished_at IS "
-    "NULL AND COALESCE(queue, queue) = ? ORDER BY ? LIMIT ?",
+    "NULL AND COALESCE(queue, queue) = ?? ORDER BY ? LIMIT ?",
     {sql::literal(columns), key,
      sql::literal(filter.prefix > filter.after ? ">=" : ">"),
      queue + "/" + std::max(filter.prefix, filter.after), key, queue + "0",
-     queue, key, sql::literal(std::to_string(std::min(filter.limit, 1000U)))});
+     queue, sql::prefer_ordered_index(*tables.of.jobs), key,
+     sql::literal(std::to_string(std::min(filter.limit, 1000U)))});
   if (found)
     std::erase_if(*found,
                   [start = queue + "/" + filter.prefix](const row& job) {

@@ -139,8 +139,8 @@ def inspect(app):
             app.run(f"list {queue} --state {state}")
     with app.running("top small") as top:
         top.expect("small")
-    app.run("show mails 17")
-    app.run("result mails 17")
+    app.run(f"show mails {tables.OLD_MAIL}")
+    app.run(f"result mails {tables.OLD_MAIL}")
     app.run("show tasks 17")
 
 
@@ -149,11 +149,13 @@ def web_ui(app):
     with app.running(f"ui --listen 127.0.0.1:{free_port()}", "ui") as ui:
         url, token = ui.expect(r"(http://\S+/)#token=(\S+)\s").groups()
         for path in ("queues", "schedules", "processes", "outbox?name=events",
-                     "job?queue=mails&id=17", "row?queue=mails&id=17"):
+                     f"job?queue=mails&id={tables.OLD_MAIL}",
+                     f"row?queue=mails&id={tables.OLD_MAIL}"):
             app.request(f"{url}api/{path}", token)
         for queue in "mails", "small", "tasks":
-            for path in ("keys?", "jobs?", "jobs?id=17", "jobs?error=refused",
-                         "jobs?key=key17",
+            job = 17 if queue == "tasks" else tables.OLD_MAIL
+            for path in ("keys?", "jobs?", f"jobs?id={job}",
+                         "jobs?error=refused", "jobs?key=key17",
                          "jobs?until=2020-01-01T00:00:00Z",
                          *(f"{view}?state={state}" for state in STATES
                            for view in ("rows", "jobs"))):

@@ -7,6 +7,7 @@ DAY = 86_400
 # Long keys make their indexes deeper than the claim index, and Postgres then
 # prefers the claim index while its statistics know of no unfinished job.
 LONG = "k" * 100
+OLD_MAIL = 70_017  # the id of a finished job of the queue "mails"
 
 
 def insert(database, table, count, **columns):
@@ -23,10 +24,12 @@ def add_history(database):
         run_at=past, finished_at=past, attempts=1,
         status="CASE WHEN n % 5000 = 0 THEN 'failed' ELSE 'done' END",
         last_error="CASE WHEN n % 500 = 0 THEN 'refused' END")
-    insert(database, "inbox_jobs", 140_000, queue="'mails'", partition_key=key,
-           **finished)
+    # The queues are stored in the order of their names, as in a table with one
+    # queue. That makes the claim index look cheapest to Postgres.
     insert(database, "inbox_jobs", 60_000, queue="'flows'", run_id=run,
            unique_key=text("'past'", f"n % {KEYS}"), **finished)
+    insert(database, "inbox_jobs", 140_000, queue="'mails'", partition_key=key,
+           **finished)
     insert(database, "inbox_jobs", 10_000, queue="'notes'", partition_key=key,
            **finished)
     insert(database, "inbox_steps", 60_000, run_id=run, kind="'step'",
