@@ -24,17 +24,17 @@ struct ui_schedule {
   std::string cron;  ///< Its cron expression.
 };
 
-/// Where the page is, and who may use it. Plain data.
+/// The web UI's address, access rules and contents.
 struct ui_settings {
-  /// One that other hosts reach needs a token, since rows are shown.
+  /// An address that other hosts can reach needs a token: the page shows jobs.
   std::string address = "127.0.0.1";
-  std::uint16_t port = 9189; ///< 0: any free one
+  std::uint16_t port = 9189; ///< 0 chooses a free port
   /// If set, every request for data needs it. If empty, the page generates one,
   /// which changes need; reading on this host then needs none.
   std::string token = {};
-  /// The figures of the services that serve the queues, for how quickly rows
-  /// are finished where the table deletes them. Called every few seconds, on a
-  /// thread of the page's, until that ends; a queue may come several times.
+  /// Returns the metrics of the services that serve the queues. They give the
+  /// rate of a table that deletes its finished jobs. A thread of the UI calls
+  /// it every few seconds. The result may list a queue several times.
   ///
   ///   [&service] { return service.snapshot().queues; }
   std::function<std::vector<queue_snapshot>()> figures = {};
@@ -54,22 +54,20 @@ struct ui_settings {
   duration refused_login_limit = 30s;
 };
 
-/// A page to look at queues, for any browser: how many rows are in which state,
-/// how long the oldest has waited, both over the last hour, single rows with
-/// what they hold and why they failed, schedules and outboxes. It can search
-/// for jobs, cancel, retry and redrive them, and pause queues. Which service
-/// serves the queues does not matter.
+/// The web UI. It shows the number of jobs in each state and the oldest job's
+/// wait over the last hour, single jobs with their payloads and errors,
+/// schedules and outboxes. It can search for jobs, cancel, retry and redrive
+/// them, and pause queues. Any process may serve the queues.
 ///
-/// It has threads of its own, and a pool of two connections, or of one if that
-/// is the `connection_limit`. It looks
-/// seldom enough to cost the database a hundredth of one connection's time,
-/// however large a table is.
+/// It has its own threads, and a pool of two connections, or of one if that is
+/// the `connection_limit`. Its polls take at most a hundredth of one
+/// connection's time, however large a table is.
 class ui {
 public:
-  /// A database that is away is no error: the page says so, and comes back with
-  /// it.
-  /// @returns `errc::invalid_setting` when the address cannot be bound, or is
-  ///          public and there is no token; and what a queue is refused for.
+  /// An unreachable database is not an error: the page shows the outage, and
+  /// recovers after it.
+  /// @returns `errc::invalid_setting` if the address cannot be bound, or is
+  ///          public and there is no token; or the error of an invalid queue.
   static expected<ui> open(pool over, std::vector<subscription> queues,
                            ui_settings how = {});
 
@@ -79,15 +77,15 @@ public:
   /// @param shown outlives this.
   static expected<ui> open(const service& shown, ui_settings how = {});
 
-  /// The other one answers nobody any more.
+  /// Takes over the other UI's HTTP server.
   ui(ui&&) noexcept;
-  /// Ends what this one showed.
+  /// Stops this UI's HTTP server, and takes over the other one's.
   ui& operator=(ui&&) noexcept;
-  /// Answers nobody any more.
+  /// Stops the HTTP server and closes its port.
   ~ui();
 
-  /// What to open in a browser. Its end is the token, if the page made it up;
-  /// browsers keep that to themselves.
+  /// The URL to open in a browser. A generated token is in its fragment, which
+  /// browsers do not send.
   std::string url() const;
 
 private:
