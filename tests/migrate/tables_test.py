@@ -66,6 +66,14 @@ class Tables:
         self.assertEqual(self.sql("SELECT * FROM inbox_control"), [])
         self.check_complete()
 
+    def test_the_key_moves_from_column_to_column(self):
+        self.create_jobs()
+        for key in "abcd":
+            self.sql(f"ALTER TABLE jobs ADD COLUMN {key} varchar(50)")
+            self.migrate(described().replace("tenant", key), FAIR,
+                         "ordered_by_key = true")
+            self.check_complete()
+
     def test_long_names_with_the_same_beginning(self):
         quote = "`" if self.kind == "MySQL" else '"'
         tables = {end: "A (b); it's_" + "x" * 50 + end for end in "ab"}

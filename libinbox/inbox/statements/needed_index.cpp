@@ -50,10 +50,12 @@ struct listed_index {
       is_on_table{rows.at(at, 5).as_integer() == 1} {}
 
   /// An invalid index is replaced, so it must be the library's own.
-  bool stands_for(const needed_index& index, const std::string& spare) const {
+  bool stands_for(const needed_index& index,
+                  const std::vector<std::string>& spares) const {
     if (!is_on_table)
       return false;
-    return is_attached || name == index.name || name == spare
+    return is_attached || name == index.name
+           || std::ranges::find(spares, name) != spares.end()
            || (is_valid && is_unique == index.is_unique
                && comparable_definition(definition)
                     == comparable_definition(index.definition));
@@ -66,6 +68,25 @@ struct listed_index {
   bool is_attached;
   bool is_on_table;
 };
+
+bool lists_name(const row_set& indexes, const std::string& name) {
+  for (std::size_t at = 0; at < indexes.size(); ++at)
+    if (listed_index{indexes, at}.name == name)
+      return true;
+  return false;
+}
+
+/// The spare names that are taken, and then a free one. A table uses one more
+/// each time that its description names another column.
+std::vector<std::string> spare_index_names(const row_set& indexes,
+                                           const needed_index& index,
+                                           const std::string& number) {
+  std::vector<std::string> names{index.spare_name(number)};
+  while (lists_name(indexes, names.back()))
+    names.push_back(
+      index.spare_name(number + '_' + std::to_string(names.size() + 1)));
+  return names;
+}
 
 /// Nothing if the index has no query of its own.
 expected<std::optional<bool>> finds_suitable_index(connection& link,
@@ -127,13 +148,11 @@ expected<index_state> read_index_state(connection& link,
   const auto suits = finds_suitable_index(link, index);
   if (!suits)
     return tl::make_unexpected(suits.error());
-  const auto spare = index.spare_name(number);
-  bool is_name_taken = false;
+  const auto spares = spare_index_names(*listed->rows, index, number);
   for (std::size_t at = 0; at < listed->rows->size(); ++at) {
     const listed_index one{*listed->rows, at};
-    is_name_taken |= one.name == index.name;
     const bool agrees = suits->value_or(one.is_valid) == one.is_valid;
-    if (agrees && one.stands_for(index, spare))
+    if (agrees && one.stands_for(index, spares))
       return index_state{.is = one.is_valid ? valid : invalid,
                          .name = one.name,
                          .definition = one.definition,
@@ -141,7 +160,8 @@ expected<index_state> read_index_state(connection& link,
   }
   if (suits->value_or(false))
     return index_state{.is = valid};
-  return index_state{.name = is_name_taken ? spare : index.name};
+  const bool is_name_taken = lists_name(*listed->rows, index.name);
+  return index_state{.name = is_name_taken ? spares.back() : index.name};
 }
 
 } // namespace inbox
