@@ -1,5 +1,6 @@
 """What migrate creates, on each kind of table and key."""
 
+import re
 import unittest
 
 import databases
@@ -49,6 +50,15 @@ class Tables:
         self.migrate(STANDARD)
         self.sql("ALTER TABLE inbox_jobs RENAME TO renamed")
         self.assertNotIn("index", self.migrate(STANDARD, 'name = "renamed"'))
+
+    def test_the_manual_restores_a_lost_version(self):
+        self.migrate(STANDARD)
+        self.sql(self.remove_version)
+        self.assertIn("restore its version", self.migrate(code=1))
+        page = (databases.MANUAL / "standard-table.md").read_text()
+        self.sql(re.search(rf"\| {self.kind}.* \| `(.*)` \|", page)[1])
+        self.migrate()
+        self.check_complete()
 
     def test_a_missing_table_or_column_is_an_error(self):
         self.assertIn("inboxctl ddl",
@@ -128,12 +138,14 @@ class ServerTables(Tables):
 
 class Sqlite(Tables, PartialIndexes, databases.Sqlite):
     keys = ("integer", "blob")
+    remove_version = "DROP INDEX inbox_jobs_libinbox_v1"
 
 
 class Mysql(ServerTables, databases.Mysql):
     before_changes = ("SET sql_mode = ''",)  # for MySQL before 8.0.24
     keys = ("bigint", "tinytext", "longtext", "blob", "varchar(2000)",
             "varbinary(4000)")
+    remove_version = "ALTER TABLE inbox_jobs COMMENT = 'Our jobs'"
 
     def test_a_partitioned_table_in_an_old_row_format(self):
         self.create_jobs(key="varchar(255)", options="ROW_FORMAT = COMPACT "
@@ -157,6 +169,7 @@ class Mysql(ServerTables, databases.Mysql):
 
 class Postgres(ServerTables, PartialIndexes, databases.Postgres):
     keys = ("bigint", "uuid", "bytea", "char(5)")
+    remove_version = "COMMENT ON TABLE inbox_jobs IS NULL"
 
     def create_partitions(self):
         self.create_jobs(options="PARTITION BY RANGE (id)")

@@ -54,7 +54,9 @@ expected<std::uint32_t> read_start_version(connection& link,
     return refuse(
       errc::schema,
       "a table of this name exists and is not a standard table, so "
-      "it was left unchanged; give the standard table another name "
+      "it was left unchanged; if libinbox created it, restore its version as "
+      "the manual shows under \"Versions and migrations\"; otherwise "
+      "give the standard table another name "
       "(inboxctl init URL --name NAME); on Citus, migrate on the coordinator");
   if (**stored > schema.migrations.size())
     return version_mismatch(**stored, schema.migrations.size());
