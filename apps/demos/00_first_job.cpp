@@ -13,9 +13,9 @@ int main() {
   const auto pool = inbox::sqlite::pool("jobs.db", {.wal = true});
   inbox::or_exit(inbox::migrate(pool)); // creates the file and the job table
   SQLite::Database db{"jobs.db", SQLite::OPEN_READWRITE, 5000};
-  SQLite::Transaction transaction{db}; // your writes and the job, or neither
+  SQLite::Transaction transaction{db, SQLite::TransactionBehavior::IMMEDIATE};
   inbox::or_exit(mails.enqueue(db, {.to = "ada@example.org"}));
-  transaction.commit();
+  transaction.commit(); // your writes and the job, or neither
   inbox::or_exit(inbox::service{pool}.serve(mails, send_mail).run());
 }
 // [first job]
