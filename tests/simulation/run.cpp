@@ -145,6 +145,8 @@ private:
     judge_.on_end();
     for (const auto& p : processes_)
       p->drain();
+    while (with_.is_down()) // an outcome waits for the end of the last outage
+      time_.run_for(1s);
     time_.run_for(10s);
     for (const auto& p : processes_)
       if (!p->is_drained() || p->held() > 0)

@@ -65,7 +65,10 @@ void server::go_down(duration time) {
   judge_.note(0, "the server goes down");
   while (!sessions_.empty())
     end(*shared_backend{sessions_.back()});
-  after_(time, [this] { down_ = false; });
+  after_(time, [this] {
+    judge_.note(0, "the server is back");
+    down_ = false;
+  });
 }
 
 void server::refuse_any_row() {

@@ -88,6 +88,7 @@ public:
   void end_any_session();
   /// Every session ends, and none can be opened for so long.
   void go_down(duration time);
+  bool is_down() const noexcept { return down_; }
   /// The next ends of some row are refused.
   void refuse_any_row();
   /// Nothing goes wrong any more.
