@@ -122,8 +122,7 @@ public:
     auto job = unbox(
       delivery::from_row(parents_, claim.jobs, 0, ++deliveries_));
     job.set_direct(turn);
-    attempts_.push_back(
-      std::make_unique<attempt>(environment_, std::move(job)));
+    begin_attempt(std::move(job));
   }
 
   /// Takes every lease away and leaves no trace, as an operator can.
@@ -190,14 +189,27 @@ private:
     request.settlements = {conclude(job, answer, {}).decision.end};
     if (write)
       add_write(request.settlements.front(), std::move(write));
-    if (const auto why = link->run(request, now_).settlements.front().why)
+    const auto why = link->run(request, now_).settlements.front().why;
+    if (why && (why->code() != errc::interrupted || !shares_token(job)))
       CAF_FAIL(why->to_string());
+  }
+
+  /// Claims at the same virtual time can take the same token. Only the round
+  /// then tells their attempts apart, and refuses the outdated one.
+  bool shares_token(const delivery& job) const {
+    return std::ranges::count(leases_, std::pair{job.shared_id(), *job.held()})
+           > 1;
+  }
+
+  void begin_attempt(delivery job) {
+    leases_.emplace_back(job.shared_id(), *job.held());
+    attempts_.push_back(
+      std::make_unique<attempt>(environment_, std::move(job)));
   }
 
   void claim_parent() {
     if (auto job = claim(parents_))
-      attempts_.push_back(
-        std::make_unique<attempt>(environment_, std::move(*job)));
+      begin_attempt(std::move(*job));
   }
 
   /// A child returns its payload, or is dropped if that is "fails".
@@ -270,6 +282,7 @@ private:
   shared_statements parents_;
   shared_statements children_;
   std::deque<std::unique_ptr<attempt>> attempts_;
+  std::vector<std::pair<value, token>> leases_; ///< of all attempts so far
   delivery_number deliveries_ = 0;
 };
 
