@@ -66,9 +66,11 @@ hold lease_flow::on_arrived(const arrived& claim, instant now) {
   collect(now);
   credit_.on_arrived(claim.rows.rows->size() - claim.followers);
   auto held = take(claim);
-  // What went back since the claim began may have to run before its rows.
+  // The claim passed over the jobs that have gone back since it began, or are
+  // going back now. Those may have to run before its own.
   if (is_returning_
-      || (of_->of().settings.workers_by_key && claim.since < released_))
+      || (of_->of().settings.workers_by_key
+          && (claim.since < released_ || rows_.has_leaving())))
     release_newest(held.rows.size());
   else if (claim.turns)
     release_newest(claims::count_overtaking(*claim.rows.rows,

@@ -1,7 +1,9 @@
 #define CAF_SUITE queue_keys
 #include "queue_fixture.hpp"
 
+#include "inbox/actors/lease/lease_flow.hpp"
 #include "inbox/test/random.hpp"
+#include "inbox/test/scripted_connection.hpp"
 
 using namespace inbox;
 
@@ -48,6 +50,46 @@ CAF_TEST(C-235 rows of one partition key keep their order in both forms) {
     CAF_CHECK_EQUAL(table->audit().size(), static_cast<std::size_t>(rows));
     stop();
   }
+}
+
+CAF_TEST(a claim that arrives before a release is written goes back too) {
+  of = test::scripted_queue(form::lease, [](auto& s) {
+    s.workers = 1;
+    s.workers_by_key = true;
+    s.prefetch = 2;
+  });
+  table = std::make_shared<test::scripted_table>(of, wall());
+  std::int64_t id = 0;
+  for (const auto* key : {"a", "b", "c", "c"})
+    table->insert({.id = ++id, .key = key});
+  test::scripted_connection link{table};
+  CAF_REQUIRE(link.open());
+  const auto counters = std::make_shared<actors::queue_counters>();
+  actors::delivery_log entries{of, log.sink(), counters};
+  actors::call_timeouts timeouts{1min, entries, counters};
+  actors::lease_flow jobs{
+    of, entries, timeouts, std::make_shared<actors::cancelled_calls>(),
+    {}, wall(),  nullptr};
+  const auto claim = [&](std::uint32_t limit) {
+    trip request;
+    request.statements = of;
+    request.claim = claim_order{.limit = limit};
+    auto result = link.run(request, wall()());
+    CAF_REQUIRE(result.claim && *result.claim);
+    jobs.on_arrived({.rows = std::move(**result.claim), .since = steady()},
+                    steady());
+  };
+  const auto check_released = [&](delivery_number expected) {
+    const auto ends = jobs.take_ends();
+    CAF_REQUIRE_EQUAL(ends.size(), 1u);
+    CAF_CHECK(ends[0].what == event::release);
+    CAF_CHECK_EQUAL(ends[0].delivery, expected);
+  };
+  claim(3);
+  jobs.release_excess();
+  check_released(3);
+  claim(1); // Job 3 still has its lease, so this takes the next job of its key.
+  check_released(4);
 }
 
 CAF_TEST(C-235 a long run of one key does not keep the others out) {
