@@ -45,6 +45,31 @@ struct machine_without_timers {
   std::string on(const poke& message) { return log += message.text + ";"; }
 };
 
+/// Serves a script in a `test_service`.
+struct clocked_machines {
+  explicit clocked_machines(script run) {
+    unbox(migrate(file.pool()));
+    service->serve(actors, std::move(run));
+    service.start();
+  }
+
+  void ask(const std::string& key, const std::string& text) {
+    unbox(actors.ask(service, key, poke{text}, 1min));
+  }
+
+  void send(const std::string& key, const std::string& text) {
+    unbox(actors.send(*service, key, poke{text}));
+  }
+
+  std::ptrdiff_t count_handled(const std::string& key) {
+    return std::ranges::count(unbox(actors.state(service, key)).log, ';');
+  }
+
+  testing::temporary_sqlite file;
+  machines actors{"machines"};
+  testing::test_service service{file.pool()};
+};
+
 } // namespace
 
 CAF_TEST(a watchdog that is set 100 times stores one timer and fires once) {
@@ -241,16 +266,40 @@ CAF_TEST(a timer that its actor could not handle fails the message that sets it)
 }
 
 CAF_TEST(the test clock fires every tick) {
-  const testing::temporary_sqlite file;
-  unbox(migrate(file.pool()));
-  const machines actors{"machines"};
-  testing::test_service service{file.pool()};
-  service->serve(actors, keep_time);
-  service.start();
-  unbox(actors.ask(service, "ada", poke{"start"}, 1min));
-  unbox(actors.send(*service, "bob", poke{"remind"}));
-  service.advance(10h + 30min);
+  clocked_machines test{keep_time};
+  test.ask("ada", "start");
+  test.send("bob", "remind");
+  test.service.advance(10h + 30min);
   for (const auto* key : {"ada", "bob"})
-    CAF_CHECK_EQUAL(
-      std::ranges::count(unbox(actors.state(service, key)).log, ';'), 11);
+    CAF_CHECK_EQUAL(test.count_handled(key), 11);
+}
+
+CAF_TEST(the test clock waits for the handler that sets the first timer) {
+  std::atomic<bool> has_begun{false};
+  clocked_machines test{
+    [&](machine& state, const std::string& text, effects& out) {
+      if (!has_begun.exchange(true))
+        std::this_thread::sleep_for(100ms);
+      keep_time(state, text, out);
+    }};
+  test.send("ada", "start");
+  CAF_REQUIRE(eventually([&] { return has_begun.load(); }));
+  test.service.advance(3h + 30min);
+  CAF_CHECK_EQUAL(test.count_handled("ada"), 4);
+}
+
+// Real time passes while the clock stops at a timer. The two ticks drift apart,
+// so that the later one comes due at each moment of the stop.
+CAF_TEST(the test clock waits for a timer that comes due during a stop) {
+  clocked_machines test{[](machine&, const std::string& text, effects& out) {
+    if (text == "start") {
+      out.repeat_timer("early", 1h, ring{"early"});
+      out.repeat_timer("late", 1h + 1ms, ring{"late"});
+    }
+    if (text == "late")
+      out.set_timer("echo", 30min, ring{"echo"});
+  }};
+  test.ask("ada", "start");
+  test.service.advance(50h + 45min);
+  CAF_CHECK_EQUAL(test.count_handled("ada"), 1 + 3 * 50);
 }

@@ -147,6 +147,11 @@ expected<void> blocking_request::read(service& server,
     std::clamp<duration>(timeout, 2s, 30s));
 }
 
+bool blocking_request::serves_actors(service& server) {
+  return std::ranges::any_of(server.body_->queues.declared().subscriptions(),
+                             &subscription::holds_actors);
+}
+
 expected<std::optional<time_point>>
 blocking_request::next_timer(service& server, time_point now) {
   const auto queues = server.body_->queues.declared().subscriptions();
@@ -156,8 +161,6 @@ blocking_request::next_timer(service& server, time_point now) {
       next = !next || (due && due < next) ? due : next;
     });
   };
-  if (std::ranges::none_of(queues, &subscription::holds_actors))
-    return next;
   for (const auto& queue : queues)
     if (queue.holds_actors || queue.group() == signals_queue)
       if (auto done = read(server, queue, read_timer); !done)

@@ -25,6 +25,8 @@ public:
   read(service& server, const subscription& queue,
        const inbox::detail::table_reader& reader, duration timeout = 30s);
 
+  [[nodiscard]] static bool serves_actors(service& server);
+
   /// When the next timer of an actor that the service serves is due.
   [[nodiscard]] static expected<std::optional<time_point>>
   next_timer(service& server, time_point now);

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <atomic>
+#include <functional>
 #include <mutex>
+#include <optional>
 #include <stdexcept>
 #include <thread>
 
@@ -77,6 +79,14 @@ public:
       then.schedules, [this](const auto& s) { return s.next <= now(); });
   }
 
+  /// @param read_while_idle no row was claimed or held during its last call.
+  void run_until_idle(duration at_most,
+                      const std::function<void()>& read_while_idle);
+
+  /// Runs what is due, and returns when the next timer is. Real time passes
+  /// meanwhile, and a timer that it makes due is hidden while its actor runs.
+  std::optional<time_point> run_until_next_timer();
+
   [[noreturn]] void fail(const std::string& why) {
     const std::lock_guard lock{mutex};
     throw std::runtime_error{why + "; the service's log:\n" + log};
@@ -142,44 +152,54 @@ std::uint64_t claimed(const service_snapshot& now) {
 
 } // namespace
 
-void test_service::run_until_idle(duration at_most) {
+void test_service::body::run_until_idle(
+  duration at_most, const std::function<void()>& read_while_idle) {
   const auto end = std::chrono::steady_clock::now() + at_most;
-  auto before = body_->runs.snapshot();
+  auto before = runs.snapshot();
+  auto taken = claimed(before);
   // A row that was taken a moment ago may not be counted yet, so look twice.
   for (int looks = 0; looks < 2;) {
-    const auto now = body_->runs.snapshot();
-    const bool has_work = body_->has_slots(before) || has_rows(now)
-                          || claimed(now) != claimed(before);
+    const auto now = runs.snapshot();
+    const bool has_work = has_slots(before) || has_rows(now)
+                          || claimed(now) != taken;
+    taken = claimed(now);
     if (has_work || has_looked(before, now)) {
-      before = now;
       looks = has_work ? 0 : looks + 1;
+      if (looks == 1)
+        read_while_idle();
+      before = looks == 1 ? runs.snapshot() : now;
     }
     if (std::chrono::steady_clock::now() > end)
-      body_->fail("the service still has work");
-    body_->runs.wake();
-    if (body_->runs.wait(2ms))
-      return stop(); // tells why it has ended by itself
+      fail("the service still has work");
+    runs.wake();
+    if (runs.wait(2ms))
+      return must(runs.stop()); // tells why it has ended by itself
   }
+}
+
+std::optional<time_point> test_service::body::run_until_next_timer() {
+  const auto begun = now();
+  std::optional<time_point> next;
+  run_until_idle(30s, [&] {
+    const auto due = actors::blocking_request::next_timer(runs, begun);
+    must(due);
+    next = *due;
+  });
+  return next;
+}
+
+void test_service::run_until_idle(duration at_most) {
+  body_->run_until_idle(at_most, [] {});
 }
 
 void test_service::advance(duration by) {
   const auto end = body_->ahead.load() + by;
-  const auto next_timer = [this](time_point after) {
-    const auto due = actors::blocking_request::next_timer(body_->runs, after);
-    body_->must(due);
-    return *due;
-  };
-  auto now = body_->now();
-  // Work that is due already may set the first timer.
-  if (by > duration::zero() && next_timer(time_point{}))
-    run_until_idle();
-  while (body_->ahead.load() < end) {
-    const auto due = next_timer(now);
+  const bool has_timers = actors::blocking_request::serves_actors(body_->runs);
+  while (has_timers && body_->ahead.load() < end) {
+    const auto due = body_->run_until_next_timer();
     if (!due || *due - host_now() >= end)
       break;
     body_->ahead = std::max<duration>(body_->ahead, *due - host_now());
-    now = body_->now();
-    run_until_idle();
   }
   body_->ahead = end;
   run_until_idle();

@@ -47,9 +47,9 @@ public:
   /// are due later stay in their queues.
   void run_until_idle(duration at_most = 30s);
 
-  /// Puts the service's clock forward, and runs what is due then. On its way,
-  /// the clock stops at each timer of a durable actor, so that every tick
-  /// fires.
+  /// Puts the service's clock forward, and runs what is due then. A service
+  /// with durable actors first runs what is due now, and its clock stops at
+  /// each timer, so that every tick fires.
   /// @pre no handler runs: its lease would seem to have ended.
   void advance(duration by);
 
