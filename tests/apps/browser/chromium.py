@@ -18,6 +18,24 @@ CLICK_POINT = """{
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
   return !e.disabled && e.contains(document.elementFromPoint(x, y)) && {x, y};
 }"""
+# The layout can change at any time. This swallows a click that would miss.
+CLICK_GUARD = """{
+  const guard = window.clickGuard = new AbortController();
+  const check = (event) => {
+    const e = [...document.querySelectorAll(%s)].find(
+      (one) => one.checkVisibility());
+    guard.hasMissed ||= !e?.contains(event.target);
+    if (guard.hasMissed) {
+      event.preventDefault();
+      event.stopImmediatePropagation();
+    } else if (event.type === "mouseup") {
+      guard.abort();
+    }
+  };
+  for (const type of ["mousedown", "mouseup", "click"])
+    addEventListener(type, check, {capture: true, signal: guard.signal});
+}"""
+CLICK_MISSED = "window.clickGuard?.abort(), window.clickGuard?.hasMissed"
 
 
 def eventually(condition, describe):
@@ -116,11 +134,17 @@ class Chromium:
 
     def click(self, selector):
         """Clicks the first match, once it is enabled and uncovered."""
-        point = self.wait(lambda: (self.each(selector, CLICK_POINT) or [0])[0],
-                          f"a clickable {selector}")
+        self.wait(lambda: self.try_click(selector), f"a clickable {selector}")
+
+    def try_click(self, selector):
+        point = (self.each(selector, CLICK_POINT) or [None])[0]
+        if not point:
+            return False
+        self.evaluate(CLICK_GUARD % json.dumps(selector))
         for event in ("mousePressed", "mouseReleased"):
             self.call("Input.dispatchMouseEvent", type=event, button="left",
                       clickCount=1, **point)
+        return not self.evaluate(CLICK_MISSED)
 
     def type(self, text):
         self.call("Input.insertText", text=text)
