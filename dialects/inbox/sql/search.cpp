@@ -58,9 +58,23 @@ fragment time_bound(const inspection& queue, const table_column& column,
   };
 }
 
+/// MySQL starts an index scan only at plain comparisons, not at one of rows.
+void put_key_comparisons(writer& out, const search_pass& pass) {
+  const auto& keys = pass.sort_keys;
+  for (std::size_t at = 0; at < keys.size(); ++at) {
+    const auto last = search_argument(search_query::first_sort_key + at);
+    out.put(expression(keys[at], pass.descending ? "($ < ?" : "($ > ?", last));
+    if (at + 1 < keys.size())
+      out.put(expression(keys[at], " OR $ = ? AND ", last));
+  }
+  out.text(std::string(keys.size(), ')'));
+}
+
 /// The job comes after the last one that was scanned.
 fragment follows_cursor(const search_pass& pass) {
   return [&pass](writer& out) {
+    if (out.speaks().name() == "mysql")
+      return put_key_comparisons(out, pass);
     std::vector<fragment> keys;
     std::vector<fragment> values;
     for (const auto* key : pass.sort_keys) {
@@ -68,7 +82,7 @@ fragment follows_cursor(const search_pass& pass) {
         search_argument(search_query::first_sort_key + keys.size()));
       keys.push_back(named(key));
     }
-    // MySQL starts an index scan only at a plain comparison.
+    // An index of finished jobs may have only the first key.
     if (pass.descending && keys.size() > 1)
       out.put(keys.front()).text(" <= ").put(values.front()).text(" AND ");
     out.text("(").list(keys).text(pass.descending ? ") < (" : ") > (");
@@ -107,10 +121,13 @@ statement scan_pass(const dialect& speaks, const search_pass& pass,
   std::vector<fragment> columns{flag_of(pass.filters),
                                 pass.is_dead ? flag_of({pass.is_dead})
                                              : literal("0")};
+  const auto* direction = pass.descending ? "$ DESC" : "$";
   std::vector<fragment> order;
+  if (pass.group)
+    order.push_back(expression(pass.group, direction));
   for (const auto* key : pass.sort_keys) {
     columns.push_back(named(key));
-    order.push_back(expression(key, pass.descending ? "$ DESC" : "$"));
+    order.push_back(expression(key, direction));
   }
   auto conditions = pass.scope;
   if (query.after_id)

@@ -1,6 +1,7 @@
 #include "inbox/sql/search_passes.hpp"
 
 #include "inbox/sql/search.hpp"
+#include "inbox/statements/exact_text.hpp"
 #include "inbox/table/standard_table.hpp"
 
 namespace inbox::sql {
@@ -52,6 +53,19 @@ private:
       .time = jobs_.find(jobs_.has(retry_after) ? retry_after : created_at)};
   }
 
+  /// A search by id or key leaves the choice of the index to the server.
+  search_pass in_queue(std::vector<fragment> scope) const {
+    auto pass = in_claim_order({of_group(jobs_)});
+    if (queue_.speaks.name() == "mysql" && is_standard_table(jobs_)
+        && !query_.has_id && query_.key_roles.empty()) {
+      pass.group = jobs_.find(column_role::group);
+      pass.scope = {of_group_for_range(jobs_),
+                    expression(pass.group, "(?) IS TRUE", of_group(jobs_))};
+    }
+    pass.scope.insert(pass.scope.end(), scope.begin(), scope.end());
+    return pass;
+  }
+
   /// A comparison with NULL is never true, so a cursor would skip the jobs that
   /// lack a sort key. They get a pass of their own.
   void add_with_null_keys(search_pass pass, const fragment& bound) {
@@ -73,7 +87,7 @@ private:
   }
 
   void add_unfinished() {
-    auto pass = in_claim_order({of_group(jobs_), not_processed(jobs_)});
+    auto pass = in_queue({not_processed(jobs_)});
     fragment bound;
     if (state_ == job_state::delayed)
       bound = queue_.later;
@@ -131,8 +145,8 @@ private:
     const auto* finish_time = jobs_.find(column_role::processed_at);
     const auto* error = jobs_.find(column_role::last_error);
     const auto add = [&](bool has_time, const fragment& condition) {
-      auto& pass = passes_.emplace_back(in_claim_order(
-        {of_group(jobs_), condition,
+      auto& pass = passes_.emplace_back(in_queue(
+        {condition,
          expression(finish_time, has_time ? "$ IS NOT NULL" : "$ IS NULL")}));
       pass.filters = {finished};
       pass.is_dead = has_dead_status(jobs_);

@@ -14,6 +14,8 @@ struct search_pass {
   std::vector<fragment> filters{}; ///< Evaluated for each job that is scanned.
   std::vector<const table_column*> sort_keys; ///< Never NULL; the id is last.
   bool descending = false;
+  /// Leads the ORDER BY, and has one value in the scope.
+  const table_column* group = nullptr;
   fragment is_dead{};                 ///< Empty if the pass has no dead letter.
   const table_column* time = nullptr; ///< What a period is compared with.
 };

@@ -32,7 +32,7 @@ ORDER = "No index has finished jobs in claim order, which `list` promises."
 STATUS = "No index has the status, because each claim would have to write it."
 DEAD = r"WHERE queue = \S+ (AND .{,70} )?AND status = 'failed'"
 SEARCH = (r"(last_error IS NOT NULL|(partition|unique)_key = |julianday\("
-          r"finished_at\)).* ORDER BY finished_at DESC")
+          r"finished_at\)).* ORDER BY (queue DESC, )?finished_at DESC")
 
 ALLOWED = [
     # The history of the queue, and not that of other queues.
@@ -89,6 +89,9 @@ ALLOWED = [
           "lease, due time or key, which do not lead the claim index.",
           BACKLOG, "(list|release|move) (mails|tasks)|doctor|ui",
           "(finished|done)_at IS NULL"),
+    Entry("MariaDB ignores a cursor while much of the table is behind it. The "
+          "cure needs an index and a column type that this table may lack.",
+          12_600, "cancel tasks --state", r"AND \(due > \? OR", "mysql"),
     Entry("SQLite takes many instructions for each state and instant.",
           2 * BACKLOG, "list (mails|tasks)|ui", "'delayed'.*_at IS NULL",
           "sqlite"),

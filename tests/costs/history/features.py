@@ -157,6 +157,7 @@ def web_ui(app):
             for path in ("keys?", "jobs?", f"jobs?id={job}",
                          "jobs?error=refused", "jobs?key=key17",
                          "jobs?until=2020-01-01T00:00:00Z",
+                         "jobs?until=7h&state=processed",
                          *(f"{view}?state={state}" for state in STATES
                            for view in ("rows", "jobs"))):
                 if queue != "tasks" or "error" not in path:
@@ -165,6 +166,12 @@ def web_ui(app):
             app.request(f"{url}api/{path}?queue=mails", token)
         for action in "retry", "cancel":
             app.request(f"{url}api/{action}?queue=mails", token, delayed)
+
+
+def search(app):
+    """Each scan begins where the last one ended."""
+    for queue in "mails", "tasks":
+        app.run(f"cancel {queue} --state ready --until now --dry-run")
 
 
 def manage(app):
@@ -201,4 +208,4 @@ def prune(app):
 
 
 FEATURES = [enqueue, serve, workflows, shared_writes, outbox, inspect, web_ui,
-            manage, prune]
+            search, manage, prune]
