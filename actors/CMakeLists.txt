@@ -1,156 +1,156 @@
 # The running system over CAF.
 inbox_library(actors
   SOURCES
+    inbox/actors/blocking_request.cpp
+    inbox/actors/body.cpp
     inbox/actors/caf_error.cpp
-    inbox/actors/ended_jobs.cpp
     inbox/actors/caf_reports.cpp
-    inbox/actors/host_options.cpp
     inbox/actors/client/client_actor.cpp
     inbox/actors/client/database_client.cpp
+    inbox/actors/client/handle_requests.cpp
     inbox/actors/client/queue_messages.cpp
     inbox/actors/client/queue_requests.cpp
     inbox/actors/client/result_waits.cpp
     inbox/actors/client/result_watcher.cpp
-    inbox/actors/client/handle_requests.cpp
-    inbox/actors/blocking_request.cpp
     inbox/actors/control/control_actor.cpp
     inbox/actors/control/control_tables.cpp
     inbox/actors/delivery_log.cpp
     inbox/actors/detail/start_checks.cpp
+    inbox/actors/host_options.cpp
+    inbox/actors/ingest/ingest_part.cpp
+    inbox/actors/ingest/ingest_reader.cpp
+    inbox/actors/ingest/ingest_store.cpp
     inbox/actors/lease/endings.cpp
     inbox/actors/lease/lease_flow.cpp
     inbox/actors/lease/leaseholder.cpp
     inbox/actors/lease/settler.cpp
     inbox/actors/locks/lock_registry.cpp
     inbox/actors/locks/session_claims.cpp
+    inbox/actors/locks/session_cursor.cpp
     inbox/actors/locks/session_threads.cpp
     inbox/actors/locks/session_work.cpp
     inbox/actors/message.cpp
     inbox/actors/notify/announcer.cpp
     inbox/actors/notify/auto_notifier.cpp
+    inbox/actors/notify/ended_jobs.cpp
     inbox/actors/notify/listener.cpp
     inbox/actors/notify/lookout.cpp
     inbox/actors/notify/probe_plan.cpp
+    inbox/actors/outbox/broker_link.cpp
+    inbox/actors/outbox/message_id.cpp
     inbox/actors/outbox/outbox.cpp
     inbox/actors/outbox/outbox_actor.cpp
     inbox/actors/outbox/outbox_client.cpp
     inbox/actors/outbox/outbox_core.cpp
     inbox/actors/outbox/outbox_part.cpp
     inbox/actors/outbox/pruning.cpp
+    inbox/actors/outbox/record_message.cpp
     inbox/actors/outbox/records.cpp
     inbox/actors/outbox/relay.cpp
     inbox/actors/outbox/resend_policy.cpp
     inbox/actors/outbox/resend_task.cpp
+    inbox/actors/outbox/send_policy.cpp
+    inbox/actors/outbox/send_throttle.cpp
+    inbox/actors/outbox/send_window.cpp
     inbox/actors/outbox/tracker.cpp
-    inbox/actors/workers/call_timeouts.cpp
-    inbox/actors/workers/follow_up_layers.cpp
-    inbox/actors/workers/actor_call_book.cpp
-    inbox/actors/workers/actor_caller.cpp
+    inbox/actors/queue/claim_surveyor.cpp
     inbox/actors/queue/claimer.cpp
     inbox/actors/queue/direct_claims.cpp
     inbox/actors/queue/payload_loader.cpp
-    inbox/actors/queue/claim_surveyor.cpp
-    inbox/actors/workers/rate_table.cpp
     inbox/actors/queue/queue_runtime.cpp
     inbox/actors/queue/supervisor.cpp
     inbox/actors/queue/worker_factory.cpp
+    inbox/actors/result_reader.cpp
     inbox/actors/schedule/schedule_cursor.cpp
     inbox/actors/schedule/scheduler.cpp
-    inbox/actors/service/scheduler_actor.cpp
-    inbox/actors/service/request_writer.cpp
-    inbox/actors/writer/shared_write.cpp
-    inbox/actors/writer/write_backlog.cpp
-    inbox/actors/writer/batch_writer.cpp
-    inbox/actors/writer/write_transaction.cpp
-    inbox/actors/writer/writer_actor.cpp
     inbox/actors/service.cpp
-    inbox/actors/body.cpp
+    inbox/actors/service/actor_waker.cpp
     inbox/actors/service/declared_queues.cpp
     inbox/actors/service/end.cpp
-    inbox/actors/writer/job_writer.cpp
+    inbox/actors/service/heartbeat.cpp
+    inbox/actors/service/periodic_part.cpp
+    inbox/actors/service/pruner.cpp
     inbox/actors/service/queue_commands.cpp
     inbox/actors/service/queue_set.cpp
     inbox/actors/service/queue_set_connect.cpp
     inbox/actors/service/queue_wakeups.cpp
+    inbox/actors/service/request_writer.cpp
     inbox/actors/service/router.cpp
+    inbox/actors/service/scheduler_actor.cpp
     inbox/actors/service/signal_watch.cpp
     inbox/actors/service/startup.cpp
     inbox/actors/sessions/connection_pool.cpp
+    inbox/actors/sessions/periodic_job.cpp
+    inbox/actors/sessions/schema_watch.cpp
     inbox/actors/sessions/session.cpp
     inbox/actors/sessions/session_pool.cpp
     inbox/actors/sessions/shard_pools.cpp
     inbox/actors/sessions/shared_session.cpp
+    inbox/actors/sessions/trouble_watch.cpp
+    inbox/actors/sessions/watched_connection.cpp
+    inbox/actors/sessions/watched_database.cpp
     inbox/actors/spawn_service.cpp
+    inbox/actors/workers/actor_call_book.cpp
+    inbox/actors/workers/actor_caller.cpp
     inbox/actors/workers/actor_workers.cpp
     inbox/actors/workers/after_calls.cpp
+    inbox/actors/workers/async_line.cpp
+    inbox/actors/workers/batch_workers.cpp
     inbox/actors/workers/call_ends.cpp
     inbox/actors/workers/call_path.cpp
+    inbox/actors/workers/call_timeouts.cpp
+    inbox/actors/workers/follow_up_layers.cpp
     inbox/actors/workers/handler_pool.cpp
     inbox/actors/workers/key_limits.cpp
     inbox/actors/workers/log_queue.cpp
     inbox/actors/workers/permits.cpp
+    inbox/actors/workers/rate_table.cpp
     inbox/actors/workers/remote_call.cpp
+    inbox/actors/workers/running_batch.cpp
     inbox/actors/workers/task_thread.cpp
     inbox/actors/workers/thread_team.cpp
-    inbox/actors/workers/batch_workers.cpp
-    inbox/actors/workers/running_batch.cpp
     inbox/actors/workers/thread_workers.cpp
-    inbox/actors/service/actor_waker.cpp
-    inbox/actors/service/periodic_part.cpp
-    inbox/actors/service/pruner.cpp
-    inbox/actors/service/heartbeat.cpp
-    inbox/actors/sessions/periodic_job.cpp
-    inbox/actors/sessions/schema_watch.cpp
-    inbox/actors/sessions/trouble_watch.cpp
-    inbox/actors/sessions/watched_connection.cpp
-    inbox/actors/sessions/watched_database.cpp
-    inbox/actors/ingest/ingest_part.cpp
-    inbox/actors/ingest/ingest_reader.cpp
-    inbox/actors/ingest/ingest_store.cpp
     inbox/actors/workflow/message_meter.cpp
     inbox/actors/workflow/recent_keys.cpp
-    inbox/actors/workflow/workflow_calls.cpp
     inbox/actors/workflow/signal_router.cpp
+    inbox/actors/workflow/workflow_calls.cpp
     inbox/actors/workflow/workflow_workers.cpp
-    inbox/actors/result_reader.cpp
-    inbox/actors/workers/async_line.cpp
-    inbox/actors/outbox/broker_link.cpp
-    inbox/actors/outbox/message_id.cpp
-    inbox/actors/outbox/send_policy.cpp
-    inbox/actors/outbox/send_throttle.cpp
-    inbox/actors/outbox/send_window.cpp
-    inbox/actors/outbox/record_message.cpp
-    inbox/actors/locks/session_cursor.cpp
+    inbox/actors/writer/batch_writer.cpp
+    inbox/actors/writer/job_writer.cpp
+    inbox/actors/writer/shared_write.cpp
+    inbox/actors/writer/write_backlog.cpp
+    inbox/actors/writer/write_transaction.cpp
+    inbox/actors/writer/writer_actor.cpp
   HEADERS
     inbox/actors/actor_handler.hpp
-    inbox/actors/queue_messages.hpp
-    inbox/actors/queue_actor.hpp
-    inbox/actors/durable_handle.hpp
-    inbox/actors/local_request.hpp
-    inbox/actors/job_info.hpp
-    inbox/actors/caf_reports.hpp
-    inbox/actors/host_options.hpp
     inbox/actors/async_handler.hpp
     inbox/actors/caf.hpp
     inbox/actors/caf_config.hpp
     inbox/actors/caf_error.hpp
     inbox/actors/caf_messages.hpp
-    inbox/actors/detail/json_inspector.hpp
-    inbox/actors/detail/queue_requests.hpp
-    inbox/actors/detail/typed_jobs.hpp
-    inbox/actors/detail/json_values.hpp
-    inbox/actors/detail/uri_text.hpp
+    inbox/actors/caf_reports.hpp
     inbox/actors/counters.hpp
+    inbox/actors/detail/json_inspector.hpp
+    inbox/actors/detail/json_values.hpp
+    inbox/actors/detail/queue_requests.hpp
+    inbox/actors/detail/start_checks.hpp
+    inbox/actors/detail/typed_jobs.hpp
+    inbox/actors/detail/uri_text.hpp
+    inbox/actors/durable_handle.hpp
+    inbox/actors/host_options.hpp
     inbox/actors/inspected.hpp
+    inbox/actors/job_info.hpp
+    inbox/actors/local_request.hpp
     inbox/actors/message.hpp
     inbox/actors/outbox.hpp
     inbox/actors/outbox/relay.hpp
+    inbox/actors/queue_actor.hpp
+    inbox/actors/queue_messages.hpp
     inbox/actors/relay_factory.hpp
     inbox/actors/remote_workers.hpp
-    inbox/actors/detail/start_checks.hpp
+    inbox/actors/result_reader.hpp
     inbox/actors/service.hpp
     inbox/actors/service/signal_watch.hpp
-    inbox/actors/result_reader.hpp
     inbox/actors/service_settings.hpp
     inbox/actors/service_snapshot.hpp
     inbox/actors/spawn_service.hpp

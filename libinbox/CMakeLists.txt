@@ -1,43 +1,93 @@
 inbox_library(core
   SOURCES
+    inbox/admin/actors.cpp
     inbox/admin/admin.cpp
-    inbox/admin/result_lookup.cpp
-    inbox/admin/detail/queue_migration.cpp
     inbox/admin/cancel.cpp
-    inbox/admin/changes.cpp
-    inbox/admin/control.cpp
-    inbox/store/control_reader.cpp
-    inbox/store/job_results.cpp
-    inbox/store/lock_waits.cpp
-    inbox/store/control_table.cpp
-    inbox/store/copied_columns.cpp
-    inbox/store/dead_letters.cpp
-    inbox/admin/diagnosis.cpp
-    inbox/admin/service_needs.cpp
-    inbox/admin/doctor.cpp
-    inbox/admin/explain_wait.cpp
+    inbox/admin/detail/actor_checks.cpp
+    inbox/admin/detail/queue_migration.cpp
+    inbox/admin/doctor/control_check.cpp
+    inbox/admin/doctor/diagnosis.cpp
+    inbox/admin/doctor/doctor.cpp
+    inbox/admin/doctor/grant_checks.cpp
+    inbox/admin/doctor/id_sequences.cpp
+    inbox/admin/doctor/mail_checks.cpp
+    inbox/admin/doctor/old_snapshot.cpp
+    inbox/admin/doctor/service_needs.cpp
+    inbox/admin/doctor/table_risks.cpp
+    inbox/admin/doctor/trouble_checks.cpp
+    inbox/admin/durable/hanging_messages.cpp
+    inbox/admin/durable/mail_failures.cpp
+    inbox/admin/durable/mail_repair.cpp
     inbox/admin/ids.cpp
-    inbox/admin/id_sequences.cpp
-    inbox/admin/grant_checks.cpp
-    inbox/admin/jobs.cpp
-    inbox/store/mend.cpp
-    inbox/store/mender.cpp
-    inbox/store/pause.cpp
-    inbox/store/payloads.cpp
+    inbox/admin/job_counter.cpp
+    inbox/admin/job_result.cpp
+    inbox/admin/job_steps.cpp
+    inbox/admin/jobs/changes.cpp
+    inbox/admin/jobs/control.cpp
+    inbox/admin/jobs/erase.cpp
+    inbox/admin/jobs/explain_wait.cpp
+    inbox/admin/jobs/jobs.cpp
+    inbox/admin/jobs/records.cpp
+    inbox/admin/jobs/repair.cpp
+    inbox/admin/jobs/result_lookup.cpp
+    inbox/admin/jobs/retry_now.cpp
+    inbox/admin/jobs/run_after.cpp
+    inbox/admin/jobs/search_cursor.cpp
+    inbox/admin/jobs/search_reader.cpp
+    inbox/admin/jobs/top_keys.cpp
+    inbox/admin/jobs/wait_decision.cpp
+    inbox/admin/jobs/wake.cpp
+    inbox/admin/mail.cpp
     inbox/admin/record_counts.cpp
-    inbox/admin/records.cpp
-    inbox/store/slot_line.cpp
+    inbox/admin/record_names.cpp
+    inbox/admin/schema/needed_indexes.cpp
+    inbox/admin/schema/schema.cpp
+    inbox/admin/schema/schema_completion.cpp
+    inbox/admin/search.cpp
+    inbox/admin/workflow_status.cpp
+    inbox/admin/workflows/family_cancel.cpp
+    inbox/admin/workflows/forgotten_steps.cpp
+    inbox/admin/workflows/stuck_waits.cpp
     inbox/asyncapi.cpp
     inbox/checks/claim_index.cpp
     inbox/checks/clock_skew.cpp
     inbox/checks/examine.cpp
     inbox/checks/idle_workers.cpp
+    inbox/checks/key_order.cpp
+    inbox/checks/status_column.cpp
+    inbox/claims/claim_policy.cpp
+    inbox/claims/job_positions.cpp
+    inbox/claims/key_permits.cpp
+    inbox/claims/key_ring.cpp
+    inbox/claims/mark_plan.cpp
+    inbox/claims/permit_book.cpp
+    inbox/claims/rate_count.cpp
+    inbox/claims/scan_plan.cpp
+    inbox/claims/survey_plan.cpp
+    inbox/claims/turn_plan.cpp
+    inbox/commit/cancel_write.cpp
+    inbox/commit/durable/actor_agenda.cpp
+    inbox/commit/durable/actor_mail.cpp
+    inbox/commit/durable/job_reply.cpp
+    inbox/commit/durable/mail_write.cpp
+    inbox/commit/follow_up_write.cpp
+    inbox/commit/follow_ups.cpp
+    inbox/commit/job_channel.cpp
+    inbox/commit/job_end.cpp
+    inbox/commit/job_writes.cpp
+    inbox/commit/publish_layers.cpp
+    inbox/commit/workflows/fan_out.cpp
+    inbox/commit/workflows/replay.cpp
+    inbox/commit/workflows/run_guards.cpp
+    inbox/commit/workflows/step_write.cpp
     inbox/decisions/claim_ahead.cpp
     inbox/decisions/claim_loop.cpp
     inbox/decisions/conclusion.cpp
-    inbox/decisions/in_work.cpp
-    inbox/decisions/key_limit.cpp
+    inbox/decisions/delayed_outcomes.cpp
     inbox/decisions/expiry.cpp
+    inbox/decisions/in_work.cpp
+    inbox/decisions/job_history.cpp
+    inbox/decisions/key_limit.cpp
     inbox/decisions/lease_book.cpp
     inbox/decisions/lock_book.cpp
     inbox/decisions/low_water_mark.cpp
@@ -46,6 +96,8 @@ inbox_library(core
     inbox/decisions/settle.cpp
     inbox/decisions/settlement_batch.cpp
     inbox/decisions/trouble_book.cpp
+    inbox/decisions/troubled_jobs.cpp
+    inbox/decisions/write_book.cpp
     inbox/delivery/client.cpp
     inbox/delivery/delivery.cpp
     inbox/delivery/detail/job_identity.cpp
@@ -58,13 +110,40 @@ inbox_library(core
     inbox/describe/describe.cpp
     inbox/describe/new_rows.cpp
     inbox/describe/row.cpp
+    inbox/durable/actor_reads.cpp
+    inbox/durable/actor_run.cpp
+    inbox/durable/actor_turn.cpp
+    inbox/durable/actor_type.cpp
+    inbox/durable/blocking_ask.cpp
+    inbox/durable/code_waits.cpp
+    inbox/durable/direct_turn.cpp
+    inbox/durable/mail_progress.cpp
+    inbox/durable/message_output.cpp
+    inbox/durable/message_scope.cpp
+    inbox/durable/request_line.cpp
+    inbox/durable/request_offer.cpp
+    inbox/durable/stored_actor.cpp
+    inbox/durable/turn_order.cpp
+    inbox/durable/turn_state.cpp
+    inbox/durable/turn_write.cpp
+    inbox/durable/undelivered.cpp
     inbox/job_queue.cpp
     inbox/json.cpp
     inbox/migrate.cpp
+    inbox/replay/job_run.cpp
+    inbox/replay/run_journal.cpp
+    inbox/replay/run_loader.cpp
+    inbox/replay/step_runner.cpp
+    inbox/replay/step_tries.cpp
+    inbox/replay/workflow_cancel.cpp
+    inbox/replay/workflow_run.cpp
+    inbox/replay/workflow_waits.cpp
     inbox/schedule/cron_expression.cpp
     inbox/schedule/cron_field.cpp
     inbox/schedule/due_slots.cpp
     inbox/schedule/time_zone.cpp
+    inbox/schedule/zone_file.cpp
+    inbox/schedule/zone_rule.cpp
     inbox/settings/queue.cpp
     inbox/settings/queue_table.cpp
     inbox/settings/relay.cpp
@@ -73,241 +152,160 @@ inbox_library(core
     inbox/statements/added_signal.cpp
     inbox/statements/announcement.cpp
     inbox/statements/bindings.cpp
+    inbox/statements/claim_start.cpp
+    inbox/statements/conditions.cpp
     inbox/statements/dialect.cpp
+    inbox/statements/exact_text.cpp
     inbox/statements/fetched_rows.cpp
     inbox/statements/insertion.cpp
+    inbox/statements/key_turn.cpp
+    inbox/statements/needed_index.cpp
     inbox/statements/notify_budget.cpp
-    inbox/statements/text_parameter.cpp
+    inbox/statements/plan_hints.cpp
     inbox/statements/sql_statement.cpp
     inbox/statements/statement_set.cpp
+    inbox/statements/status.cpp
+    inbox/statements/text_parameter.cpp
     inbox/statements/trip.cpp
     inbox/statements/unique_row.cpp
+    inbox/statements/user_statement.cpp
     inbox/statements/value_size.cpp
+    inbox/statements/writer.cpp
+    inbox/steps/effects.cpp
+    inbox/steps/send_signal.cpp
+    inbox/steps/typed_actor.cpp
+    inbox/store/claims/claimed_cells.cpp
+    inbox/store/claims/floor_survey.cpp
+    inbox/store/claims/job_probes.cpp
+    inbox/store/claims/old_snapshot.cpp
+    inbox/store/claims/payloads.cpp
+    inbox/store/claims/record_runs.cpp
+    inbox/store/claims/shared_probe.cpp
+    inbox/store/claims/waiting_jobs.cpp
+    inbox/store/column_arrays.cpp
+    inbox/store/control/control_migration.cpp
+    inbox/store/control/control_scope.cpp
+    inbox/store/control/ingested_ids.cpp
+    inbox/store/control/limit_scope.cpp
+    inbox/store/control/processes.cpp
+    inbox/store/control/rate_pruning.cpp
+    inbox/store/control/rates.cpp
+    inbox/store/control/trouble_reports.cpp
+    inbox/store/control_reader.cpp
+    inbox/store/control_table.cpp
+    inbox/store/copied_columns.cpp
+    inbox/store/dead_letters.cpp
+    inbox/store/durable/actor_messages.cpp
+    inbox/store/durable/actor_view.cpp
+    inbox/store/durable/actors.cpp
+    inbox/store/durable/idle_actors.cpp
+    inbox/store/durable/mail_view.cpp
+    inbox/store/durable/replies.cpp
+    inbox/store/durable/request_status.cpp
+    inbox/store/durable/set_aside.cpp
+    inbox/store/durable/turn_ends.cpp
+    inbox/store/executor.cpp
+    inbox/store/jobs/erasure.cpp
+    inbox/store/jobs/finished_counts.cpp
+    inbox/store/jobs/finished_jobs.cpp
+    inbox/store/jobs/job_results.cpp
+    inbox/store/jobs/jobs.cpp
+    inbox/store/jobs/leaving_jobs.cpp
+    inbox/store/jobs/redrive_check.cpp
+    inbox/store/key_match.cpp
+    inbox/store/key_runs.cpp
+    inbox/store/lock_waits.cpp
+    inbox/store/mail/earlier_mail.cpp
+    inbox/store/mail/keyed_jobs.cpp
+    inbox/store/mail/mail_batch.cpp
+    inbox/store/mail/mail_of_pairs.cpp
+    inbox/store/mail/mail_send.cpp
+    inbox/store/mail/mail_stamp.cpp
+    inbox/store/mail/mail_sweep.cpp
+    inbox/store/mail/mailbox.cpp
+    inbox/store/mail/mailbox_end.cpp
+    inbox/store/mail/next_start.cpp
+    inbox/store/mail/queued_mail.cpp
+    inbox/store/mail/signal_batch.cpp
+    inbox/store/mail/signal_receivers.cpp
+    inbox/store/mail/signal_request.cpp
+    inbox/store/mail/signal_statements.cpp
+    inbox/store/mail/signals.cpp
+    inbox/store/mail/step_sends.cpp
+    inbox/store/mend.cpp
+    inbox/store/mender.cpp
+    inbox/store/pause.cpp
+    inbox/store/resolved_table.cpp
+    inbox/store/schema/index_builder.cpp
+    inbox/store/schema/index_step_run.cpp
+    inbox/store/schema/migrations.cpp
+    inbox/store/schema/privileges.cpp
+    inbox/store/schema/used_features.cpp
+    inbox/store/schema/workflow_tables.cpp
+    inbox/store/slot_line.cpp
+    inbox/store/workflows/cancel_record.cpp
+    inbox/store/workflows/children.cpp
+    inbox/store/workflows/fan_in.cpp
+    inbox/store/workflows/parent_address.cpp
+    inbox/store/workflows/steps.cpp
     inbox/table/custom_event.cpp
+    inbox/table/detail/status_values.cpp
     inbox/table/header_column.cpp
     inbox/table/lock_key.cpp
     inbox/table/new_rows.cpp
+    inbox/table/outbox_tables.cpp
     inbox/table/own_dialect.cpp
     inbox/table/policy.cpp
+    inbox/table/standard_table.cpp
     inbox/table/subscription.cpp
     inbox/table/table.cpp
     inbox/table/table_name.cpp
+    inbox/transport/broker_url.cpp
+    inbox/transport/ingested_job.cpp
+    inbox/transport/relay_settings.cpp
+    inbox/values/detail/json_depth.cpp
+    inbox/values/detail/shell_quote.cpp
+    inbox/values/detail/small_file.cpp
+    inbox/values/detail/text_decoder.cpp
     inbox/values/error.cpp
     inbox/values/escape.cpp
     inbox/values/fault_point.cpp
     inbox/values/headers.cpp
     inbox/values/hex.cpp
+    inbox/values/in_words.cpp
     inbox/values/log.cpp
     inbox/values/password.cpp
-    inbox/values/in_words.cpp
     inbox/values/row.cpp
     inbox/values/time.cpp
     inbox/values/trace.cpp
     inbox/values/utf8.cpp
     inbox/values/value.cpp
-    inbox/values/detail/json_depth.cpp
-    inbox/values/detail/shell_quote.cpp
-    inbox/table/detail/status_values.cpp
-    inbox/store/finished_jobs.cpp
-    inbox/store/migrations.cpp
-    inbox/statements/needed_index.cpp
-    inbox/store/index_builder.cpp
-    inbox/store/index_step_run.cpp
-    inbox/admin/needed_indexes.cpp
-    inbox/admin/schema_completion.cpp
-    inbox/admin/schema.cpp
-    inbox/table/standard_table.cpp
-    inbox/checks/status_column.cpp
-    inbox/admin/job_counter.cpp
-    inbox/admin/control_check.cpp
-    inbox/store/control_migration.cpp
-    inbox/store/control_scope.cpp
-    inbox/store/limit_scope.cpp
-    inbox/store/resolved_table.cpp
-    inbox/schedule/zone_file.cpp
-    inbox/schedule/zone_rule.cpp
-    inbox/values/detail/small_file.cpp
-    inbox/values/detail/text_decoder.cpp
-    inbox/transport/broker_url.cpp
-    inbox/store/ingested_ids.cpp
-    inbox/transport/ingested_job.cpp
-    inbox/decisions/write_book.cpp
-    inbox/statements/conditions.cpp
-    inbox/statements/exact_text.cpp
-    inbox/statements/status.cpp
-    inbox/statements/writer.cpp
-    inbox/store/executor.cpp
-    inbox/store/jobs.cpp
-    inbox/store/children.cpp
-    inbox/store/column_arrays.cpp
-    inbox/store/fan_in.cpp
-    inbox/workflow/fan_out.cpp
-    inbox/workflow/follow_up_write.cpp
-    inbox/workflow/follow_ups.cpp
-    inbox/workflow/job_channel.cpp
-    inbox/workflow/job_end.cpp
-    inbox/workflow/job_writes.cpp
-    inbox/store/parent_address.cpp
-    inbox/store/workflow_tables.cpp
     inbox/workflow/step_record.cpp
-    inbox/workflow/replay.cpp
-    inbox/store/steps.cpp
-    inbox/workflow/step_write.cpp
-    inbox/store/signals.cpp
-    inbox/store/keyed_jobs.cpp
-    inbox/store/mailbox.cpp
-    inbox/store/mail_send.cpp
-    inbox/store/mailbox_end.cpp
-    inbox/store/replies.cpp
-    inbox/store/rate_pruning.cpp
-    inbox/store/rates.cpp
-    inbox/store/set_aside.cpp
-    inbox/store/key_match.cpp
-    inbox/store/privileges.cpp
-    inbox/store/used_features.cpp
-    inbox/store/processes.cpp
-    inbox/store/signal_request.cpp
-    inbox/steps/workflow_waits.cpp
-    inbox/admin/repair.cpp
-    inbox/steps/workflow_run.cpp
-    inbox/steps/step_tries.cpp
-    inbox/steps/run_journal.cpp
-    inbox/steps/run_loader.cpp
-    inbox/steps/send_signal.cpp
-    inbox/steps/typed_actor.cpp
-    inbox/workflow/mail_write.cpp
-    inbox/workflow/publish_layers.cpp
-    inbox/steps/step_runner.cpp
-    inbox/admin/job_steps.cpp
-    inbox/admin/stuck_waits.cpp
-    inbox/admin/table_risks.cpp
-    inbox/admin/family_cancel.cpp
-    inbox/admin/job_result.cpp
-    inbox/store/leaving_jobs.cpp
-    inbox/admin/run_after.cpp
-    inbox/table/outbox_tables.cpp
-    inbox/transport/relay_settings.cpp
-    inbox/admin/search.cpp
-    inbox/admin/search_cursor.cpp
-    inbox/admin/search_reader.cpp
-    inbox/admin/top_keys.cpp
-    inbox/admin/wait_decision.cpp
-    inbox/admin/retry_now.cpp
-    inbox/checks/key_order.cpp
-    inbox/admin/workflow_status.cpp
-    inbox/admin/record_names.cpp
-    inbox/statements/claim_start.cpp
-    inbox/statements/key_turn.cpp
-    inbox/statements/plan_hints.cpp
-    inbox/store/waiting_jobs.cpp
-    inbox/store/floor_survey.cpp
-    inbox/claims/claim_policy.cpp
-    inbox/claims/job_positions.cpp
-    inbox/claims/key_permits.cpp
-    inbox/claims/key_ring.cpp
-    inbox/claims/mark_plan.cpp
-    inbox/claims/permit_book.cpp
-    inbox/claims/rate_count.cpp
-    inbox/claims/scan_plan.cpp
-    inbox/claims/survey_plan.cpp
-    inbox/claims/turn_plan.cpp
-    inbox/store/finished_counts.cpp
-    inbox/admin/old_snapshot.cpp
-    inbox/store/old_snapshot.cpp
-    inbox/store/shared_probe.cpp
-    inbox/store/signal_batch.cpp
-    inbox/store/signal_receivers.cpp
-    inbox/store/signal_statements.cpp
-    inbox/store/mail_batch.cpp
-    inbox/store/step_sends.cpp
-    inbox/store/next_start.cpp
-    inbox/admin/mail.cpp
-    inbox/admin/mail_repair.cpp
-    inbox/admin/wake.cpp
-    inbox/admin/forgotten_steps.cpp
-    inbox/admin/mail_checks.cpp
-    inbox/admin/detail/actor_checks.cpp
-    inbox/admin/actors.cpp
-    inbox/admin/erase.cpp
-    inbox/admin/hanging_messages.cpp
-    inbox/admin/mail_failures.cpp
-    inbox/store/actor_view.cpp
-    inbox/store/erasure.cpp
-    inbox/store/mail_stamp.cpp
-    inbox/durable/message_scope.cpp
-    inbox/admin/trouble_checks.cpp
-    inbox/store/job_probes.cpp
-    inbox/store/trouble_reports.cpp
-    inbox/decisions/delayed_outcomes.cpp
-    inbox/decisions/troubled_jobs.cpp
-    inbox/store/mail_view.cpp
-    inbox/decisions/job_history.cpp
-    inbox/store/redrive_check.cpp
-    inbox/steps/workflow_cancel.cpp
-    inbox/store/cancel_record.cpp
-    inbox/workflow/cancel_write.cpp
-    inbox/steps/blocking_ask.cpp
-    inbox/steps/effects.cpp
-    inbox/store/request_status.cpp
-    inbox/store/actor_messages.cpp
-    inbox/store/actors.cpp
-    inbox/workflow/run_guards.cpp
-    inbox/statements/user_statement.cpp
-    inbox/workflow/actor_mail.cpp
-    inbox/workflow/job_reply.cpp
-    inbox/steps/job_run.cpp
-    inbox/workflow/actor_agenda.cpp
-    inbox/durable/actor_reads.cpp
-    inbox/durable/actor_run.cpp
-    inbox/durable/actor_turn.cpp
-    inbox/durable/actor_type.cpp
-    inbox/durable/code_waits.cpp
-    inbox/durable/direct_turn.cpp
-    inbox/durable/mail_progress.cpp
-    inbox/durable/request_line.cpp
-    inbox/durable/request_offer.cpp
-    inbox/store/claimed_cells.cpp
-    inbox/store/earlier_mail.cpp
-    inbox/store/idle_actors.cpp
-    inbox/store/key_runs.cpp
-    inbox/store/mail_of_pairs.cpp
-    inbox/store/mail_sweep.cpp
-    inbox/store/queued_mail.cpp
-    inbox/store/record_runs.cpp
-    inbox/store/turn_ends.cpp
-    inbox/durable/message_output.cpp
-    inbox/durable/stored_actor.cpp
-    inbox/durable/turn_order.cpp
-    inbox/durable/turn_state.cpp
-    inbox/durable/turn_write.cpp
-    inbox/durable/undelivered.cpp
   HEADERS
     inbox/admin.hpp
-    inbox/admin/admin.hpp
-    inbox/admin/detail/queue_migration.hpp
-    inbox/admin/detail/schedule_needs.hpp
-    inbox/admin/job_steps.hpp
-    inbox/admin/mail.hpp
-    inbox/values/actor_activity.hpp
     inbox/admin/actors.hpp
-    inbox/values/detail/time_input.hpp
-    inbox/admin/detail/search_guards.hpp
-    inbox/admin/detail/actor_checks.hpp
-    inbox/admin/migration_result.hpp
-    inbox/admin/job_counter.hpp
-    inbox/admin/job_result.hpp
+    inbox/admin/admin.hpp
     inbox/admin/adopt/adoption.hpp
     inbox/admin/adopt/plan.hpp
     inbox/admin/adopt/survey.hpp
+    inbox/admin/detail/actor_checks.hpp
+    inbox/admin/detail/queue_migration.hpp
+    inbox/admin/detail/schedule_needs.hpp
+    inbox/admin/detail/search_guards.hpp
+    inbox/admin/job_counter.hpp
+    inbox/admin/job_result.hpp
+    inbox/admin/job_steps.hpp
+    inbox/admin/key_report.hpp
+    inbox/admin/mail.hpp
+    inbox/admin/migration_result.hpp
     inbox/admin/options.hpp
-    inbox/admin/snapshot_holder.hpp
-    inbox/admin/wait_report.hpp
+    inbox/admin/process_status.hpp
     inbox/admin/record_counts.hpp
+    inbox/admin/record_names.hpp
     inbox/admin/results.hpp
     inbox/admin/search.hpp
-    inbox/admin/key_report.hpp
-    inbox/admin/process_status.hpp
-    inbox/admin/record_names.hpp
+    inbox/admin/snapshot_holder.hpp
+    inbox/admin/wait_report.hpp
     inbox/admin/workflow_status.hpp
     inbox/asyncapi.hpp
     inbox/checks/redrive.hpp
@@ -341,6 +339,7 @@ inbox_library(core
     inbox/describe/row.hpp
     inbox/describe/rules.hpp
     inbox/describe/text.hpp
+    inbox/durable.hpp
     inbox/handler.hpp
     inbox/job_queue.hpp
     inbox/json.hpp
@@ -350,32 +349,31 @@ inbox_library(core
     inbox/statements/announcement.hpp
     inbox/statements/dialect.hpp
     inbox/statements/driver.hpp
-    inbox/statements/key_turn.hpp
-    inbox/statements/schema_source.hpp
-    inbox/statements/number_locks.hpp
-    inbox/statements/pool.hpp
-    inbox/statements/sql_statement.hpp
-    inbox/statements/prober.hpp
     inbox/statements/finding.hpp
     inbox/statements/handler_client.hpp
+    inbox/statements/key_turn.hpp
     inbox/statements/lent_client.hpp
+    inbox/statements/number_locks.hpp
+    inbox/statements/pool.hpp
+    inbox/statements/prober.hpp
+    inbox/statements/schema_source.hpp
+    inbox/statements/sql_statement.hpp
     inbox/statements/statement.hpp
     inbox/statements/statement_set.hpp
     inbox/statements/table_facts.hpp
     inbox/statements/trip.hpp
-    inbox/steps/coroutine.hpp
-    inbox/steps/detail/operation.hpp
-    inbox/steps/send_signal.hpp
-    inbox/steps/detail/stored_value.hpp
-    inbox/steps/step_options.hpp
-    inbox/steps/steps.hpp
-    inbox/steps/ask.hpp
     inbox/steps/actor_state.hpp
+    inbox/steps/ask.hpp
+    inbox/steps/coroutine.hpp
+    inbox/steps/detail/actor_reads.hpp
+    inbox/steps/detail/operation.hpp
+    inbox/steps/detail/stored_value.hpp
+    inbox/steps/detail/typed_actor.hpp
     inbox/steps/effects.hpp
     inbox/steps/request.hpp
-    inbox/steps/detail/actor_reads.hpp
-    inbox/steps/detail/typed_actor.hpp
-    inbox/durable.hpp
+    inbox/steps/send_signal.hpp
+    inbox/steps/step_options.hpp
+    inbox/steps/steps.hpp
     inbox/table/column_type.hpp
     inbox/table/custom_event.hpp
     inbox/table/custom_rules.hpp
@@ -386,15 +384,15 @@ inbox_library(core
     inbox/table/lock_key.hpp
     inbox/table/new_row.hpp
     inbox/table/new_rows.hpp
+    inbox/table/outbox_tables.hpp
     inbox/table/own_dialect.hpp
     inbox/table/placeholder.hpp
     inbox/table/policy.hpp
     inbox/table/role.hpp
-    inbox/table/outbox_tables.hpp
+    inbox/table/served_queues.hpp
     inbox/table/standard_table.hpp
     inbox/table/status.hpp
     inbox/table/subscription.hpp
-    inbox/table/served_queues.hpp
     inbox/table/table.hpp
     inbox/table/table_name.hpp
     inbox/transport/broker_url.hpp
@@ -404,11 +402,14 @@ inbox_library(core
     inbox/transport/sink.hpp
     inbox/transport/source.hpp
     inbox/transport/streaming_sink.hpp
+    inbox/values/actor_activity.hpp
     inbox/values/detail/json_depth.hpp
     inbox/values/detail/json_instances.hpp
     inbox/values/detail/shell_quote.hpp
     inbox/values/detail/small_file.hpp
+    inbox/values/detail/temporary_handle.hpp
     inbox/values/detail/text_decoder.hpp
+    inbox/values/detail/time_input.hpp
     inbox/values/error.hpp
     inbox/values/escape.hpp
     inbox/values/headers.hpp
@@ -417,11 +418,10 @@ inbox_library(core
     inbox/values/job_state.hpp
     inbox/values/json_limit.hpp
     inbox/values/log.hpp
-    inbox/values/password.hpp
     inbox/values/or_exit.hpp
-    inbox/values/detail/temporary_handle.hpp
     inbox/values/outcome.hpp
     inbox/values/outgoing.hpp
+    inbox/values/password.hpp
     inbox/values/progress.hpp
     inbox/values/row.hpp
     inbox/values/time.hpp
@@ -479,7 +479,7 @@ target_precompile_headers(inbox_core PRIVATE
 inbox_in_batches(inbox_core
   admin "/admin/"
   store "/store/"
-  jobs "/(checks|decisions|delivery|durable|steps|transport|workflow)/|/(asyncapi|headers|job_queue|job_result|json|migrate|parent_address|signals)\\.cpp"
+  jobs "^inbox/(checks|commit|decisions|delivery|durable|replay|steps|transport|workflow)/|/(asyncapi|headers|job_queue|job_result|json|migrate|parent_address|signals)\\.cpp"
   adopt "/adopt/"
   settings "^inbox/settings")
 

@@ -12,7 +12,7 @@
 
 #include "inbox/actors/durable_handle.hpp"
 #include "inbox/any/by_url.hpp"
-#include "inbox/store/replies.hpp"
+#include "inbox/store/durable/replies.hpp"
 
 #include "meter.hpp"
 

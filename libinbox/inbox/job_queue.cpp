@@ -1,6 +1,6 @@
 #include "inbox/job_queue.hpp"
 
-#include "inbox/workflow/follow_ups.hpp"
+#include "inbox/commit/follow_ups.hpp"
 
 namespace inbox::detail {
 

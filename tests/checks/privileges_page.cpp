@@ -4,7 +4,7 @@
 #include <iostream>
 #include <sstream>
 
-#include "inbox/store/needs.hpp"
+#include "inbox/store/schema/needs.hpp"
 
 int main(int count, char** arguments) {
   std::ostringstream listed;

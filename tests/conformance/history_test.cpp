@@ -3,7 +3,7 @@
 #include "inbox/test/conformance.hpp"
 
 #include "inbox/job_queue.hpp"
-#include "inbox/store/finished_counts.hpp"
+#include "inbox/store/jobs/finished_counts.hpp"
 
 using namespace inbox;
 using namespace inbox::test;

@@ -4,7 +4,7 @@
 
 #include "inbox/admin/admin.hpp"
 #include "inbox/statements/added_signal.hpp"
-#include "inbox/store/shared_probe.hpp"
+#include "inbox/store/claims/shared_probe.hpp"
 
 using namespace inbox;
 using namespace inbox::test;

@@ -4,8 +4,8 @@
 
 #include <future>
 
-#include "inbox/store/rate_pruning.hpp"
-#include "inbox/store/rates.hpp"
+#include "inbox/store/control/rate_pruning.hpp"
+#include "inbox/store/control/rates.hpp"
 
 using namespace inbox;
 using namespace inbox::test;

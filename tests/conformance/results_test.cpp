@@ -9,12 +9,12 @@
 #include "inbox/actors/client/result_watcher.hpp"
 #include "inbox/actors/message.hpp"
 #include "inbox/actors/result_reader.hpp"
+#include "inbox/commit/job_channel.hpp"
+#include "inbox/commit/job_end.hpp"
 #include "inbox/job_queue.hpp"
 #include "inbox/mysql/transaction.hpp"
 #include "inbox/postgres/transaction.hpp"
 #include "inbox/sqlite/transaction.hpp"
-#include "inbox/workflow/job_channel.hpp"
-#include "inbox/workflow/job_end.hpp"
 
 using namespace inbox;
 using namespace inbox::test;

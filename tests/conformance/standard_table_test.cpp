@@ -10,8 +10,8 @@
 #include "inbox/mysql/jobs.hpp"
 #include "inbox/postgres/jobs.hpp"
 #include "inbox/sqlite/jobs.hpp"
-#include "inbox/store/migration_waits.hpp"
-#include "inbox/store/migrations.hpp"
+#include "inbox/store/schema/migration_waits.hpp"
+#include "inbox/store/schema/migrations.hpp"
 
 using namespace inbox;
 using namespace inbox::test;

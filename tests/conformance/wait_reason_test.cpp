@@ -3,7 +3,7 @@
 #include "ordered_stand.hpp"
 #include "standard_stand.hpp"
 
-#include "inbox/admin/wait_decision.hpp"
+#include "inbox/admin/jobs/wait_decision.hpp"
 
 using namespace inbox;
 using namespace inbox::test;

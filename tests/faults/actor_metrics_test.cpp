@@ -1,8 +1,8 @@
 #define CAF_SUITE actor_metrics
 #include "inbox/actors/workflow/recent_keys.hpp"
 #include "inbox/monitor/metrics.hpp"
-#include "inbox/store/actor_messages.hpp"
-#include "inbox/store/mail_stamp.hpp"
+#include "inbox/store/durable/actor_messages.hpp"
+#include "inbox/store/mail/mail_stamp.hpp"
 #include "inbox/values/trace.hpp"
 #include "script_fixture.hpp"
 

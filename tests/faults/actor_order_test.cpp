@@ -2,7 +2,7 @@
 #define CAF_SUITE actor_order
 #include "script_fixture.hpp"
 
-#include "inbox/store/signals.hpp"
+#include "inbox/store/mail/signals.hpp"
 
 using namespace inbox;
 using namespace inbox::test;

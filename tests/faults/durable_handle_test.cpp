@@ -5,7 +5,7 @@
 
 #include "counted_database.hpp"
 #include "inbox/actors/durable_handle.hpp"
-#include "inbox/store/request_status.hpp"
+#include "inbox/store/durable/request_status.hpp"
 #include "queue_host.hpp"
 
 using namespace inbox;

@@ -1,7 +1,7 @@
 // Follow-ups in each form and database. `call_path_test.cpp` has them for each
 // kind of handler.
 #define CAF_SUITE follow_ups
-#include "inbox/workflow/follow_ups.hpp"
+#include "inbox/commit/follow_ups.hpp"
 
 #include "inbox/actors/caf.hpp"
 #include "inbox/actors/outbox.hpp"

@@ -1,7 +1,7 @@
 // The tables that the library creates beside a job table.
 #define CAF_SUITE own_tables
-#include "inbox/store/ingested_ids.hpp"
-#include "inbox/store/workflow_tables.hpp"
+#include "inbox/store/control/ingested_ids.hpp"
+#include "inbox/store/schema/workflow_tables.hpp"
 #include "workflow_checks.hpp"
 
 using namespace inbox;

@@ -3,7 +3,7 @@
 
 #include "inbox/postgres/listener.hpp"
 #include "inbox/statements/announcement.hpp"
-#include "inbox/store/shared_probe.hpp"
+#include "inbox/store/claims/shared_probe.hpp"
 
 using namespace inbox;
 using test::refusal;

@@ -1,6 +1,6 @@
 #define CAF_SUITE workflow_children
+#include "inbox/commit/workflows/step_write.hpp"
 #include "inbox/decisions/settle.hpp"
-#include "inbox/workflow/step_write.hpp"
 #include "workflow_checks.hpp"
 
 using namespace inbox;

@@ -3,8 +3,8 @@
 #include "inbox/actors/outbox.hpp"
 #include "inbox/mysql/transaction.hpp"
 #include "inbox/postgres/transaction.hpp"
+#include "inbox/replay/run_loader.hpp"
 #include "inbox/sqlite/pool.hpp"
-#include "inbox/steps/run_loader.hpp"
 #include "inbox/test/handler_sql.hpp"
 #include "workflow_checks.hpp"
 

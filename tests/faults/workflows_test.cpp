@@ -1,10 +1,10 @@
 #define CAF_SUITE workflows
 #include <future>
 
+#include "inbox/commit/workflows/replay.hpp"
 #include "inbox/mysql/transaction.hpp"
 #include "inbox/postgres/transaction.hpp"
 #include "inbox/sqlite/transaction.hpp"
-#include "inbox/workflow/replay.hpp"
 #include "workflow_checks.hpp"
 
 using namespace inbox;

@@ -2,7 +2,7 @@
 
 #include "inbox/values/utf8.hpp"
 
-#include "inbox/store/signal_request.hpp"
+#include "inbox/store/mail/signal_request.hpp"
 #include "input/payload_parser.hpp"
 #include "octets.hpp"
 #include "targets.hpp"

@@ -1,6 +1,6 @@
 #define CAF_SUITE simulation_durable
 #include "inbox/durable.hpp"
-#include "inbox/store/request_status.hpp"
+#include "inbox/store/durable/request_status.hpp"
 #include "seed_range.hpp"
 #include "workflow_world.hpp"
 

@@ -7,18 +7,18 @@
 #include <deque>
 
 #include "chance.hpp"
+#include "inbox/commit/job_channel.hpp"
 #include "inbox/decisions/conclusion.hpp"
 #include "inbox/durable/actor_run.hpp"
 #include "inbox/durable/direct_turn.hpp"
 #include "inbox/sqlite/temporary.hpp"
-#include "inbox/store/cancel_record.hpp"
-#include "inbox/store/jobs.hpp"
-#include "inbox/store/queued_mail.hpp"
-#include "inbox/store/signal_batch.hpp"
-#include "inbox/store/signal_request.hpp"
+#include "inbox/store/jobs/jobs.hpp"
+#include "inbox/store/mail/queued_mail.hpp"
+#include "inbox/store/mail/signal_batch.hpp"
+#include "inbox/store/mail/signal_request.hpp"
+#include "inbox/store/workflows/cancel_record.hpp"
 #include "inbox/test/unit.hpp"
 #include "inbox/workflow.hpp"
-#include "inbox/workflow/job_channel.hpp"
 
 namespace inbox::simulation {
 

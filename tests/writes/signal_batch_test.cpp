@@ -1,5 +1,5 @@
 #define CAF_SUITE signal_batch
-#include "inbox/store/signal_batch.hpp"
+#include "inbox/store/mail/signal_batch.hpp"
 
 #include <thread>
 

@@ -3,8 +3,8 @@
 #include <future>
 
 #include "inbox/actors/body.hpp"
-#include "inbox/actors/ended_jobs.hpp"
-#include "inbox/store/actors.hpp"
+#include "inbox/actors/notify/ended_jobs.hpp"
+#include "inbox/store/durable/actors.hpp"
 
 namespace inbox {
 

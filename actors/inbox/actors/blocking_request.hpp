@@ -1,7 +1,7 @@
 #pragma once
 
 #include "inbox/actors/service.hpp"
-#include "inbox/steps/blocking_ask.hpp"
+#include "inbox/durable/blocking_ask.hpp"
 
 namespace inbox::actors {
 

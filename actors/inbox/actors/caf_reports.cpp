@@ -8,7 +8,7 @@
 #include <caf/telemetry/metric_registry.hpp>
 #endif
 
-#include "inbox/actors/exported_metrics.hpp"
+#include "inbox/actors/runtime/exported_metrics.hpp"
 
 namespace inbox {
 

@@ -1,6 +1,6 @@
 #include "inbox/actors/delivery_log.hpp"
 
-#include "inbox/actors/ended_jobs.hpp"
+#include "inbox/actors/notify/ended_jobs.hpp"
 #include "inbox/delivery/tracer.hpp"
 #include "inbox/values/in_words.hpp"
 #include "inbox/values/utf8.hpp"

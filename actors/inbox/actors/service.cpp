@@ -6,7 +6,7 @@
 #include "inbox/actors/service/signal_watch.hpp"
 #include "inbox/actors/workers/async_line.hpp"
 #include "inbox/asyncapi.hpp"
-#include "inbox/store/workflow_tables.hpp"
+#include "inbox/store/schema/workflow_tables.hpp"
 
 namespace inbox {
 

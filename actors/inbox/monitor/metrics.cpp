@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "inbox/actors/exported_metrics.hpp"
+#include "inbox/actors/runtime/exported_metrics.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {

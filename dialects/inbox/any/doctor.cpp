@@ -1,6 +1,6 @@
 #include "inbox/any/doctor.hpp"
 
-#include "inbox/admin/diagnosis.hpp"
+#include "inbox/admin/doctor/diagnosis.hpp"
 
 namespace inbox::any {
 

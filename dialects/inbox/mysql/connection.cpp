@@ -8,8 +8,8 @@
 #include "inbox/sql/answers.hpp"
 #include "inbox/sql/fetch.hpp"
 #include "inbox/sql/writing_trip.hpp"
+#include "inbox/store/control/rates.hpp"
 #include "inbox/store/lock_waits.hpp"
-#include "inbox/store/rates.hpp"
 
 namespace inbox::mysql {
 

@@ -6,7 +6,7 @@
 #include "inbox/mysql/signal.hpp"
 #include "inbox/sql/answers.hpp"
 #include "inbox/statements/insertion.hpp"
-#include "inbox/store/signals.hpp"
+#include "inbox/store/mail/signals.hpp"
 
 namespace inbox::mysql {
 

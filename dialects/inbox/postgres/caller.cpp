@@ -4,7 +4,7 @@
 
 #include "inbox/postgres/dialect.hpp"
 #include "inbox/sql/answers.hpp"
-#include "inbox/store/signals.hpp"
+#include "inbox/store/mail/signals.hpp"
 #include "inbox/values/hex.hpp"
 #include "inbox/values/utf8.hpp"
 

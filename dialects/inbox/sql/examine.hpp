@@ -3,7 +3,7 @@
 #include <optional>
 #include <span>
 
-#include "inbox/admin/diagnosis.hpp"
+#include "inbox/admin/doctor/diagnosis.hpp"
 
 namespace inbox::sql {
 

@@ -5,7 +5,7 @@
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/plan_hints.hpp"
 #include "inbox/store/executor.hpp"
-#include "inbox/store/job_marks.hpp"
+#include "inbox/store/jobs/job_marks.hpp"
 #include "inbox/table/standard_table.hpp"
 
 namespace inbox::sql {

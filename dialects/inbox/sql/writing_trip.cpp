@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
+#include "inbox/commit/job_channel.hpp"
 #include "inbox/delivery/detail/event_calls.hpp"
 #include "inbox/sql/answers.hpp"
 #include "inbox/sql/batch_write.hpp"
-#include "inbox/workflow/job_channel.hpp"
 
 namespace inbox::sql {
 

@@ -12,7 +12,7 @@
 #include "inbox/sqlite/signal.hpp"
 #include "inbox/sqlite/statement_values.hpp"
 #include "inbox/statements/insertion.hpp"
-#include "inbox/store/signals.hpp"
+#include "inbox/store/mail/signals.hpp"
 
 namespace inbox::sqlite {
 

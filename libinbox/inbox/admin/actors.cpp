@@ -3,12 +3,12 @@
 #include <algorithm>
 
 #include "inbox/admin/call.hpp"
-#include "inbox/admin/hanging_messages.hpp"
-#include "inbox/store/actor_messages.hpp"
-#include "inbox/store/actor_view.hpp"
-#include "inbox/store/mail_view.hpp"
+#include "inbox/admin/durable/hanging_messages.hpp"
+#include "inbox/commit/durable/actor_agenda.hpp"
+#include "inbox/store/durable/actor_messages.hpp"
+#include "inbox/store/durable/actor_view.hpp"
+#include "inbox/store/durable/mail_view.hpp"
 #include "inbox/values/utf8.hpp"
-#include "inbox/workflow/actor_agenda.hpp"
 
 namespace inbox {
 

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "inbox/decisions/settle.hpp"
-#include "inbox/store/jobs.hpp"
+#include "inbox/store/jobs/jobs.hpp"
 #include "inbox/values/short_id.hpp"
 
 namespace inbox {

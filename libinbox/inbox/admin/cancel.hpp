@@ -7,7 +7,7 @@
 
 #include "inbox/statements/statement_set.hpp"
 #include "inbox/statements/trip.hpp"
-#include "inbox/store/control_scope.hpp"
+#include "inbox/store/control/control_scope.hpp"
 #include "inbox/store/pause.hpp"
 #include "inbox/values/time.hpp"
 

@@ -2,7 +2,7 @@
 
 #include <charconv>
 
-#include "inbox/admin/stored_columns.hpp"
+#include "inbox/admin/schema/stored_columns.hpp"
 #include "inbox/values/hex.hpp"
 #include "inbox/values/utf8.hpp"
 

@@ -4,8 +4,8 @@
 
 #include "inbox/admin/call.hpp"
 #include "inbox/statements/bindings.hpp"
-#include "inbox/store/actors.hpp"
-#include "inbox/store/finished_counts.hpp"
+#include "inbox/store/durable/actors.hpp"
+#include "inbox/store/jobs/finished_counts.hpp"
 #include "inbox/table/standard_table.hpp"
 
 namespace inbox {

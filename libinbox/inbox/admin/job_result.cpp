@@ -8,10 +8,10 @@
 #include <nlohmann/json.hpp>
 
 #include "inbox/admin/call.hpp"
-#include "inbox/admin/result_lookup.hpp"
-#include "inbox/admin/result_polls.hpp"
+#include "inbox/admin/jobs/result_lookup.hpp"
+#include "inbox/admin/jobs/result_polls.hpp"
+#include "inbox/commit/job_end.hpp"
 #include "inbox/values/utf8.hpp"
-#include "inbox/workflow/job_end.hpp"
 
 namespace inbox {
 

@@ -1,13 +1,13 @@
 #include <nlohmann/json.hpp>
 
 #include "inbox/admin/call.hpp"
-#include "inbox/admin/forgotten_steps.hpp"
-#include "inbox/store/actor_messages.hpp"
-#include "inbox/store/children.hpp"
-#include "inbox/store/mailbox.hpp"
-#include "inbox/store/signals.hpp"
-#include "inbox/store/steps.hpp"
-#include "inbox/workflow/actor_agenda.hpp"
+#include "inbox/admin/workflows/forgotten_steps.hpp"
+#include "inbox/commit/durable/actor_agenda.hpp"
+#include "inbox/store/durable/actor_messages.hpp"
+#include "inbox/store/mail/mailbox.hpp"
+#include "inbox/store/mail/signals.hpp"
+#include "inbox/store/workflows/children.hpp"
+#include "inbox/store/workflows/steps.hpp"
 
 namespace inbox {
 

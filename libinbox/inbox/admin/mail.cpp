@@ -3,11 +3,11 @@
 #include <algorithm>
 
 #include "inbox/admin/call.hpp"
-#include "inbox/admin/forgotten_steps.hpp"
-#include "inbox/store/actor_messages.hpp"
-#include "inbox/store/actors.hpp"
-#include "inbox/store/mail_view.hpp"
-#include "inbox/store/steps.hpp"
+#include "inbox/admin/workflows/forgotten_steps.hpp"
+#include "inbox/store/durable/actor_messages.hpp"
+#include "inbox/store/durable/actors.hpp"
+#include "inbox/store/durable/mail_view.hpp"
+#include "inbox/store/workflows/steps.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {

@@ -3,7 +3,7 @@
 #include <set>
 
 #include "inbox/admin/detail/search_guards.hpp"
-#include "inbox/admin/search_reader.hpp"
+#include "inbox/admin/jobs/search_reader.hpp"
 
 namespace inbox {
 

@@ -1,12 +1,12 @@
 #include "inbox/admin/workflow_status.hpp"
 
 #include "inbox/admin/call.hpp"
-#include "inbox/store/actors.hpp"
-#include "inbox/store/children.hpp"
-#include "inbox/store/jobs.hpp"
-#include "inbox/store/parent_address.hpp"
-#include "inbox/store/steps.hpp"
-#include "inbox/store/workflow_tables.hpp"
+#include "inbox/store/durable/actors.hpp"
+#include "inbox/store/jobs/jobs.hpp"
+#include "inbox/store/schema/workflow_tables.hpp"
+#include "inbox/store/workflows/children.hpp"
+#include "inbox/store/workflows/parent_address.hpp"
+#include "inbox/store/workflows/steps.hpp"
 
 namespace inbox {
 

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <functional>
 
+#include "inbox/commit/follow_up_write.hpp"
 #include "inbox/decisions/expiry.hpp"
 #include "inbox/decisions/job_history.hpp"
 #include "inbox/decisions/postponed.hpp"
-#include "inbox/store/job_marks.hpp"
-#include "inbox/workflow/follow_up_write.hpp"
+#include "inbox/store/jobs/job_marks.hpp"
 
 namespace inbox {
 

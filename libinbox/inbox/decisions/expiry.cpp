@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
+#include "inbox/commit/job_writes.hpp"
 #include "inbox/decisions/job_history.hpp"
-#include "inbox/store/job_marks.hpp"
-#include "inbox/store/jobs.hpp"
-#include "inbox/workflow/job_writes.hpp"
+#include "inbox/store/jobs/job_marks.hpp"
+#include "inbox/store/jobs/jobs.hpp"
 
 namespace inbox {
 

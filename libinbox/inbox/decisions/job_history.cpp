@@ -2,10 +2,10 @@
 
 #include <charconv>
 
+#include "inbox/commit/job_end.hpp"
 #include "inbox/decisions/settle.hpp"
-#include "inbox/store/job_marks.hpp"
-#include "inbox/store/jobs.hpp"
-#include "inbox/workflow/job_end.hpp"
+#include "inbox/store/jobs/job_marks.hpp"
+#include "inbox/store/jobs/jobs.hpp"
 
 namespace inbox {
 

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 
+#include "inbox/commit/cancel_write.hpp"
+#include "inbox/commit/job_end.hpp"
 #include "inbox/decisions/job_history.hpp"
-#include "inbox/store/actor_messages.hpp"
-#include "inbox/store/job_marks.hpp"
+#include "inbox/store/durable/actor_messages.hpp"
+#include "inbox/store/jobs/job_marks.hpp"
 #include "inbox/values/utf8.hpp"
-#include "inbox/workflow/cancel_write.hpp"
-#include "inbox/workflow/job_end.hpp"
 
 namespace inbox {
 

@@ -2,7 +2,7 @@
 
 #include <set>
 
-#include "inbox/store/processes.hpp"
+#include "inbox/store/control/processes.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {

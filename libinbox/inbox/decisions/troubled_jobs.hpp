@@ -2,8 +2,8 @@
 
 #include <map>
 
-#include "inbox/store/job_probes.hpp"
-#include "inbox/store/trouble_reports.hpp"
+#include "inbox/store/claims/job_probes.hpp"
+#include "inbox/store/control/trouble_reports.hpp"
 
 namespace inbox {
 

@@ -3,9 +3,9 @@
 #include <map>
 #include <set>
 
+#include "inbox/commit/job_channel.hpp"
 #include "inbox/decisions/lease_book.hpp"
 #include "inbox/decisions/retry_groups.hpp"
-#include "inbox/workflow/job_channel.hpp"
 
 namespace inbox {
 

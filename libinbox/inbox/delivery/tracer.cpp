@@ -1,7 +1,7 @@
 #include "inbox/delivery/tracer.hpp"
 
 #include "inbox/delivery/delivery.hpp"
-#include "inbox/store/actor_messages.hpp"
+#include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/values/trace.hpp"
 
 namespace inbox {

@@ -1,8 +1,8 @@
 #include "inbox/steps/detail/actor_reads.hpp"
 
 #include "inbox/steps/detail/typed_actor.hpp"
-#include "inbox/store/actor_messages.hpp"
-#include "inbox/store/actors.hpp"
+#include "inbox/store/durable/actor_messages.hpp"
+#include "inbox/store/durable/actors.hpp"
 
 namespace inbox::detail {
 

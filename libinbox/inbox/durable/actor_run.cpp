@@ -2,14 +2,14 @@
 
 #include <bit>
 
+#include "inbox/commit/job_end.hpp"
 #include "inbox/decisions/job_history.hpp"
+#include "inbox/durable/blocking_ask.hpp"
 #include "inbox/durable/code_waits.hpp"
 #include "inbox/durable/turn_write.hpp"
-#include "inbox/steps/blocking_ask.hpp"
-#include "inbox/steps/workflow_run.hpp"
-#include "inbox/store/next_start.hpp"
+#include "inbox/replay/workflow_run.hpp"
+#include "inbox/store/mail/next_start.hpp"
 #include "inbox/values/utf8.hpp"
-#include "inbox/workflow/job_end.hpp"
 
 namespace inbox {
 

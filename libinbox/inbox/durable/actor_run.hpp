@@ -1,6 +1,6 @@
 #pragma once
 
-#include "inbox/steps/job_run.hpp"
+#include "inbox/replay/job_run.hpp"
 
 namespace inbox {
 

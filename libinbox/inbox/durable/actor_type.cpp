@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "inbox/store/steps.hpp"
+#include "inbox/store/workflows/steps.hpp"
 #include "inbox/values/stable_hash.hpp"
 
 namespace inbox::detail {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "inbox/store/actors.hpp"
+#include "inbox/store/durable/actors.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {

@@ -2,7 +2,7 @@
 
 #include "inbox/durable/actor_turn.hpp"
 #include "inbox/durable/request_offer.hpp"
-#include "inbox/store/idle_actors.hpp"
+#include "inbox/store/durable/idle_actors.hpp"
 
 namespace inbox {
 

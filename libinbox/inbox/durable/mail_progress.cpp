@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "inbox/store/actor_messages.hpp"
+#include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {

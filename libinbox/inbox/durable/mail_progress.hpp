@@ -2,7 +2,7 @@
 
 #include <span>
 
-#include "inbox/store/mailbox.hpp"
+#include "inbox/store/mail/mailbox.hpp"
 
 namespace inbox {
 

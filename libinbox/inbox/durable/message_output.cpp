@@ -1,12 +1,12 @@
 #include "inbox/durable/message_output.hpp"
 
+#include "inbox/commit/durable/job_reply.hpp"
+#include "inbox/commit/follow_up_write.hpp"
+#include "inbox/commit/publish_layers.hpp"
+#include "inbox/replay/run_loader.hpp"
 #include "inbox/statements/user_statement.hpp"
-#include "inbox/steps/run_loader.hpp"
 #include "inbox/values/trace.hpp"
 #include "inbox/values/utf8.hpp"
-#include "inbox/workflow/follow_up_write.hpp"
-#include "inbox/workflow/job_reply.hpp"
-#include "inbox/workflow/publish_layers.hpp"
 
 namespace inbox {
 

@@ -1,9 +1,9 @@
 #pragma once
 
+#include "inbox/commit/durable/actor_agenda.hpp"
+#include "inbox/commit/durable/actor_mail.hpp"
+#include "inbox/commit/durable/mail_write.hpp"
 #include "inbox/durable/actor_type.hpp"
-#include "inbox/workflow/actor_agenda.hpp"
-#include "inbox/workflow/actor_mail.hpp"
-#include "inbox/workflow/mail_write.hpp"
 
 namespace inbox {
 

@@ -1,6 +1,6 @@
 #include "inbox/durable/request_offer.hpp"
 
-#include "inbox/store/actor_messages.hpp"
+#include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/values/trace.hpp"
 
 namespace inbox {

@@ -2,7 +2,7 @@
 
 #include <mutex>
 
-#include "inbox/store/mailbox.hpp"
+#include "inbox/store/mail/mailbox.hpp"
 #include "inbox/workflow/job_signal.hpp"
 
 namespace inbox {

@@ -4,9 +4,9 @@
 #include <charconv>
 
 #include "inbox/decisions/job_history.hpp"
-#include "inbox/store/actor_messages.hpp"
-#include "inbox/store/jobs.hpp"
-#include "inbox/store/payloads.hpp"
+#include "inbox/store/claims/payloads.hpp"
+#include "inbox/store/durable/actor_messages.hpp"
+#include "inbox/store/jobs/jobs.hpp"
 
 namespace inbox {
 

@@ -1,9 +1,9 @@
 #pragma once
 
+#include "inbox/commit/durable/actor_agenda.hpp"
 #include "inbox/durable/mail_progress.hpp"
-#include "inbox/steps/run_loader.hpp"
-#include "inbox/store/idle_actors.hpp"
-#include "inbox/workflow/actor_agenda.hpp"
+#include "inbox/replay/run_loader.hpp"
+#include "inbox/store/durable/idle_actors.hpp"
 
 namespace inbox {
 

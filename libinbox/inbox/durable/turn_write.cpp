@@ -1,15 +1,15 @@
 #include "inbox/durable/turn_write.hpp"
 
+#include "inbox/commit/job_channel.hpp"
+#include "inbox/commit/workflows/run_guards.hpp"
 #include "inbox/decisions/settle.hpp"
-#include "inbox/store/actor_messages.hpp"
-#include "inbox/store/actors.hpp"
-#include "inbox/store/jobs.hpp"
+#include "inbox/store/durable/actor_messages.hpp"
+#include "inbox/store/durable/actors.hpp"
+#include "inbox/store/durable/turn_ends.hpp"
+#include "inbox/store/jobs/jobs.hpp"
 #include "inbox/store/lock_waits.hpp"
-#include "inbox/store/steps.hpp"
-#include "inbox/store/turn_ends.hpp"
+#include "inbox/store/workflows/steps.hpp"
 #include "inbox/values/utf8.hpp"
-#include "inbox/workflow/job_channel.hpp"
-#include "inbox/workflow/run_guards.hpp"
 
 namespace inbox {
 

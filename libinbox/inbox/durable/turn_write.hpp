@@ -1,7 +1,7 @@
 #pragma once
 
+#include "inbox/commit/durable/mail_write.hpp"
 #include "inbox/durable/direct_turn.hpp"
-#include "inbox/workflow/mail_write.hpp"
 
 namespace inbox {
 

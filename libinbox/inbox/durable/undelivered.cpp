@@ -1,14 +1,14 @@
 #include "inbox/durable/undelivered.hpp"
 
+#include "inbox/commit/follow_up_write.hpp"
 #include "inbox/decisions/settle.hpp"
 #include "inbox/durable/message_output.hpp"
-#include "inbox/store/jobs.hpp"
+#include "inbox/store/durable/replies.hpp"
+#include "inbox/store/durable/set_aside.hpp"
+#include "inbox/store/jobs/jobs.hpp"
 #include "inbox/store/lock_waits.hpp"
-#include "inbox/store/replies.hpp"
-#include "inbox/store/set_aside.hpp"
-#include "inbox/store/signal_request.hpp"
+#include "inbox/store/mail/signal_request.hpp"
 #include "inbox/table/standard_table.hpp"
-#include "inbox/workflow/follow_up_write.hpp"
 
 namespace inbox {
 

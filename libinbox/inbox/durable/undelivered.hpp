@@ -1,7 +1,7 @@
 #pragma once
 
+#include "inbox/commit/job_writes.hpp"
 #include "inbox/delivery/delivery.hpp"
-#include "inbox/workflow/job_writes.hpp"
 
 namespace inbox {
 

@@ -26,7 +26,7 @@ struct token {
   friend bool operator==(const token&, const token&) = default;
 };
 
-struct job_writes; // "inbox/workflow/job_writes.hpp"
+struct job_writes; // "inbox/commit/job_writes.hpp"
 
 /// A decided end of one delivery, ready to be written.
 struct settlement {

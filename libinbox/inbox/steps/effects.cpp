@@ -1,8 +1,8 @@
 #include "inbox/steps/effects.hpp"
 
+#include "inbox/commit/follow_ups.hpp"
+#include "inbox/replay/run_loader.hpp"
 #include "inbox/steps/detail/typed_actor.hpp"
-#include "inbox/steps/run_loader.hpp"
-#include "inbox/workflow/follow_ups.hpp"
 
 namespace inbox {
 

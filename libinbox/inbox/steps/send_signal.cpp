@@ -1,8 +1,8 @@
 #include "inbox/steps/send_signal.hpp"
 
-#include "inbox/store/queued_mail.hpp"
-#include "inbox/store/signal_request.hpp"
-#include "inbox/store/signals.hpp"
+#include "inbox/store/mail/queued_mail.hpp"
+#include "inbox/store/mail/signal_request.hpp"
+#include "inbox/store/mail/signals.hpp"
 
 namespace inbox {
 

@@ -1,8 +1,8 @@
 #include "inbox/steps/detail/typed_actor.hpp"
 
-#include "inbox/store/actor_messages.hpp"
+#include "inbox/commit/durable/actor_mail.hpp"
+#include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/values/utf8.hpp"
-#include "inbox/workflow/actor_mail.hpp"
 
 namespace inbox {
 

@@ -3,7 +3,7 @@
 #include <map>
 #include <optional>
 
-#include "inbox/store/control_scope.hpp"
+#include "inbox/store/control/control_scope.hpp"
 #include "inbox/values/time.hpp"
 
 namespace inbox {

@@ -5,11 +5,11 @@
 
 #include "inbox/statements/bindings.hpp"
 #include "inbox/statements/insertion.hpp"
-#include "inbox/store/actor_messages.hpp"
-#include "inbox/store/actors.hpp"
-#include "inbox/store/leaving_jobs.hpp"
+#include "inbox/store/durable/actor_messages.hpp"
+#include "inbox/store/durable/actors.hpp"
+#include "inbox/store/jobs/leaving_jobs.hpp"
+#include "inbox/store/jobs/redrive_check.hpp"
 #include "inbox/store/lock_waits.hpp"
-#include "inbox/store/redrive_check.hpp"
 
 namespace inbox {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "inbox/statements/driver.hpp"
-#include "inbox/store/control_scope.hpp"
+#include "inbox/store/control/control_scope.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {

@@ -3,7 +3,7 @@
 #include <optional>
 
 #include "inbox/schedule/cron_expression.hpp"
-#include "inbox/store/control_scope.hpp"
+#include "inbox/store/control/control_scope.hpp"
 #include "inbox/values/time.hpp"
 
 namespace inbox {

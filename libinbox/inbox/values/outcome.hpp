@@ -138,7 +138,7 @@ private:
   // An outcome with follow-ups is stored and sent as a delayed retry, with its
   // content in the reason. A service of an older release therefore retries the
   // job, and never acks it alone. The odd delay marks it, because the text of a
-  // reason may come from outside. See "inbox/workflow/follow_ups.cpp".
+  // reason may come from outside. See "inbox/commit/follow_ups.cpp".
   static constexpr duration packed_delay{10'000'019};
 
   bool is_packed() const noexcept {

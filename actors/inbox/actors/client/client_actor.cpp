@@ -3,8 +3,8 @@
 #include <caf/event_based_actor.hpp>
 
 #include "inbox/actors/caf_error.hpp"
-#include "inbox/actors/caf_lifetime.hpp"
-#include "inbox/actors/spawn_function.hpp"
+#include "inbox/actors/runtime/caf_lifetime.hpp"
+#include "inbox/actors/runtime/spawn_function.hpp"
 #include "inbox/statements/sharded_schemas.hpp"
 
 namespace inbox::actors {

@@ -1,6 +1,6 @@
 #include "inbox/actors/client/database_client.hpp"
 
-#include "inbox/actors/service/handle_signal.hpp"
+#include "inbox/actors/notify/handle_signal.hpp"
 
 namespace inbox::actors {
 

@@ -4,7 +4,7 @@
 #include "inbox/actors/client/open_requests.hpp"
 #include "inbox/actors/client/request_lanes.hpp"
 #include "inbox/actors/durable_handle.hpp"
-#include "inbox/actors/ended_jobs.hpp"
+#include "inbox/actors/notify/ended_jobs.hpp"
 
 namespace inbox::detail {
 

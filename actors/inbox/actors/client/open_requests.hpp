@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "inbox/store/replies.hpp"
+#include "inbox/store/durable/replies.hpp"
 
 namespace inbox::actors {
 

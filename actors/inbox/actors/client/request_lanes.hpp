@@ -4,8 +4,8 @@
 #include <unordered_map>
 
 #include "inbox/durable/request_offer.hpp"
-#include "inbox/steps/run_loader.hpp"
-#include "inbox/store/request_status.hpp"
+#include "inbox/replay/run_loader.hpp"
+#include "inbox/store/durable/request_status.hpp"
 
 namespace inbox::actors {
 

@@ -4,9 +4,9 @@
 #include <map>
 #include <set>
 
-#include "inbox/admin/result_lookup.hpp"
-#include "inbox/admin/result_polls.hpp"
-#include "inbox/store/request_status.hpp"
+#include "inbox/admin/jobs/result_lookup.hpp"
+#include "inbox/admin/jobs/result_polls.hpp"
+#include "inbox/store/durable/request_status.hpp"
 
 namespace inbox::actors {
 

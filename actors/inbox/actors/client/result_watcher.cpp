@@ -3,7 +3,7 @@
 #include <list>
 
 #include "inbox/actors/client/watcher_messages.hpp"
-#include "inbox/actors/ended_jobs.hpp"
+#include "inbox/actors/notify/ended_jobs.hpp"
 #include "inbox/actors/sessions/connection_pool.hpp"
 
 namespace inbox::actors {

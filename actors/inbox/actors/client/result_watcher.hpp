@@ -1,7 +1,7 @@
 #pragma once
 
 #include "inbox/actors/client/result_waits.hpp"
-#include "inbox/actors/supervision.hpp"
+#include "inbox/actors/runtime/supervision.hpp"
 #include "inbox/steps/detail/actor_reads.hpp"
 
 namespace inbox::actors {

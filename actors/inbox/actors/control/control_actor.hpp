@@ -5,7 +5,7 @@
 
 #include "inbox/actors/control/control_tables.hpp"
 #include "inbox/actors/lease/protocol.hpp"
-#include "inbox/actors/reply.hpp"
+#include "inbox/actors/runtime/reply.hpp"
 #include "inbox/actors/workers/cancel_requests.hpp"
 
 namespace inbox::actors {

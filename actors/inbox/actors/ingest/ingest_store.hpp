@@ -1,7 +1,7 @@
 #pragma once
 
 #include "inbox/actors/writer/job_writer.hpp"
-#include "inbox/store/ingested_ids.hpp"
+#include "inbox/store/control/ingested_ids.hpp"
 
 namespace inbox::actors {
 

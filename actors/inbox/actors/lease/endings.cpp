@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "inbox/store/children.hpp"
+#include "inbox/store/workflows/children.hpp"
 
 namespace inbox::actors {
 

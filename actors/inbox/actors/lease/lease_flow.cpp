@@ -6,7 +6,7 @@
 #include "inbox/claims/job_positions.hpp"
 #include "inbox/decisions/expiry.hpp"
 #include "inbox/durable/direct_turn.hpp"
-#include "inbox/store/record_runs.hpp"
+#include "inbox/store/claims/record_runs.hpp"
 
 namespace inbox::actors {
 

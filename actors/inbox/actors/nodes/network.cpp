@@ -10,8 +10,8 @@
 #include <caf/openssl/publish.hpp>
 #include <caf/scoped_actor.hpp>
 
-#include "inbox/actors/caf_lifetime.hpp"
 #include "inbox/actors/nodes/reachable.hpp"
+#include "inbox/actors/runtime/caf_lifetime.hpp"
 #include "inbox/values/in_words.hpp"
 
 namespace inbox::actors {

@@ -4,7 +4,7 @@
 #include "inbox/actors/nodes/network.hpp"
 #include "inbox/actors/nodes/reachable.hpp"
 #include "inbox/actors/nodes/tls.hpp"
-#include "inbox/actors/supervision.hpp"
+#include "inbox/actors/runtime/supervision.hpp"
 #include "inbox/actors/workers/log_queue.hpp"
 
 namespace inbox {

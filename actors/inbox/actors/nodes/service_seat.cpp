@@ -5,8 +5,8 @@
 #include "inbox/actors/nodes/network.hpp"
 #include "inbox/actors/nodes/node_workers.hpp"
 #include "inbox/actors/random.hpp"
-#include "inbox/actors/spawn_function.hpp"
-#include "inbox/actors/supervision.hpp"
+#include "inbox/actors/runtime/spawn_function.hpp"
+#include "inbox/actors/runtime/supervision.hpp"
 #include "inbox/decisions/expiry.hpp"
 #include "inbox/table/policy.hpp"
 

@@ -7,8 +7,8 @@
 
 #include "inbox/actors/nodes/service_seat.hpp"
 #include "inbox/actors/nodes/tls.hpp"
+#include "inbox/actors/runtime/supervision.hpp"
 #include "inbox/actors/service/signal_watch.hpp"
-#include "inbox/actors/supervision.hpp"
 #include "inbox/actors/workers/actor_workers.hpp"
 #include "inbox/actors/workers/log_queue.hpp"
 

@@ -8,8 +8,8 @@
 #include "inbox/actors/notify/own_notifications.hpp"
 #include "inbox/actors/notify/queue_watch.hpp"
 #include "inbox/actors/notify/wake_list.hpp"
+#include "inbox/actors/runtime/supervision.hpp"
 #include "inbox/actors/sessions/session.hpp"
-#include "inbox/actors/supervision.hpp"
 #include "inbox/values/log.hpp"
 
 namespace inbox::actors {

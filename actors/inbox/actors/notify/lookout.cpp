@@ -1,8 +1,8 @@
 #include "inbox/actors/notify/lookout.hpp"
 
 #include "inbox/actors/notify/probe_plan.hpp"
+#include "inbox/store/claims/shared_probe.hpp"
 #include "inbox/store/cost_meter.hpp"
-#include "inbox/store/shared_probe.hpp"
 
 namespace inbox::actors {
 

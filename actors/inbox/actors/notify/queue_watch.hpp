@@ -3,7 +3,7 @@
 #include <atomic>
 #include <functional>
 
-#include "inbox/actors/shared_slot.hpp"
+#include "inbox/actors/runtime/shared_slot.hpp"
 #include "inbox/statements/claim_start.hpp"
 #include "inbox/values/time.hpp"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "inbox/actors/outbox/protocol.hpp"
-#include "inbox/actors/supervision.hpp"
+#include "inbox/actors/runtime/supervision.hpp"
 
 namespace inbox::actors {
 

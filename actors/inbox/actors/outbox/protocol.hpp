@@ -7,7 +7,7 @@
 #include "inbox/actors/outbox/delivery_book.hpp"
 #include "inbox/actors/outbox/mark_queue.hpp"
 #include "inbox/actors/outbox/resend_task.hpp"
-#include "inbox/actors/reply.hpp"
+#include "inbox/actors/runtime/reply.hpp"
 #include "inbox/actors/sessions/session_protocol.hpp"
 
 namespace inbox::actors {

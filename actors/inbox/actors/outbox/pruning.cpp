@@ -1,6 +1,6 @@
 #include "inbox/actors/outbox/records.hpp"
 #include "inbox/delivery/seen.hpp"
-#include "inbox/store/jobs.hpp"
+#include "inbox/store/jobs/jobs.hpp"
 
 namespace inbox::actors {
 

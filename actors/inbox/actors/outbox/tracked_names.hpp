@@ -3,7 +3,7 @@
 #include <list>
 
 #include "inbox/actors/outbox/records.hpp"
-#include "inbox/actors/shared_slot.hpp"
+#include "inbox/actors/runtime/shared_slot.hpp"
 
 namespace inbox::actors {
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "inbox/claims/claim_policy.hpp"
+#include "inbox/store/claims/floor_survey.hpp"
 #include "inbox/store/cost_meter.hpp"
-#include "inbox/store/floor_survey.hpp"
 
 namespace inbox::actors {
 

@@ -8,7 +8,7 @@
 #include "inbox/decisions/job_history.hpp"
 #include "inbox/decisions/postponed.hpp"
 #include "inbox/statements/value_size.hpp"
-#include "inbox/store/payloads.hpp"
+#include "inbox/store/claims/payloads.hpp"
 
 namespace inbox::actors {
 

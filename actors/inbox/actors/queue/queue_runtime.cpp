@@ -10,9 +10,9 @@
 #include "inbox/actors/workers/actor_workers.hpp"
 #include "inbox/actors/workflow/message_meter.hpp"
 #include "inbox/actors/workflow/step_timer.hpp"
-#include "inbox/store/record_runs.hpp"
+#include "inbox/commit/job_channel.hpp"
+#include "inbox/store/claims/record_runs.hpp"
 #include "inbox/table/standard_table.hpp"
-#include "inbox/workflow/job_channel.hpp"
 
 namespace inbox::actors {
 

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
+#include "inbox/commit/job_channel.hpp"
 #include "inbox/durable/code_waits.hpp"
 #include "inbox/store/cost_meter.hpp"
-#include "inbox/store/mail_sweep.hpp"
-#include "inbox/workflow/job_channel.hpp"
+#include "inbox/store/mail/mail_sweep.hpp"
 
 namespace inbox::actors {
 

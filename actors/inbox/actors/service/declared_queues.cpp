@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "inbox/actors/service/startup.hpp"
+#include "inbox/commit/job_channel.hpp"
 #include "inbox/statements/sharded_schemas.hpp"
-#include "inbox/workflow/job_channel.hpp"
 
 namespace inbox::actors {
 

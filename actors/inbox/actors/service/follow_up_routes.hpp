@@ -2,7 +2,7 @@
 
 #include "inbox/actors/service/declared_queues.hpp"
 #include "inbox/actors/service/router.hpp"
-#include "inbox/workflow/job_channel.hpp"
+#include "inbox/commit/job_channel.hpp"
 
 namespace inbox::actors {
 

@@ -5,8 +5,8 @@
 
 #include <unistd.h>
 
-#include "inbox/store/processes.hpp"
-#include "inbox/store/steps.hpp"
+#include "inbox/store/control/processes.hpp"
+#include "inbox/store/workflows/steps.hpp"
 #include "inbox/values/in_words.hpp"
 #include "inbox/values/utf8.hpp"
 #include "inbox/version.hpp"

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "inbox/actors/runtime/supervision.hpp"
 #include "inbox/actors/service/end.hpp"
 #include "inbox/actors/service_settings.hpp"
-#include "inbox/actors/supervision.hpp"
 #include "inbox/statements/added_signal.hpp"
 
 namespace inbox::actors {

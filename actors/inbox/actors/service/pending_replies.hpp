@@ -4,7 +4,7 @@
 
 #include <caf/response_promise.hpp>
 
-#include "inbox/actors/reply.hpp"
+#include "inbox/actors/runtime/reply.hpp"
 #include "inbox/actors/service/path_order.hpp"
 #include "inbox/actors/writer/posted_calls.hpp"
 #include "inbox/actors/writer/write_budget.hpp"

@@ -2,9 +2,9 @@
 
 #include <set>
 
-#include "inbox/store/finished_jobs.hpp"
-#include "inbox/store/rate_pruning.hpp"
-#include "inbox/store/replies.hpp"
+#include "inbox/store/control/rate_pruning.hpp"
+#include "inbox/store/durable/replies.hpp"
+#include "inbox/store/jobs/finished_jobs.hpp"
 
 namespace inbox::actors {
 

@@ -4,8 +4,8 @@
 #include "inbox/actors/service/startup.hpp"
 #include "inbox/actors/sessions/watched_database.hpp"
 #include "inbox/actors/workflow/workflow_calls.hpp"
-#include "inbox/store/limit_scope.hpp"
-#include "inbox/store/migrations.hpp"
+#include "inbox/store/control/limit_scope.hpp"
+#include "inbox/store/schema/migrations.hpp"
 
 namespace inbox::actors {
 

@@ -1,8 +1,8 @@
 #include "inbox/actors/service/queue_wakeups.hpp"
 
-#include "inbox/actors/service/handle_signal.hpp"
-#include "inbox/store/shared_probe.hpp"
-#include "inbox/workflow/job_channel.hpp"
+#include "inbox/actors/notify/handle_signal.hpp"
+#include "inbox/commit/job_channel.hpp"
+#include "inbox/store/claims/shared_probe.hpp"
 
 namespace inbox::actors {
 

@@ -3,8 +3,8 @@
 #include <list>
 
 #include "inbox/actors/control/control_actor.hpp"
-#include "inbox/actors/ended_jobs.hpp"
 #include "inbox/actors/notify/announcer.hpp"
+#include "inbox/actors/notify/ended_jobs.hpp"
 #include "inbox/actors/queue/queue_runtime.hpp"
 #include "inbox/actors/service/part.hpp"
 

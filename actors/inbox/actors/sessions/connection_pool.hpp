@@ -2,10 +2,10 @@
 
 #include <stop_token>
 
-#include "inbox/actors/reply.hpp"
+#include "inbox/actors/runtime/reply.hpp"
+#include "inbox/actors/runtime/supervision.hpp"
 #include "inbox/actors/sessions/parked_connections.hpp"
 #include "inbox/actors/sessions/session_pool.hpp"
-#include "inbox/actors/supervision.hpp"
 #include "inbox/delivery/argument.hpp"
 
 namespace inbox::actors {

@@ -1,5 +1,5 @@
 #include "inbox/actors/sessions/periodic_job.hpp"
-#include "inbox/actors/spawn_function.hpp"
+#include "inbox/actors/runtime/spawn_function.hpp"
 
 namespace inbox::actors {
 

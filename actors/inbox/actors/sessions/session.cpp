@@ -4,7 +4,7 @@
 
 #include "inbox/actors/sessions/parked_connections.hpp"
 #include "inbox/decisions/low_water_mark.hpp"
-#include "inbox/store/record_runs.hpp"
+#include "inbox/store/claims/record_runs.hpp"
 
 namespace inbox::actors {
 

@@ -4,7 +4,7 @@
 #include <list>
 
 #include "inbox/delivery/seen.hpp"
-#include "inbox/store/jobs.hpp"
+#include "inbox/store/jobs/jobs.hpp"
 #include "inbox/store/lock_waits.hpp"
 
 namespace inbox::actors {

@@ -1,8 +1,8 @@
 #include "inbox/actors/workers/actor_workers.hpp"
 
-#include "inbox/actors/caf_lifetime.hpp"
 #include "inbox/actors/random.hpp"
-#include "inbox/actors/spawn_function.hpp"
+#include "inbox/actors/runtime/caf_lifetime.hpp"
+#include "inbox/actors/runtime/spawn_function.hpp"
 
 namespace inbox::actors {
 

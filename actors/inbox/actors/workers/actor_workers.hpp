@@ -1,6 +1,6 @@
 #pragma once
 
-#include "inbox/actors/supervision.hpp"
+#include "inbox/actors/runtime/supervision.hpp"
 #include "inbox/actors/workers/actor_caller.hpp"
 #include "inbox/actors/workers/task_thread.hpp"
 #include "inbox/values/log.hpp"

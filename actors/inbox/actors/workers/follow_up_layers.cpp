@@ -1,7 +1,7 @@
 #include "inbox/actors/workers/follow_up_layers.hpp"
 
-#include "inbox/workflow/job_channel.hpp"
-#include "inbox/workflow/publish_layers.hpp"
+#include "inbox/commit/job_channel.hpp"
+#include "inbox/commit/publish_layers.hpp"
 
 namespace inbox::actors {
 

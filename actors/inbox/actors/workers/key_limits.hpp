@@ -7,7 +7,7 @@
 #include "inbox/actors/workers/permits.hpp"
 #include "inbox/actors/workers/rate_table.hpp"
 #include "inbox/delivery/handler.hpp"
-#include "inbox/store/limit_scope.hpp"
+#include "inbox/store/control/limit_scope.hpp"
 
 namespace inbox::actors {
 

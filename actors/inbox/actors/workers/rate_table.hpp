@@ -1,7 +1,7 @@
 #pragma once
 
 #include "inbox/claims/permit_book.hpp"
-#include "inbox/store/rates.hpp"
+#include "inbox/store/control/rates.hpp"
 
 namespace inbox::actors {
 

@@ -1,6 +1,6 @@
 #include "inbox/actors/workflow/message_meter.hpp"
 
-#include "inbox/store/replies.hpp"
+#include "inbox/store/durable/replies.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox::actors {

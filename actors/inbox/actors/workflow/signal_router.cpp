@@ -3,19 +3,19 @@
 #include <algorithm>
 
 #include "inbox/actors/random.hpp"
+#include "inbox/commit/job_channel.hpp"
 #include "inbox/decisions/job_history.hpp"
 #include "inbox/durable/undelivered.hpp"
-#include "inbox/store/actor_messages.hpp"
-#include "inbox/store/jobs.hpp"
+#include "inbox/store/control/processes.hpp"
+#include "inbox/store/durable/actor_messages.hpp"
+#include "inbox/store/durable/replies.hpp"
+#include "inbox/store/jobs/jobs.hpp"
 #include "inbox/store/lock_waits.hpp"
-#include "inbox/store/processes.hpp"
-#include "inbox/store/queued_mail.hpp"
-#include "inbox/store/replies.hpp"
-#include "inbox/store/signal_batch.hpp"
-#include "inbox/store/signal_request.hpp"
+#include "inbox/store/mail/queued_mail.hpp"
+#include "inbox/store/mail/signal_batch.hpp"
+#include "inbox/store/mail/signal_request.hpp"
 #include "inbox/table/standard_table.hpp"
 #include "inbox/values/trace.hpp"
-#include "inbox/workflow/job_channel.hpp"
 
 namespace inbox::actors {
 

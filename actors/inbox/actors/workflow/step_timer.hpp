@@ -4,8 +4,8 @@
 #include <mutex>
 #include <stop_token>
 
+#include "inbox/actors/runtime/spawn_function.hpp"
 #include "inbox/actors/sessions/session_protocol.hpp"
-#include "inbox/actors/spawn_function.hpp"
 
 namespace inbox::actors {
 

@@ -2,9 +2,9 @@
 
 #include <future>
 
-#include "inbox/store/actors.hpp"
-#include "inbox/workflow/job_channel.hpp"
-#include "inbox/workflow/job_end.hpp"
+#include "inbox/commit/job_channel.hpp"
+#include "inbox/commit/job_end.hpp"
+#include "inbox/store/durable/actors.hpp"
 
 namespace inbox::actors {
 

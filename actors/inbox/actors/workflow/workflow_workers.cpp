@@ -1,7 +1,7 @@
 #include "inbox/actors/workflow/workflow_workers.hpp"
 
+#include "inbox/commit/job_channel.hpp"
 #include "inbox/values/short_id.hpp"
-#include "inbox/workflow/job_channel.hpp"
 
 namespace inbox::actors {
 

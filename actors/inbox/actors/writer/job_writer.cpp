@@ -6,7 +6,7 @@
 
 #include "inbox/statements/announcement.hpp"
 #include "inbox/store/executor.hpp"
-#include "inbox/store/signals.hpp"
+#include "inbox/store/mail/signals.hpp"
 
 namespace inbox::actors {
 

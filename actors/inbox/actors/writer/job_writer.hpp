@@ -2,8 +2,8 @@
 
 #include "inbox/actors/notify/announcer.hpp"
 #include "inbox/actors/notify/auto_notifier.hpp"
+#include "inbox/actors/runtime/shared_slot.hpp"
 #include "inbox/actors/sessions/shard_pools.hpp"
-#include "inbox/actors/shared_slot.hpp"
 #include "inbox/statements/added_signal.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/table/new_rows.hpp"

@@ -5,7 +5,7 @@
 #include "inbox/statements/announcement.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/store/lock_waits.hpp"
-#include "inbox/store/signal_batch.hpp"
+#include "inbox/store/mail/signal_batch.hpp"
 
 namespace inbox::actors {
 

@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "inbox/admin/detail/actor_checks.hpp"
-#include "inbox/admin/recent_expiry.hpp"
+#include "inbox/admin/doctor/recent_expiry.hpp"
 #include "inbox/values/in_words.hpp"
 
 namespace inbox::actors {

@@ -2,7 +2,7 @@
 
 #include "inbox/admin/admin.hpp"
 #include "inbox/statements/sharded_schemas.hpp"
-#include "inbox/store/mail_view.hpp"
+#include "inbox/store/durable/mail_view.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox::actors {

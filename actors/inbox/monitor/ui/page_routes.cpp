@@ -3,7 +3,7 @@
 #include <map>
 
 #include "inbox/actors/service.hpp"
-#include "inbox/store/signal_request.hpp"
+#include "inbox/store/mail/signal_request.hpp"
 #include "inbox/table/served_queues.hpp"
 #include "inbox/values/detail/json_depth.hpp"
 #include "inbox/values/utf8.hpp"

@@ -3,11 +3,11 @@
 #include <set>
 
 #include "inbox/admin/admin.hpp"
-#include "inbox/admin/recent_expiry.hpp"
+#include "inbox/admin/doctor/recent_expiry.hpp"
 #include "inbox/monitor/ui/actor_views.hpp"
 #include "inbox/statements/sharded_schemas.hpp"
-#include "inbox/store/jobs.hpp"
-#include "inbox/store/mail_view.hpp"
+#include "inbox/store/durable/mail_view.hpp"
+#include "inbox/store/jobs/jobs.hpp"
 #include "inbox/store/pause.hpp"
 
 namespace inbox::actors {

@@ -2,7 +2,7 @@
 
 #include "inbox/admin/workflow_status.hpp"
 #include "inbox/monitor/ui/page_api.hpp"
-#include "inbox/store/steps.hpp"
+#include "inbox/store/workflows/steps.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox::actors {

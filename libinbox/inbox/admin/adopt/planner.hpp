@@ -6,7 +6,7 @@
 #include "inbox/admin/adopt/plan.hpp"
 #include "inbox/admin/adopt/vocabulary.hpp"
 #include "inbox/admin/adopt/wording.hpp"
-#include "inbox/admin/table_risks.hpp"
+#include "inbox/admin/doctor/table_risks.hpp"
 
 namespace inbox::adopt {
 

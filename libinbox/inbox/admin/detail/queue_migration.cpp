@@ -1,9 +1,9 @@
 #include "inbox/admin/detail/queue_migration.hpp"
 
-#include "inbox/admin/id_sequences.hpp"
-#include "inbox/admin/needed_indexes.hpp"
-#include "inbox/admin/schema_completion.hpp"
-#include "inbox/store/ingested_ids.hpp"
+#include "inbox/admin/doctor/id_sequences.hpp"
+#include "inbox/admin/schema/needed_indexes.hpp"
+#include "inbox/admin/schema/schema_completion.hpp"
+#include "inbox/store/control/ingested_ids.hpp"
 #include "inbox/table/standard_table.hpp"
 
 namespace inbox::detail {

@@ -1,0 +1,163 @@
+// Finds the messages whose handlers hang, and takes one from its actor.
+
+#include "inbox/admin/durable/hanging_messages.hpp"
+
+#include "inbox/admin/call.hpp"
+#include "inbox/commit/durable/actor_agenda.hpp"
+#include "inbox/commit/durable/actor_mail.hpp"
+#include "inbox/store/control/processes.hpp"
+#include "inbox/store/durable/actor_view.hpp"
+#include "inbox/store/durable/actors.hpp"
+#include "inbox/store/durable/mail_view.hpp"
+#include "inbox/store/durable/set_aside.hpp"
+#include "inbox/store/schema/privileges.hpp"
+#include "inbox/values/utf8.hpp"
+
+namespace inbox {
+
+namespace {
+
+/// A repeating timer is never set aside, and rests for so long instead.
+constexpr duration rest_after_hang = 1h;
+
+/// Where an actor keeps a message that a process has reported.
+struct message_place {
+  std::optional<mail_item> unread{};
+  actor_agenda agenda{};
+  actor_agenda::entry entry{};
+
+  [[nodiscard]] bool exists() const { return unread || entry; }
+};
+
+/// A tick that has become due since the handler began is another message.
+expected<message_place> find_place(const store::executor& tables,
+                                   const std::string& run_id,
+                                   const hanging_message& message) {
+  if (message.number >= 0)
+    return store::find_unread(tables, run_id, message.number,
+                              message.request_key)
+      .map(
+        [](auto found) { return message_place{.unread = std::move(found)}; });
+  return store::read_agenda(tables, run_id).map([&](const std::string& saved) {
+    message_place place{.agenda = {run_id, saved}};
+    place.entry = place.agenda.first([&message](const agenda_entry& entry) {
+      return entry.serial == -message.number
+             && entry.due <= host_now() - (message.running_for / 2);
+    });
+    return place;
+  });
+}
+
+expected<bool> is_abandoned(const store::executor& tables,
+                            const hanging_message& message) {
+  const value id{std::int64_t{std::strtoll(message.job.c_str(), nullptr, 10)}};
+  const auto actors = store::view_actors(tables, {&id, 1});
+  if (!actors || actors->empty()
+      || actors->front().status == actor_status::removed)
+    return actors.map([](const auto&) { return true; });
+  return find_place(tables, actors->front().run_id, message)
+    .map([](const message_place& place) { return !place.exists(); });
+}
+
+void add_activity(const process_status& process, const actor_activity& part,
+                  actor_activity& sum) {
+  sum.messages_per_second += part.messages_per_second;
+  for (const auto& [key, messages] : part.busiest)
+    sum.busiest[key] += messages;
+  for (const auto& message : part.hanging)
+    sum.hanging.emplace_back(message).process = process.host + ", pid "
+                                                + std::to_string(process.pid);
+}
+
+expected<void> take_entry(const store::executor& tables,
+                          const store::mail_owner& job, message_place place,
+                          const std::string& reason) {
+  const auto& entry = *place.entry;
+  expected<void> done;
+  if (entry.repeats()) {
+    place.agenda.postpone(entry, {errc::timed_out, reason}, host_now(),
+                          rest_after_hang);
+  } else {
+    place.agenda.remove(entry.serial);
+    done = store::set_aside(tables, job.id, job.run_id,
+                            {.topic = store::actor_topic,
+                             .json = entry.due_message().dump(),
+                             .reason = reason},
+                            host_now());
+  }
+  return done.and_then([&] {
+    return store::write_agenda(tables, job.run_id,
+                               place.agenda.save().value_or(""));
+  });
+}
+
+/// @returns false if the actor no longer has the message.
+expected<bool> take_hanging(const store::executor& tables, const value& id,
+                            const hanging_message& message,
+                            const std::string& reason) {
+  const auto job = store::lock_mail_owner(tables, id);
+  auto place = job.and_then([&](const store::mail_owner& owner) {
+    return find_place(tables, owner.run_id, message);
+  });
+  if (!place || !place->exists())
+    return place.map([](const auto&) { return false; });
+  const auto& unread = place->unread;
+  return (unread ? store::take_aside(tables, *job, *unread, reason)
+                 : take_entry(tables, *job, *place, reason))
+    .and_then([&] { return store::exclude_workers(tables, *job, host_now()); });
+}
+
+} // namespace
+
+expected<actor_activity> read_actor_activity(const store::executor& tables) {
+  actor_activity sum;
+  if (!store::can_read(tables, "inbox_processes"))
+    return sum;
+  const auto processes = store::read_processes(tables);
+  if (!processes)
+    return tl::make_unexpected(processes.error());
+  const auto wanted = as_served(*tables.of.queue);
+  for (const auto& process : processes->value_or(process_list::value_type{}))
+    for (const auto& queue : process.queues)
+      if (queue.table == wanted.table && queue.group == wanted.group)
+        add_activity(process, queue.actors, sum);
+  for (auto& message : sum.hanging) {
+    const auto is_gone = is_abandoned(tables, message);
+    if (!is_gone)
+      return tl::make_unexpected(is_gone.error());
+    message.is_abandoned = *is_gone;
+  }
+  std::ranges::sort(sum.hanging, std::greater{}, &hanging_message::running_for);
+  return sum;
+}
+
+expected<hanging_message> admin::set_hanging_aside(const subscription& queue,
+                                                   const std::string& key,
+                                                   const std::string& reason) {
+  const auto actor = show_actor(queue, key, {.limit = 1});
+  if (!actor)
+    return tl::make_unexpected(actor.error());
+  using result = expected<hanging_message>;
+  return run(queue, [&](const detail::admin_call& call) -> result {
+    const auto message = actor->hanging.value_or(hanging_message{});
+    const auto take = [&] {
+      return store::transact(call.link, [&] {
+        return take_hanging(call.tables(), actor->id, message, reason);
+      });
+    };
+    const auto has_taken = actor->hanging ? store::repeat_after_conflict(take)
+                                          : false;
+    if (has_taken == false)
+      return refuse(errc::conflict,
+                    "no process reports a hanging message of the actor \""
+                      + to_printable(key, 255)
+                      + "\"; inboxctl show lists its mail, and inboxctl mail "
+                        "sets a message aside by its number");
+    return has_taken.map([&](bool) {
+      call.wake(queue);
+      return hanging_message{message};
+    });
+  });
+}
+
+} // namespace inbox

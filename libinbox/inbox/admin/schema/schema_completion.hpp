@@ -1,0 +1,50 @@
+#pragma once
+
+#include "inbox/store/executor.hpp"
+#include "inbox/store/schema/index_builder.hpp"
+
+namespace inbox {
+
+/// Adds what a queue or an outbox needs beside its own table. Each call changes
+/// only what is missing, and may be repeated after `errc::busy`. The arguments
+/// of the constructor outlive this.
+class schema_completion {
+public:
+  /// @pre `target` is a `schema_source`.
+  schema_completion(const database& target, connection& link,
+                    const subscription& queue, migration_waits& waits)
+    : target_{target},
+      tables_{link, target.speaks(), queue},
+      queue_{queue},
+      waits_{waits} {}
+
+  /// Fails if the table, a column or the table of dead letters is missing.
+  /// @returns the queue as a service would serve it.
+  expected<subscription> check_tables() const;
+
+  /// Trusts the stored version for the tables that it covers.
+  expected<void> add_workflow_tables() const;
+  /// Adds `inbox_control`, any workflow table that was dropped, and
+  /// `inbox_rates` for a rate limit.
+  expected<void> add_shared_tables() const;
+  expected<void> add_ingest_table() const;
+
+  /// @returns the names of those that this call built.
+  expected<std::vector<std::string>>
+  add_indexes(std::span<const needed_index> indexes,
+              on_rival rule = on_rival::wait) const;
+  /// @returns whether this call built it.
+  expected<bool> add_turn_index(on_rival rule = on_rival::wait) const;
+
+private:
+  expected<void> add_rate_table() const;
+  expected<void>
+  add_workflow_tables_unless(std::initializer_list<const char*> present) const;
+
+  const database& target_;
+  store::executor tables_;
+  const subscription& queue_;
+  migration_waits& waits_;
+};
+
+} // namespace inbox

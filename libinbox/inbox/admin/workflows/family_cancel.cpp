@@ -1,0 +1,278 @@
+#include "inbox/admin/workflows/family_cancel.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <set>
+
+#include "inbox/admin/ids.hpp"
+#include "inbox/store/jobs/jobs.hpp"
+#include "inbox/store/mail/mailbox_end.hpp"
+#include "inbox/store/workflows/children.hpp"
+#include "inbox/table/standard_table.hpp"
+
+namespace inbox {
+
+namespace {
+
+/// Cancels those of the children that wait in the parent's standard table, many
+/// in each transaction, until the first error.
+/// @returns the children that have to be cancelled one by one.
+expected<std::vector<child_status>>
+cancel_in_bulk(const family_cancel::context& shared, const subscription& queue,
+               const std::string& run_id, std::vector<child_status> children) {
+  if (children.empty() || !is_standard_table(queue.description))
+    return children;
+  std::vector<value> ids;
+  // Workers begin at the first child, and would lock the rows of every batch.
+  for (std::size_t left = children.size(); left > 0; --left) {
+    const auto* child = &children[left - 1];
+    std::int64_t id = 0;
+    const auto* end = child->id.data() + child->id.size();
+    if (child->table == queue.description.name().qualified()
+        && std::from_chars(child->id.data(), end, id).ptr == end)
+      ids.emplace_back(id);
+  }
+  write_batch batch{.database = shared.database,
+                    .sql = shared.sql,
+                    .queue = queue,
+                    .now = host_now()};
+  // After an error, the children that remain are cancelled one by one.
+  (void)store::in_chunks(ids, [&](std::span<const value> some, std::size_t) {
+    if (shared.options.stop.stop_requested())
+      return expected<void>{};
+    return store::transact(
+      shared.database, [&] { return store::cancel_unclaimed(batch, some); });
+  });
+  // A clean-up may have begun by now, and its own children stay.
+  std::set<std::string> fan_outs;
+  for (const auto& child : children)
+    fan_outs.insert(child.fan_out);
+  auto left = store::read_unfinished_children(batch.tables(), run_id);
+  if (left)
+    std::erase_if(*left, [&fan_outs](const child_status& child) {
+      return !fan_outs.contains(child.fan_out);
+    });
+  return left;
+}
+
+} // namespace
+
+family_cancel::family_cancel(const context& shared, const subscription& queue,
+                             value id, bool skips_running)
+  : context_{shared},
+    queue_{queue},
+    id_{std::move(id)},
+    skips_running_{skips_running} {
+  renew_parent();
+}
+
+void family_cancel::renew_parent() {
+  parent_.emplace(context_.database, context_.sql, queue_, id_,
+                  context_.options.by);
+}
+
+expected<cancel_state> family_cancel::look() {
+  const bool follows = state_ == cancel_state::requested
+                       || state_ == cancel_state::cleaning_up;
+  auto done = state_ == cancel_state::in_work ? cancel_parent()
+                                              : expected<void>{};
+  return done.and_then([this] { return cancel_children(); })
+    .and_then([&] { return follows ? follow_cleanup() : expected<void>{}; })
+    .map(
+      [this] { return has_open_children() ? cancel_state::in_work : state_; });
+}
+
+cancel_report family_cancel::report(std::size_t index) const noexcept {
+  if (state_ == cancel_state::not_found)
+    return {.index = index};
+  return {.index = index,
+          .unread_messages = unread_ + unread_by_children_,
+          .has_completed = state_ == cancel_state::cancelled
+                           && ending_ == ending::other};
+}
+
+/// Is called before the job ends, which may delete its row, and after, because
+/// a running job may just have added children.
+expected<void> family_cancel::read_job() {
+  ending_ = ending::unknown;
+  const auto& jobs = queue_.description;
+  if (!jobs.has(column_role::run_id) && (parent_ || !context_.options.report))
+    return {};
+  const auto found = store::read_job(tables(), id_);
+  if (!found || found->empty())
+    return found.map([](const auto&) {});
+  run_id_ = store::text_at(found->front(), 0);
+  if (store::text_at(found->front(), 1) == cancelled_reason)
+    ending_ = ending::cancelled;
+  else if (jobs.has(column_role::last_error)
+           && !jobs.has_custom(event::discard))
+    ending_ = ending::other;
+  if (context_.options.report && !run_id_.empty())
+    unread_ = store::count_left_mail(tables(), run_id_).value_or(unread_);
+  return store::read_cancel_stage(tables(), run_id_)
+    .map([this](store::cancel_stage stage) { stage_ = stage; });
+}
+
+expected<void> family_cancel::cancel_parent() {
+  return read_job().and_then([this] {
+    if (stage_ == store::cancel_stage::unhandled)
+      return end_parent();
+    if (!context_.options.force)
+      return ask_to_clean_up();
+    return store::set_cancel_forced(tables(), run_id_, true, host_now())
+      .and_then([this] { return end_parent(); });
+  });
+}
+
+expected<void> family_cancel::end_parent() {
+  const bool skips = skips_running_ && stage_ == store::cancel_stage::unhandled;
+  const auto state = skips ? parent_->end_unclaimed() : parent_->look();
+  if (skips && state == row_cancel::state::in_work) {
+    parent_.reset();
+    state_ = cancel_state::not_found;
+  }
+  if (!state || *state == row_cancel::state::in_work)
+    return state.map([](auto) {});
+  parent_.reset();
+  // The job was released instead, if it has just begun to handle cancels.
+  const auto goes_on = read_job().and_then([this] {
+    return stage_ == store::cancel_stage::unhandled
+             ? false
+             : store::is_unfinished(tables(), id_);
+  });
+  if (goes_on != false)
+    return goes_on.map([this](bool) { renew_parent(); });
+  const bool has_ended = *state == row_cancel::state::ended;
+  state_ = has_ended ? cancel_state::cancelled : cancel_state::not_found;
+  if (run_id_.empty() || (!has_ended && ending_ != ending::cancelled))
+    return {};
+  return store::read_unfinished_children(tables(), run_id_)
+    .and_then([this](std::vector<child_status> children) {
+      if (!children.empty())
+        state_ = cancel_state::cancelled;
+      return take_children(std::move(children));
+    });
+}
+
+/// The children are read before the commit, so that those of the clean-up are
+/// not among them.
+expected<void> family_cancel::ask_to_clean_up() {
+  expected<std::vector<child_status>> children;
+  const auto state = store::transact(context_.database, [&] {
+    return record_request().and_then([&](cancel_state recorded) {
+      if (stage_ != store::cancel_stage::delivered)
+        children = store::read_unfinished_children(tables(), run_id_);
+      return children.map([recorded](const auto&) { return recorded; });
+    });
+  });
+  if (!state)
+    return tl::make_unexpected(state.error());
+  if (*state == cancel_state::not_found)
+    return end_parent();
+  state_ = *state;
+  parent_.reset();
+  if (state_ == cancel_state::requested)
+    renew_parent();
+  return take_children(std::move(*children));
+}
+
+/// Only a parked workflow is sure to receive the cancel. Any other may return
+/// before its next wait.
+expected<cancel_state> family_cancel::record_request() {
+  if (const auto locked = store::lock_unfinished(tables(), id_); locked != true)
+    return locked.map([](bool) { return cancel_state::not_found; });
+  const auto now = context_.database.clock().value_or(host_now());
+  return store::set_cancel_forced(tables(), run_id_, false, now)
+    .and_then([&] { return store::read_cancel_stage(tables(), run_id_); })
+    .and_then([&](store::cancel_stage stage) -> expected<bool> {
+      stage_ = stage;
+      if (stage == store::cancel_stage::delivered)
+        return true;
+      return store::request_cleanup(tables(), id_, run_id_, now)
+        .and_then(
+          [&](bool) { return store::is_parked(tables(), id_, run_id_, now); });
+    })
+    .map([](bool is_sure) {
+      return is_sure ? cancel_state::cleaning_up : cancel_state::requested;
+    });
+}
+
+expected<void> family_cancel::follow_cleanup() {
+  const auto goes_on = store::is_unfinished(tables(), id_);
+  if (auto read = goes_on.and_then([this](bool) { return read_job(); }); !read)
+    return read;
+  if (stage_ == store::cancel_stage::delivered)
+    state_ = cancel_state::cleaning_up;
+  if (*goes_on && state_ == cancel_state::requested && parent_)
+    return parent_->stop_step();
+  parent_.reset();
+  if (*goes_on)
+    return {};
+  if (ending_ == ending::other)
+    state_ = cancel_state::too_late;
+  else if (ending_ == ending::cancelled || state_ == cancel_state::cleaning_up)
+    state_ = cancel_state::cancelled;
+  return {};
+}
+
+expected<void>
+family_cancel::take_children(std::vector<child_status> children) {
+  return cancel_in_bulk(context_, queue_, run_id_, std::move(children))
+    .map([this](const std::vector<child_status>& left) {
+      untried_.assign(left.begin(), left.end());
+    });
+}
+
+expected<void> family_cancel::cancel_children() {
+  for (auto child = running_.begin(); child != running_.end();)
+    if (auto done = look_at(child++); !done)
+      return done;
+  for (; !untried_.empty() && !context_.options.stop.stop_requested();
+       untried_.pop_front())
+    if (auto started = start(untried_.front()); !started)
+      return started;
+  return {};
+}
+
+expected<void> family_cancel::start(const child_status& child) {
+  const value text{child.id};
+  return queue_of_child(child, queue_, context_.queues)
+    .and_then([&](const subscription& queue) {
+      return read_ids({&text, 1}, context_.database, queue)
+        .and_then([&](const std::vector<value>& ids) {
+          return look_at(
+            running_.emplace(running_.end(), context_, queue, ids.front()));
+        });
+    });
+}
+
+expected<void>
+family_cancel::look_at(std::list<family_cancel>::iterator child) {
+  return child->look().map([&](cancel_state) {
+    if (child->is_open())
+      return;
+    unread_by_children_ += child->report(0).unread_messages;
+    running_.erase(child);
+  });
+}
+
+expected<subscription> queue_of_child(const child_status& child,
+                                      const subscription& parent,
+                                      std::span<const subscription> known) {
+  const auto has_table = [&child](const subscription& queue) {
+    return queue.description.name().qualified() == child.table;
+  };
+  auto found = std::ranges::find_if(known, [&](const subscription& queue) {
+    return has_table(queue) && queue.group() == child.queue;
+  });
+  if (found == known.end())
+    found = std::ranges::find_if(known, has_table);
+  if (found == known.end() && !has_table(parent))
+    return standard_queue(child.queue, {}, child.table);
+  auto queue = found != known.end() ? *found : parent;
+  queue.name = child.queue;
+  queue.settings.group.reset();
+  return queue;
+}
+
+} // namespace inbox

@@ -1,0 +1,255 @@
+#include "inbox/commit/durable/actor_agenda.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+#include "inbox/commit/durable/actor_mail.hpp"
+#include "inbox/values/utf8.hpp"
+
+namespace inbox {
+
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(reply_target, request_key, message_tag,
+                                   sender, message)
+NLOHMANN_JSON_SERIALIZE_ENUM(agenda_entry::kind,
+                             {{agenda_entry::kind::timer, "timer"},
+                              {agenda_entry::kind::call, "call"},
+                              {agenda_entry::kind::promise, "promise"}})
+
+namespace {
+
+/// Times are in microseconds since 1970, as in the other records.
+nlohmann::json write_agenda_entry(const agenda_entry& entry) {
+  nlohmann::json stored{{"kind", entry.what},
+                        {"serial", entry.serial},
+                        {"due", entry.due.time_since_epoch().count()}};
+  if (entry.what == agenda_entry::kind::promise)
+    stored["target"] = entry.target;
+  else
+    stored["message"] = entry.message;
+  if (entry.unknown_since)
+    stored["unknown_since"] = entry.unknown_since->time_since_epoch().count();
+  if (!entry.name.empty())
+    stored["name"] = entry.name;
+  if (entry.repeats())
+    stored.update({{"period", entry.period.count()},
+                   {"tick", entry.tick.time_since_epoch().count()}});
+  if (entry.failures > 0)
+    stored.update({{"failures", entry.failures}, {"error", entry.error}});
+  if (entry.promise != 0)
+    stored["promise"] = entry.promise;
+  if (!entry.trace.empty())
+    stored["trace"] = entry.trace;
+  return stored;
+}
+
+agenda_entry read_agenda_entry(const nlohmann::json& stored) {
+  const auto span = [&stored](const char* field) {
+    return duration{stored.value(field, std::int64_t{0})};
+  };
+  return {.what = stored.at("kind").get<agenda_entry::kind>(),
+          .serial = stored.at("serial").get<std::int64_t>(),
+          .due = time_point{span("due")},
+          .message = stored.value("message", nlohmann::json{}),
+          .unknown_since = stored.contains("unknown_since")
+                             ? std::optional{time_point{span("unknown_since")}}
+                             : std::nullopt,
+          .name = stored.value("name", ""),
+          .period = span("period"),
+          .tick = time_point{span("tick")},
+          .failures = stored.value("failures", 0U),
+          .error = stored.value("error", ""),
+          .promise = stored.value("promise", std::int64_t{0}),
+          .target = stored.value("target", reply_target{}),
+          .trace = stored.value("trace", header_map{})};
+}
+
+step_record describe_entry(const agenda_entry& entry) {
+  step_record record{.kind = step_kind::sleep,
+                     .state = step_state::waiting,
+                     .due_at = entry.due,
+                     .result = entry.message.dump()};
+  if (entry.what == agenda_entry::kind::call) {
+    record.name = "reply for " + entry.message_name();
+  } else if (entry.what == agenda_entry::kind::promise) {
+    record.name = "promise " + std::to_string(entry.serial);
+    record.result.reset();
+  } else {
+    record.name = "timer " + entry.name
+                  + (entry.repeats() ? ", every " + to_string(entry.period)
+                                     : "");
+  }
+  if (entry.failures > 0) {
+    record.state = step_state::retrying;
+    record.result = nlohmann::json{
+      {"tries", entry.failures},
+      {"error",
+       entry.error}}.dump();
+  }
+  return record;
+}
+
+} // namespace
+
+std::string agenda_entry::message_name() const {
+  return message.is_object() && !message.empty() ? message.begin().key() : "";
+}
+
+nlohmann::json agenda_entry::with_result(nlohmann::json result) const {
+  result["message"] = message.front();
+  return {{message_name(), std::move(result)}};
+}
+
+nlohmann::json agenda_entry::due_message() const {
+  if (what != kind::call)
+    return message;
+  return with_result(error_result(
+    {errc::timed_out, "no reply has come in time; the request may still run"}));
+}
+
+actor_agenda::actor_agenda(std::string_view run_id, std::string_view stored)
+  : id_prefix_{std::string{run_id.substr(0, 8)} + "-"} {
+  if (stored.empty())
+    return;
+  try {
+    const auto parsed = nlohmann::json::parse(stored);
+    last_ = parsed.at("last").get<std::int64_t>();
+    for (const auto& one : parsed.at("entries"))
+      insert(read_agenda_entry(one));
+  } catch (const nlohmann::json::exception&) {
+    entries_.clear();
+  }
+  has_changed_ = false;
+}
+
+std::optional<std::string> actor_agenda::save() const {
+  if (!has_changed_)
+    return std::nullopt;
+  auto stored = nlohmann::json::array();
+  for (const auto& one : entries_)
+    stored.push_back(write_agenda_entry(*one.value));
+  return nlohmann::json{{"last", last_}, {"entries", std::move(stored)}}.dump();
+}
+
+std::vector<step_record> actor_agenda::describe() const {
+  std::vector<step_record> records;
+  records.reserve(entries_.size());
+  for (const auto& one : entries_)
+    records.push_back(describe_entry(*one.value));
+  std::ranges::stable_sort(records, {}, &step_record::due_at);
+  return records;
+}
+
+actor_agenda::entry actor_agenda::first(const filter& counts) const {
+  entry found;
+  for (const auto& [one, bytes] : entries_)
+    if ((!found
+         || std::tie(one->due, one->serial)
+              < std::tie(found->due, found->serial))
+        && counts(*one))
+      found = one;
+  return found;
+}
+
+std::vector<actor_agenda::entry> actor_agenda::all(const filter& counts) const {
+  std::vector<entry> found;
+  for (const auto& one : entries_)
+    if (counts(*one.value))
+      found.push_back(one.value);
+  return found;
+}
+
+void actor_agenda::skip_serial() {
+  ++last_;
+  has_changed_ = true;
+}
+
+std::string actor_agenda::id_of(std::int64_t serial) const {
+  return id_prefix_ + std::to_string(serial);
+}
+
+actor_agenda::entry actor_agenda::find(agenda_entry::kind what,
+                                       std::string_view id) const {
+  if (!id.starts_with(id_prefix_))
+    return nullptr;
+  std::int64_t serial = 0;
+  std::from_chars(id.data() + id_prefix_.size(), id.data() + id.size(), serial);
+  return first([&](const agenda_entry& one) {
+    return one.serial == serial && one.what == what;
+  });
+}
+
+std::int64_t actor_agenda::add(agenda_entry added) {
+  added.serial = ++last_;
+  insert(std::move(added));
+  std::size_t bytes = 0;
+  for (const auto& one : entries_)
+    bytes += one.bytes;
+  if (bytes > max_step_value_size)
+    throw std::length_error{
+      "an actor's timers, open requests and promises take at most "
+      + std::to_string(max_step_value_size)
+      + " bytes; keep large data in its state, or use more actors"};
+  return last_;
+}
+
+void actor_agenda::remove(std::int64_t serial) {
+  has_changed_ |= std::erase_if(entries_,
+                                [serial](const sized_entry& one) {
+                                  return one.value->serial == serial;
+                                })
+                  > 0;
+}
+
+void actor_agenda::remove_timer(std::string_view name) {
+  if (const auto timer = first([name](const agenda_entry& one) {
+        return one.what == agenda_entry::kind::timer && one.name == name;
+      }))
+    remove(timer->serial);
+}
+
+void actor_agenda::clear() {
+  has_changed_ |= !entries_.empty();
+  entries_.clear();
+}
+
+/// The ticks stay at whole periods after the timer was set, however late one
+/// is.
+void actor_agenda::finish(const agenda_entry& done, time_point now) {
+  if (!done.repeats())
+    return remove(done.serial);
+  auto next = done;
+  const auto missed = std::max<std::int64_t>((now - done.tick) / done.period,
+                                             0);
+  next.tick = after_delay(done.tick + (missed * done.period), done.period);
+  next.due = next.tick;
+  next.failures = 0;
+  next.trace.clear();
+  next.unknown_since.reset();
+  replace(std::move(next));
+}
+
+agenda_entry actor_agenda::postpone(agenda_entry timer, const failure& why,
+                                    time_point now, duration least) {
+  constexpr std::uint32_t most_doublings = 12; // about an hour
+  const duration pause = 1s * (1 << std::min(timer.failures, most_doublings));
+  timer.due = now + std::max(least, std::min(pause, timer.period));
+  ++timer.failures;
+  timer.error = to_ascii(to_printable(why.message(), 300));
+  replace(timer);
+  return timer;
+}
+
+void actor_agenda::replace(agenda_entry changed) {
+  remove(changed.serial);
+  insert(std::move(changed));
+}
+
+void actor_agenda::insert(agenda_entry added) {
+  const auto bytes = write_agenda_entry(added).dump().size();
+  entries_.push_back(
+    {.value = std::make_shared<const agenda_entry>(std::move(added)),
+     .bytes = bytes});
+  has_changed_ = true;
+}
+
+} // namespace inbox

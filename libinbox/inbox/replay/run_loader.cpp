@@ -1,0 +1,222 @@
+#include "inbox/replay/run_loader.hpp"
+
+#include <algorithm>
+#include <bit>
+
+#include "inbox/store/claims/payloads.hpp"
+#include "inbox/store/durable/actor_messages.hpp"
+
+namespace inbox {
+
+namespace {
+
+using loaded_runs = std::map<delivery_number, loaded_run>;
+
+/// On average. Workflows with a longer history load one at a time.
+constexpr std::size_t max_records_of_actor = 8;
+
+/// These keep a batch's mail within 12 MiB.
+constexpr std::int64_t most_loaded_messages = 3072;
+constexpr std::size_t max_loaded_message = 4096;
+
+std::string role_text_of(const delivery& job, column_role role) {
+  const auto at = job.of().description.position(role);
+  if (!at || *at >= job.columns().size() || job.columns().at(*at).is_null())
+    return {};
+  return id_text(job.columns().at(*at));
+}
+
+/// Reads the records, states and mail of claimed jobs. For typed actors on
+/// Postgres that takes one round trip, and a second if requests have keys.
+class batch_loader {
+public:
+  batch_loader(const store::executor& tables,
+               std::span<const shared_delivery> jobs)
+    : tables_(tables),
+      jobs_{jobs},
+      most_messages_{
+        std::min(messages_per_claim, most_loaded_messages / std::ssize(jobs))} {
+    for (const auto& job : jobs) {
+      ids_.push_back(job->shared_id());
+      run_ids_.emplace_back(role_text_of(*job, column_role::run_id));
+    }
+  }
+
+  expected<loaded_runs> load() && {
+    const bool is_one_trip = tables_.of.queue->holds_actors
+                             && tables_.sql.name() == "postgres";
+    const auto read_all = [this] {
+      return read_jobs().and_then([this] {
+        return store::read_next_messages(tables_, run_ids_, most_messages_,
+                                         max_loaded_message, messages_);
+      });
+    };
+    return (is_one_trip ? store::transact_pipelined(tables_.database, read_all)
+                        : read_jobs())
+      .and_then([&] {
+        find_runs();
+        return is_one_trip ? expected<void>{} : read_mail();
+      })
+      .and_then([this] { return fill_readers(); })
+      .map([this] { return std::move(runs_); });
+  }
+
+private:
+  expected<void> read_jobs() {
+    return records_
+      .read(tables_, run_ids_,
+            max_records_of_actor * std::bit_ceil(ids_.size()))
+      .and_then(
+        [this] { return store::read_payloads_later(tables_, ids_, states_); });
+  }
+
+  /// A job may have lost its lease while it waited, and restarted elsewhere.
+  /// Its payload is then of an earlier round than the records.
+  [[nodiscard]] bool is_outdated(const delivery& job) const {
+    const auto stored = states_.find(id_text(job.id()));
+    return stored == states_.end()
+           || stored->second.at(1).as_octets().value_or("") != job.payload();
+  }
+
+  void find_runs() {
+    auto records = records_.records();
+    for (const auto& job : jobs_) {
+      auto found = records.extract(role_text_of(*job, column_role::run_id));
+      if (!found || is_outdated(*job))
+        continue;
+      auto& run = runs_[job->number()];
+      run.records = std::move(found.mapped());
+      run.mail = topic_reader::resume(run.records);
+      if (!run.mail && job->of().holds_actors)
+        run.mail = {.topic = store::actor_topic, .takes_requests = true};
+    }
+  }
+
+  /// Null unless the job waits for mail.
+  topic_reader* reader_of(const delivery& job) {
+    const auto run = runs_.find(job.number());
+    return run != runs_.end() && run->second.mail ? &*run->second.mail
+                                                  : nullptr;
+  }
+
+  expected<void> read_mail() {
+    std::vector<value> ranges;
+    for (const auto& job : jobs_)
+      if (const auto* mail = reader_of(*job))
+        ranges.insert(ranges.end(),
+                      {role_text_of(*job, column_role::run_id), mail->topic,
+                       mail->last + 1, mail->last + most_messages_});
+    return store::read_message_ranges(tables_, ranges, max_loaded_message)
+      .map([this](auto found) { messages_ = std::move(found); });
+  }
+
+  /// A long message, and those after it, are read when their turn comes.
+  expected<void> fill_readers() {
+    std::vector<std::pair<std::string, topic_reader*>> readers;
+    for (const auto& job : jobs_) {
+      auto* mail = reader_of(*job);
+      if (mail == nullptr)
+        continue;
+      auto& messages = messages_[role_text_of(*job, column_role::run_id)];
+      std::ranges::sort(messages, {}, &store::stored_message::ordinal);
+      const auto end = std::ranges::find(messages, std::string_view{},
+                                         &store::stored_message::json);
+      std::move(messages.begin(), end, std::back_inserter(mail->next));
+      mail->has_more = end != messages.end()
+                       || last_ordinal_of(runs_[job->number()].records)
+                            > mail->last + most_messages_;
+      readers.emplace_back(unique_key_of(*job), mail);
+    }
+    return find_earlier_replies(tables_, readers);
+  }
+
+  const store::executor& tables_;
+  std::span<const shared_delivery> jobs_;
+  std::int64_t most_messages_; ///< of each job
+  std::vector<value> ids_;
+  std::vector<value> run_ids_;
+  store::batch_of_runs records_;
+  store::rows_by_id states_;
+  store::messages_by_run messages_;
+  loaded_runs runs_;
+};
+
+} // namespace
+
+std::string topic_reader::save() const {
+  return nlohmann::json::array({topic, last, takes_requests}).dump();
+}
+
+std::optional<topic_reader>
+topic_reader::resume(std::span<const step_record> records) {
+  for (const auto& record : records) {
+    if (record.kind != step_kind::message || record.state != step_state::waiting
+        || !record.result)
+      continue;
+    const auto saved = nlohmann::json::parse(*record.result, nullptr, false);
+    if (saved.is_array() && saved.size() >= 3 && saved[0].is_string()
+        && saved[1].is_number_integer())
+      return topic_reader{.topic = saved[0].get<std::string>(),
+                          .last = saved[1].get<std::int64_t>(),
+                          .takes_requests = saved[2] == true};
+  }
+  return std::nullopt;
+}
+
+std::string unique_key_of(const delivery& job) {
+  return role_text_of(job, column_role::unique_key);
+}
+
+std::int64_t last_ordinal_of(std::span<const step_record> records) {
+  const auto box = std::ranges::find(records, step_kind::mailbox,
+                                     &step_record::kind);
+  if (box == records.end())
+    return 0;
+  return box->position
+         + box->due_at.value_or(time_point{}).time_since_epoch().count();
+}
+
+expected<void> find_earlier_replies(
+  const store::executor& tables,
+  const std::vector<std::pair<std::string, topic_reader*>>& readers) {
+  std::vector<store::request_address> requests;
+  std::map<store::request_address, store::stored_message*> messages;
+  for (const auto& [actor_key, reader] : readers)
+    for (auto& message : reader->next)
+      if (reader->takes_requests && !message.key.empty()
+          && !store::is_generated_key(message.key)) {
+        requests.push_back(
+          {.actor_key = actor_key, .request_key = message.key});
+        messages[requests.back()] = &message;
+      }
+  return store::read_replies(tables, requests, store::max_repeated_reply)
+    .map([&](std::vector<store::stored_reply> replies) {
+      for (auto& reply : replies)
+        if (auto* message = messages[reply.to])
+          message->earlier_reply = std::move(reply);
+    });
+}
+
+bool may_be_actor(const delivery& job) {
+  return !role_text_of(job, column_role::run_id).empty()
+         && !unique_key_of(job).empty();
+}
+
+loaded_runs load_actors(const workflow_environment& environment,
+                        std::span<const shared_delivery> jobs) {
+  std::vector<shared_delivery> stored;
+  std::ranges::copy_if(jobs, std::back_inserter(stored),
+                       [](const auto& job) { return !job->direct(); });
+  loaded_runs runs;
+  const auto load = [&](connection& database) {
+    const store::executor tables{database, environment.database->speaks(),
+                                 jobs.front()->of()};
+    return batch_loader{tables, stored}.load().map(
+      [&runs](loaded_runs found) { runs = std::move(found); });
+  };
+  if (!stored.empty())
+    (void)environment.with_connection(load, nullptr);
+  return runs;
+}
+
+} // namespace inbox

@@ -1,0 +1,27 @@
+#include "inbox/store/control/limit_scope.hpp"
+
+#include "inbox/statements/schema_locks.hpp"
+#include "inbox/store/resolved_table.hpp"
+
+namespace inbox {
+
+expected<limit_scope> find_limit_scope(connection& link,
+                                       const shared_database& source,
+                                       const table_name& queue_table) {
+  const auto found = resolve_table(link, source->speaks(), queue_table);
+  if (!found)
+    return tl::make_unexpected(found.error());
+  const auto table = found->value_or(resolved_table::assumed(queue_table));
+  limit_scope scope{.database = source, .table_names = {table.lock_name}};
+  // A bare name that the search path resolved means other tables as well.
+  const bool is_ambiguous = queue_table.schema().empty()
+                            && table.lock_name != table.name.name();
+  if (queue_table.qualified() != table.lock_name && !is_ambiguous)
+    scope.table_names.push_back(queue_table.qualified());
+  const auto* by_schema = dynamic_cast<const schema_locks*>(source.get());
+  if (by_schema && !queue_table.schema().empty())
+    scope.database = by_schema->connecting_to(queue_table.schema());
+  return scope;
+}
+
+} // namespace inbox

@@ -1,0 +1,185 @@
+#include "inbox/store/durable/idle_actors.hpp"
+
+#include <map>
+
+#include "inbox/statements/conditions.hpp"
+#include "inbox/statements/plan_hints.hpp"
+#include "inbox/store/claims/claimed_cells.hpp"
+#include "inbox/store/column_arrays.hpp"
+#include "inbox/store/lock_waits.hpp"
+#include "inbox/store/mail/queued_mail.hpp"
+
+namespace inbox::store {
+
+namespace {
+
+/// A job without an attempt has no lease. No index serves this condition.
+constexpr auto is_idle_actor
+  = "COALESCE(queue, queue) = ? AND status = 'pending' AND attempts = 0 AND "
+    "run_id IS NOT NULL AND (run_at > ?) IS TRUE AND finished_at IS NULL";
+
+constexpr auto set_idle_lease
+  = " SET status = 'running', attempts = 1, locked_until = ? WHERE ";
+
+/// The fields of `actor_records`, from the records of one run.
+constexpr auto actor_record_columns
+  = "max(CASE WHEN kind = 'restart' THEN result END), "
+    "max(CASE WHEN kind = 'message' AND name = 'next' AND state = 'waiting' "
+    "THEN result END), "
+    "max(CASE WHEN kind = 'signal' AND name = 'inbox.timers' THEN result END), "
+    "max(CASE WHEN kind = 'mailbox' THEN position + COALESCE(due_at, 0) END), "
+    "count(CASE WHEN kind IN ('step', 'message') THEN 1 END)";
+
+class idle_lease {
+public:
+  idle_lease(const executor& tables, time_point now)
+    : tables_(tables),
+      jobs_(*tables.of.jobs),
+      now_{now},
+      token_{lease_end(now, *tables.of.queue)} {}
+
+  expected<void> write(std::span<const value> keys) {
+    return mail_.begin(tables_, keys).and_then([&] {
+      return tables_.sql.name() == "postgres" ? lease_in_one_statement(keys)
+                                              : lease_in_steps(keys);
+    });
+  }
+
+  leased_actors take() {
+    leased_actors all;
+    all.jobs.claimed_at = now_;
+    all.jobs.locked_until = token_;
+    auto rows = claimed_builder(jobs_);
+    for (const auto& job : leased_) {
+      add_claimed(rows, jobs_, job);
+      auto& records = all.records.emplace_back(
+        std::move(records_[role_at(job, column_role::run_id)]));
+      records.has_queued_mail = mail_.has_mail(
+        role_at(job, column_role::unique_key));
+    }
+    all.jobs.rows = std::move(rows).finish();
+    return all;
+  }
+
+private:
+  [[nodiscard]] std::string role_at(const row& job, column_role role) const {
+    return text_at(job, jobs_.position(role).value_or(0));
+  }
+
+  void add_records(std::string run_id, const row& found, std::size_t first) {
+    records_[std::move(run_id)] = {
+      .round = text_at(found, first),
+      .progress = text_at(found, first + 1),
+      .agenda = text_at(found, first + 2),
+      .last_ordinal = found.at(first + 3).as_integer().value_or(0),
+      .has_old_records = found.at(first + 4).as_integer() != 1};
+  }
+
+  /// The update does not see a version that is newer than its snapshot, so the
+  /// records belong to the row. If a crash of the server loses the lease, the
+  /// turn cannot commit. So the lease need not be flushed.
+  expected<void> lease_in_one_statement(std::span<const value> keys) {
+    const auto on_job = [this](const row& job) {
+      add_records(role_at(job, column_role::run_id), job,
+                  jobs_.claimed().size());
+      leased_.push_back(job);
+    };
+    return tables_
+      .execute("SELECT set_config('synchronous_commit', ?, true)", {"off"})
+      .and_then([&] {
+        return tables_.read(
+          std::string{"WITH leased AS (UPDATE {jobs}"} + set_idle_lease
+            + "ctid = ANY (ARRAY(SELECT job.ctid FROM unnest(?) AS wanted, "
+              "LATERAL (SELECT ctid FROM {jobs} WHERE "
+            + is_idle_actor
+            + " AND ? LIMIT 1?) AS job)) RETURNING ?) SELECT * FROM leased, "
+              "LATERAL (SELECT "
+            + actor_record_columns
+            + " FROM {inbox_steps} WHERE run_id = leased.run_id) AS records",
+          {token_, column_arrays("t", keys), tables_.of.queue->group(), now_,
+           sql::by_unique_key(jobs_, sql::literal("wanted")),
+           for_update(tables_.sql, true), claimed_columns(jobs_)},
+          on_job);
+      });
+  }
+
+  /// On MySQL, a locking search by key would also lock gaps.
+  expected<void> lease_in_steps(std::span<const value> keys) {
+    std::vector<value> free_keys;
+    for (const auto& key : keys)
+      if (!mail_.has_mail(key.view().as_octets().value_or("")))
+        free_keys.push_back(key);
+    if (free_keys.empty())
+      return {};
+    if (!has_row_locks(tables_.sql))
+      return lock("unique_key", free_keys);
+    return tables_
+      .rows("SELECT id FROM {jobs} WHERE active_key IN (?)",
+            {std::span<const value>{free_keys}})
+      .and_then([this](const std::vector<row>& found) {
+        const auto ids = column_of(found, 0);
+        return ids.empty() ? expected<void>{} : lock("id", ids);
+      });
+  }
+
+  expected<void> lock(const char* column, std::span<const value> wanted) {
+    return tables_
+      .rows(std::string{"?SELECT ? FROM {jobs}? WHERE ? IN (?) AND "}
+              + is_idle_actor + "?",
+            {allow_skip_locked(tables_.sql), claimed_columns(jobs_),
+             by_primary_key(tables_.sql), sql::literal(column), wanted,
+             tables_.of.queue->group(), now_, for_update(tables_.sql, true)})
+      .and_then([this](std::vector<row> found) {
+        leased_ = std::move(found);
+        return leased_.empty() ? expected<void>{} : lease_locked();
+      });
+  }
+
+  expected<void> lease_locked() {
+    const auto ids = column_of(leased_, 0);
+    const auto runs = column_of(
+      leased_, jobs_.position(column_role::run_id).value_or(0));
+    return tables_
+      .execute(
+        std::string{"UPDATE {jobs}?"} + set_idle_lease + "id IN (?)",
+        {by_primary_key(tables_.sql), token_, std::span<const value>{ids}})
+      .and_then([&] {
+        return tables_.read(
+          std::string{"SELECT run_id, "} + actor_record_columns
+            + " FROM {inbox_steps}? WHERE run_id IN (?) GROUP BY run_id",
+          {by_primary_key(tables_.sql), std::span<const value>{runs}},
+          [this](const row& found) {
+            add_records(text_at(found, 0), found, 1);
+          });
+      });
+  }
+
+  static std::vector<value> column_of(std::span<const row> rows,
+                                      std::size_t column) {
+    std::vector<value> cells;
+    for (const auto& found : rows)
+      cells.push_back(value::copy_of(found.at(column)));
+    return cells;
+  }
+
+  const executor& tables_;
+  const table& jobs_;
+  time_point now_;
+  time_point token_;
+  mail_check mail_;
+  std::vector<row> leased_;
+  std::map<std::string, actor_records> records_; ///< by run id
+};
+
+} // namespace
+
+expected<leased_actors>
+lease_idle_actors(const executor& tables, std::span<const value> keys,
+                  time_point now, const std::function<expected<void>()>& also) {
+  idle_lease lease{tables, now};
+  const auto write = [&] { return lease.write(keys).and_then(also); };
+  return transact_without_waiting(tables.database, write, brief_lock_wait)
+    .map([&lease] { return lease.take(); });
+}
+
+} // namespace inbox::store

@@ -1,0 +1,205 @@
+#include "inbox/store/durable/replies.hpp"
+
+#include <algorithm>
+
+#include "inbox/statements/value_size.hpp"
+#include "inbox/store/column_arrays.hpp"
+#include "inbox/store/durable/actor_messages.hpp"
+#include "inbox/store/key_match.hpp"
+#include "inbox/store/workflows/steps.hpp"
+#include "inbox/values/utf8.hpp"
+
+namespace inbox::store {
+
+namespace {
+
+constexpr std::string_view generated_key_prefix = "inbox-once-";
+constexpr std::string_view late_key_prefix = "inbox-late-";
+constexpr std::string_view undelivered_prefix
+  = "the request could not be delivered: ";
+
+std::int64_t tagged_nonce(std::uint32_t tag, std::int64_t nonce) {
+  return tag == 0 ? nonce
+                  : -((std::int64_t{tag} << 32U) | (nonce & 0xffffffff));
+}
+
+std::uint32_t tag_in_nonce(std::int64_t nonce) {
+  return nonce < 0 ? static_cast<std::uint32_t>(-nonce >> 32U) : 0;
+}
+
+failure with_replies_advice(failure why) {
+  if (why.code() != errc::schema)
+    return why;
+  return {why.code(), why.message()
+                        + "; requests need the table inbox_replies, which "
+                          "inboxctl migrate or inbox::migrate creates"};
+}
+
+/// A code of a later release reads as `job_failed`.
+errc parse_reply_code(std::string_view name) {
+  for (int code = 0; code <= static_cast<int>(errc::overloaded); ++code)
+    if (to_string(static_cast<errc>(code)) == name)
+      return static_cast<errc>(code);
+  return errc::job_failed;
+}
+
+stored_reply to_stored_reply(const row& found) {
+  stored_reply reply{
+    .to = {.actor_key = text_at(found, 0),
+           .request_key = text_at(found, 1),
+           .message_tag = tag_in_nonce(found.at(5).as_integer().value_or(0))},
+    .json = text_at(found, 2)};
+  if (found.at(2).is_null() && !found.at(4).is_null())
+    reply.json = refuse(parse_reply_code(text_at(found, 4)), text_at(found, 3));
+  return reply;
+}
+
+} // namespace
+
+/// The time comes first, so that new keys share the pages of the index.
+std::string new_request_key() {
+  return std::string{generated_key_prefix}
+         + std::to_string(host_now().time_since_epoch().count())
+         + new_run_id().substr(0, 16);
+}
+
+bool is_generated_key(std::string_view request_key) noexcept {
+  return request_key.starts_with(generated_key_prefix);
+}
+
+std::string late_key(std::string_view request_key) {
+  if (!is_generated_key(request_key))
+    return std::string{request_key};
+  return std::string{late_key_prefix}.append(
+    request_key.substr(generated_key_prefix.size()));
+}
+
+bool is_own_key(std::string_view request_key) noexcept {
+  return !is_generated_key(request_key)
+         && !request_key.starts_with(late_key_prefix);
+}
+
+expected<void> insert_replies(const executor& tables,
+                              std::span<const stored_reply> replies,
+                              time_point now) {
+  if (replies.empty())
+    return {};
+  std::int64_t nonce = std::stoll(new_run_id().substr(0, 15), nullptr, 16);
+  std::vector<value> values;
+  for (const auto& [to, json] : replies) {
+    const auto window = is_generated_key(to.request_key) ? short_reply_window
+                                                         : reply_window;
+    values.insert(
+      values.end(),
+      {to.request_key, to.actor_key, tables.of.name->name(),
+       json ? value{*json} : value{},
+       json ? value{} : value{to_printable(json.error().message(), 1000)},
+       json ? value{} : value{to_string(json.error().code())},
+       step_time(now + window), tagged_nonce(to.message_tag, nonce++)});
+  }
+  return insert_rows(
+           tables,
+           "INSERT INTO {inbox_replies} (request_key, actor_key, job_table, "
+           "reply, error, error_code, expires_at, nonce)",
+           "ttttttii", values,
+           on_conflict(tables.sql, "nonce = nonce",
+                       "(request_key, actor_key, job_table) DO NOTHING"))
+    .map_error(with_replies_advice);
+}
+
+expected<std::vector<stored_reply>>
+read_replies(const executor& tables, std::span<const request_address> requests,
+             std::size_t max_bytes) {
+  std::vector<value> keys;
+  for (const auto& request : requests)
+    keys.insert(keys.end(), {request.request_key, request.actor_key,
+                             tables.of.name->name()});
+  return select_matching(
+           tables,
+           "actor_key, request_key, "
+             + sql::if_at_most(tables.sql, "reply", max_bytes)
+             + ", error, error_code, nonce",
+           {.table = "{inbox_replies}",
+            .condition = "request_key = ? AND actor_key = ? AND job_table = ?",
+            .values = keys})
+    .map([](const std::vector<row>& found) {
+      std::vector<stored_reply> replies;
+      std::ranges::transform(found, std::back_inserter(replies),
+                             to_stored_reply);
+      return replies;
+    })
+    .map_error(with_replies_advice);
+}
+
+failure unconfirmed_turn(std::string_view cause) {
+  return {errc::outcome_unknown,
+          "the request may have run, or may still run: " + std::string{cause}};
+}
+
+bool is_left_out(const stored_reply& reply) noexcept {
+  return reply.json && reply.json->empty();
+}
+
+expected<std::string> reply_for(const request_address& request,
+                                const stored_reply& reply) {
+  if (request.message_tag == 0 || reply.to.message_tag == 0
+      || request.message_tag == reply.to.message_tag)
+    return reply.json;
+  return tl::make_unexpected(key_clash());
+}
+
+expected<void> delete_failed_reply(const executor& tables,
+                                   const request_address& request,
+                                   std::optional<errc> code) {
+  return tables
+    .execute("DELETE FROM {inbox_replies} WHERE request_key = ? AND actor_key "
+             "= ? AND job_table = ? AND error_code LIKE ?",
+             {request.request_key, request.actor_key, tables.of.name->name(),
+              code ? to_string(*code) : "%"})
+    .map_error(with_replies_advice);
+}
+
+stored_reply undelivered_reply(request_address request, const failure& why) {
+  return {.to = std::move(request),
+          .json = refuse(errc::job_failed,
+                         std::string{undelivered_prefix} + why.message())};
+}
+
+bool is_undelivered(const stored_reply& reply) {
+  return !reply.json && reply.to.message_tag == 0
+         && reply.json.error().message().starts_with(undelivered_prefix);
+}
+
+expected<void> delete_undelivered_reply(const executor& tables,
+                                        const request_address& request) {
+  return read_replies(tables, {&request, 1}, 0)
+    .and_then([&](const std::vector<stored_reply>& found) {
+      return !found.empty() && is_undelivered(found.front())
+               ? delete_failed_reply(tables, request)
+               : expected<void>{};
+    });
+}
+
+/// A service whose workflows never reply needs neither the table nor a grant.
+expected<bool> prune_replies(const executor& tables, time_point& from,
+                             time_point now) {
+  if (auto found = tables.exists("inbox_replies"); found != true)
+    return found;
+  const auto batch = tables.rows(
+    "SELECT max(expires_at), count(*) FROM (SELECT expires_at FROM "
+    "{inbox_replies} WHERE expires_at BETWEEN ? AND ? ORDER BY expires_at "
+    "LIMIT 2000) AS expired",
+    {step_time(from), step_time(now)});
+  const auto last = batch ? batch->front().at(0).as_integer() : std::nullopt;
+  if (!last)
+    return false;
+  return tables
+    .execute("DELETE FROM {inbox_replies} WHERE expires_at BETWEEN ? AND ?",
+             {step_time(from), *last})
+    .map([&] {
+      from = time_point{duration{*last}};
+      return batch->front().at(1).as_integer() == 2000;
+    });
+}
+
+} // namespace inbox::store

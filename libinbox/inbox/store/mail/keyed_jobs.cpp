@@ -1,0 +1,189 @@
+#include "inbox/store/mail/keyed_jobs.hpp"
+
+#include "inbox/statements/conditions.hpp"
+#include "inbox/statements/insertion.hpp"
+#include "inbox/statements/plan_hints.hpp"
+#include "inbox/store/durable/replies.hpp"
+#include "inbox/table/standard_table.hpp"
+#include "inbox/values/utf8.hpp"
+
+namespace inbox::store {
+
+namespace {
+
+/// Another job that has the key by now is no error.
+expected<void> start_keyed_job(const signal_statements& tables,
+                               const job_signal& signal, time_point now) {
+  const new_row job{.payload = signal.start.value_or(""),
+                    .unique_key = signal.key};
+  const auto added = insertions_of(tables.sql(), tables.queue.description,
+                                   rows_of(tables.queue, {&job, 1}, now))
+                       .and_then([&](const std::vector<insertion>& inserts) {
+                         return tables.transaction.run(
+                           inserts.front().insert->text,
+                           inserts.front().values);
+                       });
+  if (added || added.error().code() == errc::constraint)
+    return {};
+  return tl::make_unexpected(added.error());
+}
+
+/// Whether the message repeats a request that was handled. A sender needs
+/// neither the table of replies nor a grant for it.
+expected<bool> has_reply(const signal_statements& tables,
+                         const job_signal& message) {
+  if (!message.message_key || is_generated_key(*message.message_key))
+    return false;
+  const auto& jobs = tables.queue.description.name();
+  const bool ends_at_errors = tables.sql().name() == "postgres";
+  if (ends_at_errors) {
+    const auto readable = tables.first(
+      "SELECT 1 WHERE has_table_privilege(to_regclass(?), 'SELECT')",
+      {tables.sql().quote_table(own_table(jobs, "inbox_replies"))});
+    if (!readable || !*readable)
+      return readable.map([](const auto&) { return false; });
+  }
+  const auto reply = tables.snapshot().first(
+    "SELECT 1 FROM {inbox_replies} WHERE request_key = ? AND actor_key = ? "
+    "AND job_table = ? AND COALESCE(error_code, '') <> ?",
+    {*message.message_key, *message.key, jobs.name(),
+     to_string(errc::job_failed)});
+  if (!reply && !ends_at_errors && !reply.error().is_retryable()
+      && !reply.error().is_session_lost())
+    return false;
+  return reply.map([](const auto& found) { return found.has_value(); });
+}
+
+using found_job = expected<std::optional<value>>;
+
+/// The column with the unique index. On MySQL, a locking read of the standard
+/// table's other index on the key would block jobs that have no key.
+sql::fragment unique_column(const signal_statements& tables) {
+  const auto& jobs = tables.queue.description;
+  return tables.sql().name() == "mysql" && is_standard_table(jobs)
+           ? sql::literal("active_key")
+           : sql::named(jobs.find(column_role::unique_key));
+}
+
+/// @param has_finish_time chooses an index of the standard table. A dead job
+/// lacks that time only if the application's SQL has set its status.
+found_job find_dead_actor(const signal_statements& tables,
+                          const std::string& key, bool has_finish_time = true) {
+  const auto& jobs = tables.queue.description;
+  const auto* part = has_finish_time ? " AND finished_at IS NOT NULL"
+                                     : " AND finished_at IS NULL";
+  return tables.first_value(
+    "SELECT {id} FROM {jobs} WHERE {unique_key} = ?? AND {filter:in_queue} AND "
+    "{dead} "
+    "AND {run_id} IS NOT NULL ORDER BY 1 DESC LIMIT 1",
+    {key, sql::literal(is_standard_table(jobs) ? part : "")});
+}
+
+expected<keyed_job> search_by_key(const signal_statements& tables,
+                                  const job_signal& signal, time_point now) {
+  const auto key = signal.key.value_or("");
+  const auto find_unfinished = [&] {
+    return tables.first_value(
+      "SELECT {id} FROM {jobs} WHERE {filter:in_queue} AND {unfinished} AND ?",
+      {sql::by_unique_key(tables.queue.description, argument{key}.write,
+                          unique_column(tables))});
+  };
+  auto found = find_unfinished();
+  // A new job would have none of the dead one's state, and keep it from a
+  // redrive.
+  if (found && !*found && signal.start)
+    found = find_dead_actor(tables, key);
+  const bool starts = found && !*found && signal.start;
+  if (const auto answered = starts ? has_reply(tables, signal) : false;
+      answered != false)
+    return answered.map(
+      [](bool) { return keyed_job{.id = {}, .was_answered = true}; });
+  if (starts)
+    found = start_keyed_job(tables, signal, now).and_then(find_unfinished);
+  else if (found && !*found)
+    found = tables.first_value(
+      "SELECT {id} FROM {jobs} WHERE {unique_key} = ? AND {filter:in_queue}? "
+      "ORDER BY "
+      "1 DESC LIMIT 1",
+      {key,
+       sql::expression(tables.queue.description.find(column_role::processed_at),
+                       " AND $ IS NOT NULL")});
+  const bool is_taken = starts && found && !*found;
+  if (is_taken)
+    found = find_dead_actor(tables, key, false);
+  if (!found)
+    return tl::make_unexpected(found.error());
+  if (*found)
+    return keyed_job{.id = **found, .is_new = starts && !is_taken};
+  return refuse(
+    errc::no_such_job,
+    starts ? "no job can start with the unique key \"" + to_printable(key, 100)
+               + "\", because a job of another queue has it, or one that "
+                 "the table keeps; check the queue's name, or use another key"
+           : "there is no job with the unique key \"" + to_printable(key, 100)
+               + "\"");
+}
+
+/// The snapshot lacks an actor that has begun and died since. After the insert,
+/// this read locks only the gap behind the new job. An error undoes the insert.
+expected<void> check_none_died(const signal_statements& tables,
+                               const std::string& key) {
+  const auto dead = find_dead_actor(tables, key);
+  if (!dead)
+    return tl::make_unexpected(dead.error());
+  if (!*dead)
+    return {};
+  return refuse(errc::conflict,
+                "the workflow with this unique key has died since the "
+                "transaction began; run the transaction again");
+}
+
+/// A locking search also locks gaps, and so blocks the jobs of other keys. This
+/// one reads the snapshot, and checks the job by its id, which locks no gap.
+expected<keyed_job> search_snapshot_first(const signal_statements& tables,
+                                          const job_signal& signal,
+                                          time_point now) {
+  const auto key = signal.key.value_or("");
+  const auto snapshot = tables.snapshot();
+  const auto find_holder = [&] {
+    return snapshot.first_value("SELECT {id} FROM {jobs} WHERE ? = ?",
+                                {unique_column(tables), key});
+  };
+  auto seen = find_holder();
+  if (seen && !*seen && signal.start)
+    seen = find_dead_actor(snapshot, key);
+  const bool starts = seen && !*seen && signal.start;
+  if (const auto answered = starts ? has_reply(tables, signal) : false;
+      answered != false)
+    return answered.map(
+      [](bool) { return keyed_job{.id = {}, .was_answered = true}; });
+  if (starts)
+    seen = start_keyed_job(tables, signal, now).and_then(find_holder);
+  if (!seen)
+    return tl::make_unexpected(seen.error());
+  if (!*seen)
+    return search_by_key(tables, signal, now);
+  if (starts)
+    if (const auto checked = check_none_died(tables, key); !checked)
+      return tl::make_unexpected(checked.error());
+  const auto current = tables.first_value(
+    "SELECT {id} FROM {jobs} "
+    "WHERE {id} = ? AND {unique_key} = ? AND {in_queue} AND {unfinished}",
+    {**seen, key});
+  if (!current)
+    return tl::make_unexpected(current.error());
+  if (!*current)
+    return search_by_key(tables, signal, now);
+  return keyed_job{.id = **current, .is_new = starts};
+}
+
+} // namespace
+
+expected<keyed_job> find_keyed_job(const signal_statements& tables,
+                                   const job_signal& signal, time_point now) {
+  return tables.transaction.locking_clause.empty()
+           ? search_by_key(tables, signal, now)
+           : search_snapshot_first(tables, signal, now);
+}
+
+} // namespace inbox::store

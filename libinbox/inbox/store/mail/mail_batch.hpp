@@ -1,0 +1,17 @@
+#pragma once
+
+#include "inbox/store/mail/signal_batch.hpp"
+#include "inbox/store/mail/signal_receivers.hpp"
+
+namespace inbox::store {
+
+/// Each receiver's messages, in order.
+using mail_by_receiver
+  = std::map<signal_receiver*, std::vector<batched_signal*>>;
+
+/// Stores the messages, sets their results, and makes the jobs due that wait
+/// for them. @pre the jobs are locked, and lie in a standard table.
+expected<void> add_messages(const executor& tables,
+                            const mail_by_receiver& mail, time_point now);
+
+} // namespace inbox::store

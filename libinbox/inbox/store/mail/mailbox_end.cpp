@@ -1,0 +1,236 @@
+#include "inbox/store/mail/mailbox_end.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "inbox/statements/conditions.hpp"
+#include "inbox/statements/insertion.hpp"
+#include "inbox/store/durable/replies.hpp"
+#include "inbox/store/lock_waits.hpp"
+#include "inbox/store/workflows/children.hpp"
+#include "inbox/store/workflows/steps.hpp"
+#include "inbox/values/utf8.hpp"
+
+namespace inbox::store {
+
+namespace {
+
+expected<std::vector<value>> runs_with_mailbox(const executor& tables,
+                                               std::span<const value> run_ids) {
+  return tables
+    .run("SELECT run_id FROM {inbox_steps} WHERE kind = 'mailbox' AND run_id "
+         "IN (?)",
+         {run_ids})
+    .map([](const execution& found) { return first_values(*found.rows); });
+}
+
+/// @param job its id, run id, unique key and partition key.
+expected<void> add_successor(write_batch& batch, const row& job,
+                             std::string payload) {
+  const auto tables = batch.tables();
+  const auto old_run = text_at(job, 1);
+  const auto new_run = new_run_id();
+  const new_row next{.payload = std::move(payload),
+                     .partition_key = job.at(3).is_null()
+                                        ? std::nullopt
+                                        : std::optional{id_text(job.at(3))},
+                     .unique_key = id_text(job.at(2))};
+  batch.due.push_back({.to = *tables.of.name, .groups = {batch.queue.group()}});
+  return tables
+    .execute("UPDATE {jobs} SET {unique_key} = NULL WHERE {id} = ?",
+             {value::copy_of(job.at(0))})
+    .and_then([&] {
+      return insertions_of(batch.sql, batch.queue.description,
+                           rows_of(batch.queue, {&next, 1}, batch.now));
+    })
+    .and_then(
+      [&](const auto& inserts) { return run(batch.database, inserts.front()); })
+    .and_then([&](const std::vector<row_id>& added) {
+      return tables.execute(
+        "UPDATE {jobs} SET {run_id} = ? WHERE {id} = ?",
+        {new_run, static_cast<const value&>(added.front())});
+    })
+    .and_then([&] {
+      return tables.execute(
+        "UPDATE {inbox_steps} SET run_id = ?, result = NULL "
+        "WHERE run_id = ? AND kind = 'mailbox'",
+        {new_run, old_run});
+    })
+    .and_then([&] {
+      return tables.execute(
+        "UPDATE {inbox_messages} SET run_id = ? WHERE run_id = ?",
+        {new_run, old_run});
+    });
+}
+
+/// A message starts one successor at most. Otherwise one that no workflow reads
+/// would start them forever.
+expected<std::optional<std::string>> take_start(const executor& tables,
+                                                const std::string& run_id) {
+  const auto unread = tables.rows(
+    "SELECT topic, ordinal, start_payload FROM {inbox_messages} "
+    "WHERE run_id = ? AND topic <> '' AND start_payload IS NOT NULL ORDER BY "
+    "ordinal LIMIT 1",
+    {run_id});
+  if (!unread || unread->empty())
+    return unread.map([](const auto&) { return std::optional<std::string>{}; });
+  const auto& first = unread->front();
+  return tables
+    .execute("UPDATE {inbox_messages} SET start_payload = NULL "
+             "WHERE run_id = ? AND topic = ? AND ordinal = ?",
+             {run_id, text_at(first, 0), value::copy_of(first.at(1))})
+    .map([&first] { return std::optional{text_at(first, 2)}; });
+}
+
+failure unanswered_request(const settlement& end, bool was_read) {
+  return {errc::job_failed,
+          "job " + end.id.view().to_display() + " ended before it "
+            + (was_read ? "answered" : "read") + " the request"
+            + (end.error.empty() ? "" : ": " + end.error)};
+}
+
+/// The replies are read back, because an unread repeat keeps its first reply.
+expected<void> store_failures(write_batch& batch, const std::string& run_id,
+                              std::span<const stored_reply> replies) {
+  const auto tables = batch.tables();
+  std::vector<request_address> requests;
+  for (const auto& reply : replies)
+    requests.push_back(reply.to);
+  return insert_replies(tables, replies, batch.now)
+    .and_then([&] {
+      return tables.execute("DELETE FROM {inbox_messages} WHERE run_id = ? "
+                            "AND topic = '' AND body = 'open'",
+                            {run_id});
+    })
+    .and_then(
+      [&] { return read_replies(tables, requests, max_repeated_reply); })
+    .map([&batch](std::vector<stored_reply> stored) {
+      std::erase_if(stored, is_left_out);
+      std::ranges::move(stored, std::back_inserter(batch.replies));
+    });
+}
+
+/// A database without inbox_replies, or without its grant, has no requests.
+expected<void> fail_requests(write_batch& batch, const row& job,
+                             const settlement& end, bool has_successor) {
+  const auto tables = batch.tables();
+  const auto run_id = text_at(job, 1);
+  const auto requests = tables.rows(
+    "SELECT message_key, topic FROM {inbox_messages} WHERE run_id = ?? "
+    "AND message_key IS NOT NULL AND (topic <> '' OR body = 'open')",
+    {run_id, sql::literal(has_successor ? " AND topic = ''" : "")});
+  if (!requests || requests->empty())
+    return requests.map([](const auto&) {});
+  std::vector<stored_reply> replies;
+  for (const auto& request : *requests)
+    replies.push_back({.to = {.actor_key = id_text(job.at(2)),
+                              .request_key = text_at(request, 0)},
+                       .json = tl::make_unexpected(unanswered_request(
+                         end, text_at(request, 1).empty()))});
+  return write_optional(batch.database,
+                        [&] { return store_failures(batch, run_id, replies); })
+    .map([](const auto&) {});
+}
+
+/// A cancelled job is known by its exact error, so the cancel reports instead.
+expected<void> note_unread(const executor& tables, const std::string& run_id,
+                           settlement& end) {
+  constexpr std::size_t longest_reason = 950; // errors have 1,000 bytes
+  if (end.what == event::ack || end.error == cancelled_reason)
+    return {};
+  return count_left_mail(tables, run_id).map([&end](std::uint64_t unread) {
+    if (unread > 0)
+      end.error = to_printable(end.error.empty() ? "dropped" : end.error,
+                               longest_reason)
+                  + "; unread messages: " + std::to_string(unread);
+  });
+}
+
+expected<void> end_mailbox(write_batch& batch, const row& job, settlement& end,
+                           bool hands_over) {
+  const auto tables = batch.tables();
+  const auto run_id = text_at(job, 1);
+  if (job.at(2).is_null())
+    return note_unread(tables, run_id, end);
+  const auto start = hands_over ? take_start(tables, run_id) : std::nullopt;
+  if (!start)
+    return tl::make_unexpected(start.error());
+  return fail_requests(batch, job, end, start->has_value()).and_then([&] {
+    return *start ? add_successor(batch, job, **start)
+                  : note_unread(tables, run_id, end);
+  });
+}
+
+/// The rows that `add_successor` takes, for those jobs that have a mailbox.
+expected<std::vector<row>> jobs_with_mailbox(const executor& tables,
+                                             std::span<const value> ids) {
+  auto jobs = tables.rows(
+    "SELECT {id}, {run_id}, {unique_key}, {partition_key} FROM {jobs} "
+    "WHERE {id} IN (?) AND {run_id} IS NOT NULL",
+    {ids});
+  if (!jobs || jobs->empty())
+    return jobs;
+  std::vector<value> run_ids;
+  for (const auto& job : *jobs)
+    run_ids.emplace_back(text_at(job, 1));
+  return runs_with_mailbox(tables, run_ids)
+    .map([&jobs](const std::vector<value>& found) {
+      std::erase_if(*jobs, [&found](const row& job) {
+        return std::ranges::count(found, value{text_at(job, 1)}) == 0;
+      });
+      return std::move(*jobs);
+    });
+}
+
+} // namespace
+
+expected<void> end_mailboxes(write_batch& batch,
+                             std::span<settlement* const> ends,
+                             bool hands_over) {
+  std::vector<value> ids;
+  std::map<std::string, settlement*> by_id;
+  for (auto* end : ends) {
+    ids.push_back(end->id);
+    by_id.emplace(id_text(end->id), end);
+  }
+  return in_chunks(ids, [&](std::span<const value> some, std::size_t) {
+    return jobs_with_mailbox(batch.tables(), some)
+      .and_then([&](const std::vector<row>& jobs) {
+        expected<void> done;
+        for (const auto& job : jobs)
+          if (const auto end = by_id.find(id_text(job.at(0)));
+              done && end != by_id.end())
+            done = end_mailbox(batch, job, *end->second, hands_over);
+        return done;
+      });
+  });
+}
+
+expected<std::uint64_t> count_left_mail(const executor& tables,
+                                        std::string_view run_id) {
+  const value run{run_id};
+  const auto boxes = runs_with_mailbox(tables, {&run, 1});
+  if (!boxes || boxes->empty())
+    return boxes.map([](const auto&) { return std::uint64_t{0}; });
+  return tables
+    .rows(
+      "SELECT count(*) FROM {inbox_messages} WHERE run_id = ? AND topic <> ''",
+      {run})
+    .map([](const std::vector<row>& found) {
+      return static_cast<std::uint64_t>(
+        found.front().at(0).as_integer().value_or(0));
+    });
+}
+
+expected<void> delete_mailboxes(const executor& tables,
+                                std::span<const value> run_ids) {
+  return runs_with_mailbox(tables, run_ids)
+    .and_then([&](std::span<const value> found) {
+      return found.empty()
+               ? expected<void>{}
+               : tables.execute(
+                 "DELETE FROM {inbox_messages} WHERE run_id IN (?)", {found});
+    });
+}
+
+} // namespace inbox::store

@@ -1,0 +1,99 @@
+#include "inbox/store/mail/next_start.hpp"
+
+#include "inbox/statements/conditions.hpp"
+#include "inbox/store/durable/set_aside.hpp"
+#include "inbox/store/jobs/jobs.hpp"
+
+namespace inbox::store {
+
+namespace {
+
+/// Finds a record that the workflow has written, and no sender.
+constexpr std::string_view find_own_record
+  = "SELECT 1 FROM {inbox_steps} WHERE run_id = ? AND kind <> 'mailbox' "
+    "AND (kind <> 'signal' OR position > 0) LIMIT 1";
+
+/// A `start` that was tried is forgotten, so that two bad ones cannot
+/// alternate.
+expected<std::vector<row>> find_other_start(const executor& tables,
+                                            const std::string& run_id,
+                                            std::string_view unreadable) {
+  const auto start = sql::literal(tables.sql.name() == "mysql"
+                                    ? "CAST(start_payload AS BINARY)"
+                                    : "start_payload");
+  auto next = tables.rows("SELECT start_payload FROM {inbox_messages} WHERE "
+                          "run_id = ? AND ? <> ? ORDER BY ordinal LIMIT 1",
+                          {run_id, start, unreadable});
+  if (!next || next->empty())
+    return next;
+  return tables
+    .execute("UPDATE {inbox_messages} SET start_payload = NULL "
+             "WHERE run_id = ? AND ? = ?",
+             {run_id, start, unreadable})
+    .and_then([&next] { return next; });
+}
+
+expected<bool> replace_start(const executor& tables, const value& id,
+                             std::string_view unreadable) {
+  const auto job = read_job(tables, id);
+  if (!job || job->empty())
+    return job.map([](const auto&) { return false; });
+  const auto run_id = text_at(job->front(), 0);
+  if (const auto has_run = tables.any(find_own_record, {run_id});
+      has_run != false)
+    return has_run.map([](bool) { return false; });
+  const auto next = find_other_start(tables, run_id, unreadable);
+  if (!next || next->empty())
+    return next.map([](const auto&) { return false; });
+  const auto* column = tables.of.jobs->find(column_role::payload);
+  const auto payload = text_at(next->front(), 0);
+  const aside_message old{
+    .topic = "inbox.start",
+    .json = std::string{unreadable},
+    .reason = "this payload could not be read, and a later start replaced it"};
+  return set_aside(tables, id, run_id, old, host_now()).and_then([&] {
+    return tables.any("UPDATE {jobs} SET {payload} = ? WHERE {id} = ?",
+                      {column && column->type == column_type::bytes
+                         ? value::bytes(payload)
+                         : value{payload},
+                       id});
+  });
+}
+
+} // namespace
+
+expected<bool> take_next_start(const executor& tables, const value& id,
+                               std::string_view unreadable) {
+  return transact(tables.database, [&]() -> expected<bool> {
+    if (auto locked = lock_unfinished(tables, id); locked != true)
+      return locked;
+    return read_payload(tables, id).and_then([&](const std::string& stored) {
+      return stored == unreadable ? replace_start(tables, id, unreadable)
+                                  : false;
+    });
+  });
+}
+
+expected<bool> revive_for_start(const signal_statements& tables,
+                                const value& id, const std::string& run_id,
+                                time_point now) {
+  const auto error = tables.first(
+    "SELECT {last_error} FROM {jobs} WHERE {id} = ? AND {dead}", {id});
+  if (!error || !*error
+      || !((*error)->starts_with("the payload ")
+           || (*error)->starts_with("cannot decode the payload")))
+    return error.map([](const auto&) { return false; });
+  if (const auto record = tables.first(find_own_record, {run_id});
+      !record || *record)
+    return record.map([](const auto&) { return false; });
+  const auto& jobs = tables.queue.description;
+  return tables
+    .run(
+      "UPDATE {jobs} SET ?, {attempt} = ?, {retry_after} = ?? WHERE {id} = ?",
+      {sql::set_status(jobs, jobs.status_values().ready),
+       sql::first_attempt(jobs), now,
+       sql::expression(jobs.find(column_role::processed_at), ", $ = NULL"), id})
+    .map([] { return true; });
+}
+
+} // namespace inbox::store
