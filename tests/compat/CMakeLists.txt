@@ -1,5 +1,5 @@
 # What each release offered still works with the installed package.
-set(releases 1eba503 3c8a5c5 a966f43b c38fb624 0ae25de7)
+set(releases 1eba503 3c8a5c5 a966f43b c38fb624 0ae25de7 a76fbd40)
 list(GET releases -1 newest)
 
 inbox_suites(compat_aliases SOURCES aliases_test.cpp LINK inbox::actors
@@ -17,7 +17,8 @@ endif()
 
 inbox_program(compat_receipts SOURCES receipts.cpp
   LINK inbox::actors inbox::any inbox::mysql inbox::postgres inbox::sqlite)
-inbox_program(compat_standard SOURCES standard.cpp LINK inbox::actors inbox::any)
+inbox_program(compat_standard SOURCES standard.cpp
+  LINK inbox::actors inbox::any inbox::monitor)
 
 if(NOT (INBOX_REDIS AND INBOX_NATS AND INBOX_RABBITMQ AND INBOX_KAFKA AND INBOX_HTTP))
   message(STATUS "inbox: without the compatibility tests of a966f43b and later, "
@@ -41,7 +42,8 @@ foreach(release IN LISTS releases)
   elseif(CAF_VERSION VERSION_LESS 1 OR NOT release STREQUAL "1eba503")
     inbox_compat_test(compat_${release}_api api ${release})
   endif()
-  inbox_compat_test(compat_${release}_command_line command_line ${release})
+  inbox_compat_test(compat_${release}_command_line command_line ${release}
+    --standard $<TARGET_FILE:compat_standard>)
   inbox_compat_test(compat_${release}_programs programs ${release}
     "--cmake=-DCMAKE_CXX_COMPILER_LAUNCHER=${CMAKE_CXX_COMPILER_LAUNCHER}"
     "--cmake=-DCAF_DIR=${CAF_DIR}")

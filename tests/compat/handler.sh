@@ -16,4 +16,7 @@ case ${RECORDING:+$text} in
   snooze*) echo "$text" >&3 && exit 75 ;;
   leased | expired) exec tail --pid="$PPID" -f /dev/null ;;
 esac
-[[ ${INBOX_QUEUE:-} != labels ]] || echo "result <$text>" >&3
+case ${INBOX_QUEUE:-} in
+  labels | quotes) echo "result <$text>" >&3 ;;
+  charges) echo "result $INBOX_IDEMPOTENCY_KEY" >&3 ;;
+esac

@@ -4,8 +4,11 @@
 //
 //   standard CONFIG serve    runs the due workflows, and prints each step
 //   standard CONFIG durable  runs those of durable.hpp, and inbox.signals
-//   standard CONFIG typed    runs the due actors of typed.hpp, and prints
-//   states standard CONFIG ask      serves those actors until it is killed
+//   standard CONFIG typed    runs the due actors of typed.hpp; prints states
+//   standard CONFIG ask      serves those actors until it is killed
+//   standard CONFIG calls    runs the due actors of calls.hpp; prints logs
+//   standard CONFIG mail     sends them mail that belongs to a trace
+//   standard CONFIG monitor  serves them, with their metrics on the port PORT
 //   standard CONFIG record   adds a record to the outbox "shipments"
 
 #include <algorithm>
@@ -17,9 +20,16 @@
 #include "durable.hpp"
 #include "inbox/any/by_url.hpp"
 #include "inbox/inbox.hpp"
+#include "inbox/monitor/monitor.hpp"
 #include "inbox/settings.hpp"
+#include "inbox/version.hpp"
 #include "inbox/workflow.hpp"
 #include "typed.hpp"
+
+#if INBOX_VERSION >= 400
+#define STANDARD_HAS_CALLS
+#include "calls.hpp"
+#endif
 
 using namespace std::chrono_literals;
 
@@ -118,6 +128,68 @@ void answer_requests(const inbox::pool& pool) {
   inbox::or_exit(service.run());
 }
 
+#ifdef STANDARD_HAS_CALLS
+
+template <class Number>
+Number number_in(const char* variable) {
+  const char* text = secure_getenv(variable);
+  return static_cast<Number>(std::stoul(text != nullptr ? text : "0"));
+}
+
+/// The variable LEDGER_VERSION has the version that the ledgers declare.
+void serve_calls(const inbox::pool& pool, const inbox::subscription& visits) {
+  std::vector served{
+    calls::desks, calls::ledgers(number_in<std::uint32_t>("LEDGER_VERSION"))};
+  if (!typed::is_recording())
+    served.push_back(calls::annexes);
+  std::vector<inbox::subscription> queues{{.name = "inbox.signals",
+                                           .description = visits.description,
+                                           .settings = {}},
+                                          visits};
+  inbox::service service{pool};
+  service.serve(visits, inbox::workflow_handler{calls::visit});
+  for (const auto& actors : served) {
+    service.serve(actors);
+    queues.push_back(inbox::or_exit(actors.to_subscription()));
+  }
+  run_until_idle(service, pool, queues);
+  inbox::admin admin{pool};
+  for (const auto& actors : served)
+    for (const auto& actor : inbox::or_exit(actors.list(admin)))
+      std::cout << actors.to_subscription()->name << '/' << actor.key << ' '
+                << inbox::or_exit(actor.state).log << '\n';
+}
+
+void serve_metrics(const inbox::pool& pool) {
+  inbox::service service{pool};
+  service.serve(calls::desks);
+  const auto monitor = inbox::or_exit(
+    inbox::monitor::open(service, {.port = number_in<std::uint16_t>("PORT")}));
+  inbox::or_exit(service.run());
+}
+
+void send_mail(const inbox::pool& pool) {
+  inbox::admin admin{pool};
+  const inbox::trace_scope trace{[] {
+    return inbox::header_map{
+      {"traceparent",
+       "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01"},
+      {"tracestate", "shop=north"}};
+  }};
+  inbox::or_exit(calls::desks.send(admin, "reader", calls::note{"traced"}));
+  // A job's follow-up stays in inbox.signals: this service delivers no mail.
+  const inbox::job_queue<std::string> notices{"notices"};
+  inbox::or_exit(notices.enqueue(admin, "queued"));
+  inbox::service service{pool};
+  service.serve(notices, [&service](const std::string& text) {
+    service.drain();
+    return inbox::ack().then(calls::desks, "reader", calls::note{text});
+  });
+  inbox::or_exit(service.run());
+}
+
+#endif
+
 void record(const inbox::pool& pool) {
   inbox::admin admin{pool};
   inbox::outbox records;
@@ -133,7 +205,8 @@ void record(const inbox::pool& pool) {
 
 int main(int argc, char** argv) {
   if (argc != 3) {
-    std::cerr << "usage: standard CONFIG serve|durable|typed|ask|record\n";
+    std::cerr << "usage: standard CONFIG "
+                 "serve|durable|typed|ask|calls|mail|monitor|record\n";
     return 2;
   }
   const auto config = inbox::or_exit(inbox::read_configuration(argv[1]));
@@ -146,6 +219,14 @@ int main(int argc, char** argv) {
     serve_typed(pool);
   else if (std::string_view{argv[2]} == "ask")
     answer_requests(pool);
+#ifdef STANDARD_HAS_CALLS
+  else if (std::string_view{argv[2]} == "calls")
+    serve_calls(pool, config.find("visits")->queue);
+  else if (std::string_view{argv[2]} == "mail")
+    send_mail(pool);
+  else if (std::string_view{argv[2]} == "monitor")
+    serve_metrics(pool);
+#endif
   else
     serve(pool, config.find("orders")->queue);
 }

@@ -37,13 +37,16 @@ def observe_command(system, line):
 
 
 def observe_standard(release, system, source):
-    yield from http_routes.observe_requests(system,
-                                            release.manifest["requests"])
+    yield from http_routes.observe_requests(
+        system, release.manifest["requests"],
+        release.manifest.get("awaited_facts", []))
     yield from workers.observe(system)
     for line in release.manifest["standard_commands"]:
         yield observe_command(system, line)
     yield from http_routes.observe_transports(system)
     yield from http_handlers.observe(system)
+    if release.has("calls"):
+        yield http_routes.observe_actors(system)
     workers.check_examples(system, source)
 
 

@@ -101,14 +101,14 @@ class Deployment:
         return run([self.options.receipts, self.config, len(ids), *payloads],
                    env=self.environment).stdout.splitlines()
 
-    def program(self, action):
+    def program(self, action, **variables):
         """Returns the lines that standard.cpp prints."""
         return run([self.options.standard, self.config, action],
-                   env=self.environment).stdout.splitlines()
+                   env={**self.environment, **variables}).stdout.splitlines()
 
-    def start_program(self, action):
+    def start_program(self, action, **variables):
         return background([self.options.standard, self.config, action],
-                          env=self.environment)
+                          env={**self.environment, **variables})
 
     def take_deliveries(self):
         """Returns what the handler received since the last call."""

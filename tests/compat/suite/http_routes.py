@@ -56,14 +56,24 @@ def observe_page(system):
         yield f"POST {path}", request(port, "POST", path, body, TOKEN)
 
 
-def observe_requests(system, lines):
+def with_aside_number(system, line):
+    if "$ASIDE" not in line:
+        return line
+    return line.replace("$ASIDE", *system.database.sql(
+        "SELECT max(ordinal) FROM inbox_messages WHERE run_id LIKE 'aside:%'"))
+
+
+def observe_requests(system, lines, awaited_facts):
     """Each line has a method, a path and perhaps a body."""
     port = free_port()
     with system.start("ui", "--listen", f"127.0.0.1:{port}",
                       INBOXCTL_TOKEN=TOKEN):
         wait_for_counts(port)
+        for fact in awaited_facts:
+            wait_for(port, "/api/queues", fact, TOKEN)
         for line in lines:
-            yield line, request(port, *line.split(), token=TOKEN)
+            words = with_aside_number(system, line).split()
+            yield line, request(port, *words, token=TOKEN)
 
 
 def observe_transports(system):
@@ -74,6 +84,14 @@ def observe_transports(system):
             wait_for(port, "/health/ready", "status 200")
             wait_for(port, "/metrics", metric)
             yield f"GET /metrics of {command}", request(port, "GET", "/metrics")
+
+
+def observe_actors(system):
+    """Only a C++ service has the metrics of actors' messages."""
+    port = free_port()
+    with system.start_program("monitor", PORT=str(port)):
+        wait_for(port, "/metrics", "inbox_actor_messages_total counter")
+        return "GET /metrics of actors", request(port, "GET", "/metrics")
 
 
 def observe_monitor(system, with_counts):

@@ -59,7 +59,7 @@ def write_dump(release, options):
             with system.standard_tables() as standard:
                 record_standard.write(standard)
                 if release.has("durable"):
-                    record_durable.write(standard, release.has("typed"))
+                    record_durable.write(standard, release)
         # A pause names the user and the host that asked for it.
         dump = system.database.dump().replace(
             f"{getpass.getuser()}@{socket.gethostname()}", "user@host")

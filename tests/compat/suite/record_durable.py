@@ -5,7 +5,7 @@ The comments give the ids of the jobs.
 
 import json
 
-from . import record_typed
+from . import record_calls, record_typed
 from .stored_durable import message
 
 
@@ -65,11 +65,13 @@ def write_heartbeat(system):
         system.wait_for_rows("SELECT id FROM inbox_processes")
 
 
-def write(system, has_typed_actors):
+def write(system, release):
     write_sagas(system)
     write_mailboxes(system)
-    if has_typed_actors:
+    if release.has("typed"):
         record_typed.write(system)
+    if release.has("calls"):
+        record_calls.write(system)
     # No workflow runs from here on.
     system.inboxctl("cancel", "sagas", *system.database.sql(
         "SELECT id FROM inbox_jobs WHERE unique_key = 'cancelled'"))

@@ -1,6 +1,7 @@
 """Today's inboxctl opens and serves the data that a release stored."""
 
-from . import deployment, stored_durable, stored_standard, stored_typed
+from . import (deployment, stored_calls, stored_durable, stored_standard,
+               stored_typed)
 from .deployment import READY, Delivery
 from .process import expect
 
@@ -138,6 +139,8 @@ def check(release, options):
                 stored_durable.check(standard)
                 if release.has("typed"):
                     stored_typed.check(standard)
+                if release.has("calls"):
+                    stored_calls.check(standard)
         check_states(system, [3, 6, 8] if release.has("control") else [3, 6])
         check_due_jobs(system)
         check_waiting_jobs(system)

@@ -82,8 +82,10 @@ def check_replies(system):
 def check_set_aside_mail_and_timer(system):
     for key in ("ada", "bob"):
         command = ("mail", "wallets", key, "--by-key")
+        # From a76fbd40 on, the refused message is set aside too.
         number, = [one["number"] for one in system.json(*command)["messages"]
-                   if one["state"] == "set_aside"]
+                   if one["state"] == "set_aside"
+                   and "forged" not in one["value"]]
         system.inboxctl(*command, "--resend", number, "--topic", "call")
     system.database.sql(
         "UPDATE inbox_jobs SET run_at = '2020-01-01 00:00:00' "
