@@ -27,7 +27,7 @@ foreach(database IN LISTS databases)
   inbox_fault_run(fault_run_long_${database} ${database} 1200 long)
 endforeach()
 
-foreach(commit IN ITEMS a966f43b c38fb624 0ae25de7)
+foreach(commit IN ITEMS a966f43b c38fb624 0ae25de7 a76fbd40)
   set(release "${CMAKE_CURRENT_BINARY_DIR}/${commit}")
   add_test(NAME fault_run_release_${commit}
     COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/build_release" ${commit} "${release}"

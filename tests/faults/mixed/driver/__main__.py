@@ -164,11 +164,13 @@ def cause_faults(options, database, builds):
     plans = (faults.plan_round(chance, database, number)
              for number in itertools.count())
     first = next(plans)
-    queues = [*configuration.standard_queues(builds[-1].get("release")),
+    release = builds[-1].get("release")
+    has_old_release = configuration.is_before_0_4(release)
+    queues = [*configuration.standard_queues(release),
               "reserve", "charge", "close",
               *configuration.described_queues(database.forms)]
     record("setup", database=options.database,
-           has_old_release=len(builds) > 1,
+           has_old_release=has_old_release,
            schedules_begin=create_tables(database, builds),
            faults=[fault.kind for series in first for fault in series],
            queues=[queue for queue in queues
@@ -181,7 +183,7 @@ def cause_faults(options, database, builds):
     deadline = time.monotonic() + options.seconds
     url = database.url(database.ports)
     month = None
-    if not options.release:
+    if not has_old_release:
         month = second_month.SecondMonth(builds[0], url)
     for number, plan in enumerate(itertools.chain([first], plans)):
         if number % ROUNDS_PER_BURST == 0:
@@ -189,7 +191,7 @@ def cause_faults(options, database, builds):
         injector.run_round(plan)
         if time.monotonic() > deadline:
             break
-    if options.release and "accounts" in queues:
+    if has_old_release and "accounts" in queues:
         # The upgrade steps: a version is declared once the release is gone.
         for name in processes.WORKERS:
             injector.upgrade(name, builds[0]["workload"])

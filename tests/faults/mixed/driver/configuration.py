@@ -49,6 +49,11 @@ NEWER_QUEUES = {
 FORMS = {"row_lock": "", "advisory": 'lock_key = "advisory-{account}"'}
 
 
+def is_before_0_4(release):
+    """These have no versions of actors, and let a row's lock spread."""
+    return release in ("a966f43b", "c38fb624", "0ae25de7")
+
+
 def standard_queues(release):
     """Beside processes of a release, they have no setting that is newer."""
     if release == "c38fb624":

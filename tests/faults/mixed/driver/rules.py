@@ -54,7 +54,7 @@ class Excuses:
             return run.start <= fault["time"]
         if self.database == "sqlite" and kind in ("cut", "silence"):
             return target == run.process and target in NODES
-        # SQLite has one lock, and older releases let a lock spread. A
+        # SQLite has one lock, and releases before 0.4.0 let a lock spread. A
         # handler's own transaction is rolled back at the lock timeout.
         if kind == "lock_rows":
             return (self.database == "sqlite" or self.has_old_release

@@ -58,7 +58,7 @@ inline const inbox::durable<account, credit, transfer> accounts{"accounts"};
 /// process can run each of them.
 inline const inbox::durable<account, credit, transfer> wallets{"wallets"};
 
-#ifdef WORKLOAD_HAS_VERSIONS // no release has them
+#ifdef WORKLOAD_HAS_VERSIONS // from 0.4.0 on
 
 struct award {
   static constexpr std::string_view message_name = "award";

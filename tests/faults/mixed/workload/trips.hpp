@@ -2,7 +2,7 @@
 
 // A trip is a durable actor that uses every effect once, and logs each in the
 // table trip_log. All trips send their bills to one actor, which erases itself
-// after each. No release has these effects.
+// after each. Releases before 0.4.0 lack these effects.
 
 #ifdef WORKLOAD_HAS_VERSIONS
 
