@@ -4,7 +4,6 @@ if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
   find_package(fmt REQUIRED)
   inbox_suites(conformance
     SOURCES
-      admin_test.cpp
       advisory_takes_test.cpp
       advisory_test.cpp
       batches_test.cpp
@@ -14,64 +13,65 @@ if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
       clocks_test.cpp
       commits_test.cpp
       control_table_test.cpp
+      custom_claims_test.cpp
+      custom_events_test.cpp
       decoding_test.cpp
       edges_test.cpp
       faults_test.cpp
       fifo_test.cpp
-      large_rows_test.cpp
-      layers_test.cpp
       idle_sessions_test.cpp
       isolation_test.cpp
+      large_rows_test.cpp
+      layers_test.cpp
       lease_columns_test.cpp
       lease_test.cpp
       limits_test.cpp
       listen_test.cpp
       matrix_test.cpp
-      marks_test.cpp
-      history_test.cpp
       mend_test.cpp
-      migrations_test.cpp
-      ingest_test.cpp
       mistakes_test.cpp
       neighbours_test.cpp
       order_test.cpp
-      outcomes_test.cpp
       outbox_relay_test.cpp
-      outbox_sink_test.cpp
       outbox_test.cpp
-      new_work_test.cpp
+      outcomes_test.cpp
       own_dialect_test.cpp
       own_queries_test.cpp
       partition_test.cpp
       pause_test.cpp
       publishing_test.cpp
-      custom_claims_test.cpp
-      custom_events_test.cpp
       redrive_test.cpp
       retries_test.cpp
       row_mode_test.cpp
       schedules_test.cpp
-      scopes_test.cpp
       shutdown_test.cpp
-      standard_table_test.cpp
       startup_test.cpp
-      status_test.cpp
       table_faults_test.cpp
       tables_test.cpp
       traces_test.cpp
       transactions_test.cpp
       unique_test.cpp
-      results_test.cpp
-      ordered_by_key_test.cpp
-      fair_turns_test.cpp
-      limited_claims_test.cpp
-      wait_reason_test.cpp
-      lock_share_test.cpp
-      rate_table_test.cpp
-      claim_order_test.cpp
-      debounce_test.cpp
-      job_life_test.cpp
-      returning_jobs_test.cpp
+      claims/claim_order_test.cpp
+      claims/fair_turns_test.cpp
+      claims/limited_claims_test.cpp
+      claims/lock_share_test.cpp
+      claims/marks_test.cpp
+      claims/new_work_test.cpp
+      claims/ordered_by_key_test.cpp
+      claims/wait_reason_test.cpp
+      control/rate_table_test.cpp
+      control/scopes_test.cpp
+      ingest/ingest_test.cpp
+      jobs/admin_test.cpp
+      jobs/debounce_test.cpp
+      jobs/history_test.cpp
+      jobs/job_life_test.cpp
+      jobs/results_test.cpp
+      jobs/returning_jobs_test.cpp
+      outbox/outbox_sink_test.cpp
+      schema/migrations_test.cpp
+      schema/standard_table_test.cpp
+      schema/status_test.cpp
     LINK inbox::stand inbox::any inbox::memory inbox::mysql MySQLConnector::MySQLConnector
          SQLiteCpp fmt::fmt
     LABELS conformance

@@ -14,8 +14,8 @@
 #include "inbox/describe.hpp"
 #include "inbox/test/server.hpp"
 #include "inbox/test/stand.hpp"
+#include "inbox/test/standard_stand.hpp"
 #include "inbox/workflow.hpp"
-#include "standard_stand.hpp"
 
 using namespace inbox;
 using namespace inbox::test;

@@ -12,9 +12,9 @@
 #include "inbox/actors/spawn_service.hpp"
 #include "inbox/actors/writer/batch_writer.hpp"
 #include "inbox/table/outbox_tables.hpp"
+#include "inbox/test/standard_stand.hpp"
 #include "inbox/transport/sink.hpp"
 #include "inbox/workflow.hpp"
-#include "standard_stand.hpp"
 
 using namespace inbox;
 using namespace inbox::test;

@@ -16,8 +16,8 @@
 #include "inbox/test/proxy.hpp"
 #include "inbox/test/server.hpp"
 #include "inbox/test/shop_types.hpp"
+#include "inbox/test/standard_stand.hpp"
 #include "inbox/testing/test_service.hpp"
-#include "standard_stand.hpp"
 
 using namespace inbox;
 using namespace inbox::test;

@@ -33,11 +33,8 @@ if(INBOX_MYSQL)
       mysql_enqueue_refusals_test.cpp
       mysql_enqueue_test.cpp
       mysql_lease_trip_test.cpp
-      mysql_lock_scope_test.cpp
       mysql_outages_test.cpp
       mysql_session_test.cpp
-      mysql_privileges_test.cpp
-      mysql_tables_test.cpp
     LINK inbox::mysql MySQLConnector::MySQLConnector
     LABELS faults)
 endif()
@@ -47,11 +44,6 @@ if(TARGET inboxctl AND INBOX_MYSQL)
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/server/old_server.sh
             $<TARGET_FILE:inboxctl>)
   set_tests_properties(server_old PROPERTIES TIMEOUT 120 LABELS faults)
-  foreach(script IN ITEMS mysql_backup mysql_galera mysql_server_limits mysql_tls)
-    add_test(NAME ${script}
-      COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${script}.sh $<TARGET_FILE:inboxctl>)
-    set_tests_properties(${script} PROPERTIES TIMEOUT 300 LABELS faults)
-  endforeach()
 endif()
 
 if(TARGET inboxctl AND INBOX_POSTGRES AND INBOX_SQLITE)
@@ -67,68 +59,18 @@ if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
   add_subdirectory(server)
 endif()
 
-if(TARGET inbox::stand AND INBOX_MYSQL)
-  inbox_suites(faults_workflows
+# Jobs that are locked, rejected or claimed beside others.
+if(TARGET inbox::stand AND INBOX_MYSQL AND TARGET inbox::nodes)
+  inbox_suites(faults_trouble
     SOURCES
       locked_rows_test.cpp
-      own_tables_test.cpp
-      workflow_children_test.cpp
-      workflow_cancel_test.cpp
-      workflow_mail_repair_test.cpp
-      workflow_guards_test.cpp
-      workflow_mailbox_test.cpp
-      workflow_memory_test.cpp
-      workflow_sagas_test.cpp
-      workflow_signals_test.cpp
-      workflows_test.cpp
-    LINK inbox::stand inbox::mysql MySQLConnector::MySQLConnector SQLiteCpp
-    LABELS faults)
-endif()
-
-if(TARGET inbox::stand AND TARGET inboxctl AND INBOX_MYSQL AND TARGET inbox::nodes
-    AND TARGET inbox::monitor AND TARGET inbox::http)
-  inbox_suites(faults_durable_actors
-    SOURCES ask_test.cpp durable_handle_test.cpp typed_actors_test.cpp
-      citus_test.cpp
-    LINK inbox::stand inbox::mysql inbox::nodes inbox::testing
-      MySQLConnector::MySQLConnector SQLiteCpp
+      trouble_cases_test.cpp
+      troubled_jobs_test.cpp
+      troubled_requests_test.cpp
+      unstarted_jobs_test.cpp
+    LINK inbox::stand inbox::mysql inbox::nodes MySQLConnector::MySQLConnector SQLiteCpp
     LABELS faults
     TIMEOUT 600)
-  inbox_suites(faults_actor_data
-    SOURCES actor_failures_test.cpp actor_settings_test.cpp
-      actor_versions_test.cpp
-    LINK inbox::stand
-    LABELS faults
-    TIMEOUT 600)
-  inbox_suites(faults_actor_effects
-    SOURCES actor_calls_test.cpp actor_direct_test.cpp actor_life_test.cpp
-      actor_order_test.cpp actor_timers_test.cpp
-    LINK inbox::stand inbox::testing
-    LABELS faults
-    TIMEOUT 600)
-  inbox_suites(faults_actor_operations
-    SOURCES actor_metrics_test.cpp actor_repair_test.cpp
-    LINK inbox::stand inbox::monitor
-    LABELS faults
-    TIMEOUT 600)
-  inbox_suites(faults_trouble
-    SOURCES trouble_cases_test.cpp troubled_jobs_test.cpp
-      troubled_requests_test.cpp unstarted_jobs_test.cpp
-    LINK inbox::stand inbox::mysql inbox::nodes
-    LABELS faults
-    TIMEOUT 600)
-  inbox_suites(faults_call_path
-    SOURCES call_path_test.cpp call_stops_test.cpp follow_ups_test.cpp
-      queue_actor_test.cpp result_waits_test.cpp
-    LINK inbox::stand inbox::mysql inbox::nodes inboxctl_parts Httplib::httplib
-      MySQLConnector::MySQLConnector SQLiteCpp
-    LABELS faults
-    TIMEOUT 600)
-  target_compile_definitions(faults_call_path PRIVATE
-    INBOX_CALL_PATH_WORKER="${CMAKE_CURRENT_SOURCE_DIR}/call_path_worker.py"
-    INBOXCTL_FOLDER="$<TARGET_FILE_DIR:inboxctl>")
-  add_dependencies(faults_call_path inboxctl)
-  inbox_long_tests(40 call_path call_stops)
 endif()
 
 # These change what every new session of their server begins with.

@@ -1,6 +1,6 @@
 // Another transaction locks the row of one running job, as send_signal does.
 #define CAF_SUITE locked_rows
-#include "workflow_checks.hpp"
+#include "inbox/test/workflow_checks.hpp"
 
 using namespace inbox;
 using namespace inbox::test;

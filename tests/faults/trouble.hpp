@@ -3,8 +3,8 @@
 
 #include <thread>
 
-#include "../conformance/standard_stand.hpp"
-#include "workflow_fixture.hpp"
+#include "inbox/test/standard_stand.hpp"
+#include "inbox/test/workflow_fixture.hpp"
 
 namespace inbox::test {
 

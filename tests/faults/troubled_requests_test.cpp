@@ -8,7 +8,7 @@
 #include "inbox/actors/durable_handle.hpp"
 #include "inbox/actors/outbox.hpp"
 #include "inbox/actors/queue_actor.hpp"
-#include "queue_host.hpp"
+#include "inbox/test/queue_host.hpp"
 
 using namespace inbox;
 using namespace inbox::test;

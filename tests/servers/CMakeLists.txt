@@ -1,3 +1,20 @@
+# Servers other than the usual ones, or with other settings.
+if(TARGET inboxctl AND INBOX_MYSQL)
+  foreach(script IN ITEMS mysql_backup mysql_galera mysql_server_limits mysql_tls)
+    add_test(NAME ${script}
+      COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${script}.sh $<TARGET_FILE:inboxctl>)
+    set_tests_properties(${script} PROPERTIES TIMEOUT 300 LABELS servers)
+  endforeach()
+endif()
+
+if(TARGET inbox::stand)
+  inbox_suites(servers_citus
+    SOURCES citus_test.cpp
+    LINK inbox::stand
+    LABELS servers
+    TIMEOUT 600)
+endif()
+
 # Every feature, with the manual's least privileges, on the oldest and the
 # newest servers and through PgBouncer.
 if(NOT TARGET inboxctl OR NOT TARGET shopping_cart OR NOT TARGET inbox::redis

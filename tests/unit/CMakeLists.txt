@@ -204,7 +204,7 @@ inbox_suites(unit_service
     actors/notify/listener_test.cpp
     actors/service/service_test.cpp
     actors/workers/handler_pool_test.cpp
-    actors/write_backlog_test.cpp
+    actors/writer/write_backlog_test.cpp
   LINK inbox::actors inbox_scripted
   LABELS unit)
 
@@ -223,7 +223,7 @@ endif()
 # Services over brokers.
 set(brokers inbox::memory)
 set(broker_tests
-  actors/outbox_switch_test.cpp actors/send_window_test.cpp actors/send_models_test.cpp
+  actors/outbox_switch_test.cpp actors/outbox/send_window_test.cpp actors/outbox/send_models_test.cpp
   memory/broker_test.cpp)
 if(INBOX_REDIS)
   list(APPEND brokers inbox::redis Hiredis::hiredis)

@@ -14,7 +14,7 @@ if(TARGET inbox::stand AND INBOX_MYSQL)
   endif()
 
   inbox_suites(writes
-    SOURCES custom_table_keys_test.cpp every_write_test.cpp pipelined_test.cpp signal_batch_test.cpp
+    SOURCES custom_table_keys_test.cpp every_write_test.cpp pipelined_test.cpp
             write_locks_test.cpp c_api_test.cpp other_clients_test.cpp
             failed_writes_test.cpp sqlite_handles_test.cpp
     LINK inbox::stand inbox::mysql MySQLConnector::MySQLConnector SQLiteCpp inbox_other_clients

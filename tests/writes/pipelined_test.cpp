@@ -1,7 +1,7 @@
 #define CAF_SUITE pipelined
-#include "../faults/workflow_fixture.hpp"
 #include "inbox/store/column_arrays.hpp"
 #include "inbox/store/lock_waits.hpp"
+#include "inbox/test/workflow_fixture.hpp"
 
 using namespace inbox;
 using namespace inbox::test;

@@ -2,10 +2,10 @@
 
 // The columns of the table. A new target is one more entry in `all_targets`.
 
-#include "../faults/queue_host.hpp"
 #include "connections.hpp"
 #include "inbox/delivery/seen.hpp"
 #include "inbox/mysql/client.hpp"
+#include "inbox/test/queue_host.hpp"
 #include "writer.hpp"
 
 namespace inbox::test {

@@ -4,13 +4,13 @@
 
 #include <functional>
 
-#include "../faults/workflow_fixture.hpp"
 #include "inbox/actors/outbox.hpp"
 #include "inbox/mysql/jobs.hpp"
 #include "inbox/postgres/c_api.hpp"
 #include "inbox/postgres/jobs.hpp"
 #include "inbox/sqlite/c_api.hpp"
 #include "inbox/sqlite/jobs.hpp"
+#include "inbox/test/workflow_fixture.hpp"
 
 namespace inbox::test {
 

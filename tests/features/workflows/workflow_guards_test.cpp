@@ -1,0 +1,296 @@
+// What protects a plain handler also protects a workflow and its steps.
+#define CAF_SUITE workflow_guards
+#include "inbox/actors/outbox.hpp"
+#include "inbox/mysql/transaction.hpp"
+#include "inbox/postgres/transaction.hpp"
+#include "inbox/replay/run_loader.hpp"
+#include "inbox/sqlite/pool.hpp"
+#include "inbox/test/handler_sql.hpp"
+#include "inbox/test/workflow_checks.hpp"
+
+using namespace inbox;
+using namespace inbox::test;
+using namespace inbox::test::workflow_checks;
+
+namespace {
+
+template <class Db>
+void steps_leave_a_connection_free(shop& at) {
+  constexpr int pool_size = 8;
+  std::atomic<int> begun{0};
+  std::atomic<int> in_step{0};
+  std::atomic<bool> may_end{false};
+  const stops_first guard{at};
+  std::vector<value> ids(pool_size);
+  std::ranges::generate(ids, [&at] { return at.add(); });
+  auto settings = shop::settings();
+  settings.workers = pool_size;
+  settings.lease = 6s;
+  const auto body = [&](text, steps& s) -> workflow<int> {
+    ++begun;
+    // A claim does not take the last connection either, so all claims go first.
+    eventually([&] { return begun >= pool_size; });
+    co_await s.step("long", [&](transaction<Db>&) {
+      ++in_step;
+      eventually([&] { return may_end.load(); });
+    });
+    co_return 1;
+  };
+  unbox(at.server->serve(at.jobs, body, settings).start());
+  CAF_REQUIRE(
+    eventually([&] { return begun == pool_size && in_step >= pool_size - 1; }));
+  CAF_CHECK(is_extended(at, ids.front()));
+  CAF_CHECK_EQUAL(in_step.load(), pool_size - 1);
+  may_end = true;
+  for (const auto& id : ids)
+    CAF_CHECK_EQUAL(at.await_end(id), "1");
+  CAF_CHECK_EQUAL(in_step.load(), pool_size);
+}
+
+/// One step ends as the lock begins, and one after the stored lease has ended.
+template <class Db>
+void steps_outlast_a_lock(shop& at) {
+  constexpr duration lease = 3s;
+  std::atomic<int> runs{0};
+  std::atomic<bool> is_locked{false};
+  std::atomic<bool> has_lapsed{false};
+  const stops_first guard{at};
+  const std::array ids{at.add("early"), at.add("late")};
+  auto settings = shop::settings();
+  settings.lease = lease;
+  const auto body = [&](text when, steps& s) -> workflow<int> {
+    co_await s.step("first", [] {});
+    co_await s.step("pay", [&](transaction<Db>&) {
+      ++runs;
+      eventually([&] { return when == "early" ? +is_locked : +has_lapsed; });
+    });
+    co_return 1;
+  };
+  unbox(at.server->serve(at.jobs, body, settings).start());
+  CAF_REQUIRE(eventually([&] { return runs == 2; }));
+  const auto application = at.client();
+  application->run("BEGIN");
+  application->run("SELECT id FROM inbox_jobs FOR UPDATE");
+  is_locked = true;
+  std::this_thread::sleep_for(lease + 1200ms); // A lease end is rounded up.
+  has_lapsed = true;
+  std::this_thread::sleep_for(500ms);
+  application->run("ROLLBACK");
+  for (const auto& id : ids)
+    CAF_CHECK_EQUAL(at.await_end(id), "1");
+  CAF_CHECK_EQUAL(runs.load(), 2);
+}
+
+/// Runs a workflow whose first step calls `interrupt`, and whose next line adds
+/// children. With a layer, a workflow has a thread of its own.
+void stop_before_children(
+  shop& at, subscription_settings settings, bool has_layer,
+  const std::function<void(const context&)>& interrupt) {
+  at.restart();
+  if (has_layer)
+    at.server->layer([](const delivery& job, context& about,
+                        const handler& next) { return next(job, about); });
+  const auto body = [&](text, steps& s) -> workflow<> {
+    co_await s.step("first", [&] { interrupt(s.job()); });
+    const std::vector<text> two{"x", "y"};
+    co_await s.all("help", at.helpers, two);
+  };
+  const auto id = at.add();
+  const stops_first guard{at};
+  unbox(at.server->serve(at.jobs, body, std::move(settings)).start());
+  at.await_steps(id, "first:done");
+  at.server.reset();
+  CAF_CHECK_EQUAL(count_rows(at, "inbox_jobs WHERE queue = 'helpers'"), 0);
+  at.db->run("DELETE FROM inbox_jobs");
+}
+
+/// An attempt stalls in the state `stall_at` and loses its lease. Another
+/// service restarts the workflow, which resets its attempts. A claim within the
+/// same second then takes the token that the stalled attempt still has.
+void repeat_a_token(shop& at, const text& stall_at, bool has_step) {
+  std::atomic<bool> has_stalled{false};
+  std::atomic<bool> may_go_on{false};
+  const auto body = [&](text state, steps& s) -> workflow<> {
+    if (state == "second")
+      co_await s.step("commit the restart", [] {});
+    if (state == stall_at && !has_stalled.exchange(true)) {
+      eventually([&] { return may_go_on.load(); });
+      if (has_step)
+        co_await s.step("stale", [] {});
+      co_await s.restart(text{"stale"});
+    }
+    if (state == stall_at)
+      co_await s.restart(text{"fresh"});
+    if (state == "first")
+      co_await s.restart(text{"second"});
+    co_await s.sleep("nap", 1h);
+  };
+  const subscription_settings one_job{
+    .prefetch = 1, .poll_interval = 10ms, .lease = 1h};
+  at.restart();
+  const stops_first guard{at};
+  const auto id = at.add("first");
+  unbox(at.server->serve(at.jobs, body, one_job).start());
+  CAF_REQUIRE(eventually([&] { return has_stalled.load(); }));
+  const auto lease = at.column(id, "locked_until");
+  unbox(at.operators.release(at.queue, {id}));
+  {
+    service other{at.make_pool(), {.log = [](const log_entry&) {}}};
+    unbox(other.serve(at.jobs, body, one_job).start());
+    at.await_steps(id, "restart:done nap:waiting");
+  }
+  CAF_REQUIRE_EQUAL(at.column(id, "attempts"), "0");
+  at.db->run("UPDATE inbox_jobs SET status = 'running', attempts = 1, "
+             "locked_until = '"
+             + lease + "'");
+  may_go_on = true;
+  CAF_REQUIRE(eventually(
+    [&] { return at.server->snapshot().queues.front().in_work == 0; }));
+  at.server.reset();
+  CAF_CHECK_EQUAL(at.column(id, "payload"), "fresh");
+  CAF_CHECK_EQUAL(at.steps_of(id), "restart:done nap:waiting");
+  at.db->run("DELETE FROM inbox_jobs");
+}
+
+} // namespace
+
+CAF_TEST(a lost attempt writes nothing when a later claim repeats its token) {
+  on_each_database([](shop& at) {
+    for (const text stall_at : {"first", "second"})
+      for (const bool has_step : {false, true})
+        repeat_a_token(at, stall_at, has_step);
+  });
+}
+
+CAF_TEST(a job that waited for a worker is not loaded with an outdated state) {
+  on_each_database([](shop& at) {
+    const auto id = at.add("first");
+    const auto nap = [](text, steps& s) -> workflow<> {
+      co_await s.sleep("nap", 1h);
+    };
+    at.start(nap);
+    at.await_steps(id, "nap:waiting");
+    at.server.reset();
+    const auto database = at.database();
+    const auto link = database->connect();
+    unbox(link->open());
+    trip request;
+    request.statements = unbox(database->speaks().build(at.queue));
+    request.claim = claim_order{};
+    unbox(link->prepare(request.statements));
+    const auto claimed = unbox(*link->run(request, host_now() + 2h).claim);
+    const auto job = std::make_shared<const delivery>(
+      unbox(delivery::from_row(request.statements, claimed, 0, 1)));
+    const workflow_environment environment{
+      .function = nap,
+      .database = database,
+      .clock = host_now,
+      .with_connection = [&link](const auto& work, const context*) {
+        return work(*link);
+      }};
+    CAF_CHECK_EQUAL(load_actors(environment, {&job, 1}).size(), 1U);
+    // As after a release, and a restart in another process.
+    at.db->run("UPDATE inbox_jobs SET payload = 'second'");
+    CAF_CHECK(load_actors(environment, {&job, 1}).empty());
+  });
+}
+
+CAF_TEST(transactional steps never take the last connection) {
+  run_in(cell::postgres_lease, steps_leave_a_connection_free<postgres_db>);
+  run_in(cell::mariadb_lease, steps_leave_a_connection_free<mysql_db>);
+}
+
+CAF_TEST(a lock on its job makes no transactional step run again) {
+  run_in(cell::postgres_lease, steps_outlast_a_lock<postgres_db>);
+  run_in(cell::mariadb_lease, steps_outlast_a_lock<mysql_db>);
+}
+
+CAF_TEST(a step whose transaction has ended is not recorded) {
+  run_in(cell::mariadb_lease, [](shop& at) {
+    at.db->run("CREATE TABLE ledger (entry INT) ENGINE = InnoDB");
+    const auto id = at.add();
+    const auto book = "INSERT INTO " + at.name_of("ledger") + " VALUES (1)";
+    const stops_first guard{at};
+    at.start([&book](text, steps& s) -> workflow<> {
+      co_await s.step("transfer", [&book](transaction<mysql_db>& lent) {
+        // The server does the same to the victim of a deadlock.
+        for (const auto& sql : {book, text{"ROLLBACK"}, book})
+          run_lent(cell::mariadb_lease, lent.lent(), sql);
+      });
+    });
+    check_has(at.await_end(id), "its transaction ended");
+    CAF_CHECK_EQUAL(at.steps_of(id), "");
+    CAF_CHECK_EQUAL(count_rows(at, "ledger"), 0);
+  });
+}
+
+CAF_TEST(a workflow that has timed out adds no children) {
+  on_each_database([](shop& at) {
+    auto settings = shop::settings();
+    settings.timeout = 2s;
+    stop_before_children(at, settings, false, [](const context& job) {
+      eventually([&job] { return job.why() != stop_reason::none; });
+    });
+  });
+}
+
+CAF_TEST(at a drain a workflow adds no children) {
+  on_each_database([](shop& at) {
+    for (const bool has_layer : {false, true})
+      stop_before_children(at, shop::settings(), has_layer,
+                           [&at](const context&) { at.server->drain(); });
+  });
+}
+
+CAF_TEST(at a drain a workflow stops after its step and keeps its attempt) {
+  on_each_database([](shop& at) {
+    std::atomic<int> calls{0};
+    const stops_first guard{at};
+    const auto id = at.add();
+    const auto body = [&](text, steps& s) -> workflow<int> {
+      co_await s.step("first", [&] {
+        ++calls;
+        at.server->drain();
+      });
+      co_await s.step("second", [&] { ++calls; });
+      co_return calls.load();
+    };
+    at.start(body);
+    CAF_REQUIRE(at.server->wait(1min)); // until the drain begins
+    unbox(at.server->stop());
+    CAF_CHECK_EQUAL(at.steps_of(id), "first:done");
+    CAF_CHECK_EQUAL(at.column(id, "attempts"), "0");
+    at.restart();
+    at.start(body);
+    CAF_CHECK_EQUAL(at.await_end(id), "2");
+  });
+}
+
+CAF_TEST(a signal leaves a job with a status of the application alone) {
+  on_each_database([](shop& at) {
+    const auto id = at.add();
+    at.db->run("UPDATE inbox_jobs SET status = 'cancelled'");
+    CAF_CHECK(send(at, id, "go") == signal_result::too_late);
+    CAF_CHECK_EQUAL(at.column(id, "run_id"), "NULL");
+  });
+}
+
+CAF_TEST(an outbox that waits for handlers refuses a workflow) {
+  run_in(cell::sqlite_lease, [](shop& at) {
+    const auto database = sqlite::pool(at.url());
+    unbox(create_outbox(database));
+    for (const auto when : {processed::when_handled, processed::when_sent}) {
+      outbox records{database, {.when = when}};
+      records.track("jobs", unbox(standard_outbox()));
+      at.restart();
+      at.server->use(records).serve(
+        at.jobs, [](text, steps&) -> workflow<> { co_return; });
+      const auto started = at.server->start();
+      if (when == processed::when_sent)
+        CAF_CHECK(started.has_value());
+      else
+        check_has(refusal(started).message(), "when_sent");
+      at.server.reset();
+    }
+  });
+}
