@@ -150,11 +150,6 @@ std::vector<table_column> unique_columns(const table& t) {
   return key ? std::vector{*key} : std::vector<table_column>{};
 }
 
-std::string leads_claims(const table& t, std::string_view at, int first,
-                         std::string_view name) {
-  return leads_index(lead_columns(t), at, first, name);
-}
-
 std::string leads_index(const std::vector<table_column>& columns,
                         std::string_view at, int first, std::string_view name) {
   std::string condition;

@@ -53,17 +53,12 @@ struct key_index {
 std::vector<key_index> key_indexes(const subscription& s,
                                    const schema_style& style);
 
-/// Like `leads_claims`, for an index that begins with these columns.
-std::string leads_index(const std::vector<table_column>& columns,
-                        std::string_view at, int first, std::string_view name);
-
-/// A condition on one column of an index. An index serves the claims when as
-/// many of its columns meet it as `lead_columns(t)` has: `(at = 1 AND name =
-/// 'first') OR ...`.
+/// A condition on one column of an index. The index begins with `columns` if
+/// that many of its columns meet it: `(at = 1 AND name = 'first') OR ...`.
 /// @param at the expression of the column's place in the index.
 /// @param first the place of the first column.
-std::string leads_claims(const table& t, std::string_view at, int first,
-                         std::string_view name);
+std::string leads_index(const std::vector<table_column>& columns,
+                        std::string_view at, int first, std::string_view name);
 
 /// The columns that an index of the claims begins with: the group, and the
 /// claim order without the id.

@@ -62,7 +62,6 @@ public:
   std::optional<section> inner(std::string_view key);
 
   bool has(std::string_view key) const { return find(key) != nullptr; }
-  const std::string& name() const noexcept { return name_; }
   /// The last part of the name.
   const std::string& key() const noexcept { return key_; }
   /// "inboxctl.toml:12", of a key or of the section itself.

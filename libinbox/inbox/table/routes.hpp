@@ -32,8 +32,6 @@ public:
     return nullptr;
   }
 
-  bool empty() const noexcept { return names_.empty() && prefixes_.empty(); }
-
 private:
   using targets = std::map<std::string, Target, std::less<>>;
 

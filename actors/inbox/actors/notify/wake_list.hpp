@@ -45,8 +45,6 @@ public:
     return woken;
   }
 
-  std::size_t size() const noexcept { return queues_.size(); }
-
 private:
   struct queue {
     std::string channel;

@@ -75,8 +75,6 @@ public:
       entries_.erase(found);
   }
 
-  std::size_t size() const noexcept { return entries_.size(); }
-
 private:
   enum class stage : std::uint8_t { checking, running, marking };
   struct entry {

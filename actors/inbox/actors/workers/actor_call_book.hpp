@@ -18,7 +18,6 @@ public:
   /// Forgets the oldest id when it is full.
   void add(const std::string& id, std::size_t width = 1);
   void remove(const std::string& id);
-  bool contains(const std::string& id) const { return width(id).has_value(); }
   std::optional<std::size_t> width(const std::string& id) const;
 
 private:

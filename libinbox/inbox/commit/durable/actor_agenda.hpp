@@ -79,7 +79,6 @@ public:
   /// The entry that is due first, or null.
   [[nodiscard]] entry first(const filter& counts) const;
   [[nodiscard]] std::vector<entry> all(const filter& counts) const;
-  [[nodiscard]] bool is_empty() const noexcept { return entries_.empty(); }
 
   /// The serial that `add` or `skip_serial` uses next.
   [[nodiscard]] std::int64_t next_serial() const noexcept { return last_ + 1; }
