@@ -245,7 +245,8 @@ CAF_TEST(a high limit reaches all of its locks and sends few while they are free
       sent += request.size();
       return fault::none;
     });
-    const auto all = permits_of(s.queue(), at_once(1000), "key");
+    const auto all = permits_of(s.queue().description.name().qualified(),
+                                s.queue(), at_once(1000), "key");
     CAF_CHECK(unbox(locks->lock_one(all)) == all.front());
     CAF_CHECK_LESS(sent.load(), 4000U);
     unbox(locks->unlock(all.front()));

@@ -192,12 +192,6 @@ std::string dialect::table_lookup(const table_name& t) const {
          + quoted_text(quote_table(t)) + ")";
 }
 
-std::string dialect::find_children(const table& t) const {
-  return table_lookup(t.name())
-         + " AND (relkind = 'p' OR EXISTS (SELECT 1 FROM pg_inherits"
-           " WHERE inhparent = pg_class.oid))";
-}
-
 expected<shared_statements> dialect::build(const subscription& s) const {
   const name_limit names{longest_name, "bytes", "Postgres",
                          [](std::string_view name) { return name.size(); }};

@@ -71,9 +71,6 @@ public:
   /// The statement that opens a transaction of this table (C-091).
   /// @returns `errc::unsupported_opening` for what only others have.
   expected<std::string> begin(const table& t) const;
-
-  /// A query that answers a row when the table has partitions or child tables.
-  std::string find_children(const table& t) const;
 };
 
 } // namespace inbox::postgres

@@ -42,12 +42,6 @@ key_limit begun_within(duration minute, std::uint32_t most) noexcept {
   return {"most_a_minute", permits, minute * permits / most};
 }
 
-std::vector<std::int64_t> permits_of(const subscription& queue,
-                                     const key_limit& limit,
-                                     std::string_view key) {
-  return permits_of(queue.description.name().qualified(), queue, limit, key);
-}
-
 std::vector<std::int64_t> permits_of(std::string_view table,
                                      const subscription& queue,
                                      const key_limit& limit,

@@ -28,11 +28,7 @@ key_limit begun_within(duration minute, std::uint32_t most) noexcept;
 /// The numbers of the locks that are a key's permits: the same in every process
 /// that names table and group alike. Should two keys share a number, their rows
 /// only wait for each other.
-std::vector<std::int64_t> permits_of(const subscription& queue,
-                                     const key_limit& limit,
-                                     std::string_view key);
-
-/// Like the overload above, for a table that lock names call `table`.
+/// @param table its name in lock names.
 std::vector<std::int64_t> permits_of(std::string_view table,
                                      const subscription& queue,
                                      const key_limit& limit,

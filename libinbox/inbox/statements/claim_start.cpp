@@ -14,34 +14,30 @@ constexpr std::size_t parts_of_one_mark = 3;
 
 claim_start::claim_start(const std::vector<priority_mark>& marks,
                          const key_floor& keys)
-  : values_{array_literal(marks,
-                          [](const priority_mark& mark) {
-                            return std::to_string(mark.priority);
-                          }),
-            array_literal(marks,
-                          [](const priority_mark& mark) -> std::string {
-                            const auto& due = mark.position.due;
-                            return due ? to_rfc3339(*due) : "-infinity";
-                          }),
-            array_literal(marks,
-                          [](const priority_mark& mark) {
-                            return std::to_string(mark.position.id);
-                          }),
-            array_literal(
-              keys.old_keys,
-              [](const old_key& old) { return quoted_element(old.key); }),
-            array_literal(
-              keys.old_keys,
-              [](const old_key& old) { return std::to_string(old.head); }),
-            keys.id,
-            marks.front().position.due && marks.size() < max_marks ? 0 : 1},
-    skips_jobs_{keys.id != lowest_id} {
+  : values_{
+    array_literal(
+      marks,
+      [](const priority_mark& mark) { return std::to_string(mark.priority); }),
+    array_literal(marks,
+                  [](const priority_mark& mark) -> std::string {
+                    const auto& due = mark.position.due;
+                    return due ? to_rfc3339(*due) : "-infinity";
+                  }),
+    array_literal(marks,
+                  [](const priority_mark& mark) {
+                    return std::to_string(mark.position.id);
+                  }),
+    array_literal(keys.old_keys,
+                  [](const old_key& old) { return quoted_element(old.key); }),
+    array_literal(keys.old_keys,
+                  [](const old_key& old) { return std::to_string(old.head); }),
+    keys.id,
+    marks.front().position.due && marks.size() < max_marks ? 0 : 1} {
   for (std::size_t at = 0; at < max_marks; ++at) {
     const auto& [priority, position] = marks[std::min(at, marks.size() - 1)];
     values_.insert(
       values_.end(),
       {priority, position.due ? value{*position.due} : value{}, position.id});
-    skips_jobs_ = skips_jobs_ || position.due;
   }
 }
 

@@ -82,12 +82,8 @@ public:
     return at(placeholder_for(what));
   }
 
-  /// Whether claims skip any part of the table.
-  [[nodiscard]] bool skips_jobs() const noexcept { return skips_jobs_; }
-
 private:
   std::vector<value> values_;
-  bool skips_jobs_ = false;
 };
 
 } // namespace inbox

@@ -234,7 +234,7 @@ CONFORMANCE("H-1", "a blocked key keeps its order while the marks pass it") {
   queue.serve();
   queue.feed_until([&] {
     return s.is_postgres() ? queue.floor() > first + 1
-                           : queue.start()->skips_jobs();
+                           : !queue.start()->at(part::due_time).is_null();
   });
   s.db().run(queue.insert_one('c', R"('k,"{')"));
   s.db().run(queue.insert_one('x', "'other'"));

@@ -315,7 +315,8 @@ CONFORMANCE("O-5", "a limit counts the jobs of the older release") {
   const auto database = unbox(s.make_pool().to);
   const auto old = unbox(database->locks());
   unbox(old->open());
-  const auto permit = unbox(old->lock_one(permits_of(queue, at_once(1), "")));
+  const auto permit = unbox(old->lock_one(
+    permits_of(queue.description.name().qualified(), queue, at_once(1), "")));
   s.add();
   auto& served = s.serve(queue, ack());
   INBOX_UNTIL(s, has_met_limit(s.figures(served)));

@@ -181,7 +181,11 @@ CAF_TEST(a table with partitions or children is found) {
   const postgres::dialect speaks;
   const auto children = [&] {
     const auto s = jobs({role::id, role::locked_until});
-    return db.ask({speaks.find_children(s.description), {}}, {});
+    const auto query
+      = speaks.table_lookup(s.description.name())
+        + " AND (relkind = 'p' OR EXISTS (SELECT 1 FROM pg_inherits"
+          " WHERE inhparent = pg_class.oid))";
+    return db.ask({query, {}}, {});
   };
   create(db, "jobs", "bigint", "int");
   CAF_CHECK_EQUAL(children(), "");

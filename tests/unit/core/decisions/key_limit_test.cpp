@@ -36,11 +36,11 @@ CAF_TEST(permits differ by queue and limit and key and are the same everywhere) 
   for (const auto* name : {"emails", "bills"})
     for (const auto& limit : {at_once(3), begun_within(1min, 3)})
       for (const auto* key : {"", "a", "b", "ab"})
-        for (const auto n : permits_of(queue(name), limit, key)) {
+        for (const auto n : permits_of("jobs", queue(name), limit, key)) {
           CAF_CHECK(n >= 0 && n < (std::int64_t{1} << 62));
           all.insert(n);
         }
   CAF_CHECK_EQUAL(all.size(), 48u);
-  CAF_CHECK_EQUAL(permits_of(queue("emails"), at_once(1), "a").at(0),
+  CAF_CHECK_EQUAL(permits_of("jobs", queue("emails"), at_once(1), "a").at(0),
                   3256133181631045564);
 }
