@@ -154,6 +154,7 @@ inbox_library(core
     inbox/statements/bindings.cpp
     inbox/statements/claim_start.cpp
     inbox/statements/conditions.cpp
+    inbox/statements/detail/dialect_traits.cpp
     inbox/statements/dialect.cpp
     inbox/statements/exact_text.cpp
     inbox/statements/fetched_rows.cpp

@@ -47,6 +47,7 @@ inbox_suites(unit_core
     core/settings/settings_refusals_test.cpp
     core/settings/settings_test.cpp
     core/statements/announcement_test.cpp
+    core/statements/dialect_traits_test.cpp
     core/statements/fetched_rows_test.cpp
     core/table/custom_event_test.cpp
     core/table/custom_text_test.cpp

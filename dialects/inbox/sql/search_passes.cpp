@@ -56,8 +56,9 @@ private:
   /// A search by id or key leaves the choice of the index to the server.
   search_pass in_queue(std::vector<fragment> scope) const {
     auto pass = in_claim_order({of_group(jobs_)});
-    if (queue_.speaks.name() == "mysql" && is_standard_table(jobs_)
-        && !query_.has_id && query_.key_roles.empty()) {
+    if (traits_of(queue_.speaks).equality_hides_range
+        && is_standard_table(jobs_) && !query_.has_id
+        && query_.key_roles.empty()) {
       pass.group = jobs_.find(column_role::group);
       pass.scope = {of_group_for_range(jobs_),
                     expression(pass.group, "(?) IS TRUE", of_group(jobs_))};

@@ -44,7 +44,7 @@ public:
 
   expected<loaded_runs> load() && {
     const bool is_one_trip = tables_.of.queue->holds_actors
-                             && tables_.sql.name() == "postgres";
+                             && tables_.traits().pipelines_reads;
     const auto read_all = [this] {
       return read_jobs().and_then([this] {
         return store::read_next_messages(tables_, run_ids_, most_messages_,

@@ -31,10 +31,10 @@ fragment equals_exactly(const table_column* column, placeholder::meaning text) {
 
 fragment of_group_for_range(const table& jobs) {
   return [&jobs](writer& out) {
-    out.put(
-      expression(jobs.find(column_role::group),
-                 out.speaks().name() == "mysql" ? "$ >= ? AND $ <= ?" : "$ = ?",
-                 bound(placeholder::meaning::group)));
+    out.put(expression(jobs.find(column_role::group),
+                       out.traits().equality_hides_range ? "$ >= ? AND $ <= ?"
+                                                         : "$ = ?",
+                       bound(placeholder::meaning::group)));
   };
 }
 

@@ -58,13 +58,23 @@ fragment by_unique_key(const table& jobs, fragment key, fragment column) {
     };
 }
 
+const char* active_key_column(const dialect& sql) {
+  return traits_of(sql).has_partial_indexes ? "unique_key" : "active_key";
+}
+
+fragment unique_key_column(const dialect& sql, const table& jobs) {
+  return !traits_of(sql).has_partial_indexes && is_standard_table(jobs)
+           ? literal(active_key_column(sql))
+           : named(jobs.find(column_role::unique_key));
+}
+
 fragment unindexed_id(const table& jobs) {
   return expression(&jobs.id(), "COALESCE($, $)");
 }
 
 fragment finished_and_unfinished(const table& jobs) {
   return [&jobs](writer& out) {
-    if (!is_standard_table(jobs) || out.speaks().name() == "mysql") {
+    if (!is_standard_table(jobs) || !out.traits().has_partial_indexes) {
       out.name(jobs.name());
       return;
     }

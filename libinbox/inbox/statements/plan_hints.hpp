@@ -25,6 +25,13 @@ fragment hidden_offset(std::size_t rows);
 /// @param column has the unique index; by default, the role's column.
 fragment by_unique_key(const table& jobs, fragment key, fragment column = {});
 
+/// The standard table's column with the unique index of unfinished jobs. On
+/// MySQL, a locking read by `unique_key` would block jobs that have no key.
+const char* active_key_column(const dialect& sql);
+
+/// The column with the index of unique keys, in a standard or a custom table.
+fragment unique_key_column(const dialect& sql, const table& jobs);
+
 /// Sorts by id, without a walk along the primary key.
 fragment unindexed_id(const table& jobs);
 

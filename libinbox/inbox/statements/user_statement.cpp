@@ -4,6 +4,8 @@
 #include <array>
 #include <cctype>
 
+#include "inbox/statements/detail/dialect_traits.hpp"
+
 namespace inbox {
 
 namespace {
@@ -17,9 +19,7 @@ bool is_sql_word_byte(char byte) {
 class sql_tokens {
 public:
   sql_tokens(const dialect& sql, std::string_view text)
-    : rest_{text},
-      is_postgres_{sql.name() == "postgres"},
-      is_mysql_{sql.name() == "mysql"} {}
+    : rest_{text}, traits_{traits_of(sql)} {}
 
   /// Empty at the end.
   std::string_view next() {
@@ -31,7 +31,7 @@ public:
   /// Whether the last token is a comment or white space.
   [[nodiscard]] bool is_blank() const {
     return last_.starts_with("--") || last_.starts_with("/*")
-           || (is_mysql_ && last_.starts_with('#'))
+           || (traits_.has_hash_comments && last_.starts_with('#'))
            || std::isspace(static_cast<unsigned char>(last_.front())) != 0;
   }
 
@@ -44,8 +44,9 @@ private:
 
   [[nodiscard]] std::size_t quoted_size() const {
     const char quote = rest_.front();
-    const bool has_escapes = is_mysql_ ? quote != '`'
-                                       : last_ == "E" || last_ == "e";
+    const bool has_escapes = traits_.has_backslash_escapes
+                               ? quote != '`'
+                               : last_ == "E" || last_ == "e";
     std::size_t at = 1;
     while (at < rest_.size() && rest_[at] != quote)
       at += has_escapes && rest_[at] == '\\' ? 2 : 1;
@@ -54,7 +55,7 @@ private:
 
   [[nodiscard]] std::size_t next_size() const {
     const char first = rest_.front();
-    if (rest_.starts_with("--") || (is_mysql_ && first == '#'))
+    if (rest_.starts_with("--") || (traits_.has_hash_comments && first == '#'))
       return size_through("\n", 1);
     if (rest_.starts_with("/*"))
       return size_through("*/", 2);
@@ -67,16 +68,16 @@ private:
            - rest_.begin());
     if (first == '?') // SQLite numbers them as ?1
       return std::min(word.find_first_not_of("0123456789", 1), word.size());
-    if (const auto tag = word.find('$', 1);
-        is_postgres_ && first == '$' && tag != std::string_view::npos)
+    const auto tag = word.find('$', 1);
+    if (traits_.has_dollar_quotes && first == '$'
+        && tag != std::string_view::npos)
       return size_through(word.substr(0, tag + 1), tag + 1);
     return word.size();
   }
 
   std::string_view rest_;
   std::string_view last_;
-  bool is_postgres_;
-  bool is_mysql_;
+  const dialect_traits& traits_;
 };
 
 /// Any other statement may commit, as DDL does on MySQL.
@@ -100,7 +101,6 @@ bool is_numbered_placeholder(std::string_view token) {
 expected<std::string> to_native_statement(const dialect& sql,
                                           std::string_view text,
                                           std::size_t values) {
-  const bool is_postgres = sql.name() == "postgres";
   sql_tokens tokens{sql, text};
   std::string native;
   std::string_view verb;
@@ -119,7 +119,7 @@ expected<std::string> to_native_statement(const dialect& sql,
       verb = token;
     is_numbered |= is_numbered_placeholder(token);
     marks += token == "?" ? 1 : 0;
-    if (token == "?" && is_postgres)
+    if (token == "?" && traits_of(sql).has_dollar_placeholders)
       native.append("$").append(std::to_string(marks)).append(" ");
     else
       native += token;

@@ -34,9 +34,7 @@ std::string payload_size(const dialect& sql, const table& jobs) {
 }
 
 bool defers_payloads(const dialect& sql, const table& jobs) {
-  return jobs.defers_payloads()
-         && (sql.name() == "postgres" || sql.name() == "mysql"
-             || sql.name() == "sqlite");
+  return jobs.defers_payloads() && traits_of(sql).can_defer_payloads;
 }
 
 fragment unless_deferred(const table& jobs, const table_column& column) {

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "inbox/statements/detail/dialect_traits.hpp"
 #include "inbox/statements/dialect.hpp"
 
 namespace inbox::sql {
@@ -30,6 +31,7 @@ public:
   explicit writer(const dialect& speaks) noexcept : speaks_{speaks} {}
 
   const dialect& speaks() const noexcept { return speaks_; }
+  const dialect_traits& traits() const noexcept { return traits_of(speaks_); }
 
   writer& text(std::string_view sql);
 

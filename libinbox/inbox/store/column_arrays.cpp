@@ -29,7 +29,7 @@ expected<void> insert_rows(const executor& tables, const std::string& head,
                            const sql::fragment& ending) {
   constexpr std::size_t few_rows = 4; // for which VALUES is faster
   const auto width = types.size();
-  if (tables.sql.name() != "postgres" || values.size() <= few_rows * width)
+  if (!tables.traits().has_arrays || values.size() <= few_rows * width)
     return tables.insert(head + " VALUES ??", width, values, ending);
   return in_row_chunks(values, width, [&](std::span<const value> some) {
     return tables.execute(head + " SELECT * FROM unnest(?)?",

@@ -39,10 +39,9 @@ sql::writer& write_word(sql::writer& out, subject of, std::string_view word) {
     return out.text(
       out.speaks().name_type(std::stoul(std::string{word.substr(5)})));
   if (word == "options")
-    return out.text(out.speaks().name() == "mysql" ? " ENGINE = InnoDB" : "");
+    return out.text(out.traits().table_options);
   if (word == "spare_room")
-    return out.text(
-      out.speaks().name() == "postgres" ? " WITH (fillfactor = 45)" : "");
+    return out.text(out.traits().spare_room);
   if (word == "filter:in_queue")
     return put_or(sql::as_filter(sql::of_group(*of.jobs)), "1 = 1");
   if (word == "filter:unfinished")
@@ -79,7 +78,7 @@ argument cases(std::span<const value> keys, std::span<const value> values) {
 
 sql::fragment on_conflict(const dialect& sql, std::string mysql,
                           std::string others) {
-  return sql::literal(sql.name() == "mysql"
+  return sql::literal(traits_of(sql).has_on_duplicate_key
                         ? " ON DUPLICATE KEY UPDATE " + std::move(mysql)
                         : " ON CONFLICT " + std::move(others));
 }

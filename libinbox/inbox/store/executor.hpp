@@ -83,6 +83,8 @@ struct executor {
   const dialect& sql;
   subject of;
 
+  const dialect_traits& traits() const noexcept { return traits_of(sql); }
+
   expected<execution> run(std::string_view text, arguments values = {}) const;
   /// In `transact_pipelined`, a later statement may return this one's error.
   expected<void> execute(std::string_view text, arguments values = {}) const;

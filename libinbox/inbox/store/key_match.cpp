@@ -80,7 +80,7 @@ expected<std::vector<row>> run_for_keys(const executor& tables,
 expected<std::vector<row>> select_matching(const executor& tables,
                                            const std::string& columns,
                                            const key_match& keys) {
-  if (tables.sql.name() == "postgres" && !keys.values.empty())
+  if (tables.traits().has_arrays && !keys.values.empty())
     return tables.rows(lookup_of_each(columns, keys), {key_arrays(keys)});
   return run_for_keys(tables,
                       "SELECT " + columns + " FROM " + keys.table
@@ -89,7 +89,7 @@ expected<std::vector<row>> select_matching(const executor& tables,
 }
 
 expected<void> delete_matching(const executor& tables, const key_match& keys) {
-  if (tables.sql.name() == "postgres" && !keys.values.empty())
+  if (tables.traits().has_arrays && !keys.values.empty())
     return tables.execute("DELETE FROM " + keys.table
                             + " WHERE ctid = ANY (ARRAY("
                             + lookup_of_each("ctid", keys) + "))",

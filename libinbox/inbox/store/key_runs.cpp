@@ -17,7 +17,7 @@ constexpr std::size_t most_union_parts = 64;
 void put_range(sql::writer& out, const table& jobs, const run_query& query,
                const std::function<void(std::size_t)>& put_value) {
   out.text("SELECT ").text(query.columns).text(" FROM ").name(jobs.name());
-  if (out.speaks().name() == "mysql")
+  if (out.traits().has_index_hints)
     out.text(" IGNORE INDEX (PRIMARY)");
   out.text(" WHERE ");
   std::string_view rest = query.condition;
@@ -74,7 +74,7 @@ expected<void> for_each_statement(
   const executor& tables, const run_query& query,
   const std::function<expected<void>(const sql::fragment&)>& run) {
   const auto& jobs = *tables.of.jobs;
-  if (tables.sql.name() == "postgres" && !query.values.empty())
+  if (tables.traits().has_arrays && !query.values.empty())
     return run(lateral_ranges(jobs, query));
   expected<void> done;
   for (std::span rest{query.values}; done && !rest.empty();) {

@@ -39,27 +39,23 @@ write_optional(connection& database,
 }
 
 expected<void> check_deferred_constraints(const executor& tables) {
-  return tables.sql.name() == "postgres"
-           ? tables.execute("SET CONSTRAINTS ALL IMMEDIATE")
-           : expected<void>{};
+  const auto check = tables.traits().constraint_check;
+  return check.empty() ? expected<void>{} : tables.execute(check);
 }
 
 sql::fragment for_update(const dialect& sql, bool skips_locked) {
-  const std::string skip = skips_locked ? " SKIP LOCKED" : "";
-  if (sql.name() == "postgres")
-    return sql::literal(" FOR NO KEY UPDATE" + skip);
-  return sql::literal(sql.name() == "mysql" ? " FOR UPDATE" + skip : "");
+  const std::string lock{traits_of(sql).row_lock};
+  return sql::literal(skips_locked && !lock.empty() ? lock + " SKIP LOCKED"
+                                                    : lock);
 }
 
 sql::fragment allow_skip_locked(const dialect& sql) {
-  return sql::literal(
-    sql.name() == "mysql"
-      ? "/*M! SET STATEMENT innodb_lock_wait_timeout = 1 FOR */ "
-      : "");
+  return sql::literal(std::string{traits_of(sql).skip_locked_prefix});
 }
 
 sql::fragment by_primary_key(const dialect& sql) {
-  return sql::literal(sql.name() == "mysql" ? " FORCE INDEX (PRIMARY)" : "");
+  return sql::literal(traits_of(sql).has_index_hints ? " FORCE INDEX (PRIMARY)"
+                                                     : "");
 }
 
 /// The first comment is read by MariaDB, and the second by MySQL.
@@ -90,12 +86,8 @@ expected<bool> lock_briefly(const executor& tables,
     .map(is_won);
 }
 
-bool has_row_locks(const dialect& sql) {
-  return sql.name() == "postgres" || sql.name() == "mysql";
-}
-
 bool is_table_locked(const executor& tables) {
-  if (!has_row_locks(tables.sql))
+  if (!tables.traits().has_row_locks())
     return true;
   const bool is_mysql = tables.sql.name() == "mysql";
   const auto locked = transact_without_waiting(tables.database, [&] {

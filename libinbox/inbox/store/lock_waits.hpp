@@ -70,9 +70,6 @@ sql::fragment by_primary_key(const dialect& sql);
 /// @returns whether the open transaction has the lock now.
 expected<bool> lock_briefly(const executor& tables, std::span<const value> ids);
 
-/// False if one lock covers all writes, as in SQLite.
-bool has_row_locks(const dialect& sql);
-
 /// After `errc::busy`: whether the lock is on the whole table, and not on a
 /// row.
 /// @pre no transaction is open.

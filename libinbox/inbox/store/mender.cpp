@@ -45,7 +45,7 @@ mender::mender(connection& on, const dialect& sql, const mending_statements& by,
   bound_.settings.dead_letter = what.to ? what.to->group() : "";
   // A deletion meets the locks of rows that refer to its jobs. On MySQL it may
   // also scan a small table, and meet those of any job.
-  if (what.deletes() && store::has_row_locks(sql))
+  if (what.deletes() && traits_of(sql).has_row_locks())
     lock_wait_ = 250ms;
 }
 

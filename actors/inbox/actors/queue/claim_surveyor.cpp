@@ -11,9 +11,9 @@ namespace inbox::actors {
 /// promises the claim order, which a job behind a mark would lose.
 claims::claim_policy::settings claim_surveyor::policy() const {
   const auto& queue = queue_->of();
-  const auto name = database_ ? database_->speaks().name() : "";
   claims::claim_policy::settings policy{
-    .has_marks = (name == "postgres" || name == "mysql")
+    .has_marks = database_
+                 && traits_of(database_->speaks()).keeps_dead_index_entries
                  && queue.settings.low_water_mark
                  && !queue.settings.workers_by_key
                  && (is_standard_table(queue.description)

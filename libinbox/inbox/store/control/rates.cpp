@@ -80,8 +80,8 @@ rate_row to_rate_row(const row& found) {
 sql::fragment swap_rates_on_conflict(std::int64_t idle_at) {
   return [idle_at](sql::writer& out) {
     const auto proposed = [&out](const std::string& column) {
-      return out.speaks().name() == "mysql" ? "VALUES(" + column + ")"
-                                            : "excluded." + column;
+      return out.traits().has_on_duplicate_key ? "VALUES(" + column + ")"
+                                               : "excluded." + column;
     };
     const auto assign = [&](const std::string& column,
                             const std::string& alternative) {
@@ -114,14 +114,14 @@ expected<std::vector<row>> swap_rates(const executor& tables,
                                       const sql::fragment& ending) {
   const std::string head = insert_rates;
   // Citus cannot bind a value in the ON CONFLICT of an INSERT ... SELECT.
-  if (tables.sql.name() == "postgres" && !citus_option::is_citus(tables.sql))
+  if (tables.traits().has_arrays && !citus_option::is_citus(tables.sql))
     return tables.rows(
       head + " SELECT * FROM unnest(?)? RETURNING id, stamp, free_at",
       {column_arrays("iiiiit", values), ending});
   std::vector<value> ids;
   for (std::size_t at = 0; at < values.size(); at += rate_columns)
     ids.push_back(values[at]);
-  if (tables.sql.name() == "mysql")
+  if (tables.traits().has_on_duplicate_key) // It accepts a repeated row.
     pad_rate_values(values);
   const auto write_and_read = [&] {
     return tables.insert(head + " VALUES ??", rate_columns, values, ending)

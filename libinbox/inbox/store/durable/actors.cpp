@@ -269,8 +269,7 @@ expected<std::vector<row>> select_actor_range(const executor& tables,
                                               const char* columns,
                                               const actor_filter& filter) {
   const auto& queue = tables.of.queue->group();
-  const auto key = sql::literal(tables.sql.name() == "mysql" ? "active_key"
-                                                             : "unique_key");
+  const auto key = sql::literal(sql::active_key_column(tables.sql));
   auto found = tables.rows(
     "SELECT ?, unique_key FROM {jobs} WHERE ? ? ? AND ? < ? AND finished_at IS "
     "NULL AND COALESCE(queue, queue) = ?? ORDER BY ? LIMIT ?",

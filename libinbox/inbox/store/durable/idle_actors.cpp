@@ -40,8 +40,8 @@ public:
 
   expected<void> write(std::span<const value> keys) {
     return mail_.begin(tables_, keys).and_then([&] {
-      return tables_.sql.name() == "postgres" ? lease_in_one_statement(keys)
-                                              : lease_in_steps(keys);
+      return tables_.traits().has_writable_ctes ? lease_in_one_statement(keys)
+                                                : lease_in_steps(keys);
     });
   }
 
@@ -111,11 +111,12 @@ private:
         free_keys.push_back(key);
     if (free_keys.empty())
       return {};
-    if (!has_row_locks(tables_.sql))
-      return lock("unique_key", free_keys);
+    const auto* key = sql::active_key_column(tables_.sql);
+    if (!tables_.traits().has_row_locks())
+      return lock(key, free_keys);
     return tables_
-      .rows("SELECT id FROM {jobs} WHERE active_key IN (?)",
-            {std::span<const value>{free_keys}})
+      .rows("SELECT id FROM {jobs} WHERE ? IN (?)",
+            {sql::literal(key), std::span<const value>{free_keys}})
       .and_then([this](const std::vector<row>& found) {
         const auto ids = column_of(found, 0);
         return ids.empty() ? expected<void>{} : lock("id", ids);

@@ -76,13 +76,11 @@ expected<job_of_key> read_job_of_key(const executor& tables,
     return refuse(errc::missing_role, "the table has no column with the role "
                                       "unique_key; address the job by its id");
   const bool is_standard = is_standard_table(jobs);
-  const bool has_active_key = is_standard && tables.sql.name() == "mysql";
   auto found = tables.rows(
     "SELECT {id}, {payload}, 0, {headers} FROM {jobs} "
     "WHERE {filter:in_queue} AND {unfinished} AND ?",
     {sql::by_unique_key(jobs, argument{key}.write,
-                        has_active_key ? sql::literal("active_key")
-                                       : sql::fragment{})});
+                        sql::unique_key_column(tables.sql, jobs))});
   if (found && found->empty())
     found = tables.rows(
       "SELECT {id}, {payload}, CASE WHEN {dead} THEN 0 ELSE 1 END, {headers} "

@@ -18,13 +18,6 @@ std::string actor_text(const std::string& key) {
   return "the actor \"" + to_printable(key, 100) + "\"";
 }
 
-/// The column whose index has only unfinished jobs.
-sql::fragment active_key_column(const executor& tables) {
-  return tables.sql.name() == "mysql" && is_standard_table(*tables.of.jobs)
-           ? sql::literal("active_key")
-           : sql::named(tables.of.jobs->find(column_role::unique_key));
-}
-
 /// Removes keys that an unfinished job of the standard table has.
 expected<void> remove_active_keys(const executor& tables,
                                   std::set<std::string>& keys) {
@@ -48,14 +41,15 @@ expected<std::optional<failure>> find_actor_end(const executor& tables,
                             ? sql::indexed_as_unfinished(jobs)
                             : sql::not_processed(jobs);
   const bool has_partial_indexes = is_standard_table(jobs)
-                                   && tables.sql.name() != "mysql";
+                                   && tables.traits().has_partial_indexes;
   const auto found = tables.rows(
     "SELECT (SELECT CASE WHEN {unfinished} THEN 'unfinished' WHEN {dead} THEN "
     "'dead' END FROM {jobs} WHERE ({in_queue}) IS TRUE AND ? AND ? LIMIT 1), "
     "(SELECT count(*) FROM {jobs} WHERE {unique_key} = ?? AND "
     "({in_queue}) IS TRUE AND {dead})",
     {unfinished ? unfinished : sql::literal("1 = 1"),
-     sql::by_unique_key(jobs, argument{key}.write, active_key_column(tables)),
+     sql::by_unique_key(jobs, argument{key}.write,
+                        sql::unique_key_column(tables.sql, jobs)),
      key,
      sql::literal(has_partial_indexes ? " AND finished_at IS NOT NULL" : "")});
   if (!found)

@@ -11,7 +11,6 @@
 #include "inbox/store/durable/actors.hpp"
 #include "inbox/store/durable/mail_view.hpp"
 #include "inbox/store/durable/replies.hpp"
-#include "inbox/store/durable/turn_ends.hpp"
 #include "inbox/store/mail/mail_stamp.hpp"
 #include "inbox/values/stable_hash.hpp"
 #include "inbox/values/utf8.hpp"
@@ -195,9 +194,10 @@ expected<bool> exclude_workers(const executor& tables, const mail_owner& job,
   if (!job.is_unfinished || job.lease_end < time_point{24h})
     return true;
   if (job.is_typed_actor) // It keeps its attempt, so the next token differs.
-    return tables.any("UPDATE {jobs} SET status = 'pending', run_at = ?, "
-                      "locked_until = ? WHERE id = ?",
-                      {now, sql::literal(no_lease(tables.sql)), job.id});
+    return tables.any(
+      "UPDATE {jobs} SET status = 'pending', run_at = ?, "
+      "locked_until = ? WHERE id = ?",
+      {now, sql::literal(std::string{tables.traits().reset_value}), job.id});
   if (job.lease_end > now)
     return false;
   return tables.any("UPDATE {jobs} SET {locked_until} = ? WHERE {id} = ?",

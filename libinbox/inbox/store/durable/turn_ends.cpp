@@ -5,10 +5,6 @@
 
 namespace inbox::store {
 
-const char* no_lease(const dialect& sql) {
-  return sql.name() == "sqlite" ? "NULL" : "DEFAULT";
-}
-
 void turn_ends::add(const value& id, const std::optional<std::string>& state,
                     std::optional<time_point> due, bool raises_priority) {
   auto& group = groups_[{due.has_value(), raises_priority}];
@@ -20,7 +16,6 @@ void turn_ends::add(const value& id, const std::optional<std::string>& state,
 
 expected<void> turn_ends::write(const executor& tables, time_point now,
                                 const std::function<void()>& on_due) const {
-  const bool has_returning = tables.sql.name() == "postgres";
   const auto on_row = [on_due](const row& job) {
     if (job.at(0).as_integer() == 1)
       on_due();
@@ -30,7 +25,7 @@ expected<void> turn_ends::write(const executor& tables, time_point now,
     auto text = std::string{"UPDATE {jobs}? SET payload = COALESCE(CASE id? "
                             "ELSE payload END, payload), status = 'pending', "
                             "attempts = 0, locked_until = "}
-                + no_lease(tables.sql)
+                + std::string{tables.traits().reset_value}
                 + (raises ? ", priority = priority - 1" : "")
                 + (has_due ? ", last_error = NULL, run_at = CASE id? ELSE "
                              "run_at END"
@@ -44,7 +39,7 @@ expected<void> turn_ends::write(const executor& tables, time_point now,
         return tables.execute(
           text, {index, cases(ids, states),
                  cases(ids, std::span{all.due_times}.subspan(at)), ids});
-      if (has_returning)
+      if (tables.traits().prefers_returning)
         return tables.read(text + " RETURNING (run_at <= ?)::int",
                            {index, cases(ids, states), ids, now}, on_row);
       return tables.execute(text, {index, cases(ids, states), ids})

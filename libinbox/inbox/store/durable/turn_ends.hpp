@@ -6,9 +6,6 @@
 
 namespace inbox::store {
 
-/// The SQL that `locked_until` of a standard table is set to after a lease.
-const char* no_lease(const dialect& sql);
-
 /// Stores the states of typed actors and frees their leases, with one write to
 /// each job. It takes the place of a snooze.
 class turn_ends {

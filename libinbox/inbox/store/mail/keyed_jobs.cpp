@@ -35,7 +35,7 @@ expected<bool> has_reply(const signal_statements& tables,
   if (!message.message_key || is_generated_key(*message.message_key))
     return false;
   const auto& jobs = tables.queue.description.name();
-  const bool ends_at_errors = tables.sql().name() == "postgres";
+  const bool ends_at_errors = traits_of(tables.sql()).error_ends_transaction;
   if (ends_at_errors) {
     const auto readable = tables.first(
       "SELECT 1 WHERE has_table_privilege(to_regclass(?), 'SELECT')",
@@ -55,15 +55,6 @@ expected<bool> has_reply(const signal_statements& tables,
 }
 
 using found_job = expected<std::optional<value>>;
-
-/// The column with the unique index. On MySQL, a locking read of the standard
-/// table's other index on the key would block jobs that have no key.
-sql::fragment unique_column(const signal_statements& tables) {
-  const auto& jobs = tables.queue.description;
-  return tables.sql().name() == "mysql" && is_standard_table(jobs)
-           ? sql::literal("active_key")
-           : sql::named(jobs.find(column_role::unique_key));
-}
 
 /// @param has_finish_time chooses an index of the standard table. A dead job
 /// lacks that time only if the application's SQL has set its status.
@@ -85,8 +76,9 @@ expected<keyed_job> search_by_key(const signal_statements& tables,
   const auto find_unfinished = [&] {
     return tables.first_value(
       "SELECT {id} FROM {jobs} WHERE {filter:in_queue} AND {unfinished} AND ?",
-      {sql::by_unique_key(tables.queue.description, argument{key}.write,
-                          unique_column(tables))});
+      {sql::by_unique_key(
+        tables.queue.description, argument{key}.write,
+        sql::unique_key_column(tables.sql(), tables.queue.description))});
   };
   auto found = find_unfinished();
   // A new job would have none of the dead one's state, and keep it from a
@@ -146,8 +138,9 @@ expected<keyed_job> search_snapshot_first(const signal_statements& tables,
   const auto key = signal.key.value_or("");
   const auto snapshot = tables.snapshot();
   const auto find_holder = [&] {
-    return snapshot.first_value("SELECT {id} FROM {jobs} WHERE ? = ?",
-                                {unique_column(tables), key});
+    return snapshot.first_value(
+      "SELECT {id} FROM {jobs} WHERE ? = ?",
+      {sql::unique_key_column(tables.sql(), tables.queue.description), key});
   };
   auto seen = find_holder();
   if (seen && !*seen && signal.start)

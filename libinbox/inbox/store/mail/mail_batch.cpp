@@ -233,7 +233,7 @@ expected<void> add_messages(const executor& tables,
                             const mail_by_receiver& mail, time_point now) {
   if (mail.empty())
     return {};
-  return (tables.sql.name() == "postgres"
+  return (tables.traits().has_writable_ctes
             ? add_in_one_statement(tables, mail, now)
             : mail_writer{tables, mail, now}.write())
     .map_error(with_mailbox_advice);

@@ -28,8 +28,8 @@ expected<void> insert_message(const signal_statements& tables,
   return tables
     .run("INSERT INTO {inbox_steps}? (run_id, kind, name, state, position, "
          "started_at) VALUES (?, 'mailbox', 'mailbox', 'done', 1, ?)?",
-         {sql::literal(sql.name() == "mysql" ? "" : " AS box"), run_id,
-          step_time(now),
+         {sql::literal(traits_of(sql).has_on_duplicate_key ? "" : " AS box"),
+          run_id, step_time(now),
           on_conflict(
             sql, count_message(""),
             "(run_id, kind, name) DO UPDATE SET " + count_message("box."))})

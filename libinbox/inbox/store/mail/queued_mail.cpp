@@ -33,14 +33,10 @@ std::string new_mail_key(std::string_view partition_key, time_point now) {
          + new_run_id().substr(0, 12);
 }
 
-std::string mail_key_column(const dialect& sql) {
-  return sql.name() == "mysql" ? "active_key" : "unique_key";
-}
-
 expected<bool> has_queued_mail(const signal_statements& tables,
                                const std::string& unique_key) {
   const auto ordered = sql::prefer_ordered_index(tables.queue.description);
-  const auto key = sql::literal(mail_key_column(tables.sql()));
+  const auto key = sql::literal(sql::active_key_column(tables.sql()));
   const auto partition = mail_partition({}, unique_key);
   const auto prefix = mail_key_prefix(
     to_printable(unique_key, longest_pair_receiver));
@@ -65,7 +61,7 @@ expected<std::optional<value>> find_actor_cell(const signal_statements& tables,
       + " FROM {jobs} WHERE {filter:in_queue} AND "
         "{unfinished} AND ?",
     {sql::by_unique_key(tables.queue.description, argument{unique_key}.write,
-                        sql::literal(mail_key_column(tables.sql())))});
+                        sql::literal(sql::active_key_column(tables.sql())))});
 }
 
 expected<bool> is_known_request(const signal_statements& tables,
@@ -147,7 +143,7 @@ expected<void> queue_mail(const signal_statements& tables,
 
 run_query mail_by_receiver_runs(const executor& tables, std::string columns,
                                 std::size_t limit) {
-  const auto key = mail_key_column(tables.sql);
+  const std::string key = sql::active_key_column(tables.sql);
   return {.columns = std::move(columns),
           .condition = key + " BETWEEN $0 AND $1 AND " + key
                        + " IS NOT NULL AND finished_at IS NULL AND result IS "
@@ -218,7 +214,7 @@ expected<bool> must_queue_mail(const signal_statements& tables,
   return has_queued_mail(tables, key).and_then([&](bool has_mail) {
     if (has_mail)
       return is_known_request(tables, message).map(std::logical_not{});
-    return message.message_key || !has_row_locks(tables.sql())
+    return message.message_key || !traits_of(tables.sql()).has_row_locks()
                || step_sends::of(tables.transaction) != nullptr
              ? expected<bool>{false}
              : is_locked_elsewhere(tables, key);

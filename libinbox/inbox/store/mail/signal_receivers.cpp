@@ -38,7 +38,7 @@ expected<std::set<std::string>> find_dead_keys(const executor& tables,
                             "? AND unique_key ";
   std::set<std::string> dead;
   const auto find = [&](std::span<const value> some, std::size_t) {
-    const auto found = tables.sql.name() == "postgres"
+    const auto found = tables.traits().has_arrays
                          ? tables.rows(
                            "SELECT dead.* FROM unnest((SELECT ?::text[])) AS "
                            "wanted, LATERAL ("
@@ -88,7 +88,7 @@ expected<void> signal_receivers::lock(addresses signals) {
 }
 
 expected<void> signal_receivers::lock_free(std::vector<value> keys) {
-  if (tables_.sql.name() == "postgres")
+  if (tables_.traits().has_arrays)
     return lock_free_keys(keys);
   return find_keys(keys).and_then([this] { return lock_found(); });
 }
@@ -100,7 +100,7 @@ expected<void> signal_receivers::lock_found() {
 
 /// On MySQL, a locking search by key would also lock gaps.
 expected<void> signal_receivers::lock_free_keys(std::vector<value>& keys) {
-  if (tables_.sql.name() != "postgres" || keys.empty())
+  if (!tables_.traits().has_arrays || keys.empty())
     return {};
   const auto held = tables_.rows(
     "SELECT job.* FROM unnest((SELECT ?::text[])) AS wanted, LATERAL (SELECT "
@@ -118,15 +118,14 @@ expected<void> signal_receivers::lock_free_keys(std::vector<value>& keys) {
 
 expected<void> signal_receivers::find_keys(std::span<const value> keys) {
   const auto in_queue = has_queue_unindexed(tables_);
-  if (tables_.sql.name() == "postgres" && !keys.empty())
+  if (tables_.traits().has_arrays && !keys.empty())
     return note(tables_.rows(
       "SELECT job.* FROM unnest((SELECT ?::text[])) AS wanted, LATERAL (SELECT "
       "id, unique_key FROM {jobs} WHERE ? AND {unfinished} AND ? LIMIT 1) AS "
       "job",
       {key_array(keys), in_queue,
        sql::by_unique_key(*tables_.of.jobs, sql::literal("wanted"))}));
-  const auto column = sql::literal(
-    tables_.sql.name() == "mysql" ? "active_key" : "unique_key");
+  const auto column = sql::literal(sql::active_key_column(tables_.sql));
   return in_chunks(keys, [&](std::span<const value> some, std::size_t) {
     return note(tables_.rows("SELECT id, unique_key FROM {jobs} "
                              "WHERE ? IN (?) AND ? AND {unfinished}",

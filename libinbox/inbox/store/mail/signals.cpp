@@ -199,7 +199,7 @@ expected<signal_result> write_by_key(const signal_statements& tables,
 /// Whatever the result was: claims skip the job until this transaction ends.
 expected<void> notify_queue(const signal_statements& tables,
                             const job_signal& signal) {
-  if (tables.sql().name() != "postgres")
+  if (!traits_of(tables.sql()).has_notifications)
     return {};
   return announcement_of(tables.sql(), tables.queue.description,
                          groups_of_signal(tables.queue, signal))

@@ -73,7 +73,7 @@ sql::fragment probed_column(const executor& tables, needs::used_table table) {
 bool lacks_privilege(const executor& tables, needs::used_table table,
                      const privilege_probe& probe) {
   const auto name = granted_table(tables, table);
-  if (tables.sql.name() != "postgres")
+  if (!tables.traits().has_privilege_functions)
     return is_forbidden(tables, probe.statement,
                         {name, probed_column(tables, table)});
   const bool allows_columns = table == needs::jobs
@@ -161,7 +161,7 @@ privileges missing_to_read_locks(const executor& tables) {
 }
 
 bool cannot_create_control_table(const executor& tables) {
-  if (tables.sql.name() == "postgres")
+  if (tables.traits().has_privilege_functions)
     return tables
       .any("SELECT 1 WHERE NOT has_schema_privilege(?::text, 'CREATE')",
            {tables.of.name->schema()})
@@ -176,7 +176,7 @@ bool cannot_create_control_table(const executor& tables) {
 
 /// MySQL hides a forbidden table.
 bool can_read(const executor& tables, std::string_view table) {
-  if (tables.sql.name() != "postgres")
+  if (!tables.traits().has_privilege_functions)
     return tables.exists(table) == true;
   return tables.any(
            "SELECT 1 WHERE has_table_privilege(to_regclass(?::text), 'SELECT')",
