@@ -4,6 +4,7 @@
 
 #include "inbox/statements/added_signal.hpp"
 #include "inbox/statements/announcement.hpp"
+#include "inbox/statements/detail/dialect_traits.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/statements/text_parameter.hpp"
 #include "inbox/table/custom_text.hpp"
@@ -38,7 +39,7 @@ public:
     return copy(row).map([&] {
       if (row.unique && !target_.has_custom(event::insert))
         result_.text += keep_duplicate_clause();
-      if (sql_.name() == mysql_db::name)
+      if (traits_of(sql_).has_statement_variables)
         set_mysql_variables();
       if (sql_.name() == postgres_db::name
           && !target_.has_custom(event::insert))
@@ -133,10 +134,10 @@ private:
   /// duplicate. Otherwise the job would be lost silently.
   std::string keep_duplicate_clause() const {
     const auto key = sql_.quote(target_.find(column_role::unique_key)->name);
-    if (sql_.name() == mysql_db::name)
+    if (traits_of(sql_).has_on_duplicate_key)
       return " ON DUPLICATE KEY UPDATE " + key + " = IF(" + key + " <=> VALUES("
              + key + "), " + key + ", (SELECT NULL UNION ALL SELECT NULL))";
-    if (sql_.name() == sqlite_db::name)
+    if (traits_of(sql_).has_untargeted_upsert)
       return " ON CONFLICT DO UPDATE SET " + key
              + " = json_extract('{}', 'the job violates another unique index') "
                "WHERE "
@@ -203,7 +204,7 @@ expected<sql_statement> detail::statement_for_row(const sql_format& format,
                    .and_then([&](const auto& all) {
                      return insert.write(all.front());
                    });
-  if (written && options.notify && sql.name() == postgres_db::name)
+  if (written && options.notify && traits_of(sql).has_notifications)
     written = announcement_of(sql, target, groups.all())
                 .map([&](const auto& notification) {
                   insert.notify(notification);

@@ -106,12 +106,12 @@ expected<text_parameter> sqlite_parameter(const table_column& column,
 }
 
 /// In UTC. Postgres ignores the "Z" for a column without a time zone.
-std::string time_parameter(std::string_view database, time_point time) {
-  if (database == sqlite_db::name)
+std::string time_parameter(const dialect_traits& traits, time_point time) {
+  if (traits.has_four_digit_years)
+    time = std::clamp(time, *parse_time("1000-01-01"),
+                      *parse_time("9999-12-31 23:59:59.999999"));
+  if (!traits.has_rfc3339_times)
     return to_sql_text(time);
-  if (database == mysql_db::name)
-    return to_sql_text(std::clamp(time, *parse_time("1000-01-01"),
-                                  *parse_time("9999-12-31 23:59:59.999999")));
   if (time == time_point::max())
     return "infinity";
   return time == time_point::min() ? "-infinity" : to_rfc3339(time);
@@ -129,18 +129,15 @@ std::string number_digits(const value_view& cell) {
 }
 
 /// SQLite's untyped columns and MySQL's BIT columns would store the digits.
-text_parameter number_parameter(std::string_view database,
+text_parameter number_parameter(const dialect_traits& traits,
                                 const value_view& cell) {
-  const auto cast = [&cell](const std::string& type) {
-    return text_parameter{.prefix = "CAST(",
-                          .text = number_digits(cell),
-                          .suffix = " AS " + type + ")"};
-  };
-  if (database == sqlite_db::name)
-    return cast(cell.as_real() ? "REAL" : "INTEGER");
-  if (database == mysql_db::name && !cell.as_real())
-    return cast("SIGNED");
-  return {.text = number_digits(cell)};
+  const std::string type{cell.as_real() ? traits.real_cast
+                                        : traits.integer_cast};
+  if (type.empty())
+    return {.text = number_digits(cell)};
+  return {.prefix = "CAST(",
+          .text = number_digits(cell),
+          .suffix = " AS " + type + ")"};
 }
 
 } // namespace
@@ -158,10 +155,10 @@ expected<text_parameter> to_text_parameter(const dialect& sql,
   if (cell.is_null()) // Each client binds NULL in another way.
     return text_parameter{.prefix = "NULL"};
   if (const auto time = cell.as_time())
-    return text_parameter{.text = time_parameter(sql.name(), *time)};
+    return text_parameter{.text = time_parameter(traits_of(sql), *time)};
   const auto bytes = cell.as_octets();
   if (!bytes)
-    return number_parameter(sql.name(), cell);
+    return number_parameter(traits_of(sql), cell);
   if (sql.name() == postgres_db::name)
     return postgres_parameter(sql, target, column, *bytes);
   if (sql.name() == mysql_db::name)

@@ -16,8 +16,8 @@ std::string null_if_larger(const std::string& selected, const std::string& size,
 } // namespace
 
 std::string byte_size(const dialect& sql, const std::string& text) {
-  return sql.name() == "sqlite" ? "length(CAST(" + text + " AS BLOB))"
-                                : "octet_length(" + text + ")";
+  return traits_of(sql).has_octet_length ? "octet_length(" + text + ")"
+                                         : "length(CAST(" + text + " AS BLOB))";
 }
 
 std::string if_at_most(const dialect& sql, const std::string& text,

@@ -28,19 +28,28 @@ constexpr dialect_traits mysql_traits{
   .skip_locked_prefix
   = "/*M! SET STATEMENT innodb_lock_wait_timeout = 1 FOR */ ",
   .table_options = " ENGINE = InnoDB",
+  .integer_cast = "SIGNED",
   .has_index_hints = true,
   .has_partial_indexes = false,
   .has_on_duplicate_key = true,
+  .has_statement_variables = true,
   .can_defer_payloads = true,
   .keeps_dead_index_entries = true,
   .equality_hides_range = true,
+  .has_rfc3339_times = false,
+  .has_four_digit_years = true,
   .has_hash_comments = true,
   .has_backslash_escapes = true,
 };
 
 constexpr dialect_traits sqlite_traits{
+  .integer_cast = "INTEGER",
+  .real_cast = "REAL",
   .reset_value = "NULL",
+  .has_untargeted_upsert = true,
+  .has_octet_length = false,
   .can_defer_payloads = true,
+  .has_rfc3339_times = false,
 };
 
 constexpr dialect_traits default_traits{};

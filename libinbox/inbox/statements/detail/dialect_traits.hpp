@@ -19,6 +19,9 @@ struct dialect_traits {
   std::string_view constraint_check{};
   std::string_view table_options{}; ///< `{options}` in the store's statements
   std::string_view spare_room{};    ///< `{spare_room}` in those statements
+  /// The types to which a number that is bound as text must be cast.
+  std::string_view integer_cast{};
+  std::string_view real_cast{};
   /// What an UPDATE assigns to reset a column that has no declared default.
   std::string_view reset_value = "DEFAULT";
 
@@ -28,7 +31,11 @@ struct dialect_traits {
   bool has_writable_ctes = false; ///< One statement can write several tables.
   bool has_index_hints = false;   ///< FORCE INDEX and IGNORE INDEX
   bool has_partial_indexes = true;
-  bool has_on_duplicate_key = false;    ///< in place of ON CONFLICT
+  bool has_on_duplicate_key = false; ///< in place of ON CONFLICT
+  /// ON CONFLICT DO UPDATE needs no list of columns, and applies to any index.
+  bool has_untargeted_upsert = false;
+  bool has_statement_variables = false; ///< A statement can set its own modes.
+  bool has_octet_length = true;
   bool has_privilege_functions = false; ///< such as `has_table_privilege`
   bool has_notifications = false;       ///< see `dialect::announcement`
   bool can_defer_payloads = false;      ///< see `table::defers_payloads`
@@ -43,6 +50,11 @@ struct dialect_traits {
   bool keeps_dead_index_entries = false;
   /// Given `a = x AND b > y`, an index scan may begin at the first entry of x.
   bool equality_hides_range = false;
+
+  // What columns can hold.
+
+  bool has_rfc3339_times = true;     ///< also `infinity` and `-infinity`
+  bool has_four_digit_years = false; ///< Times end at the years 1000 and 9999.
 
   // How it reads the text of a statement.
 

@@ -3,6 +3,7 @@
 #include "inbox/test/unit.hpp"
 
 #include "inbox/statements/plan_hints.hpp"
+#include "inbox/statements/text_parameter.hpp"
 #include "inbox/statements/user_statement.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/table/standard_table.hpp"
@@ -108,6 +109,27 @@ CAF_TEST(a custom dialect has the capabilities of the database that it names) {
                     return !database.constraint_check.empty();
                   }),
                   "postgres");
+}
+
+CAF_TEST(numbers and times are bound as the database reads them) {
+  const auto jobs = test::unbox(standard_queue("emails")).description;
+  const auto bound = [&jobs](std::string_view database, const value& cell) {
+    const auto parameter = test::unbox(
+      to_text_parameter(named_dialect{database}, jobs, jobs.id(), cell.view()));
+    return parameter.prefix + parameter.text.value_or("") + parameter.suffix;
+  };
+  const value integer{std::int64_t{7}};
+  CAF_CHECK_EQUAL(bound("postgres", integer), "7");
+  CAF_CHECK_EQUAL(bound("mysql", integer), "CAST(7 AS SIGNED)");
+  CAF_CHECK_EQUAL(bound("sqlite", integer), "CAST(7 AS INTEGER)");
+  CAF_CHECK_EQUAL(bound("mysql", value{0.5}), "0.5");
+  CAF_CHECK_EQUAL(bound("sqlite", value{0.5}), "CAST(0.5 AS REAL)");
+  const value latest{time_point::max()};
+  CAF_CHECK_EQUAL(bound("postgres", latest), "infinity");
+  CAF_CHECK_EQUAL(bound("other", latest), "infinity");
+  CAF_CHECK_EQUAL(bound("mysql", latest), "9999-12-31 23:59:59.999999");
+  CAF_CHECK_EQUAL(bound("sqlite", value{time_point{}}),
+                  to_sql_text(time_point{}));
 }
 
 CAF_TEST(a statement of a user is read by the rules of its database) {
