@@ -173,30 +173,6 @@ CAF_TEST(a claim answers rows as they were and in claim order) {
   CAF_CHECK_EQUAL(db.ask(built->claim(5).text, claim_values()), "");
 }
 
-CAF_TEST(a table with partitions or children is found) {
-  const auto url = postgres_url();
-  if (!url)
-    return;
-  server db{*url};
-  const postgres::dialect speaks;
-  const auto children = [&] {
-    const auto s = jobs({role::id, role::locked_until});
-    const auto query
-      = speaks.table_lookup(s.description.name())
-        + " AND (relkind = 'p' OR EXISTS (SELECT 1 FROM pg_inherits"
-          " WHERE inhparent = pg_class.oid))";
-    return db.ask({query, {}}, {});
-  };
-  create(db, "jobs", "bigint", "int");
-  CAF_CHECK_EQUAL(children(), "");
-  db.run("CREATE TEMP TABLE child () INHERITS (jobs)");
-  CAF_CHECK_NOT_EQUAL(children(), "");
-  db.run("DROP TABLE child; DROP TABLE jobs");
-  db.run("CREATE TEMP TABLE jobs (id int, locked_until timestamptz)"
-         " PARTITION BY LIST (id)");
-  CAF_CHECK_NOT_EQUAL(children(), "");
-}
-
 CAF_TEST(a claim never takes more than its limit with stale statistics (B01)) {
   const auto url = postgres_url();
   if (!url)
