@@ -3,6 +3,8 @@
 # services and tables tell.
 #   monitoring.sh SOURCE_DIRECTORY INBOXCTL
 set -euo pipefail
+# shellcheck source=/dev/null
+source "$1/tests/support/free_port.sh"
 
 # Each alert names its runbook, and each runbook belongs to an alert.
 rules=$1/config/monitoring/inbox.rules.yml
@@ -66,7 +68,7 @@ TEXT
 "$inboxctl" ddl | sqlite3 jobs.db
 "$inboxctl" metrics | tee told | promtool check metrics
 
-port=$((20000 + RANDOM % 10000))
+port=$(free_port)
 "$inboxctl" serve --monitor "$port" 2>log &
 service=$!
 # ask: what the service tells, without the lines above it.

@@ -6,7 +6,7 @@ set -euo pipefail
 database=$1
 demo=$(realpath "$2")
 inboxctl=$(realpath "$3")
-seed=${INBOX_TEST_SEED:-1}
+seed=${INBOX_TEST_SEED:-${INBOX_TEST_FIRST_SEED:-1}}
 folder=$(mktemp -d)
 name=order_workflow_$$
 cd "$folder"

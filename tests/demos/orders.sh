@@ -4,7 +4,9 @@
 #   orders.sh PROGRAM [SEED]
 set -euo pipefail
 program=$1
-RANDOM=${2:-$(date +%N | sed 's/^0*//')}
+seed=${2:-${INBOX_TEST_SEED:-${INBOX_TEST_FIRST_SEED:-1}}}
+echo "INBOX_TEST_SEED=$seed"
+RANDOM=$seed
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 db=$folder/shop.db

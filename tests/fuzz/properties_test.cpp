@@ -3,10 +3,10 @@
 #define CAF_SUITE parser_properties
 #include "inbox/test/unit.hpp"
 
-#include <cstdlib>
 #include <random>
 
 #include "inbox/rabbitmq/properties.hpp"
+#include "inbox/test/seed.hpp"
 #include "inbox/values/detail/shell_quote.hpp"
 #include "inbox/values/detail/text_decoder.hpp"
 #include "inbox/values/escape.hpp"
@@ -55,9 +55,9 @@ CAF_TEST(every seed is valid input) {
 }
 
 CAF_TEST(the properties hold for mutated seeds) {
-  const auto* seed = std::getenv("INBOX_TEST_SEED");
+  CAF_MESSAGE("INBOX_TEST_SEED=" << test::first_seed());
   for (const auto& target : fuzz::all_targets()) {
-    std::mt19937_64 random{seed ? std::strtoull(seed, nullptr, 10) : 1};
+    std::mt19937_64 random{test::first_seed()};
     std::string found;
     for (int round = 0; round < 2000 && found.empty(); ++round)
       found = violation(target, mutated(target, random));

@@ -1,6 +1,6 @@
 """Kills a process 20 times while jobs run; every job must be settled once.
 
-Usage: handler_kills.py CASE [SEED]. It needs tests/apps/programs in
+Usage: handler_kills.py CASE. It needs tests/apps/programs in
 PYTHONPATH. A case is a function that returns its victims: for each, a name and
 a function that kills it and starts it again. Its handler appends "job ID" to
 the file "events" whenever it starts a job.
@@ -100,8 +100,10 @@ def check(project):
     print(f"{len(ids)} jobs settled once, {len(runs) - len(ids)} extra runs")
 
 
-def main(case, seed="1"):
-    print(f"case {case}, seed {seed}")
+def main(case):
+    seed = (os.environ.get("INBOX_TEST_SEED")
+            or os.environ.get("INBOX_TEST_FIRST_SEED", "1"))
+    print(f"case {case}, INBOX_TEST_SEED={seed}")
     chance = random.Random(seed)
     with Project() as project:
         project.configure('lease = "1s"', "max_attempts = 100")

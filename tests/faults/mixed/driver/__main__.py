@@ -47,7 +47,7 @@ def read_options():
                         help="no round of faults begins after this time")
     parser.add_argument("--seed", type=int, help="chooses the faults",
                         default=os.environ.get("INBOX_TEST_SEED")
-                        or random.randrange(10**6))
+                        or os.environ.get("INBOX_TEST_FIRST_SEED", "1"))
     return parser.parse_args()
 
 

@@ -135,7 +135,8 @@ inline void ask_until_answered(inbox::admin& admin, const transfer& order) {
 /// Every other one is from a wallet that no other process asks. It repeats
 /// none.
 inline void run_teller(const std::stop_token& stop, inbox::service& service) {
-  std::mt19937 random{static_cast<std::uint32_t>(getpid())};
+  std::mt19937 random{
+    static_cast<std::uint32_t>(std::stoul(variable("FAULT_SEED")))};
   const auto wallet_key = [&random](bool is_own) {
     return "w"
            + (is_own ? "own" + std::to_string(getpid())

@@ -8,10 +8,12 @@
 #include <caf/actor_registry.hpp>
 
 #include "inbox/actors/lease/protocol.hpp"
+#include "inbox/actors/random.hpp"
 #include "inbox/actors/sessions/session_pool.hpp"
 #include "inbox/test/coordinator.hpp"
 #include "inbox/test/dsl.hpp"
 #include "inbox/test/scripted_connection.hpp"
+#include "inbox/test/seed.hpp"
 #include "inbox/test/unit.hpp"
 
 namespace inbox::test {
@@ -51,7 +53,10 @@ private:
 class actor_fixture : public test_coordinator_fixture<> {
 public:
   actor_fixture()
-    : started_{sched.clock().current_time}, alive_{sys.registry().running()} {}
+    : started_{sched.clock().current_time}, alive_{sys.registry().running()} {
+    // The actors run on this thread, so their jitter repeats too.
+    actors::random_source().seed(first_seed());
+  }
 
   ~actor_fixture() override {
     for (const auto& a : ours_)

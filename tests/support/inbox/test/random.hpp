@@ -3,10 +3,10 @@
 // Random sequences for property tests. Included after a test's CAF_SUITE.
 
 #include <cstdint>
-#include <cstdlib>
 #include <random>
 #include <string>
 
+#include "inbox/test/seed.hpp"
 #include "inbox/test/unit.hpp"
 
 namespace inbox::test {
@@ -15,9 +15,7 @@ namespace inbox::test {
 class random {
 public:
   random() {
-    const auto* given = std::getenv("INBOX_TEST_SEED");
-    const auto seed = given ? std::strtoull(given, nullptr, 10)
-                            : std::random_device{}();
+    const auto seed = first_seed();
     CAF_MESSAGE("INBOX_TEST_SEED=" << seed);
     engine_.seed(seed);
   }
