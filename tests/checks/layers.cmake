@@ -50,10 +50,17 @@ function(layer folder ours foreign)
   set(failures "${failures}" PARENT_SCOPE)
 endfunction()
 
+# The folders from the lowest to the highest. structure/run reads them too.
+set(core_floors values schedule table describe settings statements store delivery transport
+  workflow commit decisions claims checks admin steps replay durable)
+set(engine_floors runtime sessions workers notify writer lease control locks workflow queue
+  service)
+set(engine_parts outbox ingest schedule nodes)
+
 # What each layer may use: of ours, and of others. Within the core a folder is a
 # floor, and includes only those below it.
 set(core core)
-foreach(below IN ITEMS values schedule table describe settings statements store delivery transport workflow commit decisions claims checks admin steps replay durable)
+foreach(below IN LISTS core_floors)
   list(APPEND core ${below})
   set(allowed ${core})
   if(below STREQUAL "steps")
@@ -100,11 +107,11 @@ layer(actors/inbox/testing "${core};actors;testing" "${engine_foreign}")
 set(parts ON)
 set(floors ${core} actors)
 list(REMOVE_ITEM floors admin)
-foreach(floor IN ITEMS runtime sessions workers notify writer lease control locks workflow queue service)
+foreach(floor IN LISTS engine_floors)
   list(APPEND floors "${floor}/")
   layer(actors/inbox/actors/${floor} "${floors}" "${engine_foreign}")
 endforeach()
-foreach(part IN ITEMS outbox ingest schedule nodes)
+foreach(part IN LISTS engine_parts)
   layer(actors/inbox/actors/${part} "${floors};${part}/" "${engine_foreign}")
 endforeach()
 # The typed handles are clients of admin/, as the monitor is.
