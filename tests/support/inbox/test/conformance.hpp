@@ -5,6 +5,7 @@
 
 #include <string>
 
+#include "inbox/test/server.hpp"
 #include "inbox/test/stand.hpp"
 #include "inbox/test/unit.hpp"
 

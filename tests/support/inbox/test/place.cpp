@@ -40,7 +40,7 @@ std::unique_ptr<place> make_place(cell where, const std::string& unique,
   if (server.empty())
     server = server_of(where).value_or("");
   if (server.empty())
-    throw std::runtime_error{"a test that is skipped needs no place"};
+    throw missing_server{};
   return is_postgres(where) ? postgres_place(unique, std::move(server))
                             : mariadb_place(unique, std::move(server));
 }

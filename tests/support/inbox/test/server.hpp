@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <iostream>
 #include <optional>
+#include <stdexcept>
 #include <string>
 
 #include "inbox/test/cell.hpp"
@@ -49,6 +50,12 @@ inline bool is_there(cell where) {
   return is_sqlite(where) || server_of(where);
 }
 
+/// Ends a test at the first server that is missing. `server_url` has printed
+/// that, or has failed the test.
+struct missing_server : std::runtime_error {
+  missing_server() : std::runtime_error{"this test needs a database server"} {}
+};
+
 /// A fixture that says whether what its tests need is missing.
 template <class T>
 concept skippable = requires {
@@ -80,6 +87,22 @@ public:
       impl.run_test_impl();
     } catch (const std::exception& e) {
       CAF_ERROR(e.what());
+    }
+  }
+};
+
+/// Any other CAF_TEST may end at a missing server.
+template <class T>
+requires(!inbox::test::skippable<T>) class test_impl<T> : public test {
+public:
+  using test::test;
+
+  void run_test_impl() override {
+    try {
+      T impl;
+      impl.run_test_impl();
+    } catch (const inbox::test::missing_server& missing) {
+      CAF_MESSAGE(missing.what());
     }
   }
 };

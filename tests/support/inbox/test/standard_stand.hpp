@@ -10,8 +10,9 @@
 
 namespace inbox::test {
 
+/// SQLite is first, because a missing server ends a test.
 inline constexpr std::array lease_cells{
-  cell::postgres_lease, cell::mariadb_lease, cell::sqlite_lease};
+  cell::sqlite_lease, cell::postgres_lease, cell::mariadb_lease};
 
 /// The queue "q" of a standard table.
 struct standard_stand : stand {
