@@ -23,10 +23,11 @@ PATIENCE = 60  # seconds; only a failing test waits that long
 
 
 def wait_until(condition, describe=lambda: ""):
-    deadline = time.monotonic() + PATIENCE
+    start = time.monotonic()
     while not (value := condition()):
-        assert time.monotonic() < deadline, f"timed out\n{describe()}"
-        time.sleep(0.005)
+        waited = time.monotonic() - start
+        assert waited < PATIENCE, f"timed out\n{describe()}"
+        time.sleep(min(max(waited / 8, 0.005), 0.05))
     return value
 
 

@@ -189,13 +189,15 @@ public:
   /// Waits for a condition, half a minute at most. Throws then, with the log.
   template <class Condition>
   void until(Condition holds, const char* what) {
-    for (int round = 0; !holds(); ++round)
-      give_up_after(round, what);
+    for (std::chrono::nanoseconds waited{}; !holds();)
+      waited += pause_or_give_up(waited, what);
     count_as_check();
   }
 
 private:
-  void give_up_after(int round, const char* what);
+  /// @returns how long it has paused.
+  std::chrono::nanoseconds pause_or_give_up(std::chrono::nanoseconds waited,
+                                            const char* what);
   /// A wait that ends has verified its condition.
   static void count_as_check();
   table described(const std::string& table) const;

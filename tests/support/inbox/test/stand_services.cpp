@@ -1,8 +1,9 @@
 // What serves a stand's table, and what it said.
 #include <algorithm>
-#include <condition_variable>
+#include <thread>
 
 #include "inbox/actors/workers/log_queue.hpp"
+#include "inbox/test/eventually.hpp"
 #include "inbox/test/sanitizer.hpp"
 #include "inbox/test/stand.hpp"
 #include "inbox/test/unit.hpp"
@@ -11,9 +12,8 @@ namespace inbox::test {
 
 namespace {
 
-constexpr auto step = 5ms;
 /// Sanitized tests take about four times as long.
-constexpr int rounds = (has_address_sanitizer ? 120s : 30s) / step;
+constexpr auto longest_wait = has_address_sanitizer ? 120s : 30s;
 
 } // namespace
 
@@ -124,14 +124,16 @@ void stand::count_as_check() {
     running->pass();
 }
 
-void stand::give_up_after(int round, const char* what) {
-  if (round >= rounds)
+std::chrono::nanoseconds
+stand::pause_or_give_up(std::chrono::nanoseconds waited, const char* what) {
+  if (waited >= longest_wait)
     throw std::runtime_error{"this never held: " + std::string{what} + "\n"
                              + whole_log()};
   // Looks again a little later; nothing announces a change of the database.
-  std::mutex mutex;
-  std::unique_lock lock{mutex};
-  std::condition_variable{}.wait_for(lock, step);
+  const auto pause = std::max<std::chrono::nanoseconds>(5ms,
+                                                        pause_after(waited));
+  std::this_thread::sleep_for(pause);
+  return pause;
 }
 
 } // namespace inbox::test
