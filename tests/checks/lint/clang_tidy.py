@@ -4,7 +4,7 @@ import functools
 import hashlib
 import re
 import tempfile
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import ThreadPoolExecutor, as_completed
 from pathlib import Path
 
 from . import translation_units
@@ -96,6 +96,14 @@ def check_batch(project, batch, folder):
     return findings
 
 
+def print_new(project, findings, printed):
+    """Several batches can find the same in a header."""
+    for text in findings:
+        if text not in printed:
+            printed.add(text)
+            print(text.replace(f"{project.root}/", ""), end="", flush=True)
+
+
 def check(project, files):
     require(CLANG_TIDY, "lint")
     with tempfile.TemporaryDirectory() as name:
@@ -105,9 +113,10 @@ def check(project, files):
                  if not cache_entry(project, unit).exists()]
         batches = batches_of(project, units)
         print(f"lint: clang-tidy runs: {len(batches)}", flush=True)
+        printed = set()
         with ThreadPoolExecutor(project.jobs) as pool:
-            results = list(pool.map(
-                lambda batch: check_batch(project, batch, folder), batches))
-    findings = dict.fromkeys(text for result in results for text in result)
-    print("".join(findings).replace(f"{project.root}/", ""), end="")
-    return not findings
+            for done in as_completed(
+                    [pool.submit(check_batch, project, batch, folder)
+                     for batch in batches]):
+                print_new(project, done.result(), printed)
+    return not printed

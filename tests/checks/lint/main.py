@@ -11,14 +11,14 @@ from .tools import LintError, Project, output_of
 # Files that this commit had are exempt.
 BASE = "3c8a5c5"
 
-# For each check: which files it applies to, and how it runs.
+# For each check: which files it applies to, and how it runs. Slowest last.
 CHECKS = {
-    "clang-tidy": (clang_tidy.applies, clang_tidy.check),
     "shellcheck": (scripts.is_shell, scripts.shellcheck),
     "flake8": (scripts.is_python, scripts.flake8),
     "mypy": (scripts.outside_tests(scripts.is_python), scripts.mypy),
     "eslint": (scripts.is_javascript, scripts.eslint),
     "tsc": (scripts.outside_tests(scripts.is_javascript), scripts.tsc),
+    "clang-tidy": (clang_tidy.applies, clang_tidy.check),
 }
 
 
