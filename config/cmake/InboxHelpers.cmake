@@ -47,7 +47,8 @@ check_linker_flag(CXX -fuse-ld=lld INBOX_HAS_LLD)
 check_linker_flag(CXX -fuse-ld=gold INBOX_HAS_GOLD)
 if(PROJECT_IS_TOP_LEVEL AND INBOX_HAS_LLD AND CMAKE_BUILD_TYPE STREQUAL "Debug"
    AND NOT (INBOX_SANITIZE AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU"))
-  add_link_options(-fuse-ld=lld)
+  # The build keeps all cores busy, so more threads would only cost CPU time.
+  add_link_options(-fuse-ld=lld LINKER:--threads=1)
 elseif(PROJECT_IS_TOP_LEVEL AND INBOX_HAS_GOLD)
   add_link_options(-fuse-ld=gold)
 endif()
