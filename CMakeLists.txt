@@ -46,6 +46,8 @@ if(INBOX_APPS)
 endif()
 if(INBOX_TESTS)
   enable_testing()
+  set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES
+    "${PROJECT_SOURCE_DIR}/tests/support/times.cmake")
   add_subdirectory(tests)
 endif()
 

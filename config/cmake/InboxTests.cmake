@@ -77,12 +77,12 @@ function(inbox_suites name)
   set(${name}_SUITES ${suites} PARENT_SCOPE)
 endfunction()
 
-# inbox_long_tests(SECONDS TEST...): starts these tests of the current directory
-# early, if they exist. A new build folder has no timings for ctest to sort by.
-function(inbox_long_tests seconds)
+# inbox_label(LABEL TEST...): adds a label to those of these tests that the current
+# directory has. tests/support/stages.py sorts the tests by their labels.
+function(inbox_label label)
   foreach(test IN LISTS ARGN)
     if(TEST ${test})
-      set_tests_properties(${test} PROPERTIES COST ${seconds})
+      set_property(TEST ${test} APPEND PROPERTY LABELS ${label})
     endif()
   endforeach()
 endfunction()

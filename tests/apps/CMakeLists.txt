@@ -151,3 +151,6 @@ if(TARGET inboxctl AND TARGET order_workflow AND INBOX_MONITOR)
     ENVIRONMENT
     "INBOXCTL=$<TARGET_FILE:inboxctl>;ORDER_WORKFLOW=$<TARGET_FILE:order_workflow>")
 endif()
+
+inbox_label(source_check inboxctl_sources)
+inbox_label(compiles inboxctl_adopt)

@@ -19,6 +19,10 @@ add_test(NAME layers COMMAND ${CMAKE_COMMAND}
   -DSOURCE=${PROJECT_SOURCE_DIR} -P ${CMAKE_CURRENT_SOURCE_DIR}/layers.cmake)
 set_tests_properties(layers PROPERTIES LABELS checks TIMEOUT 60)
 
+add_test(NAME structure COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/structure/run)
+add_test(NAME structure_planted COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/structure/planted_test.py)
+set_tests_properties(structure structure_planted PROPERTIES LABELS checks TIMEOUT 120)
+
 add_test(NAME readme COMMAND
   ${CMAKE_CURRENT_SOURCE_DIR}/readme.sh ${PROJECT_SOURCE_DIR})
 set_tests_properties(readme PROPERTIES LABELS checks TIMEOUT 60)
@@ -80,3 +84,7 @@ if(INBOX_DOXYGEN)
     ${CMAKE_CURRENT_BINARY_DIR}/site)
   set_tests_properties(site PROPERTIES LABELS checks TIMEOUT 120)
 endif()
+
+inbox_label(source_check format headers_installed layers promises readme structure)
+inbox_label(library_check privileges_page statements_document)
+inbox_label(compiles lint_faults site structure_planted)

@@ -35,6 +35,19 @@ function(inbox_compat_test name part release)
     FIXTURES_REQUIRED installed LABELS compat TIMEOUT 600)
 endfunction()
 
+# For programs/unchanged_demos.cmake.
+set(demos "${PROJECT_SOURCE_DIR}/apps/demos")
+set(today "set(today_folder [[${demos}]])\n")
+foreach(folder IN ITEMS "${demos}" "${demos}/reference")
+  get_directory_property(targets DIRECTORY "${folder}" BUILDSYSTEM_TARGETS)
+  foreach(demo IN LISTS targets)
+    get_target_property(sources ${demo} SOURCES)
+    string(APPEND today "set(sources_of_${demo} [[${sources}]])\n"
+      "set(objects_of_${demo} [[$<TARGET_OBJECTS:${demo}>]])\n")
+  endforeach()
+endforeach()
+file(GENERATE OUTPUT todays_demos.cmake CONTENT "${today}")
+
 foreach(release IN LISTS releases)
   # This test reads the release's own headers, and the first needs CAF 0.17.
   if(release STREQUAL newest)
@@ -44,20 +57,25 @@ foreach(release IN LISTS releases)
   endif()
   inbox_compat_test(compat_${release}_command_line command_line ${release}
     --standard $<TARGET_FILE:compat_standard>)
-  inbox_compat_test(compat_${release}_programs programs ${release}
+  # Two tests, because the programs have short leases and must not run beside a
+  # compiler.
+  inbox_compat_test(compat_${release}_build build ${release}
+    --work "${CMAKE_CURRENT_BINARY_DIR}/compat_${release}_programs"
     "--cmake=-DCMAKE_CXX_COMPILER_LAUNCHER=${CMAKE_CXX_COMPILER_LAUNCHER}"
-    "--cmake=-DCAF_DIR=${CAF_DIR}")
-  set_tests_properties(compat_${release}_programs PROPERTIES TIMEOUT 1800)
-  if(NOT release STREQUAL newest)
+    "--cmake=-DCAF_DIR=${CAF_DIR}"
+    "--cmake=-DTODAY=$<$<STREQUAL:${release},${newest}>:${CMAKE_CURRENT_BINARY_DIR}/todays_demos.cmake>")
+  set_tests_properties(compat_${release}_build PROPERTIES
+    FIXTURES_SETUP compat_${release} TIMEOUT 1800)
+  inbox_compat_test(compat_${release}_programs programs ${release})
+  set_tests_properties(compat_${release}_programs PROPERTIES
+    FIXTURES_REQUIRED compat_${release} TIMEOUT 1800)
+  inbox_label(compiles compat_${release}_api compat_${release}_build)
+  if(release STREQUAL newest)
+    inbox_label(library_check compat_${release}_api)
+  else()
     # The newest release passed these, so its own tests cover nearly the same.
-    foreach(test IN ITEMS compat_${release}_api compat_${release}_programs)
-      if(TEST ${test})
-        set_property(TEST ${test} APPEND PROPERTY LABELS long)
-      endif()
-    endforeach()
+    inbox_label(long compat_${release}_api compat_${release}_build compat_${release}_programs)
   endif()
-  inbox_long_tests(200 compat_${release}_programs)
-  inbox_long_tests(50 compat_${release}_api compat_${release}_command_line)
   foreach(database IN ITEMS mysql postgres sqlite)
     inbox_compat_test(compat_${release}_stored_${database} stored ${release}
       --database ${database} --receipts $<TARGET_FILE:compat_receipts>

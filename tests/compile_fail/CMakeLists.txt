@@ -21,5 +21,5 @@ foreach(file IN ITEMS
     "-Dfile=${CMAKE_CURRENT_SOURCE_DIR}/${file}.cpp"
     -P "${CMAKE_CURRENT_SOURCE_DIR}/compile.cmake")
   set_tests_properties(compile_fail_${file} PROPERTIES
-    TIMEOUT 120 LABELS "unit;compile_fail")
+    TIMEOUT 120 LABELS "unit;compile_fail;compiles")
 endforeach()

@@ -80,8 +80,6 @@ if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
     ENVIRONMENT "INBOX_TEST_RESULTS=${CMAKE_CURRENT_BINARY_DIR}/results")
   set_tests_properties(conformance_idle_sessions conformance_lock_share
     PROPERTIES RUN_SERIAL ON)
-  inbox_long_tests(250 conformance_mistakes)
-  inbox_long_tests(100 conformance_job_life conformance_faults conformance_migrations conformance_outcomes)
   list(REMOVE_ITEM conformance_SUITES conformance_matrix)
   set_tests_properties(conformance_matrix PROPERTIES DEPENDS "${conformance_SUITES}")
 endif()

@@ -23,6 +23,5 @@ if(TARGET inboxctl AND INBOX_POSTGRES AND INBOX_MYSQL AND INBOX_SQLITE AND INBOX
         $<TARGET_FILE:history_workflows> $<TARGET_FILE:history_sqlite_meter>
         $<TARGET_FILE:shared_writes>)
     set_tests_properties(history_costs_${database} PROPERTIES LABELS costs TIMEOUT 900)
-    inbox_long_tests(120 history_costs_${database})
   endforeach()
 endif()

@@ -46,8 +46,6 @@ foreach(broker IN ITEMS redis nats rabbitmq kafka http)
   endif()
 endforeach()
 
-inbox_long_tests(45 order_pipeline_kafka order_pipeline_rabbitmq)
-
 if(TARGET orders AND INBOX_FAULTS)
   add_test(NAME orders COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/orders.sh
     $<TARGET_FILE:orders>)

@@ -83,4 +83,3 @@ target_compile_definitions(features_jobs PRIVATE
   INBOX_CALL_PATH_WORKER="${CMAKE_CURRENT_SOURCE_DIR}/jobs/call_path_worker.py"
   INBOXCTL_FOLDER="$<TARGET_FILE_DIR:inboxctl>")
 add_dependencies(features_jobs inboxctl)
-inbox_long_tests(40 call_path call_stops)

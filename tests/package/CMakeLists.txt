@@ -32,7 +32,6 @@ add_test(NAME package COMMAND "${CMAKE_COMMAND}"
   -P "${CMAKE_CURRENT_SOURCE_DIR}/run.cmake")
 set_tests_properties(package PROPERTIES
   FIXTURES_REQUIRED installed LABELS package TIMEOUT 300)
-inbox_long_tests(60 package)
 
 if(INBOX_POSTGRES AND NOT INBOX_SANITIZE)
   add_test(NAME tutorial_build COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/tutorial_build.sh"
@@ -92,3 +91,7 @@ if(TARGET inboxctl AND NOT INBOX_SANITIZE AND NOT CAF_DIR)
     "${CMAKE_CURRENT_SOURCE_DIR}/debian_packages.sh" "${PROJECT_BINARY_DIR}")
   set_tests_properties(debian_packages PROPERTIES LABELS package TIMEOUT 300)
 endif()
+
+inbox_label(library_check uninstall install)
+inbox_label(compiles components debian_packages fetch_content headers_alone host_names package
+  shared_libraries tutorial_build)

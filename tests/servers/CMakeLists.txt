@@ -33,5 +33,4 @@ foreach(server IN LISTS servers)
     ${server} $<TARGET_FILE:inboxctl> $<TARGET_FILE:order_workflow>
     $<TARGET_FILE:shopping_cart> $<TARGET_FILE:shared_writes>)
   set_tests_properties(servers_${server} PROPERTIES LABELS servers TIMEOUT 1200)
-  inbox_long_tests(60 servers_${server})
 endforeach()

@@ -8,11 +8,24 @@ phase() {
   { time "${@:2}" 2>&3; } 3>&2 2>>"${phases:?}"
 }
 
-# Phases may overlap, so the total elapsed time is that of the script.
+# record_server NAME PID_FILE: records the CPU time of a running server so far.
+record_server() {
+  awk -v name="$1" -v ticks="$(getconf CLK_TCK)" \
+    '{ printf "%s|0|%d|0\n", name, ($14 + $15 + $16 + $17) / ticks }' \
+    "/proc/$(head -n 1 "$2")/stat" >>"${phases:?}" || true
+}
+
+# Adds up the phases of one name. Phases may overlap, so the total elapsed time is
+# that of the script.
 print_phases() {
   awk -F '|' -v elapsed="$SECONDS" '
-    function row(name, wall, cpu) { printf "  %-20s %6d s %6d s\n", name, wall, cpu }
-    BEGIN { printf "  %-20s %8s %8s\n", "phase", "elapsed", "CPU" }
-    { row($1, $2, $3 + $4); cpu += $3 + $4 }
-    END { row("total", elapsed, cpu) }' "$phases"
+    function row(name, wall, cpu) { printf "  %-28s %6d s %6d s\n", name, wall, cpu }
+    !($1 in wall) { names[++count] = $1 }
+    { wall[$1] += $2; cpu[$1] += $3 + $4; total += $3 + $4 }
+    END {
+      printf "  %-28s %8s %8s\n", "phase", "elapsed", "CPU"
+      for (n = 1; n <= count; ++n)
+        row(names[n], wall[names[n]], cpu[names[n]])
+      row("total", elapsed, total)
+    }' "$phases"
 }

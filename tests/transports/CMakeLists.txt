@@ -30,8 +30,6 @@ foreach(transport IN ITEMS redis nats rabbitmq kafka http)
       TIMEOUT 600 LABELS transports FAIL_REGULAR_EXPRESSION "suites:  0")
   endif()
 endforeach()
-inbox_long_tests(110 transport_kafka)
-inbox_long_tests(30 transport_nats transport_rabbitmq)
 
 if(TARGET inbox_redis AND TARGET inboxctl AND INBOX_SQLITE)
   include(redis_tls.cmake)

@@ -12,6 +12,7 @@ from .release import Release
 
 PARTS = {
     "api": api.check,
+    "build": programs.build_all,
     "programs": programs.check,
     "command_line": command_line.check,
     "stored": stored.check,

@@ -15,17 +15,14 @@ def build(project, folder, options, *settings):
     # Other tests run at the same time.
     jobs = os.environ.get("CMAKE_BUILD_PARALLEL_LEVEL", "2")
     run(["cmake", "--build", folder, "--parallel", jobs], timeout=1500)
-    return folder
 
 
-def run_package_user(source, options):
+def build_package_user(source, options):
     # clang warns about an inbox_table in an unnamed namespace, because only
     # its return type is used.
     flags = "-Wall -Wextra -Werror -Wno-unneeded-internal-declaration"
-    folder = build(source / "tests/package/user", options.work / "user",
-                   options, "-DCOMPONENTS=actors;sqlite",
-                   f"-DCMAKE_CXX_FLAGS={flags}")
-    run([folder / "user", folder / "rows.sqlite"])
+    build(source / "tests/package/user", options.work / "user", options,
+          "-DCOMPONENTS=actors;sqlite", f"-DCMAKE_CXX_FLAGS={flags}")
 
 
 def run_demos(release, source, demos):
@@ -94,14 +91,22 @@ def other_demos(release):
              run_standard_cluster if is_standard else run_cluster)]
 
 
-def check(release, options):
-    source = release.extract(options.work / "source")
+def build_all(release, options):
+    source = release.extract(empty_folder(options.work) / "source")
     # Proves that each C++ snippet of the README is part of a demo.
     run([source / "tests/checks/readme.sh", source])
-    run_package_user(source, options)
+    build_package_user(source, options)
     headers = ";".join(release.manifest.get("precompiled", []))
-    demos = build(SUITE / "programs", options.work / "build", options,
-                  f"-DRELEASE={source}", f"-DPRECOMPILED={headers}") / "demos"
+    build(SUITE / "programs", options.work / "build", options,
+          f"-DRELEASE={source}", f"-DPRECOMPILED={headers}")
+
+
+def check(release, options):
+    """Runs what `build_all` has left in the same work folder."""
+    source, demos = options.work / "source", options.work / "build/demos"
+    if not demos.exists():
+        raise Failure(f"{demos} does not exist; run the part 'build' first")
+    run([options.work / "user/user", options.work / "user/rows.sqlite"])
     run_demos(release, source, demos)
     for name, kind, run_demo in other_demos(release):
         if (source / f"apps/demos/{name}.cpp").exists():

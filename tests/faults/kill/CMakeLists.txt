@@ -19,7 +19,6 @@ foreach(cell IN LISTS cells)
   set_tests_properties(${name} PROPERTIES TIMEOUT 600 LABELS "faults;kill"
     FAIL_REGULAR_EXPRESSION "suites:  0;checks: 0")
 endforeach()
-inbox_long_tests(80 kill_mariadb_lease kill_postgres_lease kill_sqlite_lease)
 
 # The same with other kinds of handler, on SQLite.
 set(cases long_running)

@@ -33,7 +33,7 @@ foreach(commit IN ITEMS a966f43b c38fb624 0ae25de7 a76fbd40)
     COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/build_release" ${commit} "${release}"
     "-DCAF_DIR=${CAF_DIR}" "-DCMAKE_CXX_COMPILER_LAUNCHER=${CMAKE_CXX_COMPILER_LAUNCHER}")
   set_tests_properties(fault_run_release_${commit} PROPERTIES
-    FIXTURES_SETUP fault_run_${commit} TIMEOUT 3600 LABELS "faults;long" PROCESSORS 2)
+    FIXTURES_SETUP fault_run_${commit} TIMEOUT 3600 LABELS "compiles;faults;long" PROCESSORS 2)
   foreach(database IN LISTS databases)
     set(name fault_run_upgrade_${commit}_${database})
     inbox_fault_run(${name} ${database} 120 long --release "${release}/bin")

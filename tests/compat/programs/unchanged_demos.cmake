@@ -1,0 +1,47 @@
+# Most demos of the newest release are also today's demos, which the build has
+# compiled already. TODAY names a file that sets `today_folder`, and
+# `sources_of_NAME` and `objects_of_NAME` for each of today's demos.
+if(TODAY)
+  include("${TODAY}")
+endif()
+
+# Whether a file of the release's demos equals today's, with all that it includes
+# from those folders.
+function(is_unchanged result file)
+  set(${result} FALSE PARENT_SCOPE)
+  cmake_path(RELATIVE_PATH file BASE_DIRECTORY "${RELEASE}/apps/demos" OUTPUT_VARIABLE name)
+  if(NOT EXISTS "${today_folder}/${name}")
+    return()
+  endif()
+  file(SHA256 "${file}" released)
+  file(SHA256 "${today_folder}/${name}" current)
+  if(NOT released STREQUAL current)
+    return()
+  endif()
+  cmake_path(GET file PARENT_PATH folder)
+  file(STRINGS "${file}" lines REGEX "^#include \"")
+  list(TRANSFORM lines REPLACE "^#include \"([^\"]+)\".*" "${folder}/\\1")
+  foreach(header IN LISTS lines)
+    if(EXISTS "${header}")
+      is_unchanged(is_equal "${header}")
+      if(NOT is_equal)
+        return()
+      endif()
+    endif()
+  endforeach()
+  set(${result} TRUE PARENT_SCOPE)
+endfunction()
+
+# Replaces a list of sources by today's object files, if they have the same text.
+function(reuse_objects name list)
+  if(NOT "${${list}}" STREQUAL "${sources_of_${name}}")
+    return()
+  endif()
+  foreach(source IN LISTS ${list})
+    is_unchanged(is_equal "${CMAKE_CURRENT_SOURCE_DIR}/${source}")
+    if(NOT is_equal)
+      return()
+    endif()
+  endforeach()
+  set(${list} ${objects_of_${name}} PARENT_SCOPE)
+endfunction()
