@@ -60,15 +60,16 @@ if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
 endif()
 
 # Jobs that are locked, rejected or claimed beside others.
-if(TARGET inbox::stand AND INBOX_MYSQL AND TARGET inbox::nodes)
+if(TARGET inbox::stand AND INBOX_MYSQL)
+  set(sources locked_rows_test.cpp)
+  if(TARGET inbox::nodes)
+    list(APPEND sources trouble_cases_test.cpp troubled_jobs_test.cpp
+      troubled_requests_test.cpp unstarted_jobs_test.cpp)
+  endif()
   inbox_suites(faults_trouble
-    SOURCES
-      locked_rows_test.cpp
-      trouble_cases_test.cpp
-      troubled_jobs_test.cpp
-      troubled_requests_test.cpp
-      unstarted_jobs_test.cpp
-    LINK inbox::stand inbox::mysql inbox::nodes MySQLConnector::MySQLConnector SQLiteCpp
+    SOURCES ${sources}
+    LINK inbox::stand inbox::mysql $<TARGET_NAME_IF_EXISTS:inbox::nodes>
+      MySQLConnector::MySQLConnector SQLiteCpp
     LABELS faults
     TIMEOUT 600)
 endif()

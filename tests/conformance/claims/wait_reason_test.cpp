@@ -154,7 +154,7 @@ CAF_TEST(doctor sees busy workers behind the backlog of a blocked key) {
 
 CAF_TEST(a FIFO group waits for its first job) {
   for (const auto where :
-       {cell::postgres_row_lock, cell::mariadb_row_lock, cell::sqlite_lease}) {
+       {cell::sqlite_lease, cell::postgres_row_lock, cell::mariadb_row_lock}) {
     stand s{where, {.priority = true}};
     const auto queue = test::by_key::redescribed(
       s.queue(), [](table_spec& spec) { spec.fifo = true; });
