@@ -115,7 +115,7 @@ queue_runtime::queue_runtime(caf::actor_system& sys, queue_settings settings,
     adopt(timer.actor(), "step timer");
     settings.stop_after = std::bind_front(&step_timer::stop_after, timer);
   }
-  worker_factory workers{settings,
+  worker_factory workers{sys, settings,
                          std::make_shared<const call_path>(call_path::parts{
                            .database = settings.database,
                            .clock = settings.clock,

@@ -11,10 +11,12 @@
 
 namespace inbox::actors {
 
-worker_factory::worker_factory(const queue_settings& settings,
+worker_factory::worker_factory(caf::actor_system& system,
+                               const queue_settings& settings,
                                shared_call_path path,
                                const failure_sink& on_death)
-  : settings_{settings},
+  : system_{system},
+    settings_{settings},
     queue_{settings.statements->of().settings},
     path_{std::move(path)},
     on_death_{on_death} {
@@ -59,7 +61,7 @@ void worker_factory::take(const actor_handler& actor) {
     auto line = std::make_shared<async_line>(actor_, queue_.workers,
                                              std::move(ends));
     if (uses_line())
-      line->queue_ahead();
+      line->queue_ahead([&system = system_] { return system.clock().now(); });
     return line;
   });
 }

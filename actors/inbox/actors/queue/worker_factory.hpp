@@ -10,8 +10,8 @@ namespace inbox::actors {
 class worker_factory {
 public:
   /// @param settings outlive this.
-  worker_factory(const queue_settings& settings, shared_call_path path,
-                 const failure_sink& on_death);
+  worker_factory(caf::actor_system& system, const queue_settings& settings,
+                 shared_call_path path, const failure_sink& on_death);
 
   /// Workers that report the end of each call.
   std::shared_ptr<worker_line> make_line(std::shared_ptr<call_ends> ends);
@@ -37,6 +37,7 @@ private:
   bool uses_line() const { return line_ && !path_->needs_function(); }
   handler_call function(std::function<void()> on_capacity);
 
+  caf::actor_system& system_;
   const queue_settings& settings_;
   const subscription_settings& queue_;
   shared_call_path path_;

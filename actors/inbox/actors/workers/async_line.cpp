@@ -98,6 +98,8 @@ struct async_line::state {
   std::unordered_map<delivery_number, call> running;
   std::shared_ptr<call_ends> ends; ///< null once the line is closed
   completion_rate rate;
+  /// The clock of `rate`.
+  std::function<instant()> now = [] { return instant::clock::now(); };
   std::uint32_t concurrency = 0;
   std::shared_ptr<const call_path> path; ///< may be null
   // The rest is used only after `queue_ahead`.
@@ -119,7 +121,8 @@ async_line::async_line(std::shared_ptr<async_handler> handler,
   calls_->concurrency = concurrency;
 }
 
-void async_line::queue_ahead() {
+void async_line::queue_ahead(std::function<instant()> now) {
+  calls_->now = std::move(now);
   calls_->start_ahead = [this](std::vector<shared_delivery> jobs) {
     handler_->start(std::move(jobs), reply_);
   };
@@ -156,12 +159,12 @@ void async_line::on_end(delivery_number number) {
   const std::lock_guard lock{calls_->mutex};
   if (const auto call = calls_->running.extract(number); call && calls_->path)
     calls_->path->on_end(call.mapped().since);
-  calls_->rate.add(1, std::chrono::steady_clock::now());
+  calls_->rate.add(1, calls_->now());
 }
 
 std::uint32_t async_line::pace(duration within) const {
   const std::lock_guard lock{calls_->mutex};
-  return calls_->rate.within(within, std::chrono::steady_clock::now());
+  return calls_->rate.within(within, calls_->now());
 }
 
 /// Answers are held back only after this has returned true, because the
@@ -170,8 +173,7 @@ bool async_line::gathers() const {
   const std::lock_guard lock{calls_->mutex};
   if (!calls_->start_ahead || !calls_->ends)
     return false;
-  const auto quick = calls_->rate.within(500us,
-                                         std::chrono::steady_clock::now());
+  const auto quick = calls_->rate.within(500us, calls_->now());
   calls_->gathered = calls_->waiting.empty() ? 1 : std::max(quick, 1U);
   return calls_->gathered > 1 || calls_->ends->has_untold();
 }

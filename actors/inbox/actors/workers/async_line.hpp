@@ -16,8 +16,9 @@ public:
 
   /// Lets jobs wait here, so that an answer starts the next job without a round
   /// trip to the supervisor. Call it before `run`.
+  /// @param now the supervisor's clock, by which the line measures its pace.
   /// @pre the handler never replies from within `start`.
-  void queue_ahead();
+  void queue_ahead(std::function<instant()> now);
 
   /// A run lasts from sending the job until its answer is read.
   void record_in(std::shared_ptr<const call_path> path) override;
