@@ -38,7 +38,7 @@ endif()
 # Where tests/package installs this build.
 set(INBOX_TEST_PREFIX "${CMAKE_CURRENT_BINARY_DIR}/an installed inbox")
 
-foreach(folder IN ITEMS unit simulation conformance features costs faults apps apps/bench demos checks
+foreach(folder IN ITEMS unit simulation conformance features model costs faults apps apps/bench demos checks
                         compile_fail package compat fuzz transports servers writes
                         manual newest)
   if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt")
