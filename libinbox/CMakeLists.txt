@@ -216,16 +216,19 @@ inbox_library(core
     inbox/store/key_match.cpp
     inbox/store/key_runs.cpp
     inbox/store/lock_waits.cpp
-    inbox/store/mail/earlier_mail.cpp
+    inbox/store/mail/caller_mail.cpp
     inbox/store/mail/keyed_jobs.cpp
     inbox/store/mail/mail_batch.cpp
+    inbox/store/mail/mail_mover.cpp
     inbox/store/mail/mail_of_pairs.cpp
+    inbox/store/mail/mail_order.cpp
     inbox/store/mail/mail_send.cpp
     inbox/store/mail/mail_stamp.cpp
     inbox/store/mail/mail_sweep.cpp
     inbox/store/mail/mailbox.cpp
     inbox/store/mail/mailbox_end.cpp
     inbox/store/mail/next_start.cpp
+    inbox/store/mail/one_signal.cpp
     inbox/store/mail/queued_mail.cpp
     inbox/store/mail/signal_batch.cpp
     inbox/store/mail/signal_receivers.cpp

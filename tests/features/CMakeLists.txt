@@ -63,6 +63,7 @@ inbox_suites(features_durable
     durable/durable_handle_test.cpp
     durable/typed_actors_test.cpp
     mail/actor_order_test.cpp
+    mail/mail_deadlines_test.cpp
   LINK inbox::stand inbox::mysql inbox::monitor inbox::nodes inbox::testing
     MySQLConnector::MySQLConnector SQLiteCpp
   LABELS features

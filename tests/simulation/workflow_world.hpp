@@ -16,6 +16,7 @@
 #include "inbox/store/mail/queued_mail.hpp"
 #include "inbox/store/mail/signal_batch.hpp"
 #include "inbox/store/mail/signal_request.hpp"
+#include "inbox/store/mail/signals.hpp"
 #include "inbox/store/workflows/cancel_record.hpp"
 #include "inbox/test/unit.hpp"
 #include "inbox/workflow.hpp"
@@ -77,8 +78,9 @@ public:
       store::batched_signal sent{
         .queue = &parents_->of(),
         .signal = &request.signal,
-        .request = store::routed_job{.id = id.view().as_integer().value_or(0),
-                                     .partition_key = store::text_at(job, 1)}};
+        .request = store::routed_job{
+          .place = {.id = id.view().as_integer().value_or(0), .time = now_},
+          .partition_key = store::text_at(job, 1)}};
       unbox(store::transact(*link, [&] {
         return store::send_signals(*link, tables.sql, {&sent, 1}, now_)
           .and_then([&] {

@@ -153,6 +153,8 @@ expected<std::vector<row_id>> enqueue_many(::sql::Connection& in,
     .map_error(naming(queue));
 }
 
+/// No variable shows a level that SET TRANSACTION has chosen, so the session
+/// cannot tell whether it reads an old snapshot.
 expected<signal_result> send_signal(::sql::Connection& transaction,
                                     const subscription& queue,
                                     const job_signal& signal, time_point now) {
@@ -168,7 +170,8 @@ expected<signal_result> send_signal(::sql::Connection& transaction,
                          .run = run_one,
                          .locking_clause = " FOR UPDATE",
                          .isolation = isolation_variable(on.peer()),
-                         .belongs_to = belongs_to},
+                         .belongs_to = belongs_to,
+                         .sees_present = {}},
                         queue, signal, now);
   };
   return with_own_settings(on, [&] { return in_savepoint(on, write_it); });

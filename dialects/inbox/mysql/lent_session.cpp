@@ -5,6 +5,7 @@
 #include "inbox/mysql/errors.hpp"
 #include "inbox/mysql/insert_text.hpp"
 #include "inbox/mysql/set_up.hpp"
+#include "inbox/store/mail/signal_statements.hpp"
 #include "inbox/table/custom_text.hpp"
 
 namespace inbox::mysql {
@@ -124,7 +125,7 @@ lent_session::run_plain(const std::string& text,
         if (!prepared_->execute())
           return std::vector<value>{};
         const result_ptr rows{prepared_->getResultSet()};
-        return first_values(*read_rows(*rows));
+        return cells_of(*read_rows(*rows));
       });
   });
 }

@@ -35,7 +35,7 @@ public:
                                    const table& of);
 
   /// Runs any statement.
-  /// @returns the first value of each row that the server returns.
+  /// @returns the cells of the rows that the server returns.
   expected<std::vector<value>> run_plain(const std::string& text,
                                          std::span<const value> values);
 

@@ -55,10 +55,10 @@ expected<std::vector<value>> run_untyped(caller_connection& caller,
   for (const auto& one : values)
     written.push_back(to_untyped_text(one));
   return caller.run(text, written).map([](text_result result) {
-    std::vector<value> first;
+    std::vector<value> cells;
     for (auto& row : result.rows)
-      first.emplace_back(std::move(row.front()));
-    return first;
+      std::ranges::move(row, std::back_inserter(cells));
+    return cells;
   });
 }
 
@@ -159,9 +159,8 @@ expected<signal_result> insert_signal(caller_connection& caller,
   const signal_transaction transaction{
     .sql = sql,
     .run = std::bind_front(run_untyped, std::ref(caller)),
-    .belongs_to = [&caller](void* client) {
-      return caller.belongs_to(client);
-    }};
+    .belongs_to = [&caller](void* client) { return caller.belongs_to(client); },
+    .sees_present = "current_setting('transaction_isolation') LIKE 'read%'"};
   if (!is_utf8(signal.key.value_or("")) || !is_utf8(signal.start.value_or("")))
     return write_signal(transaction, queue, signal, now);
   // The queries return stored names, which must be UTF-8 too.

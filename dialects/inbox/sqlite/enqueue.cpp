@@ -22,10 +22,6 @@ struct finalize {
   void operator()(sqlite3_stmt* s) const noexcept { sqlite3_finalize(s); }
 };
 
-value first_of(sqlite3_stmt* s) {
-  return value::copy_of(value_of(sqlite3_column_value(s, 0)));
-}
-
 /// Runs statements one after the other. One that comes again is prepared only
 /// once.
 class row_writer {
@@ -65,7 +61,8 @@ private:
     std::vector<value> answer;
     int code = sqlite3_step(s);
     for (; code == SQLITE_ROW; code = sqlite3_step(s))
-      answer.push_back(first_of(s));
+      for (int at = 0; at < sqlite3_column_count(s); ++at)
+        answer.push_back(value::copy_of(value_of(sqlite3_column_value(s, at))));
     if (code != SQLITE_DONE)
       return refused(code);
     sqlite3_reset(s);

@@ -77,6 +77,7 @@ private:
   pause run_turn(actor_turn& turn) {
     const auto& actor = turn.actor();
     const auto begun = environment_.clock();
+    type_.note_turn();
     const detail::ask_observer observer{[this] { type_.note_blocking_ask(); }};
     auto result = turn.run({environment_, job_.job()}, [&] {
       return !is_stopping() && environment_.clock() - begun < longest_turn;
@@ -93,6 +94,9 @@ private:
       write->direct_replies = write->direct->seal(actor, result);
     }
     auto answer = answer_for(result);
+    if (actor.mail.is_held && result.handled.empty() && answer
+        && answer->delay() < held_mail_pause)
+      answer = snooze(held_mail_pause);
     if (!result.has_more)
       write->wakes_after = result.progress.last;
     if (result.state)
@@ -101,8 +105,10 @@ private:
     write->agenda = std::move(result.agenda);
     write->mail = std::move(result.mail);
     write->handled = std::move(result.handled);
-    if (result.erases)
+    if (result.erases) {
       write->erasure = end_writes();
+      result.progress.is_unstarted = true; // for a successor
+    }
     if (actor.is_direct && answer && !write->agenda && !result.erases)
       write->idle_delay = std::clamp(answer->delay(), duration::zero(),
                                      max_delay);

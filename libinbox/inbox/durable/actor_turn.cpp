@@ -1,5 +1,6 @@
 #include "inbox/durable/actor_turn.hpp"
 
+#include "inbox/commit/durable/permanent_error.hpp"
 #include "inbox/decisions/conclusion.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -81,6 +82,8 @@ actor_turn::actor_turn(const detail::actor_type& type, const context& job,
                                       + std::to_string(actor_.version())
                                       + ", and the process that tried has "
                                       + std::to_string(own_version));
+  } else if (!agenda_.damage().empty()) {
+    obstacle_.emplace(errc::schema, agenda_.damage());
   } else if (actor_.round > 0 && actor_.state != store::initial_state
              && !store::is_actor_key(job.job().of(), unique_key_)) {
     obstacle_.emplace(errc::schema,
@@ -281,6 +284,9 @@ bool actor_turn::call(const incoming& message,
       "the message \"" + handler.name
         + "\" cannot be read: " + to_printable(error.what(), 300),
       std::min(undecodable_wait, type_.behavior().limits.wait_for_code));
+  } catch (const is_permanent&) {
+    return fail(message, detail::exception_failure(errc::handler_failed, ""),
+                ending::failed);
   } catch (...) {
     return on_exception(message);
   }

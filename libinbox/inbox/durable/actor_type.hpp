@@ -35,7 +35,16 @@ public:
   }
   void note_blocking_ask() const noexcept { has_blocking_asks_ = true; }
 
+  void note_turn() const noexcept {
+    has_run_.store(true, std::memory_order_relaxed);
+  }
+  /// Whether an actor has had a turn since the last call.
+  [[nodiscard]] bool has_run() const noexcept {
+    return has_run_.exchange(false);
+  }
+
 private:
+  mutable std::atomic<bool> has_run_{false};
   mutable std::atomic<bool> has_blocking_asks_{false};
   actor_behavior behavior_;
   std::string fingerprint_;

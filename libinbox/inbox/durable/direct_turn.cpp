@@ -27,12 +27,9 @@ void direct_turn::set_records(store::actor_records records) {
 /// A repeat, and what follows it, is left to the mailbox.
 std::optional<stored_actor> direct_turn::load(const delivery& job) {
   auto actor = to_stored_actor(job, records_);
-  const auto is_due = [&job](const agenda_entry& entry) {
-    return entry.due <= job.claimed_at();
-  };
   if (records_.has_old_records || actor.round == 0 || !actor.progress.is_plain()
       || actor.progress.last != actor.last_ordinal
-      || actor.agenda.first(is_due)) {
+      || actor.agenda.has_due(job.claimed_at())) {
     end();
     return std::nullopt;
   }

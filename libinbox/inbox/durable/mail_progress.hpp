@@ -39,8 +39,8 @@ struct mail_progress {
   /// Each message up to this ordinal gets a turn of its own, because one of
   /// them has killed a process or had its commit rejected.
   std::int64_t alone_through = 0;
-  /// The agenda entries that are due by this time come after the messages up to
-  /// `due_after`, and before later ones. Zero if none is due.
+  /// The agenda entries that are due by this time come before the messages
+  /// after `due_after`. Zero if none is due.
   std::int64_t due_by = 0;
   std::int64_t due_after = 0;
   bool are_due_alone = false; ///< As `alone_through`, for those entries.

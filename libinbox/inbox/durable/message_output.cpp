@@ -1,6 +1,7 @@
 #include "inbox/durable/message_output.hpp"
 
 #include "inbox/commit/durable/job_reply.hpp"
+#include "inbox/commit/durable/permanent_error.hpp"
 #include "inbox/commit/follow_up_write.hpp"
 #include "inbox/commit/publish_layers.hpp"
 #include "inbox/replay/run_loader.hpp"
@@ -13,7 +14,6 @@ namespace inbox {
 namespace {
 
 using detail::follow_up_codec;
-using detail::value_or_throw;
 
 /// An application's statement, in the commit of its actor.
 class statement_write final : public job_write {
@@ -55,8 +55,9 @@ void message_output::add(std::vector<detail::pending_effect> effects,
   const auto made = std::ranges::find(effects, effect::kind::promise,
                                       &effect::what);
   if (promised_to && made == effects.end())
-    throw std::logic_error{"a handler that returns a reply_promise must get it "
-                           "from make_promise in the same call"};
+    throw permanent_error<std::logic_error>{
+      "a handler that returns a reply_promise must get it "
+      "from make_promise in the same call"};
   if (promised_to)
     promise_ = agenda.add({.what = agenda_entry::kind::promise,
                            .due = after_delay(now_, made->delay),
@@ -83,7 +84,7 @@ void message_output::add_one(detail::pending_effect& next) {
       if (type_.find(failed_message::message_name) == nullptr)
         return this->send(next, nullptr);
       return this->send(next, {own.description.name().qualified(), own.group(),
-                               id_text(job_.id())});
+                               id_text(job_.id()), unique_key_of(job_.job())});
     case send_later: return this->send_later(next);
     case ask: return this->send(next, open_call(next));
     case ask_job: return this->ask_job(next);
@@ -97,7 +98,7 @@ void message_output::add_one(detail::pending_effect& next) {
     case cancel_timer: return agenda.remove_timer(next.name);
     case enqueue:
     case publish:
-      for (auto& item : value_or_throw(follow_up_codec::read(next.follow_up)))
+      for (auto& item : valid_or_throw(follow_up_codec::read(next.follow_up)))
         follow_up_codec::add(follow_ups_, std::move(item));
       return;
     case execute:
@@ -116,25 +117,24 @@ void message_output::send(detail::pending_effect& mail, nlohmann::json sender) {
     mail.message[store::sender_field] = std::move(sender);
   const mail_address to{
     .table = mail.table, .queue = mail.name, .key = mail.name + "/" + mail.key};
-  follow_up_codec::add(follow_ups_, value_or_throw(actor_mail(
+  follow_up_codec::add(follow_ups_, valid_or_throw(actor_mail(
                                       to, mail.message, id_text(job_.id()))));
 }
 
-/// Without a partition key, it holds back no mail that is due earlier.
 void message_output::send_later(detail::pending_effect& mail) {
   const auto self = mail_address::of(job_.job(), {});
   mail.message[store::sender_field] = store::delayed_sender(self.id);
-  auto job = value_or_throw(actor_mail(self, mail.message));
-  job.row.delay = mail.delay;
-  job.row.partition_key.reset();
+  auto job = valid_or_throw(actor_mail(self, mail.message, self.id));
+  job.row.run_at = std::min(after_delay(now_, mail.delay),
+                            after_delay(job_.job().claimed_at(), max_delay));
   follow_up_codec::add(follow_ups_, std::move(job));
 }
 
 void message_output::ask_job(const detail::pending_effect& request) {
   auto job = std::get<follow_up_job>(
-    value_or_throw(follow_up_codec::read(request.follow_up)).front());
+    valid_or_throw(follow_up_codec::read(request.follow_up)).front());
   if (job.row.unique_key)
-    throw std::invalid_argument{
+    throw permanent_error<std::invalid_argument>{
       "a job that is asked cannot have a unique key, because it replies to one "
       "actor only; remove the key"};
   job.row.headers[reply_header] = nlohmann::json(open_call(request)).dump();
@@ -170,7 +170,7 @@ void message_output::check_is_handled(const agenda_entry& entry) const {
   const bool is_call = entry.what == agenda_entry::kind::call;
   const auto* handler = type_.find(entry.message_name());
   if (handler == nullptr || handler->takes_result != is_call)
-    throw std::logic_error{
+    throw permanent_error<std::logic_error>{
       "the actor takes no " + std::string{is_call ? "continuation" : "message"}
       + " named \"" + entry.message_name()
       + "\"; add its type to the state's internal_messages"};
@@ -227,7 +227,7 @@ std::size_t message_output::move_to(mail_output& turn) {
     pass_publish_layers(passed, job_.job().of());
     if (carries_follow_ups(passed))
       output_.effects.push_back(
-        value_or_throw(follow_up_write_for(job_.job(), *passed, false)));
+        valid_or_throw(follow_up_write_for(job_.job(), *passed, false)));
   }
   turn.append(std::move(output_));
   return bytes_;
@@ -254,8 +254,13 @@ std::optional<follow_up_job> mail_for_sender(const reply_target& target,
     .value = target.message,
     .reason = to_printable(reply.error().message(), 1000),
     .was_refused = was_refused};
-  return value_or_throw(actor_mail({.table = table, .queue = queue, .id = id},
-                                   detail::named_message(notice), receiver.id));
+  // Earlier releases have not named their key.
+  const auto key = target.sender.size() > 3
+                     ? target.sender[3].get<std::string>()
+                     : "";
+  return valid_or_throw(
+    actor_mail({.table = table, .queue = queue, .id = id, .key = key},
+               detail::named_message(notice), receiver.id));
 }
 
 } // namespace inbox

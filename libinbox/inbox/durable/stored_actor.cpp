@@ -38,8 +38,10 @@ public:
            || (run_->mail->next.empty() && run_->mail->has_more);
   }
 
-  expected<void> read(const store::executor& tables) {
-    auto done = run_ ? expected<void>{} : read_run(tables);
+  expected<void> read(const store::executor& tables, time_point now) {
+    auto done = run_ ? expected<void>{} : read_run(tables).and_then([&] {
+      return prepare_deadlines(tables, now);
+    });
     return done.and_then([&] { return read_mail(tables); });
   }
 
@@ -50,7 +52,8 @@ public:
     actor_.last_ordinal = last_ordinal_of(run.records);
     actor_.messages = std::move(mail.next);
     actor_.has_more = mail.has_more;
-    actor_.agenda = {actor_.run_id, {}};
+    actor_.agenda = std::move(run.agenda);
+    actor_.mail = run.delivery;
     for (const auto& record : run.records)
       add(record);
     if (actor_.has_received)
@@ -76,6 +79,7 @@ private:
     return store::read_steps(tables, actor_.run_id)
       .and_then([&](std::vector<step_record> records) {
         run_ = loaded_run{.records = std::move(records)};
+        run_->agenda = agenda_in(run_->records, actor_.run_id);
         return store::read_payloads(tables, {&id, 1});
       })
       .and_then([this](const store::rows_by_id& found) -> expected<void> {
@@ -86,6 +90,17 @@ private:
         actor_.headers
           = parse_headers(store::text_at(job, 2)).value_or(header_map{});
         return {};
+      });
+  }
+
+  expected<void> prepare_deadlines(const store::executor& tables,
+                                   time_point now) {
+    if (!run_ || !run_->agenda.has_due(now))
+      return {};
+    return deliver_before_deadlines(tables, std::array{&job_}, now)
+      .and_then([&](const auto& delivered) {
+        return read_run(tables).map(
+          [&] { run_->delivery = delivered.front(); });
       });
   }
 
@@ -135,9 +150,6 @@ private:
                          && record.name == "next";
     if (record.kind == step_kind::restart)
       actor_.round = parse_stored_number<std::int64_t>(result);
-    else if (record.kind == step_kind::signal
-             && record.name == store::agenda_record)
-      actor_.agenda = {actor_.run_id, result};
     else if (is_next && record.state == step_state::waiting)
       actor_.progress = mail_progress::read(result);
     else if (record.kind == step_kind::message
@@ -199,7 +211,8 @@ expected<stored_actor> load_actor(const workflow_environment& environment,
                                   std::optional<loaded_run> preloaded) {
   actor_reader reader{job, std::move(preloaded)};
   const auto read = [&](connection& database) {
-    return reader.read({database, environment.database->speaks(), job.of()});
+    return reader.read({database, environment.database->speaks(), job.of()},
+                       environment.clock());
   };
   auto done = reader.needs_database()
                 ? environment.with_connection(read, nullptr)

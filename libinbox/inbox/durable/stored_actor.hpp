@@ -18,6 +18,7 @@ struct stored_actor {
   std::deque<store::stored_message> messages{}; ///< the first unread ones
   bool has_more = false;                        ///< than `messages`
   std::int64_t last_ordinal = 0; ///< of the mailbox, before those were read
+  mail_delivery mail{};
   /// A process of 0.3.0 has left the records of a failed message.
   bool has_old_records = false;
   /// It has moved the first of `messages` from the mailbox into those records.

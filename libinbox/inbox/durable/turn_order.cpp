@@ -12,10 +12,11 @@ std::int64_t turn_order::item::ordinal() const noexcept {
 
 void turn_order::place_due_entries(mail_progress& progress) const {
   forget_passed_entries(actor_.agenda, progress);
-  if (progress.due_by > 0 || actor_.is_direct
-      || next_due(actor_.agenda).value_or(time_point::max()) > now_)
+  const auto due_by = std::min(now_, actor_.mail.complete_until);
+  if (progress.due_by > 0
+      || next_due(actor_.agenda).value_or(time_point::max()) > due_by)
     return;
-  progress.due_by = now_.time_since_epoch().count();
+  progress.due_by = due_by.time_since_epoch().count();
   progress.due_after = std::max(
     actor_.last_ordinal,
     actor_.messages.empty() ? 0 : actor_.messages.back().ordinal);
@@ -23,7 +24,7 @@ void turn_order::place_due_entries(mail_progress& progress) const {
 
 void turn_order::forget_passed_entries(const actor_agenda& agenda,
                                        mail_progress& progress) const {
-  if (first_placed(agenda, progress))
+  if (is_placed(first_due(agenda), progress))
     return;
   progress.due_by = 0;
   progress.due_after = 0;
@@ -34,13 +35,19 @@ turn_order::item turn_order::next(std::size_t read, const actor_agenda& agenda,
                                   const mail_progress& progress) const {
   const auto* mail = read < actor_.messages.size() ? &actor_.messages[read]
                                                    : nullptr;
-  const bool is_mail_first = mail != nullptr
-                               ? mail->ordinal <= progress.due_after
-                               : actor_.has_more
-                                   && progress.last < progress.due_after;
-  if (auto due = is_mail_first ? nullptr : first_placed(agenda, progress))
-    return {.entry = std::move(due)};
-  return {.message = mail};
+  auto due = first_due(agenda);
+  if (!due)
+    return {.message = mail};
+  const bool has_place = is_placed(due, progress);
+  const bool is_mail_first = mail == nullptr
+                               ? actor_.has_more
+                                   && progress.last < progress.due_after
+                               : mail->stamp.sent_at <= due->due
+                                   && (!has_place
+                                       || mail->ordinal <= progress.due_after);
+  if (is_mail_first)
+    return {.message = mail};
+  return {.entry = has_place ? std::move(due) : nullptr};
 }
 
 bool turn_order::is_suspect(const item& next, const mail_progress& progress) {
@@ -49,14 +56,16 @@ bool turn_order::is_suspect(const item& next, const mail_progress& progress) {
            : progress.are_due_alone;
 }
 
-actor_agenda::entry
-turn_order::first_placed(const actor_agenda& agenda,
-                         const mail_progress& progress) const {
-  const auto due_by = std::min(now_, time_point{duration{progress.due_by}});
-  return agenda.first([&](const agenda_entry& entry) {
-    return entry.due <= due_by && entry.serial < new_serial_
+actor_agenda::entry turn_order::first_due(const actor_agenda& agenda) const {
+  return agenda.first([this](const agenda_entry& entry) {
+    return entry.due <= now_ && entry.serial < new_serial_
            && !is_left_to_others(entry);
   });
+}
+
+bool turn_order::is_placed(const actor_agenda::entry& entry,
+                           const mail_progress& progress) {
+  return entry && entry->due <= time_point{duration{progress.due_by}};
 }
 
 std::optional<code_wait> turn_order::leave_unknown(actor_agenda& agenda) const {

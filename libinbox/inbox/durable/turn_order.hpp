@@ -14,9 +14,12 @@ struct code_wait {
 };
 
 /// Decides what a typed actor handles next. A due entry of its agenda comes
-/// after the mail that is there already, which may cancel or answer it, and
-/// before later mail. That place is stored, so that a backlog cannot starve the
-/// entry, and a failure can be traced to it.
+/// after the mail that was sent by its time, which may cancel or answer it, and
+/// before later mail. Mail without a time counts as earlier.
+///
+/// An entry is placed once all that mail is in the mailbox. It then waits for
+/// no mail that comes later, so a sender's slow clock cannot starve it. The
+/// place is stored, which also lets a failure be traced to the entry.
 class turn_order {
 public:
   /// A message or an entry; neither at the end of the turn.
@@ -57,8 +60,9 @@ public:
   next_due(const actor_agenda& agenda) const;
 
 private:
-  [[nodiscard]] actor_agenda::entry
-  first_placed(const actor_agenda& agenda, const mail_progress& progress) const;
+  [[nodiscard]] actor_agenda::entry first_due(const actor_agenda& agenda) const;
+  [[nodiscard]] static bool is_placed(const actor_agenda::entry& entry,
+                                      const mail_progress& progress);
   [[nodiscard]] bool is_left_to_others(const agenda_entry& entry) const;
   [[nodiscard]] time_point end_of_wait(const agenda_entry& entry) const;
 

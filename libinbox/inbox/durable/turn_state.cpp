@@ -1,5 +1,7 @@
 #include "inbox/durable/turn_state.hpp"
 
+#include "inbox/commit/durable/permanent_error.hpp"
+
 namespace inbox {
 
 namespace {
@@ -46,10 +48,14 @@ turn_state::change turn_state::call(const detail::named_handler& handler,
       || after == (is_initial(state) ? state : next.call.before))
     return next;
   if (is_initial(after) && !is_initial(type_.behavior().default_state()))
-    throw std::runtime_error{"the state {} stands for the default state; give "
-                             "its JSON a field that is always there"};
-  next.parsed = detail::parse_stored(next.text.emplace(after.dump()));
-  type_.behavior().check_state(next.parsed);
+    throw permanent_error<>{"the state {} stands for the default state; give "
+                            "its JSON a field that is always there"};
+  try {
+    next.parsed = detail::parse_stored(next.text.emplace(after.dump()));
+    type_.behavior().check_state(next.parsed);
+  } catch (const std::exception& error) {
+    throw permanent_error<>{error.what()};
+  }
   return next;
 }
 

@@ -34,7 +34,7 @@ public:
       .and_then([this] { return store::overwrite_steps(tables_, records_); })
       .and_then([this] { return store::raise_priority(tables_, raised_); })
       .and_then([this] { return write_snoozed(); })
-      .and_then([this] { return apply_writes(batch_, std::move(ends_)); })
+      .and_then([this] { return end_erased(); })
       .map([&] { await_commit(turns); });
   }
 
@@ -47,7 +47,7 @@ private:
     if (turn.agenda)
       add_agenda(turn, *turn.agenda);
     if (is_snoozed(job) && turn.erasure)
-      return erase(job, turn);
+      erase(job);
     if (stays_idle(job, turn))
       return {};
     if (is_snoozed(job) && job.end->delay == duration::zero())
@@ -157,11 +157,29 @@ private:
                        records_);
   }
 
-  expected<void> erase(const pending_write& job, const turn_write& turn) {
+  void erase(const pending_write& job) {
     job.end->what = event::ack;
-    for (const auto& write : turn.erasure->all)
-      ends_.push_back({.write = write.get(), .id = job.id, .end = job.end});
-    return store::pass_on_unread_mail(tables_, turn.run_id);
+    erased_.push_back(&job);
+  }
+
+  /// A successor has the run, which the end of the old job must not delete.
+  expected<void> end_erased() {
+    std::vector<pending_write> ends;
+    for (const auto* job : erased_) {
+      const auto& turn = job->as<turn_write>();
+      const auto has_successor = store::pass_on_unread_mail(
+        tables_, *job->id, turn.run_id,
+        turn.progress.value_or(turn.stored_progress).last, batch_.now);
+      if (!has_successor)
+        return tl::make_unexpected(has_successor.error());
+      if (*has_successor)
+        make_due_now(batch_, *job);
+      for (const auto& write : turn.erasure->all)
+        if (!*has_successor || write->stage() != write_stage::clean_up)
+          ends.push_back(
+            {.write = write.get(), .id = job->id, .end = job->end});
+    }
+    return apply_writes(batch_, std::move(ends));
   }
 
   expected<void> convert_old_records(const turn_write& turn) const {
@@ -194,7 +212,7 @@ private:
   std::vector<mail_wait> waits_;
   std::vector<value> records_;
   std::vector<value> raised_;
-  std::vector<pending_write> ends_;
+  std::vector<const pending_write*> erased_;
 };
 
 /// Direct requests go to the mailbox, and meet the rejection there.

@@ -5,6 +5,7 @@
 
 #include "inbox/store/claims/payloads.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
+#include "inbox/store/mail/signal_batch.hpp"
 
 namespace inbox {
 
@@ -87,7 +88,10 @@ private:
       auto& run = runs_[job->number()];
       run.records = std::move(found.mapped());
       run.mail = topic_reader::resume(run.records);
-      if (!run.mail && job->of().holds_actors)
+      if (!job->of().holds_actors)
+        continue;
+      run.agenda = agenda_in(run.records, found.key());
+      if (!run.mail)
         run.mail = {.topic = store::actor_topic, .takes_requests = true};
     }
   }
@@ -141,6 +145,61 @@ private:
   loaded_runs runs_;
 };
 
+/// Gives typed actors with a due deadline their earlier mail.
+/// @returns the jobs whose mailboxes have changed since they were read.
+expected<std::vector<shared_delivery>>
+prepare_deadlines(const store::executor& tables,
+                  std::span<const shared_delivery> jobs, loaded_runs& runs,
+                  time_point now) {
+  std::vector<shared_delivery> due;
+  std::vector<const delivery*> receivers;
+  std::vector<value> run_ids;
+  for (const auto& job : jobs)
+    if (const auto run = runs.find(job->number());
+        run != runs.end() && run->second.agenda.has_due(now)) {
+      receivers.push_back(due.emplace_back(job).get());
+      run_ids.emplace_back(role_text_of(*job, column_role::run_id));
+    }
+  if (due.empty())
+    return due;
+  const auto delivered = deliver_before_deadlines(tables, receivers, now);
+  auto counts = delivered.and_then(
+    [&](const auto&) { return store::read_run_counts(tables, run_ids); });
+  return counts.map([&](store::run_counts& by_run) {
+    std::vector<shared_delivery> changed;
+    for (std::size_t at = 0; at < due.size(); ++at) {
+      auto& run = runs[due[at]->number()];
+      run.delivery = (*delivered)[at];
+      if (by_run[id_text(run_ids[at])].last_ordinal
+          != last_ordinal_of(run.records))
+        changed.push_back(due[at]);
+    }
+    return changed;
+  });
+}
+
+/// A job that the second read leaves out loads itself.
+expected<loaded_runs> load_batch(const store::executor& tables,
+                                 std::span<const shared_delivery> jobs,
+                                 const clock_source& clock) {
+  auto runs = batch_loader{tables, jobs}.load();
+  const auto changed = runs.and_then([&](loaded_runs& all) {
+    return prepare_deadlines(tables, jobs, all, clock());
+  });
+  if (!changed)
+    return tl::make_unexpected(changed.error());
+  if (changed->empty())
+    return runs;
+  return batch_loader{tables, *changed}.load().map([&](loaded_runs again) {
+    for (const auto& job : *changed)
+      if (const auto old = runs->extract(job->number());
+          again.contains(old.key()))
+        again[old.key()].delivery = old.mapped().delivery;
+    runs->merge(again);
+    return std::move(*runs);
+  });
+}
+
 } // namespace
 
 std::string topic_reader::save() const {
@@ -161,6 +220,40 @@ topic_reader::resume(std::span<const step_record> records) {
                           .takes_requests = saved[2] == true};
   }
   return std::nullopt;
+}
+
+actor_agenda agenda_in(std::span<const step_record> records,
+                       std::string_view run_id) {
+  const auto stored = std::ranges::find_if(records, [](const auto& record) {
+    return record.kind == step_kind::signal
+           && record.name == store::agenda_record;
+  });
+  return {run_id, stored != records.end() ? stored->result.value_or("") : ""};
+}
+
+/// Mail for a typed actor is queued under its key, also if it goes by its id.
+expected<std::vector<mail_delivery>>
+deliver_before_deadlines(const store::executor& tables,
+                         std::span<const delivery* const> jobs,
+                         time_point now) {
+  std::vector<job_signal> receivers;
+  for (const auto* job : jobs) {
+    const auto key = unique_key_of(*job);
+    receivers.push_back(
+      {.job = job->of().holds_actors && !key.empty() ? value{}
+                                                     : job->shared_id(),
+       .name = {},
+       .key = key.empty() ? std::nullopt : std::optional{key}});
+  }
+  return store::move_queued_mail(tables, receivers, now)
+    .map([now](const auto& held) {
+      std::vector<mail_delivery> all;
+      for (const auto& since : held)
+        all.push_back(
+          {.complete_until = since ? std::min(now, *since - 1us) : now,
+           .is_held = since.has_value()});
+      return all;
+    });
 }
 
 std::string unique_key_of(const delivery& job) {
@@ -211,8 +304,8 @@ loaded_runs load_actors(const workflow_environment& environment,
   const auto load = [&](connection& database) {
     const store::executor tables{database, environment.database->speaks(),
                                  jobs.front()->of()};
-    return batch_loader{tables, stored}.load().map(
-      [&runs](loaded_runs found) { runs = std::move(found); });
+    return load_batch(tables, stored, environment.clock)
+      .map([&runs](loaded_runs found) { runs = std::move(found); });
   };
   if (!stored.empty())
     (void)environment.with_connection(load, nullptr);

@@ -5,6 +5,7 @@
 #include <deque>
 #include <map>
 
+#include "inbox/commit/durable/actor_agenda.hpp"
 #include "inbox/replay/workflow_environment.hpp"
 
 namespace inbox {
@@ -30,10 +31,31 @@ struct topic_reader {
   resume(std::span<const step_record> records);
 };
 
+/// How far a job's mail has come from `inbox.signals`, for its due deadlines.
+struct mail_delivery {
+  time_point complete_until{}; ///< None that was sent by then still waits.
+  bool is_held = false;        ///< The next one could not be moved.
+};
+
+/// How long a deadline waits for such mail. Its delivery ends that sooner.
+inline constexpr duration held_mail_pause = 250ms;
+
 struct loaded_run {
   std::vector<step_record> records{};
   std::optional<topic_reader> mail{};
+  actor_agenda agenda{}; ///< of a typed actor
+  mail_delivery delivery{};
 };
+
+/// A typed actor's agenda, from its records.
+actor_agenda agenda_in(std::span<const step_record> records,
+                       std::string_view run_id);
+
+/// Moves the mail that waits for jobs with a due deadline. Whatever was read of
+/// them before may be outdated then.
+expected<std::vector<mail_delivery>>
+deliver_before_deadlines(const store::executor& tables,
+                         std::span<const delivery* const> jobs, time_point now);
 
 /// Empty if the job has none.
 std::string unique_key_of(const delivery& job);

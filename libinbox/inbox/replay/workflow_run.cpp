@@ -1,6 +1,7 @@
 #include "inbox/replay/workflow_run.hpp"
 
 #include "inbox/commit/durable/actor_mail.hpp"
+#include "inbox/commit/durable/permanent_error.hpp"
 #include "inbox/commit/follow_up_write.hpp"
 #include "inbox/commit/job_channel.hpp"
 #include "inbox/commit/job_end.hpp"
@@ -26,6 +27,17 @@ bool can_store_state(const dialect& sql, const table& jobs,
   if (sql.name() == "postgres" && type != column_type::bytes)
     return is_utf8(state) && state.find('\0') == std::string_view::npos;
   return sql.name() != "mysql" || type != column_type::text || is_utf8(state);
+}
+
+/// When a wait for a signal, a message or a reply ends without one.
+time_point first_time_out(std::span<const step_record> records) {
+  auto first = time_point::max();
+  for (const auto& record : records)
+    if (record.state == step_state::waiting
+        && (record.kind == step_kind::signal || record.kind == step_kind::any
+            || record.kind == step_kind::message))
+      first = std::min(first, record.due_at.value_or(first));
+  return first;
 }
 
 } // namespace
@@ -82,8 +94,7 @@ std::string steps::add_request(const subscription& actors,
 
 std::string detail::reply_json(const nlohmann::json& reply) {
   auto json = reply.dump();
-  if (const auto valid = check_step_value(json); !valid)
-    throw std::runtime_error{valid.error().message()};
+  valid_or_throw(check_step_value(json));
   return json;
 }
 
@@ -174,7 +185,7 @@ workflow_run::turn workflow_run::after_commit() {
 }
 
 workflow_run::turn workflow_run::begin() {
-  const bool was_preloaded = preloaded.has_value();
+  bool was_preloaded = preloaded.has_value();
   auto loaded = std::exchange(preloaded, std::nullopt).value_or(loaded_run{});
   if (!was_preloaded) {
     auto recorded = (is_repeated_ ? journal_.start_run() : expected<void>{})
@@ -182,6 +193,21 @@ workflow_run::turn workflow_run::begin() {
     if (!recorded)
       return fail_by_database(recorded.error());
     loaded.records = std::move(*recorded);
+  }
+  const auto now = environment_.clock();
+  if (const auto due = first_time_out(loaded.records);
+      due <= now && is_standard_table(job_.job().of().description)) {
+    const auto delivered = journal_.read([&](const store::executor& tables) {
+      return deliver_before_deadlines(tables, std::array{&job_.job()}, now);
+    });
+    auto recorded = delivered.and_then(
+      [this](const auto&) { return journal_.load(); });
+    if (!recorded)
+      return fail_by_database(recorded.error());
+    if (delivered->front().complete_until < due)
+      return end(snooze(held_mail_pause));
+    loaded = {.records = std::move(*recorded)};
+    was_preloaded = false;
   }
   journal_.begin_with(loaded);
   replay_ = replay{std::move(loaded.records)};

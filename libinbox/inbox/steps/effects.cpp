@@ -1,5 +1,6 @@
 #include "inbox/steps/effects.hpp"
 
+#include "inbox/commit/durable/permanent_error.hpp"
 #include "inbox/commit/follow_ups.hpp"
 #include "inbox/replay/run_loader.hpp"
 #include "inbox/steps/detail/typed_actor.hpp"
@@ -68,11 +69,11 @@ detail::pending_effect& effects::add(effect::kind what, std::string name) {
 void effects::add_mail(const expected<subscription>* actors,
                        std::string_view to, nlohmann::json message) {
   if (actors != nullptr && !*actors)
-    throw std::runtime_error{actors->error().message()};
+    throw permanent_error<>{actors->error().message()};
   const auto* own = job_ != nullptr ? &job_->job().of() : nullptr;
   const auto* queue = actors != nullptr ? &**actors : own;
   if (queue != nullptr)
-    detail::value_or_throw(detail::checked_actor_key(*queue, to));
+    valid_or_throw(detail::checked_actor_key(*queue, to));
   auto json = detail::reply_json(message);
   auto& mail = add(effect::kind::send);
   mail.key = to;
@@ -87,11 +88,12 @@ void effects::add_mail(const expected<subscription>* actors,
 void effects::add_delayed(effect::kind what, std::string name, duration delay,
                           nlohmann::json message) {
   if (what != effect::kind::send_later && !detail::check_step_name(name))
-    throw std::invalid_argument{"a timer's name has 1 to 200 bytes of UTF-8, "
-                                "without control characters"};
+    throw permanent_error<std::invalid_argument>{
+      "a timer's name has 1 to 200 bytes of UTF-8, "
+      "without control characters"};
   if (what == effect::kind::repeat_timer && delay < 1ms)
-    throw std::invalid_argument{"the period of the timer \"" + name
-                                + "\" must be at least 1 ms"};
+    throw permanent_error<std::invalid_argument>{
+      "the period of the timer \"" + name + "\" must be at least 1 ms"};
   auto json = detail::reply_json(message);
   auto& timer = add(what, std::move(name));
   timer.delay = what == effect::kind::send_later ? delay

@@ -88,11 +88,11 @@ expected<void> for_each_statement(
 } // namespace
 
 /// An equality would let Postgres walk the primary key.
-run_query partition_runs(const executor& tables, std::string columns,
-                         std::size_t limit, std::string_view filter) {
-  const auto& jobs = *tables.of.jobs;
-  auto condition = tables.sql.quote(jobs.find(column_role::group)->name);
-  condition += tables.sql.name() == "postgres"
+run_query partition_runs(const dialect& sql, const table& jobs,
+                         std::string columns, std::size_t limit,
+                         std::string_view filter) {
+  auto condition = sql.quote(jobs.find(column_role::group)->name);
+  condition += sql.name() == "postgres"
                  ? " = $0 AND (partition_key, id) > ($1, $2) AND "
                    "partition_key <= $1"
                  : " = $0 AND partition_key = $1 AND id > $2";
@@ -105,6 +105,18 @@ run_query partition_runs(const executor& tables, std::string columns,
           .order = "partition_key, id",
           .limit = limit,
           .width = 3};
+}
+
+sql::fragment any_run(const table& jobs, const run_query& query) {
+  return [&jobs, &query](sql::writer& out) {
+    for (std::size_t at = 0; at < query.values.size(); at += query.width) {
+      out.text(at == 0 ? "(" : " OR (");
+      put_range(out, jobs, query, [&](std::size_t offset) {
+        out.bind_value(query.values[at + offset]);
+      });
+      out.text(") IS NOT NULL");
+    }
+  };
 }
 
 expected<std::vector<row>> select_runs(const executor& tables,

@@ -21,8 +21,13 @@ struct run_query {
 /// The jobs of partition keys, oldest first. Each range has three values: the
 /// group, the key, and the id after which it begins.
 /// @param filter a further condition, which no index serves.
-run_query partition_runs(const executor& tables, std::string columns,
-                         std::size_t limit, std::string_view filter = {});
+run_query partition_runs(const dialect& sql, const table& jobs,
+                         std::string columns, std::size_t limit,
+                         std::string_view filter = {});
+
+/// The condition that one of a few ranges has a row. It refers to the
+/// arguments.
+sql::fragment any_run(const table& jobs, const run_query& query);
 
 /// The rows of a range come in its order.
 expected<std::vector<row>> select_runs(const executor& tables,

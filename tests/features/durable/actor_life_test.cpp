@@ -209,3 +209,22 @@ CAF_TEST(a unit test sees the effects of a handler) {
   CAF_CHECK(done[5].values == std::vector<value>{3});
   CAF_CHECK(done[6].as<std::string>() == "yes");
 }
+
+CAF_TEST(mail behind an erase goes to the next actor without being written again) {
+  on_each_database([](workflow_shop& shop) {
+    for (const auto* text :
+         {"a", "refuse", "erase", "erase", "b", "erase", "c"})
+      scripted::send(shop, "ada", text);
+    const auto run_id = shop.column(bank::id_of(shop, "ada"), "run_id");
+    auto settings = quick_settings();
+    settings.delete_when_done = true;
+    unbox(
+      shop.server->serve(machines_of(shop), script{erase_on_request}, settings)
+        .start());
+    await_log(shop, "ada", "c;");
+    CAF_CHECK_EQUAL(shop.column(bank::id_of(shop, "ada"), "run_id"), run_id);
+    CAF_CHECK_EQUAL(bank::set_aside(shop).at(0).actor_key, "ada");
+    scripted::ask(shop, "ada", "erase");
+    CAF_CHECK_EQUAL(shop.db->count("SELECT count(*) FROM inbox_steps"), 0);
+  });
+}

@@ -91,21 +91,62 @@ CAF_TEST(a watchdog that is set 100 times stores one timer and fires once) {
   });
 }
 
-CAF_TEST(a timer that is cancelled or replaced while it is due never fires) {
+CAF_TEST(a timer that is cancelled or replaced in time never fires late) {
   on_each_database([](workflow_shop& shop) {
+    const running service{shop, keep_time};
+    for (const auto* text : {"start", "watch"})
+      scripted::ask(shop, "ada", text);
+    unbox(shop.server->pause("jobs"));
+    for (const auto* text : {"stop", "watch"})
+      scripted::send(shop, "ada", text);
+    pass(shop, 2h);
+    unbox(shop.server->resume("jobs"));
+    CAF_CHECK_EQUAL(scripted::ask(shop, "ada", "x"),
+                    "start;watch;stop;watch;x;");
+  });
+}
+
+CAF_TEST(a damaged agenda is kept and reported until it is repaired) {
+  on_each_database([](workflow_shop& shop) {
+    const running service{shop, keep_time};
+    scripted::ask(shop, "ada", "watch");
+    pass(shop, 0s);
+    const auto stored = timers_of(shop);
+    const auto store = [&shop](const std::string& text) {
+      shop.db->run("UPDATE inbox_steps SET result = '" + text
+                   + "' WHERE name = 'inbox.timers'");
+    };
+    store(stored.substr(0, 20));
+    scripted::send(shop, "ada", "start");
+    bank::await_code_waits(shop, 1, "timers and open calls cannot be read");
+    CAF_CHECK_EQUAL(timers_of(shop), stored.substr(0, 20));
+    CAF_CHECK(bank::has(shop.steps_of(bank::id_of(shop, "ada")),
+                        "inbox.timers:rejected"));
+    store(stored);
+    pass(shop, 2h);
+    await_log(shop, "ada", "watch;start;silence;");
+  });
+}
+
+CAF_TEST(ticks that are always late do not keep a new actor from starting) {
+  on_each_database([](workflow_shop& shop) {
+    std::atomic<int> ticks{0};
     const running service{
       shop, [&](machine& state, const std::string& text, effects& out) {
-        if (text != "due")
-          return keep_time(state, text, out);
-        out.set_timer("meter", 0s, ring{"tick"});
-        out.set_timer("watchdog", 0s, ring{"silence"});
-        admin sender{shop.make_pool()};
-        for (const auto* next : {"stop", "watch"})
-          unbox(machines_of(shop).send(sender, "ada", poke{next}));
+        if (text == "start")
+          out.repeat_timer("meter", 1ms, ring{"tick"});
+        if (text != "tick")
+          return;
+        state.log.clear();
+        ++ticks;
+        std::this_thread::sleep_for(5ms);
       }};
-    scripted::send(shop, "ada", "due");
-    await_log(shop, "ada", "due;stop;watch;");
-    CAF_CHECK_EQUAL(scripted::ask(shop, "ada", "x"), "due;stop;watch;x;");
+    shop.server->pause("jobs").value();
+    for (int actor = 0; actor < 300; ++actor)
+      scripted::send(shop, std::to_string(actor), "start");
+    shop.server->resume("jobs").value();
+    CAF_REQUIRE(eventually([&] { return ticks > 300; }));
+    CAF_CHECK_EQUAL(scripted::ask(shop, "new", "x"), "x;");
   });
 }
 

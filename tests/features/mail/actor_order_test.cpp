@@ -1,6 +1,6 @@
 // An actor's mail has one order, by whichever way it comes.
 #define CAF_SUITE actor_order
-#include "inbox/test/script_fixture.hpp"
+#include "mail_fixture.hpp"
 
 #include "inbox/store/mail/signals.hpp"
 
@@ -14,42 +14,6 @@ namespace {
 void pass_on(machine& /*self*/, const std::string& text, effects& out) {
   if (const auto at = text.find('<'); at != std::string::npos)
     out.send(text.substr(0, at), poke{text.substr(at + 1)});
-}
-
-std::string mail_row(const std::string& partition, const std::string& key,
-                     const std::string& text) {
-  return "('inbox.signals', '" + partition + R"(', '{"queue": "jobs", "key": ")"
-         + "jobs/" + key + R"(", "topic": "call", "start": {}, "value": )"
-         + R"({"poke": {"text": ")" + text + R"("}}}'))";
-}
-
-void insert_rows(const workflow_shop& shop, const std::string& rows) {
-  shop.db->run("INSERT INTO inbox_jobs (queue, partition_key, payload) VALUES "
-               + rows);
-}
-
-/// Inserts the texts 1 to `count` as the manual does. @returns their log.
-std::string insert_mail(const workflow_shop& shop, const std::string& key,
-                        int count) {
-  std::string rows;
-  std::string log;
-  for (int number = 1; number <= count; ++number) {
-    rows.append(number == 1 ? "" : ", ")
-      .append(mail_row("jobs/" + key, key, std::to_string(number)));
-    log += std::to_string(number) + ";";
-  }
-  insert_rows(shop, rows);
-  return log;
-}
-
-/// Without a router, no test depends on a race with one.
-void serve_without_router(workflow_shop& shop) {
-  shop.server.reset();
-  shop.server.emplace(
-    shop.make_pool(),
-    service_settings{.log = [](const log_entry&) {}, .routes_signals = false});
-  unbox(shop.server->serve(machines_of(shop), script{pass_on}, quick_settings())
-          .start());
 }
 
 std::string ask_service(workflow_shop& shop, const std::string& key,
@@ -71,15 +35,32 @@ public:
     auto message = unbox(machines_of(shop_).to_message(key, poke{text}));
     message.message_key = options.request_key;
     message.queued = options.queued;
-    return unbox(write_signal(signals_on(*link_, source_->speaks()),
-                              shop_.queue, message, host_now()));
+    auto transaction = signals_on(*link_, source_->speaks());
+    transaction.run = [this, run = transaction.run](const auto& sql,
+                                                    auto values) {
+      ++statements_;
+      return run(sql, values);
+    };
+    statements_ = 0;
+    if (!sees_present)
+      transaction.sees_present = {};
+    return unbox(write_signal(transaction, shop_.queue, message, host_now()));
+  }
+  /// The result, and the number of statements.
+  std::string cost_of(const std::string& key,
+                      const send_options& options = {}) {
+    const auto result = send(key, "x", options);
+    return std::string{to_string(result)} + " " + std::to_string(statements_);
   }
   void commit() { unbox(link_->commit()); }
+
+  bool sees_present = true;
 
 private:
   const workflow_shop& shop_;
   shared_database source_;
   std::unique_ptr<connection> link_;
+  int statements_ = 0;
 };
 
 void on_each_server(void (*body)(workflow_shop&)) {
@@ -91,7 +72,7 @@ void on_each_server(void (*body)(workflow_shop&)) {
 
 CAF_TEST(no request overtakes a message that was inserted before it) {
   on_each_database([](workflow_shop& shop) {
-    serve_without_router(shop);
+    serve_without_router(shop, pass_on);
     insert_mail(shop, "ada", 2);
     CAF_CHECK_EQUAL(ask(shop, "ada", "new"), "1;2;new;");
     insert_mail(shop, "bob", 2);
@@ -104,7 +85,7 @@ CAF_TEST(no request overtakes a message that was inserted before it) {
 
 CAF_TEST(a request queues behind more mail than one transaction moves) {
   on_each_database([](workflow_shop& shop) {
-    serve_without_router(shop);
+    serve_without_router(shop, pass_on);
     const auto log = insert_mail(shop, "ada", 300);
     CAF_CHECK_EQUAL(ask(shop, "ada", "last"), log + "last;");
     await_routed(shop);
@@ -113,7 +94,7 @@ CAF_TEST(a request queues behind more mail than one transaction moves) {
 
 CAF_TEST(without a router neither large mail nor a lock stalls queued mail) {
   on_each_server([](workflow_shop& shop) {
-    serve_without_router(shop);
+    serve_without_router(shop, pass_on);
     const std::string large(5000, 'x');
     insert_rows(shop, mail_row("jobs/ada", "ada", large));
     CAF_CHECK(ask(shop, "ada", "a") == large + ";a;");
@@ -130,7 +111,7 @@ CAF_TEST(without a router neither large mail nor a lock stalls queued mail) {
 
 CAF_TEST(mail that cannot be delivered yet holds up no request) {
   on_each_database([](workflow_shop& shop) {
-    serve_without_router(shop);
+    serve_without_router(shop, pass_on);
     insert_rows(shop, "('inbox.signals', 'jobs/ada', 'not JSON')");
     insert_mail(shop, "ada", 1);
     CAF_CHECK_EQUAL(ask(shop, "ada", "a"), "1;a;");
@@ -156,7 +137,7 @@ CAF_TEST(a claim of the router moves a run of messages) {
 
 CAF_TEST(an idle actor gets its mail with the commit of the sender) {
   on_each_database([](workflow_shop& shop) {
-    serve_without_router(shop);
+    serve_without_router(shop, pass_on);
     ask(shop, "bob", "a");
     bank::await_jobs(shop, 0, "status = 'running'");
     ask(shop, "ada", "bob<b");
@@ -168,7 +149,7 @@ CAF_TEST(an idle actor gets its mail with the commit of the sender) {
 
 CAF_TEST(the mail of actors keeps its order beside that of an earlier release) {
   on_each_database([](workflow_shop& shop) {
-    serve_without_router(shop);
+    serve_without_router(shop, pass_on);
     ask(shop, "ada", "new<1");
     insert_rows(shop, mail_row(id_text(bank::id_of(shop, "ada")) + ">jobs/new",
                                "new", "2"));
@@ -202,7 +183,7 @@ CAF_TEST(a locked receiver delays neither its sender nor its own order) {
 
 CAF_TEST(transactions send to the same actors in opposite orders) {
   on_each_server([](workflow_shop& shop) {
-    serve_without_router(shop);
+    serve_without_router(shop, pass_on);
     ask(shop, "ada", "a");
     ask(shop, "bob", "a");
     application first{shop};
@@ -235,5 +216,127 @@ CAF_TEST(a send in a transaction follows waiting mail and knows a duplicate) {
     sender.commit();
     const running served{shop, pass_on};
     await_log(shop, "ada", "a;1;b;");
+  });
+}
+
+CAF_TEST(a send in a transaction takes three statements at most) {
+  run_in(cell::postgres_lease, [](workflow_shop& shop) {
+    send(shop, "locked", "a");
+    application locker{shop};
+    locker.send("locked", "b");
+    insert_mail(shop, "behind", 1);
+    application sender{shop};
+    CAF_CHECK_EQUAL(sender.cost_of("new"), "delivered 3");
+    CAF_CHECK_EQUAL(sender.cost_of("new"), "stored 2");
+    CAF_CHECK_EQUAL(sender.cost_of("keyed", {.request_key = "k"}),
+                    "delivered 3");
+    CAF_CHECK_EQUAL(sender.cost_of("keyed", {.request_key = "k"}),
+                    "duplicate 3");
+    CAF_CHECK_EQUAL(sender.cost_of("locked"), "stored 2");
+    CAF_CHECK_EQUAL(sender.cost_of("behind", {.request_key = "k"}), "stored 3");
+    CAF_CHECK_EQUAL(sender.cost_of("new", {.queued = true}), "stored 1");
+  });
+}
+
+CAF_TEST(a transaction that may not see the present queues its mail) {
+  on_each_server([](workflow_shop& shop) {
+    unbox(machines_of(shop).send(shop.operators, "ada", poke{"a"},
+                                 {.request_key = "k"}));
+    application sender{shop};
+    sender.sees_present = false;
+    CAF_CHECK_EQUAL(sender.cost_of("ada", {.request_key = "k"}), "duplicate 1");
+    CAF_CHECK_EQUAL(sender.cost_of("ada"), "stored 1");
+    sender.commit();
+    bank::await_jobs(shop, 1, "queue = 'inbox.signals'");
+    serve_without_router(shop, pass_on);
+    await_log(shop, "ada", "a;x;");
+  });
+}
+
+CAF_TEST(a repeat in a transaction starts no actor that has answered and ended) {
+  on_each_database([](workflow_shop& shop) {
+    serve_without_router(shop, [](auto&, auto&, effects& out) { out.erase(); });
+    unbox(machines_of(shop).ask(shop.operators, "ada", poke{"a"}, 2min, "k"));
+    application sender{shop};
+    CAF_CHECK(sender.send("ada", "a", {.request_key = "k"})
+              == signal_result::duplicate);
+    sender.commit();
+    bank::await_jobs(shop, 0, "finished_at IS NULL");
+  });
+}
+
+CAF_TEST(mail whose delivery has failed keeps its place) {
+  on_each_database([](workflow_shop& shop) {
+    serve_without_router(shop, pass_on);
+    insert_mail(shop, "ada", 2);
+    shop.db->run("UPDATE inbox_jobs SET attempts = 1, errors = '[]', "
+                 "last_error = 'timed out', run_at = '2099-01-01 00:00:00' "
+                 "WHERE payload LIKE '%\"1\"%'");
+    CAF_CHECK_EQUAL(ask(shop, "ada", "a"), "1;2;a;");
+  });
+}
+
+CAF_TEST(mail that the database refuses ends at once and fails no other) {
+  on_each_database([](workflow_shop& shop) {
+    const std::string rule = "body LIKE '%poison%'";
+    shop.db->run(
+      shop.url().starts_with("sqlite")
+        ? "CREATE TRIGGER no BEFORE INSERT ON inbox_messages WHEN new." + rule
+            + " BEGIN SELECT RAISE(ABORT, 'no'); END"
+        : "ALTER TABLE inbox_messages ADD CHECK (NOT (" + rule + "))");
+    for (const auto* text : {"a", "poison", "b"})
+      insert_rows(shop, mail_row("jobs/ada", "ada", text));
+    send(shop, "ada", "c");
+    const running served{shop, pass_on};
+    await_log(shop, "ada", "a;b;c;");
+    bank::await_jobs(shop, 1, "status = 'failed' AND attempts = 1");
+  });
+}
+
+CAF_TEST(keys that are printed alike keep their own order) {
+  on_each_database([](workflow_shop& shop) {
+    serve_without_router(shop, pass_on);
+    const std::string start(249, 'x');
+    // Each pair is a key, and that key in JSON.
+    const std::vector<std::pair<std::string, std::string>> keys{
+      {"a\tb", "a\\u0009b"},
+      {"a\nb", "a\\u000ab"},
+      {start + "1", start + "1"},
+      {start + "2", start + "2"}};
+    application sender{shop};
+    for (const auto& [key, json] : keys)
+      sender.send(key, "1", {.queued = true});
+    sender.commit();
+    for (const auto& [key, json] : keys)
+      shop.db->run(
+        "INSERT INTO inbox_jobs (queue, partition_key, payload) VALUES "
+        + mail_row("jobs/" + key, json, "2"));
+    for (auto next = keys.rbegin(); next != keys.rend(); ++next)
+      CAF_CHECK_EQUAL(ask(shop, next->first, "3"), "1;2;3;");
+  });
+}
+
+CAF_TEST(mail by id and mail that is sent again follow queued mail) {
+  on_each_database([](workflow_shop& shop) {
+    std::atomic<bool> throws{true};
+    serve_without_router(shop, [&](auto&, const std::string& text, auto&) {
+      if (text == "again" && throws)
+        throw std::runtime_error{"an outage"};
+    });
+    CAF_CHECK(
+      !machines_of(shop).ask(shop.operators, "ada", poke{"again"}, 2min));
+    throws = false;
+    insert_mail(shop, "ada", 1);
+    const auto aside = bank::set_aside(shop).at(0);
+    unbox(shop.operators.resend_message(shop.queue, aside.job, aside.number));
+    await_log(shop, "ada", "1;again;");
+    insert_mail(shop, "ada", 1);
+    unbox(
+      shop.operators.signal(shop.queue, {.job = bank::id_of(shop, "ada"),
+                                         .name = "call",
+                                         .json = R"({"poke": {"text": "id"}})",
+                                         .is_message = true}));
+    await_log(shop, "ada", "1;again;1;id;");
+    shop.server.reset();
   });
 }

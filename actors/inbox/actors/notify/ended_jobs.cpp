@@ -4,7 +4,7 @@
 #include <mutex>
 
 #include "inbox/store/durable/actor_messages.hpp"
-#include "inbox/store/mail/signals.hpp"
+#include "inbox/store/mail/signal_statements.hpp"
 
 namespace inbox::actors {
 

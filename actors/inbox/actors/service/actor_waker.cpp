@@ -5,39 +5,70 @@
 #include "inbox/commit/job_channel.hpp"
 #include "inbox/durable/code_waits.hpp"
 #include "inbox/store/cost_meter.hpp"
+#include "inbox/store/durable/actors.hpp"
 #include "inbox/store/mail/mail_sweep.hpp"
+#include "inbox/table/standard_table.hpp"
 
 namespace inbox::actors {
 
+namespace {
+
+struct search_result {
+  bool wakes = false;
+  duration pause = 1s; ///< until the next search
+};
+
+/// Repeats a search, in at most a tenth of the database's time.
+template <class Search>
+auto paced(const subscription& queue, const dialect& sql, clock_source clock,
+           Search search) {
+  return [=, &sql, meter = store::cost_meter{}](connection& database) mutable {
+    meter.start(database);
+    const search_result found = search({database, sql, queue}, clock());
+    if (found.wakes)
+      queue.channel->wake(
+        {.to = queue.description.name(), .groups = {queue.group()}});
+    const auto cost = std::chrono::ceil<duration>(meter.cost());
+    return clock() + std::clamp<duration>(10 * cost, found.pause, 30s);
+  };
+}
+
+} // namespace
+
 /// An error is not logged: claims meet and report the same ones, and each
-/// waiting actor also becomes due by itself.
+/// search is repeated.
 expected<void> actor_waker::add_tasks(const queue_set& queues,
                                       const service_settings& settings) {
+  const auto& clock = settings.clock;
   for (const auto& declared : queues.declared().all()) {
+    const auto& queue = declared.queue;
     const auto* handler = std::get_if<workflow_handler>(&declared.target);
-    if (handler == nullptr || handler->actor_type() == nullptr)
+    if (handler == nullptr || !is_standard_table(queue.description))
       continue;
-    const auto waker = std::make_shared<code_wait_waker>(*handler->actor_type(),
-                                                         settings.clock());
-    add(declared.queue,
-        [waker, queue = declared.queue, &sql = queues.writer()->sql(),
-         clock = settings.clock, delivers = !settings.routes_signals,
-         sweep = store::mail_sweep{},
-         meter = store::cost_meter{}](connection& database) mutable {
-          meter.start(database);
-          const store::executor tables{database, sql, queue};
-          // A sender queues its mail whether or not any service routes it.
-          const bool has_mail = delivers
-                                && sweep.deliver(tables, clock()) == true;
-          // After an error, some actors may have been woken.
-          if (waker->wake(tables, clock()).value_or(true) || has_mail)
-            queue.channel->wake(
-              {.to = queue.description.name(), .groups = {queue.group()}});
-          const auto cost = std::chrono::ceil<duration>(meter.cost());
-          const auto pause = delivers ? std::min<duration>(waker->pause(), 1s)
-                                      : waker->pause();
-          return clock() + std::clamp<duration>(10 * cost, pause, 30s);
-        });
+    const auto& sql = queues.writer()->sql();
+    // A sender queues its mail whether or not any service routes it.
+    auto sweep = [mail = store::mail_sweep{}](const store::executor& tables,
+                                              time_point now) mutable {
+      return search_result{.wakes = mail.deliver(tables, now) == true};
+    };
+    if (!settings.routes_signals)
+      add(queue, paced(queue, sql, clock, std::move(sweep)));
+    const auto* type = handler->actor_type();
+    if (type == nullptr)
+      continue;
+    // After an error, some actors may have been woken.
+    auto wake = [waker = code_wait_waker{*type, clock()}](
+                  const store::executor& tables, time_point now) mutable {
+      return search_result{.wakes = waker.wake(tables, now).value_or(true),
+                           .pause = waker.pause()};
+    };
+    add(queue, paced(queue, sql, clock, std::move(wake)));
+    add(queue, [type, queue, &sql, clock](connection& database) {
+      if (!type->has_run())
+        return clock() + 5s;
+      (void)store::promote_new_actors({database, sql, queue}, clock());
+      return clock() + 1s;
+    });
   }
   return {};
 }

@@ -4,8 +4,9 @@
 
 namespace inbox::actors {
 
-/// The part of a service that takes over the typed actors which processes with
-/// other code could not serve.
+/// The part of a service that delivers mail without a router, and that finds
+/// the typed actors which no claim would take: those that other code could not
+/// serve, and new ones behind busy ones.
 class actor_waker final : public periodic_part {
 public:
   /// The arguments outlive this.

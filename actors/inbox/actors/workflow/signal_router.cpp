@@ -21,6 +21,9 @@ namespace inbox::actors {
 
 namespace {
 
+/// The last error of a request that was put off through no fault of its own.
+constexpr auto waits_for_receiver = "it waits for its receiver";
+
 /// A request that can never succeed becomes a dead letter at once.
 failure as_routing_failure(const failure& why) {
   switch (why.code()) {
@@ -40,7 +43,7 @@ failure as_routing_failure(const failure& why) {
 handled outcome_of_failure(const failure& why) {
   if ((why.is_session_lost() && why.code() != errc::timed_out)
       || why.code() == errc::no_session)
-    return snooze(1s, store::waits_for_receiver);
+    return snooze(1s, waits_for_receiver);
   return tl::make_unexpected(as_routing_failure(why));
 }
 
@@ -135,7 +138,12 @@ private:
 
   static store::routed_job job_of(const delivery& job) {
     const auto key = job.partition_key().as_octets();
-    return {.id = job.id().as_integer().value_or(0),
+    const auto due = store::due_time_in(
+      role_text(job, column_role::unique_key));
+    const auto sent = job.claimed_at() - job.age().value_or(0s);
+    return {.place = {.id = job.id().as_integer().value_or(0),
+                      .time = std::min(due.value_or(sent), job.claimed_at()),
+                      .is_delayed = due.has_value()},
             .partition_key = key ? std::optional<std::string>{*key}
                                  : std::nullopt};
   }
@@ -172,7 +180,7 @@ private:
     if (moves_runs && done.error().is_refusal()) // maybe of a later message
       return route(requests, awaited, false);
     for (const auto& next : requests)
-      *next.answer = after_error(*next.job, done.error());
+      *next.answer = after_error(next, done.error());
   }
 
   /// A process of 0.3.0 would take a request that has a reply for a repeat.
@@ -222,8 +230,9 @@ private:
     std::set<const subscription*> woken;
     for (std::size_t at = 0; at < sent.size(); ++at) {
       const auto& [job, answer, target, signal] = requests[at];
-      *answer = sent[at].result ? ack()
-                                : after_error(*job, sent[at].result.error());
+      *answer = sent[at].result
+                  ? ack()
+                  : after_error(requests[at], sent[at].result.error());
       if (sent[at].is_skipped() && job->age() > 1s)
         long_locked_.emplace_back(&requests[at], sent[at].job);
       if (sent[at].wakes && woken.insert(target).second)
@@ -231,12 +240,20 @@ private:
     }
   }
 
-  /// A locked receiver costs no attempt.
-  static handled after_error(const delivery& job, const failure& why) {
+  /// A locked receiver costs no attempt. A typed actor's later mail waits
+  /// behind a message that the database refuses, so that one gets only a few.
+  static handled after_error(const routed_request& request,
+                             const failure& why) {
+    const auto& job = *request.job;
+    const std::uint64_t last_attempt = why.code() == errc::constraint ? 1 : 5;
+    if (why.is_refusal() && why.code() != errc::schema
+        && job.attempt() >= last_attempt
+        && request.signal.name == store::actor_topic)
+      return refuse(errc::undecodable, why.message());
     if (why.code() != errc::busy)
       return outcome_of_failure(why);
     return snooze(std::clamp<duration>(job.age().value_or(0s) / 8, 0ms, 100ms),
-                  store::waits_for_receiver);
+                  waits_for_receiver);
   }
 
   const signal_router& router_;

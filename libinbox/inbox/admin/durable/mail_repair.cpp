@@ -5,7 +5,7 @@
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/durable/mail_view.hpp"
 #include "inbox/store/jobs/jobs.hpp"
-#include "inbox/store/mail/signals.hpp"
+#include "inbox/store/mail/signal_batch.hpp"
 #include "inbox/store/schema/workflow_tables.hpp"
 #include "inbox/store/workflows/children.hpp"
 #include "inbox/store/workflows/steps.hpp"
@@ -160,10 +160,13 @@ expected<signal_result> resend_aside(const detail::admin_call& call,
                     call.tables(),
                     {.actor_key = *key, .request_key = *again.message_key})
                                            : expected<void>{};
-  const auto sent = reopened.and_then([&] {
-    return write_signal(signals_on(call.link, call.sql), call.queue, again,
-                        host_now());
-  });
+  store::batched_signal mail{.queue = &call.queue, .signal = &again};
+  const auto sent = reopened
+                      .and_then([&] {
+                        return store::send_waiting(call.link, call.sql, mail,
+                                                   host_now());
+                      })
+                      .and_then([&mail] { return mail.result; });
   if (sent == signal_result::too_late)
     return refuse_mail_change(id, "has finished; the message stays set aside");
   // A worker may have read that repeat with the old reply, and would skip it.

@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "inbox/commit/durable/actor_mail.hpp"
+#include "inbox/commit/durable/permanent_error.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -46,9 +47,13 @@ agenda_entry read_agenda_entry(const nlohmann::json& stored) {
   const auto span = [&stored](const char* field) {
     return duration{stored.value(field, std::int64_t{0})};
   };
-  return {.what = stored.at("kind").get<agenda_entry::kind>(),
+  const auto kind = stored.at("kind").get<agenda_entry::kind>();
+  if (stored.at("kind") != nlohmann::json(kind))
+    throw std::runtime_error{"the kind " + stored.at("kind").dump()
+                             + " is unknown"};
+  return {.what = kind,
           .serial = stored.at("serial").get<std::int64_t>(),
-          .due = time_point{span("due")},
+          .due = time_point{duration{stored.at("due").get<std::int64_t>()}},
           .message = stored.value("message", nlohmann::json{}),
           .unknown_since = stored.contains("unknown_since")
                              ? std::optional{time_point{span("unknown_since")}}
@@ -113,10 +118,13 @@ actor_agenda::actor_agenda(std::string_view run_id, std::string_view stored)
   try {
     const auto parsed = nlohmann::json::parse(stored);
     last_ = parsed.at("last").get<std::int64_t>();
-    for (const auto& one : parsed.at("entries"))
+    for (const auto& one :
+         parsed.at("entries").get_ref<const nlohmann::json::array_t&>())
       insert(read_agenda_entry(one));
-  } catch (const nlohmann::json::exception&) {
+  } catch (const std::exception& error) {
     entries_.clear();
+    damage_ = "its timers and open calls cannot be read: "
+              + to_printable(error.what(), 200);
   }
   has_changed_ = false;
 }
@@ -131,6 +139,11 @@ std::optional<std::string> actor_agenda::save() const {
 }
 
 std::vector<step_record> actor_agenda::describe() const {
+  if (!damage_.empty())
+    return {{.name = store::agenda_record,
+             .kind = step_kind::signal,
+             .state = step_state::rejected,
+             .result = nlohmann::json(damage_).dump()}};
   std::vector<step_record> records;
   records.reserve(entries_.size());
   for (const auto& one : entries_)
@@ -185,7 +198,7 @@ std::int64_t actor_agenda::add(agenda_entry added) {
   for (const auto& one : entries_)
     bytes += one.bytes;
   if (bytes > max_step_value_size)
-    throw std::length_error{
+    throw permanent_error<std::length_error>{
       "an actor's timers, open requests and promises take at most "
       + std::to_string(max_step_value_size)
       + " bytes; keep large data in its state, or use more actors"};

@@ -67,8 +67,12 @@ public:
   using filter = std::function<bool(const agenda_entry&)>;
 
   actor_agenda() = default;
-  /// @param stored what `save` has written; anything else is an empty agenda.
+  /// @param stored what `save` has written, or nothing.
   actor_agenda(std::string_view run_id, std::string_view stored);
+
+  /// Why the stored agenda cannot be read; empty if it can. The actor must not
+  /// run then, because it would overwrite its deadlines.
+  [[nodiscard]] const std::string& damage() const noexcept { return damage_; }
 
   /// Nothing if it is unchanged.
   [[nodiscard]] std::optional<std::string> save() const;
@@ -76,6 +80,9 @@ public:
   /// The entries as an operator sees them, in the order in which they are due.
   [[nodiscard]] std::vector<step_record> describe() const;
 
+  [[nodiscard]] bool has_due(time_point now) const {
+    return first([now](const auto& one) { return one.due <= now; }) != nullptr;
+  }
   /// The entry that is due first, or null.
   [[nodiscard]] entry first(const filter& counts) const;
   [[nodiscard]] std::vector<entry> all(const filter& counts) const;
@@ -111,6 +118,7 @@ private:
   void insert(agenda_entry added);
 
   std::string id_prefix_;
+  std::string damage_;
   std::vector<sized_entry> entries_;
   std::int64_t last_ = 0;
   bool has_changed_ = false;

@@ -45,8 +45,8 @@ private:
   [[nodiscard]] expected<std::vector<row>> find_behind() const {
     const auto each = std::min(longest_record_run,
                                most_run_records / claim_.rows->size());
-    auto query = partition_runs(tables_, "id, partition_key",
-                                std::bit_floor(each));
+    auto query = partition_runs(tables_.sql, *tables_.of.jobs,
+                                "id, partition_key", std::bit_floor(each));
     for (std::size_t at = 0; each > 1 && at < claim_.rows->size(); ++at)
       if (const row head{claim_.rows, at};
           !cell(head, column_role::partition_key).is_null()

@@ -65,9 +65,10 @@ std::string_view bare_key(const subscription& queue,
     is_actor_key(queue, unique_key) ? queue.group().size() + 1 : 0);
 }
 
-bool is_for_actor(const subscription& queue, const job_signal& message) {
-  return message.is_message && message.name == actor_topic && message.key
-         && is_actor_key(queue, *message.key)
+bool is_for_actor(const subscription& queue, const job_signal& message,
+                  std::string_view unique_key) {
+  return message.is_message && message.name == actor_topic
+         && is_actor_key(queue, message.key ? *message.key : unique_key)
          && message.start.value_or(initial_state) == initial_state;
 }
 

@@ -59,7 +59,9 @@ std::string_view bare_key(const subscription& queue,
                           std::string_view unique_key);
 
 /// Whether a message is addressed as those to the queue's typed actors are.
-bool is_for_actor(const subscription& queue, const job_signal& message);
+/// @param unique_key its receiver's, for a message that has only an id.
+bool is_for_actor(const subscription& queue, const job_signal& message,
+                  std::string_view unique_key = {});
 
 /// Stands for a message's name, in 30 bits. Zero for an empty name.
 std::uint32_t message_tag(std::string_view name);

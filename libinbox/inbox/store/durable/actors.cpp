@@ -9,6 +9,7 @@
 #include "inbox/statements/plan_hints.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/durable/mail_view.hpp"
+#include "inbox/store/jobs/jobs.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail/mailbox.hpp"
 #include "inbox/table/standard_table.hpp"
@@ -309,11 +310,54 @@ expected<void> write_agenda(const executor& tables, std::string_view run_id,
                         {saved, run_id, agenda_record});
 }
 
-expected<void> pass_on_unread_mail(const executor& tables,
-                                   std::string_view run_id) {
-  return tables.execute("UPDATE {inbox_messages} SET start_payload = ? WHERE "
-                        "run_id = ? AND topic = ? AND start_payload IS NULL",
-                        {initial_state, run_id, actor_topic});
+/// The successor takes the whole run, so no message is written again.
+expected<bool> pass_on_unread_mail(const executor& tables, const value& id,
+                                   std::string_view run_id,
+                                   std::int64_t last_read, time_point now) {
+  const auto found = tables.rows(
+    "SELECT unique_key, partition_key FROM {jobs} WHERE id = ? AND EXISTS "
+    "(SELECT 1 "
+    "FROM {inbox_messages} WHERE run_id = ? AND topic = ? AND ordinal > ?)",
+    {id, run_id, actor_topic, last_read});
+  if (!found || found->empty())
+    return found.map([](const auto&) { return false; });
+  return tables
+    .execute("UPDATE {jobs} SET unique_key = NULL, run_id = NULL WHERE id = ?",
+             {id})
+    .and_then([&] {
+      return tables.execute(
+        "INSERT INTO {jobs} (queue, unique_key, partition_key, payload, "
+        "run_id, "
+        "priority, run_at, created_at) VALUES (?, ?, ?, ?, ?, -1, ?, ?)",
+        {tables.of.queue->group(), value::copy_of(found->front().at(0)),
+         value::copy_of(found->front().at(1)), initial_state, run_id, now,
+         now});
+    })
+    .map([] { return true; });
+}
+
+expected<void> promote_new_actors(const executor& tables, time_point now) {
+  constexpr auto has_no_worker = " AND {filter:unfinished} AND priority = 0 "
+                                 "AND (status = 'pending' OR locked_until < ?)";
+  const auto promote = [&](std::span<const value> ids, std::size_t) {
+    return transact(tables.database, [&] {
+      return tables
+        .run(
+          std::string{"SELECT id FROM {jobs}? WHERE id IN (?)"} + has_no_worker
+            + "?",
+          {by_primary_key(tables.sql), ids, now, for_update(tables.sql, true)})
+        .and_then([&tables](const execution& locked) {
+          return raise_priority(tables, first_values(*locked.rows));
+        });
+    });
+  };
+  return tables
+    .run("SELECT id FROM {jobs} WHERE ? AND {unfinished} AND priority = 0 AND "
+         "run_at < ? ORDER BY {group}, priority, run_at, id LIMIT 1024",
+         {sql::of_group_for_range(*tables.of.jobs), now - 500ms})
+    .and_then([&](const execution& found) {
+      return in_chunks(first_values(*found.rows), promote);
+    });
 }
 
 /// A job that waits for a retry has used an attempt.

@@ -80,9 +80,15 @@ expected<std::vector<actor_row>> read_actor_page(const executor& tables,
 expected<void> write_agenda(const executor& tables, std::string_view run_id,
                             const std::string& saved);
 
-/// Lets each unread message of an actor that ends start a new one.
-expected<void> pass_on_unread_mail(const executor& tables,
-                                   std::string_view run_id);
+/// If a locked actor that ends has unread mail, a new one takes its key.
+/// @param last_read see `mail_progress::last`. @returns whether it had.
+expected<bool> pass_on_unread_mail(const executor& tables, const value& id,
+                                   std::string_view run_id,
+                                   std::int64_t last_read, time_point now);
+
+/// A claim takes new actors last, and those that have run may never let up.
+/// This gives some that have waited the others' priority. It skips locked rows.
+expected<void> promote_new_actors(const executor& tables, time_point now);
 
 /// When the next timer or delayed message is due; nothing if there is none.
 /// @param tables those of a queue of actors, or of `inbox.signals`.

@@ -7,6 +7,7 @@
 #include "inbox/store/claims/claimed_cells.hpp"
 #include "inbox/store/column_arrays.hpp"
 #include "inbox/store/lock_waits.hpp"
+#include "inbox/store/mail/mail_way.hpp"
 #include "inbox/store/mail/queued_mail.hpp"
 
 namespace inbox::store {
@@ -39,7 +40,9 @@ public:
       token_{lease_end(now, *tables.of.queue)} {}
 
   expected<void> write(std::span<const value> keys) {
-    return mail_.begin(tables_, keys).and_then([&] {
+    for (const auto& key : keys)
+      mail_.add(id_text(key));
+    return mail_.begin(tables_, now_).and_then([&] {
       return tables_.traits().has_writable_ctes ? lease_in_one_statement(keys)
                                                 : lease_in_steps(keys);
     });
@@ -54,7 +57,7 @@ public:
       add_claimed(rows, jobs_, job);
       auto& records = all.records.emplace_back(
         std::move(records_[role_at(job, column_role::run_id)]));
-      records.has_queued_mail = mail_.has_mail(
+      records.has_queued_mail = must_queue(
         role_at(job, column_role::unique_key));
     }
     all.jobs.rows = std::move(rows).finish();
@@ -62,6 +65,13 @@ public:
   }
 
 private:
+  [[nodiscard]] bool must_queue(const std::string& key) const {
+    return choose_way({.holds_receiver = true,
+                       .has_earlier_mail = mail_.has_mail(key),
+                       .sees_present = true})
+           == mail_way::queue;
+  }
+
   [[nodiscard]] std::string role_at(const row& job, column_role role) const {
     return text_at(job, jobs_.position(role).value_or(0));
   }
@@ -107,7 +117,7 @@ private:
   expected<void> lease_in_steps(std::span<const value> keys) {
     std::vector<value> free_keys;
     for (const auto& key : keys)
-      if (!mail_.has_mail(key.view().as_octets().value_or("")))
+      if (!must_queue(id_text(key)))
         free_keys.push_back(key);
     if (free_keys.empty())
       return {};

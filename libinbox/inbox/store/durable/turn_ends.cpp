@@ -26,7 +26,7 @@ expected<void> turn_ends::write(const executor& tables, time_point now,
                             "ELSE payload END, payload), status = 'pending', "
                             "attempts = 0, locked_until = "}
                 + std::string{tables.traits().reset_value}
-                + (raises ? ", priority = priority - 1" : "")
+                + (raises ? ", priority = -1" : "")
                 + (has_due ? ", last_error = NULL, run_at = CASE id? ELSE "
                              "run_at END"
                            : "")

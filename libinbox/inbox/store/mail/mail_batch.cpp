@@ -61,7 +61,9 @@ constexpr std::string_view add_postgres_mail = R"(WITH mail AS MATERIALIZED (
     SELECT job FROM sent WHERE is_stored AND topic = awaited))
 ) SELECT is_stored::int, (topic = awaited)::int FROM sent ORDER BY n)";
 
-expected<void> add_in_one_statement(const executor& tables,
+} // namespace
+
+expected<void> add_in_one_statement(const signal_statements& tables,
                                     const mail_by_receiver& mail,
                                     time_point now) {
   std::vector<const batched_signal*> all;
@@ -83,25 +85,27 @@ expected<void> add_in_one_statement(const executor& tables,
     });
   };
   const auto bodies = array_literal(all, [now](const batched_signal* message) {
-    return quoted_element(
-      stamped_body(*message->queue, *message->signal, now, message->trace));
+    return quoted_element(stamped_body(*message->queue, *message->signal,
+                                       message->sent_at(now), message->trace));
   });
   return tables
-    .run(add_postgres_mail,
-         {field(&job_signal::name), column(0), column(1), column(2), column(3),
-          field(&job_signal::message_key), bodies, field(&job_signal::start),
-          step_time(now), now})
-    .map([&mail](const execution& sent) {
+    .cells(add_postgres_mail,
+           {field(&job_signal::name), column(0), column(1), column(2),
+            column(3), field(&job_signal::message_key), bodies,
+            field(&job_signal::start), step_time(now), now})
+    .map_error(with_mailbox_advice)
+    .map([&mail](const std::vector<value>& sent) {
       std::size_t at = 0;
       for (const auto& [job, messages] : mail)
         for (bool was_woken = false; auto* message : messages) {
-          set_mail_result(*job, *message,
-                          sent.rows->at(at, 0).as_integer() == 1,
-                          sent.rows->at(at, 1).as_integer() == 1, was_woken);
-          ++at;
+          set_mail_result(*job, *message, id_text(sent.at(at)) == "1",
+                          id_text(sent.at(at + 1)) == "1", was_woken);
+          at += 2;
         }
     });
 }
+
+namespace {
 
 /// For MySQL and SQLite, where a statement writes one table.
 class mail_writer {
@@ -149,11 +153,11 @@ private:
       for (auto ordinal = boxes_[job->run_id].counter;
            const auto* next : messages) {
         const auto& message = *next->signal;
-        rows.insert(rows.end(),
-                    {job->run_id, message.name, ++ordinal,
-                     text_or_null(message.message_key),
-                     stamped_body(*next->queue, message, now_, next->trace),
-                     text_or_null(message.start)});
+        rows.insert(rows.end(), {job->run_id, message.name, ++ordinal,
+                                 text_or_null(message.message_key),
+                                 stamped_body(*next->queue, message,
+                                              next->sent_at(now_), next->trace),
+                                 text_or_null(message.start)});
         if (message.message_key)
           keyed_.insert(keyed_.end(), {job->run_id, message.name, ordinal});
       }
@@ -233,10 +237,11 @@ expected<void> add_messages(const executor& tables,
                             const mail_by_receiver& mail, time_point now) {
   if (mail.empty())
     return {};
-  return (tables.traits().has_writable_ctes
-            ? add_in_one_statement(tables, mail, now)
-            : mail_writer{tables, mail, now}.write())
-    .map_error(with_mailbox_advice);
+  if (!tables.traits().has_writable_ctes)
+    return mail_writer{tables, mail, now}.write().map_error(
+      with_mailbox_advice);
+  return add_in_one_statement(
+    {signals_on(tables.database, tables.sql), *tables.of.queue}, mail, now);
 }
 
 } // namespace inbox::store

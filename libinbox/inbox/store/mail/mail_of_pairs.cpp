@@ -5,6 +5,7 @@
 
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/mail/mail_batch.hpp"
+#include "inbox/store/mail/mail_way.hpp"
 #include "inbox/store/mail/queued_mail.hpp"
 #include "inbox/store/mail/signal_request.hpp"
 #include "inbox/table/standard_table.hpp"
@@ -45,14 +46,16 @@ expected<bool> deliver_bundles(const executor& tables,
                                std::span<mail_bundle* const> bundles,
                                time_point now) {
   std::vector<value> keys;
-  std::set<std::string> pairs;
-  for (const auto* bundle : bundles) {
-    keys.emplace_back(bundle->requests.front().signal.key.value_or(""));
-    pairs.insert(bundle->partitions.begin(), bundle->partitions.end());
-  }
   mail_check waiting;
+  for (const auto* bundle : bundles) {
+    const auto key = bundle->requests.front().signal.key.value_or("");
+    keys.emplace_back(key);
+    waiting.add(key);
+    for (const auto& pair : bundle->partitions)
+      waiting.add_pair(pair);
+  }
   signal_receivers receivers{tables, now, false};
-  if (auto locked = waiting.begin(tables, keys, pairs).and_then([&] {
+  if (auto locked = waiting.begin(tables, now).and_then([&] {
         return receivers.lock_free(keys);
       });
       !locked)
@@ -62,8 +65,11 @@ expected<bool> deliver_bundles(const executor& tables,
   for (auto* bundle : bundles) {
     const auto& first = bundle->requests.front().signal;
     auto* job = receivers.find(first);
-    if (job == nullptr || !job->is_held || job->is_running
-        || waiting.has_mail(first.key.value_or("")))
+    if (choose_way(
+          {.holds_receiver = job != nullptr && job->is_held && !job->is_running,
+           .has_earlier_mail = waiting.has_mail(first.key.value_or("")),
+           .sees_present = true})
+        == mail_way::queue)
       continue;
     for (auto request = bundle->requests.begin();
          auto& message : bundle->sent) {
@@ -86,7 +92,8 @@ deliver_at_once(const executor& tables, std::vector<const new_row*>& mail,
     return bundles[job->partition_key ? receiver_in(*job->partition_key) : ""];
   };
   for (const auto* job : mail)
-    add_to_bundle(bundle_of(job), *job);
+    if (!job->run_at)
+      add_to_bundle(bundle_of(job), *job);
   std::map<std::string, std::vector<mail_bundle*>> by_queue;
   for (auto& [receiver, bundle] : bundles)
     if (bundle.is_plain)
@@ -108,8 +115,9 @@ deliver_at_once(const executor& tables, std::vector<const new_row*>& mail,
     if (*wakes)
       woken.insert(name);
   }
-  std::erase_if(
-    mail, [&](const new_row* job) { return bundle_of(job).is_delivered; });
+  std::erase_if(mail, [&](const new_row* job) {
+    return !job->run_at && bundle_of(job).is_delivered;
+  });
   return woken;
 }
 

@@ -48,22 +48,6 @@ expected<void> insert_message(const signal_statements& tables,
     .map_error(with_mailbox_advice);
 }
 
-/// On MySQL, inserting a duplicate would lock a gap that the messages of other
-/// jobs need. At SERIALIZABLE this query would do so for each new key.
-expected<bool> is_known_duplicate(const signal_statements& tables,
-                                  const std::string& run_id,
-                                  const job_signal& message) {
-  const auto isolation = tables.transaction.isolation;
-  if (!message.message_key || isolation.empty())
-    return false;
-  return tables.snapshot()
-    .first("SELECT 1 FROM {inbox_messages} "
-           "WHERE run_id = ? AND message_key = ? AND ? <> 'SERIALIZABLE'",
-           {run_id, *message.message_key, sql::literal(std::string{isolation})})
-    .map([](const auto& found) { return found.has_value(); })
-    .map_error(with_mailbox_advice);
-}
-
 /// Whether the message that was just counted was also stored.
 expected<bool> is_new_message(const signal_statements& tables,
                               const std::string& run_id,
@@ -81,38 +65,44 @@ expected<bool> is_new_message(const signal_statements& tables,
 
 } // namespace
 
-expected<signal_result> judge_duplicate(const signal_statements& tables,
-                                        const std::string& run_id,
-                                        const job_signal& message) {
-  if (!message.message_key || !is_for_actor(tables.queue, message))
-    return signal_result::duplicate;
+/// At SERIALIZABLE, MySQL would lock a gap for each new key.
+expected<bool> is_duplicate(const signal_statements& tables,
+                            const argument& run_id, const job_signal& message) {
+  if (!message.message_key)
+    return false;
+  const auto isolation = tables.transaction.isolation;
   return tables.snapshot()
-    .first("SELECT body FROM {inbox_messages} WHERE run_id = ? AND "
-           "message_key = ? AND topic = ?",
-           {run_id, *message.message_key, message.name})
-    .and_then([&message](const auto& first) -> expected<signal_result> {
-      if (first
+    .first("SELECT CASE WHEN topic = ? THEN body END FROM {inbox_messages} "
+           "WHERE run_id = ? AND message_key = ? AND ? <> 'SERIALIZABLE'",
+           {message.name, run_id, *message.message_key,
+            sql::literal(isolation.empty() ? "''" : std::string{isolation})})
+    .map_error(with_mailbox_advice)
+    .and_then([&](const auto& first) -> expected<bool> {
+      if (first && !first->empty() && is_for_actor(tables.queue, message)
           && actor_message{*first}.name() != actor_message{message.json}.name())
         return tl::make_unexpected(key_clash());
-      return signal_result::duplicate;
+      return first.has_value();
     });
 }
 
+/// On MySQL, inserting a duplicate would lock a gap that the messages of other
+/// jobs need.
 expected<signal_result> add_message(const signal_statements& tables,
                                     const std::string& run_id,
                                     const job_signal& message, time_point now) {
-  const auto is_known = is_known_duplicate(tables, run_id, message);
-  if (!is_known)
-    return tl::make_unexpected(is_known.error());
-  if (*is_known)
-    return judge_duplicate(tables, run_id, message);
+  const auto duplicate = [](bool) { return signal_result::duplicate; };
+  if (!tables.transaction.isolation.empty())
+    if (const auto known = is_duplicate(tables, run_id, message);
+        !known || *known)
+      return known.map(duplicate);
   const auto is_new
     = insert_message(tables, run_id, message, now).and_then([&] {
         return is_new_message(tables, run_id, message);
       });
-  if (is_new != true)
-    return is_new.and_then(
-      [&](bool) { return judge_duplicate(tables, run_id, message); });
+  if (!is_new)
+    return tl::make_unexpected(is_new.error());
+  if (!*is_new)
+    return is_duplicate(tables, run_id, message).map(duplicate);
   const auto awaited = tables.first(
     "SELECT result FROM {inbox_steps} "
     "WHERE run_id = ? AND kind = 'mailbox' AND name = 'mailbox'",

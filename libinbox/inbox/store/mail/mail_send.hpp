@@ -1,6 +1,6 @@
 #pragma once
 
-#include "inbox/store/mail/signals.hpp"
+#include "inbox/store/mail/signal_statements.hpp"
 
 namespace inbox::store {
 
@@ -10,10 +10,9 @@ expected<signal_result> add_message(const signal_statements& tables,
                                     const std::string& run_id,
                                     const job_signal& message, time_point now);
 
-/// The result of a message whose key the mailbox has already: `duplicate`, or
-/// `key_clash` if a typed actor has another unread message under it.
-expected<signal_result> judge_duplicate(const signal_statements& tables,
-                                        const std::string& run_id,
-                                        const job_signal& message);
+/// Whether the run's mailbox has the message's key.
+/// @returns `key_clash` if a typed actor has another unread message under it.
+expected<bool> is_duplicate(const signal_statements& tables,
+                            const argument& run_id, const job_signal& message);
 
 } // namespace inbox::store

@@ -4,7 +4,7 @@
 
 namespace inbox::store {
 
-/// Delivers what `queue_mail` has added for one queue of actors, in a service
+/// Delivers what `queue_mail` has added for one queue, in a service
 /// that runs no router. Each call goes on with the next receivers.
 class mail_sweep {
 public:

@@ -3,15 +3,11 @@
 #include "inbox/statements/conditions.hpp"
 #include "inbox/store/durable/set_aside.hpp"
 #include "inbox/store/jobs/jobs.hpp"
+#include "inbox/store/mail/one_signal.hpp"
 
 namespace inbox::store {
 
 namespace {
-
-/// Finds a record that the workflow has written, and no sender.
-constexpr std::string_view find_own_record
-  = "SELECT 1 FROM {inbox_steps} WHERE run_id = ? AND kind <> 'mailbox' "
-    "AND (kind <> 'signal' OR position > 0) LIMIT 1";
 
 /// A `start` that was tried is forgotten, so that two bad ones cannot
 /// alternate.
@@ -72,28 +68,6 @@ expected<bool> take_next_start(const executor& tables, const value& id,
                                   : false;
     });
   });
-}
-
-expected<bool> revive_for_start(const signal_statements& tables,
-                                const value& id, const std::string& run_id,
-                                time_point now) {
-  const auto error = tables.first(
-    "SELECT {last_error} FROM {jobs} WHERE {id} = ? AND {dead}", {id});
-  if (!error || !*error
-      || !((*error)->starts_with("the payload ")
-           || (*error)->starts_with("cannot decode the payload")))
-    return error.map([](const auto&) { return false; });
-  if (const auto record = tables.first(find_own_record, {run_id});
-      !record || *record)
-    return record.map([](const auto&) { return false; });
-  const auto& jobs = tables.queue.description;
-  return tables
-    .run(
-      "UPDATE {jobs} SET ?, {attempt} = ?, {retry_after} = ?? WHERE {id} = ?",
-      {sql::set_status(jobs, jobs.status_values().ready),
-       sql::first_attempt(jobs), now,
-       sql::expression(jobs.find(column_role::processed_at), ", $ = NULL"), id})
-    .map([] { return true; });
 }
 
 } // namespace inbox::store

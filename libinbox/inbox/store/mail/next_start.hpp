@@ -3,7 +3,7 @@
 // A workflow that has never run, because its payload cannot be read, takes the
 // `start` of a later message. Otherwise one bad `start` would block its key.
 
-#include "inbox/store/mail/signals.hpp"
+#include "inbox/store/executor.hpp"
 
 namespace inbox::store {
 
@@ -12,11 +12,5 @@ namespace inbox::store {
 /// @returns whether the job has to run again.
 expected<bool> take_next_start(const executor& tables, const value& id,
                                std::string_view unreadable);
-
-/// Makes a locked job due again, if it has died of such a payload.
-/// @returns whether it had.
-expected<bool> revive_for_start(const signal_statements& tables,
-                                const value& id, const std::string& run_id,
-                                time_point now);
 
 } // namespace inbox::store

@@ -1,13 +1,11 @@
 #include "inbox/store/mail/queued_mail.hpp"
 
-#include "inbox/statements/conditions.hpp"
+#include <charconv>
+
 #include "inbox/statements/plan_hints.hpp"
-#include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail/signal_request.hpp"
-#include "inbox/store/mail/step_sends.hpp"
 #include "inbox/store/workflows/steps.hpp"
-#include "inbox/table/standard_table.hpp"
 #include "inbox/values/stable_hash.hpp"
 #include "inbox/values/trace.hpp"
 #include "inbox/values/utf8.hpp"
@@ -17,85 +15,37 @@ namespace inbox::store {
 namespace {
 
 constexpr std::size_t longest_pair_receiver = 200;
+constexpr std::string_view mail_key_start = "inbox.to:";
+constexpr std::size_t time_digits = 16;
 
 constexpr auto insert_mail_text
   = "INSERT INTO {jobs} (queue, partition_key, unique_key, payload, headers, "
     "run_at, created_at) VALUES ";
 
+std::string with_digits(std::int64_t number, std::size_t digits) {
+  const auto text = std::to_string(number);
+  return std::string(digits - std::min(digits, text.size()), '0') + text;
+}
+
 /// @param receiver as `receiver_in` returns it.
-std::string mail_key_prefix(std::string_view receiver) {
-  return "inbox.to:" + stable_hash{}.add_bytes(receiver).hex();
+std::string prefix_of(std::string_view receiver) {
+  return std::string{mail_key_start} + stable_hash{}.add_bytes(receiver).hex();
 }
 
-std::string new_mail_key(std::string_view partition_key, time_point now) {
-  return mail_key_prefix(receiver_in(partition_key)) + ":"
-         + std::to_string(now.time_since_epoch().count())
-         + new_run_id().substr(0, 12);
-}
-
-expected<bool> has_queued_mail(const signal_statements& tables,
-                               const std::string& unique_key) {
-  const auto ordered = sql::prefer_ordered_index(tables.queue.description);
-  const auto key = sql::literal(sql::active_key_column(tables.sql()));
-  const auto partition = mail_partition({}, unique_key);
-  const auto prefix = mail_key_prefix(
-    to_printable(unique_key, longest_pair_receiver));
-  return tables.snapshot()
-    .first("SELECT id FROM (SELECT COALESCE((SELECT id FROM {jobs} WHERE queue "
-           "= ? AND "
-           "partition_key BETWEEN ? AND ? AND partition_key IS NOT NULL AND "
-           "finished_at IS NULL AND result IS NULL? ORDER BY partition_key, id "
-           "LIMIT 1), (SELECT id FROM {jobs} WHERE ? BETWEEN ? AND ? AND ? IS "
-           "NOT NULL AND finished_at IS NULL AND result IS NULL? ORDER BY ? "
-           "LIMIT 1)) AS id) AS inbox_first WHERE id IS NOT NULL",
-           {signals_queue, partition, partition, ordered, key, prefix + ":",
-            prefix + ";", key, ordered, key})
-    .map([](const auto& found) { return found.has_value(); });
-}
-
-expected<std::optional<value>> find_actor_cell(const signal_statements& tables,
-                                               const std::string& column,
-                                               const std::string& unique_key) {
-  return tables.snapshot().first_value(
-    "SELECT " + column
-      + " FROM {jobs} WHERE {filter:in_queue} AND "
-        "{unfinished} AND ?",
-    {sql::by_unique_key(tables.queue.description, argument{unique_key}.write,
-                        sql::literal(sql::active_key_column(tables.sql())))});
-}
-
-expected<bool> is_known_request(const signal_statements& tables,
-                                const job_signal& message) {
-  if (!message.message_key)
-    return false;
-  return find_actor_cell(tables, "run_id", message.key.value_or(""))
-    .and_then([&](const std::optional<value>& run) {
-      return tables.snapshot().first(
-        "SELECT 1 FROM {inbox_messages} WHERE run_id = ? AND message_key = ?",
-        {run.value_or(""), *message.message_key});
-    })
-    .map([](const auto& found) { return found.has_value(); });
-}
-
-expected<bool> is_locked_elsewhere(const signal_statements& tables,
-                                   const std::string& unique_key) {
-  return find_actor_cell(tables, "id", unique_key)
-    .and_then([&tables](const std::optional<value>& id) -> expected<bool> {
-      if (!id)
-        return false;
-      return tables.snapshot()
-        .first("SELECT 1 FROM {jobs} WHERE id = ??",
-               {*id, for_update(tables.sql(), true)})
-        .map([](const auto& locked) { return !locked; });
-    });
+/// @param index orders the messages of one time.
+std::string new_mail_key(std::string_view partition_key, char mark,
+                         time_point time, std::int64_t index = 0) {
+  return prefix_of(receiver_in(partition_key)) + mark
+         + with_digits(time.time_since_epoch().count(), time_digits)
+         + with_digits(index, 7) + new_run_id().substr(0, 12);
 }
 
 } // namespace
 
-std::string mail_partition(std::string_view sender, std::string_view receiver) {
-  return sender.empty() ? to_printable(receiver, 250)
+std::string mail_partition(std::string_view sender, std::string_view address) {
+  return sender.empty() ? to_printable(address, 250)
                         : std::string{sender} + ">"
-                            + to_printable(receiver, longest_pair_receiver);
+                            + to_printable(address, longest_pair_receiver);
 }
 
 std::string_view receiver_in(std::string_view partition_key) {
@@ -105,45 +55,67 @@ std::string_view receiver_in(std::string_view partition_key) {
            : std::string_view{};
 }
 
+std::set<std::string> insert_partitions(const std::string& address) {
+  return {address, mail_partition({}, address)};
+}
+
+std::string mail_key_prefix(std::string_view address) {
+  return prefix_of(to_printable(address, longest_pair_receiver));
+}
+
+std::optional<time_point> due_time_in(std::string_view unique_key) {
+  const auto mark = unique_key.find(';');
+  if (!unique_key.starts_with(mail_key_start) || mark >= unique_key.size())
+    return std::nullopt;
+  const auto digits = unique_key.substr(mark + 1, time_digits);
+  std::int64_t microseconds = 0;
+  std::from_chars(digits.data(), digits.data() + digits.size(), microseconds);
+  return time_point{duration{microseconds}};
+}
+
 bool is_mail_of_pair(const new_row& job) {
   return job.group == signals_queue && job.partition_key
          && !receiver_in(*job.partition_key).empty() && !job.unique_key
-         && job.delay == duration::zero() && !job.run_at && !job.priority
-         && !job.expires;
+         && job.delay == duration::zero() && !job.priority && !job.expires;
 }
 
+/// Without a partition key, a delayed message holds back no other.
 expected<void> insert_mail(const executor& tables,
                            std::span<const new_row* const> jobs,
                            time_point now) {
   std::vector<value> values;
-  for (const auto* job : jobs) {
+  for (std::int64_t index = 0; const auto* job : jobs) {
     auto headers = to_json(job->headers);
     if (!headers)
       return tl::make_unexpected(std::move(headers).error());
     const auto partition = job->partition_key.value_or("");
-    values.insert(values.end(),
-                  {signals_queue, partition, new_mail_key(partition, now),
-                   job->payload, value::json(std::move(*headers)), now, now});
+    const auto due = job->run_at.value_or(now);
+    values.insert(
+      values.end(),
+      {signals_queue, job->run_at ? value{} : value{partition},
+       new_mail_key(partition, job->run_at ? ';' : ':', due, index++),
+       job->payload, value::json(std::move(*headers)), due, now});
   }
   return tables.insert(std::string{insert_mail_text} + "?", 7, values);
 }
 
 expected<void> queue_mail(const signal_statements& tables,
-                          const job_signal& message, time_point now) {
+                          const job_signal& message, std::string_view address,
+                          time_point now) {
   const auto headers = to_json(trace_scope::copy());
-  const auto partition = mail_partition(no_sender, message.key.value_or(""));
+  const auto partition = mail_partition(no_sender, address);
   return write_signal_request(tables.queue.group(), message)
     .and_then([&](const std::string& payload) {
       return tables.run(std::string{insert_mail_text} + "(?, ?, ?, ?, ?, ?, ?)",
-                        {signals_queue, partition, new_mail_key(partition, now),
-                         payload, value::json(headers.value_or("{}")), now,
-                         now});
+                        {signals_queue, partition,
+                         new_mail_key(partition, ':', now), payload,
+                         value::json(headers.value_or("{}")), now, now});
     });
 }
 
-run_query mail_by_receiver_runs(const executor& tables, std::string columns,
-                                std::size_t limit) {
-  const std::string key = sql::active_key_column(tables.sql);
+run_query mail_by_key(const dialect& sql, std::string columns,
+                      std::size_t limit) {
+  const std::string key = sql::active_key_column(sql);
   return {.columns = std::move(columns),
           .condition = key + " BETWEEN $0 AND $1 AND " + key
                        + " IS NOT NULL AND finished_at IS NULL AND result IS "
@@ -153,81 +125,78 @@ run_query mail_by_receiver_runs(const executor& tables, std::string columns,
           .width = 2};
 }
 
-void add_receiver(run_query& query, std::string_view unique_key) {
-  const auto prefix = mail_key_prefix(
-    to_printable(unique_key, longest_pair_receiver));
-  query.values.insert(query.values.end(), {prefix + ":", prefix + ";"});
+std::string last_due_key(const std::string& prefix, time_point now) {
+  return prefix + ";"
+         + with_digits(now.time_since_epoch().count() + 1, time_digits);
 }
 
-run_query mail_by_partition_runs(const executor& tables, std::string columns,
-                                 std::size_t limit) {
-  return partition_runs(tables, std::move(columns), limit, "result IS NULL");
+run_query mail_by_partition(const dialect& sql, const table& jobs,
+                            std::string columns, std::size_t limit,
+                            const std::set<std::string>& partitions) {
+  auto query = partition_runs(sql, jobs, std::move(columns), limit,
+                              "result IS NULL");
+  for (const auto& key : partitions)
+    query.values.insert(query.values.end(), {signals_queue, key, INT64_MIN});
+  return query;
 }
 
-void add_partition(run_query& query, std::string partition_key) {
-  query.values.insert(query.values.end(),
-                      {signals_queue, std::move(partition_key), INT64_MIN});
+void mail_check::add(const std::string& address) {
+  partitions_.merge(insert_partitions(address));
+  prefixes_.insert(mail_key_prefix(address));
 }
 
-expected<void> mail_check::begin(const executor& tables,
-                                 std::span<const value> keys,
-                                 const std::set<std::string>& pairs) {
-  auto inserted = mail_by_partition_runs(tables, "partition_key", 1);
-  auto sent = mail_by_receiver_runs(tables, "partition_key", 1);
-  for (const auto& key : keys) {
-    const auto text = key.view().as_octets().value_or("");
-    add_partition(inserted, mail_partition({}, text));
-    add_receiver(sent, text);
-  }
-  for (const auto& pair : pairs)
-    add_partition(inserted, pair);
-  const auto note = [this](const row& job) {
+void mail_check::add_pair(std::string partition_key) {
+  partitions_.insert(std::move(partition_key));
+}
+
+/// ";" follows ":", so one range has the sent mail and the due mail.
+std::array<run_query, 2> mail_check::queries(const dialect& sql,
+                                             const table& jobs,
+                                             time_point now) const {
+  auto by_key = mail_by_key(sql, "unique_key", 1);
+  for (const auto& prefix : prefixes_)
+    by_key.values.insert(by_key.values.end(),
+                         {prefix + ":", last_due_key(prefix, now)});
+  return {mail_by_partition(sql, jobs, "partition_key", 1, partitions_),
+          std::move(by_key)};
+}
+
+expected<void> mail_check::begin(const executor& tables, time_point now) {
+  const auto [by_partition, by_key] = queries(tables.sql, *tables.of.jobs, now);
+  const auto note_partition = [this](const row& job) {
     const auto partition = text_at(job, 0);
-    partitions_.insert(partition);
-    if (const auto receiver = receiver_in(partition); !receiver.empty())
-      receivers_.emplace(receiver);
+    found_.insert({partition, prefix_of(receiver_in(partition))});
   };
-  return read_runs_later(tables, inserted, note).and_then([&] {
-    return read_runs_later(tables, sent, note);
-  });
+  const auto note_key = [this](const row& job) {
+    found_.insert(text_at(job, 0).substr(0, prefixes_.begin()->size()));
+  };
+  if (auto asked = read_runs_later(tables, by_partition, note_partition);
+      !asked)
+    return asked;
+  return read_runs_later(tables, by_key, note_key);
 }
 
-bool mail_check::has_mail(std::string_view unique_key) const {
-  return (!partitions_.empty()
-          && partitions_.contains(mail_partition({}, unique_key)))
-         || (!receivers_.empty()
-             && receivers_.contains(
-               to_printable(unique_key, longest_pair_receiver)));
+bool mail_check::has_mail(const std::string& address) const {
+  return !found_.empty()
+         && (found_.contains(address)
+             || found_.contains(mail_partition({}, address))
+             || found_.contains(mail_key_prefix(address)));
 }
 
-/// Only the lock tells whether a request key is a duplicate. A step locks its
-/// receivers in one order, and so may wait.
-expected<bool> must_queue_mail(const signal_statements& tables,
-                               const job_signal& message) {
-  if (tables.transaction.has_mail_order || !message.start
-      || !is_for_actor(tables.queue, message)
-      || !is_standard_table(tables.queue.description))
-    return false;
-  if (message.queued)
-    return true;
-  const auto key = message.key.value_or("");
-  return has_queued_mail(tables, key).and_then([&](bool has_mail) {
-    if (has_mail)
-      return is_known_request(tables, message).map(std::logical_not{});
-    return message.message_key || !traits_of(tables.sql()).has_row_locks()
-               || step_sends::of(tables.transaction) != nullptr
-             ? expected<bool>{false}
-             : is_locked_elsewhere(tables, key);
-  });
+sql::fragment mail_check::any(const signal_statements& tables,
+                              time_point now) const {
+  const auto& jobs = tables.queue.description;
+  return [&jobs, both = queries(tables.sql(), jobs, now)](sql::writer& out) {
+    out.put(any_run(jobs, both[0])).text(" OR ").put(any_run(jobs, both[1]));
+  };
 }
 
 expected<bool> has_mail_of_no_sender(const executor& tables,
                                      std::string_view unique_key) {
-  auto query = mail_by_partition_runs(tables, "id", 1);
-  add_partition(query, mail_partition(no_sender, unique_key));
-  return select_runs(tables, query).map([](const std::vector<row>& found) {
-    return !found.empty();
-  });
+  return select_runs(tables,
+                     mail_by_partition(tables.sql, *tables.of.jobs, "id", 1,
+                                       {mail_partition(no_sender, unique_key)}))
+    .map([](const std::vector<row>& found) { return !found.empty(); });
 }
 
 /// MySQL assigns from left to right, so the status comes last.

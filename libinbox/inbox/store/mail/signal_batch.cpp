@@ -6,9 +6,10 @@
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/durable/replies.hpp"
 #include "inbox/store/lock_waits.hpp"
-#include "inbox/store/mail/earlier_mail.hpp"
 #include "inbox/store/mail/mail_batch.hpp"
+#include "inbox/store/mail/mail_mover.hpp"
 #include "inbox/store/mail/mail_send.hpp"
+#include "inbox/store/mail/one_signal.hpp"
 #include "inbox/table/standard_table.hpp"
 #include "inbox/values/trace.hpp"
 #include "inbox/values/utf8.hpp"
@@ -17,7 +18,7 @@ namespace inbox::store {
 
 namespace {
 
-/// Sends the signals of one queue. `write_signal` takes the rare cases.
+/// Sends the signals of one queue. `write_to_job` takes the rare cases.
 class queue_sender {
 public:
   queue_sender(const executor& tables, time_point now, bool waits)
@@ -25,12 +26,13 @@ public:
       queue_(*tables.of.queue),
       now_{now},
       waits_{waits},
-      receivers_{tables, now, waits} {}
+      receivers_{tables, now, waits},
+      transaction_{signals_on(tables.database, tables.sql)} {}
 
   expected<void> send(std::span<batched_signal* const> signals) {
     if (!is_standard_table(queue_.description))
       return send_in_order(signals).map_error(naming(queue_));
-    earlier_mail earlier{tables_, now_};
+    mail_mover earlier{tables_, now_};
     return earlier.look(signals)
       .and_then([&] { return lock_or_start(signals); })
       .and_then([&] { return earlier.merge(signals, receivers_); })
@@ -62,7 +64,7 @@ private:
     for (const auto* next : signals)
       if (const auto& signal = *next->signal;
           !receivers_.find(signal) && missing.insert(address_of(signal)).second
-          && signal.start && is_utf8(*signal.start) && next->trace.empty())
+          && signal.start && is_utf8(*signal.start) && !next->only_moves)
         starts.push_back(&signal);
     if (auto checked = remove_answered(starts); !checked || starts.empty())
       return checked;
@@ -99,14 +101,13 @@ private:
       next.job = job->id;
       next.wakes = job->is_due;
     }
-    const bool is_held = job && job->is_held;
-    if ((job && !is_held && !waits_)
-        || skipped_.contains(address_of(*next.signal))) {
+    if ((job && !job->is_held) || skipped_.contains(address_of(*next.signal))) {
       next.result = refuse(errc::busy, "another transaction locks the job");
       return {};
     }
-    if (!is_held || !next.signal->is_message
-        || (!next.trace.empty() && !job->has_trace))
+    if (next.only_moves)
+      return {};
+    if (!job || !next.signal->is_message)
       return flush().and_then([&] { return send_alone(next); });
     mail_[job].push_back(&next);
     return {};
@@ -117,28 +118,30 @@ private:
     auto done = add_messages(tables_, mail, now_);
     for (const auto& [job, messages] : mail)
       for (auto* message : messages)
-        if (done && message->result == signal_result::duplicate)
-          done = check_duplicate(*job, *message);
+        done = done.and_then(
+          [&, job = job] { return complete(*job, *message); });
     return done;
   }
 
-  expected<void> check_duplicate(const signal_receiver& job,
-                                 batched_signal& message) const {
-    const auto transaction = signals_on(tables_.database, tables_.sql);
-    message.result = judge_duplicate(
-      {.transaction = transaction, .queue = queue_}, job.run_id,
-      *message.signal);
-    if (message.result || is_key_clash(message.result.error()))
-      return {};
-    return tl::make_unexpected(message.result.error());
+  expected<void> complete(signal_receiver& job, batched_signal& message) const {
+    if (message.result != signal_result::duplicate) {
+      if (message.trace.empty() || std::exchange(job.has_trace, true))
+        return {};
+      const trace_scope trace{[&message] { return message.trace; }};
+      return pass_trace(statements_, job.id);
+    }
+    const auto known = is_duplicate(statements_, job.run_id, *message.signal);
+    if (known || !is_key_clash(known.error()))
+      return known.map([](bool) {});
+    message.result = tl::make_unexpected(known.error());
+    return {};
   }
 
   expected<void> send_alone(batched_signal& next) {
     const auto write_it = [&] {
       const trace_scope trace{[&next] { return next.trace; }};
-      auto transaction = signals_on(tables_.database, tables_.sql);
-      transaction.has_mail_order = true;
-      next.result = write_signal(transaction, queue_, *next.signal, now_);
+      next.result = write_to_job(statements_, *next.signal, now_)
+                      .map_error(naming(queue_));
       next.wakes |= next.result == signal_result::delivered;
       return next.result.map([](signal_result) {});
     };
@@ -155,6 +158,8 @@ private:
   time_point now_;
   bool waits_;
   signal_receivers receivers_;
+  signal_transaction transaction_;
+  signal_statements statements_{transaction_, queue_};
   mail_by_receiver mail_;
   std::set<std::string> skipped_;
 };
@@ -197,6 +202,48 @@ expected<void> send_waiting(connection& database, const dialect& sql,
     return {};
   return queue_sender{{database, sql, *signal.queue}, now, true}.send(
     std::array{&signal});
+}
+
+expected<std::vector<std::optional<time_point>>>
+move_queued_mail(const executor& tables, std::span<const job_signal> receivers,
+                 time_point now) {
+  const auto addresses_of = [](const job_signal& receiver) {
+    const auto id = receiver.job.is_null() ? receiver.key
+                                           : id_text(receiver.job);
+    return std::array{receiver.key.value_or(id.value_or("")), id.value_or("")};
+  };
+  mail_check check;
+  for (const auto& receiver : receivers)
+    for (const auto& address : addresses_of(receiver))
+      check.add(address);
+  const auto look = [&] { return check.begin(tables, now); };
+  auto done = tables.traits().pipelines_reads
+                ? transact_pipelined(tables.database, look)
+                : look();
+  std::vector<batched_signal> moves(receivers.size());
+  std::vector<batched_signal*> needed;
+  for (auto move = moves.begin(); const auto& receiver : receivers) {
+    *move = {.queue = tables.of.queue, .signal = &receiver, .only_moves = true};
+    if (std::ranges::any_of(addresses_of(receiver), [&](const auto& address) {
+          return check.has_mail(address);
+        }))
+      needed.push_back(&*move);
+    ++move;
+  }
+  if (!done)
+    return tl::make_unexpected(std::move(done).error());
+  if (!needed.empty())
+    done = transact_without_waiting(tables.database, [&] {
+      return queue_sender{tables, now, false}.send(needed);
+    });
+  // The router finds out which message a refusal is about.
+  for (auto* move : needed)
+    if (!done || !move->result)
+      move->held_since = time_point{};
+  std::vector<std::optional<time_point>> held;
+  std::ranges::transform(moves, std::back_inserter(held),
+                         &batched_signal::held_since);
+  return held;
 }
 
 } // namespace inbox::store

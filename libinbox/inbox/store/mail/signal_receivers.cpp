@@ -63,7 +63,8 @@ signal_receiver* signal_receivers::find(const job_signal& signal) {
         known != ids_by_key_.end())
       id = known->second;
   const auto job = id ? by_id_.find(*id) : by_id_.end();
-  return job == by_id_.end() ? nullptr : &job->second;
+  return job == by_id_.end() || (waits_ && !job->second.is_held) ? nullptr
+                                                                 : &job->second;
 }
 
 /// The search takes no locks, and so it tells a locked job from a missing one.
@@ -166,6 +167,7 @@ expected<void> signal_receivers::hold(const expected<std::vector<row>>& held) {
     auto& job = by_id_[id];
     job.id = id;
     job.is_held = true;
+    job.unique_key = text_at(found, 1);
     job.run_id = text_at(found, 2);
     job.is_due = found.at(3).as_integer() == 1;
     job.is_running = found.at(3).as_integer() == 2;

@@ -13,6 +13,7 @@ struct signal_receiver {
   value id{};
   /// This transaction has locked its row. Only then are the other fields set.
   bool is_held = false;
+  std::string unique_key{};
   std::string run_id{};
   bool is_due = false; ///< It waits for a claim.
   bool is_running = false;
@@ -42,7 +43,7 @@ public:
   /// Looks for the jobs with these unique keys, without locking them.
   expected<void> find_keys(std::span<const value> keys);
 
-  /// Null if no unfinished job was found.
+  /// Null if no unfinished job was found, or it has ended during the wait.
   signal_receiver* find(const job_signal& signal);
 
 private:

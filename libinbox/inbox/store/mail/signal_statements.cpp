@@ -1,7 +1,7 @@
+#include "inbox/store/mail/signal_statements.hpp"
+
 #include <nlohmann/json.hpp>
 
-#include "inbox/statements/insertion.hpp"
-#include "inbox/store/mail/signals.hpp"
 #include "inbox/store/schema/workflow_tables.hpp"
 #include "inbox/store/workflows/steps.hpp"
 
@@ -36,20 +36,23 @@ expected<void> check_signal(const table& jobs, const job_signal& signal) {
 
 expected<void> signal_statements::run(std::string_view text,
                                       store::arguments values) const {
-  const auto bound = store::write(sql(), queue, text, values);
-  return transaction.run(bound.text, bound.values).map([](const auto&) {});
+  return snapshot().cells(text, values).map([](const auto&) {});
+}
+
+expected<std::vector<value>>
+signal_statements::cells(std::string_view text, store::arguments values) const {
+  auto bound = store::write(sql(), queue, text, values);
+  if (locks)
+    bound.text += transaction.locking_clause;
+  return transaction.run(bound.text, bound.values);
 }
 
 expected<std::optional<value>>
 signal_statements::first_value(std::string_view text,
                                store::arguments values) const {
-  auto bound = store::write(sql(), queue, text, values);
-  if (locks)
-    bound.text += transaction.locking_clause;
-  return transaction.run(bound.text, bound.values)
-    .map([](const std::vector<value>& found) {
-      return found.empty() ? std::nullopt : std::optional{found.front()};
-    });
+  return cells(text, values).map([](const std::vector<value>& found) {
+    return found.empty() ? std::nullopt : std::optional{found.front()};
+  });
 }
 
 expected<std::optional<std::string>>
@@ -67,9 +70,17 @@ signal_transaction signals_on(connection& database, const dialect& sql) {
     .sql = sql,
     .run = [&database](const std::string& text, std::span<const value> values) {
       return database.execute(text, values).map([](const execution& done) {
-        return first_values(*done.rows);
+        return cells_of(*done.rows);
       });
     }};
+}
+
+std::vector<value> cells_of(const row_set& rows) {
+  std::vector<value> cells;
+  for (std::size_t at = 0; at < rows.size(); ++at)
+    for (std::size_t column = 0; column < rows.columns().size(); ++column)
+      cells.push_back(value::copy_of(rows.at(at, column)));
+  return cells;
 }
 
 std::string_view to_string(signal_result result) noexcept {

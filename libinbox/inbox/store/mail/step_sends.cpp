@@ -4,6 +4,7 @@
 
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail/mailbox.hpp"
+#include "inbox/store/mail/one_signal.hpp"
 #include "inbox/store/workflows/steps.hpp"
 #include "inbox/values/trace.hpp"
 
@@ -144,7 +145,8 @@ expected<void> step_sends::write(const value& own_job, time_point now,
     return locked;
   for (const auto& next : kept_) {
     const trace_scope trace{[&next] { return next.trace; }};
-    const auto result = write_signal(transaction, next.queue, next.signal, now);
+    const auto result = write_to_job(
+      {.transaction = transaction, .queue = next.queue}, next.signal, now);
     if (!result && result.error().code() != errc::no_such_job)
       return tl::make_unexpected(result.error());
     if (!is_accepted(result))

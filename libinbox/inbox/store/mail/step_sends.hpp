@@ -1,6 +1,6 @@
 #pragma once
 
-#include "inbox/store/mail/signals.hpp"
+#include "inbox/store/mail/signal_statements.hpp"
 #include "inbox/values/headers.hpp"
 
 namespace inbox::store {
