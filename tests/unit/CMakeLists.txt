@@ -12,7 +12,9 @@ inbox_suites(unit_core
     core/decisions/claim_ahead_test.cpp
     core/decisions/claim_loop_invariants_test.cpp
     core/decisions/claim_loop_test.cpp
+    core/decisions/claim_restraint_test.cpp
     core/decisions/conclusion_test.cpp
+    core/decisions/delayed_outcomes_test.cpp
     core/claims/claim_policy_test.cpp
     core/claims/key_ring_test.cpp
     core/claims/permit_book_test.cpp
@@ -32,6 +34,7 @@ inbox_suites(unit_core
     core/decisions/settle_test.cpp
     core/decisions/settlement_batch_test.cpp
     core/decisions/trouble_book_test.cpp
+    core/decisions/troubled_jobs_test.cpp
     core/delivery/client_test.cpp
     core/delivery/delivery_test.cpp
     core/delivery/handler_test.cpp
@@ -40,6 +43,11 @@ inbox_suites(unit_core
     core/describe/describe_test.cpp
     core/describe/described_handler_test.cpp
     core/describe/read_row_test.cpp
+    core/durable/actor_agenda_test.cpp
+    core/durable/actor_turn_test.cpp
+    core/durable/request_line_test.cpp
+    core/durable/turn_order_test.cpp
+    core/mail/mail_order_test.cpp
     core/schedule/cron_expression_test.cpp
     core/schedule/zone_rule_test.cpp
     core/schedule/due_slots_test.cpp
@@ -98,6 +106,7 @@ if(INBOX_POSTGRES AND INBOX_MYSQL AND INBOX_SQLITE)
       postgres/statements_test.cpp
       mysql/address_test.cpp
       mysql/client_options_test.cpp
+      mysql/lock_limit_test.cpp
       mysql/product_test.cpp
       mysql/statements_test.cpp
       sqlite/custom_statements_test.cpp
@@ -158,6 +167,7 @@ inbox_in_batches(inbox_scripted)
 if(INBOX_VIRTUAL_TIME)
   inbox_suites(unit_actors
     SOURCES
+      actors/client/request_lanes_test.cpp
       actors/lease/claimer_marks_test.cpp
       actors/lease/claim_credit_test.cpp
       actors/lease/claimer_test.cpp
@@ -176,6 +186,7 @@ if(INBOX_VIRTUAL_TIME)
       actors/notify/reopening_test.cpp
       actors/notify/wake_list_test.cpp
       actors/service/control_actor_test.cpp
+      actors/service/drain_order_test.cpp
       actors/service/metrics_test.cpp
       actors/service/queue_keys_test.cpp
       actors/service/queue_test.cpp

@@ -1,0 +1,90 @@
+#define CAF_SUITE actor_agenda
+#include "inbox/test/unit.hpp"
+
+#include "inbox/commit/durable/actor_agenda.hpp"
+#include "inbox/commit/durable/permanent_error.hpp"
+
+using namespace inbox;
+
+namespace {
+
+constexpr time_point start{1000h};
+
+agenda_entry timer(std::string name, duration delay, duration period = {}) {
+  return {.due = start + delay,
+          .message = {{"ring", name}},
+          .name = std::move(name),
+          .period = period,
+          .tick = start + delay};
+}
+
+actor_agenda::entry first_of(const actor_agenda& agenda) {
+  return agenda.first([](const agenda_entry&) { return true; });
+}
+
+} // namespace
+
+CAF_TEST(entries come by time and then by age and survive being stored) {
+  actor_agenda agenda{"run", ""};
+  CAF_CHECK(!agenda.save());
+  for (auto entry : {timer("c", 2h), timer("a", 1h), timer("b", 1h)})
+    agenda.add(std::move(entry));
+  actor_agenda stored{"run", agenda.save().value_or("")};
+  CAF_CHECK(!stored.save());
+  CAF_CHECK(!stored.has_due(start + 1h - 1us) && stored.has_due(start + 1h));
+  std::string names;
+  for (auto next = first_of(stored); next; next = first_of(stored)) {
+    names += next->name;
+    stored.finish(*next, start + 3h);
+  }
+  CAF_CHECK_EQUAL(std::string{names}, "abc");
+  CAF_CHECK_EQUAL(stored.next_serial(), 4);
+}
+
+CAF_TEST(a late tick keeps its phase and a failed one backs off) {
+  actor_agenda agenda{"run", ""};
+  agenda.add(timer("meter", 1min, 1min));
+  agenda.finish(*first_of(agenda), start + 10min + 30s);
+  CAF_CHECK(first_of(agenda)->due == start + 11min);
+  for (const duration pause : {1s, 2s, 4s, 8s, 16s, 32s, 60s})
+    CAF_CHECK(agenda
+                .postpone(*first_of(agenda), {errc::handler_failed, "no"},
+                          start + 11min, 0s)
+                .due
+              == start + 11min + pause);
+}
+
+CAF_TEST(an id matches only its own actor and kind) {
+  actor_agenda agenda{"first", ""};
+  const auto id = agenda.id_of(agenda.add({.what = agenda_entry::kind::call}));
+  CAF_CHECK(agenda.find(agenda_entry::kind::call, id));
+  CAF_CHECK(!agenda.find(agenda_entry::kind::promise, id));
+  const actor_agenda other{"second", agenda.save().value_or("")};
+  CAF_CHECK(!other.find(agenda_entry::kind::call, id));
+}
+
+CAF_TEST(a full agenda is an error that no retry cures) {
+  actor_agenda agenda{"run", ""};
+  bool is_refused = false;
+  try {
+    agenda.add(timer(std::string(max_step_value_size, 'x'), 1h));
+  } catch (const is_permanent&) {
+    is_refused = true;
+  }
+  CAF_CHECK(is_refused);
+}
+
+CAF_TEST(a damaged record is reported and is not written again) {
+  for (
+    const auto* stored :
+    {R"({"last": 1, "entries": [{"kind": "timer", "seri)", "[]", "null",
+     R"({"last": 1, "entries": null})",
+     R"({"last": 1, "entries": [{"kind": "timer", "serial": 1}]})",
+     R"({"last": 1, "entries": [{"kind": "odd", "serial": 1, "due": 1}]})"}) {
+    const actor_agenda agenda{"run", stored};
+    CAF_CHECK(!agenda.damage().empty());
+    CAF_CHECK(!agenda.save());
+    CAF_CHECK(agenda.describe().at(0).state == step_state::rejected);
+  }
+  CAF_CHECK(actor_agenda("run", R"({"last":1,"entries":[]})").damage().empty());
+}
