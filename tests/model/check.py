@@ -8,6 +8,7 @@ first. INBOX_MODEL_SEEDS replaces their number.
 import argparse
 import json
 import os
+import re
 import sys
 import time
 from collections import defaultdict
@@ -42,7 +43,7 @@ def report(driver, seed, rule, example, seconds):
           f"INBOX_TEST_SEED={seed} repeats it on {driver.database}. Shortened:",
           flush=True)
     for operation in shorten(driver, scenario_of(seed), rule, seconds):
-        print("  " + json.dumps(operation)[:2000])
+        print("  " + re.sub("x{200,}", "x...", json.dumps(operation))[:1000])
 
 
 def check_seeds(driver, seeds, options):

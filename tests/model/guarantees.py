@@ -7,7 +7,7 @@ from collections import defaultdict
 from itertools import combinations, pairwise
 from math import inf
 
-from messages import STORED, Messages
+from messages import SLOW_CLOCKS, STORED, Messages
 
 # The library still breaks these rules about a message's end.
 KNOWN_FAILURES = {
@@ -110,7 +110,9 @@ def arrivals(messages, actor):
         if message.resent:
             sent = message.resent[-1]["began"]
             committed = message.resent[-1]["ended"]
-        elif message.request and is_time_out(message, row):
+        elif row["result"] == "timed_out" and row["now"] >= message.due:
+            if message.request.script.get("name") == "defer":
+                continue  # Its promise may have passed a time-out on.
             sent, is_deadline = message.due, True
             committed = max(message.due, message.origin["seen"])
         elif message.request:
@@ -122,10 +124,14 @@ def arrivals(messages, actor):
         yield message, sent, committed, is_deadline
 
 
-def is_time_out(message, row):
-    """A receiver's promise may pass a time-out on, too."""
-    return (row["result"] == "timed_out" and row["now"] >= message.due
-            and message.request.script.get("name") != "defer")
+def meets_slow_clock(messages, delayed):
+    """Whether a sender has moved mail, and could not know that this was due."""
+    times = [sent["began"] for sent in messages.history.sends
+             if sent["way"] in SLOW_CLOCKS
+             and sent["message"]["to"] == delayed.to]
+    times += [command["began"] for command in messages.history.commands
+              if command["command"].startswith("resend")]
+    return any(delayed.due < time < delayed.rows[0]["began"] for time in times)
 
 
 def overtakings(messages):
@@ -136,6 +142,8 @@ def overtakings(messages):
             is_plain = not early.resent and not late.resent
             has_one_sender = (is_plain and early.place and late.place
                               and early.place[0] == late.place[0])
+            if late.way == "later" and meets_slow_clock(messages, late):
+                continue
             if committed < sent or (has_one_sender
                                     and late.place[1] < early.place[1]):
                 yield early, late, is_deadline, meets_deadline
@@ -159,8 +167,16 @@ def deadlines_in_order(messages):
                 yield "fired_early", str(message)
     for request, result, due in outcomes(messages):
         if result == "timed_out" and messages.ended_by(request) < due:
-            if not messages.removal(request) and not request.resent:
+            if not (messages.removal(request) or request.resent
+                    or reply_was_set_aside(messages, request)):
                 yield "timely_reply_timed_out", str(request)
+
+
+def reply_was_set_aside(messages, request):
+    asker = request.origin and request.origin["actor"]
+    return any(what == "reply"
+               for command in messages.commands(asker, "set_aside")
+               for what, _ in command["added"])
 
 
 def outcomes(messages):
@@ -252,6 +268,8 @@ def errors_mean_one_thing(messages):
             yield "unsent_request_ran", f"{message} gave {errors}"
         for sent in message.sends:
             error = sent.get("error")
+            if error and error not in STORED | {"conflict"}:
+                yield "error_without_fault", f"{message}: {sent['text']}"
             if error == "timed_out" and sent.get("is_last"):
                 yield "final_failure_as_timed_out", str(message)
             if error in STORED - {"timed_out"} and message.rows and not (

@@ -24,7 +24,7 @@ MISTAKES = {
     1: ("effects commit without their state", changed_state("old.payload")),
     2: ("a message that fails is not kept",
         dropped("INSERT ON inbox_messages WHEN new.run_id LIKE 'aside:%'")),
-    3: ("a direct turn does not look for queued mail",
+    3: ("nobody looks for queued mail",
         {"do": "set", "blind": "result IS NULL", "after": ""}),
     4: ("mail loses its time", trigger(
         "AFTER INSERT ON inbox_messages WHEN new.body LIKE '%\"sent %' BEGIN "

@@ -56,7 +56,7 @@ def name_of(stored):
     if name == "inbox.failed":
         return "failed", name_of(body["value"])[1]
     if name == "inbox.reply":
-        return "reply", 0
+        return "reply", body["call"]
     script = json.loads(body.get("message", body)["script"])
     return "answer" if name == "answer" else "run", script["id"]
 
@@ -185,6 +185,8 @@ class Run:
                          delay=delay or (150 if may_wait else 5))
 
     def op_send(self, way, message, key=None, delay=None, stalls=False):
+        if not self.services:
+            way = way.replace("service", "admin")
         if stalls:
             message = {**message, "mark": f"stalls{message['id']}"}
             self.call("set", stall=message["mark"])

@@ -89,6 +89,13 @@ private:
     expected<void> prepare(const shared_statements& statements) override {
       return real_->prepare(statements);
     }
+    expected<table_facts> examine(const subscription& queue,
+                                  const table_name& name) override {
+      return real_->examine(queue, name);
+    }
+    [[nodiscard]] bool resumes_claims() const noexcept override {
+      return real_->resumes_claims();
+    }
     trip_result run(const trip& request, time_point now) override {
       return real_->run(request, now);
     }
