@@ -4,6 +4,7 @@
 
 #include <SQLiteCpp/Database.h>
 #include <cppconn/driver.h>
+#include <cppconn/resultset.h>
 #include <cppconn/statement.h>
 #include <pqxx/pqxx>
 
@@ -55,7 +56,8 @@ public:
 
   void execute(const std::string& sql) override {
     const std::unique_ptr<::sql::Statement> statement{link_->createStatement()};
-    statement->execute(sql);
+    if (statement->execute(sql)) // An unread result blocks the connection.
+      const std::unique_ptr<::sql::ResultSet> rows{statement->getResultSet()};
   }
   expected<signal_result> send(const subscription& queue,
                                const job_signal& message,

@@ -260,6 +260,9 @@ def notice_fits(messages, notice):
 
 
 def errors_mean_one_thing(messages):
+    for sent in messages.history.sends:
+        if sent.get("error", "conflict") not in STORED | {"conflict"}:
+            yield "error_without_fault", f"{sent['way']}: {sent['text']}"
     for message in messages:
         errors = [sent.get("error") for sent in message.sends]
         if message.rows and errors and all(
@@ -268,8 +271,6 @@ def errors_mean_one_thing(messages):
             yield "unsent_request_ran", f"{message} gave {errors}"
         for sent in message.sends:
             error = sent.get("error")
-            if error and error not in STORED | {"conflict"}:
-                yield "error_without_fault", f"{message}: {sent['text']}"
             if error == "timed_out" and sent.get("is_last"):
                 yield "final_failure_as_timed_out", str(message)
             if error in STORED - {"timed_out"} and message.rows and not (

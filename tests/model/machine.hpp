@@ -151,7 +151,8 @@ inline machine::result machine::perform(const char* what, const json& script,
     ++shared.busy_ticks;
     for (const auto& step : script.value("steps", json::array()))
       act(step, reply, out, shared);
-    std::this_thread::sleep_for(std::chrono::milliseconds{2});
+    std::this_thread::sleep_for(
+      std::chrono::milliseconds{script.value("takes", 0)});
     return "busy";
   }
   const auto began = to_number(shared.now());

@@ -19,7 +19,7 @@ class History:
     rows: list = field(default_factory=list)  # of the journal, in order
     calls: list = field(default_factory=list)  # also those that did not commit
     jobs: dict = field(default_factory=dict)  # that have ended, by message id
-    quiet_times: list = field(default_factory=list)  # when nothing ran
+    quiet_times: list = field(default_factory=list)  # when all had run
     stalls: list = field(default_factory=list)
     starved: list = field(default_factory=list)  # new actors in a crowd
     # At the end:
@@ -129,7 +129,11 @@ class Run:
                              + ["machines"] * self.is_served()
                              + ["inbox.signals"] * routes)
         self.observe()
-        self.history.quiet_times.append(self.call("set")["ended"])
+        if self.is_served() and not self.sql(
+                "SELECT 1 FROM inbox_jobs WHERE queue = 'machines' AND "
+                "finished_at IS NULL AND (run_at <= $soon OR last_error LIKE "
+                "'waits for other code%')"):
+            self.history.quiet_times.append(self.call("set")["ended"])
 
     def op_serve(self, services):
         for service in self.services:
@@ -282,9 +286,9 @@ class Run:
             self.insert([{"id": 0, "to": f"crowd {number}", "steps": steps,
                           "end": "busy"} for number in range(CROWD)])
         tell_crowd({"do": "repeat", "name": "busy", "delay": 1,
-                    "message": {"end": "busy"}})
+                    "message": {"end": "busy", "takes": 10}})
         self.wait_until(lambda: self.call("set")["busy_ticks"] > self.ticks
-                        + 4 * CROWD, "the crowd does not tick")
+                        + 2 * CROWD, "the crowd does not tick")
         self.op_send("ask_admin", {"id": -self.ticks - 1, "to": actor},
                      delay=PATIENCE * 1000)
         if "error" in self.history.sends[-1]:

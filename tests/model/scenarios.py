@@ -199,6 +199,8 @@ class Generator:
         return [self.serve(routes=False),
                 {"op": "begin", "isolation": self.dice.choice(ISOLATIONS)},
                 *[op for op in self.some_sends(actor) if op["op"] == "send"],
+                self.send(self.dice.choice(["insert", "job"]),
+                          self.message(1, actor)),
                 self.transaction(actor)]
 
     def locked_actor(self):
