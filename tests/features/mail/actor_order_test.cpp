@@ -278,12 +278,7 @@ CAF_TEST(mail whose delivery has failed keeps its place) {
 
 CAF_TEST(mail that the database refuses ends at once and fails no other) {
   on_each_database([](workflow_shop& shop) {
-    const std::string rule = "body LIKE '%poison%'";
-    shop.db->run(
-      shop.url().starts_with("sqlite")
-        ? "CREATE TRIGGER no BEFORE INSERT ON inbox_messages WHEN new." + rule
-            + " BEGIN SELECT RAISE(ABORT, 'no'); END"
-        : "ALTER TABLE inbox_messages ADD CHECK (NOT (" + rule + "))");
+    refuse_poison(shop);
     for (const auto* text : {"a", "poison", "b"})
       insert_rows(shop, mail_row("jobs/ada", "ada", text));
     send(shop, "ada", "c");
@@ -338,5 +333,17 @@ CAF_TEST(mail by id and mail that is sent again follow queued mail) {
                                          .is_message = true}));
     await_log(shop, "ada", "1;again;1;id;");
     shop.server.reset();
+  });
+}
+
+CAF_TEST(a queued send waits for a service that has not started) {
+  on_each_database([](workflow_shop& shop) {
+    application sender{shop};
+    sender.send("ada", "a", {.queued = true});
+    sender.commit();
+    const bank::process other{shop,
+                              bank::old_code{"others", {.table = shop.table}}};
+    bank::await_jobs(shop, 1, "queue = 'inbox.signals' AND status = 'done'");
+    CAF_CHECK_EQUAL(shop.db->count("SELECT max(attempts) FROM inbox_jobs"), 1);
   });
 }

@@ -74,6 +74,24 @@ CAF_TEST(a timer waits for mail that another transaction has locked) {
     });
 }
 
+CAF_TEST(a refused message holds back only the later deadlines of its actor) {
+  on_each_database([](workflow_shop& shop) {
+    serve_without_router(shop, set_deadlines);
+    refuse_poison(shop);
+    for (const auto* key : {"ada", "bob", "cy"})
+      ask(shop, key, "order");
+    insert_rows(shop, mail_row("jobs/ada", "ada", "poison") + ", "
+                        + mail_row("jobs/bob", "bob", "a") + ", "
+                        + mail_row("jobs/cy", "cy", "poison"));
+    shop.db->run("UPDATE inbox_jobs SET created_at = '2099-01-01 00:00:00' "
+                 "WHERE partition_key = 'jobs/cy'");
+    pass(shop, 2h);
+    await_log(shop, "bob", "order;a;expired;");
+    await_log(shop, "cy", "order;expired;");
+    CAF_CHECK_EQUAL(log_of(shop, "ada"), "order;");
+  });
+}
+
 CAF_TEST(timers and delayed and other mail have one order after an outage) {
   on_each_database([](workflow_shop& shop) {
     serve_without_router(shop, set_deadlines);

@@ -32,6 +32,24 @@ inline std::string insert_mail(const workflow_shop& shop,
   return log;
 }
 
+/// Adds a trigger that refuses to store a message with the text "poison".
+inline void refuse_poison(const workflow_shop& shop) {
+  const std::string trigger
+    = "CREATE TRIGGER rule BEFORE INSERT ON inbox_messages FOR EACH ROW ";
+  const std::string is_poison = "new.body LIKE '%poison%'";
+  if (shop.url().starts_with("sqlite"))
+    shop.db->run(trigger + "WHEN " + is_poison
+                 + " BEGIN SELECT RAISE(ABORT, 'no'); END");
+  else if (shop.url().starts_with("postgres"))
+    shop.db->run("CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS "
+                 "'BEGIN RAISE ''no''; END'; "
+                 + trigger + "WHEN (" + is_poison
+                 + ") EXECUTE FUNCTION refuse()");
+  else
+    shop.db->run(trigger + "IF " + is_poison
+                 + " THEN SIGNAL SQLSTATE '45000'; END IF");
+}
+
 /// Without a router, no test depends on a race with one.
 inline service& restart_without_router(workflow_shop& shop) {
   shop.server.reset();

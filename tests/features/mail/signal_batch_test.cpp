@@ -180,6 +180,31 @@ CAF_TEST(a request that was answered starts no actor again) {
   });
 }
 
+CAF_TEST(a router leaves what was moved although its receiver has finished) {
+  on_each_database([](shop& at) {
+    const auto receiver = at.add();
+    insert_mail(at, "a");
+    at.db->run("UPDATE inbox_jobs SET result = 'delivered'");
+    at.db->run("UPDATE inbox_jobs SET status = 'done', finished_at = "
+               "created_at WHERE queue = 'jobs'");
+    const auto database = at.database();
+    const auto link = database->connect();
+    unbox(link->open());
+    const job_signal message{
+      .job = receiver, .name = "add", .is_message = true};
+    const auto id = at.db->count("SELECT max(id) FROM inbox_jobs");
+    store::batched_signal sent{
+      .queue = &at.queue,
+      .signal = &message,
+      .request = store::routed_job{.place = {.id = id}}};
+    unbox(store::transact_without_waiting(*link, [&] {
+      return store::send_signals(*link, database->speaks(), {&sent, 1},
+                                 host_now());
+    }));
+    CAF_CHECK(sent.was_routed && sent.result == signal_result::stored);
+  });
+}
+
 CAF_TEST(a mailbox counts beyond the range of its position) {
   on_each_database([](shop& at) {
     send_together(at, {mail_for("a")});

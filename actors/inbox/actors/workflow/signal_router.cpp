@@ -8,7 +8,6 @@
 #include "inbox/durable/undelivered.hpp"
 #include "inbox/store/control/processes.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
-#include "inbox/store/durable/replies.hpp"
 #include "inbox/store/jobs/jobs.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail/queued_mail.hpp"
@@ -24,9 +23,14 @@ namespace {
 /// The last error of a request that was put off through no fault of its own.
 constexpr auto waits_for_receiver = "it waits for its receiver";
 
-/// A request that can never succeed becomes a dead letter at once.
+/// A request that can never succeed becomes a dead letter at once, because its
+/// receiver's later mail and deadlines wait for it.
 failure as_routing_failure(const failure& why) {
-  switch (why.code()) {
+  // A trigger has raised these, on Postgres and on MySQL.
+  const bool breaks_rule = why.native() == "P0001"
+                           || why.native().ends_with(" 1644");
+  switch (breaks_rule ? errc::constraint : why.code()) {
+    case errc::constraint:
     case errc::no_such_job:
     case errc::invalid_setting:
     case errc::wrong_type:
@@ -128,7 +132,10 @@ private:
         return tl::make_unexpected(queue.error());
       known = targets_.emplace(request.queue, std::move(*queue)).first;
     }
-    if (!request.signal.start || used_groups_.contains(request.queue))
+    // What `send` has queued waits for its service, as it would in a mailbox.
+    if (!request.signal.start || used_groups_.contains(request.queue)
+        || job.partition_key().as_octets().value_or("").starts_with(
+          store::mail_partition(store::no_sender, {})))
       return &known->second;
     return check_is_in_use(tables_, known->second, job).map([&] {
       used_groups_.insert(request.queue);
@@ -145,7 +152,8 @@ private:
                       .time = std::min(due.value_or(sent), job.claimed_at()),
                       .is_delayed = due.has_value()},
             .partition_key = key ? std::optional<std::string>{*key}
-                                 : std::nullopt};
+                                 : std::nullopt,
+            .has_failed = !role_text(job, column_role::history).empty()};
   }
 
   /// @param awaited the id of a job whose lock is waited for; may be NULL.
@@ -162,8 +170,7 @@ private:
     const auto done = store::transact_without_waiting(tables_.database, [&] {
       return (awaited.is_null() ? false
                                 : store::lock_briefly(tables_, {&awaited, 1}))
-        .and_then([&](bool) { return reopen_redriven(requests); })
-        .and_then([&] {
+        .and_then([&](bool) {
           return store::send_signals(tables_.database, tables_.sql, sent,
                                      router_.clock());
         })
@@ -180,25 +187,7 @@ private:
     if (moves_runs && done.error().is_refusal()) // maybe of a later message
       return route(requests, awaited, false);
     for (const auto& next : requests)
-      *next.answer = after_error(next, done.error());
-  }
-
-  /// A process of 0.3.0 would take a request that has a reply for a repeat.
-  expected<void>
-  reopen_redriven(std::span<const routed_request> requests) const {
-    for (const auto& [job, answer, target, signal] : requests) {
-      if (!signal.message_key || !store::is_for_actor(*target, signal)
-          || role_text(*job, column_role::history).empty())
-        continue;
-      const store::request_address request{.actor_key = signal.key.value_or(""),
-                                           .request_key = *signal.message_key};
-      if (const auto done = store::write_optional(
-            tables_.database,
-            [&] { return store::delete_undelivered_reply(tables_, request); });
-          !done)
-        return tl::make_unexpected(done.error());
-    }
-    return {};
+      *next.answer = after_error(*next.job, done.error());
   }
 
   expected<void> store_results(std::span<const routed_request> requests,
@@ -230,9 +219,8 @@ private:
     std::set<const subscription*> woken;
     for (std::size_t at = 0; at < sent.size(); ++at) {
       const auto& [job, answer, target, signal] = requests[at];
-      *answer = sent[at].result
-                  ? ack()
-                  : after_error(requests[at], sent[at].result.error());
+      *answer = sent[at].result ? ack()
+                                : after_error(*job, sent[at].result.error());
       if (sent[at].is_skipped() && job->age() > 1s)
         long_locked_.emplace_back(&requests[at], sent[at].job);
       if (sent[at].wakes && woken.insert(target).second)
@@ -240,16 +228,8 @@ private:
     }
   }
 
-  /// A locked receiver costs no attempt. A typed actor's later mail waits
-  /// behind a message that the database refuses, so that one gets only a few.
-  static handled after_error(const routed_request& request,
-                             const failure& why) {
-    const auto& job = *request.job;
-    const std::uint64_t last_attempt = why.code() == errc::constraint ? 1 : 5;
-    if (why.is_refusal() && why.code() != errc::schema
-        && job.attempt() >= last_attempt
-        && request.signal.name == store::actor_topic)
-      return refuse(errc::undecodable, why.message());
+  /// A locked receiver costs no attempt.
+  static handled after_error(const delivery& job, const failure& why) {
     if (why.code() != errc::busy)
       return outcome_of_failure(why);
     return snooze(std::clamp<duration>(job.age().value_or(0s) / 8, 0ms, 100ms),

@@ -9,6 +9,7 @@
 #include "inbox/store/schema/workflow_tables.hpp"
 #include "inbox/store/workflows/children.hpp"
 #include "inbox/store/workflows/steps.hpp"
+#include "inbox/values/trace.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -160,7 +161,8 @@ expected<signal_result> resend_aside(const detail::admin_call& call,
                     call.tables(),
                     {.actor_key = *key, .request_key = *again.message_key})
                                            : expected<void>{};
-  store::batched_signal mail{.queue = &call.queue, .signal = &again};
+  store::batched_signal mail{
+    .queue = &call.queue, .signal = &again, .trace = trace_scope::copy()};
   const auto sent = reopened
                       .and_then([&] {
                         return store::send_waiting(call.link, call.sql, mail,
@@ -200,7 +202,7 @@ expected<signal_result> admin::resend_message(const subscription& queue,
     auto sent = change_mail(call, id, [&](const value& job) {
       return resend_aside(call, job, number, topic);
     });
-    if (sent == signal_result::delivered)
+    if (sent)
       call.wake(queue);
     return sent;
   });

@@ -10,6 +10,7 @@ namespace inbox::store {
 struct routed_job {
   mail_place place{};
   std::optional<std::string> partition_key{};
+  bool has_failed = false; ///< It may have been a dead letter.
 };
 
 /// A signal or a message in a batch, with the place for its result.

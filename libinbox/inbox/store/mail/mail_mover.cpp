@@ -26,13 +26,15 @@ enum mail_column : std::uint8_t {
   mail_headers,
   mail_created_at,
   mail_run_at,
+  mail_has_failed,
 };
 
 /// A router that has tried a job has changed its due time.
-std::string mail_columns(const std::string& payload) {
-  return "id, partition_key, unique_key, " + payload
+std::string mail_columns(const dialect& sql) {
+  return "id, partition_key, unique_key, "
+         + sql::if_at_most(sql, "payload", max_listed_payload)
          + ", headers, created_at, CASE WHEN errors IS NULL AND last_error IS "
-           "NULL THEN run_at END";
+           "NULL THEN run_at END, CASE WHEN errors IS NOT NULL THEN 1 END";
 }
 
 /// One statement reads about 2,048 messages. There are three sizes, so that few
@@ -45,8 +47,10 @@ std::size_t run_length(std::size_t ranges) {
 
 mail_place place_of(const row& job, time_point now) {
   const auto due = due_time_in(text_at(job, mail_unique_key));
+  const auto sent = std::max(time_in(job.at(mail_created_at)),
+                             time_in(job.at(mail_run_at)));
   return {.id = job.at(mail_id).as_integer().value_or(0),
-          .time = due.value_or(time_in(job.at(mail_created_at)).value_or(now)),
+          .time = due.value_or(sent.value_or(now)),
           .is_delayed = due.has_value()};
 }
 
@@ -86,13 +90,14 @@ mail_mover::merge(signals own, signal_receivers& receivers) {
   for (auto* next : own)
     add(*next);
   auto done = read_keys().and_then([this] { return read_partitions(); });
-  done = done.and_then([this] { return lock(); });
+  done = done.and_then([&] { return lock(own); });
   std::vector<batched_signal*> order;
   for (auto* next : own) {
     const auto found = line_of_.find(next);
-    if (found == line_of_.end())
+    if (found == line_of_.end() && !next->was_routed)
       order.push_back(next);
-    else if (done && found->second->own.front() == next)
+    else if (done && found != line_of_.end()
+             && found->second->own.front() == next)
       done = emit(*found->second, order);
   }
   return done.map([&order] { return std::move(order); });
@@ -115,6 +120,8 @@ void mail_mover::add(batched_signal& own) {
   auto& mail = lines_[job != nullptr ? id_text(job->id) : "key " + key];
   mail.job = job;
   mail.own.push_back(&own);
+  for (const auto& address : addresses)
+    mail.partitions.merge(insert_partitions(address));
   mail.addresses.merge(addresses);
   line_of_[&own] = &mail;
   if (!own.request)
@@ -125,48 +132,73 @@ void mail_mover::add(batched_signal& own) {
     mail.partitions.insert(*own.request->partition_key);
 }
 
-/// Of mail with a partition key, this only finds that key. Whole partitions are
-/// read next, because 0.3.0 gives its mail no unique key.
+/// Finds the partition keys of the library's own mail. Those are read whole,
+/// because 0.3.0 gives its mail no unique key.
 expected<void> mail_mover::read_keys() {
   std::set<std::string> prefixes;
   for (const auto& [name, mail] : lines_)
     for (const auto& address : mail.addresses)
       prefixes.insert(mail_key_prefix(address));
   auto query = mail_by_key(
-    tables_.sql,
-    mail_columns("CASE WHEN partition_key IS NULL THEN "
-                 + sql::if_at_most(tables_.sql, "payload", max_listed_payload)
-                 + " END"),
+    tables_.sql, "id, partition_key, unique_key, NULL, NULL, created_at, NULL",
     run_length(prefixes.size()));
   for (const auto& prefix : prefixes)
-    query.values.insert(
-      query.values.end(),
-      {prefix + ":", prefix + ";", prefix + ";", last_due_key(prefix, now_)});
-  auto found = select_runs(tables_, query);
-  if (!found)
-    return tl::make_unexpected(std::move(found).error());
-  rows_by_range ranges;
-  for (auto& job : *found)
-    ranges[text_at(job, mail_unique_key)
-             .substr(0, prefixes.begin()->size() + 1)]
-      .push_back(std::move(job));
-  expected<void> done;
-  for (auto& [name, mail] : lines_)
-    for (const auto& address : mail.addresses) {
-      const auto prefix = mail_key_prefix(address);
-      mail.partitions.merge(insert_partitions(address));
-      mail_place newest{.is_blocked = true};
-      for (const auto& job : ranges[prefix + ":"]) {
-        mail.partitions.insert(text_at(job, mail_partition_key));
-        if (const auto place = place_of(job, now_); place.id > newest.id)
-          newest = {.id = place.id, .time = place.time, .is_blocked = true};
+    query.values.insert(query.values.end(),
+                        {prefix + ":", last_due_key(prefix, now_)});
+  return read(query, mail_unique_key).and_then([&](rows_by_range found) {
+    std::multimap<std::string, line*> delayed;
+    for (auto& [name, mail] : lines_)
+      for (const auto& address : mail.addresses) {
+        const auto prefix = mail_key_prefix(address);
+        if (note_keys(mail, found[prefix], query.limit))
+          delayed.emplace(prefix, &mail);
       }
-      if (ranges[prefix + ":"].size() == query.limit)
-        mail.places.push_back(newest);
-      if (done)
-        done = take(mail, ranges[prefix + ";"], query.limit, true);
-    }
-  return done;
+    return read_delayed(delayed);
+  });
+}
+
+/// @returns whether the range may have delayed mail that is due.
+bool mail_mover::note_keys(line& mail, std::span<const row> jobs,
+                           std::size_t limit) const {
+  mail_place newest;
+  for (const auto& job : jobs) {
+    const auto place = place_of(job, now_);
+    if (place.is_delayed)
+      return true;
+    mail.partitions.insert(text_at(job, mail_partition_key));
+    newest = place.id > newest.id ? place : newest;
+  }
+  if (jobs.size() == limit)
+    mail.places.emplace_back(newest).is_blocked = true;
+  return jobs.size() == limit;
+}
+
+expected<void>
+mail_mover::read_delayed(const std::multimap<std::string, line*>& by_prefix) {
+  auto query = mail_by_key(tables_.sql, mail_columns(tables_.sql),
+                           run_length(by_prefix.size()));
+  for (auto next = by_prefix.begin(); next != by_prefix.end();
+       next = by_prefix.upper_bound(next->first))
+    query.values.insert(query.values.end(),
+                        {next->first + ";", last_due_key(next->first, now_)});
+  return read(query, mail_unique_key).and_then([&](rows_by_range found) {
+    expected<void> done;
+    for (auto next = by_prefix.begin(); done && next != by_prefix.end(); ++next)
+      done = take(*next->second, found[next->first], query.limit, true);
+    return done;
+  });
+}
+
+expected<mail_mover::rows_by_range> mail_mover::read(const run_query& query,
+                                                     std::size_t column) const {
+  static const auto prefix_size = mail_key_prefix("").size();
+  const auto size = column == mail_unique_key ? prefix_size : std::string::npos;
+  return select_runs(tables_, query).map([&](std::vector<row> found) {
+    rows_by_range ranges;
+    for (auto& job : found)
+      ranges[text_at(job, column).substr(0, size)].push_back(std::move(job));
+    return ranges;
+  });
 }
 
 expected<void> mail_mover::read_partitions() {
@@ -174,15 +206,11 @@ expected<void> mail_mover::read_partitions() {
   for (const auto& [name, mail] : lines_)
     partitions.insert(mail.partitions.begin(), mail.partitions.end());
   const auto query = mail_by_partition(
-    tables_.sql, *tables_.of.jobs,
-    mail_columns(sql::if_at_most(tables_.sql, "payload", max_listed_payload)),
+    tables_.sql, *tables_.of.jobs, mail_columns(tables_.sql),
     run_length(partitions.size()), partitions);
-  auto found = select_runs(tables_, query);
+  auto found = read(query, mail_partition_key);
   if (!found)
     return tl::make_unexpected(std::move(found).error());
-  rows_by_range ranges;
-  for (auto& job : *found)
-    ranges[text_at(job, mail_partition_key)].push_back(std::move(job));
   expected<void> done;
   for (auto& [name, mail] : lines_)
     for (const auto& key : mail.partitions) {
@@ -192,7 +220,7 @@ expected<void> mail_mover::read_partitions() {
                return insert_partitions(address).contains(key);
              });
       if (done)
-        done = take(mail, ranges[key], query.limit, is_addressed);
+        done = take(mail, (*found)[key], query.limit, is_addressed);
     }
   return done;
 }
@@ -240,7 +268,8 @@ expected<void> mail_mover::take(line& mail, std::span<const row> jobs,
       .signal = &moved.signal,
       .trace = find_trace(
         parse_headers(text_at(job, mail_headers)).value_or(header_map{})),
-      .request = routed_job{.place = place}};
+      .request = routed_job{.place = place,
+                            .has_failed = !job.at(mail_has_failed).is_null()}};
     mail.places.push_back(place);
     mail.by_id[place.id] = &moved.sent;
   }
@@ -262,8 +291,11 @@ expected<std::optional<std::string>> mail_mover::payload_of(const row& job) {
 }
 
 /// A job that another transaction has locked or deleted blocks its line.
-expected<void> mail_mover::lock() {
+expected<void> mail_mover::lock(signals own) {
   std::vector<value> ids;
+  for (const auto* next : own)
+    if (next->request && !line_of_.contains(next))
+      ids.emplace_back(next->request->place.id);
   for (const auto& [name, mail] : lines_)
     for (const auto id : order_mail(mail.places).ids)
       ids.emplace_back(id);
@@ -280,6 +312,10 @@ expected<void> mail_mover::lock() {
       });
   };
   return in_chunks(ids, lock_some).map([&] {
+    for (auto* next : own)
+      next->was_routed = next->request
+                         && was_routed.contains(next->request->place.id)
+                         && was_routed[next->request->place.id];
     for (auto& [name, mail] : lines_)
       for (auto& place : mail.places)
         if (const auto job = was_routed.find(place.id); job == was_routed.end())

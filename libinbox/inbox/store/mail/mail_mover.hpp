@@ -54,11 +54,17 @@ private:
   addresses_of(const batched_signal& own, const signal_receiver* job) const;
   void add(batched_signal& own);
   expected<void> read_keys();
+  bool note_keys(line& mail, std::span<const row> jobs,
+                 std::size_t limit) const;
+  expected<void>
+  read_delayed(const std::multimap<std::string, line*>& by_prefix);
   expected<void> read_partitions();
+  expected<rows_by_range> read(const run_query& query,
+                               std::size_t column) const;
   expected<void> take(line& mail, std::span<const row> jobs, std::size_t limit,
                       bool is_addressed);
   expected<std::optional<std::string>> payload_of(const row& job);
-  expected<void> lock();
+  expected<void> lock(signals own);
   expected<void> emit(line& mail, std::vector<batched_signal*>& order);
 
   executor tables_;

@@ -107,10 +107,26 @@ private:
     }
     if (next.only_moves)
       return {};
+    if (auto reopened = reopen_redriven(next); !reopened)
+      return reopened;
     if (!job || !next.signal->is_message)
       return flush().and_then([&] { return send_alone(next); });
     mail_[job].push_back(&next);
     return {};
+  }
+
+  /// A process of 0.3.0 would take a request that has a reply for a repeat.
+  expected<void> reopen_redriven(const batched_signal& next) const {
+    const auto& signal = *next.signal;
+    if (!next.request || !next.request->has_failed || !signal.message_key
+        || !is_for_actor(queue_, signal))
+      return {};
+    const request_address request{.actor_key = signal.key.value_or(""),
+                                  .request_key = *signal.message_key};
+    return write_optional(
+             tables_.database,
+             [&] { return delete_undelivered_reply(tables_, request); })
+      .map([](const auto&) {});
   }
 
   expected<void> flush() {
@@ -173,6 +189,24 @@ bool reset_and_check(batched_signal& next) {
   return next.result.has_value();
 }
 
+/// A refusal is about one receiver. Its mail is then only looked at, and the
+/// router finds out which message has to end.
+void move_for(const executor& tables, std::span<batched_signal* const> moves,
+              time_point now) {
+  const auto done = transact_without_waiting(tables.database, [&] {
+    return queue_sender{tables, now, false}.send(moves);
+  });
+  if (!done && done.error().is_refusal() && !moves.front()->goes_alone) {
+    moves.front()->goes_alone = moves.size() == 1;
+    for (auto* const& move : moves)
+      move_for(tables, {&move, 1}, now);
+    return;
+  }
+  for (auto* move : moves)
+    if (!done || !move->result)
+      move->held_since = time_point{};
+}
+
 } // namespace
 
 expected<void> send_signals(connection& database, const dialect& sql,
@@ -217,9 +251,9 @@ move_queued_mail(const executor& tables, std::span<const job_signal> receivers,
     for (const auto& address : addresses_of(receiver))
       check.add(address);
   const auto look = [&] { return check.begin(tables, now); };
-  auto done = tables.traits().pipelines_reads
-                ? transact_pipelined(tables.database, look)
-                : look();
+  const auto done = tables.traits().pipelines_reads
+                      ? transact_pipelined(tables.database, look)
+                      : look();
   std::vector<batched_signal> moves(receivers.size());
   std::vector<batched_signal*> needed;
   for (auto move = moves.begin(); const auto& receiver : receivers) {
@@ -231,15 +265,9 @@ move_queued_mail(const executor& tables, std::span<const job_signal> receivers,
     ++move;
   }
   if (!done)
-    return tl::make_unexpected(std::move(done).error());
+    return tl::make_unexpected(done.error());
   if (!needed.empty())
-    done = transact_without_waiting(tables.database, [&] {
-      return queue_sender{tables, now, false}.send(needed);
-    });
-  // The router finds out which message a refusal is about.
-  for (auto* move : needed)
-    if (!done || !move->result)
-      move->held_since = time_point{};
+    move_for(tables, needed, now);
   std::vector<std::optional<time_point>> held;
   std::ranges::transform(moves, std::back_inserter(held),
                          &batched_signal::held_since);
