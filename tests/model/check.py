@@ -19,7 +19,8 @@ from mistakes import MISTAKES
 from runner import Driver, run
 from scenarios import scenario_of
 
-URLS = {"postgres": "INBOX_TEST_POSTGRES_URL", "mariadb": "INBOX_TEST_MYSQL_URL"}
+URLS = {"postgres": "INBOX_TEST_POSTGRES_URL",
+        "mariadb": "INBOX_TEST_MYSQL_URL"}
 
 
 def shorten(driver, scenario, rule, seconds):

@@ -38,7 +38,7 @@ def one_at_a_time(messages):
         yield "effect_without_commit", f"nobody has committed {row}"
     for script in messages.jobs:
         if len(history.jobs.get(script["id"], {})) != 1:
-            yield "commit_without_effect", f"job {script['id']} is not there once"
+            yield "commit_without_effect", f"job {script['id']}"
     added = {script["id"] for script in messages.jobs}
     for number in history.jobs.keys() - added:
         if ("run", number) not in messages.all:
@@ -84,8 +84,8 @@ def keeping_row(messages, message):
     for row in messages.later_rows(message.rows[0]):
         for step in row.get("steps", []):
             if step.get("promise") == message.id:
-                is_value = row["what"] == "run" or row["result"].startswith("ok")
-                return row, is_value and not step["fails"]
+                is_ok = row["what"] == "run" or row["result"].startswith("ok")
+                return row, is_ok and not step["fails"]
     return None, False
 
 

@@ -28,7 +28,7 @@ MISTAKES = {
         {"do": "set", "blind": "result IS NULL", "after": ""}),
     4: ("mail loses its time", trigger(
         "AFTER INSERT ON inbox_messages WHEN new.body LIKE '%\"sent %' BEGIN "
-        "UPDATE inbox_messages SET body = replace(body, '\"sent 1', '\"sent 0') "
+        "UPDATE inbox_messages SET body = replace(body, 'sent 1', 'sent 0') "
         "WHERE rowid = new.rowid")),
     5: ("the notice for on_failed is not sent",
         dropped("INSERT ON inbox_jobs WHEN new.payload LIKE '%inbox.failed%'")),
