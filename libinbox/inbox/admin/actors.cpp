@@ -36,6 +36,11 @@ expected<viewed_actors> view_with_hangs(const store::executor& tables,
 
 std::vector<actor_timer> timers_in(const actor_agenda& agenda) {
   constexpr std::array kinds{"timer", "request", "promise"};
+  if (!agenda.damage().empty())
+    return {{.kind = "timer",
+             .name = "inbox.timers",
+             .failures = 1,
+             .error = agenda.damage()}};
   std::vector<actor_timer> timers;
   for (const auto& entry : agenda.all([](const auto&) { return true; }))
     timers.push_back(

@@ -93,7 +93,12 @@ std::string steps::add_request(const subscription& actors,
 }
 
 std::string detail::reply_json(const nlohmann::json& reply) {
-  auto json = reply.dump();
+  std::string json;
+  try {
+    json = reply.dump();
+  } catch (const nlohmann::json::exception& error) { // It is not UTF-8.
+    throw permanent_error<>{error.what()};
+  }
   valid_or_throw(check_step_value(json));
   return json;
 }

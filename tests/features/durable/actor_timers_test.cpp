@@ -117,8 +117,26 @@ CAF_TEST(a damaged agenda is kept and reported until it is repaired) {
                    + "' WHERE name = 'inbox.timers'");
     };
     store(stored.substr(0, 20));
+    CAF_CHECK(bank::has(
+      unbox(shop.operators.show_actor(shop.queue, "ada")).timers.at(0).error,
+      "cannot be read"));
+    unbox(shop.operators.retry_now(shop.queue, {bank::id_of(shop, "ada")}));
+    bank::await_code_waits(shop, 1, "timers and open requests cannot be read");
+    CAF_CHECK(std::ranges::any_of(
+      unbox(shop.operators.doctor(shop.queue)), [](const finding& found) {
+        return bank::has(found.fix, "damaged timers");
+      }));
     scripted::send(shop, "ada", "start");
-    bank::await_code_waits(shop, 1, "timers and open calls cannot be read");
+    bank::await_code_waits(shop, 1, "timers and open requests cannot be read");
+    const auto counts = [&shop] {
+      return shop.server->snapshot().queues.at(0);
+    };
+    const auto before = counts();
+    CAF_REQUIRE(eventually([&] {
+      shop.server->wake();
+      return counts().empty_claims > before.empty_claims + 200;
+    }));
+    CAF_CHECK_LESS(counts().claimed, before.claimed + 5); // It does not spin.
     CAF_CHECK_EQUAL(timers_of(shop), stored.substr(0, 20));
     CAF_CHECK(bank::has(shop.steps_of(bank::id_of(shop, "ada")),
                         "inbox.timers:rejected"));

@@ -18,13 +18,17 @@ struct search_result {
   duration pause = 1s; ///< until the next search
 };
 
-/// Repeats a search, in at most a tenth of the database's time.
+/// Repeats a search, in at most a tenth of the database's time. Each run gets a
+/// copy of its task, so the copies share their state.
 template <class Search>
 auto paced(const subscription& queue, const dialect& sql, clock_source clock,
            Search search) {
-  return [=, &sql, meter = store::cost_meter{}](connection& database) mutable {
+  const auto state = std::make_shared<std::pair<Search, store::cost_meter>>(
+    std::move(search), store::cost_meter{});
+  return [state, queue, &sql, clock = std::move(clock)](connection& database) {
+    auto& [find, meter] = *state;
     meter.start(database);
-    const search_result found = search({database, sql, queue}, clock());
+    const search_result found = find({database, sql, queue}, clock());
     if (found.wakes)
       queue.channel->wake(
         {.to = queue.description.name(), .groups = {queue.group()}});

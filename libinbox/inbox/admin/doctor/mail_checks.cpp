@@ -41,7 +41,10 @@ void check_code_waits(const store::executor& tables, findings& into) {
       {.check = "actors",
        .how = finding::level::advice,
        .text = std::move(text),
-       .fix = reason.starts_with("its ")
+       .fix = reason.starts_with("its timers")
+                ? "restore or delete their record; see \"Repair damaged "
+                  "timers\" in the manual"
+              : reason.starts_with("its ")
                 ? "deploy code that can read the state; the actor keeps its "
                   "state and mail until then"
                 : "deploy code that knows the message; otherwise it is set "
@@ -68,8 +71,7 @@ void check_mail(const store::executor& tables, findings& into) {
       messages_are(counts->for_dead_jobs)
         + " unread in the mailboxes of dead letters",
       "inboxctl list --state dead" + queue + " # then show and redrive them");
-  if (counts->for_other_code > 0)
-    check_code_waits(tables, into);
+  check_code_waits(tables, into);
   if (counts->set_aside > 0)
     warn(
       messages_are(counts->set_aside) + " set aside",

@@ -123,7 +123,7 @@ actor_agenda::actor_agenda(std::string_view run_id, std::string_view stored)
       insert(read_agenda_entry(one));
   } catch (const std::exception& error) {
     entries_.clear();
-    damage_ = "its timers and open calls cannot be read: "
+    damage_ = "its timers and open requests cannot be read: "
               + to_printable(error.what(), 200);
   }
   has_changed_ = false;
