@@ -88,8 +88,8 @@ struct machine {
   expected<reply_promise<std::string>> on(const defer& message, effects& out,
                                           environment* shared) {
     const auto script = json::parse(message.script);
-    const auto promise = out.make_promise<std::string>(delay_of(script));
-    promises[script.at("id").dump()] = promise;
+    auto& promise = promises[script.at("id").dump()];
+    promise = out.make_promise<std::string>(delay_of(script));
     return perform("run", script, {}, out, *shared).map([&](const auto&) {
       return promise;
     });

@@ -222,7 +222,7 @@ CAF_TEST(mail behind an erase goes to the next actor without being written again
       shop.server->serve(machines_of(shop), script{erase_on_request}, settings)
         .start());
     await_log(shop, "ada", "c;");
-    CAF_CHECK_EQUAL(shop.column(bank::id_of(shop, "ada"), "run_id"), run_id);
+    CAF_CHECK(shop.column(bank::id_of(shop, "ada"), "run_id") == run_id);
     CAF_CHECK_EQUAL(bank::set_aside(shop).at(0).actor_key, "ada");
     scripted::ask(shop, "ada", "erase");
     CAF_CHECK_EQUAL(shop.db->count("SELECT count(*) FROM inbox_steps"), 0);

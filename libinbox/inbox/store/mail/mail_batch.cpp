@@ -241,7 +241,9 @@ expected<void> add_messages(const executor& tables,
     return mail_writer{tables, mail, now}.write().map_error(
       with_mailbox_advice);
   return add_in_one_statement(
-    {signals_on(tables.database, tables.sql), *tables.of.queue}, mail, now);
+    {.transaction = signals_on(tables.database, tables.sql),
+     .queue = *tables.of.queue},
+    mail, now);
 }
 
 } // namespace inbox::store

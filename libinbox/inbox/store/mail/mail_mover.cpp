@@ -262,7 +262,8 @@ expected<void> mail_mover::take(line& mail, std::span<const row> jobs,
       continue;
     if (own.goes_alone)
       return block(job);
-    auto& moved = moved_.emplace_back(moved_mail{std::move(request->signal)});
+    auto& moved = moved_.emplace_back(
+      moved_mail{.signal = std::move(request->signal)});
     moved.sent = {
       .queue = &queue,
       .signal = &moved.signal,
@@ -351,7 +352,8 @@ expected<void> mail_mover::emit(line& mail,
     }
     const trace_scope trace{[own] { return own->trace; }};
     if (auto queued = queue_mail(
-          {signals_on(tables_.database, tables_.sql), *tables_.of.queue},
+          {.transaction = signals_on(tables_.database, tables_.sql),
+           .queue = *tables_.of.queue},
           *own->signal, *mail.addresses.begin(), now_);
         !queued)
       return queued;

@@ -175,7 +175,7 @@ private:
   bool waits_;
   signal_receivers receivers_;
   signal_transaction transaction_;
-  signal_statements statements_{transaction_, queue_};
+  signal_statements statements_{.transaction = transaction_, .queue = queue_};
   mail_by_receiver mail_;
   std::set<std::string> skipped_;
 };

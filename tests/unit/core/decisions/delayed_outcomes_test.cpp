@@ -11,11 +11,10 @@ namespace {
 constexpr instant start{1h};
 
 settlement ack_of(delivery_number job) {
-  return {event::ack,
-          job,
-          static_cast<std::int64_t>(job),
-          token{time_point{30s}, 1},
-          {}};
+  return {.what = event::ack,
+          .delivery = job,
+          .id = static_cast<std::int64_t>(job),
+          .held = token{.locked_until = time_point{30s}, .attempt = 1}};
 }
 
 /// Each of the settlements has failed with that code, or has been stored.

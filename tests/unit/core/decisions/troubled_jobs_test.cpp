@@ -15,7 +15,8 @@ std::vector<value> settle(troubled_jobs& jobs, std::int64_t count,
   trip request;
   trip_result result;
   for (std::int64_t id = 1; id <= count; ++id) {
-    request.settlements.push_back({event::ack, 1, id, {}, {}});
+    request.settlements.push_back(
+      {.what = event::ack, .delivery = 1, .id = id, .held = {}});
     result.settlements.push_back(
       {.delivery = 1,
        .went = code ? settled::how::failed : settled::how::done,
@@ -60,8 +61,8 @@ CAF_TEST(a rejection is reported at once and until the job is written) {
 
 CAF_TEST(claims leave out a job only while it cannot be claimed) {
   troubled_jobs jobs{30s};
-  const std::array refused{
-    store::unclaimable_job{std::int64_t{7}, {errc::constraint, "no"}}};
+  const std::array refused{store::unclaimable_job{
+    .id = std::int64_t{7}, .why = {errc::constraint, "no"}}};
   CAF_CHECK(jobs.add_unclaimable(refused, start));
   CAF_CHECK(!jobs.add_unclaimable(refused, start));
   CAF_CHECK_EQUAL(jobs.take_new(start + 1h).size(), 1U);

@@ -67,11 +67,17 @@ CAF_TEST(a message takes the mailbox only if all three facts allow it) {
   for (const bool holds : {false, true})
     for (const bool has_mail : {false, true})
       for (const bool sees : {false, true})
-        to_mailbox += choose_way({holds, has_mail, sees}) == mail_way::mailbox
+        to_mailbox += choose_way({.holds_receiver = holds,
+                                  .has_earlier_mail = has_mail,
+                                  .sees_present = sees})
+                          == mail_way::mailbox
                         ? 1
                         : 0;
   CAF_CHECK_EQUAL(to_mailbox, 1);
-  CAF_CHECK(choose_way({true, false, true}) == mail_way::mailbox);
+  CAF_CHECK(
+    choose_way(
+      {.holds_receiver = true, .has_earlier_mail = false, .sees_present = true})
+    == mail_way::mailbox);
 }
 
 CAF_TEST(the key of a delayed message is in the range only once it is due) {
