@@ -445,8 +445,9 @@ class PageTest(unittest.TestCase):
         self.site.add_actor(key)
         self.site.add_step(key, "signal", "inbox.timers", "done", json.dumps({
             "last": 1, "entries": [{
-                "kind": 0, "serial": 1, "name": "<b>fee", "due": 4 * 10**15,
-                "period": 3600 * 10**6, "message": {"charge": 1}}]}))
+                "kind": "timer", "serial": 1, "name": "<b>fee",
+                "due": 4 * 10**15, "period": 3600 * 10**6,
+                "message": {"charge": 1}}]}))
         for number in range(10, 60):
             self.site.add_actor(f"Bob{number}")
         browser.emulate(390)

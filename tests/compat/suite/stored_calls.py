@@ -95,10 +95,21 @@ def check_stamps(system):
            [datetime.fromisoformat(one["at"]) for one in mail], sent)
 
 
+def cancel_in_time(system, timer):
+    """Mail that was sent before a stored timer's time can still cancel it."""
+    request = json.dumps({
+        "queue": "desks", "key": "desks/timers", "topic": "call", "start": {},
+        "value": {"order": {"call": "cancel_timer", "name": timer,
+                            "milliseconds": 0}}})
+    system.database.sql(
+        "INSERT INTO inbox_jobs (queue, partition_key, payload, run_at, "
+        f"created_at) VALUES ('inbox.signals', 'desks/timers', '{request}', "
+        "'2020-01-01 00:00:00', '2020-01-01 00:00:00')")
+
+
 def check_first_run(system):
     """Only what is due happens, and older code leaves the ledgers alone."""
-    # Mail comes before a due timer, and so can cancel it.
-    order(system, "timers", "cancel_timer", "overtaken")
+    cancel_in_time(system, "overtaken")
     note(system, "ledgers/ada", "new")
     # The promise of this request key is open, so the repeat does not run.
     send(system, "desks/holder", {"hold": {"longest_days": 30}},
