@@ -18,6 +18,7 @@ inbox_library(core
     inbox/admin/durable/hanging_messages.cpp
     inbox/admin/durable/mail_failures.cpp
     inbox/admin/durable/mail_repair.cpp
+    inbox/admin/durable/resend.cpp
     inbox/admin/ids.cpp
     inbox/admin/job_counter.cpp
     inbox/admin/job_result.cpp
@@ -70,6 +71,8 @@ inbox_library(core
     inbox/commit/durable/actor_mail.cpp
     inbox/commit/durable/job_reply.cpp
     inbox/commit/durable/mail_write.cpp
+    inbox/commit/durable/message_closer.cpp
+    inbox/commit/durable/message_end.cpp
     inbox/commit/follow_up_write.cpp
     inbox/commit/follow_ups.cpp
     inbox/commit/job_channel.cpp
@@ -172,6 +175,7 @@ inbox_library(core
     inbox/statements/user_statement.cpp
     inbox/statements/value_size.cpp
     inbox/statements/writer.cpp
+    inbox/steps/detail/stored_value.cpp
     inbox/steps/effects.cpp
     inbox/steps/send_signal.cpp
     inbox/steps/typed_actor.cpp
@@ -200,6 +204,7 @@ inbox_library(core
     inbox/store/durable/actor_view.cpp
     inbox/store/durable/actors.cpp
     inbox/store/durable/idle_actors.cpp
+    inbox/store/durable/mail_owner.cpp
     inbox/store/durable/mail_view.cpp
     inbox/store/durable/replies.cpp
     inbox/store/durable/request_status.cpp

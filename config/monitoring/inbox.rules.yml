@@ -68,6 +68,13 @@ groups:
           summary: "A message of {{ $labels.queue }} hangs on {{ $labels.instance }}"
           description: "inboxctl doctor {{ $labels.queue }} names the actor, and the command that sets the message aside. Do not cancel the actor: that removes its state."
           runbook: "config/site/runbooks.md#inboxactorhangs"
+      - alert: InboxActorCrashes
+        expr: max by (queue) (max_over_time(inbox_table_crashing_actors[2m])) > 0
+        labels: {severity: page}
+        annotations:
+          summary: "A message of {{ $labels.queue }} may be crashing its process"
+          description: "inboxctl doctor {{ $labels.queue }} names the actor, and the command that sets the message aside. Do not cancel the actor: that removes its state."
+          runbook: "config/site/runbooks.md#inboxactorcrashes"
       - alert: InboxMailWaits
         expr: |
           max by (queue) (inbox_table_oldest_unread_seconds) > 60

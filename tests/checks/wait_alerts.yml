@@ -74,6 +74,8 @@ tests:
     input_series:
       - series: 'inbox_actor_hanging_messages{queue="hangs"}'
         values: 0+0x39 1
+      - series: 'inbox_table_crashing_actors{queue="crashes"}'
+        values: 0+0x38 1 stale
       - series: 'inbox_table_oldest_unread_seconds{queue="lags"}'
         values: 0+5x40
       - series: 'inbox_table_oldest_unread_seconds{queue="paused"}'
@@ -89,5 +91,6 @@ tests:
         eval_time: 40m
         exp_samples:
           - {labels: '{alertname="InboxActorHangs",queue="hangs"}', value: 1}
+          - {labels: '{alertname="InboxActorCrashes",queue="crashes"}', value: 1}
           - {labels: '{alertname="InboxMailWaits",queue="lags"}', value: 1}
           - {labels: '{alertname="InboxMessagesFail",queue="fails"}', value: 1}

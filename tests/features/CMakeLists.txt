@@ -61,6 +61,8 @@ inbox_suites(features_durable
     durable/actor_versions_test.cpp
     durable/ask_test.cpp
     durable/durable_handle_test.cpp
+    durable/message_end_test.cpp
+    durable/request_fate_test.cpp
     durable/typed_actors_test.cpp
     mail/actor_order_test.cpp
     mail/mail_deadlines_test.cpp
@@ -68,6 +70,8 @@ inbox_suites(features_durable
     MySQLConnector::MySQLConnector SQLiteCpp
   LABELS features
   TIMEOUT 600)
+target_compile_definitions(features_durable PRIVATE
+  INBOX_ACTORS_PAGE="${PROJECT_SOURCE_DIR}/config/site/durable-actors.md")
 
 inbox_suites(features_jobs
   SOURCES

@@ -18,8 +18,15 @@ model_test(postgres postgres --seeds 12)
 model_test(mariadb mariadb --seeds 12)
 model_test(mistakes sqlite --seeds 60 --mistakes)
 
-model_test(long_sqlite sqlite --seeds 1000)
-model_test(long_postgres postgres --seeds 300)
-model_test(long_mariadb mariadb --seeds 300)
-set_tests_properties(model_long_sqlite model_long_postgres model_long_mariadb
-  PROPERTIES LABELS "model;long" TIMEOUT 3600)
+# 10,000 seeds, in shares that run side by side.
+function(long_model_test name)
+  model_test(long_${name} ${ARGN})
+  set_tests_properties(model_long_${name} PROPERTIES LABELS "model;long" TIMEOUT 3600)
+endfunction()
+
+long_model_test(postgres postgres --seeds 300)
+long_model_test(mariadb mariadb --seeds 300 --skip 300)
+foreach(share RANGE 9)
+  math(EXPR skipped "600 + ${share} * 940")
+  long_model_test(sqlite_${share} sqlite --seeds 940 --skip ${skipped})
+endforeach()

@@ -14,7 +14,7 @@ import time
 from collections import defaultdict
 from contextlib import closing
 
-from guarantees import KNOWN_FAILURES, judge
+from guarantees import judge
 from mistakes import MISTAKES
 from runner import Driver, run
 from scenarios import scenario_of
@@ -52,20 +52,19 @@ def check_seeds(driver, seeds, options):
     for seed in seeds:
         for rule, example in judge(run(driver, scenario_of(seed))).items():
             found[rule].append(seed)
-            if rule not in KNOWN_FAILURES and len(found[rule]) == 1:
+            if len(found[rule]) == 1:
                 report(driver, seed, rule, example, options.shorten)
-        if found.keys() - KNOWN_FAILURES and not options.keep_going:
+        if found and not options.keep_going:
             break
     for rule, failed in sorted(found.items()):
-        kind = "known failure" if rule in KNOWN_FAILURES else "FAILED"
-        print(f"{kind}: guarantee {rule}, with the seeds {failed[:10]}")
-    return not found.keys() - KNOWN_FAILURES
+        print(f"FAILED: guarantee {rule}, with the seeds {failed[:10]}")
+    return not found
 
 
 def finding_seed(driver, guarantee, mistake, seeds):
     for seed in seeds:
         broken = judge(run(driver, scenario_of(seed), mistake))
-        for rule in broken.keys() - KNOWN_FAILURES:
+        for rule in broken:
             if rule.startswith(f"{guarantee} "):
                 return f"seed {seed} has broken {rule}"
     return None
@@ -80,10 +79,10 @@ def check_mistakes(driver, seeds):
     return all(results)
 
 
-def seeds_of(count):
+def seeds_of(count, skipped):
     if seed := os.environ.get("INBOX_TEST_SEED"):
         return [int(seed)]
-    first = int(os.environ.get("INBOX_TEST_FIRST_SEED", 1))
+    first = int(os.environ.get("INBOX_TEST_FIRST_SEED", 1)) + skipped
     return range(first, first + int(os.environ.get("INBOX_MODEL_SEEDS", count)))
 
 
@@ -92,6 +91,8 @@ def main():
     parser.add_argument("driver", help="the program model_driver")
     parser.add_argument("database", choices=["sqlite", *URLS])
     parser.add_argument("--seeds", type=int, default=10, help="how many")
+    parser.add_argument("--skip", type=int, default=0,
+                        help="how many seeds to leave to other runs")
     parser.add_argument("--mistakes", action="store_true",
                         help="plant a mistake for each guarantee, on SQLite")
     parser.add_argument("--keep-going", action="store_true",
@@ -105,7 +106,8 @@ def main():
     with closing(Driver(options.driver, options.database)) as driver:
         if options.mistakes:
             return not check_mistakes(driver, range(1, options.seeds + 1))
-        return not check_seeds(driver, seeds_of(options.seeds), options)
+        seeds = seeds_of(options.seeds, options.skip)
+        return not check_seeds(driver, seeds, options)
 
 
 if __name__ == "__main__":

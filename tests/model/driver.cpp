@@ -27,7 +27,9 @@ namespace {
 using detail::value_or_throw;
 
 json to_report(const failure& why) {
-  return {{"error", to_string(why.code())}, {"text", why.message()}};
+  return {{"error", to_string(why.code())},
+          {"fate", to_string(why.fate())},
+          {"text", why.message()}};
 }
 
 json to_report(const expected<std::string>& reply) {
@@ -359,11 +361,13 @@ private:
     const auto name = command.value("command", "");
     if (name == "resend_all")
       return to_report(operators_.resend_messages(*queue_, "planned"));
+    // By its number, an operator could also run a committed handler again.
     for (const auto& mail : set_aside())
-      return name == "resend" ? to_report(
-               operators_.resend_message(*queue_, mail.job, mail.number))
-                              : to_report(operators_.discard_message(
-                                *queue_, mail.job, mail.number));
+      if (name != "resend" || mail.reason.find("has run") == std::string::npos)
+        return name == "resend" ? to_report(
+                 operators_.resend_message(*queue_, mail.job, mail.number))
+                                : to_report(operators_.discard_message(
+                                  *queue_, mail.job, mail.number));
     return json::object();
   }
 

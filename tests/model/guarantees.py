@@ -7,19 +7,7 @@ from collections import defaultdict
 from itertools import combinations, pairwise
 from math import inf
 
-from messages import SLOW_CLOCKS, STORED, Messages
-
-# The library still breaks these rules about a message's end.
-KNOWN_FAILURES = {
-    "2 promise_failure_vanished",
-    "5 operator_end_not_told",
-    "5 told_message_resent",
-    "5 notice_for_erased_sender",
-    "6 final_failure_as_timed_out",
-    "7 key_answer_outdated",
-    "8 ended_timer_resent",
-    "9 refusal_left_actor",
-}
+from messages import FINAL, SLOW_CLOCKS, STORED, Messages
 
 
 def one_at_a_time(messages):
@@ -91,7 +79,12 @@ def keeping_row(messages, message):
 
 def promise_is_kept(messages, message):
     if message.script.get("name") == "defer" and not has_reader(message):
-        if not keeping_row(messages, message)[1]:
+        labels = [message.label] + [
+            ("answer", step["then"]["id"])
+            for step in message.script["steps"] if "then" in step]
+        if not keeping_row(messages, message)[1] and not any(
+                messages.was_set_aside(messages.all[label])
+                for label in labels):
             yield "promise_failure_vanished", str(message)
 
 
@@ -108,11 +101,10 @@ def arrivals(messages, actor):
             continue  # A redrive has brought it back, or it had still waited.
         sent, committed, is_deadline = message.sent, message.committed, False
         if message.resent:
-            sent = message.resent[-1]["began"]
+            # A timer is due again by the operator's clock, which is slow.
+            sent = 0 if message.name else message.resent[-1]["began"]
             committed = message.resent[-1]["ended"]
         elif row["result"] == "timed_out" and row["now"] >= message.due:
-            if message.request.script.get("name") == "defer":
-                continue  # Its promise may have passed a time-out on.
             sent, is_deadline = message.due, True
             committed = max(message.due, message.origin["seen"])
         elif message.request:
@@ -167,16 +159,8 @@ def deadlines_in_order(messages):
                 yield "fired_early", str(message)
     for request, result, due in outcomes(messages):
         if result == "timed_out" and messages.ended_by(request) < due:
-            if not (messages.removal(request) or request.resent
-                    or reply_was_set_aside(messages, request)):
+            if not (messages.removal(request) or request.resent):
                 yield "timely_reply_timed_out", str(request)
-
-
-def reply_was_set_aside(messages, request):
-    asker = request.origin and request.origin["actor"]
-    return any(what == "reply"
-               for command in messages.commands(asker, "set_aside")
-               for what, _ in command["added"])
 
 
 def outcomes(messages):
@@ -205,6 +189,19 @@ def operator_end(messages, request):
     return taken or (removal if not request.calls else None)
 
 
+def was_told(messages, message, time):
+    """Whether a sender without a request key had a final error by then."""
+    if message.what != "run" or (
+            message.resent and message.resent[0]["began"] < time):
+        return False
+    errors = [row for other in messages if other.request is message
+              for row in other.rows if row["began"] < time
+              and (other.what == "failed" or row["result"] in FINAL)]
+    return errors or any(
+        sent.get("fate") == "ended" and not sent["key"] and sent["ended"] < time
+        for sent in message.sends)
+
+
 def sender_learns(messages):
     for request, result, due in outcomes(messages):
         command = operator_end(messages, request)
@@ -222,10 +219,12 @@ def sender_learns(messages):
         if message.what == "failed":
             yield from notice_fits(messages, message)
         for command in message.resent:
-            if command["command"] == "resend_all" and any(
-                    sent.get("error") == "handler_failed" and not sent["key"]
-                    for sent in message.sends):
+            if command["command"] == "resend_all" and was_told(
+                    messages, message, command["began"]):
                 yield "told_message_resent", str(message)
+        if message.rows and not message.resent and was_told(
+                messages, message, message.rows[0]["began"]):
+            yield "told_message_ran", str(message)
 
 
 def fits(messages, request, result):
@@ -257,12 +256,17 @@ def notice_fits(messages, notice):
     elif any("inbox.failed" in letter["value"]
              for letter in messages.history.dead_letters):
         yield "notice_for_erased_sender", str(sent)
+    elif not (messages.was_set_aside(sent) or messages.removal(notice)):
+        yield "refusal_vanished", str(sent)
 
 
 def errors_mean_one_thing(messages):
     for sent in messages.history.sends:
         if sent.get("error", "conflict") not in STORED | {"conflict"}:
             yield "error_without_fault", f"{sent['way']}: {sent['text']}"
+        if sent["way"].startswith("ask") and "error" in sent and (
+                sent["fate"] == "ended") != (sent["error"] in FINAL):
+            yield "wrong_fate", f"{sent['error']} is {sent['fate']}"
     for message in messages:
         errors = [sent.get("error") for sent in message.sends]
         if message.rows and errors and all(

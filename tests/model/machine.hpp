@@ -172,7 +172,7 @@ inline machine::result machine::perform(const char* what, const json& script,
   for (const auto& step : script.value("steps", json::array()))
     act(step, reply, out, shared);
   if (end == "refuse")
-    return refuse(errc::constraint, "refused");
+    return refuse("sold_out", "refused");
   if (end == "throw" || (end == "flaky" && is_first_call)
       || (end == "outage" && shared.has_outage))
     throw std::runtime_error{"planned"};

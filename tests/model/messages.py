@@ -4,8 +4,10 @@ from collections import defaultdict
 from dataclasses import dataclass, field
 from math import inf
 
+# These errors answer a request.
+FINAL = {"constraint", "refused", "handler_failed", "job_failed", "gave_up"}
 # After these errors of a request, it has been stored.
-STORED = {"timed_out", "constraint", "handler_failed", "job_failed"}
+STORED = FINAL | {"timed_out"}
 # Their sender has the host's clock, which is behind the test's.
 SLOW_CLOCKS = {"admin", "ask_admin", "ask_handle", "step"}
 

@@ -38,7 +38,8 @@ PARTS = {
     "compat": Part("debug", 30, "compat/"),
     "conformance": Part("debug", 20, "conformance/"),
     "features": Part("debug", 20, "features/"),
-    "model": Part("debug", 35, "model/"),
+    # 10,000 seeds, which need an optimized build.
+    "model": Part("release", 40, "model/"),
     "faults": Part("debug", 20, "faults/"),
     "servers": Part("debug", 25, "(servers|transports)/"),
     "tables": Part("debug", 25, "(writes|costs)/"),

@@ -26,6 +26,28 @@ std::string caf_error_text(const caf::error& why) {
 #endif
 }
 
+/// Released nodes accept only a text as the context. So an unusual fate follows
+/// that text, as a refusal's code does.
+std::string fate_mark(request_fate fate) {
+  return " [" + std::string{to_string(fate)} + "]";
+}
+
+failure read_inbox_error(errc code, std::string text) {
+  auto fate = failure{code, ""}.fate();
+  for (const auto marked : {request_fate::not_sent, request_fate::may_have_run,
+                            request_fate::ended})
+    if (const auto mark = fate_mark(marked); text.ends_with(mark)) {
+      fate = marked;
+      text.resize(text.size() - mark.size());
+      break;
+    }
+  const auto open = text.rfind(" (");
+  if (code != errc::refused || open == std::string::npos || text.back() != ')')
+    return failure{code, std::move(text)}.with_fate(fate);
+  return failure{code, text.substr(0, open)}.with_native(
+    text.substr(open + 2, text.size() - open - 3));
+}
+
 } // namespace
 
 std::string to_string(caf_errc code) {
@@ -33,7 +55,10 @@ std::string to_string(caf_errc code) {
 }
 
 caf::error to_error(const failure& why) {
-  return make_inbox_error(why.code(), why.to_string());
+  const auto text = why.to_string();
+  const bool is_plain = read_inbox_error(why.code(), text).fate() == why.fate();
+  return make_inbox_error(why.code(),
+                          is_plain ? text : text + fate_mark(why.fate()));
 }
 
 failure to_failure(const caf::error& why) {
@@ -41,7 +66,8 @@ failure to_failure(const caf::error& why) {
     return {errc::closed, "the actor has ended"};
   if (why.category() == make_inbox_error({}, {}).category()
       && why.context().match_elements<std::string>())
-    return {to_errc(why.code()), why.context().get_as<std::string>(0)};
+    return read_inbox_error(to_errc(why.code()),
+                            why.context().get_as<std::string>(0));
   if (why == caf::sec::request_timeout)
     return {errc::outcome_unknown, caf_error_text(why)};
   const bool has_ended = why == caf::sec::request_receiver_down;

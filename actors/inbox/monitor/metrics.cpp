@@ -163,12 +163,15 @@ void add_unread(metrics_text& to, const std::vector<queue_rows>& all) {
     for (const auto& each : all)
       if (each.actors)
         to.add(metrics_text::label("queue", each.queue),
-               static_cast<double>((*each.actors).*member));
+               static_cast<double>(std::invoke(member, *each.actors)));
   };
   gauge("inbox_table_unread_messages", "Messages in the mailboxes of actors",
         &actor_report::unread);
   gauge("inbox_table_oldest_unread_seconds", "Age of the oldest unread message",
         &actor_report::oldest_unread_seconds);
+  gauge("inbox_table_crashing_actors",
+        "Actors that try a message again after their process died",
+        [](const actor_report& actors) { return actors.crashing.size(); });
 }
 
 void add_waits(metrics_text& to, const std::vector<queue_rows>& all) {

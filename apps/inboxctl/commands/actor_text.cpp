@@ -82,7 +82,11 @@ json actor_report_json(const inbox::actor_report& report) {
     {"oldest_unread_seconds", seconds_json(report.oldest_unread_seconds)},
     {"messages_per_second", seconds_json(report.messages_per_second)},
     {"busiest", json::array()},
-    {"hanging", json::array()}};
+    {"hanging", json::array()},
+    {"crashing", json::array()}};
+  for (const auto& actor : report.crashing)
+    fields["crashing"].push_back(
+      {{"key", actor.key}, {"error", actor.last_error}});
   for (const auto& actor : report.busiest)
     fields["busiest"].push_back(
       {{"key", actor.key},
@@ -139,7 +143,8 @@ std::string actor_reports_text(const std::vector<counted>& queues) {
                       std::to_string(actor.unread),
                       unread_age(actor.unread, actor.oldest_unread_seconds)});
     for (const auto& found :
-         inbox::detail::check_actors(queue.queue, {.hanging = report.hanging}))
+         inbox::detail::check_actors(queue.queue, {.hanging = report.hanging,
+                                                  .crashing = report.crashing}))
       hangs += printable(queue.queue + ": " + found.text) + '\n';
   }
   return (types.size() > 1 ? '\n' + aligned(types) : "")

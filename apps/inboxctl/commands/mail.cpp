@@ -36,6 +36,7 @@ struct mail_arguments {
   std::string topic;
   bool sets_hanging_aside = false;
   bool resends_all = false;
+  bool with_told = false;
   bool dry_run = false;
 };
 
@@ -114,7 +115,8 @@ inbox::expected<std::string> apply_to_mail(const workspace& work,
     return set_hanging_aside(admin, queue, id, given, as_json);
   if (given.resends_all)
     return admin
-      .resend_messages(queue, given.listing.error, {.dry_run = given.dry_run})
+      .resend_messages(queue, given.listing.error,
+                       {.dry_run = given.dry_run, .with_told = given.with_told})
       .map([&](const inbox::change_result& result) {
         return resent_text(result, given.dry_run, as_json);
       });
@@ -221,6 +223,10 @@ void add_mail(CLI::App& to, action& chosen) {
     ->needs("--error")
     ->excludes("ID", "--limit", "--after");
   command->add_flag("--dry-run", given->dry_run, "Only count them")
+    ->needs("--resend-all");
+  command
+    ->add_flag("--with-told", given->with_told,
+               "Also those whose senders were told of the failure")
     ->needs("--resend-all");
   add_mail_changes(*command, *given);
   command->footer(mail_example);

@@ -53,6 +53,7 @@ struct redrive_line : rows_named {
   bool children = false;
   std::optional<std::string> from_step;
   bool skip_message = false;
+  bool with_told = false;
   job_filter filter{.state = "dead"};
   actor_flags actors;
 };
@@ -124,6 +125,7 @@ expected<exit_code> redrive(const redrive_line& line,
           return tl::unexpected{std::move(agreed.error())};
       const auto run = [&](inbox::admin& admin, inbox::change_options options) {
         options.with_actors = line.actors.with_actors;
+        options.with_told = line.with_told;
         return admin.redrive(queue,
                              {*ids, line.to, true, line.children,
                               line.from_step, line.skip_message, searches},
@@ -262,6 +264,8 @@ void add_redrive(CLI::App& to, action& chosen) {
     ->type_name("NAME");
   command->add_flag("--skip-message", line->skip_message,
                     "Set the message that each workflow received last aside");
+  command->add_flag("--with-told", line->with_told,
+                    "Also jobs whose senders were told of the failure");
   add_conditions(*command, line->filter);
   add_with_others(*command, line->with_others);
   add_with_actors(*command, line->actors);

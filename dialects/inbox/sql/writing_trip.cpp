@@ -27,6 +27,7 @@ struct writing_job {
 struct writing_jobs {
   std::vector<writing_job> jobs{};
   bool is_last_try = false;
+  std::optional<failure> rejection{}; ///< of that try
   int attempt = 1;
 };
 
@@ -43,6 +44,12 @@ bool has_follow_ups(const settlement& job) {
          && std::ranges::any_of(job.writes->all, [](const auto& write) {
               return write->stage() == write_stage::follow_ups;
             });
+}
+
+bool can_store_rejection(const writing_job& job) {
+  return job.end != nullptr && job.end->writes
+         && std::ranges::any_of(job.end->writes->all,
+                                &job_write::can_store_rejection);
 }
 
 /// Its public functions beside `run` are the port of `write_batch`.
@@ -97,8 +104,11 @@ public:
   bool may_retry(writing_jobs& batch, const failure& why) const {
     if (why.code() == errc::conflict && !database_.is_lost())
       return batch.attempt++ < max_write_attempts;
-    return batch.jobs.size() == 1 && may_split(batch, why)
-           && !std::exchange(batch.is_last_try, true);
+    if (batch.jobs.size() > 1 || !may_split(batch, why))
+      return false;
+    return !std::exchange(batch.is_last_try, true)
+           || (can_store_rejection(batch.jobs.front())
+               && !std::exchange(batch.rejection, why));
   }
 
   bool may_split(const writing_jobs&, const failure& why) const {
@@ -160,10 +170,10 @@ private:
       return database_.execute(text, {}).map([](const execution&) {});
     };
     if (!set_.of().transactional || what == event::ack)
-      return apply(jobs, {}, true);
+      return apply(jobs, {}, {.is_last_try = true});
     // The usual trip undoes all that follows the handler's savepoint.
     return run_text(after_handler(what))
-      .and_then([&] { return apply(jobs, {}, true); })
+      .and_then([&] { return apply(jobs, {}, {.is_last_try = true}); })
       .and_then([&] { return run_text(before_handler); });
   }
 
@@ -219,7 +229,7 @@ private:
       else if ((*held)[at])
         steps.push_back(job.step);
     }
-    return apply(ends, steps, batch.is_last_try).and_then([&] {
+    return apply(ends, steps, batch).and_then([&] {
       return settle(std::move(ends));
     });
   }
@@ -251,7 +261,7 @@ private:
 
   expected<void> apply(std::vector<settlement>& ends,
                        const std::vector<const checkpoint*>& steps,
-                       bool is_last_try) {
+                       const writing_jobs& tried) {
     std::vector<pending_write> pending;
     for (auto& end : ends)
       if (end.writes)
@@ -264,7 +274,8 @@ private:
                              .sql = sql_,
                              .queue = set_.of(),
                              .now = steps_.now,
-                             .is_last_try = is_last_try};
+                             .is_last_try = tried.is_last_try,
+                             .rejection = tried.rejection};
     const auto done = apply_writes(batch, std::move(pending));
     on_end_ = std::move(batch.on_end);
     return done.map([&] {

@@ -5,8 +5,10 @@
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/durable/hanging_messages.hpp"
 #include "inbox/commit/durable/actor_agenda.hpp"
+#include "inbox/store/control/trouble_reports.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/durable/actor_view.hpp"
+#include "inbox/store/durable/actors.hpp"
 #include "inbox/store/durable/mail_view.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -55,6 +57,15 @@ std::vector<actor_timer> timers_in(const actor_agenda& agenda) {
   return timers;
 }
 
+/// False also if the processes' reports cannot be read.
+bool is_locked_out(const store::executor& tables, const value& id) {
+  const auto jobs = store::read_reports(tables);
+  return jobs
+         && std::ranges::any_of(*jobs, [&id](const store::troubled_job& job) {
+              return job.is_locked && job.id == id_text(id);
+            });
+}
+
 expected<actor_details> read_actor_details(const store::executor& tables,
                                            store::job_of_key job) {
   auto found = view_with_hangs(tables, {&job.id, 1});
@@ -70,6 +81,8 @@ expected<actor_details> read_actor_details(const store::executor& tables,
     actor.version = store::state_version(
       parse_headers(job.headers).value_or(header_map{}));
     actor.timers = timers_in({run_id, saved});
+    if (is_locked_out(tables, actor.id))
+      actor.last_error = "its commit waits for the lock of another transaction";
     return actor;
   });
 }
@@ -99,8 +112,10 @@ actor_report sum_up_actors(const viewed_actors& active,
                       .hanging = std::move(activity.hanging)};
   std::map<std::string, busy_actor> by_key;
   for (const auto now = host_now(); const auto& actor : active) {
-    if (actor.status == actor_status::retrying
-        && report.retrying.size() < most_named_actors)
+    if (actor.last_error.starts_with(store::crash_prefix))
+      report.crashing.push_back(actor);
+    else if (actor.status == actor_status::retrying
+             && report.retrying.size() < most_named_actors)
       report.retrying.push_back(actor);
     if (!actor.unread_since)
       continue;

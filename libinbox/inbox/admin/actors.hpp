@@ -87,6 +87,8 @@ struct actor_report {
   std::vector<busy_actor> busiest{};
   std::vector<hanging_message> hanging{}; ///< The oldest first.
   std::vector<actor_summary> retrying{};  ///< Up to five with that status.
+  /// Those whose process has died. Their last error names the next message.
+  std::vector<actor_summary> crashing{};
 };
 
 /// The messages of a queue that were set aside for one reason.

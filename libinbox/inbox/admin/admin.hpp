@@ -206,7 +206,8 @@ public:
                            const set_aside_options& which);
   /// Moves a message that was set aside to the end of the mailbox. It goes to
   /// the job that has the actor's unique key by now. Only a typed actor's
-  /// request keeps its key, which then gives the new reply.
+  /// request keeps its key, which then gives the new reply. A timer or a
+  /// continuation is refused once it has been replaced, or its actor has ended.
   /// @param topic replaces the message's; required if that is unknown.
   expected<signal_result> resend_message(const subscription& queue,
                                          const value& id, std::int64_t number,
@@ -220,7 +221,8 @@ public:
   [[nodiscard]] expected<std::vector<message_failure>>
   message_failures(const subscription& queue);
   /// Resends each message that was set aside with that text in its reason, in
-  /// any case. One whose sender has had `on_failed` counts as `kept`.
+  /// any case. These count as `kept`: one whose sender was told and has no
+  /// request key, one whose handler has committed, and an outdated timer.
   [[nodiscard]] expected<change_result>
   resend_messages(const subscription& queue, const std::string& error,
                   const change_options& options = {});

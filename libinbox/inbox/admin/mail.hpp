@@ -50,8 +50,9 @@ struct mail_page {
 
 /// Which message `admin::set_aside` takes. Set `number` or `step`.
 struct set_aside_options {
-  std::optional<std::int64_t> number{}; ///< An unread message.
-  std::optional<std::string> step{};    ///< The `receive` that has the message.
+  /// An unread message. A negative number is that of a timer or a time-out.
+  std::optional<std::int64_t> number{};
+  std::optional<std::string> step{}; ///< The `receive` that has the message.
   std::string reason = "set aside by an operator"; ///< Stored with it.
 };
 

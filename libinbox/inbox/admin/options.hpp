@@ -58,6 +58,8 @@ struct change_options {
   std::function<bool(std::uint64_t jobs)> progress{};
   /// Also deletes dead typed actors, and moves actors that no id names.
   bool with_actors = false;
+  /// Also resends or redrives what has failed for a sender that was told.
+  bool with_told = false;
 };
 
 /// Which waiting jobs to move.

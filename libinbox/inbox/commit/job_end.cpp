@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "inbox/commit/durable/job_reply.hpp"
+#include "inbox/commit/durable/message_closer.hpp"
 #include "inbox/store/jobs/jobs.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail/mailbox_end.hpp"
@@ -190,9 +191,10 @@ public:
     std::vector<settlement*> imposed;
     for (const auto& [end, is_chosen] : hands_over)
       (is_chosen ? chosen : imposed).push_back(end);
-    return store::end_mailboxes(batch, chosen, true).and_then([&] {
-      return store::end_mailboxes(batch, imposed, false);
-    });
+    return store::end_mailboxes(batch, chosen, true, end_requests)
+      .and_then([&] {
+        return store::end_mailboxes(batch, imposed, false, end_requests);
+      });
   }
 
 private:
@@ -225,7 +227,7 @@ void add_result(settlement& end, const table& jobs, std::string_view result,
 }
 
 void add_reply(settlement& end, const delivery& job, std::string_view result) {
-  if (text_of_role(job, column_role::headers).find(reply_header)
+  if (text_of_role(job, column_role::headers).find(store::reply_header)
       == std::string_view::npos)
     return;
   const auto problem = result_problem(result);

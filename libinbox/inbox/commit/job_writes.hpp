@@ -50,6 +50,13 @@ public:
   /// Kinds of the same stage run in the order in which they first appear.
   virtual write_stage stage() const noexcept = 0;
 
+  /// Whether it is applied once more after its last try has failed, in a new
+  /// transaction with `write_batch::rejection`. No savepoint would do: a commit
+  /// can be rejected, and so can the whole transaction on SQLite.
+  [[nodiscard]] virtual bool can_store_rejection() const noexcept {
+    return false;
+  }
+
   /// Runs all writes of this dynamic type, in as few statements as it can. It
   /// is called on the first of them. After an error the transaction is rolled
   /// back, and each job is tried alone.

@@ -1,8 +1,10 @@
 #include "inbox/steps/detail/actor_reads.hpp"
 
+#include "inbox/admin/jobs/result_polls.hpp"
 #include "inbox/steps/detail/typed_actor.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/durable/actors.hpp"
+#include "inbox/store/durable/replies.hpp"
 
 namespace inbox::detail {
 
@@ -57,11 +59,12 @@ expected<std::vector<stored_state>> list_states(const table_access& access,
 std::optional<expected<std::string>>
 answer_query(const actor_query& query, const expected<stored_state>& stored) {
   if (!stored && stored.error().code() != errc::no_such_job)
-    return tl::make_unexpected(stored.error());
+    return tl::make_unexpected(store::as_unsent(as_read_error(stored.error())));
   if (stored && stored->version > query.version)
     return std::nullopt;
   try {
-    return query.call(stored ? stored->json : store::initial_state);
+    const auto reply = query.call(stored ? stored->json : store::initial_state);
+    return reply ? std::optional{reply->map_error(store::as_answer)} : reply;
   } catch (...) {
     return tl::make_unexpected(
       exception_failure(errc::handler_failed, "the query threw: "));

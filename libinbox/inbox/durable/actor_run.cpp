@@ -8,6 +8,7 @@
 #include "inbox/durable/code_waits.hpp"
 #include "inbox/durable/turn_write.hpp"
 #include "inbox/replay/workflow_run.hpp"
+#include "inbox/store/durable/actors.hpp"
 #include "inbox/store/mail/next_start.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -57,15 +58,26 @@ private:
       return leave_alone(actor, *obstacle);
     if (is_stopping())
       return fail({errc::interrupted, "the actor was asked to stop"});
-    if (actor.has_old_records || (job_.attempt() > 1 && turn.has_work()))
-      return count_try(actor);
+    const auto suspect = turn.suspect();
+    if (actor.has_old_records || suspect
+        || (job_.attempt() > 1 && turn.has_work()))
+      return count_try(actor, suspect);
     return run_turn(turn);
   }
 
   /// After a failed attempt the try is stored first, so that a crash counts
-  /// against the message that causes it.
-  pause count_try(const stored_actor& actor) {
+  /// against the message that causes it, and an operator can read its name.
+  pause count_try(const stored_actor& actor,
+                  const std::optional<crash_suspect>& suspect) {
     auto write = new_write(actor);
+    if (suspect)
+      write->last_error = std::string{store::crash_prefix}
+                          + std::to_string(suspect->number) + ", \""
+                          + to_printable(suspect->name, 200) + '"';
+    if (suspect && suspect->is_first)
+      warn("an actor's process died or lost the lease, so its next message is "
+           "tried alone; see inboxctl doctor",
+           {"message_name", suspect->name});
     write->deletes_old_records = actor.has_old_records;
     if (actor.has_received)
       write->put_back = actor.messages.front();

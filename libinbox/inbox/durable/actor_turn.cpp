@@ -2,6 +2,7 @@
 
 #include "inbox/commit/durable/permanent_error.hpp"
 #include "inbox/decisions/conclusion.hpp"
+#include "inbox/decisions/job_history.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -28,29 +29,10 @@ std::int64_t to_stored_time(time_point time) {
 
 actor_turn::incoming::incoming(const turn_order::item& item,
                                const actor_agenda& agenda)
-  : actor_message{item.message != nullptr ? std::string_view{item.message->json}
-                                          : "null"},
-    stored{item.message},
-    entry{item.entry},
-    request_key{stored != nullptr ? stored->key : ""} {
-  if (entry) {
-    value = entry->due_message();
-  } else if (name() == store::reply_name && value.front().is_object()) {
-    auto& result = value.front();
-    if (const auto& id = result["call"]; id.is_string())
-      entry = agenda.find(agenda_entry::kind::call, id.get<std::string>());
-    result.erase("call");
-    if (entry)
-      value = entry->with_result(std::move(result));
-  }
-}
-
-reply_target actor_turn::incoming::target() const {
-  return {.request_key = request_key,
-          .message_tag = store::message_tag(name()),
-          .sender = sender,
-          .message = sender.is_array() ? value : nlohmann::json{}};
-}
+  : open_message{item.message != nullptr
+                   ? open_message{item.message->json, item.message->key, agenda}
+                   : open_message{item.entry}},
+    stored{item.message} {}
 
 actor_turn::actor_turn(const detail::actor_type& type, const context& job,
                        stored_actor actor, time_point now)
@@ -74,6 +56,7 @@ actor_turn::actor_turn(const detail::actor_type& type, const context& job,
       if (!actor_.messages.empty())
         progress.alone_through = actor_.messages.back().ordinal;
       progress.are_due_alone = progress.due_by > 0;
+      progress.follows_crash = has_crashed();
     }
   }
   const auto own_version = type.behavior().limits.version;
@@ -100,6 +83,23 @@ actor_turn::actor_turn(const detail::actor_type& type, const context& job,
 
 bool actor_turn::has_work() const {
   return order_.next(0, agenda_, actor_.progress).ordinal() != 0;
+}
+
+bool actor_turn::has_crashed() const {
+  return previous_attempt_of(job_.job()) == previous_attempt::lost;
+}
+
+std::optional<crash_suspect> actor_turn::suspect() const {
+  const auto& progress = actor_.progress;
+  const auto next = order_.next(0, agenda_, progress);
+  if (next.ordinal() == 0
+      || !(
+        has_crashed()
+        || (progress.follows_crash && turn_order::is_suspect(next, progress))))
+    return std::nullopt;
+  return crash_suspect{.number = next.ordinal(),
+                       .name = incoming{next, agenda_}.name(),
+                       .is_first = has_crashed()};
 }
 
 turn_result actor_turn::run(const message_scope& scope,
@@ -154,6 +154,8 @@ void actor_turn::conclude() {
   result_.failing_timer = agenda_.first(
     [](const agenda_entry& entry) { return entry.failures > 0; });
   result_.agenda = agenda_.save();
+  if (!unique_key_.empty())
+    result_.mail.output.unique_key = unique_key_;
   result_.erases |= progress.is_unstarted && !result_.handled.empty()
                     && !result_.has_more;
   if (result_.erases) {
@@ -197,44 +199,44 @@ bool actor_turn::take_in(const message_scope& scope, const incoming& message) {
 
 bool actor_turn::take(const incoming& message, const std::string& name,
                       const detail::named_handler* handler) {
-  if (message.stored != nullptr)
+  if (message.stored != nullptr) {
+    // If this turn has ended that promise, it also stores the reply.
+    if (const auto open = actor_.agenda.promise_for(message.stored->key))
+      return repeat(message, {.to = {.message_tag = open->target.message_tag}});
     if (const auto& earlier = message.stored->earlier_reply) {
       if (!store::is_undelivered(*earlier))
         return repeat(message, *earlier);
       result_.mail.output.reopened.push_back(earlier->to);
     }
-  result_.progress.is_unstarted &= handler != nullptr && handler->is_query;
-  const auto give_up = [&](std::string reason, ending how = ending::failed) {
-    return fail(message, {errc::handler_failed, std::move(reason)}, how);
+  }
+  const auto give_up = [&](std::string reason) {
+    return fail(message, {errc::handler_failed, std::move(reason)});
   };
   const auto& first = result_.progress.first;
   const auto& limits = type_.behavior().limits;
   const auto& queue = job_.job().of();
   const auto& entry = message.entry;
-  const auto how = first.next() == mail_progress::remedy::fail_quietly
-                     ? ending::failed_quietly
-                     : ending::failed;
   if (entry && entry->what == agenda_entry::kind::promise) {
-    answer_failure(message,
-                   {errc::timed_out, "the actor has not kept its promise to "
-                                     "reply in time"},
-                   how == ending::failed ? ending::refused : how);
+    end(
+      message,
+      {errc::timed_out, "the actor has not kept its promise to reply in time"},
+      end_cause::answer, first.next() != mail_progress::remedy::fail_quietly);
     return true;
   }
   if (first.next() != mail_progress::remedy::run)
-    return give_up("the database rejected its commit: " + first.rejection, how);
+    return give_up("the database rejected its commit: " + first.rejection);
   if (first.tries >= limits.max_attempts + tries_after_crashes) {
     const failure why{errc::handler_failed,
                       "its process died each time; see the job's errors"};
     return entry && entry->repeats() ? postpone(*entry, why, rest_after_crashes)
-                                     : fail(message, why, ending::failed);
+                                     : fail(message, why);
   }
   if (!store::is_actor_key(queue, unique_key_))
     return fail(message,
                 {errc::invalid_setting,
                  "the unique key of an actor in this queue begins with \""
                    + queue.group() + "/\"; send the message to that key"},
-                ending::refused);
+                end_cause::answer);
   if (name.empty())
     return give_up(
       R"(the message has no name; write {"NAME": VALUE}, with a type's message_name)");
@@ -262,16 +264,19 @@ bool actor_turn::call(const incoming& message,
     effects out{job_, now_, agenda_.id_of(agenda_.next_serial())};
     auto change = state_->call(handler, message.value.front(), out);
     if (!change.call.reply)
-      return fail(message, change.call.reply.error(), ending::refused);
-    auto output = begin_output(message);
-    if (!handler.returns_promise)
-      output.answer(message.target(), change.call.reply);
+      return fail(message, change.call.reply.error(), end_cause::answer);
+    auto output = begin_output();
+    if (message.entry)
+      output.agenda.finish(*message.entry, now_);
+    else if (!handler.returns_promise)
+      output.end(message, change.call.reply);
     output.add(std::move(out.pending_),
                handler.returns_promise ? std::optional{message.target()}
                                        : std::nullopt,
                message.entry ? message.entry->promise : 0);
     add_output(std::move(output));
     has_promised_ = handler.returns_promise;
+    result_.progress.is_unstarted &= handler.is_query;
     if (!handler.is_query)
       state_->apply(std::move(change));
     outcome_ = message_outcome::handled;
@@ -285,8 +290,7 @@ bool actor_turn::call(const incoming& message,
         + "\" cannot be read: " + to_printable(error.what(), 300),
       std::min(undecodable_wait, type_.behavior().limits.wait_for_code));
   } catch (const is_permanent&) {
-    return fail(message, detail::exception_failure(errc::handler_failed, ""),
-                ending::failed);
+    return fail(message, detail::exception_failure(errc::handler_failed, ""));
   } catch (...) {
     return on_exception(message);
   }
@@ -308,8 +312,7 @@ bool actor_turn::on_exception(const incoming& message) {
     result_.error = std::move(error);
     return false;
   }
-  return fail(message, detail::exception_failure(errc::handler_failed, ""),
-              ending::failed);
+  return fail(message, detail::exception_failure(errc::handler_failed, ""));
 }
 
 bool actor_turn::wait_for_code(const incoming& message,
@@ -340,39 +343,35 @@ bool actor_turn::wait_for_code(const incoming& message,
     progress.expired_name = name;
     progress.expired_through = actor_.last_ordinal;
   }
-  return fail(message, {errc::handler_failed, reason}, ending::failed);
+  return fail(message, {errc::handler_failed, reason});
 }
 
 /// Callers in this process get the stored reply, and compare its name.
+/// @param earlier has no value while the key's promise is open.
 bool actor_turn::repeat(const incoming& message,
                         const store::stored_reply& earlier) {
   outcome_ = message_outcome::repeated;
   if (!store::is_left_out(earlier))
     result_.mail.output.replies.push_back(earlier);
   const auto tag = earlier.to.message_tag;
-  if (tag != 0 && tag != store::message_tag(message.name())
-      && message.sender != store::waiting_caller)
-    set_aside(message, store::key_clash().message(), false);
-  return true;
+  if (tag == 0 || tag == store::message_tag(message.name())
+      || message.sender == store::waiting_caller)
+    return true;
+  return fail({message.json, {}, agenda_}, store::key_clash());
 }
 
-/// Every failure ends here. A refusal is an answer, and is kept only if no
-/// sender gets it.
-bool actor_turn::fail(const incoming& message, const failure& why, ending how) {
+/// A refusal starts no actor. After a failure, its operator looks for one.
+bool actor_turn::fail(const open_message& message, const failure& why,
+                      end_cause cause) {
   if (message.entry && message.entry->repeats())
     return postpone(*message.entry, why, duration::zero());
-  const bool was_refused = how == ending::refused;
-  note_failure(message_outcome::refused, why);
-  const bool is_told = answer_failure(message, why, how);
-  const auto& key = message.request_key;
-  const bool is_awaited = store::is_generated_key(key)
-                          || (!key.empty()
-                              && message.sender == store::waiting_caller);
-  std::string reason{is_told ? store::sender_was_told : ""};
-  if (was_refused && !key.empty())
-    reason += "its sender may have read this refusal: ";
-  if (!was_refused || !(is_told || is_awaited))
-    set_aside(message, reason + why.message(), true);
+  auto& progress = result_.progress;
+  progress.is_unstarted &= cause == end_cause::answer;
+  const bool is_aside = end(message, why, cause,
+                            progress.first.next()
+                              != mail_progress::remedy::fail_quietly);
+  note_failure(is_aside ? message_outcome::set_aside : message_outcome::refused,
+               why);
   return true;
 }
 
@@ -383,11 +382,8 @@ bool actor_turn::postpone(const agenda_entry& timer, const failure& why,
   return true;
 }
 
-message_output actor_turn::begin_output(const incoming& message) const {
-  message_output output{type_, job_, agenda_, now_};
-  if (message.entry)
-    output.agenda.finish(*message.entry, now_);
-  return output;
+message_output actor_turn::begin_output() const {
+  return {type_, job_, agenda_, now_};
 }
 
 void actor_turn::add_output(message_output output) {
@@ -396,46 +392,20 @@ void actor_turn::add_output(message_output output) {
   result_.erases = output.erases;
 }
 
-/// A continuation that fails also fails the promise of the handler that asked.
-/// @returns whether a sender is told, other than by a request key of its own.
-bool actor_turn::answer_failure(const incoming& message, const failure& why,
-                                ending how) {
-  const auto& entry = message.entry;
-  const bool was_refused = how == ending::refused;
-  const bool is_quiet = how == ending::failed_quietly;
-  auto target = entry && entry->what == agenda_entry::kind::promise
-                  ? entry->target
-                  : message.target();
-  if (is_quiet)
-    target.sender = nullptr;
-  auto output = begin_output(message);
-  bool is_told = output.answer(target, tl::make_unexpected(why), was_refused);
-  if (entry && entry->promise != 0 && !is_quiet)
-    is_told |= output.keep_promise(agenda_.id_of(entry->promise),
-                                   tl::make_unexpected(why), was_refused);
+/// @returns whether the message is set aside.
+bool actor_turn::end(const open_message& message, const failure& why,
+                     end_cause cause, bool may_notify) {
   try {
+    auto output = begin_output();
+    const bool is_aside = output.end(message, tl::make_unexpected(why), cause,
+                                     may_notify);
     add_output(std::move(output));
-    return is_told;
+    return is_aside;
   } catch (const std::exception&) {
-    if (is_quiet)
+    if (!may_notify)
       throw;
   }
-  return answer_failure(message, why, ending::failed_quietly);
-}
-
-/// The copy has no sender, who is thus told once.
-void actor_turn::set_aside(const incoming& message, std::string reason,
-                           bool keeps_key) {
-  const bool is_as_stored = message.stored != nullptr && !message.entry
-                            && message.sender.is_null();
-  auto json = is_as_stored ? message.stored->json : message.value.dump();
-  outcome_ = message_outcome::set_aside;
-  output_bytes_ += json.size();
-  result_.mail.output.set_aside.push_back(
-    {.topic = store::actor_topic,
-     .json = std::move(json),
-     .reason = std::move(reason),
-     .request_key = keeps_key ? message.request_key : ""});
+  return end(message, why, cause, false);
 }
 
 } // namespace inbox

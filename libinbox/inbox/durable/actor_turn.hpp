@@ -26,6 +26,13 @@ struct turn_result {
   std::optional<code_wait> wait{};
 };
 
+/// The next message, if the turn of a process that died may have had it.
+struct crash_suspect {
+  std::int64_t number = 0; ///< as `turn_order::item::ordinal`
+  std::string name{};
+  bool is_first = false; ///< No message has run since the crash.
+};
+
 /// One turn of a typed actor: a state and messages go in, and a state, replies,
 /// effects and failures come out. It runs the user's handlers, and does no I/O.
 class actor_turn {
@@ -44,6 +51,7 @@ public:
   }
   /// Whether a message is unread, or an entry of the agenda is due.
   [[nodiscard]] bool has_work() const;
+  [[nodiscard]] std::optional<crash_suspect> suspect() const;
 
   /// Handles messages in order, while `may_go_on`. Called once.
   /// @pre there is no obstacle.
@@ -51,20 +59,12 @@ public:
                   const std::function<bool()>& may_go_on);
 
 private:
-  /// A message, while it is handled. A reply or a time-out has become the
-  /// continuation of its call.
-  struct incoming : store::actor_message {
+  /// A message, while it is handled.
+  struct incoming : open_message {
     incoming(const turn_order::item& item, const actor_agenda& agenda);
 
-    [[nodiscard]] reply_target target() const;
-
     const store::stored_message* stored; ///< null if it is not in the mailbox
-    actor_agenda::entry entry;           ///< that it ends; may be null
-    std::string request_key;
   };
-
-  /// How a message has ended without success.
-  enum class ending : std::uint8_t { refused, failed, failed_quietly };
 
   void note_handled(const turn_order::item& item, bool keeps_key);
   void note_failure(message_outcome outcome, const failure& why);
@@ -79,14 +79,16 @@ private:
   bool wait_for_code(const incoming& message, const std::string& reason,
                      duration longest);
   bool repeat(const incoming& message, const store::stored_reply& earlier);
-  bool fail(const incoming& message, const failure& why, ending how);
+  bool fail(const open_message& message, const failure& why,
+            end_cause cause = end_cause::failure);
   bool postpone(const agenda_entry& timer, const failure& why, duration least);
 
+  [[nodiscard]] bool has_crashed() const;
   [[nodiscard]] bool is_obsolete(const incoming& message) const;
-  [[nodiscard]] message_output begin_output(const incoming& message) const;
+  [[nodiscard]] message_output begin_output() const;
   void add_output(message_output output);
-  bool answer_failure(const incoming& message, const failure& why, ending how);
-  void set_aside(const incoming& message, std::string reason, bool keeps_key);
+  bool end(const open_message& message, const failure& why, end_cause cause,
+           bool may_notify);
 
   const detail::actor_type& type_;
   const context& job_;

@@ -69,14 +69,15 @@ expected<std::string> ask_and_wait(const subscription& queue,
   // A repeat that has a reply is not sent, because it could start a new job.
   expected<store::request_status> status;
   while (!store::is_generated_key(address.request_key)) {
-    status = read(stored_reply);
+    status = read(stored_reply).map_error(as_read_error);
     if (status || status.error().code() != errc::busy
         || steps.now() >= polls.deadline())
       break;
     steps.pause(polls);
   }
   const auto unsent = [&steps](const failure& why) {
-    return steps.may_have_run ? store::unconfirmed_turn(why.message()) : why;
+    return steps.may_have_run ? store::unconfirmed_turn(why.message())
+                              : store::as_unsent(why);
   };
   return status.map_error(unsent)
     .and_then([&](const store::request_status known) -> expected<std::string> {

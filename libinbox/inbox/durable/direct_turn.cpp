@@ -39,9 +39,7 @@ std::optional<stored_actor> direct_turn::load(const delivery& job) {
     return actor;
   }
   std::set<std::string, std::less<>> keys;
-  for (const auto& open : actor.agenda.all([](const agenda_entry& entry) {
-         return entry.what == agenda_entry::kind::promise;
-       }))
+  for (const auto& open : actor.agenda.promises())
     keys.insert(open->target.request_key);
   for (const auto& offer : offers_)
     for (const auto& request : offer->requests().first(

@@ -20,15 +20,16 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(mail_progress::first_message,
                                                 rejection, waits_since,
                                                 last_chance_until, request_key)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(mail_progress, first,
-                                                alone_through, due_by,
-                                                due_after, are_due_alone,
-                                                is_unstarted, expired_name,
-                                                expired_through)
+                                                alone_through, follows_crash,
+                                                due_by, due_after,
+                                                are_due_alone, is_unstarted,
+                                                expired_name, expired_through)
 
 duration mail_progress::on_rejected(std::span<const std::int64_t> handled,
                                     const failure& why) {
   const auto [lowest, highest] = std::ranges::minmax(handled);
   are_due_alone |= lowest < 0;
+  follows_crash = false;
   if (handled.size() > 1) {
     alone_through = std::max(alone_through, highest);
     return duration::zero();

@@ -39,12 +39,13 @@ struct mail_progress {
   /// Each message up to this ordinal gets a turn of its own, because one of
   /// them has killed a process or had its commit rejected.
   std::int64_t alone_through = 0;
+  bool follows_crash = false; ///< which of the two it was
   /// The agenda entries that are due by this time come before the messages
   /// after `due_after`. Zero if none is due.
   std::int64_t due_by = 0;
   std::int64_t due_after = 0;
   bool are_due_alone = false; ///< As `alone_through`, for those entries.
-  /// Only queries and obsolete messages have come to this job so far.
+  /// This job has only had queries, refusals and obsolete messages.
   bool is_unstarted = false;
   /// Unknown messages with this `message_tag`, up to that ordinal, have waited
   /// in vain already.

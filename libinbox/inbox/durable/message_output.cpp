@@ -1,13 +1,11 @@
 #include "inbox/durable/message_output.hpp"
 
-#include "inbox/commit/durable/job_reply.hpp"
 #include "inbox/commit/durable/permanent_error.hpp"
 #include "inbox/commit/follow_up_write.hpp"
 #include "inbox/commit/publish_layers.hpp"
 #include "inbox/replay/run_loader.hpp"
 #include "inbox/statements/user_statement.hpp"
 #include "inbox/values/trace.hpp"
-#include "inbox/values/utf8.hpp"
 
 namespace inbox {
 
@@ -68,11 +66,8 @@ void message_output::add(std::vector<detail::pending_effect> effects,
     add_one(next);
   if (!erases)
     return;
-  for (const auto& open : agenda.all([](const agenda_entry& entry) {
-         return entry.what == agenda_entry::kind::promise;
-       }))
-    answer(open->target,
-           refuse(errc::job_failed, "the actor was erased before it answered"));
+  for (const auto& open : agenda.promises())
+    end(open_message{open}, tl::make_unexpected(erased_receiver()));
   agenda.clear();
 }
 
@@ -90,8 +85,10 @@ void message_output::add_one(detail::pending_effect& next) {
     case ask_job: return this->ask_job(next);
     case promise: return;
     case reply:
-      keep_promise(next.name, next.error ? tl::make_unexpected(*next.error)
-                                         : expected<std::string>{next.payload});
+      if (const auto open = agenda.find(agenda_entry::kind::promise, next.name))
+        end(open_message{open}, next.error
+                                  ? tl::make_unexpected(*next.error)
+                                  : expected<std::string>{next.payload});
       return;
     case timer:
     case repeat_timer: return set_timer(next);
@@ -137,7 +134,8 @@ void message_output::ask_job(const detail::pending_effect& request) {
     throw permanent_error<std::invalid_argument>{
       "a job that is asked cannot have a unique key, because it replies to one "
       "actor only; remove the key"};
-  job.row.headers[reply_header] = nlohmann::json(open_call(request)).dump();
+  job.row.headers[store::reply_header]
+    = nlohmann::json(open_call(request)).dump();
   follow_up_codec::add(follow_ups_, std::move(job));
 }
 
@@ -176,48 +174,22 @@ void message_output::check_is_handled(const agenda_entry& entry) const {
       + "\"; add its type to the state's internal_messages"};
 }
 
-bool message_output::answer(const reply_target& target,
-                            const expected<std::string>& reply,
-                            bool was_refused) {
-  const auto unique_key = unique_key_of(job_.job());
-  const auto stored = reply || was_refused
-                        ? reply
-                        : refuse(errc::handler_failed,
-                                 "the message was set aside: "
-                                   + reply.error().message());
-  if (!target.request_key.empty() && !unique_key.empty()) {
-    bytes_ += stored ? stored->size() : 0;
-    output_.replies.push_back({.to = {.actor_key = unique_key,
-                                      .request_key = target.request_key,
-                                      .message_tag = target.message_tag},
-                               .json = stored});
+bool message_output::end(const open_message& message,
+                         const expected<std::string>& outcome, end_cause cause,
+                         bool may_notify) {
+  auto ended = end_message(mail_address::of(job_.job(), {}), agenda, message,
+                           outcome, cause, may_notify);
+  if (ended.reply) {
+    bytes_ += outcome ? outcome->size() : 0;
+    output_.replies.push_back(std::move(*ended.reply));
   }
-  if (!target.sender.is_structured()
-      || !store::is_actor_key(job_.job().of(), unique_key))
+  if (ended.notice)
+    follow_up_codec::add(follow_ups_, std::move(*ended.notice));
+  if (!ended.copy)
     return false;
-  // The sender's address may have been written by SQL, and fails no message.
-  try {
-    auto mail = mail_for_sender(target, mail_address::of(job_.job(), {}),
-                                target.sender.is_object() ? stored : reply,
-                                was_refused);
-    if (!mail || !route_job(*mail))
-      return false;
-    follow_up_codec::add(follow_ups_, std::move(*mail));
-    return true;
-  } catch (const std::exception&) {
-    return false;
-  }
-}
-
-bool message_output::keep_promise(std::string_view id,
-                                  const expected<std::string>& reply,
-                                  bool was_refused) {
-  const auto open = agenda.find(agenda_entry::kind::promise, id);
-  if (!open)
-    return false;
-  agenda.remove(open->serial);
-  return answer(open->target, reply, was_refused)
-         || !open->target.request_key.empty();
+  bytes_ += ended.copy->json.size();
+  output_.set_aside.push_back(std::move(*ended.copy));
+  return true;
 }
 
 std::size_t message_output::move_to(mail_output& turn) {
@@ -231,36 +203,6 @@ std::size_t message_output::move_to(mail_output& turn) {
   }
   turn.append(std::move(output_));
   return bytes_;
-}
-
-/// Both go by the sender's id. If it has ended, a notice becomes a dead letter.
-std::optional<follow_up_job> mail_for_sender(const reply_target& target,
-                                             const mail_address& receiver,
-                                             const expected<std::string>& reply,
-                                             bool was_refused) {
-  if (target.sender.is_object())
-    return reply_mail(
-      target.sender.get<mail_address>(),
-      reply ? nlohmann::json{{"value", nlohmann::json::parse(*reply)}}
-            : error_result(reply.error()),
-      receiver.id);
-  if (reply || !target.sender.is_array())
-    return std::nullopt;
-  const auto [table, queue, id]
-    = target.sender.get<std::array<std::string, 3>>();
-  const failed_message notice{
-    .queue = receiver.queue,
-    .key = receiver.key.substr(receiver.queue.size() + 1),
-    .value = target.message,
-    .reason = to_printable(reply.error().message(), 1000),
-    .was_refused = was_refused};
-  // Earlier releases have not named their key.
-  const auto key = target.sender.size() > 3
-                     ? target.sender[3].get<std::string>()
-                     : "";
-  return valid_or_throw(
-    actor_mail({.table = table, .queue = queue, .id = id, .key = key},
-               detail::named_message(notice), receiver.id));
 }
 
 } // namespace inbox

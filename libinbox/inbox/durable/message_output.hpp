@@ -1,8 +1,7 @@
 #pragma once
 
-#include "inbox/commit/durable/actor_agenda.hpp"
-#include "inbox/commit/durable/actor_mail.hpp"
 #include "inbox/commit/durable/mail_write.hpp"
+#include "inbox/commit/durable/message_end.hpp"
 #include "inbox/durable/actor_type.hpp"
 
 namespace inbox {
@@ -22,15 +21,9 @@ public:
   void add(std::vector<detail::pending_effect> effects,
            std::optional<reply_target> promised_to, std::int64_t promise);
 
-  /// Stores the reply under its request key, and sends it to a sender that
-  /// waits for it.
-  /// @param was_refused an error is the handler's answer, and not a failure.
-  /// @returns whether it is sent.
-  bool answer(const reply_target& target, const expected<std::string>& reply,
-              bool was_refused = true);
-  /// Answers an open promise. @returns whether anybody reads the reply.
-  bool keep_promise(std::string_view id, const expected<std::string>& reply,
-                    bool was_refused = true);
+  /// Adds what `end_message` decides. @returns whether it is set aside.
+  bool end(const open_message& message, const expected<std::string>& outcome,
+           end_cause cause = end_cause::answer, bool may_notify = true);
 
   /// Passes the follow-ups through the publish layers, and adds everything.
   /// @returns its size in bytes.
@@ -56,15 +49,5 @@ private:
   mail_output output_;
   std::size_t bytes_ = 0;
 };
-
-/// The mail that tells the sender of a message how it has ended: a reply for
-/// one that has asked, and a call of `on_failed` after an error for one that
-/// has sent. Throws if the sender's address is not valid, or a notice is too
-/// large.
-/// @param receiver of the message, with the id of the job that adds the mail.
-std::optional<follow_up_job> mail_for_sender(const reply_target& target,
-                                             const mail_address& receiver,
-                                             const expected<std::string>& reply,
-                                             bool was_refused);
 
 } // namespace inbox

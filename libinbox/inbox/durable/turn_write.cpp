@@ -7,7 +7,6 @@
 #include "inbox/store/durable/actors.hpp"
 #include "inbox/store/durable/turn_ends.hpp"
 #include "inbox/store/jobs/jobs.hpp"
-#include "inbox/store/lock_waits.hpp"
 #include "inbox/store/workflows/steps.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -80,6 +79,10 @@ private:
     auto done = turn.headers
                   ? store::set_headers(tables_, *job.id, *turn.headers)
                   : expected<void>{};
+    if (const value error{turn.last_error.value_or("")};
+        done && turn.last_error)
+      done = store::set_column(tables_, column_role::last_error, {job.id, 1},
+                               {&error, 1});
     if (is_idle || (is_snoozed(job) && job.end->error.empty())) {
       snoozed_.add(*job.id, turn.state,
                    is_idle
@@ -239,35 +242,6 @@ expected<void> store_rejection(write_batch& batch, pending_write job,
   return turn_writer{batch, counts}.write({&job, 1});
 }
 
-/// The copy of the batch keeps the replies of a rejected turn from leaving.
-expected<void> write_or_reject(write_batch& batch, const pending_write& job,
-                               const store::run_counts& counts) {
-  if (job.as<turn_write>().handled.empty())
-    return turn_writer{batch, counts}.write({&job, 1});
-  auto tried = batch;
-  tried.on_end.clear();
-  const auto end = *job.end;
-  const auto write = [&] {
-    return turn_writer{tried, counts}.write({&job, 1}).and_then(
-      [&tried] { return store::check_deferred_constraints(tried.tables()); });
-  };
-  const auto rejection = store::write_optional(batch.database, write);
-  if (rejection && !*rejection) {
-    batch.due = std::move(tried.due);
-    batch.replies = std::move(tried.replies);
-    batch.settled_jobs = std::move(tried.settled_jobs);
-    std::ranges::move(tried.on_end, std::back_inserter(batch.on_end));
-    return {};
-  }
-  const auto& why = rejection ? **rejection : rejection.error();
-  for (const auto& report : tried.on_end)
-    report(tl::make_unexpected(why));
-  if (!rejection)
-    return tl::make_unexpected(why);
-  *job.end = end;
-  return store_rejection(batch, job, counts, why);
-}
-
 } // namespace
 
 /// A turn that leaves its actor idle counts no round. Its lease is its guard,
@@ -281,13 +255,9 @@ expected<void> turn_write::apply(write_batch& batch,
       rounds.push_back({.run_id = turn.run_id, .round = turn.stored_round});
   return check_rounds(batch.tables(), rounds)
     .and_then([&](const store::run_counts& counts) {
-      if (!batch.is_last_try)
-        return turn_writer{batch, counts}.write(writes);
-      expected<void> done;
-      for (const auto& job : writes)
-        done = done.and_then(
-          [&] { return write_or_reject(batch, job, counts); });
-      return done;
+      return batch.rejection ? store_rejection(batch, writes.front(), counts,
+                                               *batch.rejection)
+                             : turn_writer{batch, counts}.write(writes);
     });
 }
 

@@ -13,6 +13,9 @@ public:
   [[nodiscard]] write_stage stage() const noexcept override {
     return write_stage::steps;
   }
+  [[nodiscard]] bool can_store_rejection() const noexcept override {
+    return !handled.empty();
+  }
   expected<void> apply(write_batch& batch,
                        std::span<const pending_write> writes) const override;
 
@@ -28,6 +31,7 @@ public:
   std::optional<std::string> state;
   std::optional<std::string> headers; ///< only with a state
   std::optional<std::string> agenda;
+  std::optional<std::string> last_error; ///< while the job goes on running
   mail_write mail;
   std::vector<std::int64_t> handled; ///< see `turn_result`
   /// Nothing leaves the records and the round as they are.

@@ -60,9 +60,9 @@ expected<Reply> decode_reply([[maybe_unused]] const std::string& json) {
 /// @param timeout bounds the wait. The send has the pool's statement timeout.
 /// @returns the reply as JSON, or the error that the workflow replied with;
 ///          `errc::job_failed` if it ended without a reply; the errors of
-///          `send_signal`. After `errc::timed_out` or `errc::outcome_unknown`
-///          the request may still run. A dead workflow causes the second,
-///          because it keeps its messages for a redrive.
+///          `send_signal`. `failure::fate` tells whether the request may still
+///          run, as for a dead workflow, which keeps its messages for a
+///          redrive.
 template <class Target>
 expected<std::string> ask(Target& target, const subscription& queue,
                           job_signal request, duration timeout) {

@@ -49,6 +49,7 @@ struct failed_message {
   std::string reason;   ///< the text of the error
   bool was_refused
     = false; ///< The handler returned the error, and did not fail.
+  std::string refusal_code{}; ///< see `failure::refusal_code`
 
   /// The message, if it is a `Message`.
   template <class Message>
@@ -58,8 +59,8 @@ struct failed_message {
 
   /// @cond
   static constexpr std::string_view message_name = "inbox.failed";
-  NLOHMANN_DEFINE_TYPE_INTRUSIVE(failed_message, queue, key, value, reason,
-                                 was_refused)
+  NLOHMANN_DEFINE_TYPE_INTRUSIVE_WITH_DEFAULT(failed_message, queue, key, value,
+                                              reason, was_refused, refusal_code)
   /// @endcond
 };
 
@@ -248,7 +249,7 @@ public:
 
   /// Lets this actor answer the current message later. The handler returns the
   /// promise in place of its reply.
-  /// @param longest the caller gets `errc::timed_out` after this time.
+  /// @param longest the caller gets `errc::gave_up` after this time.
   template <class Reply = void>
   [[nodiscard]] reply_promise<Reply>
   make_promise(duration longest = std::chrono::hours{24}) {
@@ -258,7 +259,8 @@ public:
   }
 
   /// Answers with a value, or with an error from `inbox::refuse`. Only the
-  /// first answer to a promise counts.
+  /// first answer to a promise counts. It is final, so `errc::timed_out` and
+  /// `errc::outcome_unknown` become `errc::gave_up`.
   template <class Reply>
   void reply(const reply_promise<Reply>& promise,
              const std::type_identity_t<expected<Reply>>& answer = {}) {

@@ -198,6 +198,8 @@ struct write_batch {
   /// An error would fail the job's settlement, because the batch is not tried
   /// again. A write that the job can do without then uses a savepoint.
   bool is_last_try = false;
+  /// Why the last try has failed; see `job_write::can_store_rejection`.
+  std::optional<failure> rejection{};
   /// Queues that have new due jobs; they are woken after the commit.
   std::vector<added_rows> due{};
   /// Are passed to the callers in this process after the commit.

@@ -38,11 +38,6 @@ write_optional(connection& database,
   return undone;
 }
 
-expected<void> check_deferred_constraints(const executor& tables) {
-  const auto check = tables.traits().constraint_check;
-  return check.empty() ? expected<void>{} : tables.execute(check);
-}
-
 sql::fragment for_update(const dialect& sql, bool skips_locked) {
   const std::string lock{traits_of(sql).row_lock};
   return sql::literal(skips_locked && !lock.empty() ? lock + " SKIP LOCKED"

@@ -50,9 +50,6 @@ in_savepoint(connection& database, const std::function<expected<void>()>& work);
 write_optional(connection& database,
                const std::function<expected<void>()>& work);
 
-/// Fails now if a deferred constraint would fail the open transaction's commit.
-expected<void> check_deferred_constraints(const executor& tables);
-
 /// Ends a SELECT that locks jobs. It writes no new version of their rows.
 sql::fragment for_update(const dialect& sql, bool skips_locked);
 

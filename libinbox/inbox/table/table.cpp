@@ -291,8 +291,12 @@ table table::with_row_alone(value id) const {
   made.only_row_ = std::move(id);
   made.layout_ = table_layout::described;
   made.fifo_ = false;
-  std::erase_if(made.columns_,
-                [](const table_column& c) { return !ends_rows(c.role); });
+  // The headers of a standard job name the actor that has asked it.
+  std::erase_if(made.columns_, [this](const table_column& c) {
+    return !ends_rows(c.role)
+           && (c.role != column_role::headers
+               || layout_ != table_layout::standard_jobs);
+  });
   // What the service claims and reads by itself may know nothing of an id.
   std::erase_if(made.custom_, [](const custom_event& e) {
     return e.what == event::claim || e.what == event::fetch

@@ -53,6 +53,17 @@ std::string_view to_string(errc code) noexcept {
     case errc::no_such_job: return "no_such_job";
     case errc::job_failed: return "job_failed";
     case errc::overloaded: return "overloaded";
+    case errc::gave_up: return "gave_up";
+    case errc::refused: return "refused";
+  }
+  return "unknown";
+}
+
+std::string_view to_string(request_fate fate) noexcept {
+  switch (fate) {
+    case request_fate::not_sent: return "not_sent";
+    case request_fate::may_have_run: return "may_have_run";
+    case request_fate::ended: return "ended";
   }
   return "unknown";
 }
@@ -66,10 +77,24 @@ bool detail::remote_exception::is(const std::type_info& type) const noexcept {
   return false;
 }
 
-failure::failure(errc code, std::string message)
-  : code_{code}, message_{std::move(message)} {}
-
 namespace {
+
+request_fate usual_fate(errc code) {
+  switch (code) {
+    case errc::timed_out:
+    case errc::outcome_unknown:
+    case errc::internal: return request_fate::may_have_run;
+    case errc::constraint:
+    case errc::undecodable:
+    case errc::handler_failed:
+    case errc::job_failed:
+    case errc::gave_up:
+    case errc::refused: return request_fate::ended;
+    default: // The code of a later release tells nothing.
+      return code > errc::refused ? request_fate::may_have_run
+                                  : request_fate::not_sent;
+  }
+}
 
 void fill(std::string& part, std::string_view value) {
   if (part.empty())
@@ -77,6 +102,22 @@ void fill(std::string& part, std::string_view value) {
 }
 
 } // namespace
+
+failure::failure(errc code, std::string message)
+  : code_{code}, fate_{usual_fate(code)}, message_{std::move(message)} {}
+
+std::string_view failure::refusal_code() const noexcept {
+  return code_ == errc::refused ? std::string_view{native_} : "";
+}
+
+request_fate failure::fate() const noexcept {
+  return fate_;
+}
+
+failure&& failure::with_fate(request_fate fate) && {
+  fate_ = fate;
+  return std::move(*this);
+}
 
 failure&& failure::in_subscription(std::string_view name) && {
   fill(subscription_, name);
@@ -160,6 +201,21 @@ std::string failure::to_string() const {
   if (!native_.empty())
     text.append(" (").append(native_).append(")");
   return text;
+}
+
+/// inbox_replies stores it after "refused:", in 32 characters.
+tl::unexpected<failure> refuse(std::string_view code, std::string message) {
+  constexpr std::size_t longest = 24;
+  constexpr std::string_view allowed = "abcdefghijklmnopqrstuvwxyz0123456789"
+                                       "ABCDEFGHIJKLMNOPQRSTUVWXYZ_-.";
+  if (code.empty() || code.size() > longest
+      || code.find_first_not_of(allowed) != std::string_view::npos)
+    return refuse(errc::invalid_setting,
+                  "a refusal's code has 1 to 24 ASCII letters, digits, \"_\", "
+                  "\"-\" or \".\"; the refusal was: "
+                    + message);
+  return tl::make_unexpected(
+    failure{errc::refused, std::move(message)}.with_native(code));
 }
 
 std::ostream& operator<<(std::ostream& out, const failure& what) {

@@ -77,7 +77,22 @@ enum class errc : std::uint8_t {
   no_such_job, ///< The table has no job with that id.
   job_failed,  ///< The job that was waited for ended without success.
   overloaded,  ///< Too many requests are waiting; this one had no effect.
+  // -- answers of durable actors --------------------------------------------
+  /// The receiver has handled the request, and then stopped waiting for its
+  /// result. What it has started may still take effect.
+  gave_up,
+  refused, ///< The application's refusal; see `failure::refusal_code`.
 };
+
+/// What an error of `ask` means for its request.
+enum class request_fate : std::uint8_t {
+  not_sent,     ///< This call has sent nothing.
+  may_have_run, ///< It may have run, or may still run.
+  ended,        ///< The error is its answer, and it does not run by itself.
+};
+
+/// The fate as it is written in the source.
+std::string_view to_string(request_fate fate) noexcept;
 
 /// The code as it is written in the source, for logs and tests.
 std::string_view to_string(errc code) noexcept;
@@ -121,6 +136,14 @@ public:
   /// SQLSTATE or the driver's own number; empty when the error is ours.
   const std::string& native() const noexcept { return native_; }
 
+  /// The application's own code of `errc::refused`; otherwise empty.
+  [[nodiscard]] std::string_view refusal_code() const noexcept;
+
+  /// What has become of the request, if this is an error of `ask`, of a handle,
+  /// of a continuation or of a workflow's `ask`. A handler can refuse with any
+  /// code, so the code alone does not tell.
+  [[nodiscard]] request_fate fate() const noexcept;
+
   // Each fills in one part and keeps a part that is known already, so that the
   // place nearest to the fault names it best.
   /// Fills in the subscription concerned.
@@ -133,6 +156,9 @@ public:
   failure&& with_native(std::string_view code) &&;
   /// Fills in the exception that it tells of.
   failure&& caused_by(std::exception_ptr thrown) &&;
+
+  /// Replaces the fate that its code usually has.
+  failure&& with_fate(request_fate fate) &&;
 
   /// The exception that it reports; null when there is none.
   const std::exception_ptr& cause() const noexcept { return cause_; }
@@ -174,6 +200,7 @@ public:
 
 private:
   errc code_;
+  request_fate fate_;
   std::string message_;
   std::string subscription_;
   std::string table_;
@@ -193,5 +220,11 @@ using expected = tl::expected<T, failure>;
 inline tl::unexpected<failure> refuse(errc code, std::string message) {
   return tl::make_unexpected(failure{code, std::move(message)});
 }
+
+/// A refusal with a code of the application's own, such as "sold_out". The
+/// sender gets `errc::refused`, and reads `failure::refusal_code`.
+/// @param code has 1 to 24 ASCII letters, digits, "_", "-" or ".". Any other
+///        gives `errc::invalid_setting`.
+tl::unexpected<failure> refuse(std::string_view code, std::string message);
 
 } // namespace inbox

@@ -192,6 +192,7 @@ CAF_TEST(a request that cannot be delivered fails until its redrive) {
 CAF_TEST(a resend waits for a repeat that a worker may have read) {
   run_in(cell::sqlite_lease, [](workflow_shop& shop) {
     const bank::deposit refused{.cents = 1, .action = "refuse"};
+    bank::send(shop, "ada", bank::deposit{}); // A refusal starts no actor.
     bank::send(shop, "ada", refused, "order");
     {
       const bank::process running{shop, bank::code_of<bank::new_code>(shop)};

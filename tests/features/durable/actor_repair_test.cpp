@@ -125,8 +125,8 @@ CAF_TEST(each kind of hanging message is named and set aside alone) {
     CAF_CHECK_EQUAL(ask(shop, "direct", "next"), "first;next;");
     CAF_CHECK_EQUAL(ask(shop, "timer", "next"), "once;next;");
     CAF_CHECK_EQUAL(ask(shop, "tick", "next"), "repeat;next;");
-    const auto resent = unbox(
-      shop.operators.resend_messages(shop.queue, "did not return"));
+    const auto resent = unbox(shop.operators.resend_messages(
+      shop.queue, "did not return", {.with_told = true}));
     CAF_CHECK_EQUAL(resent.rows, 3U);
     await_log(shop, "mail", "before;after;hang;");
     await_log(shop, "direct", "first;next;hang;");

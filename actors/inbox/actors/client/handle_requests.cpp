@@ -159,7 +159,7 @@ private:
       return finish(id, tl::make_unexpected(
                           may_have_run
                             ? store::unconfirmed_turn(sent.error().message())
-                            : sent.error()));
+                            : store::as_unsent(sent.error())));
     if (!open_.address_of(id))
       return;
     if (*sent == signal_result::too_late || open_.may_have_reply(id)

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "inbox/store/control/processes.hpp"
+#include "inbox/store/jobs/jobs.hpp"
 #include "inbox/store/workflows/steps.hpp"
 #include "inbox/values/in_words.hpp"
 #include "inbox/values/utf8.hpp"
@@ -23,6 +24,15 @@ constexpr duration activity_interval = std::chrono::seconds{2};
 
 bool is_at_work(const actor_activity& actors) {
   return actors.messages_per_second > 0 || !actors.hanging.empty();
+}
+
+/// A handler can hang for long after its actor was erased.
+void hide_erased_keys(const store::executor& tables, actor_activity& actors) {
+  for (auto& message : actors.hanging)
+    if (const auto job = store::read_job(tables,
+                                         std::int64_t{std::stoll(message.job)});
+        job && job->empty())
+      message.key = message.request_key = "";
 }
 
 std::string heartbeat_host() {
@@ -168,10 +178,18 @@ expected<void> heartbeat::write(connection& database, const shard& part,
   process.id = in.id;
   for (const auto& declared : queues_.declared().all())
     if (declared.queue.description.name().schema() == in.beside.schema())
-      process.queues.push_back(describe(part, declared));
+      hide_erased_keys(
+        {database, tables.sql, declared.queue},
+        process.queues.emplace_back(describe(part, declared)).actors);
   for (const auto& schedule : schedules_())
     process.schedules.push_back(schedule.name);
-  return store::write_heartbeat(tables, process);
+  auto done = store::write_heartbeat(tables, process);
+  const auto now = instant::clock::now();
+  if (!done || part.activity.empty() || now < in.next_sweep)
+    return done;
+  // The heartbeat of a dead process may have the key of an erased actor.
+  in.next_sweep = now + store::heartbeat_interval;
+  return store::delete_old_heartbeats(tables);
 }
 
 void heartbeat::drain() {

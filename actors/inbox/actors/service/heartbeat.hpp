@@ -29,6 +29,7 @@ private:
     table_name beside;
     std::string id; ///< its own: two spellings may name the same schema
     bool has_table = false;
+    instant next_sweep{};
   };
 
   /// The schemas that use one pool.

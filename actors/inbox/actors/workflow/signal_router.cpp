@@ -198,12 +198,16 @@ private:
       const bool has_no_receiver = result ? *result == signal_result::too_late
                                           : result.error().code()
                                               == errc::no_such_job;
-      if (has_no_receiver && store::ends_with_receiver(*sent[at].signal))
+      if (has_no_receiver && store::ends_with_receiver(*sent[at].signal)) {
         result = signal_result::too_late;
-      else if (sent[at].signal->is_message && result == signal_result::too_late)
+        if (auto dropped = drop(requests[at]); !dropped)
+          return dropped;
+      } else if (sent[at].signal->is_message
+                 && result == signal_result::too_late) {
         result = refuse(errc::no_such_job,
                         "the workflow has finished, and takes no more "
                         R"(messages; to start the next one, add "start")");
+      }
       if (result && !sent[at].was_routed)
         jobs[*result].push_back(requests[at].job->shared_id());
     }
@@ -213,6 +217,15 @@ private:
           !stored)
         return stored;
     return {};
+  }
+
+  /// The receiver may have been erased, so nothing of its mail stays.
+  expected<void> drop(const routed_request& request) const {
+    const auto pair = request.job->partition_key().as_octets().value_or("");
+    return keep_unreported(tables_, request.signal,
+                           pair.substr(0, pair.find('>')), router_.clock())
+      .and_then(
+        [&] { return store::blank_mail(tables_, request.job->shared_id()); });
   }
 
   void report(std::span<const routed_request> requests, const signals& sent) {

@@ -97,7 +97,11 @@ expected<page_json> resend_by_error(admin& api, const subscription& queue,
   };
   const bool dry_run = body.value("dry_run", page_json{}) == true;
   return api
-    .resend_messages(queue, *error, {.dry_run = dry_run, .progress = has_time})
+    .resend_messages(
+      queue, *error,
+      {.dry_run = dry_run,
+       .progress = has_time,
+       .with_told = body.value("with_told", page_json{}) == true})
     .map([&](const change_result& done) {
       return page_json{{"resent", done.rows},
                        {"kept", done.kept},

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "inbox/store/durable/actors.hpp"
 #include "inbox/values/detail/shell_quote.hpp"
 #include "inbox/values/in_words.hpp"
 #include "inbox/values/utf8.hpp"
@@ -11,7 +12,8 @@ namespace inbox::detail {
 namespace {
 
 std::string the_actor(const std::string& key) {
-  return "the actor \"" + to_printable(key, 255) + "\"";
+  return key.empty() ? "an erased actor"
+                     : "the actor \"" + to_printable(key, 255) + "\"";
 }
 
 /// A key that looks like a whole unique key would name another actor.
@@ -38,12 +40,29 @@ finding hang_finding(const std::string& queue, const hanging_message& message) {
           .fix = actor_command("mail --set-aside-hanging", queue, message.key)};
 }
 
+/// A negative number would look like an option.
+finding crash_finding(const std::string& queue, const actor_summary& actor) {
+  const auto suspect = actor.last_error.substr(store::crash_prefix.size());
+  const auto number = std::strtoll(suspect.c_str(), nullptr, 10);
+  return {
+    .check = "crashing",
+    .how = finding::level::advice,
+    .text = the_actor(actor.key) + ": " + to_printable(actor.last_error, 300),
+    .fix = actor_command(std::string{"mail --set-aside"}
+                           + (number < 0 ? '=' : ' ') + std::to_string(number),
+                         queue, actor.key)};
+}
+
 } // namespace
 
 findings check_actors(const std::string& queue, const actor_report& report) {
   findings all;
   for (const auto& message : report.hanging)
     all.push_back(hang_finding(queue, message));
+  constexpr std::size_t most_crashes = 20;
+  for (const auto& actor : std::span{report.crashing}.first(
+         std::min(report.crashing.size(), most_crashes)))
+    all.push_back(crash_finding(queue, actor));
   for (const auto& actor : report.retrying)
     all.push_back(
       {.check = "retrying",

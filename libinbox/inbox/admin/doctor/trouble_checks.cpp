@@ -4,42 +4,54 @@
 #include <map>
 
 #include "inbox/store/control/trouble_reports.hpp"
+#include "inbox/store/durable/actor_messages.hpp"
+#include "inbox/store/durable/actors.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
 
 namespace {
 
-/// "job 7" or "jobs 7, 9", with at most 20 ids.
-std::string name_troubled(std::span<const store::troubled_job> jobs) {
+/// "job 7" or "jobs 7, 9", with at most 20 ids. An actor's key follows its id.
+std::string name_troubled(const store::executor& queue,
+                          std::span<const store::troubled_job> jobs) {
   constexpr std::size_t most_named = 20;
   std::vector<std::string> ids;
+  std::vector<value> numbers;
   for (const auto& job : jobs)
-    if (std::ranges::count(ids, job.id) == 0)
+    if (std::ranges::count(ids, job.id) == 0) {
       ids.push_back(job.id);
+      numbers.emplace_back(
+        std::int64_t{std::strtoll(job.id.c_str(), nullptr, 10)});
+    }
+  const auto actors
+    = store::find_actors(queue, numbers).value_or(store::actor_keys{});
   std::string text = ids.size() == 1 ? "job" : "jobs";
-  for (std::size_t at = 0; at < std::min(ids.size(), most_named); ++at)
+  for (std::size_t at = 0; at < std::min(ids.size(), most_named); ++at) {
     text.append(at == 0 ? " " : ", ").append(to_printable(ids[at], 100));
+    if (const auto actor = actors.find(ids[at]); actor != actors.end())
+      text.append(" (the actor \"")
+        .append(
+          to_printable(store::bare_key(*queue.of.queue, actor->second), 255))
+        .append("\")");
+  }
   if (ids.size() > most_named)
     text += " and " + std::to_string(ids.size() - most_named) + " more";
   return text;
 }
 
-finding locked_jobs(std::span<const store::troubled_job> jobs) {
+finding locked_jobs(const std::string& jobs) {
   return {.check = "locked jobs",
           .how = finding::level::advice,
-          .text = "another transaction holds a lock that delays "
-                  + name_troubled(jobs),
+          .text = "another transaction holds a lock that delays " + jobs,
           .fix = "end that transaction; the writes are then repeated"};
 }
 
-finding rejected_jobs(std::span<const store::troubled_job> jobs,
-                      const std::string& cause) {
+finding rejected_jobs(const std::string& jobs, const std::string& cause) {
   return {
     .check = "rejected jobs",
     .how = finding::level::advice,
-    .text = "the database rejects writes to " + name_troubled(jobs) + ": "
-            + cause,
+    .text = "the database rejects writes to " + jobs + ": " + cause,
     .fix = "correct the row, or the constraint or trigger; the writes are "
            "then repeated. A restart before that may run the job again"};
 }
@@ -81,8 +93,9 @@ void check_troubled_jobs(const store::executor& queue, findings& into) {
       by_cause[cause].push_back(std::move(job));
   }
   for (const auto& [cause, alike] : by_cause)
-    into.push_back(alike.front().is_locked ? locked_jobs(alike)
-                                           : rejected_jobs(alike, cause));
+    into.push_back(alike.front().is_locked
+                     ? locked_jobs(name_troubled(queue, alike))
+                     : rejected_jobs(name_troubled(queue, alike), cause));
 }
 
 } // namespace inbox

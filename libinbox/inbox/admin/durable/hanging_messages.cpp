@@ -2,14 +2,11 @@
 
 #include "inbox/admin/durable/hanging_messages.hpp"
 
-#include "inbox/admin/call.hpp"
+#include "inbox/admin/durable/mail_repair.hpp"
 #include "inbox/commit/durable/actor_agenda.hpp"
-#include "inbox/commit/durable/actor_mail.hpp"
 #include "inbox/store/control/processes.hpp"
 #include "inbox/store/durable/actor_view.hpp"
-#include "inbox/store/durable/actors.hpp"
 #include "inbox/store/durable/mail_view.hpp"
-#include "inbox/store/durable/set_aside.hpp"
 #include "inbox/store/schema/privileges.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -17,34 +14,22 @@ namespace inbox {
 
 namespace {
 
-/// A repeating timer is never set aside, and rests for so long instead.
-constexpr duration rest_after_hang = 1h;
-
-/// Where an actor keeps a message that a process has reported.
-struct message_place {
-  std::optional<mail_item> unread{};
-  actor_agenda agenda{};
-  actor_agenda::entry entry{};
-
-  [[nodiscard]] bool exists() const { return unread || entry; }
-};
-
-/// A tick that has become due since the handler began is another message.
-expected<message_place> find_place(const store::executor& tables,
+/// The number of a message that a process has reported; zero if its actor no
+/// longer has it. A tick that has become due since the handler began is another
+/// message.
+expected<std::int64_t> find_number(const store::executor& tables,
                                    const std::string& run_id,
                                    const hanging_message& message) {
   if (message.number >= 0)
     return store::find_unread(tables, run_id, message.number,
                               message.request_key)
-      .map(
-        [](auto found) { return message_place{.unread = std::move(found)}; });
+      .map([](const auto& found) { return found ? found->number : 0; });
   return store::read_agenda(tables, run_id).map([&](const std::string& saved) {
-    message_place place{.agenda = {run_id, saved}};
-    place.entry = place.agenda.first([&message](const agenda_entry& entry) {
+    const auto hangs = [&message](const agenda_entry& entry) {
       return entry.serial == -message.number
              && entry.due <= host_now() - (message.running_for / 2);
-    });
-    return place;
+    };
+    return actor_agenda{run_id, saved}.first(hangs) ? message.number : 0;
   });
 }
 
@@ -55,8 +40,8 @@ expected<bool> is_abandoned(const store::executor& tables,
   if (!actors || actors->empty()
       || actors->front().status == actor_status::removed)
     return actors.map([](const auto&) { return true; });
-  return find_place(tables, actors->front().run_id, message)
-    .map([](const message_place& place) { return !place.exists(); });
+  return find_number(tables, actors->front().run_id, message)
+    .map([](std::int64_t number) { return number == 0; });
 }
 
 void add_activity(const process_status& process, const actor_activity& part,
@@ -69,42 +54,19 @@ void add_activity(const process_status& process, const actor_activity& part,
                                                 + std::to_string(process.pid);
 }
 
-expected<void> take_entry(const store::executor& tables,
-                          const store::mail_owner& job, message_place place,
-                          const std::string& reason) {
-  const auto& entry = *place.entry;
-  expected<void> done;
-  if (entry.repeats()) {
-    place.agenda.postpone(entry, {errc::timed_out, reason}, host_now(),
-                          rest_after_hang);
-  } else {
-    place.agenda.remove(entry.serial);
-    done = store::set_aside(tables, job.id, job.run_id,
-                            {.topic = store::actor_topic,
-                             .json = entry.due_message().dump(),
-                             .reason = reason},
-                            host_now());
-  }
-  return done.and_then([&] {
-    return store::write_agenda(tables, job.run_id,
-                               place.agenda.save().value_or(""));
-  });
-}
-
 /// @returns false if the actor no longer has the message.
 expected<bool> take_hanging(const store::executor& tables, const value& id,
                             const hanging_message& message,
                             const std::string& reason) {
   const auto job = store::lock_mail_owner(tables, id);
-  auto place = job.and_then([&](const store::mail_owner& owner) {
-    return find_place(tables, owner.run_id, message);
+  const auto number = job.and_then([&](const store::mail_owner& owner) {
+    return find_number(tables, owner.run_id, message);
   });
-  if (!place || !place->exists())
-    return place.map([](const auto&) { return false; });
-  const auto& unread = place->unread;
-  return (unread ? store::take_aside(tables, *job, *unread, reason)
-                 : take_entry(tables, *job, *place, reason))
-    .and_then([&] { return store::exclude_workers(tables, *job, host_now()); });
+  if (!number || *number == 0)
+    return number.map([](std::int64_t) { return false; });
+  return set_number_aside(tables, *job, *number, reason).and_then([&] {
+    return store::exclude_workers(tables, *job, host_now());
+  });
 }
 
 } // namespace

@@ -1,34 +1,19 @@
-// The calls of `admin` that set a message aside, send it again or discard it.
+// The calls of `admin` that set a message aside or discard it.
 
-#include "inbox/admin/call.hpp"
+#include "inbox/admin/durable/mail_repair.hpp"
+
 #include "inbox/admin/workflows/forgotten_steps.hpp"
-#include "inbox/store/durable/actor_messages.hpp"
+#include "inbox/commit/durable/message_closer.hpp"
 #include "inbox/store/durable/mail_view.hpp"
-#include "inbox/store/jobs/jobs.hpp"
-#include "inbox/store/mail/signal_batch.hpp"
-#include "inbox/store/schema/workflow_tables.hpp"
 #include "inbox/store/workflows/children.hpp"
 #include "inbox/store/workflows/steps.hpp"
-#include "inbox/values/trace.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
 
 namespace {
 
-/// Runs `work(id)` in a transaction, with the id in the table's type.
-template <class Work>
-std::invoke_result_t<Work, const value&>
-change_mail(const detail::admin_call& call, const value& id, Work work) {
-  if (auto obstacle = find_workflow_obstacle(call.queue.description))
-    return refuse(errc::missing_role, std::move(*obstacle));
-  return read_ids({&id, 1}, call.link, call.queue)
-    .and_then([&](const std::vector<value>& ids) {
-      return store::repeat_after_conflict([&] {
-        return store::transact(call.link, [&] { return work(ids.front()); });
-      });
-    });
-}
+constexpr duration rest_of_repeating_timer = 1h;
 
 tl::unexpected<failure> refuse_mail_change(const value& id,
                                            const std::string& why) {
@@ -43,27 +28,30 @@ tl::unexpected<failure> no_such_message(const value& id, const char* state,
                                   + "; inboxctl mail lists its messages");
 }
 
-/// Finds the message of that number, or the next one.
-mail_options from_number(std::int64_t number) {
-  return {.limit = 1, .after = std::max<std::int64_t>(number, 0) - 1};
-}
-
-expected<void> set_number_aside(const store::executor& tables,
+expected<void> set_unread_aside(const store::executor& tables,
                                 const store::mail_owner& job,
-                                std::int64_t number,
-                                const std::string& reason) {
-  return store::read_unread(tables, job.run_id, from_number(number))
+                                message_closer& closer, std::int64_t number,
+                                const failure& why) {
+  return store::read_unread(tables, job.run_id,
+                            {.limit = 1, .after = number - 1})
     .and_then([&](const std::vector<mail_item>& found) -> expected<void> {
       if (found.empty() || found.front().number != number)
         return no_such_message(job.id, "unread", number);
-      return store::take_aside(tables, job, found.front(), reason);
-    })
-    .and_then([&]() -> expected<void> {
-      if (!job.is_typed_actor) // An actor may be delayed for that message.
-        return {};
-      return store::end_delays(tables, {&job.id, 1}, host_now())
-        .map([](std::uint64_t) {});
+      return closer.end(found.front(), why, end_cause::failure);
     });
+}
+
+expected<void> set_entry_aside(const store::mail_owner& job,
+                               message_closer& closer, std::int64_t number,
+                               const failure& why) {
+  const auto entry = closer.agenda.first(
+    [number](const agenda_entry& one) { return -one.serial == number; });
+  if (!entry)
+    return no_such_message(job.id, "unread", number);
+  if (!entry->repeats())
+    return closer.end(entry, why, end_cause::failure);
+  closer.agenda.postpone(*entry, why, host_now(), rest_of_repeating_timer);
+  return {};
 }
 
 /// An earlier `receive` would take a new message ahead of the later ones.
@@ -127,62 +115,68 @@ expected<void> set_chosen_aside(const store::executor& tables, const value& id,
                             which.reason);
 }
 
-expected<void> discard_aside(const store::executor& tables, const value& id,
-                             std::int64_t number) {
-  return store::delete_aside(tables, id, number)
-    .and_then([&](bool existed) -> expected<void> {
-      if (!existed)
-        return no_such_message(id, "set aside", number);
-      return {};
-    });
-}
-
-/// Of two operators who send it at once, one finds it deleted and rolls back.
-expected<signal_result> resend_aside(const detail::admin_call& call,
-                                     const value& id, std::int64_t number,
-                                     const std::string& topic) {
-  const auto found = store::read_aside(call.tables(), id, from_number(number));
-  if (!found)
-    return tl::make_unexpected(found.error());
-  if (found->empty() || found->front().message.number != number)
-    return no_such_message(id, "set aside", number);
-  const auto& [message, key] = found->front();
-  job_signal again{.job = key ? value{} : id,
-                   .name = topic.empty() ? message.topic : topic,
-                   .json = message.json,
-                   .key = key,
-                   .is_message = true,
-                   .message_key = key ? message.message_key : std::nullopt};
-  store::unmark_awaited(again.json);
-  if (again.name.empty())
-    return refuse(errc::invalid_setting,
-                  "the topic of a received message is not stored; name it");
-  auto reopened = key && again.message_key ? store::reopen_request(
-                    call.tables(),
-                    {.actor_key = *key, .request_key = *again.message_key})
-                                           : expected<void>{};
-  store::batched_signal mail{
-    .queue = &call.queue, .signal = &again, .trace = trace_scope::copy()};
-  const auto sent = reopened
-                      .and_then([&] {
-                        return store::send_waiting(call.link, call.sql, mail,
-                                                   host_now());
-                      })
-                      .and_then([&mail] { return mail.result; });
-  if (sent == signal_result::too_late)
-    return refuse_mail_change(id, "has finished; the message stays set aside");
-  // A worker may have read that repeat with the old reply, and would skip it.
-  if (sent == signal_result::duplicate)
-    return refuse(errc::busy, "a repeat of this request is unread; send the "
-                              "message again once the actor has read that");
-  return sent.and_then([&](signal_result result) {
-    return discard_aside(call.tables(), id, number).map([result] {
-      return result;
-    });
+expected<void> forget_timer(const store::executor& tables, const value& id,
+                            const store::stored_aside& timer) {
+  const auto job = store::lock_mail_owner(tables, id);
+  if (!job && job.error().code() != errc::no_such_job)
+    return tl::make_unexpected(job.error());
+  if (!job || job->unique_key != timer.actor_key)
+    return {};
+  return message_closer::run(tables, *job, [&](message_closer& closer) {
+    return closer.agenda.unpark(timer.timer)
+             ? store::exclude_workers(tables, *job, host_now()).map([](bool) {})
+             : expected<void>{};
   });
 }
 
+/// Its request key has its answer already. It has a sender if that was not
+/// told.
+expected<void> discard_aside(const store::executor& tables, const value& id,
+                             std::int64_t number) {
+  return take_back(tables, id, number)
+    .and_then([&](const store::stored_aside& stored) {
+      if (stored.origin == store::aside_origin::timer)
+        return forget_timer(tables, id, stored);
+      const failure why{errc::handler_failed,
+                        "the message was discarded: " + stored.message.reason};
+      return message_closer::run(
+        tables, {.id = id, .unique_key = stored.actor_key},
+        [&](message_closer& closer) {
+          return closer.discard({.json = stored.message.json}, why);
+        });
+    });
+}
+
 } // namespace
+
+expected<void> set_number_aside(const store::executor& tables,
+                                const store::mail_owner& job,
+                                std::int64_t number,
+                                const std::string& reason) {
+  const auto set_aside = [&](message_closer& closer) {
+    const failure why{errc::handler_failed, reason};
+    return number < 0 ? set_entry_aside(job, closer, number, why)
+                      : set_unread_aside(tables, job, closer, number, why);
+  };
+  auto done = message_closer::run(tables, job, set_aside);
+  if (!done || !job.is_typed_actor) // An actor may be delayed for that message.
+    return done;
+  return store::end_delays(tables, {&job.id, 1}, host_now())
+    .map([](std::uint64_t) {});
+}
+
+expected<store::stored_aside> take_back(const store::executor& tables,
+                                        const value& id, std::int64_t number) {
+  auto found = store::find_aside(tables, id, number);
+  const auto existed = found.and_then(
+    [&](const auto&) { return store::delete_aside(tables, id, number); });
+  if (!existed)
+    return tl::make_unexpected(existed.error());
+  auto& stored = *found;
+  if (!*existed || !stored)
+    return no_such_message(id, "set aside", number);
+  return std::move(*stored);
+}
 
 expected<void> admin::set_aside(const subscription& queue, const value& id,
                                 const set_aside_options& which) {
@@ -191,20 +185,6 @@ expected<void> admin::set_aside(const subscription& queue, const value& id,
       return set_chosen_aside(call.tables(), job, which);
     };
     return change_mail(call, id, work).map([&] { call.wake(queue); });
-  });
-}
-
-expected<signal_result> admin::resend_message(const subscription& queue,
-                                              const value& id,
-                                              std::int64_t number,
-                                              const std::string& topic) {
-  return run(queue, [&](const detail::admin_call& call) {
-    auto sent = change_mail(call, id, [&](const value& job) {
-      return resend_aside(call, job, number, topic);
-    });
-    if (sent)
-      call.wake(queue);
-    return sent;
   });
 }
 

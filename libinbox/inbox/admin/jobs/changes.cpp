@@ -2,9 +2,11 @@
 
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/jobs/repair.hpp"
+#include "inbox/commit/durable/actor_agenda.hpp"
 #include "inbox/statements/announcement.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/store/dead_letters.hpp"
+#include "inbox/store/durable/actor_view.hpp"
 #include "inbox/store/durable/actors.hpp"
 #include "inbox/store/durable/mail_view.hpp"
 #include "inbox/store/mend.hpp"
@@ -27,6 +29,17 @@ mending_options::for_actors rule_for_actors(const mending& what, bool are_named,
   return are_named || options.with_actors ? change_and_count : keep;
 }
 
+expected<std::vector<std::string>>
+read_promised_keys(const store::executor& tables, const std::string& run_id) {
+  return store::read_agenda(tables, run_id).map([&](const std::string& saved) {
+    std::vector<std::string> keys;
+    for (const auto& promise : actor_agenda{run_id, saved}.promises())
+      if (!promise->target.request_key.empty())
+        keys.push_back(promise->target.request_key);
+    return keys;
+  });
+}
+
 /// Undoes the cancel of those actors that a redrive has not found dead.
 expected<change_result> restore_actors(const admin_call& call,
                                        change_result done, bool dry_run) {
@@ -35,7 +48,9 @@ expected<change_result> restore_actors(const admin_call& call,
     return tl::make_unexpected(actors.error());
   for (const auto& id : std::exchange(done.missing, {})) {
     const auto restore = [&] {
-      return store::restore_actor(call.tables(), id, dry_run);
+      return store::restore_actor(
+        call.tables(), id, dry_run,
+        std::bind_front(read_promised_keys, call.tables()));
     };
     const auto restored = actors->contains(id_text(id))
                             ? store::transact(call.link, restore)
@@ -71,7 +86,7 @@ expected<change_result> change_jobs(const admin_call& call, const mending& what,
           .goes_on = options.progress,
           .actors = rule_for_actors(what, !ids.empty(), options)};
         if (repair) {
-          how.are_named = repair->are_ids_named();
+          how.are_named = repair->are_ids_named() || options.with_told;
           how.before_commit = std::bind_front(&workflow_repair::on_redriven,
                                               repair);
           how.after_transaction = std::bind_front(

@@ -4,10 +4,13 @@
 
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/workflows/family_cancel.hpp"
+#include "inbox/commit/durable/message_closer.hpp"
+#include "inbox/store/control/processes.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/durable/actors.hpp"
 #include "inbox/store/jobs/erasure.hpp"
 #include "inbox/store/jobs/jobs.hpp"
+#include "inbox/store/mail/queued_mail.hpp"
 #include "inbox/store/workflows/children.hpp"
 #include "inbox/store/workflows/parent_address.hpp"
 #include "inbox/values/utf8.hpp"
@@ -79,12 +82,14 @@ private:
     return erase_with_successor(key);
   }
 
-  /// Mail that was being delivered may have started a job since the search.
+  /// During the search, a job may have had mail and replies, and mail that was
+  /// being delivered may have started another.
   expected<void> erase_with_successor(const std::string& key) {
+    const bool had_jobs = !jobs_.empty();
     if (auto done = erase(); !done || options_.dry_run)
       return done;
     return find(key).and_then(
-      [this] { return jobs_.empty() ? expected<void>{} : erase(); });
+      [&] { return had_jobs || !jobs_.empty() ? erase() : expected<void>{}; });
   }
 
   /// A table of dead letters may have ids of its own, and the database may
@@ -221,18 +226,57 @@ private:
     return {};
   }
 
+  /// An actor may have passed its mail to a successor during the search.
+  expected<erase_result> commit(const store::erasure& erasure) {
+    const auto key = unique_key_.value_or("");
+    if (auto found = has_actor() ? find(key) : expected<void>{}; !found)
+      return tl::make_unexpected(std::move(found).error());
+    const auto close = [&](store::mail_owner job,
+                           const message_closer::work& end) {
+      job.unique_key = key;
+      return message_closer::run(call_.tables(), std::move(job),
+                                 [&end](message_closer& closer) {
+                                   closer.is_erased = true;
+                                   return end(closer);
+                                 });
+    };
+    const store::erased_mail_enders enders{
+      .end_actor =
+        [&close](const store::erased_job& job) {
+          return close(
+            {.id = job.id, .run_id = job.run_id, .is_typed_actor = true},
+            [](message_closer& closer) {
+              return closer.end_all(erased_receiver(), end_cause::removal);
+            });
+        },
+      .end_message =
+        [&](const mail_item& message) {
+          return close(
+            {.id = jobs_.empty() ? value{store::no_sender} : jobs_.back().id},
+            [&message](message_closer& closer) {
+              return closer.discard(message, erased_receiver());
+            });
+        }};
+    auto erased = store::repeat_after_conflict([&] {
+      return store::transact(call_.link,
+                             [&] { return erasure.run(jobs_, enders); });
+    });
+    if (erased && has_actor()) // Without a grant for that, the key expires.
+      std::ignore = store::forget_actor(call_.tables(), actor_key());
+    return erased;
+  }
+
   expected<void> erase() {
     for (const auto& job : jobs_)
       if (auto may = check_parent_has_ended(job); !may)
         return may;
-    const auto work = [this] {
-      return store::erasure{call_.tables(), unique_key_, options_.dry_run}.run(
-        jobs_);
-    };
-    const auto erased = options_.dry_run ? work() : end_jobs().and_then([&] {
-      return store::repeat_after_conflict(
-        [&] { return store::transact(call_.link, work); });
-    });
+    store::erasure erasure{call_.tables(), unique_key_};
+    const auto erased = (options_.dry_run ? expected<void>{} : end_jobs())
+                          .and_then([&] { return erasure.search(jobs_); })
+                          .and_then([&] {
+                            return options_.dry_run ? erasure.count(jobs_)
+                                                    : commit(erasure);
+                          });
     if (has_actor())
       result.actor_key = actor_key();
     return erased.map(

@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "inbox/commit/durable/message_closer.hpp"
 #include "inbox/store/mail/mailbox.hpp"
 #include "inbox/store/workflows/steps.hpp"
 
@@ -150,7 +151,11 @@ expected<void> set_received_aside(const store::executor& tables,
                                   const std::string& reason) {
   auto forgotten = records_from(records, &receive);
   forgotten.insert(forgotten.end(), {receive, key_companion_of(receive.name)});
-  return store::take_aside(tables, job, to_received(records, receive), reason)
+  const auto set_aside = [&](message_closer& closer) {
+    return closer.end(to_received(records, receive),
+                      {errc::handler_failed, reason}, end_cause::failure);
+  };
+  return message_closer::run(tables, job, set_aside)
     .and_then([&] { return forget_records(tables, job.run_id, forgotten); })
     .and_then([&] { return begin_next_round(tables, job.run_id); });
 }

@@ -18,6 +18,10 @@ NLOHMANN_JSON_SERIALIZE_ENUM(agenda_entry::kind,
 
 namespace {
 
+/// A parked timer is stored as one that is due in the year 8307. So 0.4.0 also
+/// removes it when it is replaced or cancelled.
+constexpr time_point parked_time{duration{200'000'000'000'000'000}};
+
 /// Times are in microseconds since 1970, as in the other records.
 nlohmann::json write_agenda_entry(const agenda_entry& entry) {
   nlohmann::json stored{{"kind", entry.what},
@@ -95,6 +99,18 @@ step_record describe_entry(const agenda_entry& entry) {
 
 } // namespace
 
+std::string agenda_entry::save() const {
+  return write_agenda_entry(*this).dump();
+}
+
+std::optional<agenda_entry> agenda_entry::read(std::string_view saved) {
+  try {
+    return read_agenda_entry(nlohmann::json::parse(saved));
+  } catch (const std::exception&) {
+    return std::nullopt;
+  }
+}
+
 std::string agenda_entry::message_name() const {
   return message.is_object() && !message.empty() ? message.begin().key() : "";
 }
@@ -122,7 +138,7 @@ actor_agenda::actor_agenda(std::string_view run_id, std::string_view stored)
          parsed.at("entries").get_ref<const nlohmann::json::array_t&>())
       insert(read_agenda_entry(one));
   } catch (const std::exception& error) {
-    entries_.clear();
+    clear();
     damage_ = "its timers and open requests cannot be read: "
               + to_printable(error.what(), 200);
   }
@@ -133,8 +149,9 @@ std::optional<std::string> actor_agenda::save() const {
   if (!has_changed_)
     return std::nullopt;
   auto stored = nlohmann::json::array();
-  for (const auto& one : entries_)
-    stored.push_back(write_agenda_entry(*one.value));
+  for (const auto* list : {&entries_, &parked_})
+    for (const auto& one : *list)
+      stored.push_back(write_agenda_entry(*one.value));
   return nlohmann::json{{"last", last_}, {"entries", std::move(stored)}}.dump();
 }
 
@@ -171,6 +188,21 @@ std::vector<actor_agenda::entry> actor_agenda::all(const filter& counts) const {
   return found;
 }
 
+std::vector<actor_agenda::entry> actor_agenda::promises() const {
+  return all([](const agenda_entry& one) {
+    return one.what == agenda_entry::kind::promise;
+  });
+}
+
+actor_agenda::entry
+actor_agenda::promise_for(std::string_view request_key) const {
+  if (request_key.empty())
+    return nullptr;
+  return first([request_key](const agenda_entry& one) {
+    return one.target.request_key == request_key;
+  });
+}
+
 void actor_agenda::skip_serial() {
   ++last_;
   has_changed_ = true;
@@ -194,15 +226,35 @@ actor_agenda::entry actor_agenda::find(agenda_entry::kind what,
 std::int64_t actor_agenda::add(agenda_entry added) {
   added.serial = ++last_;
   insert(std::move(added));
-  std::size_t bytes = 0;
-  for (const auto& one : entries_)
-    bytes += one.bytes;
-  if (bytes > max_step_value_size)
+  if (!make_room())
     throw permanent_error<std::length_error>{
       "an actor's timers, open requests and promises take at most "
       + std::to_string(max_step_value_size)
       + " bytes; keep large data in its state, or use more actors"};
   return last_;
+}
+
+/// What is kept only for an operator's resend gives way, the largest first.
+bool actor_agenda::make_room() {
+  for (;;) {
+    std::size_t bytes = 0;
+    const sized_entry* largest = nullptr;
+    for (const auto* list : {&entries_, &parked_})
+      for (const auto& one : *list) {
+        bytes += one.bytes;
+        const auto& target = one.value->target;
+        if ((list == &parked_
+             || !(target.message.is_null() || target.sender.is_array()))
+            && (largest == nullptr || one.bytes > largest->bytes))
+          largest = &one;
+      }
+    if (bytes <= max_step_value_size || largest == nullptr)
+      return bytes <= max_step_value_size;
+    auto smaller = *largest->value;
+    smaller.target.message = nullptr;
+    if (!unpark(smaller.serial))
+      replace(std::move(smaller));
+  }
 }
 
 void actor_agenda::remove(std::int64_t serial) {
@@ -218,11 +270,17 @@ void actor_agenda::remove_timer(std::string_view name) {
         return one.what == agenda_entry::kind::timer && one.name == name;
       }))
     remove(timer->serial);
+  has_changed_ |= std::erase_if(parked_,
+                                [name](const sized_entry& one) {
+                                  return one.value->name == name;
+                                })
+                  > 0;
 }
 
 void actor_agenda::clear() {
-  has_changed_ |= !entries_.empty();
+  has_changed_ |= !entries_.empty() || !parked_.empty();
   entries_.clear();
+  parked_.clear();
 }
 
 /// The ticks stay at whole periods after the timer was set, however late one
@@ -257,9 +315,25 @@ void actor_agenda::replace(agenda_entry changed) {
   insert(std::move(changed));
 }
 
+void actor_agenda::park(const agenda_entry& timer) {
+  insert({.serial = timer.serial, .due = parked_time, .name = timer.name});
+}
+
+std::optional<std::string> actor_agenda::unpark(std::int64_t serial) {
+  const auto found = std::ranges::find(
+    parked_, serial, [](const sized_entry& one) { return one.value->serial; });
+  if (found == parked_.end())
+    return std::nullopt;
+  auto name = found->value->name;
+  parked_.erase(found);
+  has_changed_ = true;
+  return name;
+}
+
 void actor_agenda::insert(agenda_entry added) {
-  const auto bytes = write_agenda_entry(added).dump().size();
-  entries_.push_back(
+  const auto bytes = added.save().size();
+  auto& list = added.due == parked_time ? parked_ : entries_;
+  list.push_back(
     {.value = std::make_shared<const agenda_entry>(std::move(added)),
      .bytes = bytes});
   has_changed_ = true;

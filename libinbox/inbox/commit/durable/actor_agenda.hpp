@@ -16,7 +16,7 @@ struct reply_target {
   std::string request_key{};
   std::uint32_t message_tag = 0;
   nlohmann::json sender{};  ///< see `store::sender_field`
-  nlohmann::json message{}; ///< only for a sender with `on_failed`
+  nlohmann::json message{}; ///< see `open_message::target`
 };
 
 /// Something that an actor waits for, until a deadline.
@@ -50,6 +50,10 @@ struct agenda_entry {
   [[nodiscard]] bool repeats() const noexcept {
     return period > duration::zero();
   }
+  [[nodiscard]] std::string save() const;
+  /// Nothing unless `save` has written the text.
+  static std::optional<agenda_entry> read(std::string_view saved);
+
   /// Empty for a promise.
   [[nodiscard]] std::string message_name() const;
   /// The message that a call's continuation is handled as.
@@ -86,6 +90,9 @@ public:
   /// The entry that is due first, or null.
   [[nodiscard]] entry first(const filter& counts) const;
   [[nodiscard]] std::vector<entry> all(const filter& counts) const;
+  [[nodiscard]] std::vector<entry> promises() const;
+  /// The open promise that answers a request key, or null.
+  [[nodiscard]] entry promise_for(std::string_view request_key) const;
 
   /// The serial that `add` or `skip_serial` uses next.
   [[nodiscard]] std::int64_t next_serial() const noexcept { return last_ + 1; }
@@ -109,6 +116,12 @@ public:
                         duration least);
   void replace(agenda_entry changed);
 
+  /// Remembers the name of a timer that is set aside, until that name is set or
+  /// cancelled.
+  void park(const agenda_entry& timer);
+  /// Forgets such a timer. @returns its name; nothing if it has ended.
+  std::optional<std::string> unpark(std::int64_t serial);
+
 private:
   struct sized_entry {
     entry value;
@@ -116,10 +129,12 @@ private:
   };
 
   void insert(agenda_entry added);
+  bool make_room();
 
   std::string id_prefix_;
   std::string damage_;
   std::vector<sized_entry> entries_;
+  std::vector<sized_entry> parked_;
   std::int64_t last_ = 0;
   bool has_changed_ = false;
 };

@@ -1,5 +1,6 @@
 #include "inbox/commit/durable/actor_mail.hpp"
 
+#include "inbox/store/durable/replies.hpp"
 #include "inbox/store/mail/queued_mail.hpp"
 #include "inbox/values/utf8.hpp"
 #include "inbox/workflow/step_record.hpp"
@@ -58,15 +59,20 @@ follow_up_job reply_mail(const mail_address& to, nlohmann::json result,
   };
   auto job = with_result(std::move(result));
   if (!job)
-    job = with_result(error_result(
+    job = with_result(error_result(store::as_answer(
       {errc::too_large, "the request has run, but its reply cannot be sent: "
-                          + job.error().message()}));
+                          + job.error().message()})));
   return std::move(job).value_or(follow_up_job{});
 }
 
 nlohmann::json error_result(const failure& why) {
-  return {{"code", static_cast<int>(why.code())},
-          {"error", to_printable(why.message(), 1000)}};
+  nlohmann::json result{{"code", static_cast<int>(why.code())},
+                        {"error", to_printable(why.message(), 1000)}};
+  if (!why.refusal_code().empty())
+    result["refusal_code"] = why.refusal_code();
+  if (why.fate() != failure{why.code(), ""}.fate())
+    result["fate"] = static_cast<int>(why.fate());
+  return result;
 }
 
 } // namespace inbox

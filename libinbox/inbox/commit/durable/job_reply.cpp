@@ -63,7 +63,7 @@ shared_write job_reply_write(const delivery& job,
                              expected<std::string> result) {
   try {
     const auto headers = job.headers().value_or(header_map{});
-    const auto address = headers.find(reply_header);
+    const auto address = headers.find(store::reply_header);
     if (address == headers.end())
       return nullptr;
     return std::make_shared<job_reply>(

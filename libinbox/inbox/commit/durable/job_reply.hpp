@@ -5,12 +5,9 @@
 
 namespace inbox {
 
-/// The header of a job that an actor has asked. It holds a `mail_address`.
-inline constexpr auto reply_header = "inbox-reply-to";
-
 /// Sends the result or the final error of a job to the actor that has asked it.
 /// @param result of an ack, or why that cannot be stored.
-/// @returns null if the job has no valid `reply_header`.
+/// @returns null if the job has no valid `store::reply_header`.
 shared_write job_reply_write(const delivery& job, expected<std::string> result);
 
 } // namespace inbox

@@ -41,7 +41,7 @@ expected<void> add_mail(write_batch& batch, const pending_mail& actor,
       return done;
   for (const auto& message : output.set_aside)
     if (auto done = store::set_aside(batch.tables(), *actor.job_id,
-                                     actor.run_id, message, batch.now);
+                                     output.unique_key, message, batch.now);
         !done)
       return done;
   return {};

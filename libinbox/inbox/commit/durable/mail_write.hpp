@@ -10,6 +10,7 @@ namespace inbox {
 struct mail_output {
   std::vector<store::stored_reply> replies{};
   std::vector<store::aside_message> set_aside{};
+  std::optional<std::string> unique_key{}; ///< of the job, for those
   std::vector<shared_write> effects{};
   /// Requests whose stored failure gives way to their new reply.
   std::vector<store::request_address> reopened{};

@@ -8,7 +8,6 @@ namespace {
 
 constexpr dialect_traits postgres_traits{
   .row_lock = " FOR NO KEY UPDATE",
-  .constraint_check = "SET CONSTRAINTS ALL IMMEDIATE",
   .spare_room = " WITH (fillfactor = 45)",
   .has_arrays = true,
   .has_writable_ctes = true,

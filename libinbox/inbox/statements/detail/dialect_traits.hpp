@@ -15,8 +15,6 @@ struct dialect_traits {
   std::string_view row_lock{};
   /// Begins a SELECT with SKIP LOCKED while lock waits are turned off.
   std::string_view skip_locked_prefix{};
-  /// The statement that checks deferred constraints before the commit.
-  std::string_view constraint_check{};
   std::string_view table_options{}; ///< `{options}` in the store's statements
   std::string_view spare_room{};    ///< `{spare_room}` in those statements
   /// The types to which a number that is bound as text must be cast.

@@ -15,6 +15,10 @@ concept json_convertible = requires(const T& given,
   stored.template get<T>();
 };
 
+/// An error in a step's record or in a reply, as `error_result` writes it.
+nlohmann::json write_failure(const failure& why);
+failure read_failure(const nlohmann::json& stored);
+
 /// How a step's value is stored. A type's own conversion takes precedence.
 template <class T>
 struct stored_value {
@@ -51,8 +55,7 @@ requires(!json_convertible<expected<T>>) struct stored_value<expected<T>> {
   static constexpr bool is_possible = stored_value<T>::is_possible;
   static nlohmann::json write(const expected<T>& given) {
     if (!given)
-      return {{"code", static_cast<int>(given.error().code())},
-              {"error", given.error().message()}};
+      return write_failure(given.error());
     if constexpr (std::is_void_v<T>)
       return {{"value", nullptr}};
     else
@@ -60,8 +63,7 @@ requires(!json_convertible<expected<T>>) struct stored_value<expected<T>> {
   }
   static expected<T> read(const nlohmann::json& stored) {
     if (stored.contains("error"))
-      return refuse(static_cast<errc>(stored.at("code").get<int>()),
-                    stored.at("error").get<std::string>());
+      return tl::make_unexpected(read_failure(stored));
     if constexpr (std::is_void_v<T>)
       return {};
     else

@@ -146,11 +146,44 @@ expected<void> write_process_row(const executor& tables, const std::string& id,
       .execute(
         "INSERT INTO {inbox_processes} (id, seen_at, status) VALUES (?, ?, ?)",
         {id, to_microseconds(now), status})
-      .and_then([&] {
-        return tables.execute("DELETE FROM {inbox_processes} WHERE seen_at < ?",
-                              {to_microseconds(now - heartbeat_lifetime)});
-      });
+      .and_then([&] { return delete_old_heartbeats(tables); });
   });
+}
+
+expected<void> delete_old_heartbeats(const executor& tables) {
+  return tables.database.clock().and_then([&tables](time_point now) {
+    return tables.execute("DELETE FROM {inbox_processes} WHERE seen_at < ?",
+                          {to_microseconds(now - heartbeat_lifetime)});
+  });
+}
+
+/// A row that its process has written since is left alone.
+expected<void> forget_actor(const executor& tables, const std::string& key) {
+  const auto rows = tables.rows(
+    "SELECT id, seen_at, status FROM {inbox_processes}");
+  if (!rows)
+    return tl::make_unexpected(rows.error());
+  const auto served = as_served(*tables.of.queue);
+  expected<void> done;
+  for (const auto& stored : *rows) {
+    auto process = read_status(stored).value_or(process_status{});
+    bool has_key = false;
+    for (auto& queue : process.queues) {
+      if (queue.table != served.table || queue.group != served.group)
+        continue;
+      has_key |= queue.actors.busiest.erase(key) > 0;
+      for (auto& message : queue.actors.hanging)
+        if (message.key == key) {
+          message.key = message.request_key = "";
+          has_key = true;
+        }
+    }
+    if (done && has_key)
+      done = tables.execute(
+        "UPDATE {inbox_processes} SET status = ? WHERE id = ? AND seen_at = ?",
+        {status_json(process), process.id, to_microseconds(process.seen_at)});
+  }
+  return done;
 }
 
 expected<void> delete_heartbeat(const executor& tables, const std::string& id) {

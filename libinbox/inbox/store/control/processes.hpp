@@ -30,6 +30,10 @@ expected<void> write_heartbeat(const executor& tables,
                                                const std::string& id,
                                                const std::string& status);
 expected<void> delete_heartbeat(const executor& tables, const std::string& id);
+/// Deletes those of processes that are gone.
+expected<void> delete_old_heartbeats(const executor& tables);
+/// Removes the key of one of the queue's actors from all heartbeats.
+expected<void> forget_actor(const executor& tables, const std::string& key);
 
 /// The living processes, the oldest first.
 expected<process_list> read_processes(const executor& tables);

@@ -37,7 +37,8 @@ bool ends_with_receiver(const job_signal& mail) {
   if (!mail.is_message)
     return mail.name.starts_with(reply_signal_prefix);
   const actor_message message{mail.json};
-  return message.name() == reply_name || is_delayed_sender(message.sender);
+  return message.name() == reply_name || message.name() == failed_name
+         || is_delayed_sender(message.sender);
 }
 
 actor_message::actor_message(std::string_view json) {
@@ -51,6 +52,15 @@ actor_message::actor_message(std::string_view json) {
 
 std::string actor_message::name() const {
   return value.is_object() && value.size() == 1 ? value.begin().key() : "";
+}
+
+std::string actor_message::failed_field(const char* field) const {
+  if (name() != failed_name)
+    return {};
+  const auto found = value.front().find(field);
+  return found != value.front().end() && found->is_string()
+           ? found->get<std::string>()
+           : "";
 }
 
 bool is_actor_key(const subscription& queue, std::string_view unique_key) {
@@ -96,9 +106,11 @@ void unmark_awaited(std::string& json) {
 }
 
 failure key_clash() {
-  return {errc::invalid_setting,
-          "a message of another type has used this request key, so this one "
-          "does not run; give each request its own key"};
+  return failure{
+    errc::invalid_setting,
+    "a message of another type has used this request key, so this one "
+    "does not run; give each request its own key"}
+    .with_fate(request_fate::ended);
 }
 
 bool is_key_clash(const failure& why) {

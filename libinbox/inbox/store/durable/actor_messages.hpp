@@ -22,10 +22,16 @@ inline constexpr auto waiting_caller = "caller";
 
 /// The name of a message that carries the reply to an actor's request.
 inline constexpr auto reply_name = "inbox.reply";
+/// The name of a `failed_message`.
+inline constexpr auto failed_name = "inbox.failed";
+/// Stands for a message that its promise has not kept.
+inline constexpr auto forgotten_name = "inbox.forgotten";
 /// Begins the name of a signal that carries the reply to a workflow's request.
 inline constexpr std::string_view reply_signal_prefix = "inbox.reply:";
 /// The name of the record that holds an `actor_agenda`.
 inline constexpr auto agenda_record = "inbox.timers";
+/// The header of a job that an actor has asked. It holds a `mail_address`.
+inline constexpr auto reply_header = "inbox-reply-to";
 /// The header of an actor's job that has the version of its state.
 inline constexpr auto version_header = "inbox-state-version";
 
@@ -36,8 +42,8 @@ std::uint32_t state_version(const header_map& headers);
 std::string delayed_sender(std::string_view job_id);
 bool is_delayed_sender(const nlohmann::json& sender);
 
-/// Whether mail is of no use once the job that it is for has ended: a reply, or
-/// a message of `send_later`.
+/// Whether mail is of no use once the job that it is for has ended: a reply, a
+/// `failed_message`, or a message of `send_later`.
 bool ends_with_receiver(const job_signal& mail);
 
 struct actor_message {
@@ -46,6 +52,12 @@ struct actor_message {
 
   /// Empty unless the message has exactly one field beside its sender.
   [[nodiscard]] std::string name() const;
+  /// A text field of a `failed_message`; empty for any other message.
+  [[nodiscard]] std::string failed_field(const char* field) const;
+  /// The unique key of the actor at which that message has failed.
+  [[nodiscard]] std::string failed_receiver() const {
+    return failed_field("queue") + "/" + failed_field("key");
+  }
 
   nlohmann::json value;  ///< without the sender
   nlohmann::json sender; ///< null if it has none

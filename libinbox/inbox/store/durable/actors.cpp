@@ -191,7 +191,7 @@ expected<std::uint64_t> count_cancelled_actors(const executor& tables,
 }
 
 expected<bool> restore_actor(const executor& tables, const value& id,
-                             bool dry_run) {
+                             bool dry_run, const promised_keys& promises_of) {
   const auto found = tables.rows(
     "SELECT run_id, unique_key FROM {jobs} WHERE id = ? AND status = "
     "'discarded'?",
@@ -206,6 +206,17 @@ expected<bool> restore_actor(const executor& tables, const value& id,
              "attempts = 0, last_error = NULL, run_at = ? WHERE id = ?",
              {host_now(), id})
     .and_then([&] { return reopen_requests(tables, found->front()); })
+    .and_then([&] { return promises_of(text_at(found->front(), 0)); })
+    .and_then([&](const std::vector<std::string>& keys) {
+      for (const auto& key : keys)
+        done = done.and_then([&] {
+          return delete_failed_reply(
+            tables,
+            {.actor_key = text_at(found->front(), 1), .request_key = key},
+            errc::job_failed);
+        });
+      return done;
+    })
     .map([] { return true; });
 }
 

@@ -17,6 +17,11 @@ inline constexpr std::string_view code_wait_prefix
 /// Such an actor is tried again after this time at the latest.
 inline constexpr duration longest_code_wait = 1h;
 
+/// Begins the last error of an actor while it tries a message after a crash.
+/// That message's number follows.
+inline constexpr std::string_view crash_prefix
+  = "its process died or lost the lease; the suspect is message ";
+
 /// Unique keys by the `id_text` of their jobs.
 using actor_keys = std::map<std::string, std::string>;
 
@@ -37,11 +42,15 @@ void count_idle_actors(const executor& tables, queue_stats& stats);
 expected<std::uint64_t> count_cancelled_actors(const executor& tables,
                                                time_point before);
 
+/// Reads the request keys of a run's open promises.
+using promised_keys = std::function<expected<std::vector<std::string>>(
+  const std::string& run_id)>;
+
 /// Makes a cancelled actor due again, with its state and its unread mail.
 /// @returns false if the job is not one, and `errc::constraint` if another job
 ///          has its key. @pre a transaction is open.
 expected<bool> restore_actor(const executor& tables, const value& id,
-                             bool dry_run);
+                             bool dry_run, const promised_keys& promises_of);
 
 /// The id, run id, unique key and last error of the actors that wait for other
 /// code, and are due after `from`.

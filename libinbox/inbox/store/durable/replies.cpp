@@ -1,12 +1,14 @@
 #include "inbox/store/durable/replies.hpp"
 
 #include <algorithm>
+#include <charconv>
 
 #include "inbox/statements/value_size.hpp"
 #include "inbox/store/column_arrays.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/key_match.hpp"
 #include "inbox/store/workflows/steps.hpp"
+#include "inbox/values/stable_hash.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox::store {
@@ -35,12 +37,21 @@ failure with_replies_advice(failure why) {
                           "inboxctl migrate or inbox::migrate creates"};
 }
 
+std::string stored_code_of(const failure& why) {
+  return std::string{to_string(why.code())}
+    .append(why.refusal_code().empty() ? "" : ":")
+    .append(why.refusal_code());
+}
+
 /// A code of a later release reads as `job_failed`.
-errc parse_reply_code(std::string_view name) {
-  for (int code = 0; code <= static_cast<int>(errc::overloaded); ++code)
-    if (to_string(static_cast<errc>(code)) == name)
-      return static_cast<errc>(code);
-  return errc::job_failed;
+failure to_stored_failure(std::string_view stored_code, std::string text) {
+  const auto name = stored_code.substr(0, stored_code.find(':'));
+  stored_code.remove_prefix(std::min(name.size() + 1, stored_code.size()));
+  auto code = errc::job_failed;
+  for (int number = 0; number <= static_cast<int>(errc::refused); ++number)
+    if (to_string(static_cast<errc>(number)) == name)
+      code = static_cast<errc>(number);
+  return failure{code, std::move(text)}.with_native(stored_code);
 }
 
 stored_reply to_stored_reply(const row& found) {
@@ -50,7 +61,8 @@ stored_reply to_stored_reply(const row& found) {
            .message_tag = tag_in_nonce(found.at(5).as_integer().value_or(0))},
     .json = text_at(found, 2)};
   if (found.at(2).is_null() && !found.at(4).is_null())
-    reply.json = refuse(parse_reply_code(text_at(found, 4)), text_at(found, 3));
+    reply.json = tl::make_unexpected(
+      to_stored_failure(text_at(found, 4), text_at(found, 3)));
   return reply;
 }
 
@@ -79,6 +91,24 @@ bool is_own_key(std::string_view request_key) noexcept {
          && !request_key.starts_with(late_key_prefix);
 }
 
+/// The prefix gives it the short window.
+request_address erased_address(const request_address& request) {
+  return {.request_key = std::string{generated_key_prefix}
+                         + stable_hash{}
+                             .add_field(request.actor_key)
+                             .add_field(request.request_key)
+                             .hex()};
+}
+
+bool may_have_expired(std::string_view request_key) {
+  if (!is_generated_key(request_key))
+    return false;
+  const auto digits = request_key.substr(generated_key_prefix.size(), 16);
+  std::int64_t created = 0;
+  std::from_chars(digits.data(), digits.data() + digits.size(), created);
+  return host_now() > time_point{duration{created}} + short_reply_window;
+}
+
 expected<void> insert_replies(const executor& tables,
                               std::span<const stored_reply> replies,
                               time_point now) {
@@ -86,7 +116,8 @@ expected<void> insert_replies(const executor& tables,
     return {};
   std::int64_t nonce = std::stoll(new_run_id().substr(0, 15), nullptr, 16);
   std::vector<value> values;
-  for (const auto& [to, json] : replies) {
+  for (const auto& [to, given] : replies) {
+    const auto json = given.map_error(as_answer);
     const auto window = is_generated_key(to.request_key) ? short_reply_window
                                                          : reply_window;
     values.insert(
@@ -94,7 +125,7 @@ expected<void> insert_replies(const executor& tables,
       {to.request_key, to.actor_key, tables.of.name->name(),
        json ? value{*json} : value{},
        json ? value{} : value{to_printable(json.error().message(), 1000)},
-       json ? value{} : value{to_string(json.error().code())},
+       json ? value{} : value{stored_code_of(json.error())},
        step_time(now + window), tagged_nonce(to.message_tag, nonce++)});
   }
   return insert_rows(
@@ -131,6 +162,20 @@ read_replies(const executor& tables, std::span<const request_address> requests,
     .map_error(with_replies_advice);
 }
 
+failure as_answer(failure why) {
+  if (why.code() == errc::timed_out || why.code() == errc::outcome_unknown)
+    return {errc::gave_up, "the receiver has given up: " + why.message()};
+  return std::move(why).with_fate(request_fate::ended);
+}
+
+failure as_unsent(failure why) {
+  if (why.code() == errc::timed_out)
+    return {errc::connection_lost, "nothing was sent: " + why.message()};
+  if (why.fate() == request_fate::may_have_run)
+    return why;
+  return std::move(why).with_fate(request_fate::not_sent);
+}
+
 failure unconfirmed_turn(std::string_view cause) {
   return {errc::outcome_unknown,
           "the request may have run, or may still run: " + std::string{cause}};
@@ -144,7 +189,7 @@ expected<std::string> reply_for(const request_address& request,
                                 const stored_reply& reply) {
   if (request.message_tag == 0 || reply.to.message_tag == 0
       || request.message_tag == reply.to.message_tag)
-    return reply.json;
+    return reply.json.map_error(as_answer);
   return tl::make_unexpected(key_clash());
 }
 

@@ -27,6 +27,13 @@ std::string late_key(std::string_view request_key);
 /// Whether the caller has chosen the key.
 bool is_own_key(std::string_view request_key) noexcept;
 
+/// Whether the reply to a request may have been stored and pruned by now.
+bool may_have_expired(std::string_view request_key);
+
+/// Where a waiting caller finds that its request's actor was erased. It has
+/// neither key, because nothing of that actor may stay.
+request_address erased_address(const request_address& request);
+
 /// A request that has a reply keeps it. @pre the actors' jobs are locked.
 expected<void> insert_replies(const executor& tables,
                               std::span<const stored_reply> replies,
@@ -44,6 +51,12 @@ bool is_left_out(const stored_reply& reply) noexcept;
 expected<std::string> reply_for(const request_address& request,
                                 const stored_reply& reply);
 
+/// An error as the answer to a request. A repeat would get the same, so it
+/// loses a code that asks for one.
+failure as_answer(failure why);
+/// The error of a send, or of a read before it. Only an unknown commit leaves
+/// the request's fate open.
+failure as_unsent(failure why);
 /// The error of a request whose direct turn may or may not commit.
 failure unconfirmed_turn(std::string_view cause);
 

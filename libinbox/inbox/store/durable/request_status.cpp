@@ -67,7 +67,7 @@ expected<std::optional<failure>> find_actor_end(const executor& tables,
   return failure{errc::outcome_unknown,
                  actor_text(key)
                    + (is_dead ? " is dead" : " has ended or is dead")
-                   + "; the request may still run after inboxctl redrive"};
+                   + ", and keeps its mail for inboxctl redrive"};
 }
 
 expected<void> add_stored_replies(const executor& tables,
@@ -75,20 +75,66 @@ expected<void> add_stored_replies(const executor& tables,
                                   request_statuses& statuses) {
   return read_replies(tables, requests).map([&statuses](auto replies) {
     for (auto& reply : replies)
-      statuses[reply.to].reply = reply;
+      statuses[reply.to] = {.reply = reply};
   });
 }
 
-/// @returns the requests that it has failed.
-expected<std::vector<request_address>>
-fail_orphaned_requests(const executor& tables, request_statuses& statuses) {
+/// An erase frees its actor's request keys, so the request may be a new one.
+expected<bool> is_sent_again(const executor& tables,
+                             const request_address& request) {
+  const auto is_queued = has_mail_of_no_sender(tables, request.actor_key);
+  if (is_queued != false)
+    return is_queued;
+  return tables.any(
+    "SELECT 1 FROM {inbox_messages} WHERE message_key = ? AND run_id = (SELECT "
+    "run_id FROM {jobs} WHERE {filter:in_queue} AND {unfinished} AND ?)",
+    {request.request_key,
+     sql::by_unique_key(*tables.of.jobs, argument{request.actor_key}.write,
+                        sql::unique_key_column(tables.sql, *tables.of.jobs))});
+}
+
+/// Adds the stored replies, and in the same read the answers of an erase.
+/// @returns the requests that it has failed for the latter.
+expected<std::vector<request_address>> add_answers(const executor& tables,
+                                                   request_statuses& statuses) {
+  std::vector<request_address> wanted;
+  std::map<request_address, request_address> by_erased;
+  for (const auto& [request, status] : statuses) {
+    wanted.insert(wanted.end(), {request, erased_address(request)});
+    by_erased.emplace(wanted.back(), request);
+  }
+  const auto replies = read_replies(tables, wanted);
+  if (!replies)
+    return tl::make_unexpected(replies.error());
+  std::vector<request_address> failed;
+  for (const auto& reply : *replies) {
+    const auto erased = by_erased.find(reply.to);
+    if (erased == by_erased.end()) {
+      statuses[reply.to].reply = reply;
+      continue;
+    }
+    const auto& request = erased->second;
+    const auto is_new = is_own_key(request.request_key)
+                          ? is_sent_again(tables, request)
+                          : false;
+    if (!is_new)
+      return tl::make_unexpected(is_new.error());
+    if (!*is_new)
+      statuses[failed.emplace_back(request)].reply = {.json = reply.json};
+  }
+  return failed;
+}
+
+/// @param failed gets the requests that it has failed.
+expected<void> fail_orphaned_requests(const executor& tables,
+                                      request_statuses& statuses,
+                                      std::vector<request_address>& failed) {
   std::set<std::string> keys;
   for (const auto& [request, status] : statuses)
     if (!status.has_ended())
       keys.insert(request.actor_key);
   if (const auto removed = remove_active_keys(tables, keys); !removed)
     return tl::make_unexpected(removed.error());
-  std::vector<request_address> failed;
   for (const auto& key : keys) {
     // Such a request starts its actor when it is delivered.
     const auto is_queued = is_standard_table(*tables.of.jobs)
@@ -105,10 +151,12 @@ fail_orphaned_requests(const executor& tables, request_statuses& statuses) {
          *end && at != statuses.end() && at->first.actor_key == key; ++at)
       if (!at->second.has_ended()) {
         at->second.reply = {.json = tl::make_unexpected(**end)};
+        at->second.is_doubtful = (*end)->is_outcome_unknown()
+                                 || may_have_expired(at->first.request_key);
         failed.push_back(at->first);
       }
   }
-  return failed;
+  return {};
 }
 
 } // namespace
@@ -132,10 +180,11 @@ read_statuses(const executor& tables,
   request_statuses statuses;
   for (const auto& request : requests)
     statuses.try_emplace(request);
-  return add_stored_replies(tables, requests, statuses)
-    .and_then([&] { return fail_orphaned_requests(tables, statuses); })
-    .and_then([&](const auto& failed) {
-      return add_stored_replies(tables, failed, statuses);
+  return add_answers(tables, statuses)
+    .and_then([&](std::vector<request_address> failed) {
+      return fail_orphaned_requests(tables, statuses, failed).and_then([&] {
+        return add_stored_replies(tables, failed, statuses);
+      });
     })
     .map([&statuses] { return std::move(statuses); });
 }
@@ -143,6 +192,9 @@ read_statuses(const executor& tables,
 expected<std::string> final_reply(const expected<request_status>& last_poll,
                                   const request_address& request,
                                   duration timeout) {
+  if (last_poll && last_poll->reply && last_poll->is_doubtful)
+    return tl::make_unexpected(
+      unconfirmed_turn(last_poll->reply->json.error().message()));
   if (last_poll && last_poll->reply)
     return reply_for(request, *last_poll->reply);
   const auto actor = actor_text(request.actor_key);

@@ -12,6 +12,8 @@ namespace inbox::store {
 struct request_status {
   /// The reply, or why none can be expected. Empty while the request is open.
   std::optional<stored_reply> reply{};
+  /// That error is no answer: the actor is dead, or a reply may have expired.
+  bool is_doubtful = false;
 
   bool has_ended() const noexcept { return reply.has_value(); }
 };

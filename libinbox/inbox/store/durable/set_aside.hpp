@@ -8,54 +8,47 @@
 //   ordinal        the time in microseconds, made unique within the job
 //   body           the value
 //   start_payload  a JSON object: topic, reason, the job's unique key, and
-//                  the request key of a typed actor's message
+//                  the further fields of a typed actor's `aside_message`
 
 #include "inbox/admin/mail.hpp"
-#include "inbox/store/executor.hpp"
+#include "inbox/store/durable/mail_owner.hpp"
 
 namespace inbox::store {
 
-/// Begins the reason or error of a message whose sender has had `on_failed`.
+/// Begins the reason or error of a message whose sender has had a final error.
 inline constexpr std::string_view sender_was_told
   = "its sender was told, and may have undone its part: ";
+
+/// What a typed actor's message was.
+enum class aside_origin : std::uint8_t {
+  unknown, ///< It is a workflow's, or an earlier release has set it aside.
+  mail,
+  send_later,
+  timer,
+  continuation,
+  promise, ///< Mail whose handler has committed.
+};
 
 struct aside_message {
   std::string topic{};
   std::string json{};
   std::string reason{};
   std::string request_key{}; ///< that a resend keeps; may be empty
+  aside_origin origin = aside_origin::unknown;
+  std::int64_t timer = 0; ///< the serial under which it is parked
+  /// The agenda entry that a continuation's resend opens again; may be empty.
+  std::string promise{};
 };
 
-/// Stores the copy. The caller removes the message and informs its sender.
-/// @pre the job's row is locked, and `tables` has its queue.
+/// Stores what `end_message` has set aside. @pre `tables` has the job's queue.
 expected<void> set_aside(const executor& tables, const value& job_id,
-                         std::string_view run_id, const aside_message& message,
-                         time_point now);
+                         const std::optional<std::string>& unique_key,
+                         const aside_message& message, time_point now);
 
-/// A workflow whose row is locked.
-struct mail_owner {
-  value id{};
-  std::string run_id{};
-  std::optional<std::string> unique_key{};
-  bool is_unfinished = false;
-  bool is_dead = false;
-  bool is_typed_actor = false;
-  time_point lease_end{}; ///< 1970 without a lease
-};
-
-/// Locks a job of the queue in any state. @returns `errc::no_such_job`.
-expected<mail_owner> lock_mail_owner(const executor& tables, const value& id);
-
-/// Keeps a worker whose lease has ended from writing, by changing its token.
-/// A typed actor's turn is all or nothing, so its lease is ended at any time.
-/// @returns false, and changes nothing, while another workflow's lease lasts.
-expected<bool> exclude_workers(const executor& tables, const mail_owner& job,
-                               time_point now);
-
-/// Sets an unread or received message aside, takes it out of the mailbox, and
-/// fails its request. The caller deletes the record of a received one.
-expected<void> take_aside(const executor& tables, const mail_owner& job,
-                          const mail_item& message, const std::string& reason);
+/// A message's key stays, so that a sender's repeat is still a duplicate.
+expected<void> take_from_mailbox(const executor& tables,
+                                 std::string_view run_id,
+                                 const mail_item& message);
 
 /// Forgets that a request was set aside, so that it can be sent with its key.
 expected<void> reopen_request(const executor& tables,
@@ -64,6 +57,10 @@ expected<void> reopen_request(const executor& tables,
 struct stored_aside {
   mail_item message{};
   std::optional<std::string> actor_key{};
+  aside_origin origin
+    = aside_origin::unknown; ///< These three as in `aside_message`.
+  std::int64_t timer = 0;
+  std::string promise{};
 
   /// Whether the job that has its id now, and that key, may be its own. The id
   /// of a deleted job can be used again after a move to another database.
@@ -76,6 +73,10 @@ struct stored_aside {
 expected<std::vector<stored_aside>> read_aside(const executor& tables,
                                                const value& job_id,
                                                const mail_options& which);
+
+/// Nothing if the job has no message of that number.
+expected<std::optional<stored_aside>>
+find_aside(const executor& tables, const value& job_id, std::int64_t number);
 
 /// Passes each message of the queue, without its value, until that gives false.
 expected<void>

@@ -4,10 +4,12 @@
 
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/insertion.hpp"
+#include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/durable/mail_view.hpp"
 #include "inbox/store/durable/set_aside.hpp"
 #include "inbox/store/jobs/jobs.hpp"
 #include "inbox/store/key_match.hpp"
+#include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail/queued_mail.hpp"
 #include "inbox/store/mail/signal_request.hpp"
 #include "inbox/store/workflows/children.hpp"
@@ -18,15 +20,75 @@ namespace inbox::store {
 
 namespace {
 
-/// Matches JSON that has the text, whichever other characters it escapes.
+/// Matches the text in JSON, whichever punctuation that escapes.
 std::string json_like_pattern(std::string_view text) {
-  std::string pattern = "%";
-  for (const char c : text)
-    if (c > 0 && std::isalnum(static_cast<unsigned char>(c)) != 0)
-      pattern += c;
-    else if (pattern.back() != '%')
+  std::string pattern;
+  for (const char c : text) {
+    const auto byte = static_cast<unsigned char>(c);
+    const bool is_plain = byte >= 0x80 || std::isalnum(byte) != 0
+                          || std::string_view{" -_.:@,"}.find(c)
+                               != std::string_view::npos;
+    if (!is_plain && !pattern.ends_with('%'))
       pattern += '%';
-  return pattern + '%';
+    if (is_plain || c == '/')
+      pattern += c;
+  }
+  return pattern;
+}
+
+/// Such a pattern for JSON that is ASCII, in lower case.
+std::string as_escaped(const std::string& pattern) {
+  auto escaped = nlohmann::json(pattern).dump(
+    -1, ' ', true, nlohmann::json::error_handler_t::replace);
+  for (char& c : escaped)
+    c = c == '\\' ? '_' : static_cast<char>(std::tolower(c));
+  return escaped.substr(1, escaped.size() - 2);
+}
+
+/// A whole table's rows that meet a condition.
+struct table_scan {
+  std::string table;
+  std::string key; ///< the first column of its primary key
+  value after;     ///< less than any of those
+  std::string columns;
+  sql::fragment condition;
+};
+
+/// On SQLite, writers may have to wait for a statement. So each reads a part.
+expected<void> scan(const executor& tables, table_scan what,
+                    const row_reader& on_row) {
+  constexpr std::int64_t part_size = 5000;
+  const auto range = " FROM " + what.table + " WHERE " + what.key + " > ?";
+  const auto find_part = "SELECT max(scanned), count(*) FROM (SELECT "
+                         + what.key + " AS scanned" + range
+                         + " ORDER BY 1 LIMIT " + std::to_string(part_size)
+                         + ") AS part";
+  const auto read_part = "SELECT " + what.columns + range + " AND " + what.key
+                         + " <= ? AND ?";
+  for (auto count = part_size; count == part_size;) {
+    const auto part = tables.rows(find_part, {what.after});
+    if (!part || part->front().at(0).is_null())
+      return part.map([](const auto&) {});
+    count = part->front().at(1).as_integer().value_or(0);
+    auto last = what.after.view().as_integer()
+                  ? value::copy_of(part->front().at(0))
+                  : value{text_at(part->front(), 0)};
+    const auto found = tables.rows(read_part,
+                                   {what.after, last, what.condition});
+    if (!found)
+      return tl::make_unexpected(found.error());
+    std::ranges::for_each(*found, on_row);
+    what.after = std::move(last);
+  }
+  return {};
+}
+
+std::vector<value> run_ids_of(std::span<const erased_job> jobs) {
+  std::vector<value> run_ids;
+  for (const auto& job : jobs)
+    if (!job.run_id.empty())
+      run_ids.emplace_back(job.run_id);
+  return run_ids;
 }
 
 } // namespace
@@ -49,26 +111,59 @@ expected<std::vector<value>> read_ids_with_key(const executor& tables,
     .map([](const execution& found) { return first_values(*found.rows); });
 }
 
-/// The rows of the jobs go first. Their locks keep senders and turns out.
-expected<erase_result> erasure::run(std::span<const erased_job> jobs) && {
-  expected<void> done;
-  for (const auto& job : jobs) {
+expected<void> erasure::search(std::span<const erased_job> jobs) {
+  for (const auto& job : jobs)
     ids_.emplace(id_text(job.id), job.unique_key);
-    if (!job.run_id.empty())
-      run_ids_.emplace_back(job.run_id);
-    if (done && !dry_run_)
-      done = erase_row(job).and_then([&] { return erase_outcome(job); });
-  }
-  result_.jobs = jobs.size();
-  return done.and_then([this] { return erase_mail(); })
+  const auto has_mail = tables_.of.jobs->has(column_role::run_id)
+                          ? tables_.exists("inbox_messages")
+                          : false;
+  has_mail_ = has_mail == true;
+  if (!has_mail_)
+    return has_mail.map([](bool) {});
+  return find_set_aside()
+    .and_then([this] { return find_replies(); })
+    .and_then([this] { return find_routed(); });
+}
+
+expected<erase_result> erasure::count(std::span<const erased_job> jobs) const {
+  return (has_mail_ ? count_unread_of(tables_, run_ids_of(jobs)) : 0)
+    .map([&](std::uint64_t unread) {
+      return erase_result{.jobs = jobs.size(),
+                          .unread = unread,
+                          .set_aside = set_aside_.size(),
+                          .replies = replies_.size() / 3,
+                          .routed = routed_.size()};
+    });
+}
+
+/// The rows of the jobs go first. Their locks keep senders and turns out. On
+/// MySQL, a DELETE that scans would wait for the replies of other actors.
+expected<erase_result> erasure::run(std::span<const erased_job> jobs,
+                                    const erased_mail_enders& enders) const {
+  expected<void> done;
+  for (const auto& job : jobs)
+    done = done.and_then([&] { return erase_row(job); }).and_then([&] {
+      return erase_outcome(job);
+    });
+  for (const auto& job : jobs)
+    if (done && job.is_actor && has_mail_)
+      done = enders.end_actor(job);
+  const auto result = done.and_then([&] { return count(jobs); });
+  return result.and_then([&](const auto&) { return erase_set_aside(enders); })
+    .and_then([&] { return erase_routed(enders); })
     .and_then([this] {
-      return dry_run_ ? expected<void>{} : delete_runs(tables_, run_ids_);
+      return delete_matching(
+        tables_,
+        {.table = "{inbox_replies}",
+         .condition = "request_key = ? AND actor_key = ? AND job_table = ?",
+         .values = replies_});
     })
-    .map([this] { return result_; });
+    .and_then([&] { return delete_runs(tables_, run_ids_of(jobs)); })
+    .and_then([&result] { return result; });
 }
 
 /// A cancel may have deleted the row, and SQLite may have used its id again.
-expected<void> erasure::erase_row(const erased_job& job) {
+expected<void> erasure::erase_row(const erased_job& job) const {
   const auto& queue = *tables_.of.queue;
   if (const auto other = queue.dead_letter_table(); other && job.is_dead_letter)
     return erase_dead_letter(*other, job);
@@ -113,116 +208,140 @@ expected<void> erasure::erase_outcome(const erased_job& job) const {
      to_string(child_state::unfinished), to_string(child_state::cancelled)});
 }
 
-expected<void> erasure::erase_mail() {
-  const auto has_mail = tables_.of.jobs->has(column_role::run_id)
-                          ? tables_.exists("inbox_messages")
-                          : false;
-  if (has_mail != true)
-    return has_mail.map([](bool) {});
-  return count_unread_of(tables_, run_ids_)
-    .map([this](std::uint64_t unread) { result_.unread = unread; })
-    .and_then([this] { return erase_set_aside(); })
-    .and_then([this] { return erase_replies(); })
-    .and_then([this] { return erase_routed(); });
-}
-
-expected<void> erasure::erase_set_aside() {
-  std::vector<mail_item> found;
-  auto done = scan_aside(tables_, [&](const stored_aside& stored) {
-    const auto job = ids_.find(stored.message.job);
-    if ((job != ids_.end() && stored.may_belong_to(job->second))
-        || (unique_key_ && stored.actor_key == unique_key_))
-      found.push_back(stored.message);
-    return true;
-  });
-  result_.set_aside = found.size();
-  for (const auto& message : found)
-    if (done && !dry_run_)
-      done = delete_aside(tables_, message.job, message.number).map([](bool) {
-      });
+/// Their request keys have their answers already.
+expected<void>
+erasure::erase_set_aside(const erased_mail_enders& enders) const {
+  expected<void> done;
+  for (const auto& message : set_aside_)
+    done = done
+             .and_then(
+               [&] { return find_aside(tables_, message.job, message.number); })
+             .and_then([&](const std::optional<stored_aside>& stored) {
+               return delete_aside(tables_, message.job, message.number)
+                 .and_then([&](bool existed) {
+                   return existed && stored
+                            ? enders.end_message({.json = stored->message.json})
+                            : expected<void>{};
+                 });
+             });
   return done;
 }
 
-/// On MySQL, a DELETE that scans would wait for the rows of other actors.
-expected<void> erasure::erase_replies() {
+/// What has been delivered since the search has ended with its mailbox.
+expected<void> erasure::erase_routed(const erased_mail_enders& enders) const {
+  return in_chunks(routed_, [&](std::span<const value> some, std::size_t) {
+    const auto undelivered = tables_.rows(
+      "SELECT payload FROM {jobs}? WHERE id IN (?) AND result IS NULL ORDER BY "
+      "id?",
+      {by_primary_key(tables_.sql), some, for_update(tables_.sql, false)});
+    if (!undelivered)
+      return expected<void>{tl::unexpect, undelivered.error()};
+    expected<void> done;
+    for (const auto& job : *undelivered)
+      if (const auto request = parse_signal_request(text_at(job, 0));
+          request && done)
+        done = enders.end_message({.json = request->signal.json,
+                                   .message_key = request->signal.message_key});
+    return done.and_then([&] {
+      return tables_.execute("DELETE FROM {jobs} WHERE id IN (?)", {some});
+    });
+  });
+}
+
+expected<void> erasure::find_set_aside() {
+  return scan_aside(tables_, [this](const stored_aside& stored) {
+    const auto job = ids_.find(stored.message.job);
+    if ((job != ids_.end() && stored.may_belong_to(job->second))
+        || (unique_key_ && stored.actor_key == unique_key_))
+      set_aside_.push_back(stored.message);
+    return true;
+  });
+}
+
+expected<void> erasure::find_replies() {
   const auto has_replies = unique_key_ ? tables_.exists("inbox_replies")
                                        : false;
   if (has_replies != true)
     return has_replies.map([](bool) {});
   const auto key = unique_key_.value_or("");
   const auto table = tables_.of.name->name();
-  const auto found = tables_.rows("SELECT request_key FROM {inbox_replies} "
-                                  "WHERE actor_key = ? AND job_table = ?",
-                                  {key, table});
-  if (!found)
-    return tl::make_unexpected(found.error());
-  result_.replies = found->size();
-  if (dry_run_)
-    return {};
-  std::vector<value> keys;
-  for (const auto& reply : *found)
-    keys.insert(keys.end(), {text_at(reply, 0), key, table});
-  return delete_matching(
+  const auto is_of_key = [&](sql::writer& out) {
+    out.text("actor_key = ")
+      .bind_value(key)
+      .text(" AND job_table = ")
+      .bind_value(table);
+  };
+  return scan(
     tables_,
     {.table = "{inbox_replies}",
-     .condition = "request_key = ? AND actor_key = ? AND job_table = ?",
-     .values = keys});
+     .key = "request_key",
+     .after = "",
+     .columns = "request_key",
+     .condition = is_of_key},
+    [&](const row& reply) {
+      replies_.insert(replies_.end(), {text_at(reply, 0), key, table});
+    });
 }
 
-expected<void> erasure::erase_routed() {
-  constexpr std::size_t page_size = 100;
+expected<void> erasure::find_routed() {
   if (!is_standard_table(*tables_.of.jobs))
     return {};
-  std::vector<value> ids;
-  for (value after = std::int64_t{INT64_MIN};;) {
-    const auto page = tables_.rows(
-      "SELECT id, payload, partition_key, status FROM {jobs} WHERE id > ? AND "
-      "queue = ? AND (?) ORDER BY id LIMIT ?",
-      {after, signals_queue, may_be_routed(),
-       sql::literal(std::to_string(page_size))});
-    if (!page)
-      return tl::make_unexpected(page.error());
-    for (const auto& request : *page)
-      if (is_routed(request))
-        ids.push_back(value::copy_of(request.at(0)));
-    if (page->size() < page_size)
-      break;
-    after = value::copy_of(page->back().at(0));
-  }
-  result_.routed = ids.size();
-  return in_chunks(ids, [this](std::span<const value> some, std::size_t) {
-    return dry_run_
-             ? expected<void>{}
-             : tables_.execute("DELETE FROM {jobs} WHERE id IN (?)", {some});
-  });
+  return scan(tables_,
+              {.table = "{jobs}",
+               .key = "id",
+               .after = std::int64_t{INT64_MIN},
+               .columns = "id, payload, partition_key, status",
+               .condition = may_be_routed()},
+              [this](const row& request) {
+                if (is_routed(request))
+                  routed_.push_back(value::copy_of(request.at(0)));
+              });
 }
 
-/// Spares most rows the way to `is_routed`.
+/// Spares most rows the way to `is_routed`. No index may serve this condition.
 sql::fragment erasure::may_be_routed() const {
   return [this](sql::writer& out) {
     constexpr std::size_t most_patterns = 20;
-    out.text(ids_.size() > most_patterns ? "1 = 1" : "1 = 0");
+    out.text("COALESCE(queue, queue) = ").bind_value(signals_queue);
     if (ids_.size() > most_patterns)
       return;
-    if (unique_key_)
-      out.text(" OR payload LIKE ").bind_value(json_like_pattern(*unique_key_));
+    out.text(" AND (payload LIKE ")
+      .bind_value("%" + std::string{failed_name} + "%");
+    if (unique_key_) {
+      const auto pattern = json_like_pattern(*unique_key_);
+      const auto pair = mail_partition(no_sender, *unique_key_);
+      out.text(" OR payload LIKE ").bind_value("%" + pattern + "\"%");
+      out.text(" OR lower(payload) LIKE ")
+        .bind_value("%" + as_escaped(pattern) + "\"%");
+      out.text(" OR partition_key LIKE ")
+        .bind_value("%" + json_like_pattern(receiver_in(pair)));
+    }
     for (const auto& [id, key] : ids_) {
-      out.text(" OR payload LIKE ").bind_value("%\"id\"%" + id + "%");
+      out.text(" OR replace(replace(payload, ' ', ''), '\"', '') LIKE ")
+        .bind_value("%id:" + id + "%");
       out.text(" OR partition_key LIKE ").bind_value(id + ">%");
     }
+    out.text(")");
   };
 }
 
-/// Mail that a job has sent stays until it is delivered.
+/// Mail that a job has sent stays until it is delivered. Delivered mail names
+/// an earlier actor of the key by its address, or in a notice.
 bool erasure::is_routed(const row& request) const {
   const auto pair = text_at(request, 2);
-  if (!receiver_in(pair).empty() && text_at(request, 3) == "done"
-      && ids_.contains(pair.substr(0, pair.find('>'))))
+  const bool is_delivered = !receiver_in(pair).empty()
+                            && text_at(request, 3) == "done";
+  if (is_delivered && ids_.contains(pair.substr(0, pair.find('>'))))
     return true;
   const auto parsed = parse_signal_request(text_at(request, 1));
   if (!parsed)
     return pair == unique_key_;
   const auto& signal = parsed->signal;
+  if (is_delivered && unique_key_ && !signal.key
+      && (receiver_in(pair)
+            == receiver_in(mail_partition(no_sender, *unique_key_))
+          || actor_message{signal.json}.failed_receiver() == unique_key_))
+    return true;
   return parsed->queue == tables_.of.queue->group()
          && (signal.key ? signal.key == unique_key_
                         : ids_.contains(id_text(signal.job)));

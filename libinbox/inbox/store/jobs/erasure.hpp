@@ -21,36 +21,52 @@ struct erased_job {
 expected<std::vector<value>> read_ids_with_key(const executor& tables,
                                                const std::string& unique_key);
 
+/// Tell the senders of what an erase deletes.
+struct erased_mail_enders {
+  /// For the mailbox and the promises of an actor whose row is deleted.
+  std::function<expected<void>(const erased_job&)> end_actor;
+  /// For a message that is set aside, or still in `inbox.signals`.
+  std::function<expected<void>(const mail_item&)> end_message;
+};
+
 /// Deletes jobs, with everything that the library's tables have about them.
-/// Replies and routed mail have no index by their actor, so it scans those.
 class erasure {
 public:
   /// @param unique_key whose replies and mail go too; they outlive its jobs.
-  erasure(const executor& tables, std::optional<std::string> unique_key,
-          bool dry_run)
-    : tables_{tables}, unique_key_{std::move(unique_key)}, dry_run_{dry_run} {}
+  erasure(const executor& tables, std::optional<std::string> unique_key)
+    : tables_{tables}, unique_key_{std::move(unique_key)} {}
 
-  /// @pre a transaction is open, unless this is a dry run.
-  [[nodiscard]] expected<erase_result> run(std::span<const erased_job> jobs) &&;
+  /// Finds replies and mail, which have no index by their actor. It reads in
+  /// short statements. @pre no transaction is open.
+  [[nodiscard]] expected<void> search(std::span<const erased_job> jobs);
+  /// What `run` would delete.
+  [[nodiscard]] expected<erase_result>
+  count(std::span<const erased_job> jobs) const;
+  /// Deletes the jobs, and what `search` has found. @pre a transaction is open.
+  [[nodiscard]] expected<erase_result>
+  run(std::span<const erased_job> jobs, const erased_mail_enders& enders) const;
 
 private:
-  expected<void> erase_row(const erased_job& job);
+  expected<void> erase_row(const erased_job& job) const;
   expected<void> erase_dead_letter(const table_name& table,
                                    const erased_job& job) const;
   expected<void> erase_outcome(const erased_job& job) const;
-  expected<void> erase_mail();
-  expected<void> erase_set_aside();
-  expected<void> erase_replies();
-  expected<void> erase_routed();
+  expected<void> erase_set_aside(const erased_mail_enders& enders) const;
+  expected<void> erase_routed(const erased_mail_enders& enders) const;
+
+  expected<void> find_set_aside();
+  expected<void> find_replies();
+  expected<void> find_routed();
   [[nodiscard]] sql::fragment may_be_routed() const;
   [[nodiscard]] bool is_routed(const row& request) const;
 
   executor tables_;
   std::optional<std::string> unique_key_;
-  bool dry_run_;
   std::map<std::string, std::string> ids_; ///< with their unique keys
-  std::vector<value> run_ids_;
-  erase_result result_;
+  bool has_mail_ = false;                  ///< The table inbox_messages exists.
+  std::vector<mail_item> set_aside_;
+  std::vector<value> replies_; ///< the three parts of each key
+  std::vector<value> routed_;
 };
 
 } // namespace inbox::store

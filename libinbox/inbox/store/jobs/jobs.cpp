@@ -5,6 +5,7 @@
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/statements/plan_hints.hpp"
+#include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/workflows/children.hpp"
 
@@ -206,10 +207,17 @@ expected<void> set_due_time(const executor& tables, const value& id,
 expected<std::vector<value>> lock_plain_jobs(const executor& tables,
                                              std::span<const value> ids) {
   return tables
-    .run("SELECT id FROM {jobs}? WHERE id IN (?) AND {filter:in_queue} AND "
-         "(status = 'pending' AND run_id IS NULL AND parent IS NULL) IS TRUE?",
-         {by_primary_key(tables.sql), ids, for_update(tables.sql, true)})
-    .map([](const execution& found) { return first_values(*found.rows); });
+    .rows("SELECT id, headers FROM {jobs}? WHERE id IN (?) AND "
+          "{filter:in_queue} AND "
+          "(status = 'pending' AND run_id IS NULL AND parent IS NULL) IS TRUE?",
+          {by_primary_key(tables.sql), ids, for_update(tables.sql, true)})
+    .map([](const std::vector<row>& found) {
+      std::vector<value> plain;
+      for (const auto& job : found)
+        if (text_at(job, 1).find(reply_header) == std::string::npos)
+          plain.push_back(value::copy_of(job.at(0)));
+      return plain;
+    });
 }
 
 /// A claim sets the status, so a job that is still pending has no holder.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "inbox/statements/conditions.hpp"
+#include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/durable/set_aside.hpp"
 #include "inbox/store/jobs/job_marks.hpp"
 
@@ -30,11 +31,14 @@ std::optional<failure> why_it_stays_dead(const row& job, time_point now,
     return failure{errc::constraint, "job " + id + " was "
                                        + std::string{replaced_reason}
                                        + ", so it must not run again"};
-  if (!is_named && text_at(job, 1).find(sender_was_told) != std::string::npos)
-    return failure{errc::constraint,
-                   "the sender of job " + id
-                     + " was told that it has failed, and may have undone its "
-                       "part; if not, redrive it by its id"};
+  if (!is_named
+      && (text_at(job, 1).find(sender_was_told) != std::string::npos
+          || headers.find(reply_header) != std::string::npos))
+    return failure{
+      errc::constraint,
+      "the sender of job " + id
+        + " was told that it has failed, and may have undone its "
+          "part; if not, redrive it by its id, or all with --with-told"};
   const auto expiry = expiry_in(headers).value_or(std::nullopt);
   if (!expiry || now <= *expiry || !job.at(3).is_null())
     return std::nullopt;

@@ -8,9 +8,9 @@
 
 namespace inbox::store {
 
-/// Takes queued mail to its receivers. Whoever has locked a receiver first
-/// moves what waits for it in `inbox.signals`: a router, a request, a sweep, or
-/// a worker that has a due deadline.
+/// Takes queued mail to its receivers. A transaction that has locked a
+/// receiver first moves what waits for it in `inbox.signals`. It may be that of
+/// a router, a request, a sweep, or a worker that has a due deadline.
 class mail_mover {
 public:
   using signals = std::span<batched_signal* const>;

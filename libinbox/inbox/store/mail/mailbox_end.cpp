@@ -5,8 +5,7 @@
 
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/insertion.hpp"
-#include "inbox/store/durable/replies.hpp"
-#include "inbox/store/lock_waits.hpp"
+#include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/workflows/children.hpp"
 #include "inbox/store/workflows/steps.hpp"
 #include "inbox/values/utf8.hpp"
@@ -82,56 +81,6 @@ expected<std::optional<std::string>> take_start(const executor& tables,
     .map([&first] { return std::optional{text_at(first, 2)}; });
 }
 
-failure unanswered_request(const settlement& end, bool was_read) {
-  return {errc::job_failed,
-          "job " + end.id.view().to_display() + " ended before it "
-            + (was_read ? "answered" : "read") + " the request"
-            + (end.error.empty() ? "" : ": " + end.error)};
-}
-
-/// The replies are read back, because an unread repeat keeps its first reply.
-expected<void> store_failures(write_batch& batch, const std::string& run_id,
-                              std::span<const stored_reply> replies) {
-  const auto tables = batch.tables();
-  std::vector<request_address> requests;
-  for (const auto& reply : replies)
-    requests.push_back(reply.to);
-  return insert_replies(tables, replies, batch.now)
-    .and_then([&] {
-      return tables.execute("DELETE FROM {inbox_messages} WHERE run_id = ? "
-                            "AND topic = '' AND body = 'open'",
-                            {run_id});
-    })
-    .and_then(
-      [&] { return read_replies(tables, requests, max_repeated_reply); })
-    .map([&batch](std::vector<stored_reply> stored) {
-      std::erase_if(stored, is_left_out);
-      std::ranges::move(stored, std::back_inserter(batch.replies));
-    });
-}
-
-/// A database without inbox_replies, or without its grant, has no requests.
-expected<void> fail_requests(write_batch& batch, const row& job,
-                             const settlement& end, bool has_successor) {
-  const auto tables = batch.tables();
-  const auto run_id = text_at(job, 1);
-  const auto requests = tables.rows(
-    "SELECT message_key, topic FROM {inbox_messages} WHERE run_id = ?? "
-    "AND message_key IS NOT NULL AND (topic <> '' OR body = 'open')",
-    {run_id, sql::literal(has_successor ? " AND topic = ''" : "")});
-  if (!requests || requests->empty())
-    return requests.map([](const auto&) {});
-  std::vector<stored_reply> replies;
-  for (const auto& request : *requests)
-    replies.push_back({.to = {.actor_key = id_text(job.at(2)),
-                              .request_key = text_at(request, 0)},
-                       .json = tl::make_unexpected(unanswered_request(
-                         end, text_at(request, 1).empty()))});
-  return write_optional(batch.database,
-                        [&] { return store_failures(batch, run_id, replies); })
-    .map([](const auto&) {});
-}
-
 /// A cancelled job is known by its exact error, so the cancel reports instead.
 expected<void> note_unread(const executor& tables, const std::string& run_id,
                            settlement& end) {
@@ -147,7 +96,7 @@ expected<void> note_unread(const executor& tables, const std::string& run_id,
 }
 
 expected<void> end_mailbox(write_batch& batch, const row& job, settlement& end,
-                           bool hands_over) {
+                           bool hands_over, const request_ender& end_requests) {
   const auto tables = batch.tables();
   const auto run_id = text_at(job, 1);
   if (job.at(2).is_null())
@@ -155,7 +104,12 @@ expected<void> end_mailbox(write_batch& batch, const row& job, settlement& end,
   const auto start = hands_over ? take_start(tables, run_id) : std::nullopt;
   if (!start)
     return tl::make_unexpected(start.error());
-  return fail_requests(batch, job, end, start->has_value()).and_then([&] {
+  const auto key = id_text(job.at(2));
+  const mail_owner owner{.id = end.id,
+                         .run_id = run_id,
+                         .unique_key = key,
+                         .is_typed_actor = is_actor_key(batch.queue, key)};
+  return end_requests(batch, owner, end, start->has_value()).and_then([&] {
     return *start ? add_successor(batch, job, **start)
                   : note_unread(tables, run_id, end);
   });
@@ -185,8 +139,8 @@ expected<std::vector<row>> jobs_with_mailbox(const executor& tables,
 } // namespace
 
 expected<void> end_mailboxes(write_batch& batch,
-                             std::span<settlement* const> ends,
-                             bool hands_over) {
+                             std::span<settlement* const> ends, bool hands_over,
+                             const request_ender& end_requests) {
   std::vector<value> ids;
   std::map<std::string, settlement*> by_id;
   for (auto* end : ends) {
@@ -200,10 +154,34 @@ expected<void> end_mailboxes(write_batch& batch,
         for (const auto& job : jobs)
           if (const auto end = by_id.find(id_text(job.at(0)));
               done && end != by_id.end())
-            done = end_mailbox(batch, job, *end->second, hands_over);
+            done = end_mailbox(batch, job, *end->second, hands_over,
+                               end_requests);
         return done;
       });
   });
+}
+
+expected<std::vector<mail_item>> read_requests(const executor& tables,
+                                               std::string_view run_id,
+                                               bool with_unread) {
+  return tables
+    .rows("SELECT message_key, topic FROM {inbox_messages} WHERE run_id = ?? "
+          "AND message_key IS NOT NULL AND (topic <> '' OR body = 'open')",
+          {run_id, sql::literal(with_unread ? "" : " AND topic = ''")})
+    .map([](const std::vector<row>& found) {
+      std::vector<mail_item> requests;
+      requests.reserve(found.size());
+      for (const auto& request : found)
+        requests.push_back(
+          {.topic = text_at(request, 1), .message_key = text_at(request, 0)});
+      return requests;
+    });
+}
+
+expected<void> close_requests(const executor& tables, std::string_view run_id) {
+  return tables.execute("DELETE FROM {inbox_messages} WHERE run_id = ? AND "
+                        "topic = '' AND body = 'open'",
+                        {run_id});
 }
 
 expected<std::uint64_t> count_left_mail(const executor& tables,

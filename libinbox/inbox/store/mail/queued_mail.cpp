@@ -217,4 +217,10 @@ expected<void> mark_routed(const executor& tables, std::span<const value> ids,
   });
 }
 
+expected<void> blank_mail(const executor& tables, const value& id) {
+  return tables.execute("UPDATE {jobs} SET payload = '', partition_key = NULL, "
+                        "unique_key = NULL WHERE id = ?",
+                        {id});
+}
+
 } // namespace inbox::store

@@ -90,4 +90,7 @@ expected<bool> has_mail_of_no_sender(const executor& tables,
 expected<void> mark_routed(const executor& tables, std::span<const value> ids,
                            signal_result result, time_point now);
 
+/// Removes the request and the address from a job of `inbox.signals`.
+expected<void> blank_mail(const executor& tables, const value& id);
+
 } // namespace inbox::store

@@ -74,6 +74,28 @@ CAF_TEST(a full agenda is an error that no retry cures) {
   CAF_CHECK(is_refused);
 }
 
+CAF_TEST(a parked timer is never due and ends with its name) {
+  actor_agenda agenda{"run", ""};
+  for (const auto* name : {"kept", "cancelled"}) {
+    agenda.park({.serial = agenda.next_serial(), .name = name});
+    agenda.skip_serial();
+  }
+  actor_agenda stored{"run", agenda.save().value_or("")};
+  CAF_CHECK(!first_of(stored));
+  stored.remove_timer("cancelled");
+  CAF_CHECK(!stored.unpark(2));
+  CAF_CHECK(stored.unpark(1) == "kept");
+}
+
+CAF_TEST(what is kept for a resend gives way to a new entry) {
+  const std::string large(600'000, 'x');
+  actor_agenda agenda{"run", ""};
+  agenda.add(
+    {.what = agenda_entry::kind::promise, .target = {.message = large}});
+  agenda.add(timer(large, 1h));
+  CAF_CHECK(agenda.promises().at(0)->target.message.is_null());
+}
+
 CAF_TEST(a damaged record is reported and is not written again) {
   for (
     const auto* stored :

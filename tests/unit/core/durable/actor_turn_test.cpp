@@ -59,6 +59,19 @@ CAF_TEST(a refusal changes nothing and is kept only if nobody reads it) {
   CAF_CHECK_EQUAL(result.mail.output.set_aside.size(), 1U);
 }
 
+CAF_TEST(a repeat does not run beside its promise or in the turn that ends it) {
+  for (const int due : {1, 90}) {
+    stored_counter actor;
+    actor.agenda.add({.what = agenda_entry::kind::promise,
+                      .due = stored_counter::at(due),
+                      .target = {.request_key = "key", .sender = "caller"}});
+    const auto result
+      = turn{actor.with_mail("a", 2, "key").with_mail("b", 3)}.run();
+    CAF_CHECK_EQUAL(log_of(result), "b;");
+    CAF_CHECK_EQUAL(result.mail.output.replies.size(), due == 1 ? 1U : 0U);
+  }
+}
+
 CAF_TEST(a message that throws keeps its place for three tries) {
   stored_counter actor;
   actor.with_mail("throw", 1).with_mail("a", 2);

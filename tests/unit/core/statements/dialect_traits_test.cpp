@@ -105,10 +105,6 @@ CAF_TEST(a custom dialect has the capabilities of the database that it names) {
                     return database.reset_value == "DEFAULT";
                   }),
                   "postgres mysql other");
-  CAF_CHECK_EQUAL(databases_with([](const traits& database) {
-                    return !database.constraint_check.empty();
-                  }),
-                  "postgres");
 }
 
 CAF_TEST(numbers and times are bound as the database reads them) {

@@ -1,0 +1,57 @@
+#include "inbox/store/durable/mail_owner.hpp"
+
+#include "inbox/store/durable/actors.hpp"
+
+namespace inbox::store {
+
+expected<mail_owner> lock_mail_owner(const executor& tables, const value& id) {
+  const auto found
+    = tables
+        .execute("UPDATE {jobs} SET {run_id} = {run_id} WHERE {id} = ?", {id})
+        .and_then([&] {
+          return tables.rows(
+            "SELECT {run_id}, {unique_key}, {locked_until}, CASE WHEN "
+            "{unfinished} THEN 1 WHEN {dead} THEN 2 ELSE 0 END FROM {jobs} "
+            "WHERE {id} = ? AND {filter:in_queue}",
+            {id});
+        });
+  if (!found)
+    return tl::make_unexpected(found.error());
+  if (found->empty())
+    return refuse(errc::no_such_job,
+                  "there is no job with the id " + id.view().to_display()
+                    + "; if it is a dead letter in another group or table, "
+                      "pause the queue and redrive it first");
+  const auto actors = find_actors(tables, {&id, 1});
+  if (!actors)
+    return tl::make_unexpected(actors.error());
+  const auto& job = found->front();
+  const auto text = job.at(2).as_text(); // on SQLite
+  const auto lease_end = text ? parse_time(*text) : job.at(2).as_time();
+  return mail_owner{.id = id,
+                    .run_id = text_at(job, 0),
+                    .unique_key = job.at(1).is_null()
+                                    ? std::nullopt
+                                    : std::optional{id_text(job.at(1))},
+                    .is_unfinished = job.at(3).as_integer() == 1,
+                    .is_dead = job.at(3).as_integer() == 2,
+                    .is_typed_actor = !actors->empty(),
+                    .lease_end = lease_end.value_or(time_point{})};
+}
+
+expected<bool> exclude_workers(const executor& tables, const mail_owner& job,
+                               time_point now) {
+  if (!job.is_unfinished || job.lease_end < time_point{24h})
+    return true;
+  if (job.is_typed_actor) // It keeps its attempt, so the next token differs.
+    return tables.any(
+      "UPDATE {jobs} SET status = 'pending', run_at = ?, "
+      "locked_until = ? WHERE id = ?",
+      {now, sql::literal(std::string{tables.traits().reset_value}), job.id});
+  if (job.lease_end > now)
+    return false;
+  return tables.any("UPDATE {jobs} SET {locked_until} = ? WHERE {id} = ?",
+                    {job.lease_end - 1s, job.id});
+}
+
+} // namespace inbox::store
