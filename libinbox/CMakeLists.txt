@@ -1,6 +1,5 @@
 inbox_library(core
   SOURCES
-    inbox/admin/actors.cpp
     inbox/admin/admin.cpp
     inbox/admin/cancel.cpp
     inbox/admin/detail/actor_checks.cpp
@@ -15,8 +14,10 @@ inbox_library(core
     inbox/admin/doctor/service_needs.cpp
     inbox/admin/doctor/table_risks.cpp
     inbox/admin/doctor/trouble_checks.cpp
+    inbox/admin/durable/actor_reports.cpp
     inbox/admin/durable/hanging_messages.cpp
     inbox/admin/durable/mail_failures.cpp
+    inbox/admin/durable/mail_list.cpp
     inbox/admin/durable/mail_repair.cpp
     inbox/admin/durable/resend.cpp
     inbox/admin/ids.cpp
@@ -38,7 +39,6 @@ inbox_library(core
     inbox/admin/jobs/top_keys.cpp
     inbox/admin/jobs/wait_decision.cpp
     inbox/admin/jobs/wake.cpp
-    inbox/admin/mail.cpp
     inbox/admin/record_counts.cpp
     inbox/admin/record_names.cpp
     inbox/admin/schema/needed_indexes.cpp
@@ -67,6 +67,7 @@ inbox_library(core
     inbox/claims/survey_plan.cpp
     inbox/claims/turn_plan.cpp
     inbox/commit/cancel_write.cpp
+    inbox/commit/column_write.cpp
     inbox/commit/durable/actor_agenda.cpp
     inbox/commit/durable/actor_mail.cpp
     inbox/commit/durable/job_reply.cpp
@@ -120,6 +121,7 @@ inbox_library(core
     inbox/durable/blocking_ask.cpp
     inbox/durable/code_waits.cpp
     inbox/durable/direct_turn.cpp
+    inbox/durable/late_mail.cpp
     inbox/durable/mail_progress.cpp
     inbox/durable/message_output.cpp
     inbox/durable/message_scope.cpp

@@ -77,14 +77,18 @@ def keeping_row(messages, message):
     return None, False
 
 
+def failed_continuations(messages, message):
+    """The ids of those that were set aside, each of which fails its promise."""
+    return {step["then"]["id"] for step in message.script["steps"]
+            if "then" in step and messages.was_set_aside(
+                messages.all["answer", step["then"]["id"]])}
+
+
 def promise_is_kept(messages, message):
     if message.script.get("name") == "defer" and not has_reader(message):
-        labels = [message.label] + [
-            ("answer", step["then"]["id"])
-            for step in message.script["steps"] if "then" in step]
-        if not keeping_row(messages, message)[1] and not any(
-                messages.was_set_aside(messages.all[label])
-                for label in labels):
+        if not (keeping_row(messages, message)[1]
+                or messages.was_set_aside(message)
+                or failed_continuations(messages, message)):
             yield "promise_failure_vanished", str(message)
 
 
@@ -107,6 +111,8 @@ def arrivals(messages, actor):
         elif row["result"] == "timed_out" and row["now"] >= message.due:
             sent, is_deadline = message.due, True
             committed = max(message.due, message.origin["seen"])
+        elif message.request and (end := messages.taken_aside(message.request)):
+            sent, committed = end["began"], end["ended"]
         elif message.request:
             calls = message.request.calls
             sent = calls[0]["began"] if calls else sent
@@ -298,8 +304,11 @@ def key_runs_once(messages):
         if message.script.get("name") != "defer":
             if error:
                 yield "wrong_answer", f"{message} ran, but gave {error}"
-        elif error == "handler_failed" and keeping_row(messages, message)[1]:
-            yield "key_answer_outdated", str(message)
+        elif error == "handler_failed":
+            row, is_kept = keeping_row(messages, message)
+            failed = failed_continuations(messages, message)
+            if is_kept and failed <= {row["id"]}:
+                yield "key_answer_outdated", str(message)
 
 
 def ended_timers_stay_silent(messages):

@@ -141,7 +141,7 @@ class Messages:
 
     def taken_aside(self, message):
         return next((command for command in self.history.commands
-                     if command["command"] == "set_aside"
+                     if command["command"] in ("set_aside", "cancel")
                      and message.label in command["added"]), None)
 
     def was_set_aside(self, message):

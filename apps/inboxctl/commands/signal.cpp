@@ -104,7 +104,11 @@ exit_code print_reply(const inbox::expected<std::string>& reply,
     std::cout << document(
       {{"reply", reply ? json(*reply) : json()},
        {"error", reply ? json() : json(reply.error().message())},
-       {"error_code", reply ? json() : json(to_string(reply.error().code()))}});
+       {"error_code", reply ? json() : json(to_string(reply.error().code()))},
+       {"refusal_code", reply || reply.error().refusal_code().empty()
+                          ? json()
+                          : json(reply.error().refusal_code())},
+       {"fate", reply ? json() : json(to_string(reply.error().fate()))}});
   else if (reply)
     std::cout << *reply << '\n';
   if (reply)

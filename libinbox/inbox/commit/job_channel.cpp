@@ -4,7 +4,7 @@
 #include <typeinfo>
 #include <utility>
 
-#include "inbox/commit/job_end.hpp"
+#include "inbox/commit/column_write.hpp"
 #include "inbox/commit/workflows/step_write.hpp"
 #include "inbox/store/schema/workflow_tables.hpp"
 

@@ -28,7 +28,4 @@ shared_write own_drop_write();
 /// stay until the job is pruned.
 shared_write end_of_run(std::string run_id);
 
-/// Sets the job's progress column. A value that it refuses is left out.
-shared_write progress_write(const job_progress& progress);
-
 } // namespace inbox

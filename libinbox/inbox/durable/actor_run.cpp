@@ -60,7 +60,7 @@ private:
       return fail({errc::interrupted, "the actor was asked to stop"});
     const auto suspect = turn.suspect();
     if (actor.has_old_records || suspect
-        || (job_.attempt() > 1 && turn.has_work()))
+        || (turn.is_retry() && turn.has_work()))
       return count_try(actor, suspect);
     return run_turn(turn);
   }

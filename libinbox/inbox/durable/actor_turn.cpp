@@ -3,6 +3,7 @@
 #include "inbox/commit/durable/permanent_error.hpp"
 #include "inbox/decisions/conclusion.hpp"
 #include "inbox/decisions/job_history.hpp"
+#include "inbox/store/durable/mail_owner.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -51,7 +52,7 @@ actor_turn::actor_turn(const detail::actor_type& type, const context& job,
       next.ordinal() != 0) {
     if (progress.first.ordinal != next.ordinal())
       progress.first = {.ordinal = next.ordinal()};
-    if (job.attempt() > 1 && progress.first.tries == 0
+    if (is_retry() && progress.first.tries == 0
         && !turn_order::is_suspect(next, progress)) {
       if (!actor_.messages.empty())
         progress.alone_through = actor_.messages.back().ordinal;
@@ -85,8 +86,16 @@ bool actor_turn::has_work() const {
   return order_.next(0, agenda_, actor_.progress).ordinal() != 0;
 }
 
+bool actor_turn::is_retry() const {
+  const auto earlier = static_cast<std::int64_t>(job_.attempt()) - 1;
+  return earlier > 0
+         && role_text(job_.job(), column_role::last_error)
+              != store::eviction_error(earlier);
+}
+
 bool actor_turn::has_crashed() const {
-  return previous_attempt_of(job_.job()) == previous_attempt::lost;
+  return is_retry()
+         && previous_attempt_of(job_.job()) == previous_attempt::lost;
 }
 
 std::optional<crash_suspect> actor_turn::suspect() const {
@@ -113,7 +122,7 @@ turn_result actor_turn::run(const message_scope& scope,
       break;
     if (progress.first.ordinal != next.ordinal())
       progress.first = {.ordinal = next.ordinal()};
-    const bool is_alone = job_.attempt() > 1 || progress.first.rejections > 0
+    const bool is_alone = is_retry() || progress.first.rejections > 0
                           || is_suspect;
     const auto earlier_replies = replies.size();
     has_promised_ = false;

@@ -51,6 +51,8 @@ public:
   }
   /// Whether a message is unread, or an entry of the agenda is due.
   [[nodiscard]] bool has_work() const;
+  /// Whether the previous turn has failed, other than by an operator.
+  [[nodiscard]] bool is_retry() const;
   [[nodiscard]] std::optional<crash_suspect> suspect() const;
 
   /// Handles messages in order, while `may_go_on`. Called once.

@@ -177,8 +177,9 @@ void message_output::check_is_handled(const agenda_entry& entry) const {
 bool message_output::end(const open_message& message,
                          const expected<std::string>& outcome, end_cause cause,
                          bool may_notify) {
-  auto ended = end_message(mail_address::of(job_.job(), {}), agenda, message,
-                           outcome, cause, may_notify);
+  auto self = mail_address::of(job_.job(), {});
+  self.key = unique_key_of(job_.job());
+  auto ended = end_message(self, agenda, message, outcome, cause, may_notify);
   if (ended.reply) {
     bytes_ += outcome ? outcome->size() : 0;
     output_.replies.push_back(std::move(*ended.reply));

@@ -79,10 +79,6 @@ private:
     auto done = turn.headers
                   ? store::set_headers(tables_, *job.id, *turn.headers)
                   : expected<void>{};
-    if (const value error{turn.last_error.value_or("")};
-        done && turn.last_error)
-      done = store::set_column(tables_, column_role::last_error, {job.id, 1},
-                               {&error, 1});
     if (is_idle || (is_snoozed(job) && job.end->error.empty())) {
       snoozed_.add(*job.id, turn.state,
                    is_idle
@@ -96,6 +92,10 @@ private:
       changed_.push_back(*job.id);
       states_.emplace_back(*turn.state);
     }
+    if (const value error{turn.last_error.value_or("")};
+        done && turn.last_error)
+      done = store::set_column(tables_, column_role::last_error, {job.id, 1},
+                               {&error, 1});
     if (turn.raises_priority)
       raised_.push_back(*job.id);
     return done.and_then([&] { return reset_attempts(job, turn); });

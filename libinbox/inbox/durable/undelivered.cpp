@@ -62,57 +62,7 @@ private:
   }
 };
 
-/// Deletes the copy that was set aside with a notice. @returns whether it
-/// existed.
-expected<bool> delete_told_copy(const store::executor& tables, const value& job,
-                                const std::string& json) {
-  for (mail_options page{.limit = 100};;) {
-    const auto found = store::read_aside(tables, job, page);
-    if (!found || found->empty())
-      return found.map([](const auto&) { return false; });
-    for (const auto& stored : *found) {
-      const auto& copy = stored.message;
-      page.after = copy.number;
-      if (copy.json == json && copy.reason.starts_with(store::sender_was_told))
-        return store::delete_aside(tables, job, copy.number);
-    }
-  }
-}
-
 } // namespace
-
-/// A receiver that was erased keeps nothing.
-expected<void> keep_unreported(const store::executor& tables,
-                               const job_signal& notice,
-                               std::string_view job_id, time_point now) {
-  const store::actor_message message{notice.json};
-  const auto table = message.failed_field("table");
-  const auto queue = standard_queue(message.failed_field("queue"), {},
-                                    table.empty() ? tables.of.name->qualified()
-                                                  : table);
-  if (message.name() != store::failed_name || !queue
-      || !message.value.front().contains("value"))
-    return {};
-  const auto& body = message.value.front();
-  const store::executor receivers{tables.database, tables.sql, *queue};
-  const value job{
-    std::int64_t{std::strtoll(std::string{job_id}.c_str(), nullptr, 10)}};
-  const store::aside_message copy{
-    .topic = store::actor_topic,
-    .json = body["value"].dump(),
-    .reason = "its sender has ended, and was not told: "
-              + message.failed_field("reason"),
-    .origin = store::aside_origin::mail};
-  const auto is_kept
-    = body.value("was_refused", nlohmann::json{}) == true
-        ? store::read_job(receivers, job).map([](const auto& found) {
-            return !found.empty();
-          })
-        : delete_told_copy(receivers, job, copy.json);
-  if (is_kept != true)
-    return is_kept.map([](bool) {});
-  return store::set_aside(receivers, job, message.failed_receiver(), copy, now);
-}
 
 shared_write undelivered_write(const delivery& request, const failure& why) {
   const auto parsed = parse_signal_request(request.payload());
@@ -140,7 +90,7 @@ shared_write undelivered_write(const delivery& request, const failure& why) {
                             : refuse(errc::no_route, ""))
     write->notice.rows.push_back(std::move(*row));
   if (end.copy && end.copy->reason.starts_with(store::sender_was_told)) {
-    message.json = end.copy->json;
+    store::mark_told(message.json = end.copy->json);
     write->payload
       = write_signal_request(actors->group(), message).value_or("");
   }

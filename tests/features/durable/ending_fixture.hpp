@@ -28,17 +28,22 @@ public:
       front{"jobs", {.max_attempts = 1, .table = used.table}},
       tills{"tills", {.max_attempts = 1, .table = used.table}},
       till_queue{unbox(tills.to_subscription())} {}
-  ~branch() { shop.restart(); }
+  ~branch() {
+    is_held = false;
+    shop.restart();
+  }
   branch(const branch&) = delete;
   branch& operator=(const branch&) = delete;
 
   /// Replaces the service. Only with tills does mail for them run.
-  void serve(bool with_tills = true) {
+  void serve(bool with_tills = true, std::uint32_t workers = 1) {
     shop.restart();
     const script run = std::bind_front(&branch::perform, this);
-    shop.server->serve(front, run, quick_settings());
+    auto settings = quick_settings();
+    settings.workers = workers;
+    shop.server->serve(front, run, settings);
     if (with_tills)
-      shop.server->serve(tills, run, quick_settings());
+      shop.server->serve(tills, run, till_settings);
     unbox(shop.server->start());
   }
 
@@ -85,19 +90,24 @@ public:
   clerks front;
   clerks tills;
   subscription till_queue;
+  subscription_settings till_settings = quick_settings();
   std::atomic<bool> has_outage{false};
   std::atomic<bool> is_held{false}; ///< A handler of "hold" waits meanwhile.
+  std::atomic<int> holds{0};        ///< the calls of that handler
 
 private:
-  void perform(machine& state, const std::string& text, effects& out) const {
+  void perform(machine& state, const std::string& text, effects& out) {
     const auto verb = text.substr(0, text.find_first_of(" ="));
     const auto rest = text.substr(std::min(verb.size() + 1, text.size()));
     if (verb == "flaky" && has_outage)
       throw std::runtime_error{"outage"};
+    holds += verb == "hold" ? 1 : 0;
     while (verb == "hold" && is_held)
       std::this_thread::sleep_for(2ms);
     if (verb == "send" || verb == "close")
       out.send(tills, "zoë", poke{rest});
+    if (verb == "close_later")
+      out.send(tills, "zoë", defer{{rest}});
     if (verb == "ask" || verb == "ask_flaky")
       out.ask(tills, "zoë", poke{rest}, 10min,
               answered{{verb == "ask" ? "got" : "flaky"}});
@@ -116,7 +126,7 @@ private:
       out.cancel_timer("timer");
     if (verb == "sql")
       out.execute(rest);
-    if (verb == "erase" || verb == "close")
+    if (verb == "erase" || verb.starts_with("close"))
       out.erase();
   }
 };

@@ -187,6 +187,108 @@ CAF_TEST(a failure is kept at its receiver if its sender has ended) {
   });
 }
 
+CAF_TEST(a refusal is kept also if its receiver has deleted its row) {
+  run_in(cell::sqlite_lease, [](workflow_shop& shop) {
+    branch bank{shop};
+    bank.till_settings.delete_when_done = true;
+    bank.serve();
+    ask(shop, "ada", "close refuse");
+    CAF_CHECK_EQUAL(bank.await_aside(bank.till_queue, 1)[0].actor_key, "zoë");
+  });
+}
+
+CAF_TEST(a failed promise is not resent in bulk if its sender has ended) {
+  on_each_database([](workflow_shop& shop) {
+    branch bank{shop};
+    bank.serve();
+    unbox(bank.ask(bank.front, "ada", "close_later 1"));
+    bank.await_till("zoë", "1;");
+    unbox(bank.ask(bank.tills, "zoë", "keep badly"));
+    CAF_CHECK(
+      bank::has(bank.await_aside(bank.till_queue, 1)[0].reason, "has run"));
+    CAF_CHECK_EQUAL(
+      unbox(shop.operators.resend_messages(bank.till_queue, "no")).kept, 1U);
+  });
+}
+
+CAF_TEST(a restored sender learns what has happened since its cancel) {
+  on_each_database([](workflow_shop& shop) {
+    branch bank{shop};
+    bank.serve(false);
+    unbox(bank.tills.send(shop.operators, "zoë", poke{"first"}));
+    ask(shop, "ada", "ask 1");
+    ask(shop, "ada", "send refuse");
+    bank.await_unread(3);
+    const auto id = bank::id_of(shop, "ada");
+    unbox(shop.operators.cancel(shop.queue, {id}));
+    bank.serve();
+    CAF_CHECK(bank::has(bank.await_aside(bank.till_queue, 1)[0].reason,
+                        "sender was told"));
+    pass(shop, 1h);
+    unbox(shop.operators.redrive(shop.queue, {.ids = {id}}));
+    await_log(shop, "ada", "ask 1;send refuse;got=first;1;;failed refuse;");
+  });
+}
+
+CAF_TEST(a message whose sender was told stays marked if its resend fails) {
+  on_each_database([](workflow_shop& shop) {
+    branch bank{shop};
+    bank.has_outage = true;
+    bank.serve();
+    ask(shop, "ada", "send flaky");
+    const auto first = bank.await_aside(bank.till_queue, 1)[0];
+    unbox(
+      shop.operators.resend_message(bank.till_queue, first.job, first.number));
+    bank.await_aside(bank.till_queue, 1);
+    CAF_CHECK_EQUAL(
+      unbox(shop.operators.resend_messages(bank.till_queue, "outage")).kept,
+      1U);
+    await_log(shop, "ada", "send flaky;failed flaky;");
+  });
+}
+
+CAF_TEST(a promise that an operator ends frees its key and ends its repeat) {
+  on_each_database([](workflow_shop& shop) {
+    branch bank{shop};
+    bank.serve();
+    const auto order = [&] {
+      unbox(bank.front.send(shop.operators, "ada", defer{{"1"}},
+                            {.request_key = "key"}));
+    };
+    order();
+    await_log(shop, "ada", "1;");
+    const auto id = bank::id_of(shop, "ada");
+    unbox(shop.operators.set_aside(shop.queue, id, {.number = -1}));
+    unbox(shop.operators.resend_message(
+      shop.queue, id, bank.await_aside(shop.queue, 1)[0].number));
+    await_log(shop, "ada", "1;1;");
+    shop.restart();
+    unbox(shop.operators.cancel(shop.queue, {id}));
+    unbox(shop.operators.redrive(shop.queue, {.ids = {id}}));
+    order();
+    unbox(shop.operators.set_aside(shop.queue, id, {.number = 3}));
+    CAF_CHECK(unbox(shop.operators.mail(shop.queue, id)).messages.empty());
+  });
+}
+
+CAF_TEST(an operator who interrupts a turn costs its message no try) {
+  run_in(cell::sqlite_lease, [](workflow_shop& shop) {
+    constexpr int messages = 12;
+    branch bank{shop};
+    for (int count = 0; count < messages; ++count)
+      send(shop, "ada", "hold");
+    bank.is_held = true;
+    bank.serve(false, messages);
+    for (int number = messages; number > 1; --number) {
+      CAF_CHECK(eventually([&] { return bank.holds > messages - number; }));
+      CAF_CHECK(shop.operators.set_aside(shop.queue, bank::id_of(shop, "ada"),
+                                         {.number = number}));
+    }
+    bank.is_held = false;
+    await_log(shop, "ada", "hold;");
+  });
+}
+
 CAF_TEST(mail for the calls of an erased actor is dropped) {
   on_each_database([](workflow_shop& shop) {
     branch bank{shop};
@@ -228,7 +330,9 @@ CAF_TEST(a resend revives only what is still current) {
       ask(shop, key, "timer flaky");
     ask(shop, "erased", "later flaky");
     pass(shop, 2min);
-    bank.await_aside(shop.queue, 5);
+    bank::send_json(shop, "erased",
+                    R"({"inbox.failed": {"value": {"poke": 1}}})");
+    bank.await_aside(shop.queue, 6);
     ask(shop, "replaced", "timer other");
     ask(shop, "cancelled", "cancel");
     ask(shop, "erased", "erase");
@@ -242,7 +346,7 @@ CAF_TEST(a resend revives only what is still current) {
                         .rows,
                       1U);
     await_log(shop, "same", "timer flaky;flaky;");
-    for (const auto& message : bank.await_aside(shop.queue, 4)) {
+    for (const auto& message : bank.await_aside(shop.queue, 5)) {
       CAF_CHECK(!shop.operators.resend_message(shop.queue, message.job,
                                                message.number));
       unbox(shop.operators.discard_message(shop.queue, message.job,

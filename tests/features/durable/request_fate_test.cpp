@@ -137,6 +137,36 @@ CAF_TEST(an expired promise is final and only the flag resends a told message) {
   });
 }
 
+CAF_TEST(a failed delivery is no answer once the request is on its way again) {
+  on_each_database([](workflow_shop& shop) {
+    const box_offices offices{"offices", {.table = shop.table}};
+    const auto holder = unbox(shop.helpers.enqueue(
+      shop.operators, "x", {.unique_key = "offices/hall"}));
+    unbox(shop.server->serve(offices).start());
+    for (const std::string key : {"repeated", "redriven"})
+      shop.db->run(
+        "INSERT INTO inbox_jobs (queue, payload) VALUES ('inbox.signals', "
+        R"('{"queue": "offices", "key": "offices/hall", "topic": "call", "start": {}, )"
+        R"("value": {"order": [0, ""]}, "message_key": ")"
+        + key + "\"}')");
+    bank::await_jobs(shop, 2, "status = 'failed'");
+    shop.restart();
+    unbox(
+      shop.operators.cancel(unbox(shop.helpers.to_subscription()), {holder}));
+    queue_host<> host;
+    const auto handle = spawn_handle(host.system, shop.make_pool(), offices,
+                                     {.timeout = 300ms});
+    const auto repeat = host.send<receipt>(handle, std::string{"hall"}, order{},
+                                           std::string{"repeated"})();
+    CAF_CHECK(!repeat && repeat.error().fate() == request_fate::may_have_run);
+    unbox(shop.operators.redrive(
+      unbox(standard_queue("inbox.signals", {}, shop.table))));
+    CAF_CHECK_EQUAL(
+      meaning_of(offices.ask(shop.operators, "hall", order{}, 1ms, "redriven")),
+      "timed_out  may_have_run");
+  });
+}
+
 CAF_TEST(a reply that may have been pruned proves nothing) {
   run_in(cell::sqlite_lease, [](workflow_shop& shop) {
     const auto poll = [&shop](const std::string& key) {

@@ -5,6 +5,7 @@
 #include "inbox/actors/random.hpp"
 #include "inbox/commit/job_channel.hpp"
 #include "inbox/decisions/job_history.hpp"
+#include "inbox/durable/late_mail.hpp"
 #include "inbox/durable/undelivered.hpp"
 #include "inbox/store/control/processes.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
@@ -200,8 +201,11 @@ private:
                                               == errc::no_such_job;
       if (has_no_receiver && store::ends_with_receiver(*sent[at].signal)) {
         result = signal_result::too_late;
-        if (auto dropped = drop(requests[at]); !dropped)
-          return dropped;
+        if (auto ended = sent[at].was_routed
+                           ? expected<void>{}
+                           : end_late_mail(tables_, sent[at], router_.clock());
+            !ended)
+          return ended;
       } else if (sent[at].signal->is_message
                  && result == signal_result::too_late) {
         result = refuse(errc::no_such_job,
@@ -217,15 +221,6 @@ private:
           !stored)
         return stored;
     return {};
-  }
-
-  /// The receiver may have been erased, so nothing of its mail stays.
-  expected<void> drop(const routed_request& request) const {
-    const auto pair = request.job->partition_key().as_octets().value_or("");
-    return keep_unreported(tables_, request.signal,
-                           pair.substr(0, pair.find('>')), router_.clock())
-      .and_then(
-        [&] { return store::blank_mail(tables_, request.job->shared_id()); });
   }
 
   void report(std::span<const routed_request> requests, const signals& sent) {

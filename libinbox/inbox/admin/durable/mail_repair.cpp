@@ -115,17 +115,18 @@ expected<void> set_chosen_aside(const store::executor& tables, const value& id,
                             which.reason);
 }
 
+/// A parked timer does no harm, so it stays rather than interrupt a turn.
 expected<void> forget_timer(const store::executor& tables, const value& id,
                             const store::stored_aside& timer) {
   const auto job = store::lock_mail_owner(tables, id);
   if (!job && job.error().code() != errc::no_such_job)
     return tl::make_unexpected(job.error());
-  if (!job || job->unique_key != timer.actor_key)
+  if (!job || job->unique_key != timer.actor_key
+      || job->lease_end > time_point{24h})
     return {};
   return message_closer::run(tables, *job, [&](message_closer& closer) {
-    return closer.agenda.unpark(timer.timer)
-             ? store::exclude_workers(tables, *job, host_now()).map([](bool) {})
-             : expected<void>{};
+    closer.agenda.unpark(timer.timer);
+    return expected<void>{};
   });
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "inbox/admin/call.hpp"
+#include "inbox/store/durable/mail_owner.hpp"
 #include "inbox/store/durable/set_aside.hpp"
 #include "inbox/store/schema/workflow_tables.hpp"
 

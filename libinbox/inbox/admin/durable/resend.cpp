@@ -18,10 +18,10 @@ using store::aside_origin;
 bool ends_with_actor(const store::stored_aside& stored) {
   return stored.origin == aside_origin::timer
          || stored.origin == aside_origin::continuation
-         || stored.origin == aside_origin::send_later;
+         || stored.origin == aside_origin::internal;
 }
 
-/// Whether a timer, a continuation or a delayed message is still its actor's.
+/// Whether a timer, a continuation or an internal message is still its actor's.
 expected<bool> is_current(const store::executor& tables,
                           const store::stored_aside& stored) {
   const auto holder = store::read_key_holder(tables,
@@ -38,15 +38,17 @@ expected<bool> is_current(const store::executor& tables,
       actor_agenda agenda{"", saved};
       if (stored.origin == aside_origin::timer)
         return agenda.unpark(stored.timer).has_value();
-      return stored.origin == aside_origin::send_later
+      return stored.origin == aside_origin::internal
              || (!saved.empty() && agenda.damage().empty());
     });
 }
 
 failure outdated_message() {
-  return {errc::invalid_setting,
-          "a timer was replaced or cancelled, or the actor of a timer or a "
-          "continuation has ended; such a message can only be discarded"};
+  return {
+    errc::invalid_setting,
+    "a timer was replaced or cancelled, or the actor that had a timer, a "
+    "continuation or a call of on_failed has ended; discard such a message, "
+    "unless you restore its actor"};
 }
 
 /// Returns one message to its actor, in the open transaction.
@@ -84,6 +86,8 @@ private:
   expected<void> reopen_mail() {
     const auto key = again_.key.value_or("");
     if (stored_.origin != aside_origin::unknown) {
+      if (stored_.message.reason.starts_with(store::sender_was_told))
+        store::mark_told(again_.json);
       const auto last = store::read_job_of_key(tables_, key)
                           .and_then([this](const store::job_of_key& job) {
                             return store::read_job(tables_, job.id);
@@ -107,7 +111,7 @@ private:
       return tl::make_unexpected(job.error());
     if (!job || may != true)
       return tl::make_unexpected(may ? outdated_message() : may.error());
-    if (stored_.origin == aside_origin::send_later) {
+    if (stored_.origin == aside_origin::internal) {
       message_.value[store::sender_field] = store::delayed_sender(id_text(id_));
       again_.json = message_.value.dump();
       return {};
@@ -132,13 +136,13 @@ private:
   }
 
   /// The call and its promise are open again, and the result comes as a reply.
+  /// The promise gets the time that it had left.
   expected<void> reopen_call(actor_agenda& agenda) {
-    const auto deadline = now_ + store::reply_window;
     auto promise = agenda_entry::read(stored_.promise);
     auto& result = message_.value.front();
     const auto call = agenda.add(
       {.what = agenda_entry::kind::call,
-       .due = deadline,
+       .due = now_ + store::reply_window,
        .message = {{message_.name(), result.at("message")}},
        .promise = promise ? promise->serial : 0});
     result.erase("message");
@@ -147,7 +151,9 @@ private:
     if (!promise)
       return {};
     const auto key = promise->target.request_key;
-    promise->due = std::max(promise->due, deadline);
+    promise->due = now_
+                   + std::max(promise->due - stored_.message.at.value_or(now_),
+                              duration::zero());
     agenda.replace(std::move(*promise));
     return key.empty() ? expected<void>{}
                        : store::delete_failed_reply(

@@ -5,7 +5,10 @@
 #include "inbox/admin/workflows/family_cancel.hpp"
 #include "inbox/admin/workflows/forgotten_steps.hpp"
 #include "inbox/store/durable/mail_view.hpp"
+#include "inbox/store/durable/replies.hpp"
 #include "inbox/store/jobs/jobs.hpp"
+#include "inbox/store/lock_waits.hpp"
+#include "inbox/store/mail/signal_request.hpp"
 #include "inbox/store/workflows/children.hpp"
 #include "inbox/store/workflows/steps.hpp"
 #include "inbox/values/utf8.hpp"
@@ -82,6 +85,25 @@ expected<void> check_key_is_free(const detail::admin_call& call,
                       + " has its unique key; cancel that job, or wait until "
                         "it ends");
     });
+}
+
+/// The request keys of redriven mail wait for the new answers from now on.
+expected<void> reopen_undelivered(const store::executor& signals,
+                                  std::span<const value> ids) {
+  expected<void> done;
+  for (const auto& id : ids)
+    done = done.and_then([&] { return store::read_payload(signals, id); })
+             .and_then([&](const std::string& payload) -> expected<void> {
+               const auto request = parse_signal_request(payload);
+               if (!request || !request->signal.key
+                   || !request->signal.message_key)
+                 return {};
+               return store::delete_undelivered_reply(
+                 signals,
+                 {.actor_key = request->signal.key.value_or(""),
+                  .request_key = request->signal.message_key.value_or("")});
+             });
+  return done;
 }
 
 } // namespace
@@ -225,6 +247,12 @@ expected<void> workflow_repair::repair_child(const child_status& child) {
 }
 
 expected<void> workflow_repair::on_redriven(std::span<const value> ids) {
+  if (call_.queue.group()
+      == signals_queue) // Without a grant, the router does it.
+    return store::write_optional(
+             call_.link,
+             [&] { return reopen_undelivered(call_.tables(), ids); })
+      .map([](const auto&) {});
   if (!call_.queue.description.has(column_role::run_id)
       || redriven_.size() >= most_checked_redrives + which_.ids.size())
     return {};

@@ -2,6 +2,7 @@
 
 // The records of a workflow that a repair deletes, and the messages in them.
 
+#include "inbox/store/durable/mail_owner.hpp"
 #include "inbox/store/durable/set_aside.hpp"
 #include "inbox/workflow/step_record.hpp"
 

@@ -40,7 +40,8 @@ mail_address mail_address::of(const delivery& job, std::string call) {
                                  && job.of().holds_actors
                                ? job.columns().at(*key).as_octets().value_or("")
                                : ""},
-          .call = std::move(call)};
+          .call = std::move(call),
+          .deletes_when_done = job.of().settings.delete_when_done};
 }
 
 expected<follow_up_job> actor_mail(const mail_address& to,

@@ -19,6 +19,7 @@ struct mail_address {
   /// Names the request that a reply belongs to. For a workflow, it is the name
   /// of the signal that it waits for.
   std::string call{};
+  bool deletes_when_done = false; ///< its queue's setting; is not stored
 
   /// The address of a job, for the reply to one of its requests.
   static mail_address of(const delivery& job, std::string call);

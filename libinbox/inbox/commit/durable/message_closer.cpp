@@ -55,6 +55,10 @@ expected<void> message_closer::end(const mail_item& message, const failure& why,
                         && message.topic == store::actor_topic;
   const open_message open{is_typed ? std::string_view{message.json} : "null",
                           message.message_key.value_or(""), agenda};
+  if (agenda.promise_for(open.request_key)) // A repeat ends with that promise.
+    return store::take_from_mailbox(
+      batch_->tables(), job_.run_id,
+      {.number = message.number, .topic = message.topic});
   if (open.entry && cause != end_cause::failure)
     return {}; // Its promise ends by itself.
   auto ended = end_message(address_, agenda, open, tl::make_unexpected(why),
@@ -112,6 +116,11 @@ expected<void> message_closer::end_all(const failure& why, end_cause cause) {
 }
 
 expected<void> message_closer::add(message_end end) {
+  if (end.reply && end.copy)
+    if (auto closed = store::close_request(batch_->tables(), job_.run_id,
+                                           end.reply->to.request_key);
+        !closed)
+      return closed;
   if (end.reply && is_erased)
     end.reply->to = store::erased_address(end.reply->to);
   if (end.reply && (end.is_awaited || !is_erased)
@@ -172,9 +181,15 @@ expected<void> message_closer::finish() {
 }
 
 /// The job ends also if the user lacks a grant for these writes.
-expected<void> end_requests(write_batch& batch, const store::mail_owner& job,
-                            const settlement& end, bool has_successor) {
-  const bool is_cancel = job.is_typed_actor && end.what == event::discard;
+expected<void> end_requests(write_batch& batch, const settlement& end,
+                            const std::string& run_id,
+                            const std::string& unique_key, bool has_successor) {
+  const bool is_cancel = end.what == event::discard && !has_successor
+                         && store::is_actor_key(batch.queue, unique_key);
+  const store::mail_owner job{.id = end.id,
+                              .run_id = run_id,
+                              .unique_key = unique_key,
+                              .is_typed_actor = is_cancel};
   const auto keyed = store::read_requests(batch.tables(), job.run_id,
                                           !has_successor);
   if (!keyed || (keyed->empty() && !is_cancel))
@@ -185,8 +200,9 @@ expected<void> end_requests(write_batch& batch, const store::mail_owner& job,
                           : expected<void>{};
     for (auto next = keyed->begin(); done && next != keyed->end(); ++next)
       done = closer.discard(
-        *next,
-        unanswered_request(end, next->topic.empty() ? "answered" : "read"));
+        {.message_key = store::text_at(*next, 0)},
+        unanswered_request(end, store::text_at(*next, 1).empty() ? "answered"
+                                                                 : "read"));
     return done.and_then(
       [&] { return store::close_requests(batch.tables(), job.run_id); });
   };

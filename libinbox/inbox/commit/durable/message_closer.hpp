@@ -4,6 +4,7 @@
 
 #include "inbox/commit/durable/message_end.hpp"
 #include "inbox/commit/job_writes.hpp"
+#include "inbox/store/durable/mail_owner.hpp"
 
 namespace inbox {
 
@@ -53,7 +54,8 @@ private:
 
 /// Fails the requests that a job leaves behind when it ends; see
 /// `store::request_ender`.
-expected<void> end_requests(write_batch& batch, const store::mail_owner& job,
-                            const settlement& end, bool has_successor);
+expected<void> end_requests(write_batch& batch, const settlement& end,
+                            const std::string& run_id,
+                            const std::string& unique_key, bool has_successor);
 
 } // namespace inbox

@@ -40,10 +40,10 @@ mail_address address_in(const nlohmann::json& sender) {
           .key = sender.size() > 3 ? sender[3].get<std::string>() : ""};
 }
 
-/// The fields of a `failed_message`. The table is for `keep_unreported`.
+/// The fields of a `failed_message`. The last three are for `end_late_mail`.
 nlohmann::json failure_notice(const mail_address& receiver,
                               const reply_target& target, const failure& why,
-                              end_cause cause) {
+                              end_cause cause, bool has_run) {
   return {{store::failed_name,
            {{"queue", receiver.queue},
             {"key", receiver.key.substr(receiver.queue.size() + 1)},
@@ -51,6 +51,8 @@ nlohmann::json failure_notice(const mail_address& receiver,
             {"reason", to_printable(why.message(), 1000)},
             {"was_refused", cause == end_cause::answer},
             {"refusal_code", why.refusal_code()},
+            {"has_run", has_run},
+            {"deletes_when_done", receiver.deletes_when_done},
             {"table", receiver.table}}}};
 }
 
@@ -60,7 +62,7 @@ nlohmann::json failure_notice(const mail_address& receiver,
 std::optional<follow_up_job> notice_for(const mail_address& receiver,
                                         const reply_target& target,
                                         const expected<std::string>& outcome,
-                                        end_cause cause) try {
+                                        end_cause cause, bool has_run) try {
   if (!target.sender.is_object() && (outcome || !target.sender.is_array()))
     return std::nullopt;
   const auto sender = address_in(target.sender);
@@ -72,10 +74,11 @@ std::optional<follow_up_job> notice_for(const mail_address& receiver,
     return std::nullopt;
   const auto answer = answer_for(outcome, cause);
   auto mail = target.sender.is_array()
-                ? valid_or_throw(actor_mail(
-                  sender,
-                  failure_notice(receiver, target, outcome.error(), cause),
-                  receiver.id))
+                ? valid_or_throw(
+                  actor_mail(sender,
+                             failure_notice(receiver, target, outcome.error(),
+                                            cause, has_run),
+                             receiver.id))
                 : reply_mail(
                   sender,
                   answer
@@ -102,7 +105,10 @@ actor_agenda::entry promise_of(const open_message& message, bool has_failed,
 store::aside_origin origin_of(const open_message& message) {
   using enum store::aside_origin;
   if (!message.entry)
-    return store::is_delayed_sender(message.sender) ? send_later : mail;
+    return store::is_delayed_sender(message.sender)
+               || message.name() == store::failed_name
+             ? internal
+             : mail;
   if (message.entry->what == entry_kind::promise)
     return promise;
   return message.entry->what == entry_kind::call ? continuation : timer;
@@ -137,7 +143,7 @@ std::string reason_for(const store::aside_message& copy, const failure& why,
                        end_cause cause, bool is_told) {
   std::string reason{is_told ? store::sender_was_told : ""};
   if (copy.origin == store::aside_origin::promise)
-    reason += "its handler has run, but its promise has failed: ";
+    reason += store::handler_has_run;
   else if (cause == end_cause::answer && !copy.request_key.empty())
     reason += "its sender may have read this refusal: ";
   return reason + why.message();
@@ -145,12 +151,9 @@ std::string reason_for(const store::aside_message& copy, const failure& why,
 
 } // namespace
 
-/// A repeat leaves its key to the open promise.
 open_message::open_message(std::string_view stored, std::string key,
                            const actor_agenda& agenda)
   : actor_message{stored}, json{stored}, request_key{std::move(key)} {
-  if (agenda.promise_for(request_key))
-    request_key.clear();
   if (name() != store::reply_name || !value.front().is_object())
     return;
   auto result = value.front();
@@ -195,7 +198,8 @@ message_end end_message(const mail_address& receiver, actor_agenda& agenda,
                                          : target.message_tag},
                  .json = answer_for(outcome, cause)};
   if (may_notify)
-    end.notice = notice_for(receiver, target, outcome, cause);
+    end.notice = notice_for(receiver, target, outcome, cause,
+                            promise != nullptr);
   // A request key of the sender's own gives it a later answer too.
   const bool is_told = end.notice
                        || (end.is_awaited
@@ -212,7 +216,8 @@ message_end end_message(const mail_address& receiver, actor_agenda& agenda,
       || (cause == end_cause::cancel && promise))
     return end;
   auto& copy = end.copy.emplace(copy_of(message, target, promise, is_told));
-  copy.reason = reason_for(copy, outcome.error(), cause, is_told);
+  copy.reason = reason_for(copy, outcome.error(), cause,
+                           is_told || target.sender == store::told_sender);
   if (copy.origin == store::aside_origin::timer)
     agenda.park(*message.entry);
   return end;

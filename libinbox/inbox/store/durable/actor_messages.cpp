@@ -14,6 +14,14 @@ constexpr std::string_view awaited_mark = R"("inbox.from":"caller",)";
 
 constexpr std::string_view delayed_prefix = "timer of ";
 
+void add_sender(std::string& json, std::string_view mark) {
+  if (json.size() + mark.size() > max_step_value_size)
+    return;
+  if (const actor_message message{json};
+      !message.name().empty() && message.sender.is_null())
+    json.insert(json.find('{') + 1, mark);
+}
+
 } // namespace
 
 std::uint32_t state_version(const header_map& headers) {
@@ -91,12 +99,12 @@ std::uint32_t message_tag(std::string_view name) {
 }
 
 void mark_awaited(job_signal& request) {
-  if (!request.message_key
-      || request.json.size() + awaited_mark.size() > max_step_value_size)
-    return;
-  if (const actor_message message{request.json};
-      !message.name().empty() && message.sender.is_null())
-    request.json.insert(request.json.find('{') + 1, awaited_mark);
+  if (request.message_key)
+    add_sender(request.json, awaited_mark);
+}
+
+void mark_told(std::string& json) {
+  add_sender(json, R"("inbox.from":"told",)");
 }
 
 void unmark_awaited(std::string& json) {

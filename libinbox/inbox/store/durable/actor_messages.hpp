@@ -19,6 +19,8 @@ inline constexpr auto initial_state = "{}";
 inline constexpr auto sender_field = "inbox.from";
 /// The sender of a request with a key of its own, who reads the reply.
 inline constexpr auto waiting_caller = "caller";
+/// The sender of a resent message that was told of its first failure.
+inline constexpr auto told_sender = "told";
 
 /// The name of a message that carries the reply to an actor's request.
 inline constexpr auto reply_name = "inbox.reply";
@@ -80,6 +82,8 @@ std::uint32_t message_tag(std::string_view name);
 
 /// Names `waiting_caller` as the sender of a request that has a key.
 void mark_awaited(job_signal& request);
+/// Names `told_sender` as the sender of a typed actor's message.
+void mark_told(std::string& json);
 /// Undoes `mark_awaited`.
 void unmark_awaited(std::string& json);
 

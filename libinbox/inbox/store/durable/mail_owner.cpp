@@ -1,6 +1,8 @@
 #include "inbox/store/durable/mail_owner.hpp"
 
 #include "inbox/store/durable/actors.hpp"
+#include "inbox/store/durable/mail_view.hpp"
+#include "inbox/store/durable/replies.hpp"
 
 namespace inbox::store {
 
@@ -11,7 +13,8 @@ expected<mail_owner> lock_mail_owner(const executor& tables, const value& id) {
         .and_then([&] {
           return tables.rows(
             "SELECT {run_id}, {unique_key}, {locked_until}, CASE WHEN "
-            "{unfinished} THEN 1 WHEN {dead} THEN 2 ELSE 0 END FROM {jobs} "
+            "{unfinished} THEN 1 WHEN {dead} THEN 2 ELSE 0 END, {attempt} FROM "
+            "{jobs} "
             "WHERE {id} = ? AND {filter:in_queue}",
             {id});
         });
@@ -36,7 +39,12 @@ expected<mail_owner> lock_mail_owner(const executor& tables, const value& id) {
                     .is_unfinished = job.at(3).as_integer() == 1,
                     .is_dead = job.at(3).as_integer() == 2,
                     .is_typed_actor = !actors->empty(),
-                    .lease_end = lease_end.value_or(time_point{})};
+                    .lease_end = lease_end.value_or(time_point{}),
+                    .attempts = job.at(4).as_integer().value_or(0)};
+}
+
+std::string eviction_error(std::int64_t attempt) {
+  return "an operator has interrupted attempt " + std::to_string(attempt);
 }
 
 expected<bool> exclude_workers(const executor& tables, const mail_owner& job,
@@ -44,14 +52,33 @@ expected<bool> exclude_workers(const executor& tables, const mail_owner& job,
   if (!job.is_unfinished || job.lease_end < time_point{24h})
     return true;
   if (job.is_typed_actor) // It keeps its attempt, so the next token differs.
-    return tables.any(
-      "UPDATE {jobs} SET status = 'pending', run_at = ?, "
-      "locked_until = ? WHERE id = ?",
-      {now, sql::literal(std::string{tables.traits().reset_value}), job.id});
+    return tables.any("UPDATE {jobs} SET status = 'pending', run_at = ?, "
+                      "locked_until = ?, last_error = ? WHERE id = ?",
+                      {now,
+                       sql::literal(std::string{tables.traits().reset_value}),
+                       eviction_error(job.attempts), job.id});
   if (job.lease_end > now)
     return false;
   return tables.any("UPDATE {jobs} SET {locked_until} = ? WHERE {id} = ?",
                     {job.lease_end - 1s, job.id});
+}
+
+/// `take_from_mailbox` has left the key behind.
+expected<void> reopen_request(const executor& tables,
+                              const request_address& request) {
+  const auto job = read_job_of_key(tables, request.actor_key);
+  if (!job && job.error().code() == errc::no_such_job) // It has been pruned.
+    return delete_failed_reply(tables, request);
+  return job
+    .and_then([&tables](const job_of_key& found) {
+      return lock_mail_owner(tables, found.id);
+    })
+    .and_then([&](const mail_owner& owner) {
+      return tables.execute("DELETE FROM {inbox_messages} WHERE run_id = ? AND "
+                            "message_key = ? AND topic = '' AND body IS NULL",
+                            {owner.run_id, request.request_key});
+    })
+    .and_then([&] { return delete_failed_reply(tables, request); });
 }
 
 } // namespace inbox::store

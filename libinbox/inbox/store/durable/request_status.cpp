@@ -79,7 +79,7 @@ expected<void> add_stored_replies(const executor& tables,
   });
 }
 
-/// An erase frees its actor's request keys, so the request may be a new one.
+/// After an erase or a failed delivery, a repeat of the request key runs.
 expected<bool> is_sent_again(const executor& tables,
                              const request_address& request) {
   const auto is_queued = has_mail_of_no_sender(tables, request.actor_key);
@@ -94,7 +94,7 @@ expected<bool> is_sent_again(const executor& tables,
 }
 
 /// Adds the stored replies, and in the same read the answers of an erase.
-/// @returns the requests that it has failed for the latter.
+/// @returns the requests whose error a repeat may just have replaced.
 expected<std::vector<request_address>> add_answers(const executor& tables,
                                                    request_statuses& statuses) {
   std::vector<request_address> wanted;
@@ -109,18 +109,20 @@ expected<std::vector<request_address>> add_answers(const executor& tables,
   std::vector<request_address> failed;
   for (const auto& reply : *replies) {
     const auto erased = by_erased.find(reply.to);
-    if (erased == by_erased.end()) {
+    if (erased == by_erased.end() && !is_undelivered(reply)) {
       statuses[reply.to].reply = reply;
       continue;
     }
-    const auto& request = erased->second;
+    const auto& request = erased != by_erased.end() ? erased->second : reply.to;
     const auto is_new = is_own_key(request.request_key)
                           ? is_sent_again(tables, request)
                           : false;
     if (!is_new)
       return tl::make_unexpected(is_new.error());
-    if (!*is_new)
-      statuses[failed.emplace_back(request)].reply = {.json = reply.json};
+    if (auto& status = statuses[request]; !*is_new && !status.reply) {
+      status.reply = {.json = reply.json};
+      failed.push_back(request);
+    }
   }
   return failed;
 }

@@ -8,7 +8,6 @@
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
-#include "inbox/store/durable/mail_view.hpp"
 #include "inbox/store/durable/replies.hpp"
 #include "inbox/store/mail/mail_stamp.hpp"
 #include "inbox/values/stable_hash.hpp"
@@ -20,7 +19,7 @@ namespace {
 
 constexpr std::size_t max_aside_reason_size = 2000;
 constexpr std::array<std::string_view, 6> origin_names{
-  "", "mail", "send_later", "timer", "continuation", "promise"};
+  "", "mail", "internal", "timer", "continuation", "promise"};
 
 aside_origin to_origin(std::string_view name) {
   const auto* found = std::ranges::find(origin_names, name);
@@ -146,24 +145,6 @@ expected<void> take_from_mailbox(const executor& tables,
   return tables.execute("DELETE FROM {inbox_messages} "
                         "WHERE run_id = ? AND topic = ? AND ordinal = ?",
                         {run_id, message.topic, message.number});
-}
-
-/// `take_from_mailbox` has left the key behind.
-expected<void> reopen_request(const executor& tables,
-                              const request_address& request) {
-  const auto job = read_job_of_key(tables, request.actor_key);
-  if (!job && job.error().code() == errc::no_such_job) // It has been pruned.
-    return delete_failed_reply(tables, request);
-  return job
-    .and_then([&tables](const job_of_key& found) {
-      return lock_mail_owner(tables, found.id);
-    })
-    .and_then([&](const mail_owner& owner) {
-      return tables.execute("DELETE FROM {inbox_messages} WHERE run_id = ? AND "
-                            "message_key = ? AND topic = '' AND body IS NULL",
-                            {owner.run_id, request.request_key});
-    })
-    .and_then([&] { return delete_failed_reply(tables, request); });
 }
 
 expected<std::vector<stored_aside>> read_aside(const executor& tables,

@@ -11,7 +11,7 @@
 //                  the further fields of a typed actor's `aside_message`
 
 #include "inbox/admin/mail.hpp"
-#include "inbox/store/durable/mail_owner.hpp"
+#include "inbox/store/executor.hpp"
 
 namespace inbox::store {
 
@@ -19,11 +19,15 @@ namespace inbox::store {
 inline constexpr std::string_view sender_was_told
   = "its sender was told, and may have undone its part: ";
 
+/// Follows that, or begins the reason, for `aside_origin::promise`.
+inline constexpr std::string_view handler_has_run
+  = "its handler has run, but its promise has failed: ";
+
 /// What a typed actor's message was.
 enum class aside_origin : std::uint8_t {
   unknown, ///< It is a workflow's, or an earlier release has set it aside.
   mail,
-  send_later,
+  internal, ///< A message of `send_later`, or a `failed_message`.
   timer,
   continuation,
   promise, ///< Mail whose handler has committed.
@@ -49,10 +53,6 @@ expected<void> set_aside(const executor& tables, const value& job_id,
 expected<void> take_from_mailbox(const executor& tables,
                                  std::string_view run_id,
                                  const mail_item& message);
-
-/// Forgets that a request was set aside, so that it can be sent with its key.
-expected<void> reopen_request(const executor& tables,
-                              const request_address& request);
 
 struct stored_aside {
   mail_item message{};

@@ -5,7 +5,6 @@
 
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/insertion.hpp"
-#include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/workflows/children.hpp"
 #include "inbox/store/workflows/steps.hpp"
 #include "inbox/values/utf8.hpp"
@@ -104,15 +103,12 @@ expected<void> end_mailbox(write_batch& batch, const row& job, settlement& end,
   const auto start = hands_over ? take_start(tables, run_id) : std::nullopt;
   if (!start)
     return tl::make_unexpected(start.error());
-  const auto key = id_text(job.at(2));
-  const mail_owner owner{.id = end.id,
-                         .run_id = run_id,
-                         .unique_key = key,
-                         .is_typed_actor = is_actor_key(batch.queue, key)};
-  return end_requests(batch, owner, end, start->has_value()).and_then([&] {
-    return *start ? add_successor(batch, job, **start)
-                  : note_unread(tables, run_id, end);
-  });
+  return end_requests(batch, end, run_id, id_text(job.at(2)),
+                      start->has_value())
+    .and_then([&] {
+      return *start ? add_successor(batch, job, **start)
+                    : note_unread(tables, run_id, end);
+    });
 }
 
 /// The rows that `add_successor` takes, for those jobs that have a mailbox.
@@ -161,21 +157,13 @@ expected<void> end_mailboxes(write_batch& batch,
   });
 }
 
-expected<std::vector<mail_item>> read_requests(const executor& tables,
-                                               std::string_view run_id,
-                                               bool with_unread) {
-  return tables
-    .rows("SELECT message_key, topic FROM {inbox_messages} WHERE run_id = ?? "
-          "AND message_key IS NOT NULL AND (topic <> '' OR body = 'open')",
-          {run_id, sql::literal(with_unread ? "" : " AND topic = ''")})
-    .map([](const std::vector<row>& found) {
-      std::vector<mail_item> requests;
-      requests.reserve(found.size());
-      for (const auto& request : found)
-        requests.push_back(
-          {.topic = text_at(request, 1), .message_key = text_at(request, 0)});
-      return requests;
-    });
+expected<std::vector<row>> read_requests(const executor& tables,
+                                         std::string_view run_id,
+                                         bool with_unread) {
+  return tables.rows(
+    "SELECT message_key, topic FROM {inbox_messages} WHERE run_id = ?? "
+    "AND message_key IS NOT NULL AND (topic <> '' OR body = 'open')",
+    {run_id, sql::literal(with_unread ? "" : " AND topic = ''")});
 }
 
 expected<void> close_requests(const executor& tables, std::string_view run_id) {

@@ -2,16 +2,16 @@
 
 // What becomes of a mailbox when its job ends.
 
-#include "inbox/admin/mail.hpp"
 #include "inbox/statements/trip.hpp"
-#include "inbox/store/durable/mail_owner.hpp"
+#include "inbox/store/executor.hpp"
 
 namespace inbox::store {
 
 /// Fails the requests that a job will not answer, except the unread ones that
 /// its successor takes.
 using request_ender = std::function<expected<void>(
-  write_batch&, const mail_owner&, const settlement&, bool has_successor)>;
+  write_batch&, const settlement&, const std::string& run_id,
+  const std::string& unique_key, bool has_successor)>;
 
 /// Ends the mailboxes of jobs that are acknowledged or discarded, and locked.
 ///
@@ -24,9 +24,9 @@ expected<void> end_mailboxes(write_batch& batch,
 
 /// The keys and topics of a run's open requests, which have no topic, and of
 /// its unread messages that have a key.
-expected<std::vector<mail_item>> read_requests(const executor& tables,
-                                               std::string_view run_id,
-                                               bool with_unread);
+expected<std::vector<row>> read_requests(const executor& tables,
+                                         std::string_view run_id,
+                                         bool with_unread);
 /// Forgets the keys of the open ones.
 expected<void> close_requests(const executor& tables, std::string_view run_id);
 

@@ -92,7 +92,7 @@ CAF_TEST(what is kept for a resend gives way to a new entry) {
   actor_agenda agenda{"run", ""};
   agenda.add(
     {.what = agenda_entry::kind::promise, .target = {.message = large}});
-  agenda.add(timer(large, 1h));
+  agenda.add({.message = large});
   CAF_CHECK(agenda.promises().at(0)->target.message.is_null());
 }
 
