@@ -266,6 +266,9 @@ class Run:
         self.command("operate", command, actor)
         if command in ("pause", "resume"):
             self.is_paused = command == "pause"
+        if command == "pause":
+            # A service notices it late, and the clock must not pass a lease.
+            self.op_serve(self.services)
 
     def op_repair(self, command):
         """Without a service, the list shows what the command has done."""
