@@ -108,7 +108,7 @@ inline constexpr std::array grants{
   grant{eraser, messages},
   grant{eraser, replies},
   grant{eraser, control},
-  grant{eraser, processes, "SELECT"},
+  grant{eraser, processes, "SELECT, UPDATE"},
   grant{workflows, steps},
   grant{workflows, fan_outs},
   grant{workflows, children},
