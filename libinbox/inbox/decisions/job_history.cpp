@@ -98,7 +98,14 @@ previous_attempt previous_attempt_of(const delivery& job) {
   return last_recorded_attempt(history) == attempt - 1 ? settled : lost;
 }
 
+bool was_evicted(const delivery& job) {
+  const auto earlier = static_cast<std::int64_t>(job.attempt().value_or(1)) - 1;
+  return role_text(job, column_role::last_error) == eviction_error(earlier);
+}
+
 bool may_have_crashed(const delivery& job) {
+  if (was_evicted(job))
+    return false;
   const auto limit = attempt_limit(job);
   return previous_attempt_of(job) != previous_attempt::settled
          || (!records_failed_attempts(job) && limit

@@ -23,6 +23,9 @@ enum class previous_attempt : std::uint8_t {
 /// history. So an attempt without a line was lost.
 previous_attempt previous_attempt_of(const delivery& job);
 
+/// Whether an operator has ended the previous attempt, which is no crash.
+bool was_evicted(const delivery& job);
+
 /// Whether the job is to start alone. Without a history, an old error can hide
 /// a crash, so a job is always suspected in its last three attempts.
 bool may_have_crashed(const delivery& job);

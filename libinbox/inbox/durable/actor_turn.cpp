@@ -3,7 +3,6 @@
 #include "inbox/commit/durable/permanent_error.hpp"
 #include "inbox/decisions/conclusion.hpp"
 #include "inbox/decisions/job_history.hpp"
-#include "inbox/store/durable/mail_owner.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -87,10 +86,7 @@ bool actor_turn::has_work() const {
 }
 
 bool actor_turn::is_retry() const {
-  const auto earlier = static_cast<std::int64_t>(job_.attempt()) - 1;
-  return earlier > 0
-         && role_text(job_.job(), column_role::last_error)
-              != store::eviction_error(earlier);
+  return job_.attempt() > 1 && !was_evicted(job_.job());
 }
 
 bool actor_turn::has_crashed() const {

@@ -9,6 +9,7 @@
 #include "inbox/actors/client/result_watcher.hpp"
 #include "inbox/actors/message.hpp"
 #include "inbox/actors/result_reader.hpp"
+#include "inbox/commit/column_write.hpp"
 #include "inbox/commit/job_channel.hpp"
 #include "inbox/commit/job_end.hpp"
 #include "inbox/job_queue.hpp"

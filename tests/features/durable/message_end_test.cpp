@@ -25,7 +25,7 @@ std::future<expected<std::string>> mail_from_everybody(branch& bank) {
 
 void check_all_know(branch& bank, std::future<expected<std::string>>& answer,
                     const std::string& code) {
-  CAF_CHECK_EQUAL(code_of(answer.get()), code);
+  CAF_CHECK_EQUAL(code_of(answer.get()), code.c_str());
   await_log(bank.shop, "asker", "ask 1;got=" + code + ";");
   await_log(bank.shop, "sender", "send 2;failed 2;");
 }
@@ -280,7 +280,9 @@ CAF_TEST(an operator who interrupts a turn costs its message no try) {
     bank.is_held = true;
     bank.serve(false, messages);
     for (int number = messages; number > 1; --number) {
-      CAF_CHECK(eventually([&] { return bank.holds > messages - number; }));
+      // A suspect of a crash would wait 30 s for the handlers that hang.
+      CAF_REQUIRE(
+        eventually([&] { return bank.holds > messages - number; }, 25s));
       CAF_CHECK(shop.operators.set_aside(shop.queue, bank::id_of(shop, "ada"),
                                          {.number = number}));
     }

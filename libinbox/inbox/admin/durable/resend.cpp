@@ -171,9 +171,8 @@ private:
     store::batched_signal mail{.queue = tables_.of.queue,
                                .signal = &again_,
                                .trace = trace_scope::copy()};
-    const auto sent = store::send_waiting(tables_.database, tables_.sql, mail,
-                                          now_)
-                        .and_then([&mail] { return mail.result; });
+    auto sent = store::send_waiting(tables_.database, tables_.sql, mail, now_)
+                  .and_then([&mail] { return mail.result; });
     if (sent == signal_result::too_late)
       return refuse(errc::invalid_setting,
                     "job " + id_.view().to_display()

@@ -3,6 +3,7 @@
 #include "inbox/store/durable/actors.hpp"
 #include "inbox/store/durable/mail_view.hpp"
 #include "inbox/store/durable/replies.hpp"
+#include "inbox/store/jobs/job_marks.hpp"
 
 namespace inbox::store {
 
@@ -41,10 +42,6 @@ expected<mail_owner> lock_mail_owner(const executor& tables, const value& id) {
                     .is_typed_actor = !actors->empty(),
                     .lease_end = lease_end.value_or(time_point{}),
                     .attempts = job.at(4).as_integer().value_or(0)};
-}
-
-std::string eviction_error(std::int64_t attempt) {
-  return "an operator has interrupted attempt " + std::to_string(attempt);
 }
 
 expected<bool> exclude_workers(const executor& tables, const mail_owner& job,

@@ -19,9 +19,6 @@ struct mail_owner {
 /// Locks a job of the queue in any state. @returns `errc::no_such_job`.
 expected<mail_owner> lock_mail_owner(const executor& tables, const value& id);
 
-/// The last error of a typed actor whose turn `exclude_workers` has ended.
-std::string eviction_error(std::int64_t attempt);
-
 /// Keeps a worker whose lease has ended from writing, by changing its token.
 /// A typed actor's turn is all or nothing, so its lease is ended at any time.
 /// @returns false, and changes nothing, while another workflow's lease lasts.

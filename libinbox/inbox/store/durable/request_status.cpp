@@ -82,7 +82,7 @@ expected<void> add_stored_replies(const executor& tables,
 /// After an erase or a failed delivery, a repeat of the request key runs.
 expected<bool> is_sent_again(const executor& tables,
                              const request_address& request) {
-  const auto is_queued = has_mail_of_no_sender(tables, request.actor_key);
+  auto is_queued = has_mail_of_no_sender(tables, request.actor_key);
   if (is_queued != false)
     return is_queued;
   return tables.any(

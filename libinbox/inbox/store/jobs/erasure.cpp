@@ -148,7 +148,7 @@ expected<erase_result> erasure::run(std::span<const erased_job> jobs,
   for (const auto& job : jobs)
     if (done && job.is_actor && has_mail_)
       done = enders.end_actor(job);
-  const auto result = done.and_then([&] { return count(jobs); });
+  auto result = done.and_then([&] { return count(jobs); });
   return result.and_then([&](const auto&) { return erase_set_aside(enders); })
     .and_then([&] { return erase_routed(enders); })
     .and_then([this] {

@@ -16,6 +16,11 @@ inline constexpr std::string_view replaced_reason
 /// Marks a replaced job in a table that has headers, but no history.
 inline constexpr std::string_view replaced_header = "inbox-replaced";
 
+/// The last error of a typed actor whose turn an operator has ended.
+inline std::string eviction_error(std::int64_t attempt) {
+  return "an operator has interrupted attempt " + std::to_string(attempt);
+}
+
 inline constexpr std::size_t history_time_length = 20; // 2026-01-02T03:04:05Z
 
 /// Finds the newest line that has `start` right after its time. The text of a
