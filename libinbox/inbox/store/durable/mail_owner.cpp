@@ -1,5 +1,6 @@
 #include "inbox/store/durable/mail_owner.hpp"
 
+#include "inbox/statements/conditions.hpp"
 #include "inbox/store/durable/actors.hpp"
 #include "inbox/store/durable/mail_view.hpp"
 #include "inbox/store/durable/replies.hpp"
