@@ -117,7 +117,7 @@ def check_first_run(system):
     expect_logs("after the first run", run_actors(system, 1), {
         "desks/timers": "+due 1d", "desks/fast": "+tick+tick+tick",
         "desks/open": "", "desks/overdue": "+overdue: timed_out",
-        "desks/expiring": "+expiring: timed_out", "desks/holder": "+hold" * 5,
+        "desks/expiring": "+expiring: gave_up", "desks/holder": "+hold" * 5,
         "desks/unread": "+unread: +first+unread", "desks/job": "",
         "desks/late": "+late: timed_out",
         "desks/finished": "+finished: <finished>",
@@ -149,7 +149,7 @@ def check_second_run(system):
         "desks/timers": "+due 1d+replaced 0s", "desks/fast": "+tick+tick+tick",
         "desks/open": "+open: Zoë's reply", "desks/job": "+job: <job>",
         "desks/overdue": "+overdue: timed_out",
-        "desks/expiring": "+expiring: timed_out",
+        "desks/expiring": "+expiring: gave_up",
         "desks/late": "+late: timed_out",
         "desks/finished": "+finished: <finished>",
         "ledgers/ada": "+stored+new", "ledgers/bob": "+stored+waiting"})

@@ -136,7 +136,7 @@ CAF_TEST(each kind of hanging message is named and set aside alone) {
 
 CAF_TEST(a resend by error keeps the order and skips what a sender has undone) {
   on_each_database([](workflow_shop& shop) {
-    std::atomic<bool> is_down{true};
+    std::atomic<bool> is_down{false};
     const running server{shop,
                          [&](machine&, const std::string& text, effects&) {
                            if (is_down || text == "always")
@@ -144,13 +144,22 @@ CAF_TEST(a resend by error keeps the order and skips what a sender has undone) {
                                text == "other" ? "other" : R"(100% "Down")"};
                          },
                          {.max_attempts = 1}};
+    // A cancelled sender keeps its notice, and may undo its part when restored.
+    ask(shop, "sender", "start");
+    const auto sender = bank::id_of(shop, "sender");
+    pass(shop, 0s);
+    unbox(shop.operators.cancel(shop.queue, {sender}));
+    bank::await_jobs(shop, 0, "finished_at IS NULL");
+    is_down = true;
     for (const auto* text : {"1", "2", "other", "always", "3"})
       send(shop, "ada", text);
     send(shop, "bob", "4");
     bank::send_json(shop, "bob",
                     R"({"poke":{"text":"undone"},"inbox.from":[")" + shop.table
-                      + R"(","jobs","999"]})");
+                      + R"(","jobs",")" + sender.view().to_display()
+                      + R"("]})");
     CAF_REQUIRE(eventually([&] { return bank::set_aside(shop).size() == 7; }));
+    bank::await_jobs(shop, 0, "queue = 'inbox.signals' AND status <> 'done'");
     is_down = false;
     auto& admin = shop.operators;
     const auto failures = unbox(admin.message_failures(shop.queue));

@@ -270,10 +270,10 @@ CAF_TEST(timers end with their actor and return with it) {
     pass(shop, 0s);
     unbox(shop.operators.cancel(shop.queue, {bob}));
     pass(shop, 90min);
-    await_routed(shop);
+    bank::await_jobs(shop, 0, "queue = 'inbox.signals' AND status <> 'done'");
     CAF_CHECK_EQUAL(scripted::ask(shop, "ada", "y"), "x;y;");
     unbox(shop.operators.redrive(shop.queue, {.ids = {bob}}));
-    await_log(shop, "bob", "start;remind;tick;");
+    await_log(shop, "bob", "start;remind;tick;reminder;");
   });
 }
 
