@@ -105,7 +105,7 @@ standard "INSERT INTO inbox_replies
   VALUES ('inbox_jobs', 'ada', 'open', '[7]', NULL, NULL, 1 << 60, 1),
     ('inbox_jobs', 'ada', 'bad', NULL, 'no', 'invalid_setting', 1 << 60, 2)"
 expect 0 '[7]' "${ask[@]}" open
-expect 1 '{"reply":null,"error":"no","error_code":"invalid_setting"}' "${ask[@]}" bad --json
+expect 1 '{"reply":null,"error":"no","error_code":"invalid_setting","refusal_code":null,"fate":"ended"}' "${ask[@]}" bad --json
 expect 2 by-key "$inboxctl" message carts 201 total --wait
 # The file's `wal` is for its own database.
 expect 1 "$folder" "$inboxctl" stats carts --db "postgres:///jobs?host=$folder"

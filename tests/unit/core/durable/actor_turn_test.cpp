@@ -62,6 +62,7 @@ CAF_TEST(a refusal changes nothing and is kept only if nobody reads it) {
 CAF_TEST(a repeat does not run beside its promise or in the turn that ends it) {
   for (const int due : {1, 90}) {
     stored_counter actor;
+    actor.delivered_until(60);
     actor.agenda.add({.what = agenda_entry::kind::promise,
                       .due = stored_counter::at(due),
                       .target = {.request_key = "key", .sender = "caller"}});
