@@ -60,15 +60,16 @@ expected<void> actor_waker::add_tasks(const queue_set& queues,
     const auto* type = handler->actor_type();
     if (type == nullptr)
       continue;
-    // After an error, some actors may have been woken.
-    auto wake = [waker = code_wait_waker{*type, clock()}](
+    // A task that is blocked in the database can outlive the service, so each
+    // keeps the type alive. After an error, some actors may have been woken.
+    auto wake = [owner = *handler, waker = code_wait_waker{*type, clock()}](
                   const store::executor& tables, time_point now) mutable {
       return search_result{.wakes = waker.wake(tables, now).value_or(true),
                            .pause = waker.pause()};
     };
     add(queue, paced(queue, sql, clock, std::move(wake)));
-    add(queue, [type, queue, &sql, clock](connection& database) {
-      if (!type->has_run())
+    add(queue, [owner = *handler, queue, &sql, clock](connection& database) {
+      if (!owner.actor_type()->has_run())
         return clock() + 5s;
       (void)store::promote_new_actors({database, sql, queue}, clock());
       return clock() + 1s;
