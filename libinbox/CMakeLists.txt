@@ -74,6 +74,7 @@ inbox_library(core
     inbox/commit/durable/mail_write.cpp
     inbox/commit/durable/message_closer.cpp
     inbox/commit/durable/message_end.cpp
+    inbox/commit/durable/undelivered.cpp
     inbox/commit/follow_up_write.cpp
     inbox/commit/follow_ups.cpp
     inbox/commit/job_channel.cpp
@@ -131,7 +132,6 @@ inbox_library(core
     inbox/durable/turn_order.cpp
     inbox/durable/turn_state.cpp
     inbox/durable/turn_write.cpp
-    inbox/durable/undelivered.cpp
     inbox/job_queue.cpp
     inbox/json.cpp
     inbox/migrate.cpp

@@ -61,6 +61,7 @@ inbox_suites(features_durable
     durable/actor_versions_test.cpp
     durable/ask_test.cpp
     durable/durable_handle_test.cpp
+    durable/late_mail_test.cpp
     durable/message_end_test.cpp
     durable/request_fate_test.cpp
     durable/typed_actors_test.cpp

@@ -122,7 +122,10 @@ inbox::expected<std::string> apply_to_mail(const workspace& work,
       });
   if (given.aside.number || given.aside.step)
     return admin.set_aside(queue, id, given.aside)
-      .map(report("set_aside", "set the message aside\n"));
+      .map(report("set_aside", given.aside.number.value_or(0) < 0
+                                 ? "set the message aside; the tick of a "
+                                   "repeating timer waits for an hour instead\n"
+                                 : "set the message aside\n"));
   if (given.resend)
     return admin.resend_message(queue, id, *given.resend, given.topic)
       .map(report("resent", "sent the message again\n"));

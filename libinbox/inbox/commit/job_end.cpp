@@ -5,6 +5,7 @@
 #include "inbox/commit/column_write.hpp"
 #include "inbox/commit/durable/job_reply.hpp"
 #include "inbox/commit/durable/message_closer.hpp"
+#include "inbox/commit/durable/undelivered.hpp"
 #include "inbox/store/jobs/jobs.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail/mailbox_end.hpp"
@@ -212,6 +213,9 @@ void add_end_writes(settlement& end, const delivery& job,
     add_write(end, std::make_shared<child_end_write>(std::string{link},
                                                      std::move(for_parent)));
   add_reply(end, job, result);
+  if (end.what != event::ack && job.of().group() == signals_queue
+      && job.of().description.has(column_role::run_id))
+    add_write(end, undelivered_write());
   const auto run_id = text_of_role(job, column_role::run_id);
   if (may_have_run(job) && end.what != event::dead_letter
       && (has_unique_key(job)

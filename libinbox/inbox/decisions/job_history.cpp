@@ -31,8 +31,10 @@ bool records_failed_attempts(const delivery& job) {
 /// The history is read again, because a replacement may have added a line.
 class lost_attempts_write final : public job_write {
 public:
-  lost_attempts_write(std::uint64_t attempt, time_point noticed)
-    : attempt_{attempt}, noticed_{noticed} {}
+  explicit lost_attempts_write(const delivery& job)
+    : attempt_{job.attempt().value_or(1)},
+      noticed_{job.claimed_at()},
+      is_evicted_{was_evicted(job)} {}
 
   write_stage stage() const noexcept override { return write_stage::job_row; }
 
@@ -64,7 +66,9 @@ private:
       history += '\n';
     for (auto left = std::min(lost, most_lost_lines); left > 0; --left)
       history += time + "Z attempt " + std::to_string(attempt_ - left)
-                 + ": lost: its process died or lost the lease\n";
+                 + (is_evicted_ && left == 1
+                      ? ": an operator has interrupted it\n"
+                      : ": lost: its process died or lost the lease\n");
     while (history.size() > longest_history)
       history.erase(0, history.find('\n') + 1);
     return history;
@@ -72,6 +76,7 @@ private:
 
   std::uint64_t attempt_; ///< the one that follows the lost attempts
   time_point noticed_;
+  bool is_evicted_; ///< An operator has ended the last of them.
 };
 
 } // namespace
@@ -115,8 +120,7 @@ bool may_have_crashed(const delivery& job) {
 void record_lost_attempts(settlement& end, const delivery& job) {
   if (previous_attempt_of(job) == previous_attempt::lost
       && !deletes_job(job.of(), end.what))
-    add_write(end, std::make_shared<lost_attempts_write>(
-                     job.attempt().value_or(1), job.claimed_at()));
+    add_write(end, std::make_shared<lost_attempts_write>(job));
 }
 
 } // namespace inbox

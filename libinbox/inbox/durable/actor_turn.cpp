@@ -179,6 +179,13 @@ void actor_turn::note_failure(message_outcome outcome, const failure& why) {
 bool actor_turn::take_in(const message_scope& scope, const incoming& message) {
   if (is_obsolete(message))
     return true;
+  if (const auto addressee = message.failed_field("sender_job");
+      !addressee.empty() && addressee != id_text(job_.id())) {
+    auto output = begin_output();
+    output.return_notice(message);
+    add_output(std::move(output));
+    return true;
+  }
   auto name = message.name();
   const auto* handler = type_.find(name);
   if (actor_.is_direct && (handler == nullptr || handler->returns_promise))

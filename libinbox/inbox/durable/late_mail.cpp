@@ -5,6 +5,7 @@
 #include "inbox/store/durable/set_aside.hpp"
 #include "inbox/store/jobs/jobs.hpp"
 #include "inbox/store/mail/mail_send.hpp"
+#include "inbox/store/mail/one_signal.hpp"
 #include "inbox/store/mail/queued_mail.hpp"
 #include "inbox/table/standard_table.hpp"
 
@@ -91,22 +92,46 @@ expected<void> keep_failed_message(const store::executor& signals,
   return store::set_aside(tables, job, notice.failed_receiver(), copy, now);
 }
 
-} // namespace
-
 /// The partition key begins with the id of the job that has sent the mail.
-expected<void> end_late_mail(const store::executor& signals,
-                             const store::batched_signal& mail,
-                             time_point now) {
+expected<void> end_with_receiver(const store::executor& signals,
+                                 const subscription& queue,
+                                 const store::batched_signal& mail,
+                                 time_point now) {
   const auto request = mail.request.value_or(store::routed_job{});
   const value sender{std::int64_t{
     std::strtoll(request.partition_key.value_or("").c_str(), nullptr, 10)}};
-  return keep_for_restore({signals.database, signals.sql, *mail.queue},
-                          *mail.signal, mail.sent_at(now))
+  return keep_for_restore({signals.database, signals.sql, queue}, *mail.signal,
+                          mail.sent_at(now))
     .and_then([&](bool is_kept) {
       return keep_failed_message(
         signals, store::actor_message{mail.signal->json}, sender, is_kept, now);
     })
     .and_then([&] { return store::blank_mail(signals, request.place.id); });
+}
+
+} // namespace
+
+expected<signal_result> end_late_mail(const store::executor& signals,
+                                      const store::batched_signal& mail,
+                                      time_point now) {
+  const auto moved = mail.signal->key
+                       ? std::nullopt
+                       : store::find_new_queue(
+                         {signals.database, signals.sql, *mail.queue},
+                         mail.signal->job);
+  if (!moved)
+    return tl::make_unexpected(moved.error());
+  const auto& queue = *moved ? **moved : *mail.queue;
+  const auto transaction = signals_on(signals.database, signals.sql);
+  auto sent = *moved ? store::write_to_job(
+                {.transaction = transaction, .queue = queue}, *mail.signal,
+                mail.sent_at(now))
+                     : signal_result::too_late;
+  if (sent != signal_result::too_late)
+    return sent;
+  return end_with_receiver(signals, queue, mail, now).map([] {
+    return signal_result::too_late;
+  });
 }
 
 } // namespace inbox

@@ -193,6 +193,14 @@ bool message_output::end(const open_message& message,
   return true;
 }
 
+void message_output::return_notice(const store::actor_message& message) {
+  auto erased = mail_address::of(job_.job(), {});
+  erased.id = message.failed_field("sender_job");
+  if (auto mail = actor_mail(erased, message.value,
+                             message.failed_field("job")))
+    follow_up_codec::add(follow_ups_, std::move(*mail));
+}
+
 std::size_t message_output::move_to(mail_output& turn) {
   if (follow_ups_.has_follow_ups()) {
     bytes_ += follow_up_codec::size(follow_ups_);

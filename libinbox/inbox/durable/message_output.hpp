@@ -25,6 +25,10 @@ public:
   bool end(const open_message& message, const expected<std::string>& outcome,
            end_cause cause = end_cause::answer, bool may_notify = true);
 
+  /// Sends a `failed_message` for an erased actor of this key back to that
+  /// actor's id, where `end_late_mail` ends it.
+  void return_notice(const store::actor_message& message);
+
   /// Passes the follow-ups through the publish layers, and adds everything.
   /// @returns its size in bytes.
   std::size_t move_to(mail_output& turn);

@@ -50,6 +50,8 @@ struct failed_message {
   bool was_refused
     = false; ///< The handler returned the error, and did not fail.
   std::string refusal_code{}; ///< see `failure::refusal_code`
+  /// The handler has committed, and then its promise has failed.
+  bool has_run = false;
 
   /// The message, if it is a `Message`.
   template <class Message>
@@ -60,7 +62,8 @@ struct failed_message {
   /// @cond
   static constexpr std::string_view message_name = "inbox.failed";
   NLOHMANN_DEFINE_TYPE_INTRUSIVE_WITH_DEFAULT(failed_message, queue, key, value,
-                                              reason, was_refused, refusal_code)
+                                              reason, was_refused, refusal_code,
+                                              has_run)
   /// @endcond
 };
 

@@ -13,7 +13,8 @@ using namespace scripted;
 
 struct clerk : machine {
   void on_failed(const failed_message& failed, effects& /*out*/) {
-    log += "failed " + failed.as<poke>().value_or(poke{"promise"}).text + ";";
+    log += "failed " + failed.as<poke>().value_or(poke{"promise"}).text
+           + (failed.has_run ? " after its handler;" : ";");
   }
 };
 
@@ -106,7 +107,7 @@ private:
       std::this_thread::sleep_for(2ms);
     if (verb == "send" || verb == "close")
       out.send(tills, "zoë", poke{rest});
-    if (verb == "close_later")
+    if (verb == "close_later" || verb == "send_promise")
       out.send(tills, "zoë", defer{{rest}});
     if (verb == "ask" || verb == "ask_flaky")
       out.ask(tills, "zoë", poke{rest}, 10min,

@@ -63,6 +63,11 @@ CAF_TEST(a cancel tells each sender and a restore runs only the other mail) {
     const auto aside = bank.await_aside(bank.till_queue, 3);
     CAF_CHECK(
       !shop.operators.resend_message(bank.till_queue, id, aside[0].number));
+    CAF_CHECK_EQUAL(unbox(shop.operators.resend_messages(
+                            bank.till_queue, "cancelled",
+                            {.dry_run = true, .with_told = true}))
+                      .kept,
+                    3U);
     unbox(shop.operators.redrive(bank.till_queue, {.ids = {id}}));
     bank.serve();
     CAF_CHECK_EQUAL(code_of(bank.ask(bank.tills, "zoë", "next")),
@@ -505,5 +510,52 @@ CAF_TEST(an erase finds each spelling of a key and clears the heartbeats) {
     CAF_CHECK_EQUAL(
       unbox(shop.operators.erase(shop.queue, {.key = "Зоя<1>"})).routed, 4U);
     CAF_CHECK_EQUAL(tables_having(shop, "Зоя"), "jobs ");
+  });
+}
+
+CAF_TEST(a key that an operator has set aside is free once its reply expires) {
+  on_each_database([](workflow_shop& shop) {
+    branch bank{shop};
+    unbox(bank.front.send(shop.operators, "ada", poke{"1"},
+                          {.request_key = "key"}));
+    unbox(shop.operators.set_aside(shop.queue, bank::id_of(shop, "ada"),
+                                   {.number = 1}));
+    bank.serve();
+    CAF_CHECK_EQUAL(code_of(bank.ask(bank.front, "ada", "1", "key")),
+                    "handler_failed");
+    CAF_CHECK_EQUAL(ask(shop, "ada", "2"), "2;");
+    shop.db->run("DELETE FROM inbox_replies");
+    CAF_CHECK_EQUAL(code_of(bank.ask(bank.front, "ada", "3", "key")), "2;3;");
+  });
+}
+
+CAF_TEST(a cancel does not wait for a handler that hangs) {
+  on_each_database([](workflow_shop& shop) {
+    branch bank{shop};
+    bank.is_held = true;
+    bank.serve(false, 2);
+    ask(shop, "ada", "first");
+    send(shop, "ada", "hold");
+    CAF_REQUIRE(eventually([&] { return bank.holds > 0; }));
+    const auto id = bank::id_of(shop, "ada");
+    CAF_CHECK(unbox(shop.operators.cancel(shop.queue, {id}))[0]
+              == cancel_state::cancelled);
+    CAF_CHECK(!bank::has(
+      shop.db->ask("SELECT errors FROM inbox_jobs")[0][0].value_or(""),
+      "died"));
+    bank.is_held = false;
+    unbox(shop.operators.redrive(shop.queue, {.ids = {id}}));
+    CAF_CHECK_EQUAL(ask(shop, "ada", "next"), "first;hold;next;");
+  });
+}
+
+CAF_TEST(a sender learns whether the handler of a failed message has run) {
+  on_each_database([](workflow_shop& shop) {
+    branch bank{shop};
+    bank.serve();
+    ask(shop, "ada", "send_promise 1");
+    bank.await_till("zoë", "1;");
+    pass(shop, 2h);
+    await_log(shop, "ada", "send_promise 1;failed promise after its handler;");
   });
 }

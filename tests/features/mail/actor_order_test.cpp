@@ -276,6 +276,27 @@ CAF_TEST(mail whose delivery has failed keeps its place) {
   });
 }
 
+CAF_TEST(no request overtakes a first message whose move has failed once) {
+  run_in(cell::postgres_lease, [](workflow_shop& shop) {
+    shop.db->run(
+      "CREATE SEQUENCE tries; CREATE FUNCTION fail_once() RETURNS trigger "
+      "LANGUAGE plpgsql AS 'BEGIN IF nextval(''"
+      + shop.name_of("tries")
+      + "'') = 1 THEN RAISE disk_full; END IF; RETURN new; END'; CREATE "
+        "TRIGGER rule BEFORE INSERT ON inbox_messages FOR EACH ROW EXECUTE "
+        "FUNCTION fail_once()");
+    insert_mail(shop, "ada", 1);
+    CAF_CHECK(eventually([&] {
+      return machines_of(shop)
+        .send(shop.operators, "ada", poke{"a"})
+        .has_value();
+    }));
+    const running served{shop, pass_on};
+    await_routed(shop);
+    CAF_CHECK_EQUAL(ask(shop, "ada", "b"), "1;a;b;");
+  });
+}
+
 CAF_TEST(mail that the database refuses ends at once and fails no other) {
   on_each_database([](workflow_shop& shop) {
     refuse_poison(shop);

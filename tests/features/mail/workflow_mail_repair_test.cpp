@@ -239,3 +239,16 @@ CAF_TEST(a repair passes an expired child and runs none of a replaced parent) {
     CAF_CHECK_EQUAL(at.column(id, "status"), "done");
   });
 }
+
+CAF_TEST(a bulk resend skips a request whose key would keep its failure) {
+  on_each_database([](shop& at) {
+    mail_word(at, "a", "key");
+    const auto id = mail_word(at, "b");
+    for (const std::int64_t number : {1, 2})
+      unbox(at.operators.set_aside(at.queue, id, {.number = number}));
+    CAF_CHECK_EQUAL(
+      unbox(at.operators.resend_messages(at.queue, "operator")).kept, 1U);
+    at.start(append_good);
+    CAF_CHECK(reaches_state(at, ">b"));
+  });
+}

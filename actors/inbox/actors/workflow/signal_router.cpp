@@ -3,10 +3,8 @@
 #include <algorithm>
 
 #include "inbox/actors/random.hpp"
-#include "inbox/commit/job_channel.hpp"
 #include "inbox/decisions/job_history.hpp"
 #include "inbox/durable/late_mail.hpp"
-#include "inbox/durable/undelivered.hpp"
 #include "inbox/store/control/processes.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/jobs/jobs.hpp"
@@ -200,12 +198,11 @@ private:
                                           : result.error().code()
                                               == errc::no_such_job;
       if (has_no_receiver && store::ends_with_receiver(*sent[at].signal)) {
-        result = signal_result::too_late;
-        if (auto ended = sent[at].was_routed
-                           ? expected<void>{}
-                           : end_late_mail(tables_, sent[at], router_.clock());
-            !ended)
-          return ended;
+        result = sent[at].was_routed
+                   ? signal_result::too_late
+                   : end_late_mail(tables_, sent[at], router_.clock());
+        if (!result)
+          return tl::make_unexpected(result.error());
       } else if (sent[at].signal->is_message
                  && result == signal_result::too_late) {
         result = refuse(errc::no_such_job,
@@ -297,11 +294,6 @@ std::vector<handled> signal_router::operator()(
   };
   if (const auto done = with_connection(route_all, &first); !done)
     answers.assign(jobs.size(), outcome_of_failure(done.error()));
-  for (std::size_t at = 0; at < jobs.size(); ++at)
-    if (auto write = answers[at]
-                       ? nullptr
-                       : undelivered_write(*jobs[at], answers[at].error()))
-      jobs[at]->of().channel->attach(*jobs[at], std::move(write));
   return answers;
 }
 

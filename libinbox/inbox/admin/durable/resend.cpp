@@ -43,6 +43,23 @@ expected<bool> is_current(const store::executor& tables,
     });
 }
 
+/// Whether the last job with this key is a cancelled one.
+expected<bool> is_cancelled(const store::executor& tables,
+                            const std::string& key) {
+  const auto last = store::read_job_of_key(tables, key)
+                      .and_then([&tables](const store::job_of_key& job) {
+                        return store::read_job(tables, job.id);
+                      });
+  if (!last && last.error().code() != errc::no_such_job)
+    return tl::make_unexpected(last.error());
+  return last && !last->empty()
+         && store::text_at(last->front(), 1) == cancelled_reason;
+}
+
+/// A new actor would keep the cancelled one from being restored.
+constexpr auto cancelled_actor
+  = "an actor is cancelled; restore it with redrive before you resend its mail";
+
 failure outdated_message() {
   return {
     errc::invalid_setting,
@@ -82,21 +99,16 @@ public:
   }
 
 private:
-  /// A new actor would keep a cancelled one from being restored.
   expected<void> reopen_mail() {
     const auto key = again_.key.value_or("");
     if (stored_.origin != aside_origin::unknown) {
       if (stored_.message.reason.starts_with(store::sender_was_told))
         store::mark_told(again_.json);
-      const auto last = store::read_job_of_key(tables_, key)
-                          .and_then([this](const store::job_of_key& job) {
-                            return store::read_job(tables_, job.id);
-                          });
-      if (!last && last.error().code() != errc::no_such_job)
-        return tl::make_unexpected(last.error());
-      if (!last || last->empty()
-          || store::text_at(last->front(), 1) != cancelled_reason)
-        again_.start = store::initial_state;
+      if (const auto is_gone = is_cancelled(tables_, key); is_gone != false)
+        return is_gone.and_then([](bool) -> expected<void> {
+          return refuse(errc::invalid_setting, cancelled_actor);
+        });
+      again_.start = store::initial_state;
     }
     if (!again_.message_key)
       return {};
@@ -210,6 +222,11 @@ expected<std::string> why_kept(const store::executor& tables,
     return "a sender was told of the failure, and may have repeated or undone "
            "its part; resend such a message by its number, or all with "
            "--with-told";
+  if (stored.origin == aside_origin::mail)
+    return is_cancelled(tables, stored.actor_key.value_or(""))
+      .map([](bool is_gone) {
+        return std::string{is_gone ? cancelled_actor : ""};
+      });
   return (ends_with_actor(stored) ? is_current(tables, stored) : true)
     .map([](bool may) { return may ? "" : outdated_message().message(); });
 }

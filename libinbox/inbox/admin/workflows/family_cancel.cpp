@@ -5,7 +5,10 @@
 #include <set>
 
 #include "inbox/admin/ids.hpp"
+#include "inbox/store/durable/actors.hpp"
+#include "inbox/store/durable/mail_owner.hpp"
 #include "inbox/store/jobs/jobs.hpp"
+#include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail/mailbox_end.hpp"
 #include "inbox/store/workflows/children.hpp"
 #include "inbox/table/standard_table.hpp"
@@ -124,9 +127,34 @@ expected<void> family_cancel::cancel_parent() {
   });
 }
 
+/// A typed actor is taken from its worker. A request to stop could reach a
+/// hanging handler, and remove the state after this command has given up.
+expected<row_cancel::state> family_cancel::stop_parent() {
+  const auto actors = run_id_.empty() ? store::actor_keys{}
+                                      : store::find_actors(tables(), {&id_, 1});
+  if (!actors || actors->empty())
+    return actors.and_then([this](const auto&) { return parent_->look(); });
+  if (auto state = parent_->end_unclaimed();
+      state != row_cancel::state::in_work)
+    return state;
+  const auto evict = [this](const store::mail_owner& actor) {
+    // No worker claims it again before this command does.
+    return store::exclude_workers(tables(), actor, host_now() + 2s)
+      .map([](bool) {});
+  };
+  const auto taken = store::transact_without_waiting(
+    context_.database,
+    [&] { return store::lock_mail_owner(tables(), id_).and_then(evict); },
+    store::brief_lock_wait);
+  if (!taken && !taken.error().is_retryable()
+      && taken.error().code() != errc::no_such_job)
+    return tl::make_unexpected(taken.error());
+  return parent_->end_unclaimed();
+}
+
 expected<void> family_cancel::end_parent() {
   const bool skips = skips_running_ && stage_ == store::cancel_stage::unhandled;
-  const auto state = skips ? parent_->end_unclaimed() : parent_->look();
+  const auto state = skips ? parent_->end_unclaimed() : stop_parent();
   if (skips && state == row_cancel::state::in_work) {
     parent_.reset();
     state_ = cancel_state::not_found;

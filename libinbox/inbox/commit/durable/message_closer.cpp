@@ -48,17 +48,16 @@ expected<void> message_closer::run(const store::executor& tables,
   return run(batch, std::move(job), use);
 }
 
-/// Only a typed actor's message names its sender, and is resent with its key.
+/// Only a typed actor's message names its sender.
 expected<void> message_closer::end(const mail_item& message, const failure& why,
                                    end_cause cause) {
   const bool is_typed = job_.is_typed_actor
                         && message.topic == store::actor_topic;
-  const open_message open{is_typed ? std::string_view{message.json} : "null",
-                          message.message_key.value_or(""), agenda};
+  open_message open{is_typed ? std::string_view{message.json} : "null",
+                    message.message_key.value_or(""), agenda};
+  open.is_resent_with_key = job_.is_typed_actor;
   if (agenda.promise_for(open.request_key)) // A repeat ends with that promise.
-    return store::take_from_mailbox(
-      batch_->tables(), job_.run_id,
-      {.number = message.number, .topic = message.topic});
+    return take_out(message);
   if (open.entry && cause != end_cause::failure)
     return {}; // Its promise ends by itself.
   auto ended = end_message(address_, agenda, open, tl::make_unexpected(why),
@@ -70,8 +69,14 @@ expected<void> message_closer::end(const mail_item& message, const failure& why,
                   .json = message.json,
                   .reason = ended.copy->reason,
                   .request_key = job_.is_typed_actor ? open.request_key : ""};
-  return store::take_from_mailbox(batch_->tables(), job_.run_id, message)
-    .and_then([&] { return add(std::move(ended)); });
+  return take_out(message).and_then([&] { return add(std::move(ended)); });
+}
+
+/// A typed actor knows a repeat by its reply, for as long as that is kept.
+expected<void> message_closer::take_out(mail_item message) const {
+  if (job_.is_typed_actor && message.state == mail_state::unread)
+    message.message_key.reset();
+  return store::take_from_mailbox(batch_->tables(), job_.run_id, message);
 }
 
 expected<void> message_closer::end(actor_agenda::entry due, const failure& why,
@@ -146,10 +151,15 @@ expected<void> message_closer::write_notices() {
       return apply_writes(*batch_,
                           {{.write = &notices.second, .id = &job_.id}});
     };
+    const auto unless_missing = [](std::optional<failure> why) {
+      return !why || why->code() == errc::schema
+               ? expected<void>{}
+               : tl::make_unexpected(std::move(*why));
+    };
     if (auto done = notices.first == address_.table
                       ? insert()
-                      : store::write_optional(batch_->database, insert)
-                          .map([](const auto&) {});
+                      : store::in_savepoint(batch_->database, insert)
+                          .and_then(unless_missing);
         !done)
       return done;
   }

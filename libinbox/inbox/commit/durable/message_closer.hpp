@@ -40,6 +40,7 @@ public:
 private:
   message_closer(write_batch& batch, store::mail_owner job);
 
+  [[nodiscard]] expected<void> take_out(mail_item message) const;
   expected<void> add(message_end end);
   expected<void> write_notices();
   expected<void> finish();

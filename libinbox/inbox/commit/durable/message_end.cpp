@@ -40,8 +40,10 @@ mail_address address_in(const nlohmann::json& sender) {
           .key = sender.size() > 3 ? sender[3].get<std::string>() : ""};
 }
 
-/// The fields of a `failed_message`. The last three are for `end_late_mail`.
+/// The fields of a `failed_message`. The last four are for a sender that has
+/// ended; see `return_notice` and `end_late_mail`.
 nlohmann::json failure_notice(const mail_address& receiver,
+                              const mail_address& sender,
                               const reply_target& target, const failure& why,
                               end_cause cause, bool has_run) {
   return {{store::failed_name,
@@ -53,7 +55,9 @@ nlohmann::json failure_notice(const mail_address& receiver,
             {"refusal_code", why.refusal_code()},
             {"has_run", has_run},
             {"deletes_when_done", receiver.deletes_when_done},
-            {"table", receiver.table}}}};
+            {"table", receiver.table},
+            {"job", receiver.id},
+            {"sender_job", sender.id}}}};
 }
 
 /// A reply for a sender that has asked, and after an error a call of
@@ -76,8 +80,8 @@ std::optional<follow_up_job> notice_for(const mail_address& receiver,
   auto mail = target.sender.is_array()
                 ? valid_or_throw(
                   actor_mail(sender,
-                             failure_notice(receiver, target, outcome.error(),
-                                            cause, has_run),
+                             failure_notice(receiver, sender, target,
+                                            outcome.error(), cause, has_run),
                              receiver.id))
                 : reply_mail(
                   sender,
@@ -201,7 +205,7 @@ message_end end_message(const mail_address& receiver, actor_agenda& agenda,
     end.notice = notice_for(receiver, target, outcome, cause,
                             promise != nullptr);
   // A request key of the sender's own gives it a later answer too.
-  const bool is_told = end.notice
+  const bool is_told = end.notice || (end.reply && !message.is_resent_with_key)
                        || (end.is_awaited
                            && !store::is_own_key(target.request_key));
   if (cause == end_cause::cancel && !is_told)

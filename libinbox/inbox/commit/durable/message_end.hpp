@@ -23,7 +23,8 @@ struct open_message : store::actor_message {
 
   std::string_view json{};
   std::string request_key{};
-  actor_agenda::entry entry{}; ///< that ends with it; may be null
+  actor_agenda::entry entry{};    ///< that ends with it; may be null
+  bool is_resent_with_key = true; ///< Only a typed actor's message is.
 };
 
 /// Why a message ends.

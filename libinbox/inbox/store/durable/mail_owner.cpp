@@ -5,6 +5,7 @@
 #include "inbox/store/durable/mail_view.hpp"
 #include "inbox/store/durable/replies.hpp"
 #include "inbox/store/jobs/job_marks.hpp"
+#include "inbox/table/standard_table.hpp"
 
 namespace inbox::store {
 
@@ -43,6 +44,20 @@ expected<mail_owner> lock_mail_owner(const executor& tables, const value& id) {
                     .is_typed_actor = !actors->empty(),
                     .lease_end = lease_end.value_or(time_point{}),
                     .attempts = job.at(4).as_integer().value_or(0)};
+}
+
+expected<std::optional<subscription>> find_new_queue(const executor& tables,
+                                                     const value& id) {
+  return tables
+    .rows("SELECT queue FROM {jobs} WHERE id = ? AND queue <> ?",
+          {id, tables.of.queue->group()})
+    .map([&tables](const std::vector<row>& job) -> std::optional<subscription> {
+      if (job.empty())
+        return std::nullopt;
+      auto queue = standard_queue(text_at(job.front(), 0), {},
+                                  tables.of.name->qualified());
+      return queue ? std::optional{std::move(*queue)} : std::nullopt;
+    });
 }
 
 expected<bool> exclude_workers(const executor& tables, const mail_owner& job,

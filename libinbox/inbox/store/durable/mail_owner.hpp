@@ -19,6 +19,11 @@ struct mail_owner {
 /// Locks a job of the queue in any state. @returns `errc::no_such_job`.
 expected<mail_owner> lock_mail_owner(const executor& tables, const value& id);
 
+/// The queue to which an operator has moved a job of a standard table; nothing
+/// if the job is still in this one, or does not exist.
+expected<std::optional<subscription>> find_new_queue(const executor& tables,
+                                                     const value& id);
+
 /// Keeps a worker whose lease has ended from writing, by changing its token.
 /// A typed actor's turn is all or nothing, so its lease is ended at any time.
 /// @returns false, and changes nothing, while another workflow's lease lasts.

@@ -206,11 +206,18 @@ expected<void> set_due_time(const executor& tables, const value& id,
 
 expected<std::vector<value>> lock_plain_jobs(const executor& tables,
                                              std::span<const value> ids) {
+  const auto has_no_sender = sql::literal(
+    tables.of.queue->group() == signals_queue
+      ? " AND payload NOT LIKE '%inbox.from%' AND payload NOT LIKE "
+        "'%message_key%'"
+      : "");
   return tables
-    .rows("SELECT id, headers FROM {jobs}? WHERE id IN (?) AND "
-          "{filter:in_queue} AND "
-          "(status = 'pending' AND run_id IS NULL AND parent IS NULL) IS TRUE?",
-          {by_primary_key(tables.sql), ids, for_update(tables.sql, true)})
+    .rows(
+      "SELECT id, headers FROM {jobs}? WHERE id IN (?) AND "
+      "{filter:in_queue} AND "
+      "(status = 'pending' AND run_id IS NULL AND parent IS NULL?) IS TRUE?",
+      {by_primary_key(tables.sql), ids, has_no_sender,
+       for_update(tables.sql, true)})
     .map([](const std::vector<row>& found) {
       std::vector<value> plain;
       for (const auto& job : found)

@@ -93,8 +93,9 @@ expected<bool> lock_unfinished(const executor& tables, const value& id);
 expected<void> set_due_time(const executor& tables, const value& id,
                             time_point due);
 
-/// Locks those of the queue's jobs that are not claimed and have neither a run
-/// nor a parent. Skips locked rows. @pre they lie in a standard table.
+/// Locks those of the queue's jobs that are not claimed and have no run, no
+/// parent and no sender to tell. Skips locked rows.
+/// @pre they lie in a standard table.
 expected<std::vector<value>> lock_plain_jobs(const executor& tables,
                                              std::span<const value> ids);
 

@@ -217,6 +217,16 @@ expected<void> mark_routed(const executor& tables, std::span<const value> ids,
   });
 }
 
+expected<std::string> lock_undelivered(const executor& tables,
+                                       const value& id) {
+  return tables
+    .rows("SELECT payload FROM {jobs} WHERE id = ? AND result IS NULL?",
+          {id, for_update(tables.sql, false)})
+    .map([](const std::vector<row>& found) {
+      return found.empty() ? "" : text_at(found.front(), 0);
+    });
+}
+
 expected<void> blank_mail(const executor& tables, const value& id) {
   return tables.execute("UPDATE {jobs} SET payload = '', partition_key = NULL, "
                         "unique_key = NULL WHERE id = ?",

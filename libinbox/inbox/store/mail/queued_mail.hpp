@@ -90,6 +90,10 @@ expected<bool> has_mail_of_no_sender(const executor& tables,
 expected<void> mark_routed(const executor& tables, std::span<const value> ids,
                            signal_result result, time_point now);
 
+/// Locks a job of `inbox.signals`, so that no mover delivers it.
+/// @returns its payload; empty if it has been delivered.
+expected<std::string> lock_undelivered(const executor& tables, const value& id);
+
 /// Removes the request and the address from a job of `inbox.signals`.
 expected<void> blank_mail(const executor& tables, const value& id);
 

@@ -163,8 +163,8 @@ private:
     };
     if (waits_ && !next.is_moved)
       return write_it();
-    return in_savepoint(tables_.database, write_it).map([&](const auto&) {
-      if (next.is_skipped())
+    return in_savepoint(tables_.database, write_it).map([&](const auto& error) {
+      if (error && error->is_retryable())
         skipped_.insert(address_of(*next.signal));
     });
   }
