@@ -136,7 +136,7 @@ CONFORMANCE("N-4", "a full database loses no row, and goes on with room") {
 
 CONFORMANCE("B69", "the last session stays free whatever shares the pool") {
   door gate;
-  std::atomic<std::size_t> batched{0};
+  std::atomic<std::size_t> batches{0};
   stand s{where};
   s.sessions = 4;
   s.create("more", {.group = false});
@@ -145,8 +145,8 @@ CONFORMANCE("B69", "the last session stays free whatever shares the pool") {
              s.seen.answering(after(gate, ack())));
   both.serve(
     s.queue({.workers = 4, .batch = 3, .poll_interval = 20ms}, "more", "more"),
-    adapt([&](batch<std::string>& rows) {
-      batched += rows.size();
+    adapt([&](batch<std::string>&) {
+      ++batches;
       gate.wait();
     }));
   for (int i = 0; i < 12; ++i) {
@@ -154,7 +154,8 @@ CONFORMANCE("B69", "the last session stays free whatever shares the pool") {
     s.add({}, "more");
   }
   unbox(both.start());
-  INBOX_UNTIL(s, s.seen.size() > 0 && batched > 0);
+  // On SQLite, handlers may hold two of the four, and one queue can win both.
+  INBOX_UNTIL(s, s.seen.size() + batches >= 2);
   for (int i = 0; i < 20; ++i) {
     unbox(both.enqueue("emails", new_row{}));
     unbox(both.enqueue("more", new_row{}));
