@@ -1,7 +1,9 @@
 #include "inbox/actors/host_options.hpp"
 
 #include <algorithm>
+#include <array>
 #include <locale>
+#include <span>
 
 #include <caf/config_option_adder.hpp>
 
@@ -20,6 +22,38 @@ std::string option_key(std::string queue) {
   return queue;
 }
 
+struct flag {
+  std::string_view name;
+  std::string_view help;
+};
+
+constexpr std::array<flag, 3> database_flags{{
+  {.name = "listen_notify", .help = "Postgres: wake other processes by NOTIFY"},
+  {.name = "prepared_statements",
+   .help = "Postgres: turn off behind PgBouncer"},
+  {.name = "wal", .help = "SQLite: switch the file to WAL"},
+}};
+
+constexpr std::array<flag, 2> queue_flags{{
+  {.name = "ordered_by_key", .help = "run the jobs of a key in order"},
+  {.name = "fair_by_key", .help = "let the keys take turns"},
+}};
+
+/// A flag of CAF 0.17 takes no value, so a second flag has to turn it off.
+std::string opposite(const flag& of) {
+  return "no_" + std::string{of.name};
+}
+
+void add_flags(caf::config_option_set& options, const std::string& category,
+               std::span<const flag> flags) {
+  for (const auto& each : flags) {
+    const std::string name{each.name};
+    caf::config_option_adder{options, category}
+      .add<bool>(name, std::string{each.help})
+      .add<bool>(opposite(each), "turn off " + name);
+  }
+}
+
 void add_queue_options(caf::config_option_set& options,
                        const std::string& category) {
   caf::config_option_adder{options, category}
@@ -28,13 +62,12 @@ void add_queue_options(caf::config_option_set& options,
     .add<std::int64_t>("max_attempts", "attempts before a job is dead")
     .add<std::int64_t>("most_at_once", "concurrency limit for each key")
     .add<std::int64_t>("most_a_minute", "rate limit for each key")
-    .add<bool>("ordered_by_key", "run the jobs of a key in order")
-    .add<bool>("fair_by_key", "let the keys take turns")
     .add<caf::timespan>("timeout", "longest run time of a job")
     .add<caf::timespan>("lease", "time until a crashed worker's job returns")
     .add<caf::timespan>("poll_interval", "time between polls of an idle queue")
     .add<caf::timespan>("drain_timeout", "time for running jobs at shutdown")
     .add<caf::timespan>("keep_finished", "time until a done job is deleted");
+  add_flags(options, category, queue_flags);
 }
 
 settings::node to_settings_node(const caf::config_value& option) {
@@ -59,14 +92,36 @@ settings::node to_settings_node(const caf::config_value& option) {
   return {.held = std::move(members)};
 }
 
+/// Replaces each `no_NAME = true` by `NAME = false`.
+void apply_opposites(settings::node::members& group,
+                     std::span<const flag> flags) {
+  for (const auto& each : flags) {
+    const auto found = std::ranges::find(group, opposite(each),
+                                         &settings::node::member::key);
+    if (found == group.end()
+        || !std::holds_alternative<bool>(found->value.held))
+      continue;
+    const bool turns_off = std::get<bool>(found->value.held);
+    group.erase(found);
+    if (!turns_off)
+      continue;
+    std::erase_if(
+      group, [&each](const auto& option) { return option.key == each.name; });
+    group.push_back({.key = std::string{each.name}, .value = {.held = false}});
+  }
+}
+
 /// Reads a group of options by the rules of inboxctl's configuration file.
 template <class Read>
 auto read_option_group(const caf::actor_system_config& config,
-                       const std::string& name, const Read& read) {
+                       const std::string& name, std::span<const flag> flags,
+                       const Read& read) {
   const std::string source = "CAF's configuration";
   const auto* group = caf::get_if(&config.content, name);
-  const auto tree = to_settings_node(
-    group ? *group : caf::config_value{caf::settings{}});
+  auto tree = to_settings_node(group ? *group
+                                     : caf::config_value{caf::settings{}});
+  if (auto* members = std::get_if<settings::node::members>(&tree.held))
+    apply_opposites(*members, flags);
   settings::section section{source, name, tree};
   auto result = read(section);
   return section.finish().map([&result] { return std::move(result); });
@@ -82,10 +137,8 @@ host_options::host_options(caf::actor_system_config& config,
   caf::config_option_adder{options, "inbox"}
     .add<std::string>("url", "postgres://..., mysql://... or sqlite:FILE")
     .add<std::string>("password_file", "is read for each new connection")
-    .add<std::int64_t>("pool", "most connections")
-    .add<bool>("listen_notify", "Postgres: wake other processes by NOTIFY")
-    .add<bool>("prepared_statements", "Postgres: false behind PgBouncer")
-    .add<bool>("wal", "SQLite: switch the file to WAL");
+    .add<std::int64_t>("pool", "most connections");
+  add_flags(options, "inbox", database_flags);
   for (auto& key : queue_keys_) {
     key = option_key(key);
     add_queue_options(options, "inbox.queue." + key);
@@ -93,17 +146,18 @@ host_options::host_options(caf::actor_system_config& config,
 }
 
 expected<database_settings> host_options::database() const {
-  return read_option_group(*config_, "inbox", [this](settings::section& group) {
-    auto database = settings::read_database_keys(group);
-    if (auto queues = group.inner("queue")) {
-      for (const auto& key : queue_keys_)
-        (void)queues->inner(key); // any other is misspelled
-      group.take(queues->finish());
-    }
-    if (database.url.empty())
-      group.refuse("url", "no database is set; pass --inbox.url=URL");
-    return database;
-  });
+  return read_option_group(
+    *config_, "inbox", database_flags, [this](settings::section& group) {
+      auto database = settings::read_database_keys(group);
+      if (auto queues = group.inner("queue")) {
+        for (const auto& key : queue_keys_)
+          (void)queues->inner(key); // any other is misspelled
+        group.take(queues->finish());
+      }
+      if (database.url.empty())
+        group.refuse("url", "no database is set; pass --inbox.url=URL");
+      return database;
+    });
 }
 
 expected<subscription_settings>
@@ -114,19 +168,21 @@ host_options::queue(const std::string& name,
     return refuse(errc::unknown_queue,
                   "the options inbox.queue." + key
                     + " need exactly one queue in the list of host_options");
-  return read_option_group(
-    *config_, "inbox.queue." + key, [&defaults](settings::section& group) {
-      // A program may have a policy that no file can express.
-      const auto policy = defaults.on_failure;
-      const bool keeps_policy = !group.has("on_failure")
-                                && !group.has("backoff");
-      if (keeps_policy)
-        defaults.on_failure = drop_it;
-      auto read = settings::read_settings(group, std::move(defaults));
-      if (keeps_policy)
-        read.on_failure = policy;
-      return read;
-    });
+  return read_option_group(*config_, "inbox.queue." + key, queue_flags,
+                           [&defaults](settings::section& group) {
+                             // A program may have a policy that no file can
+                             // express.
+                             const auto policy = defaults.on_failure;
+                             const bool keeps_policy = !group.has("on_failure")
+                                                       && !group.has("backoff");
+                             if (keeps_policy)
+                               defaults.on_failure = drop_it;
+                             auto read = settings::read_settings(
+                               group, std::move(defaults));
+                             if (keeps_policy)
+                               read.on_failure = policy;
+                             return read;
+                           });
 }
 
 } // namespace inbox

@@ -61,6 +61,29 @@ CAF_TEST(flags override the file and the file overrides the program) {
   CAF_CHECK(unbox(host.options.queue("mails.eu")).timeout == 5s);
 }
 
+CAF_TEST(the command line can turn each flag off) {
+  const config host{"inbox {\nwal = true\nlisten_notify = true\n}",
+                    {"--inbox.url=sqlite:a", "--inbox.no_prepared_statements",
+                     "--inbox.no_wal", "--inbox.no_listen_notify",
+                     "--inbox.queue.orders.no_ordered_by_key",
+                     "--inbox.queue.orders.no_fair_by_key"}};
+  const auto database = unbox(host.options.database());
+  CAF_CHECK(!database.prepared_statements && !database.wal);
+  CAF_CHECK(!database.listen_notify && !database.auto_notify);
+  subscription_settings by_key;
+  by_key.ordered_by_key = by_key.fair_by_key = true;
+  const auto orders = unbox(host.options.queue("orders", by_key));
+  CAF_CHECK(!orders.ordered_by_key && !orders.fair_by_key);
+}
+
+CAF_TEST(a flag whose opposite is false keeps its value) {
+  const config host{
+    "inbox {\nno_wal = false\nno_prepared_statements = false\n}",
+    {"--inbox.url=sqlite:a"}};
+  const auto database = unbox(host.options.database());
+  CAF_CHECK(database.prepared_statements && !database.wal);
+}
+
 CAF_TEST(a queue without options keeps the policy of the program) {
   const config host{""};
   const failure_policy at_once{.what = failure_policy::kind::retry, .wait = {}};
@@ -82,6 +105,9 @@ CAF_TEST(a mistake is named) {
   CAF_CHECK(names(host.options.database(), "unknown key \"order\""));
   CAF_CHECK(names(host.options.queue("orders"), "unknown key \"worker\""));
   CAF_CHECK(names(host.options.queue("mails.eu"), "workers"));
+  CAF_CHECK(names(config{"inbox {\nno_pool = true\n}", {"--inbox.url=sqlite:a"}}
+                    .options.database(),
+                  "unknown key \"no_pool\""));
 }
 
 CAF_TEST(the log reaches the file of the logger at its level) {
