@@ -1,8 +1,8 @@
 #pragma once
 
 // All that a CAF application needs beside its database's own headers: the
-// service, job queues, workflows, durable actors, and the actors and handles
-// that connect them to its actor system.
+// service, job queues, workflows, durable actors, worker nodes, and the actors
+// and handles that connect them to its actor system.
 
 // First, because it decides what the others include.
 #include "inbox/inbox.hpp"
@@ -18,3 +18,9 @@
 #include "inbox/durable.hpp"
 #include "inbox/job_queue.hpp"
 #include "inbox/workflow.hpp"
+
+// The component "nodes" is optional.
+#if __has_include("inbox/actors/node_port.hpp")
+#include "inbox/actors/node_port.hpp"
+#include "inbox/actors/worker_node.hpp"
+#endif

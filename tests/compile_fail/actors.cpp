@@ -1,7 +1,6 @@
-#include "inbox/actors/actor_handler.hpp"
-#include "inbox/actors/service.hpp"
-#include "inbox/actors/worker_node.hpp"
-#include "inbox/job_queue.hpp"
+#include <caf/scoped_actor.hpp>
+
+#include "inbox/caf.hpp"
 #include "inbox/steps/ask.hpp"
 
 namespace SQLite {
@@ -28,5 +27,40 @@ void serve(inbox::service& service, inbox::worker_node& node,
 void ask_in(SQLite::Database& transaction, const inbox::job_queue<int>& carts) {
   // refused: inbox: ask through an admin or a service; a request in a
   inbox::ask<int>(transaction, carts, {"ada"}, "total", 1, {});
+}
+#endif
+
+inbox::expected<inbox::node_port> open_port() {
+  return inbox::node_port::open({});
+}
+
+struct deposit {
+  static constexpr std::string_view message_name = "deposit";
+  int cents = 0;
+  NLOHMANN_DEFINE_TYPE_INTRUSIVE(deposit, cents)
+};
+
+struct account {
+  int cents = 0;
+  NLOHMANN_DEFINE_TYPE_INTRUSIVE(account, cents)
+  int on(deposit request) { return cents += request.cents; }
+};
+
+CAF_BEGIN_TYPE_ID_BLOCK(bank, caf::first_custom_type_id)
+CAF_ADD_TYPE_ID(bank, (deposit))
+CAF_ADD_TYPE_ID(bank, (std::vector<deposit>))
+CAF_END_TYPE_ID_BLOCK(bank)
+
+#ifdef INBOX_REFUSED_CASES
+void register_types(caf::actor_system_config& config) {
+  // refused: inbox: a CAF message needs an inspect function
+  inbox::add_types<caf::id_block::bank>(config);
+}
+
+void pay(const caf::scoped_actor& self,
+         const inbox::durable_handle<inbox::durable<account, deposit>>& bank) {
+  // refused: inbox: a request to a durable actor starts with the actor's key
+  inbox::actors::ask(self.ptr(), bank, std::chrono::seconds{1}, deposit{})
+    .receive([](int) {}, [](const caf::error&) {});
 }
 #endif

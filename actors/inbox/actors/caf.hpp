@@ -168,13 +168,39 @@ void tell_anonymously_after(const To& to,
 #endif
 }
 
+namespace detail {
+
+template <class To, class... Message>
+concept takes = caf::response_type<typename To::signatures, Message...>::valid;
+
+template <class To, class... Message>
+inline constexpr bool lacks_key
+  = !takes<To, Message...> && takes<To, std::string, Message...>;
+
+/// Not defined. It gives a refused call its type, so that no more errors
+/// follow.
+template <class T>
+T refused_call();
+
+} // namespace detail
+
 /// Sends a message and waits, without blocking, for the answer.
 template <class Self, class To, class Timeout, class... Message>
 auto ask(Self* self, const To& to, Timeout timeout, Message... message) {
+  static_assert(!detail::lacks_key<To, Message...>,
+                "inbox: a request to a durable actor starts with the actor's "
+                "key: ask(self, handle, timeout, key, message)");
+  if constexpr (detail::lacks_key<To, Message...>)
+    return ask(self, to, timeout, std::string{}, std::move(message)...);
 #if CAF_MAJOR_VERSION > 0
-  return self->mail(std::move(message)...).request(to, timeout);
+  else
+    return self->mail(std::move(message)...).request(to, timeout);
 #else
-  return self->request(to, timeout, std::move(message)...);
+  else if constexpr ((detail::check_inspect<Message>() && ...))
+    return self->request(to, timeout, std::move(message)...);
+  else
+    return detail::refused_call<decltype(self->request(to, timeout,
+                                                       message...))>();
 #endif
 }
 

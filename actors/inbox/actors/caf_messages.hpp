@@ -5,12 +5,14 @@
 // so that each is listed here; 0.17 needs no numbers, and holds us to the lists
 // all the same.
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
 #include <type_traits>
+#include <utility>
 #include <vector>
 
 #pragma push_macro("slots") // a macro in Qt, and a name in CAF
@@ -331,6 +333,44 @@ bool from_octets(std::span<const std::byte> octets, T& into) {
 #endif
 }
 
+namespace detail {
+
+#if CAF_MAJOR_VERSION > 0
+template <class T>
+concept serializable = !std::is_same_v<
+  decltype(caf::inspect_access_type<caf::binary_serializer, T>()),
+  caf::inspector_access_type::none>;
+#else
+template <class T>
+concept serializable
+  = caf::is_allowed_unsafe_message_type<T>::value || requires(
+    caf::serializer& to, T& value) {
+  to.apply(value);
+};
+#endif
+
+/// Judges plain structs only, and leaves all other types to CAF. The compiler
+/// names `T` in the error.
+template <class T>
+consteval bool check_inspect() {
+  constexpr bool is_valid = !std::is_aggregate_v<T> || serializable<T>;
+  static_assert(is_valid,
+                "inbox: a CAF message needs an inspect function in its "
+                "namespace: auto inspect(auto& f, T& x) { return "
+                "inbox::inspect_fields(f, \"T\", x.first, x.second); }");
+  return is_valid;
+}
+
+template <class IdBlock, int... Offset>
+consteval bool check_types(std::integer_sequence<int, Offset...>) {
+  // Not a fold expression, which clang limits to 256 operands.
+  return std::min(
+    {true, check_inspect<
+             typename caf::type_by_id<IdBlock::begin + Offset>::type>()...});
+}
+
+} // namespace detail
+
 } // namespace inbox::actors
 
 namespace inbox {
@@ -341,11 +381,16 @@ using actors::inspect_fields; // for the core's own types, which know no CAF
 /// actor system exists.
 template <class IdBlock>
 void add_types([[maybe_unused]] caf::actor_system_config& config) {
+  using offsets
+    = std::make_integer_sequence<int, IdBlock::end - IdBlock::begin>;
+  // CAF's own error for a missing `inspect` has hundreds of lines.
+  if constexpr (actors::detail::check_types<IdBlock>(offsets{})) {
 #if CAF_MAJOR_VERSION > 0
-  caf::init_global_meta_objects<IdBlock>();
+    caf::init_global_meta_objects<IdBlock>();
 #else
-  config.add_message_types<IdBlock>();
+    config.add_message_types<IdBlock>();
 #endif
+  }
 }
 
 } // namespace inbox
