@@ -268,7 +268,10 @@ def notice_fits(messages, notice):
 
 def errors_mean_one_thing(messages):
     for sent in messages.history.sends:
-        if sent.get("error", "conflict") not in STORED | {"conflict"}:
+        allowed = STORED | {"conflict"}
+        if sent.get("follows_cut"):
+            allowed = allowed | {"connection_lost"}
+        if sent.get("error", "conflict") not in allowed:
             yield "error_without_fault", f"{sent['way']}: {sent['text']}"
         if sent["way"].startswith("ask") and "error" in sent and (
                 sent["fate"] == "ended") != (sent["error"] in FINAL):
@@ -344,8 +347,10 @@ def states_stay(messages):
                    if row.get("began", inf) > command["ended"]):
                 yield "state_came_back", f"{actor!r} after an erase"
     for actor, state in history.actors.items():
+        # An unknown message fails without a call, and keeps its actor.
         if state["count"] == 0 and all(
-                message.script.get("end") == "refuse"
+                message.script.get("end") == "refuse" and (
+                    message.calls or not messages.was_set_aside(message))
                 for message in messages if message.to == actor):
             yield "refusal_left_actor", repr(actor)
 

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 HOUR = 3_600_000
 CROWD = 300
 PATIENCE = 20  # seconds, after which work counts as stalled
+RECONNECT = 1  # seconds, for which a pool may refuse after a lost connection
 
 
 @dataclass
@@ -74,6 +75,7 @@ class Run:
         self.has_transaction = False
         self.journal_ids = set()
         self.ticks = 0  # of earlier crowds
+        self.reconnected = 0  # after a stall, which cuts its connection
         driver.call({"do": "open"})
         self.call("start", version=0)
         if mistake:
@@ -194,9 +196,11 @@ class Run:
         if stalls:
             message = {**message, "mark": f"stalls{message['id']}"}
             self.call("set", stall=message["mark"])
+        follows_cut = time.monotonic() < self.reconnected
         report = self.send(way, message, key, delay)
         self.history.sends.append({**report, "way": way, "message": message,
-                                   "key": key, "delay": delay})
+                                   "key": key, "delay": delay,
+                                   "follows_cut": follows_cut})
         if stalls and any(service["routes"] for service in self.services):
             self.wait_until(lambda: self.sql(
                 "SELECT 1 FROM inbox_jobs WHERE (last_error IS NOT NULL OR "
@@ -204,6 +208,7 @@ class Run:
                 "an INSERT is not delivered")
         if stalls:
             self.call("set", stall="")
+            self.reconnected = time.monotonic() + RECONNECT
 
     def op_backlog(self, messages):
         report = self.insert(messages)
