@@ -153,11 +153,17 @@ def in_order(messages):
             yield "overtaken", f"{early} came before {late}"
 
 
+def has_slow_clock(messages, message):
+    """An operator's clock also stamps the error that its command causes."""
+    return message.has_slow_clock or message.resent or (
+        message.request and operator_end(messages, message.request))
+
+
 def deadlines_in_order(messages):
     for early, late, is_deadline, meets_deadline in overtakings(messages):
         if is_deadline:
             yield "deadline_overtook", f"{early} came before {late}"
-        elif meets_deadline and not (early.has_slow_clock or early.resent):
+        elif meets_deadline and not has_slow_clock(messages, early):
             yield "deadline_overtaken", f"{early} came before {late}"
     for message in messages:
         if message.is_deadline and message.rows:
