@@ -104,10 +104,11 @@ private:
     if (stored_.origin != aside_origin::unknown) {
       if (stored_.message.reason.starts_with(store::sender_was_told))
         store::mark_told(again_.json);
-      if (const auto is_gone = is_cancelled(tables_, key); is_gone != false)
-        return is_gone.and_then([](bool) -> expected<void> {
-          return refuse(errc::invalid_setting, cancelled_actor);
-        });
+      const auto is_gone = is_cancelled(tables_, key);
+      if (!is_gone)
+        return tl::make_unexpected(is_gone.error());
+      if (*is_gone)
+        return refuse(errc::invalid_setting, cancelled_actor);
       again_.start = store::initial_state;
     }
     if (!again_.message_key)
