@@ -7,6 +7,7 @@
 #include "inbox/store/durable/replies.hpp"
 #include "inbox/store/jobs/jobs.hpp"
 #include "inbox/store/mail/signal_batch.hpp"
+#include "inbox/store/workflows/children.hpp"
 #include "inbox/values/trace.hpp"
 
 namespace inbox {
