@@ -53,6 +53,7 @@ inbox_suites(features_durable
     durable/actor_calls_test.cpp
     durable/actor_direct_test.cpp
     durable/actor_failures_test.cpp
+    durable/actor_lease_test.cpp
     durable/actor_life_test.cpp
     durable/actor_metrics_test.cpp
     durable/actor_repair_test.cpp

@@ -73,7 +73,7 @@ trip_result mailbox::run(const trip& request, time_point now,
 claimed_rows mailbox::claim(const claim_order& order, const subscription& of,
                             time_point now) {
   static const auto names = column_names();
-  const auto until = lease_end(now, of.settings.lease);
+  const auto until = lease_end(now, of.lease());
   row_set::builder rows{names};
   for (std::uint32_t n = 0; n < order.limit; ++n) {
     if (order_.empty() || order_.begin()->first > now)
@@ -123,7 +123,7 @@ settled mailbox::extend(const extension& row, const subscription& of,
   const auto at = find(row.id, row.held);
   if (at == all_.end())
     return {row.delivery, settled::how::lost};
-  at->second.held->locked_until = lease_end(now, of.settings.lease);
+  at->second.held->locked_until = lease_end(now, of.lease());
   free_at(at, at->second.held->locked_until);
   return {row.delivery, settled::how::done, {}, at->second.held};
 }

@@ -31,7 +31,7 @@ std::vector<value> sample_values(const statement& claim,
   const auto now = host_now();
   const bindings with{.of = of,
                       .now = now,
-                      .lease_end = lease_end(now, of.settings.lease),
+                      .lease_end = lease_end(now, of.lease()),
                       .since = now};
   std::vector<value> values;
   for (const auto& p : claim.params)

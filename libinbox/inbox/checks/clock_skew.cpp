@@ -1,5 +1,7 @@
 #include "inbox/checks/clock_skew.hpp"
 
+#include <algorithm>
+
 namespace inbox {
 
 expected<duration> measure_skew(connection& on, const clock_source& clock) {
@@ -9,6 +11,14 @@ expected<duration> measure_skew(connection& on, const clock_source& clock) {
   if (!there)
     return tl::make_unexpected(there.error());
   return before + (after - before) / 2 - *there;
+}
+
+duration lease_for_skew(const subscription& queue, duration skew) {
+  if (!queue.has_default_actor_lease)
+    return queue.lease();
+  return std::clamp<duration>(
+    std::chrono::ceil<std::chrono::seconds>(std::chrono::abs(skew) * 3),
+    std::min<duration>(queue.lease(), 30s), 30s);
 }
 
 } // namespace inbox

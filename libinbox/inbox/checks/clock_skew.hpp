@@ -9,4 +9,8 @@ namespace inbox {
 /// @param on open, and used by nobody else.
 expected<duration> measure_skew(connection& on, const clock_source& clock);
 
+/// The queue's lease on a host whose clock is off by so much. A service refuses
+/// to start if that is less than three times the skew.
+duration lease_for_skew(const subscription& queue, duration skew);
+
 } // namespace inbox

@@ -68,7 +68,7 @@ void in_work::start_alone(delivery_number suspect, instant now,
   release_all_but(suspect, steps);
   // What is released counts as held until that is written.
   const auto job = held_.find(suspect);
-  const auto lease = job->second.row->of().settings.lease;
+  const auto lease = job->second.row->of().lease();
   const bool is_prime = is_prime_suspect(*job->second.row);
   if (is_prime && !wait_ends_)
     wait_ends_ = now + lease;

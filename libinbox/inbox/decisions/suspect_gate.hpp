@@ -49,7 +49,7 @@ public:
 
   void on_start(const delivery& job, instant now) {
     if (job.number() == suspect_)
-      until_ = now + job.of().settings.lease;
+      until_ = now + job.of().lease();
   }
 
   void on_end(const delivery& job) {

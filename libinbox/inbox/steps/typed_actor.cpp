@@ -23,9 +23,15 @@ expected<subscription> detail::actor_queue(const expected<subscription>& actors,
   settings.max_attempts = std::max(
     settings.max_attempts.value_or(0),
     spare_attempts + (2 * std::min(max_attempts, 10'000U)));
+  const bool has_default_lease = settings.lease
+                                 == subscription_settings{}.lease;
+  if (has_default_lease)
+    settings.lease = subscription::actor_lease;
   auto queue = with_settings(actors, std::move(settings));
-  if (queue)
+  if (queue) {
     queue->has_waiting_callers = true;
+    queue->has_default_actor_lease = has_default_lease;
+  }
   return queue;
 }
 

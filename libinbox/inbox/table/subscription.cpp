@@ -278,8 +278,7 @@ result check_opening(const subscription& s) {
 
 /// A lease on a table without one would be silently ignored (C-017).
 result check_lease(const subscription& s) {
-  if (s.description.kind() != form::lease
-      && s.settings.lease != subscription_settings{}.lease)
+  if (s.description.kind() != form::lease && s.lease() != 30s)
     return refuse_setting("lease is set and no column of the table has the "
                           "role locked_until; remove lease or name the column");
   return {};
@@ -426,9 +425,9 @@ time_point lease_end(time_point now, const subscription& queue) noexcept {
   // No job is claimed twice within this time, so a finer token is not needed.
   constexpr duration resolution = 16us;
   const auto step = queue.lease_step;
-  const auto exact = after_delay(now, queue.settings.lease);
+  const auto exact = after_delay(now, queue.lease());
   const auto fraction = exact - std::chrono::floor<std::chrono::seconds>(exact);
-  return lease_end(now, queue.settings.lease)
+  return lease_end(now, queue.lease())
          + (fraction / std::max(step, resolution) * step);
 }
 

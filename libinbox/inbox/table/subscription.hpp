@@ -51,8 +51,10 @@ struct subscription_settings {
   /// The longest time between two polls of an idle queue; see `adaptive_poll`.
   duration poll_interval = 1s;
   /// How long a crashed process' row stays out of the queue; whole seconds,
-  /// rounded up. Extended each half lease while the handler runs.
-  duration lease = 30s;
+  /// rounded up. Extended each half lease while the handler runs. The default
+  /// is 30 seconds, and 5 for typed actors. It is written so that it differs
+  /// from every value that a program sets.
+  duration lease = 30s - 1us;
   /// Bound on one handler call; zero means none.
   duration timeout = 1h;
   /// How long a stopping service waits for its handlers.
@@ -147,9 +149,19 @@ struct subscription {
   /// The SQL type of a partition key whose text no index can hold, such as an
   /// enum on Postgres; otherwise empty. `examine` finds it.
   std::string native_key_type{};
+  /// Its lease is `actor_lease` because none was set, so a host with a wrong
+  /// clock may take a longer one.
+  bool has_default_actor_lease = false;
 
   /// The `poll_interval` of typed actors, unless another one is set.
   static constexpr duration actor_poll_interval = 100ms;
+  /// Their `lease`, unless another one is set.
+  static constexpr duration actor_lease = 5s;
+
+  /// The lease in whole milliseconds, which makes the default 30 seconds.
+  [[nodiscard]] duration lease() const noexcept {
+    return std::chrono::ceil<std::chrono::milliseconds>(settings.lease);
+  }
 
   /// Whether `adaptive_poll` applies.
   [[nodiscard]] bool polls_adaptively() const noexcept {

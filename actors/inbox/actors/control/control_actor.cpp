@@ -115,7 +115,7 @@ private:
   bool outlasts_a_poll(const subscription& queue) const {
     return settings_.interval == duration::zero()
            || (queue.description.kind() == form::lease
-               && queue.settings.lease / 2 > 2 * settings_.interval);
+               && queue.lease() / 2 > 2 * settings_.interval);
   }
 
   void log_pause(const std::string& queue,

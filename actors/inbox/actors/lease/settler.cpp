@@ -278,7 +278,7 @@ private:
   /// Nobody extends or reports the lease of a job that waits here, and each of
   /// the next round trips may be slow.
   bool has_new_lease(const settlement& end) const {
-    const auto lease = settings_.statements->of().settings.lease;
+    const auto lease = settings_.statements->of().lease();
     return end.held
            && settings_.clock() + lease * 9 / 10 < end.held->locked_until;
   }

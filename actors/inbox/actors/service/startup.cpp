@@ -19,16 +19,26 @@ tl::unexpected<failure> in_queue(failure why, const subscription& queue) {
                                .on_table(queue.description.name().qualified()));
 }
 
-expected<void> check_skew(const subscription& queue, duration skew) {
+/// Lengthens the lease if the skew needs that, and the queue allows it.
+expected<void> fit_to_skew(connection& database, const dialect& sql,
+                           shared_statements& statements, duration skew) {
+  auto queue = statements->of();
+  const auto lease = lease_for_skew(queue, skew);
   if (!is_held_by_token(queue.description.kind())
-      || std::chrono::abs(skew) * 3 <= queue.settings.lease)
+      || std::chrono::abs(skew) * 3 <= queue.lease())
     return {};
+  if (std::chrono::abs(skew) * 3 <= lease) {
+    queue.settings.lease = lease;
+    return sql.build(queue).and_then([&](shared_statements built) {
+      statements = std::move(built);
+      return database.prepare(statements);
+    });
+  }
   return refuse(
     errc::clock_skew,
     "the host's clock is " + in_words(skew)
       + (skew < duration::zero() ? " behind" : " ahead of")
-      + " the database's, more than a third of the lease of "
-      + in_words(queue.settings.lease)
+      + " the database's, more than a third of the lease of " + in_words(lease)
       + ": leases would expire too early or too late; synchronize the clocks");
 }
 
@@ -137,8 +147,8 @@ check_on(connection& on, const dialect& speaks,
   if (!skew)
     return tl::make_unexpected(skew.error());
   report.clock_skew = *skew;
-  for (const auto& q : queues)
-    if (auto good = check_skew(q->of(), *skew); !good)
+  for (auto& q : queues)
+    if (auto good = fit_to_skew(on, speaks, q, *skew); !good)
       return in_queue(std::move(good.error()), q->of());
   return report;
 }

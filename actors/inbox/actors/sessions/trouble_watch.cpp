@@ -28,7 +28,7 @@ trouble_watch::trouble_watch(shared_statements queue, const database& source,
   : queue_{std::move(queue)},
     source_{source},
     log_{std::move(log)},
-    jobs_{queue_->of().settings.lease} {
+    jobs_{queue_->of().lease()} {
   if (queue_->of().keeps_session()) // Its jobs need no extensions.
     next_read_ = instant::max();
 }
@@ -81,7 +81,7 @@ void trouble_watch::read_other_reports(connection& database) {
     next_table_check_ = begun + 1min;
   }
   // A job that is no longer held may be due, so a list is read again sooner.
-  const auto interval = queue_->of().settings.lease / 5;
+  const auto interval = queue_->of().lease() / 5;
   next_read_ = begun
                + (keys.empty() ? interval : std::min<duration>(interval, 1s));
   jobs_.set_held_elsewhere(std::move(keys));
@@ -247,7 +247,7 @@ void trouble_watch::report(connection& database) {
     const store::lock_wait_limit limit{database, store::brief_lock_wait};
     const auto stored = has_process_table(database) ? store::write_report(
                           tables(database), report_id_, *jobs,
-                          host_now() + queue_->of().settings.lease)
+                          host_now() + queue_->of().lease())
                                                     : expected<void>{};
     lock.lock();
     if (!stored && !stored.error().is_refusal()) {

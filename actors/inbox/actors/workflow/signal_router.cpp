@@ -261,19 +261,27 @@ signals_queue_beside(const subscription& workflows,
     .poll_interval = workflows.settings.poll_interval,
     .lease = workflows.settings.lease,
     .ordered_by_key = true};
+  bool has_default_actor_lease = workflows.has_default_actor_lease;
   for (const auto& queue : served) {
     if (!queue.runs_workflows || queue.description.name() != table)
       continue;
     settings.poll_interval = std::min(settings.poll_interval,
                                       queue.settings.poll_interval);
     settings.adaptive_poll &= queue.settings.adaptive_poll;
-    if (queue.has_waiting_callers) // Each send of a typed actor is a job here.
-      settings.keep_finished = 1h;
+    if (!queue.has_waiting_callers)
+      continue;
+    // Each send of a typed actor is a job here, and holds up its receiver.
+    settings.keep_finished = 1h;
+    if (queue.settings.lease < settings.lease) {
+      settings.lease = queue.settings.lease;
+      has_default_actor_lease = queue.has_default_actor_lease;
+    }
   }
   auto signals = standard_queue(std::string{signals_queue}, settings,
                                 table.qualified());
   if (!signals)
     return signals;
+  signals->has_default_actor_lease = has_default_actor_lease;
   signals->has_waiting_callers = settings.keep_finished.has_value();
   signals->description = signals->description.with_deferred_payloads();
   return signals;

@@ -53,12 +53,12 @@ finding check_clock(const subscription& of, duration skew) {
                     + (skew < duration::zero() ? " behind" : " ahead of")
                     + " the database's";
   const std::string fix = "synchronize both with NTP";
-  if (of.description.kind() == form::lease && apart * 3 > of.settings.lease)
+  const auto lease = lease_for_skew(of, skew);
+  if (of.description.kind() == form::lease && apart * 3 > lease)
     return {.check = "clock",
             .how = level::fault,
             .text = text + ", more than a third of the lease of "
-                    + in_words(of.settings.lease)
-                    + ", so a service refuses to start",
+                    + in_words(lease) + ", so a service refuses to start",
             .fix = fix};
   if (apart > 1s)
     return {.check = "clock",
