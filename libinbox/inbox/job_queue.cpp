@@ -28,7 +28,14 @@ expected<new_row> to_job_row(const expected<subscription>& queue,
                  .on_duplicate = options.on_duplicate,
                  .longest_wait = options.longest_wait,
                  .expires = options.expires,
-                 .run_at = options.run_at};
+                 .run_at = options.run_at,
+                 .request_key = options.request_key};
+}
+
+void number_request_keys(std::span<new_row> rows) {
+  for (std::size_t at = 1; at < rows.size(); ++at)
+    if (auto& key = rows[at].request_key)
+      *key += '\n' + std::to_string(at);
 }
 
 expected<row_id> only_id(expected<std::vector<row_id>>&& ids) {

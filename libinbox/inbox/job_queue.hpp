@@ -33,6 +33,9 @@ struct job_options {
   std::optional<duration> expires{};
   /// When the job is due, instead of a `delay`. A time in the past means now.
   std::optional<time_point> run_at{};
+  /// A repeat with this key in this queue adds nothing for 24 hours, and gets
+  /// the first job's id, also if that job has finished. Up to 190 bytes.
+  std::optional<std::string> request_key{};
 };
 
 /// The job is done, and this is its result, which is stored as JSON.
@@ -52,6 +55,8 @@ expected<subscription> with_settings(const expected<subscription>& queue,
 expected<new_row> to_job_row(const expected<subscription>& queue,
                              expected<std::string>&& payload,
                              const job_options& options);
+/// Derives a request key for each row of one call from the key that all have.
+void number_request_keys(std::span<new_row> rows);
 expected<row_id> only_id(expected<std::vector<row_id>>&& ids);
 void add_follow_up(outcome& answer, const expected<subscription>& queue,
                    expected<new_row>&& job);
@@ -121,6 +126,7 @@ public:
         return tl::make_unexpected(std::move(row).error());
       rows.push_back(std::move(*row));
     }
+    detail::number_request_keys(rows);
     return queue_.and_then([&](const subscription& queue) {
       return writer<Target>::add(target, queue, rows, options);
     });

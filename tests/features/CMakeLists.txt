@@ -81,6 +81,7 @@ inbox_suites(features_jobs
     jobs/call_stops_test.cpp
     jobs/follow_ups_test.cpp
     jobs/queue_actor_test.cpp
+    jobs/request_keys_test.cpp
     jobs/result_waits_test.cpp
   LINK inbox::stand inbox::mysql inbox::nodes inboxctl_parts Httplib::httplib
     MySQLConnector::MySQLConnector SQLiteCpp

@@ -22,6 +22,8 @@ constexpr std::string_view failed_mark = "the follow-ups cannot be written: ";
 /// Each follow-up begins with its index in the variant, or with this tag and
 /// its `run_at`. Jobs without that time stay readable for older services.
 constexpr std::size_t timed_job_tag = 2;
+/// This tag and a request key stand before all that.
+constexpr std::size_t request_key_tag = 3;
 
 struct field_writer {
   void field(std::int64_t number) { bytes += std::to_string(number) + ','; }
@@ -164,6 +166,10 @@ void detail::follow_up_codec::add(outcome& answer, follow_up item) {
   }
   field_writer writer{answer.reason_};
   const auto* job = std::get_if<follow_up_job>(&item);
+  if (job != nullptr && job->row.request_key) {
+    writer.field(std::int64_t{request_key_tag});
+    writer.field(*job->row.request_key);
+  }
   const auto run_at = job != nullptr ? job->row.run_at : std::nullopt;
   writer.field(
     static_cast<std::int64_t>(run_at ? timed_job_tag : item.index()));
@@ -181,7 +187,11 @@ detail::follow_up_codec::read(const outcome& answer) {
   std::vector<follow_up> all;
   while (reader.is_valid && !reader.rest.empty()) {
     auto& item = all.emplace_back();
-    const auto tag = reader.at_most(timed_job_tag);
+    auto tag = reader.at_most(request_key_tag);
+    if (tag == request_key_tag) {
+      reader.field(std::get<follow_up_job>(item).row.request_key.emplace());
+      tag = reader.at_most(timed_job_tag);
+    }
     if (tag == timed_job_tag)
       std::get<follow_up_job>(item).row.run_at.emplace(
         duration{reader.number()});

@@ -45,7 +45,7 @@ std::optional<stored_actor> direct_turn::load(const delivery& job) {
     for (const auto& request : offer->requests().first(
            offer->start() ? offer->requests().size() : 0)) {
       if (!store::is_generated_key(request.key)
-          && !keys.insert(request.key).second)
+          && (!keys.insert(request.key).second || !check_key_age(request.key)))
         return actor;
       auto& message = actor.messages.emplace_back(request);
       message.ordinal = actor.last_ordinal + std::ssize(actor.messages);

@@ -3,6 +3,7 @@
 #include "inbox/statements/added_signal.hpp"
 #include "inbox/statements/announcement.hpp"
 #include "inbox/statements/detail/custom_insert.hpp"
+#include "inbox/statements/keyed_insertion.hpp"
 #include "inbox/statements/unique_row.hpp"
 
 #include <algorithm>
@@ -114,7 +115,8 @@ expected<void> insertions::add_last(std::size_t from) {
   const auto octets = size_of(std::span{values}.subspan(from));
   const bool is_other = told_.columns != columns_;
   const bool is_unique = has_unique_key(from);
-  if (is_other || is_unique || octets_ + octets > most_octets) {
+  if (is_other || is_unique || octets_ + octets > most_octets
+      || !fits_request_keys()) {
     const auto begin = values.begin() + static_cast<std::ptrdiff_t>(from);
     std::vector<value> row(std::move_iterator{begin},
                            std::move_iterator{values.end()});
@@ -127,6 +129,10 @@ expected<void> insertions::add_last(std::size_t from) {
     start();
   octets_ += octets;
   ++rows_;
+  if (told_.request_key) {
+    request_keys_.push_back(*told_.request_key);
+    request_group_ = told_.request_group;
+  }
   if (is_unique)
     return hand_over_unique();
   return rows_ < most_ ? expected<void>{} : finish();
@@ -142,6 +148,15 @@ bool insertions::has_unique_key(std::size_t from) const {
   return at != columns.end()
          && !told_.values[from + static_cast<std::size_t>(at - columns.begin())]
                .is_null();
+}
+
+/// Whether the last row can share an insert with those under way.
+bool insertions::fits_request_keys() const {
+  if (!told_.request_key)
+    return request_keys_.empty();
+  return request_keys_.size() == rows_ && rows_ < max_keyed_rows
+         && told_.request_group == request_group_
+         && std::ranges::count(request_keys_, *told_.request_key) == 0;
 }
 
 /// Rows that write other columns than those before.
@@ -180,7 +195,29 @@ expected<void> insertions::hand_over(std::size_t rows) {
     values.erase(values.begin(), end);
   }
   rows_ -= rows;
-  return take_(std::move(made));
+  return hand_over_with_keys(std::move(made));
+}
+
+expected<void> insertions::hand_over_with_keys(insertion made) {
+  if (request_keys_.empty())
+    return take_(std::move(made));
+  const auto column = [this](column_role role) {
+    return static_cast<std::uint16_t>(to_.position(role).value_or(0));
+  };
+  const auto end = request_keys_.begin()
+                   + static_cast<std::ptrdiff_t>(made.rows);
+  return (made.unique ? made.insert : text(1)).and_then([&](auto insert_one) {
+    made.keyed = std::make_shared<const insertion_keys>(
+      insertion_keys{.sql = &speaks_,
+                     .jobs = to_.name(),
+                     .text_column = column(column_role::unique_key),
+                     .integer_column = column(column_role::id),
+                     .group = request_group_,
+                     .keys = {request_keys_.begin(), end},
+                     .insert_one = std::move(insert_one)});
+    request_keys_.erase(request_keys_.begin(), end);
+    return take_(std::move(made));
+  });
 }
 
 expected<void> insertions::hand_over_unique() {
@@ -195,7 +232,7 @@ expected<void> insertions::hand_over_unique() {
   row.values.swap(told_.values);
   rows_ = 0;
   octets_ = 0;
-  return take_(std::move(row));
+  return hand_over_with_keys(std::move(row));
 }
 
 expected<std::shared_ptr<const statement>> insertions::text(std::size_t rows) {
@@ -220,6 +257,8 @@ insertions_of(const dialect& speaks, const table& to, const new_rows& rows) {
 
 expected<std::vector<row_id>> run(const insertion& what,
                                   const statement_runner& by) {
+  if (what.keyed)
+    return add_once(what, by);
   if (what.unique)
     return add_unique(what, by).map(
       [](row_id id) { return std::vector{std::move(id)}; });

@@ -10,6 +10,8 @@
 
 namespace inbox {
 
+struct insertion_keys;
+
 /// An insert of one or more rows that write the same columns, and its values,
 /// one for each placeholder, row after row.
 struct insertion {
@@ -20,6 +22,8 @@ struct insertion {
   std::shared_ptr<const unique_row_statements> unique{};
   time_point now{}; ///< whether somebody has a row in work is told by it
   debounce_rule debounce{}; ///< of a row that has a unique key
+  /// Null unless the rows have request keys; they then need a transaction.
+  std::shared_ptr<const insertion_keys> keyed{};
 };
 
 /// Runs a statement with these values, one for each placeholder. It may be
@@ -57,7 +61,9 @@ private:
   expected<void> finish();
   expected<void> hand_over(std::size_t rows);
   expected<void> hand_over_unique();
+  expected<void> hand_over_with_keys(insertion made);
   bool has_unique_key(std::size_t from) const;
+  bool fits_request_keys() const;
   expected<std::shared_ptr<const statement>> text(std::size_t rows);
 
   const dialect& speaks_;
@@ -73,6 +79,8 @@ private:
   std::size_t rows_ = 0;
   std::size_t octets_ = 0;
   time_point now_;
+  std::vector<std::string> request_keys_; ///< of all rows under way, or none
+  std::string request_group_;
 };
 
 /// The inserts of all these rows.

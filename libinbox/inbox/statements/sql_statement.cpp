@@ -201,7 +201,11 @@ expected<sql_statement> detail::statement_for_row(const sql_format& format,
   client_insert insert{sql, target, format.placeholders};
   written_groups groups{target};
   auto written = insertions_of(sql, target, groups.noting(row))
-                   .and_then([&](const auto& all) {
+                   .and_then([&](const auto& all) -> expected<void> {
+                     if (all.front().keyed)
+                       return refuse(errc::invalid_setting,
+                                     "one INSERT cannot check a request key; "
+                                     "use enqueue, or a unique key");
                      return insert.write(all.front());
                    });
   if (written && options.notify && traits_of(sql).has_notifications)

@@ -42,6 +42,8 @@ struct new_row {
   std::optional<duration> expires{};
   /// When the job is due, instead of a `delay`. A time in the past means now.
   std::optional<time_point> run_at{};
+  /// See `job_options::request_key`. It needs a standard table.
+  std::optional<std::string> request_key{};
 };
 
 /// The id of a row that was to be added, or of the one that has its unique key.

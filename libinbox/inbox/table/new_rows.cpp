@@ -5,6 +5,7 @@
 
 #include "inbox/table/detail/insert_values.hpp"
 #include "inbox/table/header_column.hpp"
+#include "inbox/table/standard_table.hpp"
 #include "inbox/values/trace.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -200,6 +201,21 @@ expected<debounce_rule> debounce_rule_of(const table& t, const new_row& row,
   return rule;
 }
 
+/// inbox_replies takes 200 bytes, with the suffix of `number_request_keys`.
+expected<void> check_request_key(const table& jobs, std::string_view key) {
+  if (!is_standard_table(jobs))
+    return refuse(errc::invalid_setting,
+                  "a request key needs a standard table; use a unique key");
+  if (key.empty() || key.size() > 200
+      || key.substr(0, key.rfind('\n')).size() > 190 || !is_utf8(key)
+      || key.find('\0') != std::string_view::npos)
+    return refuse(errc::invalid_setting,
+                  "\"" + to_printable(key, 60)
+                    + "\" is not a valid request key; use UTF-8 text of 1 to "
+                      "190 bytes");
+  return {};
+}
+
 new_row with_expiry_header(new_row row, time_point now) {
   row.headers[std::string{expiry_header}] = to_rfc3339(
     after_delay(now, *std::exchange(row.expires, std::nullopt)));
@@ -235,6 +251,13 @@ expected<void> put_values(const subscription& queue, const new_row& row,
   if (row.expires)
     return put_values(queue, with_expiry_header(row, now), now, to);
   to.debounce = *rule;
+  to.request_key = row.request_key;
+  if (row.request_key) {
+    if (auto good = check_request_key(queue.description, *row.request_key);
+        !good)
+      return good;
+    to.request_group = row.group.value_or(queue.group());
+  }
   if (row.unique_key)
     to.debounce.dead_group = queue.dead_letter_group();
   if (auto good = check_roles(queue, row); !good)
@@ -283,7 +306,7 @@ new_rows rows_of(const subscription& queue, std::span<const new_row> rows,
             return put_values(queue, rows[at], now, to);
           },
           now, std::ranges::any_of(rows, [](const new_row& row) {
-            return row.on_duplicate != duplicate::keep;
+            return row.on_duplicate != duplicate::keep || row.request_key;
           })};
 }
 

@@ -24,6 +24,9 @@ struct row_values {
   std::vector<std::uint16_t> columns; ///< positions in `table::columns()`
   std::vector<value> values;          ///< one for each, row after row
   debounce_rule debounce{};           ///< of the last row
+  /// The request key of the last row, and the group in which that counts.
+  std::optional<std::string> request_key{};
+  std::string request_group{}; ///< valid beside a request key
 };
 
 /// Rows to add to a table, of either kind: told one after the other, so that
@@ -36,7 +39,8 @@ struct new_rows {
   std::function<expected<void>(std::size_t at, row_values& to)> at;
   /// Whether somebody has a row in work is told by this instant.
   time_point now = host_now();
-  /// Whether one may replace a job, which takes a transaction.
+  /// Whether one may replace a job or has a request key, which takes a
+  /// transaction.
   bool debounces = false;
 };
 

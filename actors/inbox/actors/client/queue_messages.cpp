@@ -40,6 +40,8 @@ option_fields to_option_fields(const job_options& options) {
     fields["unique_key"] = *options.unique_key;
   if (options.partition_key)
     fields["partition_key"] = *options.partition_key;
+  if (options.request_key)
+    fields["request_key"] = *options.request_key;
   if (options.longest_wait)
     fields["longest_wait"] = std::to_string(options.longest_wait->count());
   if (options.expires)
@@ -62,7 +64,8 @@ job_options from_option_fields(const option_fields& fields) {
     .on_duplicate = number_option<duplicate>(fields, "on_duplicate")
                       .value_or(duplicate::keep),
     .longest_wait = number_option<duration>(fields, "longest_wait"),
-    .expires = number_option<duration>(fields, "expires")};
+    .expires = number_option<duration>(fields, "expires"),
+    .request_key = text_option(fields, "request_key")};
   if (const auto since_epoch = number_option<duration>(fields, "run_at"))
     options.run_at.emplace(*since_epoch);
   for (const auto& [name, text] : fields)

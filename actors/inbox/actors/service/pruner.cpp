@@ -5,6 +5,7 @@
 #include "inbox/store/control/rate_pruning.hpp"
 #include "inbox/store/durable/replies.hpp"
 #include "inbox/store/jobs/finished_jobs.hpp"
+#include "inbox/table/standard_table.hpp"
 
 namespace inbox::actors {
 
@@ -123,13 +124,14 @@ expected<void> pruner::add_tasks(const queue_set& queues,
       [shared = std::make_shared<prune_task>(std::move(pruning)), settings](
         connection& database) { return shared->run(database, settings); });
   };
-  std::set<std::string> workflow_tables;
+  std::set<std::string> reply_tables;
   std::set<std::string> rate_tables;
   for (const auto& declared : queues.declared().all()) {
     const auto& queue = declared.queue;
     const auto& sql = queues.writer()->sql();
     const auto table = queue.description.name().qualified();
-    if (queue.runs_workflows && workflow_tables.insert(table).second)
+    if ((queue.runs_workflows || is_standard_table(queue.description))
+        && reply_tables.insert(table).second)
       add(queue, reply_prune_task(sql, queue, settings.clock));
     if (queue.settings.most_a_minute && rate_tables.insert(table).second)
       add(queue, rate_prune_task(sql, queue));

@@ -14,7 +14,7 @@ namespace {
 
 bool has_unique_keys(const std::vector<insertion>& rows) {
   return std::ranges::any_of(
-    rows, [](const insertion& i) { return i.unique != nullptr; });
+    rows, [](const insertion& i) { return i.unique || i.keyed; });
 }
 
 /// Writes the rows in one transaction; one insert commits by itself.

@@ -47,7 +47,7 @@ struct write_request {
 inline bool locks_a_key(const write_request& request) {
   return request.signal
          || std::ranges::any_of(request.rows, [](const new_row& row) {
-              return row.unique_key.has_value();
+              return row.unique_key || row.request_key;
             });
 }
 

@@ -156,7 +156,7 @@ private:
     auto& result = message_.value.front();
     const auto call = agenda.add(
       {.what = agenda_entry::kind::call,
-       .due = now_ + store::reply_window,
+       .due = now_ + reply_window,
        .message = {{message_.name(), result.at("message")}},
        .promise = promise ? promise->serial : 0});
     result.erase("message");

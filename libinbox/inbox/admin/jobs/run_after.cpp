@@ -20,10 +20,11 @@ expected<void> check_run_after(const subscription& queue, const new_row& job) {
     return refuse(errc::missing_role,
                   "a job that waits for others needs columns with the roles "
                   "run_id and retry_after");
-  if (job.unique_key || job.run_at || job.delay != duration::zero())
+  if (job.unique_key || job.request_key || job.run_at
+      || job.delay != duration::zero())
     return refuse(errc::invalid_setting,
                   "a job that waits for others can have neither a unique key "
-                  "nor a delay or a time to run");
+                  "nor a request key, a delay or a time to run");
   return {};
 }
 

@@ -35,11 +35,12 @@ expected<void> check_children_of(const table& parents,
                   "children cannot be added by the custom insert of table "
                     + jobs.name().qualified());
   if (std::ranges::any_of(children.jobs, [](const new_row& job) {
-        return job.unique_key.has_value();
+        return job.unique_key || job.request_key;
       }))
-    return refuse(errc::invalid_setting,
-                  "a child cannot have a unique key, because a job has one "
-                  "parent only; remove the key");
+    return refuse(
+      errc::invalid_setting,
+      "a child cannot have a unique key or a request key, because a "
+      "job has one parent only; remove the key");
   return require_role(children.queue, column_role::parent, "a child job");
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "inbox/statements/insertion.hpp"
 #include "inbox/statements/value_size.hpp"
 #include "inbox/store/column_arrays.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
@@ -66,6 +67,25 @@ stored_reply to_stored_reply(const row& found) {
   return reply;
 }
 
+/// A front node's repeat may wait in a mailbox for longer than the first reply
+/// lasts. Such a reply gets the window of other keys.
+expected<void> keep_replies_of_unread_mail(const executor& tables,
+                                           time_point now) {
+  const auto unread = tables.run(
+    "SELECT message_key FROM {inbox_messages} WHERE message_key LIKE ? AND "
+    "message_key < ? AND topic <> ''",
+    {std::string{node_key_prefix} + "%",
+     node_key(now - node_key_lifetime, "")});
+  if (!unread)
+    return tl::make_unexpected(unread.error());
+  return in_chunks(first_values(*unread->rows), [&](auto keys, std::size_t) {
+    return tables.execute(
+      "UPDATE {inbox_replies} SET expires_at = ? WHERE "
+      "request_key IN (?) AND expires_at <= ?",
+      {step_time(now + reply_window), keys, step_time(now)});
+  });
+}
+
 } // namespace
 
 /// The time comes first, so that new keys share the pages of the index.
@@ -87,7 +107,7 @@ std::string late_key(std::string_view request_key) {
 }
 
 bool is_own_key(std::string_view request_key) noexcept {
-  return !is_generated_key(request_key)
+  return !is_generated_key(request_key) && !is_node_key(request_key)
          && !request_key.starts_with(late_key_prefix);
 }
 
@@ -118,8 +138,9 @@ expected<void> insert_replies(const executor& tables,
   std::vector<value> values;
   for (const auto& [to, given] : replies) {
     const auto json = given.map_error(as_answer);
-    const auto window = is_generated_key(to.request_key) ? short_reply_window
-                                                         : reply_window;
+    const auto window = is_generated_key(to.request_key)
+                          ? short_reply_window
+                          : window_of_key(to.request_key);
     values.insert(
       values.end(),
       {to.request_key, to.actor_key, tables.of.name->name(),
@@ -231,13 +252,16 @@ expected<bool> prune_replies(const executor& tables, time_point& from,
   if (auto found = tables.exists("inbox_replies"); found != true)
     return found;
   const auto batch = tables.rows(
-    "SELECT max(expires_at), count(*) FROM (SELECT expires_at FROM "
-    "{inbox_replies} WHERE expires_at BETWEEN ? AND ? ORDER BY expires_at "
-    "LIMIT 2000) AS expired",
-    {step_time(from), step_time(now)});
+    "SELECT max(expires_at), count(*), count(CASE WHEN request_key LIKE ? THEN "
+    "1 END) FROM (SELECT expires_at, request_key FROM {inbox_replies} WHERE "
+    "expires_at BETWEEN ? AND ? ORDER BY expires_at LIMIT 2000) AS expired",
+    {std::string{node_key_prefix} + "%", step_time(from), step_time(now)});
   const auto last = batch ? batch->front().at(0).as_integer() : std::nullopt;
   if (!last)
     return false;
+  if (batch->front().at(2).as_integer() > 0)
+    if (auto kept = keep_replies_of_unread_mail(tables, now); !kept)
+      return tl::make_unexpected(kept.error());
   return tables
     .execute("DELETE FROM {inbox_replies} WHERE expires_at BETWEEN ? AND ?",
              {step_time(from), *last})

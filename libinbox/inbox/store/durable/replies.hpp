@@ -5,11 +5,10 @@
 // runs after all. A negative nonce has the message's tag in its upper half.
 
 #include "inbox/store/executor.hpp"
+#include "inbox/values/request_key.hpp"
 
 namespace inbox::store {
 
-/// How long a request key gets the same reply.
-inline constexpr duration reply_window = 24h;
 /// The window for a key of `new_request_key`, which no caller repeats.
 inline constexpr duration short_reply_window = 1min;
 

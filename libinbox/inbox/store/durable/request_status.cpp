@@ -115,6 +115,7 @@ expected<std::vector<request_address>> add_answers(const executor& tables,
     }
     const auto& request = erased != by_erased.end() ? erased->second : reply.to;
     const auto is_new = is_own_key(request.request_key)
+                            || is_node_key(request.request_key)
                           ? is_sent_again(tables, request)
                           : false;
     if (!is_new)

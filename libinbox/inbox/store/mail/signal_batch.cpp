@@ -107,6 +107,11 @@ private:
     }
     if (next.only_moves)
       return {};
+    if (auto valid = check_key_age(next.signal->message_key.value_or(""));
+        !valid && !next.request && !next.is_moved) {
+      next.result = tl::make_unexpected(valid.error());
+      return {};
+    }
     if (auto reopened = reopen_redriven(next); !reopened)
       return reopened;
     if (!job || !next.signal->is_message)
