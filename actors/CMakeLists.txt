@@ -236,30 +236,43 @@ if(INBOX_MONITOR)
   inbox_in_batches(inbox_monitor)
 endif()
 
-# Worker nodes, over CAF's TCP module
+# Worker nodes and front nodes, over CAF's TCP module
 if(INBOX_NODES)
   inbox_library(nodes
     SOURCES
+      inbox/actors/nodes/front_book.cpp
+      inbox/actors/nodes/front_calls.cpp
+      inbox/actors/nodes/front_client.cpp
+      inbox/actors/nodes/front_desk.cpp
+      inbox/actors/nodes/front_handles.cpp
+      inbox/actors/nodes/front_node.cpp
+      inbox/actors/nodes/front_wire.cpp
       inbox/actors/nodes/gate.cpp
       inbox/actors/nodes/link.cpp
       inbox/actors/nodes/network.cpp
       inbox/actors/nodes/node_book.cpp
       inbox/actors/nodes/node_hub.cpp
+      inbox/actors/nodes/node_options.cpp
       inbox/actors/nodes/node_port.cpp
       inbox/actors/nodes/proof.cpp
       inbox/actors/nodes/reachable.cpp
       inbox/actors/nodes/received_rows.cpp
+      inbox/actors/nodes/server_choice.cpp
+      inbox/actors/nodes/service_address.cpp
       inbox/actors/nodes/service_seat.cpp
       inbox/actors/nodes/tls.cpp
       inbox/actors/nodes/wire.cpp
       inbox/actors/nodes/worker_node.cpp
       inbox/actors/nodes/node_workers.cpp
     HEADERS
+      inbox/actors/detail/offered_queue.hpp
+      inbox/actors/front_node.hpp
       inbox/actors/node_access.hpp
+      inbox/actors/node_options.hpp
       inbox/actors/node_port.hpp
       inbox/actors/worker_node.hpp
     PUBLIC inbox::actors
     PRIVATE CAF::io CAF::openssl OpenSSL::SSL)
   target_precompile_headers(inbox_nodes REUSE_FROM inbox_actors)
-  inbox_in_batches(inbox_nodes)
+  inbox_in_batches(inbox_nodes options "/node_options")
 endif()

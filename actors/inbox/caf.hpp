@@ -1,7 +1,7 @@
 #pragma once
 
 // All that a CAF application needs beside its database's own headers: the
-// service, job queues, workflows, durable actors, worker nodes, and the actors
+// service, job queues, workflows, durable actors, nodes, and the actors
 // and handles that connect them to its actor system.
 
 // First, because it decides what the others include.
@@ -21,6 +21,8 @@
 
 // The component "nodes" is optional.
 #if __has_include("inbox/actors/node_port.hpp")
+#include "inbox/actors/front_node.hpp"
+#include "inbox/actors/node_options.hpp"
 #include "inbox/actors/node_port.hpp"
 #include "inbox/actors/worker_node.hpp"
 #endif

@@ -83,6 +83,7 @@ inbox_suites(features_jobs
     jobs/queue_actor_test.cpp
     jobs/request_keys_test.cpp
     jobs/result_waits_test.cpp
+    nodes/front_node_test.cpp
   LINK inbox::stand inbox::mysql inbox::nodes inboxctl_parts Httplib::httplib
     MySQLConnector::MySQLConnector SQLiteCpp
   LABELS features

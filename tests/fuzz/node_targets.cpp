@@ -1,3 +1,5 @@
+#include "inbox/actors/nodes/front_book.hpp"
+#include "inbox/actors/nodes/front_calls.hpp"
 #include "inbox/actors/nodes/received_rows.hpp"
 #include "inbox/actors/nodes/wire.hpp"
 #include "inbox/actors/nodes/wire_roles.hpp"
@@ -59,6 +61,82 @@ bool run_node_handshake(std::string_view input) {
          || receive_message<actors::stop_order>(input);
 }
 
+struct fuzzed_query {
+  static constexpr std::string_view message_name = "count";
+  static constexpr bool is_query = true;
+  int first = 0;
+  NLOHMANN_DEFINE_TYPE_INTRUSIVE(fuzzed_query, first)
+};
+
+struct fuzzed_actor {
+  int count = 0;
+  NLOHMANN_DEFINE_TYPE_INTRUSIVE(fuzzed_actor, count)
+  [[nodiscard]] int on(fuzzed_query /*query*/) const { return count; }
+};
+
+bool run_front_requests(std::string_view input) {
+  static const auto offered = detail::to_offer(
+    durable<fuzzed_actor, fuzzed_query>{"q"});
+  const auto batch = receive_message<actors::request_batch>(input);
+  if (!batch)
+    return false;
+  for (const auto& request : batch->requests) {
+    if (!actors::check_size(request))
+      continue;
+    if (const auto read = actors::read_ask(request, offered))
+      require(read->message.key == request.key && request.key.starts_with("q/"),
+              "a request stays in its queue");
+    if (const auto rows = actors::read_put(request, *offered.queue))
+      require(rows->size() == request.payloads.size(), "each payload is a job");
+    if (const auto signal = actors::read_signal(request))
+      require(!signal->start, "a signal starts no job");
+  }
+  return true;
+}
+
+bool run_front_replies(std::string_view input) {
+  const auto batch = receive_message<actors::reply_batch>(input);
+  if (!batch)
+    return false;
+  actors::front_book book{{.addresses = {"a:1"}, .node_id = "n"}};
+  int results = 0;
+  const instant now{1h};
+  book.on_batch(0, {.unix_us = 1, .offered = {"q"}}, now);
+  book.add({.request = {.queue = "q"},
+            .timeout = 1s,
+            .done =
+              [&results](const expected<std::string>& text) {
+                ++results;
+                (void)actors::to_job_ids(text.value_or(""), 1);
+              }},
+           now);
+  book.take_sends(now);
+  book.on_batch(0, *batch, now);
+  book.take_sends(now + 500ms);
+  book.on_tick(now + 1s);
+  require(results == 1 && book.empty(), "a request ends once, by its deadline");
+  return true;
+}
+
+std::string sample_requests() {
+  return encode_message(actors::request_batch{
+    .requests = {
+      {.key = "q/a",
+       .request_key = "r",
+       .payloads = {R"({"count":{"first":1}})"}},
+      actors::put_request(
+        {{.payload = "a", .headers = {{"a", "b"}}, .delay = 1s}}),
+      actors::signal_request({.job = {}, .name = "go", .key = "a"}).value()}});
+}
+
+std::string sample_replies(const expected<std::string>& result) {
+  constexpr std::uint64_t first_send = 0x10001;
+  return encode_message(actors::reply_batch{
+    .replies = {actors::front_reply::of(first_send, result)},
+    .unix_us = 1,
+    .offered = {"q"}});
+}
+
 std::string sample_order() {
   actors::call_order order;
   order.queue = "emails";
@@ -100,6 +178,13 @@ targets node_targets() {
      .run = run_node_answer,
      .seeds = {sample_answer(retry_after(5s, "busy")),
                sample_answer(refuse(errc::handler_failed, "no"))}},
+    {.name = "front_requests",
+     .run = run_front_requests,
+     .seeds = {sample_requests()}},
+    {.name = "front_replies",
+     .run = run_front_replies,
+     .seeds = {sample_replies("[[7,0]]"),
+               sample_replies(refuse(errc::busy, "no"))}},
     {.name = "node_handshake",
      .run = run_node_handshake,
      .seeds = {sample_offer()}}};

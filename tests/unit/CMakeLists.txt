@@ -221,6 +221,16 @@ inbox_suites(unit_service
   LINK inbox::actors inbox_scripted
   LABELS unit)
 
+if(INBOX_NODES)
+  inbox_suites(unit_nodes
+    SOURCES
+      actors/nodes/front_book_test.cpp
+      actors/nodes/front_calls_test.cpp
+      actors/nodes/node_options_test.cpp
+    LINK inbox::nodes
+    LABELS unit)
+endif()
+
 # What decides on the page over queues.
 if(INBOX_MONITOR)
   inbox_suites(unit_ui

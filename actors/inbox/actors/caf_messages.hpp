@@ -63,6 +63,7 @@ struct wake_queue;
 namespace actors {
 
 // Inside a list, `struct tick` would refer to a program's global `tick`.
+struct add_offer;
 struct add_wait;
 struct admission;
 struct alive;
@@ -93,6 +94,10 @@ struct drain_work;
 struct end_loan;
 struct finish;
 struct forget_waits;
+struct front_joined;
+struct front_news;
+struct front_order;
+struct front_request;
 struct greeting;
 struct hold;
 struct job_ended;
@@ -118,6 +123,8 @@ struct record_checked;
 struct record_message;
 struct release_record;
 struct repaid;
+struct reply_batch;
+struct request_batch;
 struct resend_later;
 struct resend_step_ended;
 struct retreat;
@@ -186,7 +193,9 @@ using node_messages = message_list<
   // none of these leaves its process
   begin_work, leave_service, work_ended, link_opened, link_ended,
   // these cross nodes; they are last so that the numbers above stay
-  order_batch, answer_batch>;
+  order_batch, answer_batch, request_batch, reply_batch,
+  // none of these leaves its process
+  front_request, front_order, front_news, front_joined, add_offer>;
 
 /// What the actors of a service take and answer. These numbers are the higher
 /// ones: CAF's table grows for them when the program is loaded, and has room

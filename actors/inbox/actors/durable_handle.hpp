@@ -22,9 +22,10 @@ struct handle_settings {
 namespace detail {
 
 using reply_decoder = expected<caf::message> (*)(const std::string& json);
-/// Takes over the request that the handle is handling.
+/// Takes over the request that the handle is handling. The function, if there
+/// is one, is called when the request has been stored in a mailbox.
 using request_sender = std::function<caf::response_promise(
-  expected<job_signal>, reply_decoder, actor_query)>;
+  expected<job_signal>, reply_decoder, actor_query, std::function<void()>)>;
 
 caf::actor spawn_handle_actor(
   caf::actor_system& host, const pool& database, expected<subscription> queue,
@@ -60,7 +61,8 @@ struct handle_types<durable<State, Messages...>> {
       auto request = type.to_message(key, content);
       if (request)
         make_awaited(*request, std::optional<std::string>{request_key...});
-      return send(std::move(request), &decode<Message>, type.to_query(content));
+      return send(std::move(request), &decode<Message>, type.to_query(content),
+                  {});
     };
   }
 

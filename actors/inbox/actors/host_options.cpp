@@ -7,6 +7,7 @@
 
 #include <caf/config_option_adder.hpp>
 
+#include "inbox/actors/detail/option_group.hpp"
 #include "inbox/actors/message.hpp"
 #include "inbox/settings/queue.hpp"
 
@@ -117,9 +118,7 @@ auto read_option_group(const caf::actor_system_config& config,
                        const std::string& name, std::span<const flag> flags,
                        const Read& read) {
   const std::string source = "CAF's configuration";
-  const auto* group = caf::get_if(&config.content, name);
-  auto tree = to_settings_node(group ? *group
-                                     : caf::config_value{caf::settings{}});
+  auto tree = detail::option_group(config, name);
   if (auto* members = std::get_if<settings::node::members>(&tree.held))
     apply_opposites(*members, flags);
   settings::section section{source, name, tree};
@@ -128,6 +127,12 @@ auto read_option_group(const caf::actor_system_config& config,
 }
 
 } // namespace
+
+settings::node detail::option_group(const caf::actor_system_config& config,
+                                    const std::string& name) {
+  const auto* group = caf::get_if(&config.content, name);
+  return to_settings_node(group ? *group : caf::config_value{caf::settings{}});
+}
 
 host_options::host_options(caf::actor_system_config& config,
                            caf::config_option_set& options,
@@ -154,6 +159,7 @@ expected<database_settings> host_options::database() const {
           (void)queues->inner(key); // any other is misspelled
         group.take(queues->finish());
       }
+      (void)group.inner("nodes"); // see node_options
       if (database.url.empty())
         group.refuse("url", "no database is set; pass --inbox.url=URL");
       return database;

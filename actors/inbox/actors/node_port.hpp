@@ -4,6 +4,7 @@
 #include <memory>
 #include <string>
 
+#include "inbox/actors/detail/offered_queue.hpp"
 #include "inbox/actors/node_access.hpp"
 #include "inbox/actors/service.hpp"
 
@@ -32,7 +33,8 @@ struct node_port_settings {
 /// The service claims, extends and settles; a node only runs the handler, needs
 /// no access to the database, and may come and go at any time. Each row goes to
 /// the node with the most free slots. One port may serve any number of queues
-/// and services, and outlives them. Copies share it. Any thread.
+/// and services, and outlives them. Front nodes join at the same port; see
+/// `offer`. Copies share it. Any thread.
 class node_port {
 public:
   /// @returns `errc::invalid_setting`; `errc::connect` when the port is taken.
@@ -44,7 +46,24 @@ public:
   /// What `service::serve` takes.
   operator remote_workers() const;
 
+  /// Lets front nodes use these `durable` actors and `job_queue`s of the
+  /// database, for as long as the port is open. They can use no others.
+  /// @returns the error of an invalid pool or queue, and then offers none.
+  template <class... Queues>
+  expected<void> offer(const pool& database, const Queues&... queues) const {
+    return add_offers(database, {detail::to_offer(queues)...});
+  }
+
+  /// Offers them on a service's pool, so that requests can skip the mailbox.
+  template <class... Queues>
+  expected<void> offer(const service& server, const Queues&... queues) const {
+    return offer(server.database_pool(), queues...);
+  }
+
 private:
+  expected<void> add_offers(const pool& database,
+                            std::vector<detail::offered_queue> queues) const;
+
   class body;
   explicit node_port(std::shared_ptr<body> b) noexcept : body_{std::move(b)} {}
   std::shared_ptr<body> body_;

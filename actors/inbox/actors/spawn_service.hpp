@@ -66,7 +66,7 @@ struct publish_result {
 /// serves. Answered by `signal_reply`.
 struct signal_workflow {
   using local = void;
-  std::string queue;      ///< as `serve` was told it
+  std::string queue{};    ///< as `serve` was told it
   job_signal signal;      ///< as `service::signal` takes it
   bool is_remote = false; ///< set by the library, which refuses other nodes
 };

@@ -26,7 +26,8 @@ public:
               .reply = std::bind_front(&handle_core::reply, this)}} {}
 
   caf::response_promise ask(expected<job_signal> request, reply_decoder decode,
-                            actor_query query) {
+                            actor_query query,
+                            std::function<void()> on_stored) {
     if (lanes_.size() + open_.size() + open_queries_ >= settings_.max_requests)
       request = refuse(errc::overloaded,
                        std::to_string(settings_.max_requests)
@@ -35,7 +36,9 @@ public:
     return actor_.accept([&](actors::client_actor::request pending) {
       if (!request)
         return actor_.reply(pending, tl::make_unexpected(request.error()));
-      const caller sender{.pending = pending, .decode = decode};
+      const caller sender{.pending = pending,
+                          .decode = decode,
+                          .on_stored = std::move(on_stored)};
       if (query.call)
         return read(std::move(*request), sender, std::move(query));
       add(std::move(*request), sender);
@@ -54,6 +57,7 @@ private:
   struct caller {
     actors::client_actor::request pending;
     reply_decoder decode = nullptr;
+    std::function<void()> on_stored{};
     instant since = instant::clock::now();
   };
   struct local_reply {
@@ -162,6 +166,8 @@ private:
                             : store::as_unsent(sent.error())));
     if (!open_.address_of(id))
       return;
+    if (const auto& on_stored = open_.caller_of(id).on_stored)
+      on_stored();
     if (*sent == signal_result::too_late || open_.may_have_reply(id)
         || open_.expects_remote_replies()
         || !actors::local_server::exists(queue_->name))

@@ -1,5 +1,6 @@
 #include "inbox/actors/client/client_actor.hpp"
 #include "inbox/actors/queue_actor.hpp"
+#include "inbox/actors/spawn_service.hpp"
 
 namespace inbox::detail {
 
@@ -9,17 +10,6 @@ using actors::client_actor;
 
 enqueued_job to_enqueued(const row_id& job) {
   return {.id = job.view().as_integer().value_or(0), .became = job.became};
-}
-
-caf::message enqueue_reply(queue_requests::reply_kind kind,
-                           const std::vector<row_id>& ids) {
-  if (kind == queue_requests::reply_kind::id)
-    return caf::make_message(to_enqueued(ids.front()).id);
-  if (kind == queue_requests::reply_kind::job)
-    return caf::make_message(to_enqueued(ids.front()));
-  std::vector<enqueued_job> jobs;
-  std::ranges::transform(ids, std::back_inserter(jobs), to_enqueued);
-  return caf::make_message(std::move(jobs));
 }
 
 /// An error such as `errc::connect` would suggest that the job was not added.
@@ -72,6 +62,17 @@ public:
     });
   }
 
+  caf::response_promise signal(job_signal sent) override {
+    return actor_.accept([&](request pending) {
+      const auto done = [this, pending](expected<signal_result> result) {
+        actor_.reply(pending,
+                     caf::make_message(signal_reply{std::move(result)}));
+      };
+      actor_.send(pending, queue_, std::move(sent), done,
+                  settings_.max_timeout);
+    });
+  }
+
 private:
   [[nodiscard]] duration limited(caf::timespan timeout) const {
     return std::min(std::chrono::duration_cast<duration>(timeout),
@@ -120,6 +121,17 @@ private:
 };
 
 } // namespace
+
+caf::message enqueue_reply(queue_requests::reply_kind kind,
+                           const std::vector<row_id>& ids) {
+  if (kind == queue_requests::reply_kind::id)
+    return caf::make_message(to_enqueued(ids.front()).id);
+  if (kind == queue_requests::reply_kind::job)
+    return caf::make_message(to_enqueued(ids.front()));
+  std::vector<enqueued_job> jobs;
+  std::ranges::transform(ids, std::back_inserter(jobs), to_enqueued);
+  return caf::make_message(std::move(jobs));
+}
 
 caf::actor spawn_queue_actor(caf::actor_system& host, const pool& database,
                              expected<subscription> queue,

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "inbox/actors/queue_messages.hpp"
+#include "inbox/workflow/job_signal.hpp"
 
 namespace inbox {
 
@@ -23,7 +24,13 @@ public:
   virtual caf::response_promise put_and_get(job_rows rows,
                                             caf::timespan timeout)
     = 0;
+  /// Responds with a `signal_reply`.
+  virtual caf::response_promise signal(job_signal sent) = 0;
 };
+
+/// @pre there is an id, unless the kind is `jobs`.
+caf::message enqueue_reply(queue_requests::reply_kind kind,
+                           const std::vector<row_id>& ids);
 
 /// The part of a `queue_actor` that depends on its types.
 struct queue_types {
@@ -50,6 +57,7 @@ struct queue_access {
         return tl::make_unexpected(std::move(row).error());
       rows.push_back(std::move(*row));
     }
+    number_request_keys(rows);
     return rows;
   }
 

@@ -2,6 +2,7 @@
 
 #include <cstring>
 
+#include "inbox/actors/nodes/front_desk.hpp"
 #include "inbox/actors/nodes/proof.hpp"
 
 namespace inbox::actors {
@@ -34,8 +35,8 @@ private:
   doorkeeper me_; ///< an actor that nobody knows would end
 };
 
-using gate
-  = node_gate::extend_with<batch_gate, interface<caf::result<void>(tick)>>;
+using gate = node_gate::extend_with<batch_gate, request_gate,
+                                    interface<caf::result<void>(tick)>>;
 
 class gate_state {
 public:
@@ -48,11 +49,18 @@ public:
       [this](const greeting& g) { return answer(g); },
       [this](const slot_offer& o) { return admit(o); },
       [this](const call_answer& a) { settings_.hub->on_answer(a); },
-      [this](alive a) { settings_.hub->on_alive(a.ticket, steady_now(self_)); },
+      [this](alive a) {
+        settings_.hub->on_alive(a.ticket, steady_now(self_));
+        tell_anonymously(settings_.desk, a);
+      },
+      [this](request_batch& b) {
+        tell_anonymously(settings_.desk, std::move(b));
+      },
       [this](retreat r) { settings_.hub->retreat(r.ticket); },
       [this](const answer_batch& b) { settings_.hub->on_batch(b); },
       [this](tick) {
         settings_.hub->look(steady_now(self_) - settings_.lost_after);
+        tell_anonymously(settings_.desk, tick{});
         check_handshakes();
         look_again();
       },
@@ -115,6 +123,13 @@ private:
       const auto drawn = draw_nonce();
       std::memcpy(&ticket, drawn.data(), sizeof(ticket));
     }
+    if (o.slots == 0 && o.queues.empty()) {
+      tell_anonymously(settings_.desk,
+                       front_joined{.ticket = ticket,
+                                    .name = o.name,
+                                    .node = caf::actor_cast<reply_link>(node)});
+      return {ticket, std::string{requests_offered}};
+    }
     settings_.hub->join(
       ticket,
       {o.name, {o.queues.begin(), o.queues.end()}, o.slots, steady_now(self_)},
@@ -155,6 +170,7 @@ private:
       return content.get_as<greeting>(0).nonce.size() <= longest_nonce;
     return content.match_elements<call_answer>()
            || content.match_elements<answer_batch>()
+           || content.match_elements<request_batch>()
            || content.match_elements<actors::alive>()
            || content.match_elements<slot_offer>()
            || content.match_elements<retreat>()

@@ -13,9 +13,10 @@ struct gate_settings {
   /// Until this is set, the gate ignores exit messages: any peer can send one.
   std::shared_ptr<const std::atomic<bool>> is_closing;
   log_sink log;
+  caf::actor desk{}; ///< for front nodes
 };
 
-/// Lets worker nodes in that know the secret, and passes on what they say.
+/// Lets nodes in that know the secret, and passes on what they say.
 /// It ends on an exit message, once `is_closing` is set.
 node_gate spawn_gate(caf::actor_system& sys, gate_settings settings);
 

@@ -35,6 +35,7 @@ public:
         if (is_ours(a.ticket))
           heard_ = steady_now(self_);
       },
+      [this](reply_batch& b) { on_replies(b); },
       [this](const order_batch& b) { on_batch(b); },
       [this](begin_work& b) { on_begin(b); },
       [this](work_ended) { on_ended(); },
@@ -44,7 +45,7 @@ public:
   }
 
 private:
-  bool is_ours(node_ticket t) const { return t != 0 && t == ticket_; }
+  bool is_ours(node_ticket t) const { return line_ && t != 0 && t == ticket_; }
 
   // -- joining ----------------------------------------------------------------
 
@@ -78,19 +79,34 @@ private:
   void on_admission(const admission& a) {
     if (a.ticket == 0)
       return end(failure{errc::login_refused, a.why});
+    if (settings_.front && a.why != requests_offered)
+      return end(failure{errc::server_too_old,
+                         "the service takes no front nodes; upgrade it to "
+                         "libinbox 0.5.0"});
     ticket_ = a.ticket;
-    if (a.why == batches_offered) {
+    if (settings_.front) {
+      settings_.front->open(caf::actor_cast<request_gate>(gate_), ticket_);
+    } else if (a.why == batches_offered) {
       batch_gate_ = caf::actor_cast<batch_gate>(gate_);
       tell(self_, batch_gate_, answer_batch{ticket_});
     }
     heard_ = steady_now(self_);
-    settings_.log({log_level::info,
-                   "joined the service at " + settings_.service,
-                   {{"slots", std::to_string(settings_.slots)},
-                    {"queues", comma_list(settings_.queues)}}});
+    log_entry joined{
+      log_level::info, "joined the service at " + settings_.service, {}};
+    if (!settings_.front)
+      joined.fields = {{"slots", std::to_string(settings_.slots)},
+                       {"queues", comma_list(settings_.queues)}};
+    settings_.log(joined);
     if (leaving_)
       return on_leave();
     on_timer();
+  }
+
+  void on_replies(reply_batch& batch) {
+    if (!settings_.front || ticket_ == 0 || batch.ticket != ticket_)
+      return;
+    heard_ = steady_now(self_);
+    settings_.front->receive(std::move(batch));
   }
 
   // -- rows -------------------------------------------------------------------
@@ -153,11 +169,15 @@ private:
   // -- staying and leaving ----------------------------------------------------
 
   void on_timer() {
-    if (steady_now(self_) - heard_ > settings_.lost_after)
+    const auto left = heard_ + settings_.lost_after - steady_now(self_);
+    if (left <= duration::zero())
       return end(no_answer());
-    send_offer_changes();
+    if (line_)
+      send_offer_changes();
     tell(self_, gate_, alive{ticket_});
-    tell_after(self_, link{self_}, 1s, tick{});
+    // A worker node's lost_after may be shorter than a heartbeat's interval.
+    tell_after(self_, link{self_},
+               line_ ? 1s : std::min<instant::duration>(left, 1s), tick{});
   }
 
   failure no_answer() const {

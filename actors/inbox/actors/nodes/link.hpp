@@ -2,6 +2,7 @@
 
 #include <functional>
 
+#include "inbox/actors/nodes/front_line.hpp"
 #include "inbox/actors/nodes/wire.hpp"
 #include "inbox/actors/workers/call_ends.hpp"
 #include "inbox/actors/workers/workers.hpp"
@@ -9,25 +10,26 @@
 
 namespace inbox::actors {
 
-/// What a worker node brings along to a service.
+/// What a node brings along to a service.
 struct link_settings {
   std::string name;
-  std::vector<std::string> queues;
+  std::vector<std::string> queues{};
   std::uint32_t slots = 1;
   std::string secret;
   duration lost_after = 5s; ///< of the service's silence
-  std::string service;      ///< its address, for people
+  std::string service{};    ///< its address, for people
   log_sink log;
   /// Called once, when the connection is over; with nothing when the node
   /// wanted it so.
-  std::function<void(std::optional<failure>)> on_end;
+  std::function<void(std::optional<failure>)> on_end{};
+  std::shared_ptr<front_line> front{}; ///< null in a worker node
 };
 
-/// The node's workers, and the ends of their calls.
+/// The node's workers, and the ends of their calls. A front node has none.
 struct begin_work {
   using local = void;
-  std::shared_ptr<worker_line> line;
-  std::shared_ptr<call_ends> ends;
+  std::shared_ptr<worker_line> line{};
+  std::shared_ptr<call_ends> ends{};
 };
 
 /// Calls have ended.
@@ -51,9 +53,10 @@ struct link_ended {
   std::optional<failure> why; ///< nothing if the node is leaving
 };
 
-/// A worker node's connection to one service: joins it, hands its rows to the
-/// workers, and answers.
+/// A node's connection to one service: joins it, hands its rows to the workers,
+/// and answers. In a front node it passes the service's replies on instead.
 using link = node_link::extend_with<
+  reply_link,
   interface<caf::result<void>(begin_work), caf::result<void>(work_ended),
             caf::result<void>(leave_service), caf::result<void>(tick)>>;
 

@@ -1,5 +1,6 @@
 #include "inbox/actors/node_port.hpp"
 
+#include "inbox/actors/nodes/front_desk.hpp"
 #include "inbox/actors/nodes/gate.hpp"
 #include "inbox/actors/nodes/network.hpp"
 #include "inbox/actors/nodes/reachable.hpp"
@@ -38,17 +39,20 @@ public:
     : sink_{log_.wrap(how.log)},
       hub_{std::make_shared<actors::node_hub>(sink_)},
       in_{how.access.tls},
+      desk_{actors::spawn_front_desk(in_.system(), how.lost_after, sink_)},
       gate_{actors::spawn_gate(
         in_.system(),
-        {hub_, how.access.secret, how.lost_after, is_closing_, sink_})} {
-    actors::monitor_actor(gate_, "node port",
-                          [log = sink_](const failure& why) {
-                            log({log_level::error, why.to_string(), {}});
-                          });
+        {hub_, how.access.secret, how.lost_after, is_closing_, sink_, desk_})} {
+    const auto report = [log = sink_](const failure& why) {
+      log({log_level::error, why.to_string(), {}});
+    };
+    actors::monitor_actor(gate_, "node port", report);
+    actors::monitor_actor(desk_, "front desk", report);
   }
   ~body() {
     *is_closing_ = true;
     actors::stop_actor(gate_);
+    actors::stop_actor(desk_);
   }
   body(const body&) = delete;
   body& operator=(const body&) = delete;
@@ -62,6 +66,7 @@ public:
   }
   std::uint16_t port() const noexcept { return port_; }
   const std::shared_ptr<actors::node_hub>& hub() const noexcept { return hub_; }
+  const caf::actor& desk() const noexcept { return desk_; }
 
 private:
   actors::log_queue log_;
@@ -70,6 +75,7 @@ private:
     = std::make_shared<std::atomic<bool>>(false);
   std::shared_ptr<actors::node_hub> hub_;
   actors::network in_;
+  caf::actor desk_;
   actors::node_gate gate_;
   std::uint16_t port_ = 0;
 };
@@ -89,6 +95,21 @@ expected<node_port> node_port::open(node_port_settings settings) {
 
 std::uint16_t node_port::port() const noexcept {
   return body_->port();
+}
+
+expected<void>
+node_port::add_offers(const pool& database,
+                      std::vector<detail::offered_queue> queues) const {
+  if (!database.to)
+    return tl::make_unexpected(database.to.error());
+  for (const auto& offered : queues)
+    if (!offered.queue)
+      return tl::make_unexpected(offered.queue.error());
+  for (auto& offered : queues)
+    actors::tell_anonymously(
+      body_->desk(),
+      actors::add_offer{.database = database, .offered = std::move(offered)});
+  return {};
 }
 
 node_port::operator remote_workers() const {

@@ -66,11 +66,10 @@ public:
 
   explicit seat_state(seat::pointer self) : self_{self} {}
 
-  seat::behavior_type start(std::shared_ptr<node_work> work, std::string host,
-                            std::uint16_t port) {
-    work_ = std::move(work);
-    host_ = std::move(host);
-    port_ = port;
+  seat::behavior_type start(service_address address, seat_settings settings) {
+    settings_ = std::move(settings);
+    host_ = std::move(address.host);
+    port_ = address.port;
     connect();
     return {
       [this](link_opened) { on_opened(); },
@@ -108,11 +107,10 @@ private:
       tell_anonymously(me, link_ended{why});
     };
     // A handshake takes several round trips, and a stopping node waits for it.
-    const auto timeout = std::clamp<duration>(work_->settings.lost_after, 2s,
+    const auto timeout = std::clamp<duration>(settings_.link.lost_after, 2s,
                                               10s);
     const auto open = [me, report, timeout, target = connection_,
-                       tls = work_->settings.access.tls, host = host_,
-                       port = port_] {
+                       tls = settings_.tls, host = host_, port = port_] {
       if (const auto opened = target->open(tls, host, port, timeout))
         tell_anonymously(me, link_opened{});
       else
@@ -134,25 +132,17 @@ private:
                                               "the connection's actor ended"}});
     });
     connection_->actor = actor;
+    if (!settings_.work)
+      return tell_anonymously(actor, begin_work{});
     connection_->ends = std::make_shared<call_ends>(
       [actor] { tell_anonymously(actor, work_ended{}); });
-    connection_->line = make_node_workers(work_, connection_->ends);
+    connection_->line = make_node_workers(settings_.work, connection_->ends);
     tell_anonymously(actor, begin_work{connection_->line, connection_->ends});
   }
 
   link_settings joining() const {
-    const auto& how = work_->settings;
-    link_settings s;
-    s.name = how.name;
-    for (const auto& [queue, by] : work_->handlers)
-      s.queues.push_back(queue);
-    for (const auto& [queue, by] : work_->async_handlers)
-      s.queues.push_back(queue);
-    s.slots = how.slots;
-    s.secret = how.access.secret;
-    s.lost_after = how.lost_after;
+    auto s = settings_.link;
     s.service = address();
-    s.log = how.log;
     s.on_end = [me = seat{self_}](std::optional<failure> why) {
       tell_anonymously(me, link_ended{std::move(why)});
     };
@@ -163,6 +153,8 @@ private:
     if (!connection_)
       return;
     phase_ = phase::closing;
+    if (settings_.link.front)
+      settings_.link.front->close();
     if (why)
       log_once(*why);
     const auto close = [target = std::move(connection_)] { target->close(); };
@@ -188,7 +180,8 @@ private:
     if (phase_ != phase::working)
       return;
     tell_anonymously(connection_->actor, leave_service{});
-    arm(work_->settings.drain_timeout, event::drain_over);
+    if (settings_.work)
+      arm(settings_.work->settings.drain_timeout, event::drain_over);
   }
 
   void on_tick(event what) {
@@ -219,12 +212,12 @@ private:
     auto text = "not connected to the service at " + address() + ": "
                 + why.message() + (is_leaving_ ? "" : "; trying again");
     if (text != logged_)
-      work_->settings.log({log_level::warning, text, {}});
+      settings_.link.log({log_level::warning, text, {}});
     logged_ = std::move(text);
   }
 
   seat::pointer self_;
-  std::shared_ptr<node_work> work_;
+  seat_settings settings_;
   std::string host_;
   std::uint16_t port_ = 0;
   std::shared_ptr<service_connection>
@@ -254,13 +247,13 @@ handled node_work::run(const delivery& d, context& about) {
   return answer;
 }
 
-service_seat::service_seat(caf::actor_system& system,
-                           std::shared_ptr<node_work> of, std::string host,
-                           std::uint16_t port) {
-  const auto log = of->settings.log;
-  actor_ = spawn_state<seat_state>(system, std::move(of), std::move(host),
-                                   port);
-  monitor_actor(actor_, "worker node", [log](const failure& why) {
+service_seat::service_seat(caf::actor_system& system, service_address address,
+                           seat_settings settings) {
+  const auto log = settings.link.log;
+  const auto* name = settings.work ? "worker node" : "front node";
+  actor_ = spawn_state<seat_state>(system, std::move(address),
+                                   std::move(settings));
+  monitor_actor(actor_, name, [log](const failure& why) {
     log({log_level::error, why.to_string(), {}});
   });
   const auto end = std::make_shared<std::promise<void>>();

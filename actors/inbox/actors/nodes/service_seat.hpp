@@ -4,6 +4,7 @@
 
 #include "inbox/actors/nodes/link.hpp"
 #include "inbox/actors/nodes/node_slots.hpp"
+#include "inbox/actors/nodes/service_address.hpp"
 #include "inbox/actors/worker_node.hpp"
 
 namespace inbox::actors {
@@ -25,13 +26,19 @@ public:
   std::shared_ptr<node_slots> slots;
 };
 
+struct seat_settings {
+  link_settings link; ///< The seat sets `service` and `on_end`.
+  std::optional<tls_files> tls{};
+  std::shared_ptr<node_work> work{}; ///< null in a front node
+};
+
 /// A node's place at one service: an actor that joins the service, and joins it
 /// again after each failure until it is told to leave.
 class service_seat {
 public:
   /// @param system outlives this.
-  service_seat(caf::actor_system& system, std::shared_ptr<node_work> of,
-               std::string host, std::uint16_t port);
+  service_seat(caf::actor_system& system, service_address address,
+               seat_settings settings);
   /// Waits as `join` does.
   ~service_seat();
   service_seat(const service_seat&) = delete;

@@ -2,7 +2,10 @@
 
 #include <cxxabi.h>
 
-#include "inbox/actors/nodes/link.hpp" // for make_known
+// for make_known
+#include "inbox/actors/nodes/front_client.hpp"
+#include "inbox/actors/nodes/front_desk.hpp"
+#include "inbox/actors/nodes/link.hpp"
 
 namespace inbox::actors {
 
@@ -80,6 +83,8 @@ void add_wire_types(caf::actor_system_config& to) {
   add_message<retreat>(to, "inbox::retreat");
   add_message<order_batch>(to, "inbox::order_batch");
   add_message<answer_batch>(to, "inbox::answer_batch");
+  add_message<request_batch>(to, "inbox::request_batch");
+  add_message<reply_batch>(to, "inbox::reply_batch");
 }
 
 } // namespace inbox::actors

@@ -3,6 +3,7 @@
 // What a worker node and the process whose rows it works on say to each other.
 
 #include "inbox/actors/message.hpp"
+#include "inbox/actors/nodes/front_wire.hpp"
 #include "inbox/delivery/context.hpp"
 
 namespace inbox::actors {
@@ -34,7 +35,7 @@ struct challenge {
   }
 };
 
-/// So many rows at once of these queues.
+/// So many rows at once of these queues. A front node offers no slots.
 struct slot_offer {
   std::string name; ///< the node's, for people
   std::vector<std::string> queues;

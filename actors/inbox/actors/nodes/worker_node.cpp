@@ -1,12 +1,8 @@
 #include "inbox/actors/worker_node.hpp"
 
-#include <charconv>
 #include <condition_variable>
 
-#include <unistd.h>
-
 #include "inbox/actors/nodes/service_seat.hpp"
-#include "inbox/actors/nodes/tls.hpp"
 #include "inbox/actors/runtime/supervision.hpp"
 #include "inbox/actors/service/signal_watch.hpp"
 #include "inbox/actors/workers/actor_workers.hpp"
@@ -14,45 +10,12 @@
 
 namespace inbox {
 
-namespace {
-
-struct service_address {
-  std::string host;
-  std::uint16_t port = 0;
-};
-
-/// "host:port", or "[::1]:port".
-expected<service_address> read_address(const std::string& text) {
-  const auto colon = text.rfind(':');
-  service_address at;
-  const char* end = text.data() + text.size();
-  if (colon == std::string::npos || colon == 0
-      || std::from_chars(text.data() + colon + 1, end, at.port).ptr != end
-      || at.port == 0)
-    return refuse(errc::invalid_setting,
-                  "\"" + text
-                    + "\" is not a service's address; write host:port, as in "
-                      "127.0.0.1:4711");
-  at.host = text.substr(0, colon);
-  if (at.host.starts_with('[') && at.host.ends_with(']'))
-    at.host = at.host.substr(1, at.host.size() - 2);
-  return at;
-}
-
-std::string own_name() {
-  std::string host(256, '\0');
-  ::gethostname(host.data(), host.size() - 1);
-  return host.c_str() + ("/" + std::to_string(::getpid()));
-}
-
-} // namespace
-
 class worker_node::body {
 public:
   explicit body(worker_node_settings how) {
     how.log = log_.wrap(std::move(how.log));
     if (how.name.empty())
-      how.name = own_name();
+      how.name = actors::own_node_name();
     how.slots = std::max(how.slots, 1U);
     if (how.publishes)
       how.publishes = traced(*how.publishes);
@@ -101,30 +64,22 @@ public:
   expected<void> start() {
     if (refused_)
       return tl::make_unexpected(*refused_);
-    const auto& services = work_->settings.services;
-    if (services.empty()
-        || (work_->handlers.empty() && work_->async_handlers.empty()))
-      return refuse(errc::invalid_setting,
-                    services.empty() ? "no service address is configured"
-                                     : "the node serves no queue");
-    if (const auto& tls = work_->settings.access.tls)
-      if (auto good = actors::check_files(*tls); !good)
-        return good;
-    std::vector<service_address> all;
-    for (const auto& s : services)
-      if (auto at = read_address(s))
-        all.push_back(std::move(*at));
-      else
-        return tl::make_unexpected(at.error());
+    const auto& how = work_->settings;
+    if (!how.services.empty() && work_->handlers.empty()
+        && work_->async_handlers.empty())
+      return refuse(errc::invalid_setting, "the node serves no queue");
+    const auto all = actors::check_services(how.services, how.access);
+    if (!all)
+      return tl::make_unexpected(all.error());
     if (!system_) {
       actors::make_node_messages_known();
       system_.emplace();
       for (const auto& workers : actors_)
         workers->open(system_->get());
     }
-    for (auto& at : all)
-      seats_.push_back(std::make_unique<actors::service_seat>(
-        system_->get(), work_, std::move(at.host), at.port));
+    for (const auto& at : *all)
+      seats_.push_back(
+        std::make_unique<actors::service_seat>(system_->get(), at, joining()));
     return {};
   }
 
@@ -151,6 +106,22 @@ public:
   }
 
 private:
+  actors::seat_settings joining() const {
+    const auto& how = work_->settings;
+    actors::seat_settings seat{.link = {.name = how.name,
+                                        .slots = how.slots,
+                                        .secret = how.access.secret,
+                                        .lost_after = how.lost_after,
+                                        .log = how.log},
+                               .tls = how.access.tls,
+                               .work = work_};
+    for (const auto& [queue, by] : work_->handlers)
+      seat.link.queues.push_back(queue);
+    for (const auto& [queue, by] : work_->async_handlers)
+      seat.link.queues.push_back(queue);
+    return seat;
+  }
+
   void check_unique(const std::string& queue) {
     if (!refused_
         && (work_->handlers.contains(queue)

@@ -1,0 +1,120 @@
+#include "inbox/actors/nodes/front_client.hpp"
+
+#include <caf/event_based_actor.hpp>
+
+#include "inbox/actors/runtime/caf_lifetime.hpp"
+#include "inbox/actors/runtime/spawn_function.hpp"
+#include "inbox/store/workflows/steps.hpp"
+
+namespace inbox::actors {
+
+namespace {
+
+class front_client {
+public:
+  front_client(const front_node_settings& settings,
+               std::vector<std::shared_ptr<front_line>> lines)
+    : lines_{std::move(lines)},
+      book_{{.addresses = settings.services,
+             .node_id = store::new_run_id().substr(0, 16),
+             .budget = {.max_requests = settings.max_requests,
+                        .max_bytes = settings.max_bytes},
+             .offer_wait = settings.lost_after}} {}
+
+  caf::behavior start(caf::event_based_actor* self) {
+    self_ = self;
+    const auto on_exit = [this](const caf::error& reason) {
+      book_.close();
+      self_->quit(reason);
+    };
+    return trapping_exit<caf::behavior>(
+      self, on_exit, [this](const front_order& order) { return take(order); },
+      [this](front_news& news) { on_news(news); },
+      [this](tick due) { on_tick(static_cast<event>(due.timer)); },
+      ignore_errors(self));
+  }
+
+private:
+  enum class event : std::uint8_t { flush, timer };
+
+  caf::response_promise take(const front_order& order) {
+    const auto& sender = self_->current_sender();
+    auto name = sender ? std::to_string(sender->id()) : "";
+    auto promise = self_->make_response_promise();
+    order.start(
+      [this](front_book::call next) {
+        book_.add(std::move(next), steady_now(self_));
+      },
+      std::move(name),
+      [promise](expected<caf::message> response) mutable {
+        if (response)
+          promise.deliver(std::move(*response));
+        else
+          promise.deliver(to_error(response.error()));
+      });
+    schedule();
+    return promise;
+  }
+
+  void on_news(front_news& news) {
+    if (news.batch)
+      book_.on_batch(news.server, std::move(*news.batch), steady_now(self_));
+    else
+      book_.on_lost(news.server);
+    schedule();
+  }
+
+  void on_tick(event what) {
+    (what == event::flush ? has_flush_ : has_timer_) = false;
+    if (what == event::timer)
+      book_.on_tick(steady_now(self_));
+    auto sends = book_.take_sends(steady_now(self_));
+    for (std::size_t server = 0; server < sends.size(); ++server)
+      send(*lines_[server], sends[server]);
+    schedule();
+  }
+
+  static void send(front_line& line, std::vector<front_request>& requests) {
+    for (auto next = requests.begin(); next != requests.end();) {
+      std::vector<front_request> batch;
+      for (std::size_t bytes = 0;
+           next != requests.end() && bytes < full_batch_bytes; ++next)
+        bytes += size_of(batch.emplace_back(std::move(*next)));
+      line.send(std::move(batch));
+    }
+  }
+
+  /// A flush follows the mail that waits already, whose requests join its
+  /// batch.
+  void schedule() {
+    const caf::actor me{self_};
+    if (book_.has_sends() && !std::exchange(has_flush_, true))
+      tell(self_, me, tick{static_cast<std::uint64_t>(event::flush)});
+    if (!book_.empty() && !std::exchange(has_timer_, true))
+      tell_after(self_, me, 50ms,
+                 tick{static_cast<std::uint64_t>(event::timer)});
+  }
+
+  caf::event_based_actor* self_ = nullptr;
+  std::vector<std::shared_ptr<front_line>> lines_;
+  front_book book_;
+  bool has_flush_ = false;
+  bool has_timer_ = false;
+};
+
+} // namespace
+
+caf::actor spawn_front_client(caf::actor_system& host,
+                              const front_node_settings& settings,
+                              std::vector<std::shared_ptr<front_line>> lines) {
+  const auto client = std::make_shared<front_client>(settings,
+                                                     std::move(lines));
+  auto actor = spawn_function<caf::hidden>(
+    host, [raw = client.get()](caf::event_based_actor* self) {
+      return raw->start(self);
+    });
+  actor->attach_functor([client] {}); // keeps the state until the actor ends
+  return actor;
+}
+
+} // namespace inbox::actors

@@ -1,0 +1,56 @@
+#include "inbox/actors/nodes/service_address.hpp"
+
+#include <charconv>
+
+#include <unistd.h>
+
+#include "inbox/actors/nodes/tls.hpp"
+
+namespace inbox::actors {
+
+namespace {
+
+expected<service_address> read_address(const std::string& text) {
+  const auto colon = text.rfind(':');
+  service_address at;
+  const char* end = text.data() + text.size();
+  if (colon == std::string::npos || colon == 0
+      || std::from_chars(text.data() + colon + 1, end, at.port).ptr != end
+      || at.port == 0)
+    return refuse(errc::invalid_setting,
+                  "\"" + text
+                    + "\" is not a service's address; write host:port, as in "
+                      "127.0.0.1:4711");
+  at.host = text.substr(0, colon);
+  if (at.host.starts_with('[') && at.host.ends_with(']'))
+    at.host = at.host.substr(1, at.host.size() - 2);
+  return at;
+}
+
+} // namespace
+
+expected<std::vector<service_address>>
+check_services(const std::vector<std::string>& addresses,
+               const node_access& access) {
+  if (addresses.empty())
+    return refuse(errc::invalid_setting, "no service address is configured");
+  if (access.tls)
+    if (auto good = check_files(*access.tls); !good)
+      return tl::make_unexpected(good.error());
+  std::vector<service_address> all;
+  for (const auto& text : addresses) {
+    auto address = read_address(text);
+    if (!address)
+      return tl::make_unexpected(address.error());
+    all.push_back(std::move(*address));
+  }
+  return all;
+}
+
+std::string own_node_name() {
+  std::string host(256, '\0');
+  ::gethostname(host.data(), host.size() - 1);
+  return host.c_str() + ("/" + std::to_string(::getpid()));
+}
+
+} // namespace inbox::actors
