@@ -15,7 +15,7 @@ import sys
 import time
 from pathlib import Path
 
-from . import (bank, configuration, faults, operations, processes, rules,
+from . import (bank, configuration, faults, front, operations, processes, rules,
                second_month, trips)
 from .history import History, Tables, read_events, record
 from .mistakes import (MISTAKES, NEWER_MISTAKES, lose_a_message,
@@ -113,6 +113,7 @@ def read_tables(database):
             "SELECT payload, CASE status WHEN 'discarded' THEN last_error "
             "ELSE status END FROM inbox_jobs WHERE queue = 'operated';")),
         unfinished=unfinished,
+        front=front.read_runs(database),
         trip_log=list(map(tuple, database.sql("SELECT * FROM trip_log;"))),
         offers={name for name, in database.sql("SELECT name FROM offers;")}
         | {job for queue, _, job, _ in sales if queue == "sales"},
@@ -137,10 +138,10 @@ def is_complete(tables):
 def finish(database, running):
     """Ends the load, lets the work end, and drains the services."""
     record("load_end", wall_time=time.time())
-    for name in processes.PRODUCERS:
+    for name in [*processes.PRODUCERS, front.FRONT]:
         running[name].is_wanted, running[name].expected_exit = False, 0
     Path("enough").touch()
-    for name in processes.PRODUCERS:
+    for name in [*processes.PRODUCERS, front.FRONT]:
         running[name].watcher.join(SECONDS_WITHOUT_PROGRESS)
     fewest, deadline = float("inf"), 0
     while not is_complete(tables := read_tables(database)):
@@ -176,8 +177,10 @@ def cause_faults(options, database, builds):
            queues=[queue for queue in queues
                    if queue not in ("orders", *configuration.UNCOUNTED_QUEUES)])
     broker = Broker("broker")
-    running = processes.start_all(builds, database, broker, options.seed)
-    wait_until("all processes to start", lambda: set(processes.ALL) == {
+    running = front.start_all(
+        options.workload.with_name("fault_front"), database)
+    running |= processes.start_all(builds, database, broker, options.seed)
+    wait_until("all processes to start", lambda: set(running) == {
         e["process"] for e in read_events() if e["event"] == "ready"})
     injector = faults.Injector(database, broker, running)
     deadline = time.monotonic() + options.seconds
@@ -216,6 +219,9 @@ def print_summary(history, tables):
     print("bank:", counts(
         kind for kind in ("transfer", "reply", "stale_write", "award",
                           "rollback", "trip") for _ in history.events[kind]))
+    print("front node:", counts(
+        reply.get("fate", reply["queue"])
+        for reply in history.events["front_reply"]))
     print("stale writes:", counts(
         "direct" if write["is_direct"] else "mailbox"
         for write in history.events["stale_write"]))
@@ -227,7 +233,7 @@ def print_summary(history, tables):
 
 
 def find_problems(history, tables, release):
-    checked, mistakes = rules.RULES, MISTAKES
+    checked, mistakes = rules.RULES + front.RULES, MISTAKES + front.MISTAKES
     if "accounts" in configuration.standard_queues(release):
         checked = (checked + rules.NEWER_RULES + bank.RULES + operations.RULES
                    + second_month.RULES + trips.RULES)

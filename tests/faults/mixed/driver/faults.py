@@ -11,7 +11,7 @@ import threading
 import time
 from pathlib import Path
 
-from . import processes
+from . import front, processes
 from .configuration import LEASE
 from .history import record
 from .servers import DISK, pause, run
@@ -30,7 +30,7 @@ class Fault:
 
 
 def plan_round(chance, database, number):
-    """Three series that run at the same time, with each kind at least once.
+    """Four series that run at the same time, with each kind at least once.
 
     Faults of the whole database begin late. They could explain any duplicate,
     so each round has a part without them, and begins without any fault.
@@ -57,7 +57,10 @@ def plan_round(chance, database, number):
         series(17, *((kind, None, 0) for kind in database.faults),
                ("fill_disk", None, 2), ("lock_rows", None, lock_seconds),
                ("shift_clock", processes.WORKERS, 2)),
-        series(3, ("restart_broker", None, 2), ("hold_snapshot", None, 15))]
+        series(3, ("restart_broker", None, 2), ("hold_snapshot", None, 15)),
+        [Fault(kind, target, seconds, chance.uniform(2, 3),
+               chance.random() < 0.5)
+         for kind, target, seconds in front.plan_series(chance)]]
 
 
 def watch_for_stalls():

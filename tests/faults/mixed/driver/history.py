@@ -61,6 +61,7 @@ class Tables:
     entries: list  # each a text of transfer, account, cents and time
     trip_log: list  # trip and event
     ends: dict  # how each workflow of the operator has ended
+    front: dict  # see front.read_runs
 
 
 class History:

@@ -7,6 +7,9 @@ set(libraries inbox::actors inbox::any inbox::mysql inbox::nodes inbox::postgres
 if(COMMAND inbox_program)
   inbox_program(fault_workload SOURCES ${sources} LINK ${libraries})
   target_compile_definitions(fault_workload PRIVATE WORKLOAD_HAS_VERSIONS)
+  # No release has front nodes. The driver finds this program beside the other.
+  inbox_program(fault_front SOURCES front.cpp LINK ${libraries})
+  add_dependencies(fault_workload fault_front)
 else()
   project(fault_workload LANGUAGES CXX)
   find_package(inbox REQUIRED)
