@@ -110,7 +110,7 @@ inbox_in_batches(bench
 if(INBOX_NODES)
   inbox_program(bench_actors
     SOURCES durable_actors.cpp
-    LINK inbox::actors inbox::any CAF::io fmt::fmt)
+    LINK inbox::nodes inbox::any CAF::io fmt::fmt)
   target_include_directories(bench_actors SYSTEM PRIVATE "${CLI11_INCLUDE_DIR}")
 endif()
 

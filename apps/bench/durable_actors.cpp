@@ -10,7 +10,8 @@
 #include <caf/type_id.hpp>
 #include <fmt/format.h>
 
-#include "inbox/actors/durable_handle.hpp"
+#include "inbox/actors/front_node.hpp"
+#include "inbox/actors/node_port.hpp"
 #include "inbox/any/by_url.hpp"
 #include "inbox/store/durable/replies.hpp"
 
@@ -168,6 +169,16 @@ int ask_by_handle(caf::actor_system& system, const counter_handle& handle,
                           : replies.report();
 }
 
+int ask_as_front_node(caf::actor_system& system,
+                      const std::vector<std::uint16_t>& ports,
+                      const load& wanted) {
+  inbox::front_node_settings settings;
+  for (const auto port : ports)
+    settings.services.push_back(fmt::format("127.0.0.1:{}", port));
+  const auto front = or_exit(inbox::front_node::open(system, settings));
+  return ask_by_handle(system, front.handle(counters), wanted);
+}
+
 /// As a program with only a Postgres client does: it inserts requests,
 /// and polls for their replies.
 int ask_by_insert(const inbox::pool& pool, const load& wanted) {
@@ -218,11 +229,13 @@ int main(int argc, char** argv) {
   std::string url;
   std::string role = "handle";
   bool listens = false;
+  std::vector<std::uint16_t> node_ports;
   load wanted;
   CLI::App options{"Measures requests to durable actors"};
   options.add_option("url", url, "a throw-away database")->required();
   options.add_option("--role", role, "handle and insert also serve the actors")
-    ->check(CLI::IsMember({"handle", "insert", "caller", "server", "node"}));
+    ->check(
+      CLI::IsMember({"handle", "insert", "caller", "server", "node", "front"}));
   options.add_option("--actors", wanted.actors)->check(CLI::PositiveNumber);
   options.add_option("--in-flight", wanted.in_flight);
   options.add_option("--warm-up", wanted.measured.warm_up);
@@ -233,6 +246,8 @@ int main(int argc, char** argv) {
   options.add_flag("--random", wanted.is_random, "picks the actors at random");
   options.add_option("--port", wanted.port,
                      "on which a server publishes a handle, for a node");
+  options.add_option("--node-port", node_ports,
+                     "of a server, or those that a front node joins");
   options.add_flag("--listen", listens, "turns listen_notify on");
   CLI11_PARSE(options, argc, argv);
 
@@ -244,6 +259,8 @@ int main(int argc, char** argv) {
       or_exit(system.middleman().remote_actor<counter_handle>("127.0.0.1",
                                                               wanted.port)),
       wanted);
+  if (role == "front")
+    return ask_as_front_node(system, node_ports, wanted);
   const auto pool = inbox::any::pool(
     url, {.listen_notify = listens, .wal = url.starts_with("sqlite:")});
   or_exit(inbox::migrate(pool));
@@ -252,6 +269,11 @@ int main(int argc, char** argv) {
   const auto handle = inbox::spawn_handle(system, pool, counters);
   if (wanted.port != 0)
     or_exit(system.middleman().publish(handle, wanted.port, "127.0.0.1", true));
+  std::optional<inbox::node_port> nodes;
+  if (!node_ports.empty()) {
+    nodes = or_exit(inbox::node_port::open({.port = node_ports.front()}));
+    or_exit(nodes->offer(service, counters));
+  }
   if (role == "server")
     return service.run() ? 0 : 1;
   if (role != "caller")
