@@ -143,9 +143,8 @@ private:
     return *table_name::make(keyed_.jobs.schema(), "inbox_replies");
   }
 
-  /// Stands where a reply has its actor's key.
   [[nodiscard]] std::string scope() const {
-    return "inbox.jobs:" + keyed_.group;
+    return std::string{job_key_scope} + keyed_.group;
   }
 
   [[nodiscard]] std::int64_t nonce(std::string_view key) const {

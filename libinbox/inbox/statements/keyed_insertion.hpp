@@ -20,6 +20,9 @@ struct insertion_keys {
   std::shared_ptr<const statement> insert_one{};
 };
 
+/// This and the group stand where a reply has its actor's key.
+inline constexpr std::string_view job_key_scope = "inbox.jobs:";
+
 /// An insertion has at most this many rows with request keys.
 inline constexpr std::size_t max_keyed_rows = 100;
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "inbox/statements/insertion.hpp"
+#include "inbox/statements/keyed_insertion.hpp"
 #include "inbox/statements/value_size.hpp"
 #include "inbox/store/column_arrays.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
@@ -246,16 +246,26 @@ expected<void> delete_undelivered_reply(const executor& tables,
     });
 }
 
-/// A service whose workflows never reply needs neither the table nor a grant.
+/// A service without replies and request keys needs neither the table nor a
+/// grant.
 expected<bool> prune_replies(const executor& tables, time_point& from,
                              time_point now) {
   if (auto found = tables.exists("inbox_replies"); found != true)
     return found;
+  if (tables.traits().has_privilege_functions) // an error would fill its log
+    if (auto may_read = tables.any(
+          "SELECT 1 WHERE has_table_privilege(?, 'SELECT')",
+          {tables.sql.quote_table(
+            own_table(*tables.of.name, "inbox_replies"))});
+        may_read != true)
+      return may_read;
   const auto batch = tables.rows(
-    "SELECT max(expires_at), count(*), count(CASE WHEN request_key LIKE ? THEN "
-    "1 END) FROM (SELECT expires_at, request_key FROM {inbox_replies} WHERE "
-    "expires_at BETWEEN ? AND ? ORDER BY expires_at LIMIT 2000) AS expired",
-    {std::string{node_key_prefix} + "%", step_time(from), step_time(now)});
+    "SELECT max(expires_at), count(*), count(CASE WHEN request_key LIKE ? AND "
+    "actor_key NOT LIKE ? THEN 1 END) FROM (SELECT expires_at, request_key, "
+    "actor_key FROM {inbox_replies} WHERE expires_at BETWEEN ? AND ? ORDER BY "
+    "expires_at LIMIT 2000) AS expired",
+    {std::string{node_key_prefix} + "%", std::string{job_key_scope} + "%",
+     step_time(from), step_time(now)});
   const auto last = batch ? batch->front().at(0).as_integer() : std::nullopt;
   if (!last)
     return false;
