@@ -46,9 +46,10 @@ if(INBOX_POSTGRES)
     LINK inbox::actors inbox::postgres inbox::transports)
 endif()
 
-if(INBOX_POSTGRES AND INBOX_SQLITE AND TARGET inbox::monitor)
+if(INBOX_POSTGRES AND INBOX_SQLITE AND INBOX_NODES AND TARGET inbox::monitor)
   inbox_demo(guide_shop SOURCES guide/main.cpp
-    LINK inbox::actors inbox::postgres inbox::transports inbox::monitor)
+    LINK inbox::nodes inbox::postgres inbox::transports inbox::monitor)
+  inbox_demo(guide_front SOURCES guide/front.cpp LINK inbox::nodes inbox::postgres)
   inbox_demo(guide_test SOURCES guide/test.cpp LINK inbox::testing inbox::sqlite inbox::postgres)
 endif()
 
@@ -63,11 +64,11 @@ if(INBOX_SQLITE AND INBOX_POSTGRES AND INBOX_MYSQL)
 endif()
 
 if(INBOX_NODES AND INBOX_SQLITE)
-  inbox_demo(bank SOURCES bank/main.cpp LINK inbox::actors inbox::any CAF::io)
-  inbox_demo(charging SOURCES charging/main.cpp LINK inbox::actors inbox::sqlite SQLiteCpp CAF::io)
+  inbox_demo(bank SOURCES bank/main.cpp LINK inbox::nodes inbox::any)
+  inbox_demo(charging SOURCES charging/main.cpp LINK inbox::nodes inbox::sqlite SQLiteCpp)
   inbox_demo(charging_test SOURCES charging/test.cpp LINK inbox::actors)
   inbox_demo(first_actor SOURCES bank/first_actor.cpp LINK inbox::actors inbox::sqlite)
-  inbox_demo(caf_shop SOURCES caf_shop/main.cpp LINK inbox::nodes inbox::any CAF::io)
+  inbox_demo(caf_shop SOURCES caf_shop/main.cpp LINK inbox::nodes inbox::any)
   inbox_demo(caf_shop_test SOURCES caf_shop/test.cpp LINK inbox::testing inbox::sqlite)
 endif()
 

@@ -26,12 +26,12 @@ expect() {
 ! "$program" >usage.log 2>&1 || fail "the shop starts without a database"
 expect usage 'pass --inbox.url'
 
-"$program" --inbox.url=sqlite:shop.db --port=0 --node-port=0 \
+"$program" --inbox.url=sqlite:shop.db --port=0 \
   --inbox.queue.orders.max_attempts=1 >shop.log 2>&1 &
 shop=$!
-expect shop 'ports: '
-read -r _ port node_port < <(grep -o 'ports: .*' shop.log)
-"$program" --printer --node-port="$node_port" >printer.log 2>&1 &
+expect shop 'port: '
+read -r _ port < <(grep -o 'port: .*' shop.log)
+"$program" --printer --port="$port" >printer.log 2>&1 &
 printer=$!
 
 # The first order ends the clerk, and its replacement takes the second.
@@ -42,7 +42,7 @@ expect customer 'paid 500 cents'
 expect printer 'label: 2 x book'
 expect shop 'sold: \[500\]'
 
-# This order is postponed, so its customer still waits at the shutdown.
+# This order is postponed, so its customer waits for it across a restart of the shop.
 sql "CREATE TRIGGER postpone AFTER INSERT ON inbox_jobs BEGIN
   UPDATE inbox_jobs SET run_at = '2999' || substr(run_at, 5) WHERE id = new.id; END"
 "$program" --port="$port" --buy=pen >customer.log 2>&1 &
@@ -52,7 +52,10 @@ for node in "$printer" "$shop"; do
   kill -TERM "$node"
   wait "$node" || fail "exit code $? after SIGTERM"
 done
-expect customer 'the actor ended'
-wait "$!"
+customer=$!
+sql "UPDATE inbox_jobs SET run_at = created_at WHERE id = 4"
+"$program" --inbox.url=sqlite:shop.db --port="$port" >shop.log 2>&1 &
+expect customer 'paid 250 cents'
+wait "$customer"
 rows=$(sql 'SELECT queue, status FROM inbox_jobs WHERE id < 4 ORDER BY id' | xargs)
 [[ $rows == 'orders|failed orders|done labels|done' ]] || fail "the jobs are $rows"

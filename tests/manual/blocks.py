@@ -32,7 +32,9 @@ Block = namedtuple("Block", "place mark language text")
 
 def pages():
     """Names and their files. The guide runs in order, as one page."""
-    files = [ROOT / "README.md", *sorted(ROOT.glob("config/site/*.md"))]
+    files = [ROOT / "README.md", *sorted(
+        ROOT.glob("config/site/*.md"),
+        key=lambda file: re.sub(r"-(\d)-", r"-0\1-", file.name))]
     return groupby(files, lambda file: re.sub("^guide-.*", "guide", file.stem))
 
 

@@ -60,7 +60,7 @@ case $1 in
          FROM inbox_steps WHERE kind = 'message'" ;;
   actors)
     # A reader waits for the shop before starting its clients.
-    is_open() { [[ -n $(ss -Hltn 'sport = 4710') ]]; }
+    is_open() { [[ -n $(ss -Hltn 'sport = 4711') ]]; }
     caf_shop() {
       [[ $1 == --inbox.url=* ]] || await is_open
       command caf_shop "$@"

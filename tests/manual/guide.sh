@@ -20,6 +20,10 @@ build/shop() {
       stop_services
       guide_shop "$@" &
       services=("$!") ;;
+    serve*)
+      [[ $2 != 4711 ]] || stop_services
+      guide_shop "$@" &
+      services+=("$!") ;;
     'order bob pony') fails guide_shop "$@" ;;
     checkout*)
       await grep -q 'items in your cart' output.log
@@ -28,6 +32,8 @@ build/shop() {
   esac
   await is_idle
 }
+
+build/front() { guide_front "$@"; }
 
 inboxctl() {
   case $* in
@@ -51,5 +57,6 @@ after_blocks() {
   local shown='^(mail to [abp].*|label for .*|charged [0-9]+|order.[0-9]+$|reserved, .*'
   shown+='|sold out|[0-9]+ in stock|result   .*|redrove .*|  1 \| ada .*)'
   diff <(grep -ohE "$shown" "$site"/guide-[1-7]-*.md | sort) \
-    <(grep -oE "$shown" output.log | grep -vx 'mail to bob: you ordered a desk' | sort)
+    <(grep -oE "$shown" output.log | grep -vxE 'mail to bob: you ordered a desk|9 in stock' | sort)
+  diff <(grep -E '^(sold,|mailed)' "$site"/guide-10-*.md) <(grep -E '^(sold,|mailed)' output.log)
 }

@@ -33,7 +33,7 @@ PYTHON
 
 without_comments() { sed -E 's/^ +//; /^(\/\/|$)/d' "$1"; }
 
-pages=("$source"/config/site/guide-*.md)
+pages=("$source"/config/site/guide-?-*.md "$source"/config/site/guide-??-*.md)
 copy_code "${pages[0]}"
 cmake -B build -G Ninja -DCMAKE_CXX_FLAGS=-Werror=invalid-pch "$@"
 cmake --build build

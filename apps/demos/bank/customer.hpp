@@ -2,6 +2,7 @@
 
 // The node without a database. It orders transfers, and keeps its own ledger of the replies.
 
+#include <atomic>
 #include <deque>
 #include <iostream>
 #include <random>
@@ -13,44 +14,38 @@ using namespace std::chrono_literals;
 
 class customer {
 public:
-  explicit customer(caf::actor_system& system) : self_{system} {}
+  customer(caf::actor_system& system, bank_handle bank) : self_{system}, bank_{std::move(bank)} {}
 
-  /// Request keys make it safe to call this again.
-  void open_accounts(const bank_handle& bank) {
+  void open_accounts() {
     for (const auto* name : names)
-      inbox::or_exit(call(bank, name, deposit{opening_cents}, std::string{"opening"}));
+      inbox::or_exit(call(name, deposit{opening_cents}, std::string{"opening"}));
   }
 
-  /// Repeats the unanswered transfers, and orders new ones until the bank's process dies.
-  void order_until_down(const bank_handle& server) {
-    const auto start = [this](caf::event_based_actor* self, const bank_handle& bank) -> caf::behavior {
-      inbox::actors::on_down(self, bank, [self](const caf::error&) { self->quit(); });
-      while (orders_.size() < answered_ + in_flight)
-        add_order();
-      for (auto& order : orders_)
-        if (!order.reply)
-          send(self, bank, order);
-      return {[](caf::ok_atom) {}}; // stays alive for the down message
-    };
-    self_->wait_for(self_->spawn(start, server));
+  /// Orders transfers until `wait` returns, and then waits for their replies.
+  void order_until(const std::function<void()>& wait) {
+    const auto sender = self_->spawn(
+      [](caf::event_based_actor* self, customer* client) {
+        for (std::size_t open = 0; open < in_flight; ++open)
+          client->send(self, client->add_order());
+      },
+      this);
+    wait();
+    is_ending_ = true;
+    self_->wait_for(sender);
   }
 
   /// Whether the accounts match the ledger, after every transfer was sent once more.
-  bool audit(const bank_handle& bank) {
-    for (auto& order : orders_) {
-      const auto reply = inbox::or_exit(call(bank, order.from, order.request, order.key));
-      if (!order.reply)
-        book(order, reply);
-      if (order.reply != reply) {
+  bool audit() {
+    for (const auto& order : orders_)
+      if (order.reply != inbox::or_exit(call(order.from, order.request, order.key))) {
         std::cout << order.key << " got two different replies\n";
         return false;
       }
-    }
     std::cout << "repeated all " << orders_.size() << " transfers: the replies are the same\n";
     // A transfer's deposit may still be on its way.
-    for (int tries = 0; tries < 600 && read_changes(bank) != ledger_; ++tries)
+    for (int tries = 0; tries < 600 && read_changes() != ledger_; ++tries)
       std::this_thread::sleep_for(100ms);
-    return report(read_changes(bank));
+    return report(read_changes());
   }
 
 private:
@@ -76,19 +71,20 @@ private:
     return orders_.back();
   }
 
-  void send(caf::event_based_actor* self, const bank_handle& bank, transfer_order& order) {
-    const auto done = [this, self, bank, &order](std::int64_t reply) {
+  void send(caf::event_based_actor* self, transfer_order& order) {
+    const auto done = [this, self, &order](std::int64_t reply) {
       book(order, reply);
-      send(self, bank, add_order());
+      if (!is_ending_)
+        send(self, add_order());
     };
     // [request]
-    inbox::actors::ask(self, bank, 60s, order.from, order.request, order.key)
+    inbox::actors::ask(self, bank_, 60s, order.from, order.request, order.key)
       .then([done](balance now) { done(now.cents); }, // it is committed
-            [this, self, bank, done, &order](const caf::error& why) {
-              if (inbox::to_failure(why).code() == inbox::errc::constraint)
+            [this, self, done, &order](const caf::error& why) {
+              if (inbox::to_failure(why).fate() == inbox::request_fate::ended)
                 done(refused);
               else
-                send(self, bank, order); // safe, because the request key is the same
+                send(self, order); // safe, because the request key is the same
             });
     // [request]
   }
@@ -103,9 +99,9 @@ private:
   }
 
   template <class... Request>
-  caf::expected<std::int64_t> call(const bank_handle& bank, std::string name, Request... request) {
+  caf::expected<std::int64_t> call(std::string name, Request... request) {
     caf::expected<std::int64_t> reply{refused};
-    inbox::actors::ask(self_.ptr(), bank, 60s, std::move(name), std::move(request)...)
+    inbox::actors::ask(self_.ptr(), bank_, 60s, std::move(name), std::move(request)...)
       .receive([&reply](balance now) { reply = now.cents; },
                [&reply](const caf::error& why) {
                  if (inbox::to_failure(why).code() != inbox::errc::constraint)
@@ -114,10 +110,10 @@ private:
     return reply;
   }
 
-  changes read_changes(const bank_handle& bank) {
+  changes read_changes() {
     changes found;
     for (const auto* name : names)
-      found[name] = inbox::or_exit(call(bank, name, deposit{0})) - opening_cents;
+      found[name] = inbox::or_exit(call(name, deposit{0})) - opening_cents;
     return found;
   }
 
@@ -134,6 +130,8 @@ private:
   }
 
   caf::scoped_actor self_;
+  bank_handle bank_;
+  std::atomic<bool> is_ending_ = false;
   std::mt19937 random_{std::random_device{}()};
   std::deque<transfer_order> orders_;
   changes ledger_;

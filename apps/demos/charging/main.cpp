@@ -1,7 +1,7 @@
 // Charging sessions as durable actors. `run` starts these nodes, kills them and upgrades them.
 //
 //   charging --serve=VERSION            a server on charging.db; prints its port
-//   charging --port=PORT --do=COMMAND   a node without a database: plug_in, wait or unplug
+//   charging --port=PORT --do=COMMAND   a front node: plug_in, wait or unplug
 //   charging --do=tow                   has a workflow end the first session
 //   charging --do=audit                 compares the wallets with the table of ticks
 
@@ -9,7 +9,6 @@
 
 #include <SQLiteCpp/SQLiteCpp.h>
 #include <caf/all.hpp>
-#include <caf/io/all.hpp>
 
 #include "charging.hpp"
 #include "inbox/caf.hpp"
@@ -55,7 +54,7 @@ void check(bool holds, const std::string& problem) {
 }
 
 /// Version 2 has a higher price.
-void run_server(caf::actor_system& system, std::uint32_t version) {
+void run_server(std::uint32_t version) {
   const auto pool = inbox::sqlite::pool(file, {.wal = true});
   or_exit(inbox::migrate(pool));
   SQLite::Database{file, SQLite::OPEN_READWRITE, 60'000}.exec(
@@ -70,8 +69,9 @@ void run_server(caf::actor_system& system, std::uint32_t version) {
   service.serve(towings, tow_away, settings);
   service.serve(invoices, [](std::int64_t cents) { return inbox::ack_with(std::to_string(cents) + " cents"); },
                 settings);
-  const session_handle handle = inbox::spawn_handle(system, pool, sessions);
-  std::cout << or_exit(system.middleman().publish(handle, 0, "127.0.0.1")) << '\n' << std::flush;
+  const auto nodes = or_exit(inbox::node_port::open({}));
+  or_exit(nodes.offer(service, sessions));
+  std::cout << nodes.port() << '\n' << std::flush;
   or_exit(service.run());
 }
 
@@ -100,6 +100,13 @@ void run_driver(caf::event_based_actor* self, const session_handle& server, cons
       inbox::actors::ask(self, server, 120s, car, unplug{})
         .then([car](const std::string& invoice) { std::cout << car << ": " << invoice << '\n'; }, on_error);
   }
+}
+
+void run_front_node(caf::actor_system& system, const config& cfg) {
+  const auto front = or_exit(
+    inbox::front_node::open(system, {.services = {"127.0.0.1:" + std::to_string(cfg.port)}, .timeout = 120s}));
+  const caf::scoped_actor self{system};
+  self->wait_for(system.spawn(run_driver, front.handle(sessions), cfg.command));
 }
 
 void run_towing() {
@@ -137,14 +144,13 @@ void run_audit() {
 
 void caf_main(caf::actor_system& system, const config& cfg) {
   if (cfg.version > 0)
-    run_server(system, cfg.version);
+    run_server(cfg.version);
   else if (cfg.command == "tow")
     run_towing();
   else if (cfg.command == "audit")
     run_audit();
   else
-    system.spawn(run_driver, or_exit(system.middleman().remote_actor<session_handle>("127.0.0.1", cfg.port)),
-                 cfg.command);
+    run_front_node(system, cfg);
 }
 
-CAF_MAIN(caf::io::middleman)
+CAF_MAIN()

@@ -1,5 +1,6 @@
 // The shop that the guide builds, starting at config/site/guide-1-job.md.
 
+#include "inbox/actors/node_port.hpp"
 #include "inbox/monitor/monitor.hpp"
 #include "events.hpp"
 #include "checkout.hpp"
@@ -119,6 +120,16 @@ int main(int argc, char** argv) try {
     return 0;
   }
   // [monitor]
+
+  // [offer]
+  if (is_command("serve", 1)) { // works, and lets front nodes join at a port
+    const auto port = static_cast<std::uint16_t>(std::stoi(argv[2]));
+    const auto nodes = inbox::or_exit(inbox::node_port::open({.port = port}));
+    inbox::or_exit(nodes.offer(service, stock, mails));
+    inbox::or_exit(service.run());
+    return 0;
+  }
+  // [offer]
 
 // [end]
 // Add more commands above this line.

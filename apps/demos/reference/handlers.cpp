@@ -34,6 +34,19 @@ void requests_are_debounced() {
   check(calls.size() == 1 && calls[0].payload == "draft 2", "only the last draft runs");
 }
 
+void a_request_adds_one_job() {
+  fixture test;
+  test.service->serve(orders, do_nothing);
+  test.service.start();
+  inbox::service& service = *test.service;
+  // [request key]
+  const auto job = inbox::or_exit(orders.enqueue(service, "a lamp", {.request_key = "cart-17"}));
+  // [request key]
+  test.service.advance(1h);
+  const auto again = inbox::or_exit(orders.enqueue(service, "a lamp", {.request_key = "cart-17"}));
+  check(again == job && test.service.calls("orders").size() == 1, "a repeat gets the first job");
+}
+
 // [follow up]
 const inbox::job_queue<std::string> labels{"labels"};
 const inbox::job_queue<std::string> surveys{"surveys"};
@@ -232,6 +245,7 @@ void a_snooze_keeps_the_attempt_and_the_key() {
 
 void run() {
   requests_are_debounced();
+  a_request_adds_one_job();
   an_ack_adds_jobs();
   a_timeout_stops_a_handler();
   headers_are_parsed();
