@@ -265,7 +265,7 @@ if(INBOX_NODES)
       inbox/actors/nodes/worker_node.cpp
       inbox/actors/nodes/node_workers.cpp
     HEADERS
-      inbox/actors/detail/offered_queue.hpp
+      inbox/actors/offered_queue.hpp
       inbox/actors/front_node.hpp
       inbox/actors/node_access.hpp
       inbox/actors/node_options.hpp

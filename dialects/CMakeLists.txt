@@ -19,6 +19,7 @@ inbox_library(sql
     inbox/sql/login.cpp
     inbox/sql/mend.cpp
     inbox/sql/records.cpp
+    inbox/sql/request_keys.cpp
     inbox/sql/row_writes.cpp
     inbox/sql/schema.cpp
     inbox/sql/session_locks.cpp

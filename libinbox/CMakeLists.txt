@@ -173,7 +173,8 @@ inbox_library(core
     inbox/statements/status.cpp
     inbox/statements/text_parameter.cpp
     inbox/statements/trip.cpp
-    inbox/statements/keyed_insertion.cpp
+    inbox/statements/requests/job_keys.cpp
+    inbox/statements/requests/request_key.cpp
     inbox/statements/unique_row.cpp
     inbox/statements/user_statement.cpp
     inbox/statements/value_size.cpp
@@ -287,7 +288,6 @@ inbox_library(core
     inbox/values/in_words.cpp
     inbox/values/log.cpp
     inbox/values/password.cpp
-    inbox/values/request_key.cpp
     inbox/values/row.cpp
     inbox/values/time.cpp
     inbox/values/trace.cpp

@@ -7,8 +7,8 @@
 
 #include <caf/config_option_adder.hpp>
 
-#include "inbox/actors/detail/option_group.hpp"
 #include "inbox/actors/message.hpp"
+#include "inbox/actors/runtime/option_group.hpp"
 #include "inbox/settings/queue.hpp"
 
 namespace inbox {

@@ -4,8 +4,8 @@
 #include <memory>
 #include <string>
 
-#include "inbox/actors/detail/offered_queue.hpp"
 #include "inbox/actors/node_access.hpp"
+#include "inbox/actors/offered_queue.hpp"
 #include "inbox/actors/service.hpp"
 
 namespace inbox {

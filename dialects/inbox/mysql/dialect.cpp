@@ -7,6 +7,7 @@
 #include "inbox/sql/build.hpp"
 #include "inbox/sql/mend.hpp"
 #include "inbox/sql/records.hpp"
+#include "inbox/sql/request_keys.hpp"
 #include "inbox/sql/unique_rows.hpp"
 
 namespace inbox::mysql {
@@ -157,6 +158,11 @@ expected<statement> dialect::insert(const table& t,
 /// The server refuses a key that is there, and no statement of its own leaves
 /// that to one index. The refusal locks the key's entry in the index, and so
 /// does the select, which waits for no row in work.
+expected<request_key_statements> dialect::request_keys(const table& t,
+                                                       std::size_t keys) const {
+  return sql::request_keys(*this, t, keys);
+}
+
 expected<unique_row_statements>
 dialect::insert_unique(const table& t,
                        std::span<const std::uint16_t> columns) const {

@@ -7,6 +7,7 @@
 #include "inbox/sql/build.hpp"
 #include "inbox/sql/mend.hpp"
 #include "inbox/sql/records.hpp"
+#include "inbox/sql/request_keys.hpp"
 #include "inbox/sql/unique_rows.hpp"
 
 namespace inbox::postgres {
@@ -207,6 +208,11 @@ expected<statement> dialect::insert(const table& t,
                                     std::span<const std::uint16_t> columns,
                                     std::size_t rows) const {
   return sql::insert(*this, t, columns, rows);
+}
+
+expected<request_key_statements> dialect::request_keys(const table& t,
+                                                       std::size_t keys) const {
+  return sql::request_keys(*this, t, keys);
 }
 
 expected<unique_row_statements>

@@ -7,6 +7,7 @@
 #include "inbox/sql/lock_key.hpp"
 #include "inbox/sql/mend.hpp"
 #include "inbox/sql/records.hpp"
+#include "inbox/sql/request_keys.hpp"
 #include "inbox/sql/unique_rows.hpp"
 #include "inbox/sqlite/due_times.hpp"
 #include "inbox/sqlite/examine.hpp"
@@ -266,6 +267,11 @@ expected<statement> dialect::insert(const table& t,
 }
 
 /// SQLite refuses a key that is there, and the transaction goes on.
+expected<request_key_statements> dialect::request_keys(const table& t,
+                                                       std::size_t keys) const {
+  return sql::request_keys(*this, t, keys);
+}
+
 expected<unique_row_statements>
 dialect::insert_unique(const table& t,
                        std::span<const std::uint16_t> columns) const {

@@ -19,6 +19,12 @@ expected<std::string> dialect::channel(const table& t) const {
       .on_table(t.name().qualified()));
 }
 
+expected<request_key_statements> dialect::request_keys(const table&,
+                                                       std::size_t) const {
+  return refuse(errc::declaration,
+                "this database has no request keys; use a unique key");
+}
+
 expected<unique_row_statements>
 dialect::insert_unique(const table& t, std::span<const std::uint16_t>) const {
   return tl::make_unexpected(failure{

@@ -127,6 +127,15 @@ struct record_statements {
   std::map<event, std::vector<statement>> custom;
 };
 
+/// Statements on inbox_replies, for the request keys of jobs.
+struct request_key_statements {
+  /// Takes request_key, actor_key, job_table, reply, expires_at and nonce of
+  /// each key. A key that exists keeps its row, and any reply that it has.
+  statement store;
+  /// Takes actor_key, job_table and the keys. Returns their current replies.
+  statement find;
+};
+
 /// Turns descriptions into a database's statements. Immutable; used at start,
 /// from any thread. Only `diagnose` talks to a database.
 class dialect {
@@ -162,6 +171,11 @@ public:
   /// @returns `errc::declaration` where there are no unique keys.
   virtual expected<unique_row_statements>
   insert_unique(const table& t, std::span<const std::uint16_t> columns) const;
+
+  /// How so many request keys of a standard table's jobs are stored and found.
+  /// @returns `errc::declaration` where there are no request keys.
+  virtual expected<request_key_statements> request_keys(const table& t,
+                                                        std::size_t keys) const;
 
   /// Rows of so many columns that one insert may have, at least 1.
   virtual std::size_t insert_limit(std::size_t columns) const noexcept = 0;

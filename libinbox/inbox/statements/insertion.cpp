@@ -3,7 +3,7 @@
 #include "inbox/statements/added_signal.hpp"
 #include "inbox/statements/announcement.hpp"
 #include "inbox/statements/detail/custom_insert.hpp"
-#include "inbox/statements/keyed_insertion.hpp"
+#include "inbox/statements/requests/job_keys.hpp"
 #include "inbox/statements/unique_row.hpp"
 
 #include <algorithm>
@@ -47,6 +47,20 @@ void put_ready_status(const table& of, std::size_t from, row_values& to) {
     to.values.emplace_back();
   }
   to.values[from + at] = of.status_values().ready;
+}
+
+/// All rows or one of them, without their request keys.
+insertion part_of(const insertion& whole, std::size_t first,
+                  std::size_t count) {
+  const auto width = whole.values.size() / whole.rows;
+  const auto values = std::span{whole.values}.subspan(first * width,
+                                                      count * width);
+  return {.insert = count == whole.rows ? whole.insert : whole.insert_one,
+          .values = {values.begin(), values.end()},
+          .rows = count,
+          .unique = whole.unique,
+          .now = whole.now,
+          .debounce = whole.debounce};
 }
 
 } // namespace
@@ -154,7 +168,7 @@ bool insertions::has_unique_key(std::size_t from) const {
 bool insertions::fits_request_keys() const {
   if (!told_.request_key)
     return request_keys_.empty();
-  return request_keys_.size() == rows_ && rows_ < max_keyed_rows
+  return request_keys_.size() == rows_ && rows_ < job_keys::max_keys
          && told_.request_group == request_group_
          && std::ranges::count(request_keys_, *told_.request_key) == 0;
 }
@@ -201,20 +215,13 @@ expected<void> insertions::hand_over(std::size_t rows) {
 expected<void> insertions::hand_over_with_keys(insertion made) {
   if (request_keys_.empty())
     return take_(std::move(made));
-  const auto column = [this](column_role role) {
-    return static_cast<std::uint16_t>(to_.position(role).value_or(0));
-  };
   const auto end = request_keys_.begin()
                    + static_cast<std::ptrdiff_t>(made.rows);
   return (made.unique ? made.insert : text(1)).and_then([&](auto insert_one) {
-    made.keyed = std::make_shared<const insertion_keys>(
-      insertion_keys{.sql = &speaks_,
-                     .jobs = to_.name(),
-                     .text_column = column(column_role::unique_key),
-                     .integer_column = column(column_role::id),
-                     .group = request_group_,
-                     .keys = {request_keys_.begin(), end},
-                     .insert_one = std::move(insert_one)});
+    made.insert_one = std::move(insert_one);
+    made.keyed = std::make_shared<const job_keys>(
+      speaks_, to_, request_group_, std::vector(request_keys_.begin(), end),
+      now_);
     request_keys_.erase(request_keys_.begin(), end);
     return take_(std::move(made));
   });
@@ -258,7 +265,9 @@ insertions_of(const dialect& speaks, const table& to, const new_rows& rows) {
 expected<std::vector<row_id>> run(const insertion& what,
                                   const statement_runner& by) {
   if (what.keyed)
-    return add_once(what, by);
+    return what.keyed->add_once(by, [&](std::size_t first, std::size_t count) {
+      return run(part_of(what, first, count), by);
+    });
   if (what.unique)
     return add_unique(what, by).map(
       [](row_id id) { return std::vector{std::move(id)}; });

@@ -10,7 +10,7 @@
 
 namespace inbox {
 
-struct insertion_keys;
+class job_keys;
 
 /// An insert of one or more rows that write the same columns, and its values,
 /// one for each placeholder, row after row.
@@ -23,7 +23,9 @@ struct insertion {
   time_point now{}; ///< whether somebody has a row in work is told by it
   debounce_rule debounce{}; ///< of a row that has a unique key
   /// Null unless the rows have request keys; they then need a transaction.
-  std::shared_ptr<const insertion_keys> keyed{};
+  std::shared_ptr<const job_keys> keyed{};
+  /// Beside `keyed`: the statement for one of the rows.
+  std::shared_ptr<const statement> insert_one{};
 };
 
 /// Runs a statement with these values, one for each placeholder. It may be

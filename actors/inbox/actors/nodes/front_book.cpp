@@ -1,8 +1,8 @@
 #include "inbox/actors/nodes/front_book.hpp"
 
 #include "inbox/actors/nodes/front_calls.hpp"
+#include "inbox/statements/requests/request_key.hpp"
 #include "inbox/table/policy.hpp"
-#include "inbox/values/request_key.hpp"
 #include "inbox/values/stable_hash.hpp"
 
 namespace inbox::actors {

@@ -3,8 +3,8 @@
 // Turns each kind of call into a `front_request` and back, and its result into
 // text and back. No I/O.
 
-#include "inbox/actors/detail/offered_queue.hpp"
 #include "inbox/actors/nodes/front_wire.hpp"
+#include "inbox/actors/offered_queue.hpp"
 #include "inbox/actors/queue_messages.hpp"
 
 namespace inbox::actors {

@@ -13,8 +13,9 @@ namespace {
 class front_client {
 public:
   front_client(const front_node_settings& settings,
-               std::vector<std::shared_ptr<front_line>> lines)
-    : lines_{std::move(lines)},
+               std::shared_ptr<private_system> seats)
+    : system_{std::move(seats)},
+      seats_(settings.services.size()),
       book_{{.addresses = settings.services,
              .node_id = store::new_run_id().substr(0, 16),
              .budget = {.max_requests = settings.max_requests,
@@ -57,6 +58,7 @@ private:
   }
 
   void on_news(front_news& news) {
+    seats_.at(news.server) = news.seat;
     if (news.batch)
       book_.on_batch(news.server, std::move(*news.batch), steady_now(self_));
     else
@@ -70,17 +72,18 @@ private:
       book_.on_tick(steady_now(self_));
     auto sends = book_.take_sends(steady_now(self_));
     for (std::size_t server = 0; server < sends.size(); ++server)
-      send(*lines_[server], sends[server]);
+      send(seats_[server], sends[server]);
     schedule();
   }
 
-  static void send(front_line& line, std::vector<front_request>& requests) {
+  static void send(const request_gate& seat,
+                   std::vector<front_request>& requests) {
     for (auto next = requests.begin(); next != requests.end();) {
       std::vector<front_request> batch;
       for (std::size_t bytes = 0;
            next != requests.end() && bytes < full_batch_bytes; ++next)
         bytes += size_of(batch.emplace_back(std::move(*next)));
-      line.send(std::move(batch));
+      tell_anonymously(seat, request_batch{.requests = std::move(batch)});
     }
   }
 
@@ -96,7 +99,8 @@ private:
   }
 
   caf::event_based_actor* self_ = nullptr;
-  std::vector<std::shared_ptr<front_line>> lines_;
+  std::shared_ptr<private_system> system_;
+  std::vector<request_gate> seats_; ///< each known from its first news on
   front_book book_;
   bool has_flush_ = false;
   bool has_timer_ = false;
@@ -106,9 +110,9 @@ private:
 
 caf::actor spawn_front_client(caf::actor_system& host,
                               const front_node_settings& settings,
-                              std::vector<std::shared_ptr<front_line>> lines) {
+                              std::shared_ptr<private_system> seats) {
   const auto client = std::make_shared<front_client>(settings,
-                                                     std::move(lines));
+                                                     std::move(seats));
   auto actor = spawn_function<caf::hidden>(
     host, [raw = client.get()](caf::event_based_actor* self) {
       return raw->start(self);

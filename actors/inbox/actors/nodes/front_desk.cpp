@@ -4,6 +4,7 @@
 
 #include "inbox/actors/durable_handle.hpp"
 #include "inbox/actors/nodes/front_calls.hpp"
+#include "inbox/actors/nodes/wire.hpp"
 #include "inbox/actors/queue_actor.hpp"
 #include "inbox/actors/runtime/caf_lifetime.hpp"
 #include "inbox/actors/runtime/spawn_function.hpp"

@@ -5,7 +5,7 @@
 #include "inbox/actors/nodes/service_seat.hpp"
 #include "inbox/actors/runtime/supervision.hpp"
 #include "inbox/actors/workers/log_queue.hpp"
-#include "inbox/values/request_key.hpp"
+#include "inbox/statements/requests/request_key.hpp"
 
 namespace inbox {
 
@@ -13,28 +13,25 @@ class front_node::body {
 public:
   body(caf::actor_system& host, const front_node_settings& settings,
        const std::vector<actors::service_address>& addresses)
-    : timeout_{settings.timeout} {
-    const auto log = log_.wrap(settings.log);
-    std::vector<std::shared_ptr<actors::front_line>> lines;
-    lines.reserve(addresses.size());
-    for (std::size_t server = 0; server < addresses.size(); ++server)
-      lines.push_back(std::make_shared<actors::front_line>(
-        [this, server](std::optional<actors::reply_batch> batch) {
-          actors::tell_anonymously(
-            client_,
-            actors::front_news{.server = server, .batch = std::move(batch)});
-        }));
-    client_ = actors::spawn_front_client(host, settings, lines);
-    for (std::size_t server = 0; server < addresses.size(); ++server)
+    : timeout_{settings.timeout},
+      client_{actors::spawn_front_client(host, settings, system_)} {
+    const actors::link_settings link{.name = actors::own_node_name(),
+                                     .slots = 0,
+                                     .secret = settings.access.secret,
+                                     .lost_after = settings.lost_after,
+                                     .log = log_.wrap(settings.log)};
+    for (std::size_t server = 0; server < addresses.size(); ++server) {
+      const auto report = [client = client_, server](const auto& seat,
+                                                     auto batch) {
+        actors::tell_anonymously(
+          client, actors::front_news{
+                    .server = server, .seat = seat, .batch = std::move(batch)});
+      };
       seats_.push_back(std::make_unique<actors::service_seat>(
-        system_.get(), addresses[server],
-        actors::seat_settings{.link = {.name = actors::own_node_name(),
-                                       .slots = 0,
-                                       .secret = settings.access.secret,
-                                       .lost_after = settings.lost_after,
-                                       .log = log,
-                                       .front = lines[server]},
-                              .tls = settings.access.tls}));
+        system_->get(), addresses[server],
+        actors::seat_settings{
+          .link = link, .tls = settings.access.tls, .on_news = report}));
+    }
   }
 
   ~body() {
@@ -55,8 +52,9 @@ public:
 private:
   duration timeout_;
   actors::log_queue log_;
+  std::shared_ptr<actors::private_system> system_
+    = std::make_shared<actors::private_system>();
   caf::actor client_;
-  actors::private_system system_;
   std::vector<std::unique_ptr<actors::service_seat>> seats_;
 };
 

@@ -36,6 +36,11 @@ public:
           heard_ = steady_now(self_);
       },
       [this](reply_batch& b) { on_replies(b); },
+      [this](request_batch& b) {
+        b.ticket = ticket_;
+        if (settings_.on_replies && ticket_ != 0)
+          tell(self_, caf::actor_cast<request_gate>(gate_), std::move(b));
+      },
       [this](const order_batch& b) { on_batch(b); },
       [this](begin_work& b) { on_begin(b); },
       [this](work_ended) { on_ended(); },
@@ -79,21 +84,19 @@ private:
   void on_admission(const admission& a) {
     if (a.ticket == 0)
       return end(failure{errc::login_refused, a.why});
-    if (settings_.front && a.why != requests_offered)
+    if (settings_.on_replies && a.why != requests_offered)
       return end(failure{errc::server_too_old,
                          "the service takes no front nodes; upgrade it to "
                          "libinbox 0.5.0"});
     ticket_ = a.ticket;
-    if (settings_.front) {
-      settings_.front->open(caf::actor_cast<request_gate>(gate_), ticket_);
-    } else if (a.why == batches_offered) {
+    if (a.why == batches_offered) {
       batch_gate_ = caf::actor_cast<batch_gate>(gate_);
       tell(self_, batch_gate_, answer_batch{ticket_});
     }
     heard_ = steady_now(self_);
     log_entry joined{
       log_level::info, "joined the service at " + settings_.service, {}};
-    if (!settings_.front)
+    if (!settings_.on_replies)
       joined.fields = {{"slots", std::to_string(settings_.slots)},
                        {"queues", comma_list(settings_.queues)}};
     settings_.log(joined);
@@ -103,10 +106,10 @@ private:
   }
 
   void on_replies(reply_batch& batch) {
-    if (!settings_.front || ticket_ == 0 || batch.ticket != ticket_)
+    if (!settings_.on_replies || ticket_ == 0 || batch.ticket != ticket_)
       return;
     heard_ = steady_now(self_);
-    settings_.front->receive(std::move(batch));
+    settings_.on_replies(std::move(batch));
   }
 
   // -- rows -------------------------------------------------------------------

@@ -2,7 +2,6 @@
 
 #include <functional>
 
-#include "inbox/actors/nodes/front_line.hpp"
 #include "inbox/actors/nodes/wire.hpp"
 #include "inbox/actors/workers/call_ends.hpp"
 #include "inbox/actors/workers/workers.hpp"
@@ -22,7 +21,7 @@ struct link_settings {
   /// Called once, when the connection is over; with nothing when the node
   /// wanted it so.
   std::function<void(std::optional<failure>)> on_end{};
-  std::shared_ptr<front_line> front{}; ///< null in a worker node
+  std::function<void(reply_batch)> on_replies{}; ///< empty in a worker node
 };
 
 /// The node's workers, and the ends of their calls. A front node has none.
@@ -54,9 +53,9 @@ struct link_ended {
 };
 
 /// A node's connection to one service: joins it, hands its rows to the workers,
-/// and answers. In a front node it passes the service's replies on instead.
+/// and answers. In a front node it passes requests and replies on instead.
 using link = node_link::extend_with<
-  reply_link,
+  reply_link, request_gate,
   interface<caf::result<void>(begin_work), caf::result<void>(work_ended),
             caf::result<void>(leave_service), caf::result<void>(tick)>>;
 

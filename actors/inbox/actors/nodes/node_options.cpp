@@ -4,7 +4,7 @@
 
 #include <caf/config_option_adder.hpp>
 
-#include "inbox/actors/detail/option_group.hpp"
+#include "inbox/actors/runtime/option_group.hpp"
 #include "inbox/values/detail/small_file.hpp"
 
 namespace inbox {

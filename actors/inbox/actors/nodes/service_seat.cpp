@@ -57,7 +57,8 @@ struct service_connection {
 
 using seat
   = interface<caf::result<void>(link_opened), caf::result<void>(link_ended),
-              caf::result<void>(leave_service), caf::result<void>(tick)>;
+              caf::result<void>(leave_service), caf::result<void>(tick),
+              caf::result<void>(request_batch)>;
 
 class seat_state {
 public:
@@ -75,6 +76,10 @@ public:
       [this](link_opened) { on_opened(); },
       [this](const link_ended& ended) { disconnect(ended.why); },
       [this](leave_service) { on_leave(); },
+      [this](request_batch& batch) {
+        if (phase_ == phase::working)
+          tell_anonymously(connection_->actor, std::move(batch));
+      },
       [this](tick due) { on_tick(static_cast<event>(due.timer)); },
     };
   }
@@ -143,6 +148,9 @@ private:
   link_settings joining() const {
     auto s = settings_.link;
     s.service = address();
+    if (settings_.on_news)
+      s.on_replies = std::bind_front(settings_.on_news,
+                                     request_gate{seat{self_}});
     s.on_end = [me = seat{self_}](std::optional<failure> why) {
       tell_anonymously(me, link_ended{std::move(why)});
     };
@@ -153,8 +161,8 @@ private:
     if (!connection_)
       return;
     phase_ = phase::closing;
-    if (settings_.link.front)
-      settings_.link.front->close();
+    if (settings_.on_news)
+      settings_.on_news(request_gate{seat{self_}}, std::nullopt);
     if (why)
       log_once(*why);
     const auto close = [target = std::move(connection_)] { target->close(); };

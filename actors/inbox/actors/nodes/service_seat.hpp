@@ -27,9 +27,14 @@ public:
 };
 
 struct seat_settings {
-  link_settings link; ///< The seat sets `service` and `on_end`.
+  link_settings link; ///< The seat sets `service` and the callbacks.
   std::optional<tls_files> tls{};
   std::shared_ptr<node_work> work{}; ///< null in a front node
+  /// In a front node: gets each batch of replies, and nothing when a connection
+  /// is over. The actor is the seat, which sends requests while it is
+  /// connected.
+  std::function<void(const request_gate&, std::optional<reply_batch>)>
+    on_news{};
 };
 
 /// A node's place at one service: an actor that joins the service, and joins it

@@ -3,8 +3,7 @@
 #include <cxxabi.h>
 
 // for make_known
-#include "inbox/actors/nodes/front_client.hpp"
-#include "inbox/actors/nodes/front_desk.hpp"
+#include "inbox/actors/nodes/front_messages.hpp"
 #include "inbox/actors/nodes/link.hpp"
 
 namespace inbox::actors {

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <charconv>
 
-#include "inbox/statements/keyed_insertion.hpp"
+#include "inbox/statements/insertion.hpp"
+#include "inbox/statements/requests/job_keys.hpp"
 #include "inbox/statements/value_size.hpp"
 #include "inbox/store/column_arrays.hpp"
 #include "inbox/store/durable/actor_messages.hpp"

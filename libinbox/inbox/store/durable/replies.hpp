@@ -4,8 +4,8 @@
 // that it outlives the job. Only a failure is ever replaced, when its request
 // runs after all. A negative nonce has the message's tag in its upper half.
 
+#include "inbox/statements/requests/request_key.hpp"
 #include "inbox/store/executor.hpp"
-#include "inbox/values/request_key.hpp"
 
 namespace inbox::store {
 

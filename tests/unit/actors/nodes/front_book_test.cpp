@@ -2,7 +2,7 @@
 #include "inbox/test/unit.hpp"
 
 #include "inbox/actors/nodes/front_book.hpp"
-#include "inbox/values/request_key.hpp"
+#include "inbox/statements/requests/request_key.hpp"
 
 using namespace inbox;
 using namespace inbox::actors;

@@ -1,4 +1,4 @@
-#include "inbox/values/request_key.hpp"
+#include "inbox/statements/requests/request_key.hpp"
 
 namespace inbox {
 
