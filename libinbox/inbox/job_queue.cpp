@@ -19,6 +19,10 @@ expected<new_row> to_job_row(const expected<subscription>& queue,
     return tl::make_unexpected(queue.error());
   if (!payload)
     return tl::make_unexpected(std::move(payload).error());
+  if (const auto& key = options.request_key;
+      key && (key->size() > 190 || key->find('\n') != std::string::npos))
+    return refuse(errc::invalid_setting,
+                  "a job's request key must be one line of at most 190 bytes");
   return new_row{.payload = std::move(*payload),
                  .headers = options.headers,
                  .delay = options.delay,

@@ -107,7 +107,7 @@ bool run_front_replies(std::string_view input) {
             .done =
               [&results](const expected<std::string>& text) {
                 ++results;
-                (void)actors::to_job_ids(text.value_or(""), 1);
+                (void)actors::to_job_ids(1, text.value_or(""));
               }},
            now);
   book.take_sends(now);

@@ -53,8 +53,8 @@ class front_node {
 public:
   /// Begins to connect, and does not wait for a service.
   /// @returns `errc::invalid_setting`.
-  static expected<front_node> open(caf::actor_system& host,
-                                   front_node_settings settings);
+  [[nodiscard]] static expected<front_node> open(caf::actor_system& host,
+                                                 front_node_settings settings);
 
   /// The durable actors of one type. A service answers the queries.
   template <class State, class... Messages>

@@ -50,13 +50,15 @@ public:
   /// database, for as long as the port is open. They can use no others.
   /// @returns the error of an invalid pool or queue, and then offers none.
   template <class... Queues>
-  expected<void> offer(const pool& database, const Queues&... queues) const {
+  [[nodiscard]] expected<void> offer(const pool& database,
+                                     const Queues&... queues) const {
     return add_offers(database, {detail::to_offer(queues)...});
   }
 
   /// Offers them on a service's pool, so that requests can skip the mailbox.
   template <class... Queues>
-  expected<void> offer(const service& server, const Queues&... queues) const {
+  [[nodiscard]] expected<void> offer(const service& server,
+                                     const Queues&... queues) const {
     return offer(server.database_pool(), queues...);
   }
 

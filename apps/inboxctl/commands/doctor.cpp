@@ -61,7 +61,7 @@ findings check_exec(const workspace& work, const inbox::queue_settings& of) {
 /// The settings that the checks of a table depend on, besides the statements.
 auto checked_settings(const inbox::subscription_settings& settings) {
   return std::tuple{
-    std::chrono::ceil<std::chrono::milliseconds>(settings.lease),
+    std::chrono::floor<std::chrono::milliseconds>(settings.lease),
     settings.keep_finished,
     settings.ordered_by_key,
     settings.fair_by_key,

@@ -31,7 +31,7 @@ public:
                              std::span<const std::uint16_t> columns,
                              std::size_t rows) const override;
 
-  expected<request_key_statements>
+  [[nodiscard]] expected<request_key_statements>
   request_keys(const table& t, std::size_t keys) const override;
   expected<unique_row_statements>
   insert_unique(const table& t,

@@ -130,10 +130,10 @@ void message_output::send_later(detail::pending_effect& mail) {
 void message_output::ask_job(const detail::pending_effect& request) {
   auto job = std::get<follow_up_job>(
     valid_or_throw(follow_up_codec::read(request.follow_up)).front());
-  if (job.row.unique_key)
+  if (job.row.unique_key || job.row.request_key)
     throw permanent_error<std::invalid_argument>{
-      "a job that is asked cannot have a unique key, because it replies to one "
-      "actor only; remove the key"};
+      "a job that is asked cannot have a unique key or a request key, because "
+      "it replies to one actor only; remove the key"};
   job.row.headers[store::reply_header]
     = nlohmann::json(open_call(request)).dump();
   follow_up_codec::add(follow_ups_, std::move(job));

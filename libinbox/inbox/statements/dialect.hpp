@@ -174,8 +174,8 @@ public:
 
   /// How so many request keys of a standard table's jobs are stored and found.
   /// @returns `errc::declaration` where there are no request keys.
-  virtual expected<request_key_statements> request_keys(const table& t,
-                                                        std::size_t keys) const;
+  [[nodiscard]] virtual expected<request_key_statements>
+  request_keys(const table& t, std::size_t keys) const;
 
   /// Rows of so many columns that one insert may have, at least 1.
   virtual std::size_t insert_limit(std::size_t columns) const noexcept = 0;

@@ -238,7 +238,8 @@ public:
 
   /// Adds a job, whose result or final error arrives as the reply of an actor
   /// does. A `result_type` of `std::string` takes the result as it is, and any
-  /// other type reads it as JSON. The job cannot have a unique key.
+  /// other type reads it as JSON. The job cannot have a unique key or a request
+  /// key.
   template <class Job, class Then>
   void ask(const job_queue<Job>& queue, const std::type_identity_t<Job>& job,
            duration timeout, const Then& then,

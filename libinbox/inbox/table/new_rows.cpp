@@ -206,13 +206,12 @@ expected<void> check_request_key(const table& jobs, std::string_view key) {
   if (!is_standard_table(jobs))
     return refuse(errc::invalid_setting,
                   "a request key needs a standard table; use a unique key");
-  if (key.empty() || key.size() > 200
-      || key.substr(0, key.rfind('\n')).size() > 190 || !is_utf8(key)
+  if (key.empty() || key.size() > 200 || !is_utf8(key)
       || key.find('\0') != std::string_view::npos)
     return refuse(errc::invalid_setting,
                   "\"" + to_printable(key, 60)
                     + "\" is not a valid request key; use UTF-8 text of 1 to "
-                      "190 bytes");
+                      "200 bytes");
   return {};
 }
 

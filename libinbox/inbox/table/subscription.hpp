@@ -54,7 +54,7 @@ struct subscription_settings {
   /// rounded up. Extended each half lease while the handler runs. The default
   /// is 30 seconds, and 5 for typed actors. It is written so that it differs
   /// from every value that a program sets.
-  duration lease = 30s - 1us;
+  duration lease = 30s + 1us;
   /// Bound on one handler call; zero means none.
   duration timeout = 1h;
   /// How long a stopping service waits for its handlers.
@@ -160,7 +160,7 @@ struct subscription {
 
   /// The lease in whole milliseconds, which makes the default 30 seconds.
   [[nodiscard]] duration lease() const noexcept {
-    return std::chrono::ceil<std::chrono::milliseconds>(settings.lease);
+    return std::chrono::floor<std::chrono::milliseconds>(settings.lease);
   }
 
   /// Whether `adaptive_poll` applies.

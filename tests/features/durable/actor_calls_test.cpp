@@ -22,6 +22,8 @@ script forwarding(const workflow_shop& shop) {
               answered{"got"});
     if (text.starts_with("job "))
       out.ask(shop.helpers, text.substr(4), 10min, answered{"got"});
+    if (text == "keyed job")
+      out.ask(shop.helpers, "x", 10min, answered{"got"}, {.request_key = "k"});
     if (text == "throw" || text == "got=bad;")
       throw std::runtime_error{"no luck"};
     if (text.starts_with("got=") || text == "answer")
@@ -181,6 +183,14 @@ CAF_TEST(a reply to an erased actor reaches no successor) {
     await_routed(shop);
     CAF_CHECK_EQUAL(log_of(shop, "ada"), "job unserved;");
   });
+}
+
+CAF_TEST(an asked job cannot have a request key) {
+  workflow_shop shop{cell::sqlite_lease};
+  const running service{shop, forwarding(shop)};
+  const auto why = refusal(
+    machines_of(shop).ask(*shop.server, "ada", poke{"keyed job"}, 2min));
+  CAF_CHECK_NOT_EQUAL(why.message().find("request key"), std::string::npos);
 }
 
 CAF_TEST(an actor gets the result or the final error of a job) {

@@ -208,7 +208,7 @@ CAF_TEST(what cannot check a request key refuses it) {
                                 {shop.helpers.as_children({"x"}, keyed)}));
   for (const auto& key :
        {std::string{}, std::string(191, 'k'), std::string{"\xff"},
-        node_key(host_now() - 7min, "a")})
+        std::string{"a\n1"}, node_key(host_now() - 7min, "a")})
     CAF_CHECK(!shop.jobs.enqueue(shop.operators, "x", {.request_key = key}));
   CAF_CHECK_EQUAL(job_count(shop), 0);
   CAF_CHECK_EQUAL(shop.db->count("SELECT count(*) FROM inbox_replies"), 0);

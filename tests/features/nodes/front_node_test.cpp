@@ -13,6 +13,8 @@ using namespace inbox::test;
 
 namespace {
 
+std::atomic<duration> query_time{duration{}};
+
 struct close_till {
   static constexpr std::string_view message_name = "close";
 };
@@ -45,7 +47,10 @@ struct register_state {
   reply_promise<receipt> on(receipt /*wait*/, effects& out) {
     return waiting.emplace(out.make_promise<receipt>(1h));
   }
-  [[nodiscard]] receipt on(till_total /*query*/) const { return {last}; }
+  [[nodiscard]] receipt on(till_total /*query*/) const {
+    std::this_thread::sleep_for(query_time.load());
+    return {last};
+  }
   void on(close_till /*close*/) { last = -1; }
 };
 
@@ -245,6 +250,18 @@ CAF_TEST(a request whose reply is lost with its connection runs once) {
 CAF_TEST(the requests of a silent service go to another one) {
   workflow_shop shop{cell::sqlite_lease};
   fail_over(shop, fault::stall);
+}
+
+CAF_TEST(a slow query costs no connection) {
+  workflow_shop shop{cell::sqlite_lease};
+  const back_node back{shop};
+  front_host host{{back.address()}, {.timeout = 20s, .lost_after = 4s}};
+  query_time = 5s;
+  const auto total = host.send<receipt>(host.front->handle(registers_of(shop)),
+                                        std::string{"a"}, till_total{})();
+  query_time = 0s;
+  CAF_CHECK(total.has_value());
+  CAF_CHECK_EQUAL(host.joined.load(), 1);
 }
 
 CAF_TEST(without a service requests are bounded and answered) {

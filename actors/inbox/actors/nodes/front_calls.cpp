@@ -65,8 +65,8 @@ std::string order_key(const front_request& request) {
   for (const auto* option : {"partition_key", "unique_key"})
     if (const auto key = request.fields.find(option);
         key != request.fields.end())
-      return key->second;
-  return request.key;
+      return '=' + key->second;
+  return request.key.empty() ? "" : '=' + request.key;
 }
 
 bool needs_request_key(const front_request& request) {
@@ -132,8 +132,8 @@ std::string to_text(const std::vector<enqueued_job>& jobs) {
   return all.dump();
 }
 
-expected<std::vector<row_id>> to_job_ids(const std::string& text,
-                                         std::size_t count) {
+expected<std::vector<row_id>> to_job_ids(std::size_t count,
+                                         const std::string& text) {
   using pairs = std::vector<std::pair<std::int64_t, row_id::fate>>;
   return inbox::detail::decode_reply<pairs>(text).and_then(
     [count](const pairs& jobs) -> expected<std::vector<row_id>> {

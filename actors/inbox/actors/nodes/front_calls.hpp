@@ -33,7 +33,7 @@ expected<std::vector<new_row>> read_put(const front_request& request,
 expected<job_signal> read_signal(const front_request& request);
 
 std::string to_text(const std::vector<enqueued_job>& jobs);
-expected<std::vector<row_id>> to_job_ids(const std::string& text,
-                                         std::size_t count);
+expected<std::vector<row_id>> to_job_ids(std::size_t count,
+                                         const std::string& text);
 
 } // namespace inbox::actors

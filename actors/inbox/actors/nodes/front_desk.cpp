@@ -8,6 +8,7 @@
 #include "inbox/actors/queue_actor.hpp"
 #include "inbox/actors/runtime/caf_lifetime.hpp"
 #include "inbox/actors/runtime/spawn_function.hpp"
+#include "inbox/actors/runtime/supervision.hpp"
 #include "inbox/actors/spawn_service.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -20,7 +21,8 @@ expected<caf::message> as_text_message(const std::string& text) {
 }
 
 /// Takes `(ticket, front_request)`. It tells the desk when a request is stored.
-caf::actor spawn_offered_actors(const add_offer& order,
+caf::actor spawn_offered_actors(caf::actor_system& system,
+                                const add_offer& order,
                                 const caf::actor& desk) {
   const auto handlers = [&](const inbox::detail::request_sender& send) {
     return caf::message_handler{
@@ -41,12 +43,13 @@ caf::actor spawn_offered_actors(const add_offer& order,
                     std::move(read->query), on_stored);
       }};
   };
-  return inbox::detail::spawn_handle_actor(desk.home_system(), order.database,
+  return inbox::detail::spawn_handle_actor(system, order.database,
                                            order.offered.queue, {}, handlers);
 }
 
 /// Takes `(ticket, front_request)`.
-caf::actor spawn_offered_jobs(const add_offer& order, const caf::actor& desk) {
+caf::actor spawn_offered_jobs(caf::actor_system& system,
+                              const add_offer& order) {
   using core_type = inbox::detail::queue_requests;
   const auto handlers = [&order](const std::shared_ptr<core_type>& core) {
     return caf::message_handler{[core, queue = *order.offered.queue](
@@ -58,13 +61,13 @@ caf::actor spawn_offered_jobs(const add_offer& order, const caf::actor& desk) {
       if (request.call == front_call::put)
         return core->put(read_put(request, queue), core_type::reply_kind::jobs);
       auto signal = read_signal(request);
-      if (!signal)
+      if (!signal) // each kind of call responds with an error alike
         return core->put(tl::make_unexpected(signal.error()), {});
       return core->signal(std::move(*signal));
     }};
   };
   return inbox::detail::spawn_queue_actor(
-    desk.home_system(), order.database, order.offered.queue, {},
+    system, order.database, order.offered.queue, {},
     {.handlers = handlers,
      .decode = &inbox::detail::queue_access::decode<std::string, std::string>});
 }
@@ -116,10 +119,17 @@ private:
   void on_offer(const add_offer& order) {
     const bool has_actors = order.offered.to_query != nullptr;
     const caf::actor me{self_};
-    offers_[order.offered.queue->name] = {
-      .handle = has_actors ? spawn_offered_actors(order, me)
-                           : spawn_offered_jobs(order, me),
+    if (!handles_)
+      handles_.emplace();
+    const auto& added = offers_[order.offered.queue->name] = {
+      .handle = has_actors ? spawn_offered_actors(handles_->get(), order, me)
+                           : spawn_offered_jobs(handles_->get(), order),
       .has_actors = has_actors};
+    monitor_actor(
+      added.handle, "handle", [desk = me.address(), order](const failure&) {
+        if (const auto alive = caf::actor_cast<caf::actor>(desk))
+          tell_anonymously(alive, order); // a new one gets new connections
+      });
     send_heartbeats();
   }
 
@@ -136,12 +146,15 @@ private:
   void on_second() {
     const auto silent_since = steady_now(self_) - lost_after_;
     std::erase_if(peers_, [&](const auto& known) {
-      const bool is_silent = known.second.heard < silent_since;
-      if (is_silent)
-        log_({.level = log_level::info,
-              .text = "front node " + known.second.name + " is gone",
-              .fields = {}});
-      return is_silent;
+      const auto& [ticket, node] = known;
+      if (node.heard >= silent_since)
+        return false;
+      log_({.level = log_level::info,
+            .text = "front node " + node.name + " is gone",
+            .fields = {}});
+      tell_anonymously(node.node,
+                       reply_batch{.ticket = ticket, .is_last = true});
+      return true;
     });
     send_heartbeats();
   }
@@ -244,6 +257,8 @@ private:
   duration lost_after_;
   log_sink log_;
   std::map<node_ticket, peer> peers_;
+  /// A handle runs the application's queries, which must delay no heartbeat.
+  std::optional<private_system> handles_;
   std::map<std::string, offer> offers_;
   std::size_t unsent_bytes_ = 0;
   bool has_flush_ = false;

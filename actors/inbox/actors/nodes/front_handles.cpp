@@ -48,7 +48,7 @@ public:
     const auto count = rows ? rows->size() : 0;
     const auto then = [count, kind](const text_result& text, const call_adder&,
                                     const responder& respond) {
-      respond(text.and_then(std::bind_front(read_ids, count))
+      respond(text.and_then(std::bind_front(to_job_ids, count))
                 .map(std::bind_front(inbox::detail::enqueue_reply, kind)));
     };
     return pass_on(std::move(rows).and_then(to_put), target_.timeout, then);
@@ -68,7 +68,7 @@ public:
     const auto then = [timeout, queue = target_.queue, decode = decode_](
                         const text_result& text, const call_adder& add,
                         const responder& respond) {
-      const auto ids = text.and_then(std::bind_front(read_ids, 1));
+      const auto ids = text.and_then(std::bind_front(to_job_ids, 1));
       if (!ids)
         return respond(tl::make_unexpected(ids.error()));
       auto request = get_request(*ids->front().view().as_integer(), timeout);
@@ -122,11 +122,6 @@ private:
       return front_request{.call = front_call::put};
     const auto key = rows.front().request_key;
     return unless_empty(put_request(std::move(rows)), key);
-  }
-
-  static expected<std::vector<row_id>> read_ids(std::size_t count,
-                                                const std::string& text) {
-    return to_job_ids(text, count);
   }
 
   /// A wait of any length gets the time to read a result that exists.

@@ -91,11 +91,12 @@ struct reply_batch {
   /// The service's clock, in a heartbeat; otherwise zero.
   std::int64_t unix_us = 0;
   std::vector<std::string> offered{}; ///< its queues, in a heartbeat
+  bool is_last = false; ///< The node was silent, and has to join again.
 
   template <class Inspector>
   friend auto inspect(Inspector& f, reply_batch& m) {
     return inspect_fields(f, "inbox::reply_batch", m.ticket, m.replies,
-                          m.unix_us, m.offered);
+                          m.unix_us, m.offered, m.is_last);
   }
 };
 

@@ -108,6 +108,9 @@ private:
   void on_replies(reply_batch& batch) {
     if (!settings_.on_replies || ticket_ == 0 || batch.ticket != ticket_)
       return;
+    if (batch.is_last)
+      return end(failure{errc::connection_lost,
+                         "the service has not heard from this node in time"});
     heard_ = steady_now(self_);
     settings_.on_replies(std::move(batch));
   }

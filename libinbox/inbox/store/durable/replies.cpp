@@ -254,12 +254,12 @@ expected<bool> prune_replies(const executor& tables, time_point& from,
   if (auto found = tables.exists("inbox_replies"); found != true)
     return found;
   if (tables.traits().has_privilege_functions) // an error would fill its log
-    if (auto may_read = tables.any(
-          "SELECT 1 WHERE has_table_privilege(?, 'SELECT')",
+    if (auto may_prune = tables.any(
+          "SELECT 1 WHERE has_table_privilege(?, 'DELETE')",
           {tables.sql.quote_table(
             own_table(*tables.of.name, "inbox_replies"))});
-        may_read != true)
-      return may_read;
+        may_prune != true)
+      return may_prune;
   const auto batch = tables.rows(
     "SELECT max(expires_at), count(*), count(CASE WHEN request_key LIKE ? AND "
     "actor_key NOT LIKE ? THEN 1 END) FROM (SELECT expires_at, request_key, "
