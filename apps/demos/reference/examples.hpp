@@ -36,4 +36,5 @@ namespace actor_examples { void run(); }
 namespace description_examples { void run(); }
 namespace handler_examples { void run(); }
 namespace monitor_example { void run(); }
+namespace node_examples { void run(); }
 namespace workflow_examples { void run(); }

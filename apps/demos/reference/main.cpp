@@ -11,6 +11,9 @@ int main() {
 #ifdef REFERENCE_WITH_MONITOR
     monitor_example::run();
 #endif
+#ifdef REFERENCE_WITH_NODES
+    node_examples::run();
+#endif
   } catch (const std::exception& error) {
     std::cerr << error.what() << '\n';
     return 1;

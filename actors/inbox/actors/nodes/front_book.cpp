@@ -185,10 +185,12 @@ failure front_book::overdue(const entry& open) const {
   if (open.server || open.may_have_run)
     return {errc::timed_out, "no service has replied" + within + cause
                                + "; the request may still run"};
-  return {errc::connect, "no service has taken the request" + within + cause
-                           + "; " + std::to_string(servers_.connected())
-                           + " of " + std::to_string(servers_.size())
-                           + " are connected"};
+  return {
+    errc::connect,
+    "no service has taken the request for \"" + open.asked.request.queue + "\""
+      + within + cause + "; " + std::to_string(servers_.connected()) + " of "
+      + std::to_string(servers_.size())
+      + " are connected; see the log, and check that they offer that queue"};
 }
 
 } // namespace inbox::actors

@@ -36,15 +36,15 @@ caf::actor spawn_offered_actors(caf::actor_system& system,
                           .replies = {{.number = number,
                                        .what = front_reply::kind::stored}}});
         };
-        auto read = read_ask(request, offered);
+        auto read = read_ask(request, *offered);
         if (!read)
           return send(tl::make_unexpected(read.error()), nullptr, {}, {});
         return send(std::move(read->message), as_text_message,
                     std::move(read->query), on_stored);
       }};
   };
-  return inbox::detail::spawn_handle_actor(system, order.database,
-                                           order.offered.queue, {}, handlers);
+  return inbox::detail::spawn_handle_actor(system, *order.database,
+                                           order.offered->queue, {}, handlers);
 }
 
 /// Takes `(ticket, front_request)`.
@@ -52,7 +52,7 @@ caf::actor spawn_offered_jobs(caf::actor_system& system,
                               const add_offer& order) {
   using core_type = inbox::detail::queue_requests;
   const auto handlers = [&order](const std::shared_ptr<core_type>& core) {
-    return caf::message_handler{[core, queue = *order.offered.queue](
+    return caf::message_handler{[core, queue = *order.offered->queue](
                                   node_ticket, const front_request& request) {
       if (request.call == front_call::get)
         return core->get(request.job,
@@ -67,7 +67,7 @@ caf::actor spawn_offered_jobs(caf::actor_system& system,
     }};
   };
   return inbox::detail::spawn_queue_actor(
-    system, order.database, order.offered.queue, {},
+    system, *order.database, order.offered->queue, {},
     {.handlers = handlers,
      .decode = &inbox::detail::queue_access::decode<std::string, std::string>});
 }
@@ -117,11 +117,11 @@ private:
   }
 
   void on_offer(const add_offer& order) {
-    const bool has_actors = order.offered.to_query != nullptr;
+    const bool has_actors = order.offered->to_query != nullptr;
     const caf::actor me{self_};
     if (!handles_)
       handles_.emplace();
-    const auto& added = offers_[order.offered.queue->name] = {
+    const auto& added = offers_[order.offered->queue->name] = {
       .handle = has_actors ? spawn_offered_actors(handles_->get(), order, me)
                            : spawn_offered_jobs(handles_->get(), order),
       .has_actors = has_actors};
@@ -215,11 +215,11 @@ private:
     const auto call = request.call;
     auto asked = ask(self_, handle, caf::infinite, ticket, std::move(request));
     if (call == front_call::put)
-      asked.then(
+      std::move(asked).then(
         [done](const std::vector<enqueued_job>& jobs) { done(to_text(jobs)); },
         failed);
     else if (call == front_call::signal)
-      asked.then(
+      std::move(asked).then(
         [done](const signal_reply& sent) {
           done(sent.result.map([](signal_result result) {
             return nlohmann::json(result).dump();
@@ -227,7 +227,8 @@ private:
         },
         failed);
     else
-      asked.then([done](std::string& text) { done(std::move(text)); }, failed);
+      std::move(asked).then(
+        [done](std::string& text) { done(std::move(text)); }, failed);
   }
 
   /// The flush follows the replies that wait already.

@@ -37,8 +37,8 @@ struct front_joined {
 /// Front nodes may use this queue from now on.
 struct add_offer {
   using local = void;
-  pool database;
-  inbox::detail::offered_queue offered;
+  std::shared_ptr<const pool> database{};
+  std::shared_ptr<const inbox::detail::offered_queue> offered{};
 };
 
 } // namespace inbox::actors

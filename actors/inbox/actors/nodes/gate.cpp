@@ -92,10 +92,12 @@ private:
     if (now < next_warning_)
       return;
     next_warning_ = now + std::chrono::minutes{1};
-    settings_.log({.level = log_level::warning,
-                   .text = "a node was refused: it did not prove that it has "
-                           "the service's secret; give both the same secret",
-                   .fields = {}});
+    settings_.log(
+      {.level = log_level::warning,
+       .text = "a node was refused: it did not prove that it has "
+               "the service's secret; give both the same secret, unless "
+               "one of them was frozen while they connected",
+       .fields = {}});
   }
 
   void look_again() { tell_after(self_, gate{self_}, 1s, tick{}); }

@@ -6,6 +6,7 @@
 
 #include "inbox/actors/runtime/option_group.hpp"
 #include "inbox/values/detail/small_file.hpp"
+#include "inbox/values/utf8.hpp"
 
 namespace inbox {
 
@@ -18,16 +19,17 @@ struct both_settings {
 
 node_access read_access(settings::section& group) {
   node_access access;
-  if (std::string file; group.has("secret_file")) {
-    group.read("secret_file", file);
+  std::string file;
+  group.read("secret_file", file);
+  if (group.has("secret_file")) {
     const auto text = detail::read_small_file(file);
     access.secret = text.value_or("");
     access.secret.erase(access.secret.find_last_not_of("\r\n") + 1);
     if (access.secret.empty())
-      group.refuse(
-        "secret_file",
-        "secret_file: " + (text ? "the file is empty" : text.error().message())
-          + "; write one with `openssl rand -hex 32`");
+      group.refuse("secret_file",
+                   "secret_file \"" + to_printable(file, 200) + "\": "
+                     + (text ? "the file is empty" : text.error().message())
+                     + "; write one with `openssl rand -hex 32`");
   }
   tls_files tls;
   group.read("tls_cert", tls.certificate);

@@ -108,7 +108,9 @@ node_port::add_offers(const pool& database,
   for (auto& offered : queues)
     actors::tell_anonymously(
       body_->desk(),
-      actors::add_offer{.database = database, .offered = std::move(offered)});
+      actors::add_offer{.database = std::make_shared<pool>(database),
+                        .offered = std::make_shared<detail::offered_queue>(
+                          std::move(offered))});
   return {};
 }
 
