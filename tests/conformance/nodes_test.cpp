@@ -6,6 +6,7 @@
 
 #include <caf/scoped_actor.hpp>
 
+#include "inbox/actors/front_node.hpp"
 #include "inbox/actors/node_port.hpp"
 #include "inbox/actors/nodes/network.hpp"
 #include "inbox/actors/nodes/received_rows.hpp"
@@ -16,6 +17,7 @@
 #include "inbox/json.hpp"
 #include "inbox/migrate.hpp"
 #include "inbox/test/proxy.hpp"
+#include "inbox/test/queue_host.hpp"
 #include "inbox/test/stand.hpp"
 
 using namespace inbox;
@@ -304,6 +306,26 @@ CAF_TEST(a node gives up a silent handshake and joins later) {
   with_tls.stop();
   between.stall_connections(false);
   INBOX_UNTIL(y.s, y.s.count() == 0);
+}
+
+CAF_TEST(with TLS only a front node with a certificate adds jobs) {
+  const authority own;
+  const authority strange;
+  yard y{{.access = {.tls = own.files()}}};
+  const job_queue<test::order> orders{"orders", y.s.name("inbox_jobs")};
+  unbox(migrate(y.s.make_pool(), y.s.name("inbox_jobs")));
+  unbox(y.port->offer(y.s.make_pool(), orders));
+  queue_host<> host;
+  const auto put = [&](const authority& signer, duration timeout) {
+    const auto front = unbox(
+      front_node::open(host.system, {.services = {at(y.port->port())},
+                                     .access = {.tls = signer.files()},
+                                     .timeout = timeout,
+                                     .log = y.s.log()}));
+    return host.put(front.handle(orders), test::order{});
+  };
+  CAF_CHECK_EQUAL(refusal(put(strange, 1s)).code(), errc::connect);
+  CAF_CHECK_EQUAL(unbox(put(own, 2min)), 1);
 }
 
 CAF_TEST(files that TLS cannot use are refused by name) {

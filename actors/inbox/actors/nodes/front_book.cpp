@@ -183,8 +183,9 @@ failure front_book::overdue(const entry& open) const {
                                + std::to_string(open.asked.request.job)
                                + " came" + within + cause};
   if (open.server || open.may_have_run)
-    return {errc::timed_out, "no service has replied" + within + cause
-                               + "; the request may still run"};
+    return {open.server ? errc::timed_out : errc::outcome_unknown,
+            "no service has replied" + within + cause
+              + "; the request may still run"};
   return {
     errc::connect,
     "no service has taken the request for \"" + open.asked.request.queue + "\""

@@ -213,13 +213,15 @@ private:
       done(tl::make_unexpected(to_failure(why)));
     };
     const auto call = request.call;
-    auto asked = ask(self_, handle, caf::infinite, ticket, std::move(request));
+    const auto send = [&] {
+      return ask(self_, handle, caf::infinite, ticket, std::move(request));
+    };
     if (call == front_call::put)
-      std::move(asked).then(
+      send().then(
         [done](const std::vector<enqueued_job>& jobs) { done(to_text(jobs)); },
         failed);
     else if (call == front_call::signal)
-      std::move(asked).then(
+      send().then(
         [done](const signal_reply& sent) {
           done(sent.result.map([](signal_result result) {
             return nlohmann::json(result).dump();
@@ -227,8 +229,7 @@ private:
         },
         failed);
     else
-      std::move(asked).then(
-        [done](std::string& text) { done(std::move(text)); }, failed);
+      send().then([done](std::string& text) { done(std::move(text)); }, failed);
   }
 
   /// The flush follows the replies that wait already.

@@ -3,10 +3,11 @@
 namespace inbox::actors {
 
 std::size_t size_of(const front_request& request) {
+  constexpr std::size_t per_payload = 32;
   auto bytes = sizeof request + request.queue.size() + request.key.size()
                + request.request_key.size();
   for (const auto& payload : request.payloads)
-    bytes += sizeof payload + payload.size();
+    bytes += per_payload + payload.size();
   // Each job gets a copy of the options.
   for (const auto& [name, text] : request.fields)
     bytes += (name.size() + text.size()) * request.payloads.size();

@@ -82,7 +82,8 @@ def front_replies_are_true(history, tables):
         elif "job" in reply:
             is_true = (number, reply["job"]) in runs
         else:
-            is_true = reply["fate"] == "may_have_run" or number not in dict(runs)
+            is_true = (reply["fate"] == "may_have_run"
+                       or number not in dict(runs))
         if not is_true:
             yield f"the tables contradict {reply}"
 

@@ -50,7 +50,7 @@ struct book_fixture {
   sent_request take_one(const std::string& name) {
     const auto all = take();
     CAF_REQUIRE_EQUAL(all.size(), 1U);
-    CAF_CHECK_EQUAL(all.front().request.payloads.front(), name);
+    CAF_CHECK(all.front().request.payloads.front() == name);
     return all.front();
   }
 
