@@ -8,6 +8,19 @@
 
 namespace inbox::fuzz {
 
+struct fuzzed_query {
+  static constexpr std::string_view message_name = "count";
+  static constexpr bool is_query = true;
+  int first = 0;
+  NLOHMANN_DEFINE_TYPE_INTRUSIVE(fuzzed_query, first)
+};
+
+struct fuzzed_actor {
+  int count = 0;
+  NLOHMANN_DEFINE_TYPE_INTRUSIVE(fuzzed_actor, count)
+  [[nodiscard]] int on(fuzzed_query /*query*/) const { return count; }
+};
+
 namespace {
 
 template <class Message>
@@ -60,19 +73,6 @@ bool run_node_handshake(std::string_view input) {
          || receive_message<actors::greeting>(input)
          || receive_message<actors::stop_order>(input);
 }
-
-struct fuzzed_query {
-  static constexpr std::string_view message_name = "count";
-  static constexpr bool is_query = true;
-  int first = 0;
-  NLOHMANN_DEFINE_TYPE_INTRUSIVE(fuzzed_query, first)
-};
-
-struct fuzzed_actor {
-  int count = 0;
-  NLOHMANN_DEFINE_TYPE_INTRUSIVE(fuzzed_actor, count)
-  [[nodiscard]] int on(fuzzed_query /*query*/) const { return count; }
-};
 
 bool run_front_requests(std::string_view input) {
   static const auto offered = detail::to_offer(
