@@ -5,7 +5,7 @@
 
 namespace inbox {
 
-/// The options `inbox.nodes.*` in CAF's configuration file and command line.
+/// The group `inbox.nodes` in CAF's configuration file and command line.
 /// Make it a member of the program's configuration, as `host_options`.
 class node_options {
 public:
