@@ -47,8 +47,9 @@ std::string told(const configuration& c) {
   std::ostringstream out;
   out << c.database.pool << c.database.listen_notify << c.database.wal
       << c.queues[0].queue.group() << how.workers << '/' << how.batch << '/'
-      << how.prefetch << to_string(how.poll_interval) << to_string(how.lease)
-      << to_string(how.timeout) << to_string(how.drain_timeout);
+      << how.prefetch << to_string(how.poll_interval)
+      << to_string(c.queues[0].queue.lease()) << to_string(how.timeout)
+      << to_string(how.drain_timeout);
   return out.str();
 }
 
