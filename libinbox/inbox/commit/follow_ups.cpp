@@ -22,7 +22,7 @@ constexpr std::string_view failed_mark = "the follow-ups cannot be written: ";
 /// Each follow-up begins with its index in the variant, or with this tag and
 /// its `run_at`. Jobs without that time stay readable for older services.
 constexpr std::size_t timed_job_tag = 2;
-/// This tag and a request key stand before all that.
+/// A job with a request key has this tag and that key before its own tag.
 constexpr std::size_t request_key_tag = 3;
 
 struct field_writer {

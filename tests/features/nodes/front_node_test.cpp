@@ -48,6 +48,8 @@ struct register_state {
     return waiting.emplace(out.make_promise<receipt>(1h));
   }
   [[nodiscard]] receipt on(till_total /*query*/) const {
+    // Stands for slow work that outlasts lost_after. No event marks that time
+    // in a run that passes, because the node then stays connected.
     std::this_thread::sleep_for(query_time.load());
     return {last};
   }

@@ -17,7 +17,7 @@ caf::actor spawn_front_actors(
   const std::function<caf::message_handler(inbox::detail::request_sender)>&
     handlers);
 
-/// The same behind a `front_queue`.
+/// The actor behind a `front_queue`. It encodes jobs, waits and signals.
 caf::actor spawn_front_queue(front_target target,
                              const inbox::detail::queue_types& types);
 

@@ -87,6 +87,18 @@ expected<void> keep_replies_of_unread_mail(const executor& tables,
   });
 }
 
+/// On Postgres, a refused statement would leave an error in the server's log.
+expected<bool> may_prune_replies(const executor& tables) {
+  const auto exists = tables.exists("inbox_replies");
+  if (!exists)
+    return tl::make_unexpected(exists.error());
+  if (!*exists || !tables.traits().has_privilege_functions)
+    return *exists;
+  return tables.any(
+    "SELECT 1 WHERE has_table_privilege(?, 'DELETE')",
+    {tables.sql.quote_table(own_table(*tables.of.name, "inbox_replies"))});
+}
+
 } // namespace
 
 /// The time comes first, so that new keys share the pages of the index.
@@ -251,15 +263,11 @@ expected<void> delete_undelivered_reply(const executor& tables,
 /// grant.
 expected<bool> prune_replies(const executor& tables, time_point& from,
                              time_point now) {
-  if (auto found = tables.exists("inbox_replies"); found != true)
-    return found;
-  if (tables.traits().has_privilege_functions) // an error would fill its log
-    if (auto may_prune = tables.any(
-          "SELECT 1 WHERE has_table_privilege(?, 'DELETE')",
-          {tables.sql.quote_table(
-            own_table(*tables.of.name, "inbox_replies"))});
-        may_prune != true)
-      return may_prune;
+  const auto is_allowed = may_prune_replies(tables);
+  if (!is_allowed)
+    return tl::make_unexpected(is_allowed.error());
+  if (!*is_allowed)
+    return false;
   const auto batch = tables.rows(
     "SELECT max(expires_at), count(*), count(CASE WHEN request_key LIKE ? AND "
     "actor_key NOT LIKE ? THEN 1 END) FROM (SELECT expires_at, request_key, "
