@@ -76,14 +76,17 @@ prepared_statements::describe(std::span<const std::string_view> texts,
       && std::exchange(has_outdated_plans_, false))
     if (auto done = link_.run("DISCARD PLANS", until); !done)
       return refusal{sent.front().first, done.error()};
+  // An open transaction has its limit already.
+  const bool is_limited = !lock_limit_.empty()
+                          && PQtransactionStatus(link_.raw()) == PQTRANS_IDLE;
   if (PQenterPipelineMode(link_.raw()) == 0)
     return refusal{0, link_.broken().value()};
   for (const auto& [which, name] : sent)
-    if (auto ok = send(texts[which], name); !ok)
+    if (auto ok = send(texts[which], name, is_limited); !ok)
       return refusal{which, ok.error()};
   std::vector<expected<prepared>> described;
   for (auto& [which, name] : sent) {
-    auto& p = described.emplace_back(receive(until));
+    auto& p = described.emplace_back(receive(until, is_limited));
     if (!p && link_.is_lost())
       return refusal{which, p.error()};
     if (p)
@@ -118,10 +121,16 @@ expected<void> prepared_statements::keep(std::string_view text,
 }
 
 expected<void> prepared_statements::send(std::string_view text,
-                                         const std::string& name) {
+                                         const std::string& name,
+                                         bool is_limited) {
   // Each has a Sync of its own. After a refusal the server skips everything up
   // to the next one.
   auto* conn = link_.raw();
+  if (is_limited
+      && PQsendQueryParams(conn, lock_limit_.c_str(), 0, nullptr, nullptr,
+                           nullptr, nullptr, 0)
+           == 0)
+    return link_.broken();
   if (PQsendPrepare(conn, name.c_str(), std::string{text}.c_str(), 0, nullptr)
         == 0
       || PQsendDescribePrepared(conn, name.c_str()) == 0
@@ -130,9 +139,10 @@ expected<void> prepared_statements::send(std::string_view text,
   return {};
 }
 
-expected<prepared> prepared_statements::receive(deadline until) {
+expected<prepared> prepared_statements::receive(deadline until,
+                                                bool is_limited) {
   expected<prepared> description = prepared{};
-  for (int commands = 0; commands < 2;) {
+  for (int commands = is_limited ? -1 : 0; commands < 2;) {
     auto result = link_.next(until);
     if (!result)
       return tl::make_unexpected(result.error());

@@ -40,7 +40,10 @@ public:
     failure why;
   };
 
-  explicit prepared_statements(link& on) : link_{on} {}
+  /// Preparing a statement takes its tables' locks, so it keeps to
+  /// `lock_limit` too. See `session::lock_limit`.
+  prepared_statements(link& on, const std::string& lock_limit)
+    : link_{on}, lock_limit_{lock_limit} {}
 
   /// From now on statements have no names at the server. It only describes
   /// them, since another of its sessions may run the next transaction.
@@ -79,12 +82,14 @@ private:
 
   std::optional<refusal> describe(std::span<const std::string_view> texts,
                                   named_texts sent, deadline until);
-  expected<void> send(std::string_view text, const std::string& name);
-  expected<prepared> receive(deadline until);
+  expected<void> send(std::string_view text, const std::string& name,
+                      bool is_limited);
+  expected<prepared> receive(deadline until, bool is_limited);
   expected<void> keep(std::string_view text, prepared described,
                       deadline until);
 
   link& link_;
+  const std::string& lock_limit_;
   bool is_named_ = true;
   bool has_outdated_plans_ = false;
   std::uint64_t names_ = 0;

@@ -22,7 +22,7 @@ struct session {
   static constexpr sql::conflict_policy conflicts{6, 2500us, 5ms};
 
   link on;
-  prepared_statements statements{on};
+  prepared_statements statements{on, lock_limit};
   session_settings settings;
   std::minstd_rand random{std::random_device{}()};
   partitioned_claims partitions;

@@ -1,6 +1,7 @@
 #include "inbox/postgres/shared_commit.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace inbox::postgres {
 
@@ -39,10 +40,10 @@ bool prepare_quickly(session& on, std::span<const trip* const> requests) {
   texts.erase(same, end);
   if (texts.empty())
     return true;
-  if (!on.on.ask("BEGIN; SET LOCAL lock_timeout = 50", on.until()))
-    return false;
+  auto usual = std::exchange(on.lock_limit, be_quick);
   const bool all = !on.statements.prepare(texts, on.until());
-  return on.on.ask("ROLLBACK", on.until()) && all;
+  on.lock_limit = std::move(usual);
+  return all;
 }
 
 } // namespace

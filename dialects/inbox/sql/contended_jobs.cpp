@@ -68,8 +68,11 @@ trip_result with_skipped_rows(const trip& request, trip_result result,
   const auto held = read(jobs);
   for (std::size_t at = 0; at < answers.size(); ++at) {
     auto& answer = *answers[at];
-    // Without an answer, a job that looks lost is tried again.
-    const bool is_held = held ? (*held)[at] : answer.went == how::lost;
+    // Without an answer, a job that looks lost is tried again. And nobody can
+    // claim from a table that cannot even be read.
+    const bool is_held = held ? (*held)[at]
+                              : answer.went == how::lost
+                                  || held.error().code() == errc::busy;
     if (is_held && at >= outcomes)
       answer.went = how::held;
     else if (is_held)

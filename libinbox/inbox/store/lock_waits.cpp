@@ -81,15 +81,28 @@ expected<bool> lock_briefly(const executor& tables,
     .map(is_won);
 }
 
+expected<void> wait_for_table(const executor& tables,
+                              std::optional<duration> wait) {
+  const auto lock = [&]() -> expected<void> {
+    if (!tables.traits().has_row_locks())
+      return {}; // The transaction has the lock.
+    return tables.execute(tables.sql.name() == "mysql"
+                            ? "SELECT 1 FROM {jobs} WHERE 1 = 0 FOR UPDATE"
+                            : "LOCK TABLE {jobs} IN ROW EXCLUSIVE MODE");
+  };
+  const lock_wait_limit limit{tables.database, wait};
+  auto locked = transact_pipelined(tables.database, lock);
+  // Other errors say nothing of a lock. A grant for some columns causes one.
+  const bool has_waited = !locked
+                          && (locked.error().code() == errc::busy
+                              || locked.error().code() == errc::timed_out);
+  return has_waited ? locked : expected<void>{};
+}
+
 bool is_table_locked(const executor& tables) {
   if (!tables.traits().has_row_locks())
     return true;
-  const bool is_mysql = tables.sql.name() == "mysql";
-  const auto locked = transact_without_waiting(tables.database, [&] {
-    return tables.execute(is_mysql
-                            ? "SELECT 1 FROM {jobs} WHERE 1 = 0 FOR UPDATE"
-                            : "LOCK TABLE {jobs} IN ROW EXCLUSIVE MODE");
-  });
+  const auto locked = wait_for_table(tables, duration::zero());
   return !locked && locked.error().code() == errc::busy;
 }
 

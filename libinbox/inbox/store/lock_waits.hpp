@@ -67,6 +67,12 @@ sql::fragment by_primary_key(const dialect& sql);
 /// @returns whether the open transaction has the lock now.
 expected<bool> lock_briefly(const executor& tables, std::span<const value> ids);
 
+/// Waits until no lock on the whole table keeps writers out.
+/// @param wait without one, up to the connection's limit.
+/// @pre no transaction is open.
+[[nodiscard]] expected<void> wait_for_table(const executor& tables,
+                                            std::optional<duration> wait);
+
 /// After `errc::busy`: whether the lock is on the whole table, and not on a
 /// row.
 /// @pre no transaction is open.

@@ -40,7 +40,7 @@ public:
     pool_ = std::move(pool);
     settler_ = std::move(to);
     work_ = std::move(work);
-    book_.emplace(settings_.statements->of().lease());
+    book_.emplace(settings_.statements->of().lease(), settings_.one_writer);
     outcomes_.emplace(settings_.statements->of(), *book_);
     channel_ = settings_.statements->of().channel;
     if (channel_)

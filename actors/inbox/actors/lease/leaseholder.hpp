@@ -9,6 +9,7 @@ struct leaseholder_settings {
   shared_statements statements;
   std::size_t chunk = 1000; ///< deliveries one extension names at most
   std::shared_ptr<queue_counters> counters;
+  bool one_writer = false; ///< see `database::has_one_writer`
 };
 
 /// Starts the only owner of a queue's tokens. Extends each delivery's lease

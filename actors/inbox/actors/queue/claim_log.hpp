@@ -22,7 +22,8 @@ public:
     if (failures_.begins(now))
       logged_.clear();
     if (!lacks_connection(why) && logged_.insert(why.code()).second)
-      log_({.level = log_level::error,
+      log_({.level = why.code() == errc::busy ? log_level::warning
+                                              : log_level::error,
             .text = "a claim failed; trying again each second",
             .fields = {{"queue", queue_}, {"error", why.to_string()}}});
   }

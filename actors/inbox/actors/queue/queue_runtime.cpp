@@ -196,8 +196,9 @@ void queue_runtime::serve_by_lease(caf::actor_system& sys,
                                       ? lender{settings.shared}
                                       : lender{pool},
                                     supervisor_);
-  const auto lease = spawn_leaseholder(sys, {statements_, 1000, counters_},
-                                       pool, settle, supervisor_);
+  const auto lease = spawn_leaseholder(
+    sys, {statements_, 1000, counters_, settings.one_writer}, pool, settle,
+    supervisor_);
   adopt(settle, "settler");
   adopt(lease, "leaseholder");
   const auto& of = this->of().settings;

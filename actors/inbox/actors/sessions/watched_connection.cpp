@@ -35,6 +35,19 @@ const failure* claim_error(const trip_result& result) {
            : nullptr;
 }
 
+bool is_busy(const failure* why) {
+  return why != nullptr && why->code() == errc::busy;
+}
+
+void note_claim(queue_watches& watch, const trip_result& result,
+                instant begun) {
+  if (result.claim && *result.claim)
+    watch.pause.on_claim(begun, instant::clock::now());
+}
+
+/// How long a claim waits for a lock that is not due to any job.
+constexpr duration claim_lock_wait = 500ms;
+
 } // namespace
 
 schema_watches::schema_watches(shared_database source,
@@ -45,7 +58,8 @@ void schema_watches::add(connection& database, const shared_statements& queue) {
   // Neither part can be moved, which `make_unique` would need.
   std::unique_ptr<queue_watches> watch{new queue_watches{
     .schema = {database, queue, source_->speaks(), versions_, log_},
-    .trouble = {queue, *source_, log_}}};
+    .trouble = {queue, *source_, log_},
+    .pause = lock_pause{queue->of().lease()}}};
   const std::lock_guard lock{mutex_};
   watches_.try_emplace(queue, std::move(watch));
 }
@@ -69,10 +83,13 @@ trip_result watched_connection::run(const trip& request, time_point now) {
     return inner_->run(request, now);
   if (request.claim && !request.statements->of().keeps_session())
     watch->trouble.refresh(*inner_, now);
+  const auto begun = instant::clock::now();
   const auto unchanged = watch->trouble.find_unchanged(*inner_, request);
   auto outdated = watch->trouble.reject_outdated(*inner_, request);
   auto result = outdated ? std::move(*outdated)
-                : request.claim && watch->schema.is_due()
+                : request.claim
+                    && (watch->schema.is_due()
+                        || must_test_table(*watch, request))
                   ? check_before_claim(*watch, request, now)
                   : run_watched(*watch, request, now);
   watch->trouble.remember_content(*inner_, unchanged);
@@ -80,8 +97,10 @@ trip_result watched_connection::run(const trip& request, time_point now) {
     watch->schema.distrust();
   if (claim_error(result)) {
     pass_over_conflicts(*watch, request, now, result);
-    pass_over_trouble(*watch, request, now, result);
+    if (!must_test_table(*watch, request) || !is_busy(claim_error(result)))
+      pass_over_trouble(*watch, request, now, result);
   }
+  note_claim(*watch, result, begun);
   watch->trouble.on_trip(*inner_, request, result);
   return result;
 }
@@ -114,7 +133,7 @@ void watched_connection::pass_over_conflicts(queue_watches& watch,
 
 /// One job can fail the claim of all: the database rejects its row, or its
 /// trigger meets a lock. The claim is repeated without such jobs. If a lock is
-/// not due to any job, the claim waits longer, and as usual for a whole table.
+/// not due to any job, the claim waits longer.
 void watched_connection::pass_over_trouble(queue_watches& watch,
                                            const trip& request, time_point now,
                                            trip_result& result) {
@@ -123,7 +142,7 @@ void watched_connection::pass_over_trouble(queue_watches& watch,
     return why && why->code() == code;
   };
   const auto is_blocked = [&] {
-    return request.locks != lock_rule::wait && fails_with(errc::busy);
+    return request.locks != lock_rule::wait && is_busy(claim_error(result));
   };
   const auto& order = *request.claim;
   if (is_blocked()
@@ -135,10 +154,50 @@ void watched_connection::pass_over_trouble(queue_watches& watch,
     claim_again(watch, order, request.locks, now, result);
   if (!is_blocked())
     return;
-  const bool is_table_locked = store::is_table_locked(
-    {*inner_, watches_->sql(), request.statements->of()});
-  claim_again(watch, order, is_table_locked ? lock_rule::wait : request.locks,
-              now, result, 500ms);
+  const auto is_free = wait_for_table(watch, request);
+  if (!is_free && !inner_->is_lost())
+    result.claim = tl::make_unexpected(is_free.error());
+  else
+    claim_again(watch, order, request.locks, now, result, claim_lock_wait);
+}
+
+/// A claim that waits for the table would be the first to take the leases that
+/// have run out meanwhile. So the table is tested before such a claim.
+bool watched_connection::must_test_table(const queue_watches& watch,
+                                         const trip& request) const {
+  const auto now = instant::clock::now();
+  const bool would_wait = request.locks == lock_rule::wait
+                          || !traits_of(watches_->sql()).has_row_locks();
+  return request.statements->description().kind() == form::lease
+         && (watch.pause.is_locked() || watch.pause.is_paused(now)
+             || (would_wait && watch.pause.may_have_lapsed(now)));
+}
+
+/// The wait is short if the results of settlements wait for it too. Nobody
+/// extends or reports the leases of those jobs meanwhile.
+expected<void> watched_connection::wait_for_table(queue_watches& watch,
+                                                  const trip& request) {
+  const store::executor tables{*inner_, watches_->sql(),
+                               request.statements->of()};
+  const auto begun = instant::clock::now();
+  if (store::is_table_locked(tables)) {
+    const bool is_alone = request.settlements.empty()
+                          && request.read_backs.empty();
+    const auto locked = store::wait_for_table(
+      tables, is_alone ? std::nullopt : std::optional{claim_lock_wait});
+    // Where a writer locks the whole database, a short wait is normal.
+    if (!locked || tables.traits().has_row_locks()
+        || instant::clock::now() - begun > claim_lock_wait / 2)
+      watch.pause.on_locked();
+    if (!locked)
+      return locked;
+  }
+  const auto now = instant::clock::now();
+  watch.pause.on_free(now);
+  if (!watch.pause.is_paused(now))
+    return {};
+  return refuse(errc::busy, "the table was locked, so claims pause until "
+                            "running jobs have extended their leases");
 }
 
 void watched_connection::claim_again(queue_watches& watch, claim_order order,
@@ -166,6 +225,8 @@ watched_connection::run_as_one(std::span<const trip* const> requests,
     auto* watch = watches_->find(request->statements);
     if (!watch)
       continue;
+    if (request->claim && must_test_table(*watch, *request))
+      return std::nullopt;
     const bool moves = moves_dead_letter(*request);
     if ((moves || (request->claim && watch->schema.is_due()))
         && !watch->schema.is_unchanged(
@@ -182,10 +243,13 @@ watched_connection::run_as_one(std::span<const trip* const> requests,
       rebuilt.back().statements = std::move(statements);
     }
   }
+  const auto begun = instant::clock::now();
   auto results = inner_->run_as_one(current, now);
   for (std::size_t at = 0; results && at < requests.size(); ++at)
-    if (auto* watch = watches_->find(requests[at]->statements))
+    if (auto* watch = watches_->find(requests[at]->statements)) {
+      note_claim(*watch, (*results)[at], begun);
       watch->trouble.on_trip(*inner_, *requests[at], (*results)[at]);
+    }
   return results;
 }
 
@@ -212,6 +276,19 @@ trip_result watched_connection::run_watched(queue_watches& watch,
                  : all_failed(request, verdict.error());
 }
 
+trip_result watched_connection::run_checked(queue_watches& watch,
+                                            const trip& claim, time_point now) {
+  if (!watch.schema.is_due())
+    return run_with(watch, watch.schema.statements(), claim, now);
+  if (claim.statements->of().keeps_session())
+    watch.trouble.refresh(*inner_, now);
+  const auto verdict = watch.schema.check(*inner_,
+                                          schema_watch::scope::queue_table);
+  if (!verdict || verdict->refusal)
+    return all_failed(claim, verdict ? *verdict->refusal : verdict.error());
+  return run_with(watch, verdict->statements, claim, now);
+}
+
 /// Settles first, so that the check runs outside a handler's transaction.
 trip_result watched_connection::check_before_claim(queue_watches& watch,
                                                    trip request,
@@ -226,14 +303,11 @@ trip_result watched_connection::check_before_claim(queue_watches& watch,
   if (std::ranges::count(result.settlements, settled::how::held, &settled::went)
       > 0)
     return result;
-  if (request.statements->of().keeps_session())
-    watch.trouble.refresh(*inner_, now);
-  const auto verdict = watch.schema.check(*inner_,
-                                          schema_watch::scope::queue_table);
-  auto claimed = !verdict ? all_failed(claim, verdict.error())
-                 : verdict->refusal
-                   ? all_failed(claim, *verdict->refusal)
-                   : run_with(watch, verdict->statements, claim, now);
+  const auto is_free = must_test_table(watch, request)
+                         ? wait_for_table(watch, request)
+                         : expected<void>{};
+  auto claimed = is_free ? run_checked(watch, claim, now)
+                         : all_failed(claim, is_free.error());
   result.claim = std::move(claimed.claim);
   if (!result.session_lost)
     result.session_lost = std::move(claimed.session_lost);

@@ -4,6 +4,7 @@
 #include <memory>
 #include <mutex>
 
+#include "inbox/actors/sessions/lock_pause.hpp"
 #include "inbox/actors/sessions/schema_watch.hpp"
 #include "inbox/actors/sessions/trouble_watch.hpp"
 
@@ -13,6 +14,7 @@ namespace inbox::actors {
 struct queue_watches {
   schema_watch schema;
   trouble_watch trouble;
+  lock_pause pause;
 };
 
 /// The watches of all queues in a connection pool. Thread-safe.
@@ -101,12 +103,17 @@ private:
                            time_point now, trip_result& result);
   void pass_over_trouble(queue_watches& watch, const trip& request,
                          time_point now, trip_result& result);
+  [[nodiscard]] bool must_test_table(const queue_watches& watch,
+                                     const trip& request) const;
+  expected<void> wait_for_table(queue_watches& watch, const trip& request);
   void claim_again(queue_watches& watch, claim_order order, lock_rule locks,
                    time_point now, trip_result& result,
                    std::optional<duration> lock_wait = {});
   trip_result run_with(queue_watches& watch,
                        const shared_statements& statements, const trip& request,
                        time_point now);
+  trip_result run_checked(queue_watches& watch, const trip& claim,
+                          time_point now);
   trip_result check_before_claim(queue_watches& watch, trip request,
                                  time_point now);
   trip_result run_watched(queue_watches& watch, const trip& request,

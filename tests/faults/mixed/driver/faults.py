@@ -49,13 +49,15 @@ def plan_round(chance, database, number):
         return faults
 
     return [
-        series(4, ("kill", processes.WORKERS, 0), ("kill", processes.ALL, 0),
+        series(4, ("kill_relay", processes.WORKERS, 1),
+               ("kill", processes.ALL, 0),
                ("kill", processes.ALL, 0), ("drain", SERVICES, 0),
                ("kill_program", None, 0),
                ("freeze", SERVICES, 1.5 * LEASE), ("cut", connected, 1),
                ("silence", connected, 1.5 * LEASE)),
         series(17, *((kind, None, 0) for kind in database.faults),
                ("fill_disk", None, 2), ("lock_rows", None, lock_seconds),
+               ("lock_table", None, lock_seconds),
                ("shift_clock", processes.WORKERS, 2)),
         series(3, ("restart_broker", None, 2), ("hold_snapshot", None, 15)),
         [Fault(kind, target, seconds, chance.uniform(2, 3),
@@ -93,6 +95,18 @@ class Injector:
 
     def kill(self, fault):
         self.running[fault.target].end(signal.SIGKILL, -signal.SIGKILL)
+
+    def kill_relay(self, fault):
+        """Each worker relays. Its broker falls silent, so it holds records."""
+        network = self.running[fault.target].network
+        network.signal(signal.SIGSTOP, only=self.broker.port)
+        pause(fault.seconds)
+        begun = time.monotonic()
+        self.kill(fault)
+        record("fault", kind=fault.kind, target=fault.target, begun=begun)
+        network.cut()
+        network.start()
+        return False
 
     def drain(self, fault):
         self.running[fault.target].end(signal.SIGTERM, 0)
@@ -171,6 +185,14 @@ class Injector:
                 pause(0.05)
             send(self.database.lock_key)
             pause(fault.seconds)
+
+    def lock_table(self, fault):
+        """As an index build or a dump does. SQLite has only the one lock."""
+        if not self.database.lock_table:
+            return False
+        with self.database.transaction(self.database.lock_table):
+            pause(fault.seconds)
+        return True
 
     def hold_snapshot(self, fault):
         with self.database.transaction(self.database.begin_snapshot):

@@ -101,7 +101,7 @@ class History:
 
     def next_kill(self, run):
         return min((e["time"] for e in self.events["fault"]
-                    if e["kind"] in ("kill", "kill_program")
+                    if e["kind"] in ("kill", "kill_program", "kill_relay")
                     and e["target"] == run.process and e["time"] >= run.start),
                    default=math.inf)
 

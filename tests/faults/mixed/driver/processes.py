@@ -46,9 +46,10 @@ class Network:
             stderr=subprocess.DEVNULL, start_new_session=True)
             for target, port in self.ports.items()]
 
-    def signal(self, number):
-        for proxy in self.proxies:
-            os.killpg(proxy.pid, number)
+    def signal(self, number, only=None):
+        for target, proxy in zip(self.ports, self.proxies):
+            if only in (None, target):
+                os.killpg(proxy.pid, number)
 
     def cut(self):
         self.signal(signal.SIGKILL)

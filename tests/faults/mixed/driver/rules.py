@@ -18,7 +18,8 @@ ORDERED = {"ordered", "received"}
 AT_ONCE = {"limited": MOST_AT_ONCE, "ordered": 1, "advisory": 1}
 
 # A drain, a broker's restart and an old snapshot explain no duplicate.
-KILLS = {"kill", "kill_program"}
+KILLS = {"kill", "kill_program", "kill_relay"}
+LOCKS = {"lock_rows", "lock_table"}
 OF_ONE_PROCESS = {*KILLS, "freeze", "cut", "silence"}
 OF_ALL_PROCESSES = {"crash", "promote", "fill_disk", "shift_clock", "stall",
                     "long_write"}
@@ -42,7 +43,7 @@ class Excuses:
             and offer["time"] - offer.get("begun", math.inf) > LEASE / 3]
         self.faults = sorted([*history.events["fault"], *long_writes],
                              key=lambda f: f["time"])
-        self.locks = [f for f in self.faults if f["kind"] == "lock_rows"]
+        self.locks = [f for f in self.faults if f["kind"] in LOCKS]
         self.kills = [f for f in self.faults if f["kind"] in KILLS]
         self.ends = [fault["time"] for fault in self.faults]
         self.longest = max((f["time"] - f["begun"] for f in self.faults),
@@ -56,7 +57,7 @@ class Excuses:
             return target == run.process and target in NODES
         # SQLite has one lock, and releases before 0.4.0 let a lock spread. A
         # handler's own transaction is rolled back at the lock timeout.
-        if kind == "lock_rows":
+        if kind in LOCKS:
             return (self.database == "sqlite" or self.has_old_release
                     or (run.queue in TRANSACTIONAL
                         and fault["time"] - run.end > LOCK_TIMEOUT))

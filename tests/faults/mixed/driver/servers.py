@@ -121,6 +121,7 @@ class Sqlite(Database):
     faults = ()
     begin_snapshot = "BEGIN; SELECT count(*) FROM offers;"
     begin_locking, lock_rows, lock_key = "BEGIN IMMEDIATE;", "", ""
+    lock_table = ""
 
     def __init__(self):
         self.file = DISK / "jobs.db"
@@ -143,6 +144,7 @@ class Mariadb(Database):
     begin_locking = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; BEGIN;"
     lock_rows = lock_running_jobs("LOCK IN SHARE MODE", "unix_timestamp()")
     lock_key = f"INSERT IGNORE {INTO_TAKEN_KEY};"
+    lock_table = "LOCK TABLES inbox_jobs READ;"
 
     def __init__(self):
         self.folder, port = shell("mariadb.sh", (
@@ -203,6 +205,7 @@ class Postgres(Database):
     lock_rows = lock_running_jobs(
         "FOR KEY SHARE", "extract(epoch FROM statement_timestamp())")
     lock_key = f"INSERT {INTO_TAKEN_KEY} ON CONFLICT DO NOTHING;"
+    lock_table = "BEGIN; LOCK TABLE inbox_jobs IN SHARE MODE;"
 
     def __init__(self):
         folder, url = shell("postgres.sh", (

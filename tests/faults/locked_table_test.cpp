@@ -1,0 +1,75 @@
+// A lock on the whole job table that lasts longer than a lease, as an index
+// build or a dump takes it.
+#define CAF_SUITE locked_table
+#include "trouble.hpp"
+
+using namespace inbox;
+using namespace inbox::test;
+
+namespace {
+
+/// Half of the jobs end under the lock, and the others after it. Two more
+/// services wait for work.
+void check_lock(cell where, const std::string& lock, const std::string& unlock,
+                bool is_transactional = false) {
+  if (!has_server(where))
+    return;
+  CAF_MESSAGE(to_string(where) << ": " << lock);
+  door during;
+  door after;
+  std::atomic<int> stopped{0};
+  standard_stand place{where};
+  place.add_backlog("", 4);
+  const auto queue = place.standard({.workers = 4,
+                                     .poll_interval = 100ms,
+                                     .lease = trouble_lease,
+                                     .max_attempts = 1});
+  const auto plain = place.seen.answering([&](const call& job, context& about) {
+    (job.id % 2 == 0 && !is_transactional ? during : after).wait(about);
+    stopped += about.stopping().stop_requested() ? 1 : 0;
+    return ack();
+  });
+  const handler answer{
+    [&plain](const delivery& job, context& about) { return plain(job, about); },
+    {.writes_in = is_transactional ? "postgres" : ""}};
+  place.serve(queue, answer);
+  INBOX_UNTIL(place, place.seen.size() == 4);
+  place.serve(queue, answer);
+  place.serve(queue, answer);
+  const auto owner = place.client();
+  owner->run(lock);
+  during.open();
+  std::this_thread::sleep_for(trouble_lease * 3 / 2); // All leases run out.
+  owner->run(unlock);
+  // Another service finishes this only after its claims have begun again.
+  place.enqueue("later");
+  INBOX_UNTIL(place, place.seen.size() >= 5);
+  after.open();
+  INBOX_UNTIL(place, place.jobs_where("finished_at IS NULL") == 0);
+  CAF_CHECK_EQUAL(place.jobs_where("status = 'done' AND attempts = 1"), 5);
+  CAF_CHECK_EQUAL(place.seen.size(), 5U);
+  CAF_CHECK_EQUAL(stopped.load(), 0);
+}
+
+} // namespace
+
+CAF_TEST(jobs outlast a lock that lets readers in) {
+  const std::string both = "inbox_jobs, inbox_processes";
+  for (const bool is_transactional : {false, true})
+    check_lock(cell::postgres_lease,
+               "BEGIN; LOCK TABLE " + both + " IN SHARE MODE", "COMMIT",
+               is_transactional);
+  check_lock(cell::mariadb_lease,
+             "LOCK TABLES inbox_jobs READ, inbox_processes READ",
+             "UNLOCK TABLES");
+}
+
+CAF_TEST(jobs outlast a lock that keeps readers out) {
+  check_lock(cell::postgres_lease, "BEGIN; LOCK TABLE inbox_jobs", "COMMIT");
+  check_lock(cell::mariadb_lease, "LOCK TABLES inbox_jobs WRITE",
+             "UNLOCK TABLES");
+}
+
+CAF_TEST(jobs outlast a long transaction on SQLite) {
+  check_lock(cell::sqlite_lease, "BEGIN IMMEDIATE", "COMMIT");
+}
