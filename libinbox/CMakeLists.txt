@@ -100,7 +100,8 @@ inbox_library(core
     inbox/decisions/session_book.cpp
     inbox/decisions/settle.cpp
     inbox/decisions/settlement_batch.cpp
-    inbox/decisions/trouble_book.cpp
+    inbox/decisions/suspects.cpp
+  inbox/decisions/trouble_book.cpp
     inbox/decisions/troubled_jobs.cpp
     inbox/decisions/write_book.cpp
     inbox/delivery/client.cpp

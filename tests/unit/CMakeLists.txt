@@ -20,6 +20,7 @@ inbox_suites(unit_core
     core/claims/permit_book_test.cpp
     core/decisions/in_work_invariants_test.cpp
     core/decisions/in_work_test.cpp
+    core/decisions/suspects_test.cpp
     core/decisions/key_limit_test.cpp
     core/decisions/lease_book_test.cpp
     core/decisions/retry_groups_test.cpp
@@ -191,6 +192,7 @@ if(INBOX_VIRTUAL_TIME)
       actors/service/metrics_test.cpp
       actors/service/queue_keys_test.cpp
       actors/service/queue_test.cpp
+      actors/sessions/lock_pause_test.cpp
       actors/sessions/session_pool_test.cpp
       actors/sessions/shared_session_test.cpp
       actors/workers/actor_workers_test.cpp

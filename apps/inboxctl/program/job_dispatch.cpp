@@ -1,7 +1,6 @@
 #include "program/job_dispatch.hpp"
 
 #include <algorithm>
-#include <iterator>
 #include <utility>
 
 namespace inboxctl {
@@ -47,19 +46,17 @@ void job_dispatch::stop(const inbox::shared_delivery& job, stop_reason why,
     }
     return;
   }
-  stop_waiting(waiting_, job, why, now);
-  for (auto& jobs : suspects_)
-    stop_waiting(jobs, job, why, now);
+  stop_waiting(job, why, now);
 }
 
-void job_dispatch::stop_waiting(group& jobs, const inbox::shared_delivery& job,
+void job_dispatch::stop_waiting(const inbox::shared_delivery& job,
                                 stop_reason why, instant now) {
-  const auto found = std::ranges::find(jobs, job, &entry::job);
-  if (found == jobs.end())
+  const auto found = std::ranges::find(waiting_, job, &entry::job);
+  if (found == waiting_.end())
     return;
   if (why != stop_reason::timed_out) {
     finish(*found, stopped_early());
-    jobs.erase(found);
+    waiting_.erase(found);
   } else if (found->timeout == inbox::duration::zero()) {
     found->timeout = timeout_from(found->added, now);
   }
@@ -79,39 +76,36 @@ void job_dispatch::set_deadline(entry& job, instant deadline) {
 }
 
 std::string job_dispatch::take_lines(instant now) {
-  while (in_flight_.empty() && !suspects_.empty()) {
-    is_isolating_ = true;
-    send(suspects_.front(), now);
-    if (suspects_.front().empty())
-      suspects_.pop_front();
+  next_start_ = instant::max();
+  for (; !waiting_.empty() && in_flight_.size() < concurrency_;
+       waiting_.pop_front()) {
+    if (suspects_.room_for(*waiting_.front().job, in_flight_.size(), now)
+        == 0) {
+      next_start_ = suspects_.next_change(now);
+      break;
+    }
+    send(std::move(waiting_.front()), now);
   }
-  is_isolating_ = is_isolating_ && !in_flight_.empty();
-  if (!is_isolating_)
-    send(waiting_, now);
   return std::exchange(lines_, {});
 }
 
-void job_dispatch::send(group& jobs, instant now) {
-  for (; !jobs.empty() && in_flight_.size() < concurrency_; jobs.pop_front()) {
-    auto& job = jobs.front();
-    if (job.sent == instant{} && job.job->has_expired(inbox::host_now())) {
-      finish(job,
-             inbox::refuse(inbox::errc::not_started, "the job has expired"));
-      continue;
-    }
-    auto line = job_line(last_call_ + 1, *job.job);
-    if (!line) {
-      finish(job, tl::unexpected{std::move(line.error())});
-      continue;
-    }
-    lines_ += *line;
-    job.sent = now;
-    job.asked = stop_reason::none;
-    const bool has_timeout = job.timeout > inbox::duration::zero();
-    set_deadline(job, has_timeout ? now + job.timeout : instant::max());
-    ++calls_of_process_;
-    in_flight_.emplace_hint(in_flight_.end(), ++last_call_, std::move(job));
-  }
+void job_dispatch::send(entry job, instant now) {
+  if (job.sent == instant{} && job.job->has_expired(inbox::host_now()))
+    return finish(
+      job, inbox::refuse(inbox::errc::not_started, "the job has expired"));
+  auto line = job_line(last_call_ + 1, *job.job);
+  if (!line)
+    return finish(job, tl::unexpected{std::move(line.error())});
+  lines_ += *line;
+  job.sent = now;
+  job.asked = stop_reason::none;
+  const bool has_timeout = job.timeout > inbox::duration::zero();
+  set_deadline(job, has_timeout ? now + job.timeout : instant::max());
+  ++calls_of_process_;
+  if (in_flight_.empty())
+    oldest_since_ = now;
+  suspects_.on_start(*job.job, in_flight_.size(), now);
+  in_flight_.emplace_hint(in_flight_.end(), ++last_call_, std::move(job));
 }
 
 const inbox::delivery* job_dispatch::find(call_id call) const {
@@ -119,94 +113,95 @@ const inbox::delivery* job_dispatch::find(call_id call) const {
   return found == in_flight_.end() ? nullptr : found->second.job.get();
 }
 
-void job_dispatch::on_answer(call_id call, inbox::handled answer) {
-  if (const auto ended = in_flight_.extract(call); !ended.empty())
-    finish(ended.mapped(), std::move(answer));
+void job_dispatch::on_answer(call_id call, inbox::handled answer, instant now) {
+  const auto ended = in_flight_.extract(call);
+  if (ended.empty())
+    return;
+  last_answered_ = std::max(last_answered_, call);
+  if (in_flight_.empty() || call < in_flight_.begin()->first)
+    oldest_since_ = now;
+  suspects_.on_outcome(*ended.mapped().job);
+  finish(ended.mapped(), std::move(answer));
 }
 
 std::optional<process_loss> job_dispatch::check_deadlines(instant now) {
   if (now < next_deadline_)
     return std::nullopt;
   next_deadline_ = instant::max();
+  std::optional<process_loss> loss;
   for (auto& [call, job] : in_flight_) {
-    if (now < job.deadline)
+    if (now < job.deadline) {
       set_deadline(job, job.deadline);
-    else if (job.asked == stop_reason::none)
+    } else if (job.asked == stop_reason::none) {
       cancel(call, job, stop_reason::timed_out, now);
-    else if (job.is_stopped())
+    } else if (job.is_stopped()) {
       return process_loss{
         .by = process_loss::cause::stop,
         .reason = "the program did not answer a cancel line and was killed"};
-    else
-      return process_loss{.reason = "the program did not answer within the "
-                                    "queue's timeout and was killed"};
+    } else {
+      job.has_hung = has_hung(call, job, now);
+      loss = {.by = process_loss::cause::timeout,
+              .reason = "the program did not answer within the queue's "
+                        "timeout and was killed"};
+    }
   }
-  return std::nullopt;
+  return loss;
+}
+
+/// A job may have spent its time in the pipe of a sequential program. It has
+/// not if a later job was answered, or if no earlier one was left.
+bool job_dispatch::has_hung(call_id call, const entry& job, instant now) const {
+  return call < last_answered_
+         || (call == in_flight_.begin()->first
+             && now - oldest_since_ >= job.timeout);
 }
 
 /// Returns the jobs that have to run again, oldest first.
-job_dispatch::group job_dispatch::take_in_flight() {
-  group jobs;
-  for (auto& [call, job] : std::exchange(in_flight_, {}))
+std::deque<job_dispatch::entry> job_dispatch::take_in_flight() {
+  std::deque<entry> jobs;
+  for (auto& [call, job] : std::exchange(in_flight_, {})) {
+    suspects_.on_end(job.job->number());
     if (job.is_stopped())
       finish(job, stopped_early());
     else
       jobs.push_back(std::move(job));
+  }
   lines_.clear();
-  next_deadline_ = instant::max();
+  next_deadline_ = next_start_ = instant::max();
   return jobs;
 }
 
 void job_dispatch::on_loss(const process_loss& loss) {
-  using cause = process_loss::cause;
-  const bool had_one_job = std::exchange(calls_of_process_, 0) == 1;
   auto jobs = take_in_flight();
-  if (jobs.empty())
-    return;
-  if (loss.by == cause::stop && is_isolating_)
-    return suspects_.push_front(std::move(jobs));
-  if (loss.by == cause::stop) {
-    std::ranges::move(jobs.rbegin(), jobs.rend(),
-                      std::front_inserter(waiting_));
-    return;
-  }
+  const bool is_first_guilty = blame(jobs, loss);
+  calls_of_process_ = 0;
+  for (; !jobs.empty(); jobs.pop_back())
+    if (jobs.back().has_hung || (is_first_guilty && jobs.size() == 1))
+      finish(jobs.back(),
+             inbox::refuse(inbox::errc::handler_failed, loss.reason));
+    else
+      waiting_.push_front(std::move(jobs.back()));
+}
+
+bool job_dispatch::blame(std::deque<entry>& jobs, const process_loss& loss) {
+  using cause = process_loss::cause;
+  if (jobs.empty() || loss.by == cause::stop || loss.by == cause::timeout)
+    return false;
+  for (const auto& job : jobs)
+    suspects_.on_loss(*job.job, jobs.size(), &job == &jobs.front());
   // One SIGTERM is more likely an operator's than the job's.
   const bool is_excused = loss.by == cause::terminated
                           && !std::exchange(jobs.front().saw_sigterm, true);
-  if (!had_one_job || is_excused)
-    return isolate(std::move(jobs));
-  finish(jobs.front(), inbox::refuse(inbox::errc::handler_failed, loss.reason));
-  clear_suspects();
-}
-
-/// The oldest job runs first and alone: in a program that handles one job after
-/// another it is the cause, and so every new process ends at least one job.
-void job_dispatch::isolate(group jobs) {
-  const auto split_off = [&](std::size_t from) {
-    const auto first = jobs.begin() + static_cast<std::ptrdiff_t>(from);
-    if (first != jobs.end())
-      suspects_.emplace_front(std::make_move_iterator(first),
-                              std::make_move_iterator(jobs.end()));
-    jobs.erase(first, jobs.end());
-  };
-  split_off((jobs.size() + 1) / 2);
-  split_off(1);
-  split_off(0);
-}
-
-void job_dispatch::clear_suspects() {
-  for (; !suspects_.empty(); suspects_.pop_back())
-    std::ranges::move(suspects_.back().rbegin(), suspects_.back().rend(),
-                      std::front_inserter(waiting_));
+  return calls_of_process_ == 1 && !is_excused;
 }
 
 void job_dispatch::release_waiting(const inbox::failure& why) {
-  clear_suspects();
   for (const auto& job : std::exchange(waiting_, {}))
     finish(job, tl::unexpected{why});
 }
 
 void job_dispatch::finish(const entry& job, inbox::handled answer) {
+  suspects_.on_end(job.job->number());
   if (answers_.empty() || answers_.back().reply != job.reply)
     answers_.push_back({.reply = job.reply, .answers = {}});
   answers_.back().answers.push_back(

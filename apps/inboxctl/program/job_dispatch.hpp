@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <deque>
 #include <map>
 #include <optional>
@@ -7,6 +8,7 @@
 #include <vector>
 
 #include "inbox/actors/async_handler.hpp"
+#include "inbox/decisions/suspects.hpp"
 
 #include "program/worker_protocol.hpp"
 
@@ -18,7 +20,8 @@ inline constexpr inbox::duration program_grace = std::chrono::seconds{2};
 /// Why the process of a long-running program ended.
 struct process_loss {
   enum class cause : std::uint8_t {
-    fault,      ///< It crashed, hung or wrote an invalid line.
+    fault,      ///< It crashed or wrote an invalid line.
+    timeout,    ///< It was killed to end a job that had reached its timeout.
     terminated, ///< It got SIGTERM, which may be the start of a shutdown.
     stop,       ///< It was killed to end a job that was asked to stop.
   };
@@ -29,9 +32,9 @@ struct process_loss {
 /// Decides which jobs a long-running program gets, and which job caused a
 /// crash. It does no I/O and is not thread-safe.
 ///
-/// The jobs that were in flight in a crash are suspects. They run again in
-/// ever smaller groups, one group at a time. A job fails only if it was the one
-/// job that a process ever got, so no other job uses an attempt.
+/// The jobs that were in flight in a crash run again, by the rule for suspects.
+/// A job may end the process after its answer. So the next job is blamed only
+/// if it was the one job that a process ever got.
 class job_dispatch {
 public:
   /// Answers that go to the same reply.
@@ -57,10 +60,12 @@ public:
   /// Null if that call is not in flight.
   const inbox::delivery* find(call_id call) const;
   /// Ignores a call that is not in flight.
-  void on_answer(call_id call, inbox::handled answer);
+  void on_answer(call_id call, inbox::handled answer, inbox::instant now);
 
   /// When `check_deadlines` has to be called.
-  inbox::instant next_deadline() const { return next_deadline_; }
+  inbox::instant next_deadline() const {
+    return std::min(next_deadline_, next_start_);
+  }
   /// Cancels the calls that ran too long.
   /// @returns why the process has to be killed, if it has to.
   std::optional<process_loss> check_deadlines(inbox::instant now);
@@ -83,6 +88,7 @@ private:
     inbox::instant deadline = inbox::instant::max(); ///< to cancel or kill
     inbox::stop_reason asked = inbox::stop_reason::none;
     bool saw_sigterm = false;
+    bool has_hung = false;
 
     /// Whether it must not run again.
     bool is_stopped() const {
@@ -90,25 +96,28 @@ private:
              && asked != inbox::stop_reason::timed_out;
     }
   };
-  using group = std::deque<entry>;
 
-  void send(group& jobs, inbox::instant now);
+  void send(entry job, inbox::instant now);
   void cancel(call_id call, entry& job, inbox::stop_reason why,
               inbox::instant now);
   void set_deadline(entry& job, inbox::instant deadline);
-  void stop_waiting(group& jobs, const inbox::shared_delivery& job,
-                    inbox::stop_reason why, inbox::instant now);
-  group take_in_flight();
-  void isolate(group jobs);
-  void clear_suspects();
+  void stop_waiting(const inbox::shared_delivery& job, inbox::stop_reason why,
+                    inbox::instant now);
+  [[nodiscard]] bool has_hung(call_id call, const entry& job,
+                              inbox::instant now) const;
+  std::deque<entry> take_in_flight();
+  /// @returns whether the first job is the cause of the crash.
+  bool blame(std::deque<entry>& jobs, const process_loss& loss);
   void finish(const entry& job, inbox::handled answer);
 
   std::uint32_t concurrency_;
-  group waiting_;
-  std::deque<group> suspects_;
+  std::deque<entry> waiting_;
   std::map<call_id, entry> in_flight_;
-  bool is_isolating_ = false; ///< the calls in flight are suspects
+  inbox::suspects suspects_;
   call_id last_call_ = 0;
+  call_id last_answered_ = 0;     ///< the highest such call
+  inbox::instant oldest_since_{}; ///< the oldest call in flight has been that
+  inbox::instant next_start_ = inbox::instant::max(); ///< behind a suspect
   std::uint64_t calls_of_process_ = 0;
   inbox::instant next_deadline_ = inbox::instant::max(); ///< or later
   std::string lines_;

@@ -1,5 +1,6 @@
 #include "program/long_running.hpp"
 
+#include <atomic>
 #include <cerrno>
 #include <cstring>
 #include <mutex>
@@ -7,12 +8,14 @@
 
 #include <sys/eventfd.h>
 
+#include "inbox/actors/workers/async_line.hpp"
+
 namespace inboxctl {
 
 namespace {
 
 /// Passes requests to the one thread that waits for the program's pipes.
-class long_running_program final : public inbox::async_handler {
+class long_running_program final : public inbox::actors::process_handler {
 public:
   long_running_program(long_running_settings settings, descriptor wakeup,
                        std::stop_token stopping)
@@ -35,6 +38,15 @@ public:
             inbox::stop_reason why) override {
     post([job, why](job_dispatch& dispatch, inbox::instant now) {
       dispatch.stop(job, why, now);
+    });
+  }
+
+  [[nodiscard]] bool is_ready() const override { return is_ready_; }
+
+  void report_readiness(inbox::async_reply reply) override {
+    post([this, reply = std::move(reply)](job_dispatch&, inbox::instant) {
+      watcher_ = reply;
+      (*watcher_)({});
     });
   }
 
@@ -68,6 +80,9 @@ private:
         for (const auto& next : take_requests())
           next(supervisor.jobs(), std::chrono::steady_clock::now());
       supervisor.advance(stopping_.stop_requested());
+      if (is_ready_.exchange(supervisor.is_ready()) != supervisor.is_ready()
+          && watcher_)
+        (*watcher_)({});
     }
   }
 
@@ -75,7 +90,9 @@ private:
   std::stop_token stopping_;
   std::mutex mutex_;
   std::vector<request> requests_;
-  std::jthread thread_; ///< Last, so that it ends before what it uses.
+  std::atomic<bool> is_ready_{false};
+  inbox::async_reply watcher_; ///< of `is_ready_`; the thread's own
+  std::jthread thread_;        ///< Last, so that it ends before what it uses.
 };
 
 } // namespace

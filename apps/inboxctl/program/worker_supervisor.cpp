@@ -155,7 +155,7 @@ inbox::expected<void> worker_supervisor::on_line(std::string_view line) {
   auto& [call, answer] = std::get<outcome_message>(*message);
   if (!jobs_.is_known(call))
     return tl::unexpected{invalid_line(line, "no job has this call number")};
-  jobs_.on_answer(call, std::move(answer));
+  jobs_.on_answer(call, std::move(answer), std::chrono::steady_clock::now());
   has_answers_ = true;
   restarts_ = 0;
   return {};

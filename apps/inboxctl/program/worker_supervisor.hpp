@@ -32,6 +32,8 @@ public:
   worker_supervisor& operator=(const worker_supervisor&) = delete;
 
   job_dispatch& jobs() { return jobs_; }
+  /// Whether a process has reported that it is ready.
+  [[nodiscard]] bool is_ready() const noexcept { return is_ready_; }
 
   /// Blocks until there is something to do, or `wakeup` is readable.
   /// @returns whether `wakeup` is readable.

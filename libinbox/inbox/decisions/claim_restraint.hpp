@@ -10,10 +10,8 @@ namespace inbox {
 /// tell a claim from a start, so a job on its last attempt would become a dead
 /// letter, and one with a deadline would no longer expire.
 inline bool must_start_at_once(const delivery& job) {
-  if (const auto attempt = job.attempt();
-      attempt && attempt == attempt_limit(job))
-    return true;
-  return expiry_of(job).value_or(std::nullopt) >= job.claimed_at();
+  return is_last_attempt(job)
+         || expiry_of(job).value_or(std::nullopt) >= job.claimed_at();
 }
 
 /// Decides when a queue claims only for workers that are free: while its jobs

@@ -4,9 +4,6 @@
 #include <utility>
 
 #include "inbox/decisions/claim_restraint.hpp"
-#include "inbox/decisions/job_history.hpp"
-#include "inbox/decisions/settle.hpp"
-#include "inbox/decisions/suspect_gate.hpp"
 #include "inbox/values/short_id.hpp"
 
 namespace inbox {
@@ -23,63 +20,58 @@ void in_work::add(shared_delivery d) {
 }
 
 std::vector<in_work::step> in_work::next(std::uint32_t room, instant now,
-                                         bool more_may_come) {
+                                         std::size_t coming) {
   std::vector<step> steps;
-  if (watched_ && now >= watch_ends_)
-    watched_.reset();
-  if (draining_ || watched_) {
+  if (draining_) {
+    next_due_ = instant::max();
     release_all_but(0, steps);
     return steps;
   }
-  clearing_ = false;
   steps.reserve(std::min<std::size_t>(waiting_.size(), room));
   // What stays is moved up, since rows mostly start from the front.
   auto stays = waiting_.begin();
   auto at = waiting_.begin();
-  std::optional<delivery_number> suspect;
-  for (; at != waiting_.end() && room > 0 && !suspect; ++at) {
+  std::optional<delivery_number> held_back; // zero if it goes back too
+  for (; at != waiting_.end() && room > 0 && !held_back; ++at) {
     const auto entry = held_.find(*at);
-    const auto admitted = !locks_.is_free(*entry->second.row) ? admission::later
-                          : gate_ ? gate_(*entry->second.row)
-                                  : admission::granted;
+    const auto& job = *entry->second.row;
+    const auto admitted = !locks_.is_free(job) ? admission::later
+                          : gate_              ? gate_(job)
+                                               : admission::granted;
+    // What is released counts as held until that is written.
+    const auto idle = static_cast<std::size_t>((stays - waiting_.begin())
+                                               + (waiting_.end() - at))
+                      + behind() + leaving_ + coming;
     if (admitted == admission::later || admitted == admission::soon) {
       *stays++ = *at;
       room -= admitted == admission::soon ? 1 : 0;
     } else if (admitted == admission::refused) {
       leave(entry);
       steps.push_back({step::kind::put_off, *at});
-    } else if (is_suspect(*entry->second.row))
-      suspect = *stays++ = *at;
-    else {
-      start(entry, steps);
+    } else if (const auto places = suspects_.room_for(job, running_, now);
+               places < idle) {
+      *stays++ = *at;
+      const bool may_wait = suspects_.has_next_turn(job)
+                            && !must_start_at_once(job);
+      held_back = places > 0 || may_wait ? *at : 0;
+    } else {
+      start(entry, now, steps);
       --room;
     }
   }
   waiting_.erase(stays, at);
-  if (suspect && running_ < settings_.workers)
-    start_alone(*suspect, now, more_may_come, steps);
-  if (!clearing_)
-    wait_ends_.reset();
+  if (held_back)
+    release_all_but(*held_back, steps);
+  claim_width_ = held_back.value_or(0) != 0 ? 0 : suspects_.claim_width(now);
+  next_due_ = suspects_.next_change(now);
   return steps;
 }
 
-void in_work::start_alone(delivery_number suspect, instant now,
-                          bool more_may_come, std::vector<step>& steps) {
-  release_all_but(suspect, steps);
-  // What is released counts as held until that is written.
-  const auto job = held_.find(suspect);
-  const auto lease = job->second.row->of().lease();
-  const bool is_prime = is_prime_suspect(*job->second.row);
-  if (is_prime && !wait_ends_)
-    wait_ends_ = now + lease;
-  waits_for_running_ = is_prime && running_ > 0 && now < *wait_ends_;
-  clearing_ = leaving_ > 0 || more_may_come || waits_for_running_;
-  if (clearing_)
-    return;
-  waiting_.clear();
-  start(job, steps);
-  watched_ = suspect;
-  watch_ends_ = now + (is_prime ? lease : settings_.watch);
+std::size_t in_work::claim_room() const noexcept {
+  return claim_width_ == suspects::any_width
+           ? claim_width_
+           : claim_width_
+               - std::min(claim_width_, running_ + leaving_ + waiting());
 }
 
 void in_work::release_all_but(delivery_number stays, std::vector<step>& steps) {
@@ -155,8 +147,10 @@ shared_delivery in_work::take_out(std::string_view id) {
   return nullptr;
 }
 
-void in_work::start(held_rows::iterator at, std::vector<step>& steps) {
+void in_work::start(held_rows::iterator at, instant now,
+                    std::vector<step>& steps) {
   auto& [number, e] = *at;
+  suspects_.on_start(*e.row, running_, now);
   e.is = state::running;
   ++running_;
   locks_.lock(e.row);
@@ -177,6 +171,7 @@ void in_work::put_back(delivery_number number) {
     return;
   at->second.is = state::waiting;
   --running_;
+  suspects_.on_end(number);
   locks_.put_back(*at->second.row);
   wait_in_place(number);
 }
@@ -192,13 +187,6 @@ void in_work::follow(const delivery& d) {
     return;
   held_.find(next)->second.is = state::waiting;
   wait_in_place(next);
-}
-
-std::optional<instant> in_work::next_due() const noexcept {
-  if (watched_)
-    return watch_ends_;
-  return clearing_ && waits_for_running_ && !draining_ ? wait_ends_
-                                                       : std::nullopt;
 }
 
 void in_work::finish(delivery_number number, ending how,
@@ -218,10 +206,10 @@ void in_work::finish(delivery_number number, ending how,
   else
     locks_.unlock(*row);
   follow(*row);
-  if (watched_ == number)
-    watched_.reset();
+  suspects_.on_end(number);
   if (how != ending::gone && row->attempt())
-    remember(*row, *row->attempt() + (how == ending::retried ? 1 : 0));
+    suspects_.on_outcome(*row,
+                         *row->attempt() + (how == ending::retried ? 1 : 0));
   held_.erase(at);
 }
 
@@ -233,8 +221,7 @@ void in_work::set_aside(delivery_number number, bool may_cancel) {
   if (is <= state::leaving)
     --(is == state::running ? running_ : leaving_);
   is = may_cancel ? state::rejected : state::delayed;
-  if (watched_ == number)
-    watched_.reset();
+  suspects_.on_end(number);
 }
 
 bool in_work::is_set_aside(delivery_number number) const noexcept {
@@ -265,33 +252,6 @@ std::size_t in_work::blocked() const {
   return static_cast<std::size_t>(std::count_if(
     waiting_.begin(), waiting_.end(),
     [this](auto number) { return !locks_.is_free(*held_.at(number).row); }));
-}
-
-bool in_work::is_suspect(const delivery& d) const {
-  if (settings_.watch <= duration::zero() || d.attempt().value_or(1) <= 1)
-    return false;
-  // A row that will not run cannot kill.
-  if (d.fault() || over_cap(d))
-    return false;
-  if (!may_have_crashed(d))
-    return false;
-  // The row may not record an outcome that this process has seen.
-  const auto known = retried_.find(value::copy_of(d.id()));
-  return known == retried_.end() || known->second != *d.attempt();
-}
-
-void in_work::remember(const delivery& d, std::uint64_t next) {
-  if (settings_.remembered == 0)
-    return;
-  const auto [at, fresh] = retried_.insert_or_assign(value::copy_of(d.id()),
-                                                     next);
-  if (!fresh)
-    return;
-  retried_order_.push_back(at->first);
-  if (retried_order_.size() <= settings_.remembered)
-    return;
-  retried_.erase(retried_order_.front());
-  retried_order_.pop_front();
 }
 
 } // namespace inbox

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "inbox/decisions/lock_book.hpp"
+#include "inbox/decisions/suspects.hpp"
 
 namespace inbox {
 
@@ -19,30 +20,14 @@ namespace inbox {
 /// Deliveries start in claim order, with three exceptions. A row that is in
 /// work already and was claimed again waits until the first delivery ends
 /// (C-133). Where rows of one partition key keep their order, a row waits until
-/// those before it are settled, and keeps no other key out (C-235). A row that
-/// came back without a known outcome of its last attempt is suspected of having
-/// killed a process: when its turn comes, the rows waiting beside it are
-/// released first, as are those of claims under way, and until it has run for
-/// `watch` or ended nothing else starts and nothing is claimed, so that its
-/// crashes do not take its neighbours to the cap. Rows that run already go on.
-/// A prime suspect waits up to a lease for those too, and then stays alone for
-/// up to a lease.
+/// those before it are settled, and keeps no other key out (C-235). A job whose
+/// turn comes under a suspect's width starts only when the queue holds no more
+/// jobs than that, because a crash costs each of them an attempt.
 ///
 /// A delivery handed to the workers counts as running, though it may still
 /// wait in their line; `put_back` takes it out of there again.
 class in_work {
 public:
-  struct settings {
-    /// How long a suspect runs alone; zero where a crash counts no attempt
-    /// (the row lock form), and nothing is suspected then.
-    duration watch = 250ms;
-    /// Rows that surely run at once when they are handed over: a suspect
-    /// waits until fewer than these run.
-    std::uint32_t workers = 1;
-    /// Rows this process retried that it remembers.
-    std::size_t remembered = 4096;
-  };
-
   struct step {
     enum class kind : std::uint8_t {
       start,   ///< Hand it to the workers, or settle it unrun.
@@ -63,7 +48,7 @@ public:
   };
 
   /// @param locks outlives it.
-  in_work(settings s, lock_book& locks) : settings_{s}, locks_{locks} {}
+  explicit in_work(lock_book& locks) : locks_{locks} {}
 
   enum class admission : std::uint8_t {
     granted,
@@ -80,12 +65,15 @@ public:
   void add(shared_delivery d);
 
   /// What to do now, when the workers take `room` more; every step is taken.
-  /// @param more_may_come claims are under way, or allowed.
+  /// @param coming jobs that claims may still bring.
   std::vector<step> next(std::uint32_t room, instant now,
-                         bool more_may_come = false);
+                         std::size_t coming = 0);
 
-  /// A suspect waits to be alone.
-  bool is_clearing() const noexcept { return clearing_; }
+  /// See `suspects::judge`.
+  [[nodiscard]] std::optional<handled> judge(const delivery& job,
+                                             const handled& answer) {
+    return suspects_.judge(job, answer, running_);
+  }
 
   /// The workers had not started it and gave it back; it waits again, in its
   /// place. One that does not run is ignored.
@@ -112,13 +100,15 @@ public:
   shared_delivery take_out(std::string_view id);
 
   /// When `next` will have something although nothing was reported.
-  std::optional<instant> next_due() const noexcept;
+  [[nodiscard]] instant next_due() const noexcept { return next_due_; }
 
-  /// False while no row should be claimed: a suspect stays alone, and rows that
-  /// are released must not be overtaken by others of their partition key.
+  /// How many more jobs the suspects allow to be claimed.
+  [[nodiscard]] std::size_t claim_room() const noexcept;
+
+  /// False while no row should be claimed: rows that are released must not be
+  /// overtaken by others of their partition key.
   bool may_claim() const noexcept {
-    return !draining_ && !clearing_ && !watched_
-           && (leaving_ == 0 || !locks_.by_partition());
+    return !draining_ && (leaving_ == 0 || !locks_.by_partition());
   }
 
   /// A delivery's settlement is written, or will never be. In any state; one
@@ -168,20 +158,14 @@ private:
   };
   using held_rows = std::pmr::unordered_map<delivery_number, entry>;
 
-  bool is_suspect(const delivery& d) const;
-  void start(held_rows::iterator at, std::vector<step>& steps);
+  void start(held_rows::iterator at, instant now, std::vector<step>& steps);
   void leave(held_rows::iterator at);
   void wait_in_place(delivery_number number);
   /// Lets the next one in of the same partition key.
   void follow(const delivery& d);
   /// Releases all that waits but `stays`; none stays for 0.
   void release_all_but(delivery_number stays, std::vector<step>& steps);
-  void start_alone(delivery_number suspect, instant now, bool more_may_come,
-                   std::vector<step>& steps);
-  /// @param next what the row reports when it comes back.
-  void remember(const delivery& d, std::uint64_t next);
 
-  settings settings_;
   lock_book& locks_; ///< has the rows that run or leave
   std::function<admission(const delivery&)> gate_; ///< may be empty
   std::pmr::unsynchronized_pool_resource nodes_;   ///< a node a row, reused
@@ -190,14 +174,10 @@ private:
   std::set<delivery_number> behind_;    ///< others of their partition key
   std::size_t running_ = 0;
   std::size_t leaving_ = 0;
-  /// What a row retried here will report next, by id.
-  std::unordered_map<value, std::uint64_t, value_hash> retried_;
-  std::deque<value> retried_order_;
-  std::optional<delivery_number> watched_;
-  instant watch_ends_{};
-  std::optional<instant> wait_ends_; ///< of a prime suspect, for running jobs
-  bool waits_for_running_ = false;
-  bool clearing_ = false; ///< rows are released for a suspect's sake
+  suspects suspects_{suspects::evidence::any};
+  /// How many jobs to hold at most; zero while one waits for room.
+  std::size_t claim_width_ = suspects::any_width;
+  instant next_due_ = instant::max();
   bool draining_ = false;
 };
 

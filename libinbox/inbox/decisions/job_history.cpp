@@ -20,6 +20,12 @@ std::uint64_t last_recorded_attempt(std::string_view history) {
   return attempt;
 }
 
+/// A redrive, a move and a restart count the attempts from 1 again.
+std::uint64_t count_lost(std::string_view history, std::uint64_t attempt) {
+  const auto recorded = last_recorded_attempt(history);
+  return attempt - 1 - (recorded < attempt ? recorded : 0);
+}
+
 bool records_failed_attempts(const delivery& job) {
   const auto& jobs = job.of().description;
   const auto history = jobs.position(column_role::history);
@@ -58,9 +64,7 @@ public:
 
 private:
   std::string extend(std::string history) const {
-    // A redrive, a move and a restart count the attempts from 1 again.
-    const auto recorded = last_recorded_attempt(history);
-    const auto lost = attempt_ - 1 - (recorded < attempt_ ? recorded : 0);
+    const auto lost = count_lost(history, attempt_);
     const auto time = to_rfc3339(noticed_).substr(0, history_time_length - 1);
     if (!history.empty() && !history.ends_with('\n'))
       history += '\n';
@@ -108,13 +112,18 @@ bool was_evicted(const delivery& job) {
   return role_text(job, column_role::last_error) == eviction_error(earlier);
 }
 
-bool may_have_crashed(const delivery& job) {
-  if (was_evicted(job))
-    return false;
+lost_attempts lost_attempts_of(const delivery& job) {
+  const auto attempt = job.attempt().value_or(1);
+  if (attempt <= 1 || job.of().description.kind() == form::row_lock
+      || was_evicted(job))
+    return {};
+  if (records_failed_attempts(job))
+    return {.count = count_lost(role_text(job, column_role::history), attempt)};
+  if (previous_attempt_of(job) == previous_attempt::unknown)
+    return {.count = attempt - 1, .is_certain = false};
   const auto limit = attempt_limit(job);
-  return previous_attempt_of(job) != previous_attempt::settled
-         || (!records_failed_attempts(job) && limit
-             && job.attempt().value_or(1) + 2 >= *limit);
+  return {.count = limit && attempt + 1 >= *limit ? 1U : 0U,
+          .is_certain = false};
 }
 
 void record_lost_attempts(settlement& end, const delivery& job) {

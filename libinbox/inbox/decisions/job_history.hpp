@@ -26,9 +26,14 @@ previous_attempt previous_attempt_of(const delivery& job);
 /// Whether an operator has ended the previous attempt, which is no crash.
 bool was_evicted(const delivery& job);
 
-/// Whether the job is to start alone. Without a history, an old error can hide
-/// a crash, so a job is always suspected in its last three attempts.
-bool may_have_crashed(const delivery& job);
+struct lost_attempts {
+  std::uint64_t count = 0; ///< since the last outcome
+  bool is_certain = true;  ///< The table has a history.
+};
+
+/// Without a history, an old error can hide a crash. So one is assumed in a
+/// job's last two attempts.
+[[nodiscard]] lost_attempts lost_attempts_of(const delivery& job);
 
 /// Makes the settlement add a history line for each attempt that was lost.
 void record_lost_attempts(settlement& end, const delivery& job);

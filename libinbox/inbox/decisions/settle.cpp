@@ -122,6 +122,10 @@ decided cancel(const delivery& d) {
   return ends;
 }
 
+bool is_last_attempt(const delivery& job) noexcept {
+  return job.attempt() && job.attempt() == attempt_limit(job);
+}
+
 std::optional<decided> over_cap(const delivery& d) {
   const auto cap = attempt_limit(d);
   if (!cap || !d.attempt() || *d.attempt() <= *cap)

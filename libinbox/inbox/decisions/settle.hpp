@@ -56,5 +56,6 @@ std::string error_text(std::string_view reason);
 /// The job's own limit or, where that is NULL or allows no attempt, its
 /// queue's.
 std::optional<std::uint64_t> attempt_limit(const delivery& job) noexcept;
+[[nodiscard]] bool is_last_attempt(const delivery& job) noexcept;
 
 } // namespace inbox

@@ -1,7 +1,9 @@
 """Tests inboxctl serve --long-running."""
 
 import json
+import os
 import re
+import signal
 import unittest
 
 from project import HERE, LONG_RUNNING, WORKER, Project, is_running
@@ -145,6 +147,30 @@ class LongRunning(unittest.TestCase):
         self.assertEqual(self.project.jobs("status, attempts"),
                          [("failed", 1), ("done", 1), ("done", 1)])
         self.assertIn("timeout", self.project.jobs("last_error")[0][0])
+        self.assertEqual(self.project.events("job"), ["1", "2", "3"])
+
+    def test_suspects_are_repeated_together_with_new_jobs(self):
+        self.project.configure("max_attempts = 1")
+        self.project.enqueue("hold", "hold", "hold")
+        self.serve("--workers", "4")
+        self.project.wait_until(lambda: len(self.project.events("job")) == 3)
+        os.kill(int(self.project.events("start")[0]), signal.SIGKILL)
+        self.project.wait_until(lambda: len(self.project.events("job")) == 6)
+        self.project.enqueue("release")
+        self.project.wait_for_jobs()
+        self.assertEqual(self.project.jobs("status"), [("done",)] * 4)
+
+    def test_last_attempt_is_not_claimed_before_the_program_is_ready(self):
+        self.project.configure("max_attempts = 1")
+        (self.project.folder / "broken").touch()
+        self.project.enqueue("ok")
+        self.project.database.executescript(
+            "CREATE TABLE claims (id); CREATE TRIGGER note AFTER UPDATE ON "
+            "inbox_jobs BEGIN INSERT INTO claims VALUES (NEW.id); END")
+        self.serve()
+        self.project.wait_until(lambda: len(self.project.events("start")) > 2)
+        self.assertEqual(
+            self.project.database.execute("SELECT * FROM claims").fetchall(), [])
 
     def test_timeout_is_sent(self):
         self.project.configure("max_attempts = 1", 'timeout = "50ms"')

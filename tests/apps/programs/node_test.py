@@ -120,6 +120,32 @@ class Node(unittest.TestCase):
         self.assertEqual(self.project.jobs("payload", "status = 'failed'"),
                          [("hang",), ("crash",)])
 
+    def test_only_the_job_that_kills_its_node_becomes_a_dead_letter(self):
+        self.project.configure("max_attempts = 1")
+        self.project.enqueue("0.3", "fatal", "0.3", "0.3")
+        service, address = self.project.start_service()
+        script = 'p=$(cat); [ $p != fatal ] || touch fatal; sleep ${p/fatal/60}'
+        mark = self.project.folder / "fatal"
+
+        def is_over():
+            return not self.project.jobs("id", "finished_at IS NULL")
+
+        losses = 0
+        while not is_over():
+            node = self.join(address, "--workers", "4", "--exec", "bash", "-c",
+                             script)
+            self.project.wait_until(lambda: mark.exists() or is_over())
+            node.kill()
+            node.wait()
+            if mark.exists():
+                losses += 1
+                self.project.wait_until(
+                    lambda n=losses: service.log().count("is lost") >= n)
+                mark.unlink()
+        self.assertEqual(self.project.jobs("payload", "status <> 'done'"),
+                         [("fatal",)])
+        self.assertIn("was lost", self.project.jobs("last_error")[1][0])
+
     def test_a_node_that_cannot_run_jobs_leaves_them_to_another(self):
         service, address = self.project.start_service()
         self.join(address, "--workers", "8", "--long-running", "--exec",

@@ -97,11 +97,77 @@ CAF_TEST(a concurrency limit holds) {
   });
 }
 
-CAF_TEST(a job that has crashed twice runs alone) {
+CAF_TEST(the jobs of a crashed process are repeated together) {
+  for_each_kind({cell::postgres_lease}, [](shop& at, kind which, cell) {
+    const std::array ids{at.add(), at.add(), at.add(), at.add()};
+    at.db->run("UPDATE inbox_jobs SET attempts = 1");
+    std::atomic<std::size_t> begun{0};
+    const served_kind served{
+      at, which, {.workers = 4, .poll_interval = 10ms}, [&](const call&) {
+        ++begun;
+        return eventually([&] { return begun == ids.size(); }) ? ack() : drop();
+      }};
+    for (const auto& id : ids) {
+      at.await_end(id);
+      CAF_CHECK_EQUAL(at.column(id, "status"), "done");
+    }
+    CAF_CHECK_EQUAL(at.server->snapshot().queues.front().released, 0U);
+  });
+}
+
+CAF_TEST(a job whose attempts have all crashed runs its last one alone) {
   for_each_kind({cell::postgres_lease}, [](shop& at, kind which, cell) {
     const std::vector<value> ids{at.add(), at.add("slow"), at.add(), at.add()};
-    at.db->run("UPDATE inbox_jobs SET attempts = 2 WHERE payload = 'slow'");
-    CAF_CHECK_EQUAL(most_beside_slow(at, which, {}, ids), 1);
+    at.db->run("UPDATE inbox_jobs SET attempts = 1 WHERE payload = 'slow'");
+    CAF_CHECK_EQUAL(most_beside_slow(at, which, {.max_attempts = 2}, ids), 1);
+  });
+}
+
+CAF_TEST(no job on its last attempt is claimed behind a hanging one) {
+  for_each_kind({cell::postgres_lease}, [](shop& at, kind which, cell) {
+    const std::array ids{at.add(), at.add(), at.add(), at.add()};
+    std::atomic<int> calls{0};
+    std::atomic<bool> may_end{false};
+    const served_kind served{
+      at,
+      which,
+      {.workers = 1, .prefetch = 20, .poll_interval = 10ms, .max_attempts = 1},
+      [&](const call&) {
+        if (++calls == 2)
+          eventually([&] { return may_end.load(); });
+        return ack();
+      }};
+    CAF_CHECK(eventually([&] { return calls == 2; }));
+    CAF_CHECK_EQUAL(
+      at.db->count("SELECT count(*) FROM inbox_jobs WHERE attempts = 0"), 2);
+    may_end = true;
+    at.await_end(ids.back());
+  });
+}
+
+CAF_TEST(a job that ignores its time-out starts once and stops no other) {
+  for_each_kind({cell::postgres_lease}, [](shop& at, kind which, cell) {
+    const std::array ids{at.add(), at.add("hang")};
+    std::atomic<int> hangs{0};
+    std::atomic<bool> may_end{false};
+    const served_kind served{
+      at,
+      which,
+      {.workers = 4, .poll_interval = 10ms, .timeout = 1s, .max_attempts = 1},
+      [&](const call& job) {
+        if (job.payload == "hang" && ++hangs > 0)
+          eventually([&] { return may_end.load(); });
+        return ack();
+      }};
+    CAF_CHECK(eventually([&] { return hangs > 0; }));
+    // Other kinds cannot end the call, or do so without a restart.
+    if (which == kind::long_running)
+      at.await_end(ids.back());
+    const auto later = at.add();
+    at.await_end(later);
+    CAF_CHECK_EQUAL(at.column(later, "status"), "done");
+    CAF_CHECK_EQUAL(hangs.load(), 1);
+    may_end = true;
   });
 }
 

@@ -30,6 +30,7 @@ def run_once():
 def run_long():
     lock = threading.Lock()
     running = set()
+    hanging = set()  # These calls ignore a cancel line.
 
     def answer(call, **members):
         with lock:
@@ -46,8 +47,11 @@ def run_long():
     print('{"ready":true}', flush=True)
     for job in map(json.loads, sys.stdin):
         if "cancel" in job:
-            answer(job["call"], outcome="fail", reason="stopped")
+            if job["call"] not in hanging:
+                answer(job["call"], outcome="fail", reason="stopped")
         else:
+            if "hang" in job["payload"]:
+                hanging.add(job["call"])
             running.add(job["call"])
             threading.Thread(target=handle, args=[job], daemon=True).start()
 

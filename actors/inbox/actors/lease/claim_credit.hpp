@@ -46,6 +46,9 @@ public:
 
   /// The claimer may still bring rows.
   bool is_out() const noexcept { return out_ > 0 || is_recalled_; }
+  [[nodiscard]] std::size_t out() const noexcept {
+    return static_cast<std::size_t>(std::max<std::int64_t>(out_, 0));
+  }
   /// @returns whether the claimer has to be asked for what it has; once.
   bool recall() noexcept {
     return out_ > 0 && !std::exchange(is_recalled_, true);
@@ -77,9 +80,12 @@ public:
 
   /// What to give so that each free worker gets a job, and no job waits.
   /// @param waiting jobs in hand that have no worker yet.
-  std::uint32_t give_exactly(std::size_t waiting, std::uint32_t free) noexcept {
-    const std::int64_t goal = free == 0 ? 0 : std::max(free, discarded_);
-    const auto missing = goal - static_cast<std::int64_t>(waiting) - out_;
+  /// @param most jobs that the claimer may bring at most.
+  std::uint32_t give_exactly(std::size_t waiting, std::uint32_t free,
+                             std::size_t most) noexcept {
+    const std::size_t goal = free == 0 ? 0 : std::max(free, discarded_);
+    const auto wanted = std::min(goal - std::min(goal, waiting), most);
+    const auto missing = static_cast<std::int64_t>(wanted) - out_;
     if (missing <= 0 || is_recalled_)
       return 0;
     out_ += missing;

@@ -40,7 +40,8 @@ void endings::on_call_end(const call_end& end) {
     log_.lost_while_running(*d);
   auto with = about(*d);
   with.asked = asked;
-  conclude(*d, inbox::conclude(*d, end.answer, with));
+  const auto instead = rows_.judge(*d, end.answer);
+  conclude(*d, inbox::conclude(*d, instead ? *instead : end.answer, with));
 }
 
 circumstances endings::about(const delivery& d) const {

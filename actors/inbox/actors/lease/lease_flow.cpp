@@ -19,9 +19,6 @@ constexpr std::size_t most_unsettled = 2000;
 /// prefetch, before no more are claimed.
 constexpr std::size_t most_behind = 10;
 
-/// How long a row runs alone that may have killed a process.
-constexpr duration suspicion = 250ms;
-
 } // namespace
 
 lease_flow::lease_flow(shared_statements of, delivery_log& log,
@@ -32,7 +29,7 @@ lease_flow::lease_flow(shared_statements of, delivery_log& log,
   : of_{std::move(of)},
     has_runs_{store::claims_runs(of_->of())},
     locks_{of_->of().settings.workers_by_key || has_runs_},
-    rows_{{suspicion, of_->of().settings.workers, 4096}, locks_},
+    rows_{locks_},
     endings_{rows_, log, std::move(cancelled), std::move(stop),
              std::move(clock)},
     credit_{of_->of().settings.workers * of_->of().settings.batch,
@@ -53,6 +50,8 @@ void lease_flow::begin(std::shared_ptr<worker_line> line,
                        std::shared_ptr<call_ends> ends) {
   line_ = std::move(line);
   calls_ = std::move(ends);
+  if (calls_) // The workers may have nudged already.
+    calls_->take(ended_);
   fit();
 }
 
@@ -183,7 +182,7 @@ bool lease_flow::start_some(instant now, bool& began) {
   const auto ahead = of_->of().settings.most_a_minute || restraint_.applies()
                        ? 0
                        : credit_.soon(*line_);
-  const auto steps = rows_.next(line_->room(ahead), now, credit_.is_out());
+  const auto steps = rows_.next(line_->room(ahead), now, credit_.out());
   std::vector<shared_delivery> starting;
   starting.reserve(steps.size());
   for (const auto& step : steps) {
@@ -317,9 +316,10 @@ std::uint32_t lease_flow::take_credit() {
       || rows_.behind()
            >= (has_runs_ ? 2 : most_behind) * of_->of().settings.prefetch)
     return 0;
-  if (restraint_.applies())
+  if (const auto most = rows_.claim_room();
+      restraint_.applies() || most != suspects::any_width)
     return credit_.give_exactly(in_hand() - std::min(in_hand(), with_workers_),
-                                line_->idle());
+                                line_->idle(), most);
   // A FIFO group has no next row before its first one is settled.
   const auto soon = of_->description().is_fifo() ? 0 : credit_.soon(*line_);
   return credit_.give(in_hand(), soon);
@@ -327,8 +327,7 @@ std::uint32_t lease_flow::take_credit() {
 
 std::optional<instant> lease_flow::next_due() const {
   const auto due = std::min(
-    {rows_.next_due().value_or(instant::max()),
-     locks_.next_due().value_or(instant::max()),
+    {rows_.next_due(), locks_.next_due().value_or(instant::max()),
      with_workers_ > 0 ? std::min(restraint_.next_check(), line_->next_check())
                        : instant::max()});
   return due == instant::max() ? std::nullopt : std::optional{due};

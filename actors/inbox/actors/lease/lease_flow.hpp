@@ -59,7 +59,8 @@ public:
   /// Whether the claimer's credit has to be recalled now. It would claim the
   /// rows again that were just released.
   bool take_recall() {
-    return (std::exchange(needs_recall_, false) || rows_.is_clearing())
+    return (std::exchange(needs_recall_, false)
+            || credit_.exceeds(rows_.claim_room()))
            && credit_.recall();
   }
   void on_repaid() noexcept { credit_.on_repaid(); }

@@ -72,7 +72,8 @@ private:
     const auto order = orders_.extract(l.ticket);
     // It may have waited for long, and the queue is paused by now.
     if (order.empty() || draining_ || of_->book->is_paused
-        || of_->book->suspects.keeps_out(0, steady_now(self_))) {
+        || !of_->book->has_room_beside(
+          of_->counters->get<&queue_snapshot::held>(), steady_now(self_))) {
       tell(self_, pool_, end_loan{l.loan, true});
       if (!order.empty())
         answer_unclaimed(order.mapped());

@@ -49,11 +49,18 @@ bool session_work::is_free(const delivery& d) const {
   return of_->book->locks.is_free(d, rows_.front()->number());
 }
 
+std::size_t session_work::running() const {
+  return of_->counters->get<&queue_snapshot::in_work>() + calls_.size();
+}
+
+bool session_work::has_room(const delivery& job) const {
+  return of_->book->suspects.room_for(job, running(), instant::clock::now())
+         > 0;
+}
+
 bool session_work::is_ready() const {
-  if (!rows_.empty()
-      && of_->book->suspects.is_alone(*rows_.front(),
-                                      std::chrono::steady_clock::now())
-      && of_->counters->get<&queue_snapshot::in_work>() > 0)
+  if (!rows_.empty() && !has_room(*rows_.front())
+      && of_->book->suspects.has_next_turn(*rows_.front()))
     return false;
   return rows_.empty()
          || (!has_any_behind() && std::ranges::any_of(rows_, [this](auto& d) {
@@ -65,12 +72,6 @@ bool session_work::begin() {
   auto& book = *of_->book;
   std::unique_lock guard{book.mutex};
   const auto now = std::chrono::steady_clock::now();
-  // A crash costs no attempt in the row lock form.
-  if (queue().description.kind() != form::row_lock && !rows_.empty()
-      && !book.suspects.admit(*rows_.front(), now)) {
-    release();
-    return true;
-  }
   if (!is_ready())
     return false;
   conclusions_.resize(rows_.size());
@@ -82,8 +83,14 @@ bool session_work::begin() {
     release();
     return true;
   }
+  bool is_full = false;
   for (std::size_t i = 0; i < rows_.size(); ++i) {
     const auto& d = *rows_[i];
+    is_full = is_full || !has_room(d);
+    if (is_full) {
+      conclusions_[i].decision.end = inbox::release(d);
+      continue;
+    }
     // One that is in work elsewhere goes back and keeps no other.
     if (!is_free(d)) {
       conclusions_[i].decision.end = inbox::release(d);
@@ -91,7 +98,7 @@ bool session_work::begin() {
       continue;
     }
     book.locks.lock(rows_[i]);
-    book.suspects.on_start(d, now);
+    book.suspects.on_start(d, running(), now);
     const circumstances with{jitter_of(d),
                              d.attempt() ? 0 : book.trouble.failures(d.id())};
     if (auto again = book.trouble.end_again(d))
@@ -176,12 +183,12 @@ void session_work::abandon() {
   is_lost_ = true;
 }
 
-bool session_work::may_claim(instant now) const noexcept {
+bool session_work::may_claim(instant now) const {
+  const auto held = of_->counters->get<&queue_snapshot::held>();
   const bool others_wait = session_.waiting && *session_.waiting > 0;
   return !trouble_ && !stops_ && !is_lost_ && !rolls_back_
          && !of_->book->is_paused
-         && !of_->book->suspects.keeps_out(
-           rows_.empty() ? 0 : rows_.front()->number(), now)
+         && of_->book->has_room_beside(held - std::min(held, rows_.size()), now)
          && (!others_wait || now - since_ < fair_share);
 }
 
@@ -275,7 +282,7 @@ void session_work::on_settled(const std::vector<settlement>& ends,
     const std::lock_guard guard{book.mutex};
     for (std::size_t i = 0; i < ends.size(); ++i) {
       const auto& d = *rows_[i];
-      book.suspects.on_end(d);
+      book.suspects.on_end(d.number());
       if (conclusions_[i].fault && !d.attempt())
         book.trouble.on_failed(d.id());
       // The handler's writes are gone, and so it must not be acknowledged.

@@ -11,7 +11,7 @@
 #include "inbox/actors/workers/cancelled_calls.hpp"
 #include "inbox/decisions/lock_book.hpp"
 #include "inbox/decisions/low_water_mark.hpp"
-#include "inbox/decisions/suspect_gate.hpp"
+#include "inbox/decisions/suspects.hpp"
 #include "inbox/decisions/trouble_book.hpp"
 
 namespace inbox::actors {
@@ -21,6 +21,12 @@ struct work_book {
   /// @param by_partition see `lock_book`.
   explicit work_book(bool by_partition = false) : locks{by_partition} {}
 
+  /// Whether the suspects allow a claim beside so many jobs. Takes `mutex`.
+  [[nodiscard]] bool has_room_beside(std::size_t held, instant now) {
+    const std::lock_guard guard{mutex};
+    return held < suspects.claim_width(now);
+  }
+
   /// Had from before a claim until its rows are in the book, where rows of one
   /// partition key keep their order (C-233).
   std::mutex turn;
@@ -29,7 +35,7 @@ struct work_book {
   std::mutex mutex; ///< of all that follows
   lock_book locks;
   trouble_book trouble;
-  suspect_gate suspects;
+  inbox::suspects suspects{suspects::evidence::history};
   low_water_mark mark;
   claim_cursor cursor;
   std::uint64_t claims = 0;  ///< numbers them for the mark
@@ -139,7 +145,7 @@ public:
 
   /// Whether it may go on: nothing went wrong, the queue is not paused, and
   /// nobody waits for a session longer than is fair.
-  bool may_claim(instant now) const noexcept;
+  bool may_claim(instant now) const;
 
   /// Whether claims of this queue come one after another, and the next trip
   /// would be one.
@@ -182,6 +188,9 @@ private:
   bool keeps_order() const noexcept { return queue().settings.workers_by_key; }
   // With the book's mutex locked:
   bool is_ready() const;
+  /// The queue's jobs that run, and those that this has let in so far.
+  [[nodiscard]] std::size_t running() const;
+  [[nodiscard]] bool has_room(const delivery& job) const;
   bool has_any_behind() const;
   bool is_free(const delivery& d) const;
 

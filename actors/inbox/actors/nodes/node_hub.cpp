@@ -5,6 +5,7 @@
 #include "inbox/actors/workers/async_line.hpp"
 #include "inbox/decisions/expiry.hpp"
 #include "inbox/decisions/job_history.hpp"
+#include "inbox/decisions/suspects.hpp"
 #include "inbox/table/new_row.hpp"
 
 namespace inbox::actors {
@@ -288,8 +289,7 @@ void node_hub::lose(node_ticket ticket, const std::string& why) {
   for (const auto& call : had)
     if (const auto by = lines_.find(call.line); by != lines_.end())
       by->second.ends->put(
-        {call.row,
-         inbox::retry("worker node " + gone.name + " was lost: " + why),
+        {call.row, node_lost("worker node " + gone.name + " was lost: " + why),
          stop_reason::none});
   tell_lines(gone);
 }

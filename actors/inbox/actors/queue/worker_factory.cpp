@@ -67,7 +67,13 @@ void worker_factory::take(const actor_handler& actor) {
 }
 
 void worker_factory::take(const own_workers& workers) {
-  take_remote(workers.line);
+  take_remote([this, make = workers.line](std::shared_ptr<call_ends> ends) {
+    auto line = make(std::move(ends));
+    if (auto* async = dynamic_cast<async_line*>(line.get());
+        async != nullptr && async->has_process() && uses_line())
+      async->queue_ahead([&system = system_] { return system.clock().now(); });
+    return line;
+  });
 }
 
 void worker_factory::take_remote(line_factory line) {

@@ -6,23 +6,14 @@
 #include <utility>
 
 #include "inbox/actors/async_handler.hpp"
+#include "inbox/decisions/suspects.hpp"
 
 namespace inbox::actors {
 
-/// The jobs that may have ended an earlier actor, each with its width: how many
-/// calls may be open while it runs. Thread-safe.
-class actor_suspects {
-public:
-  static constexpr std::size_t any_width = SIZE_MAX;
-
-  /// Forgets the oldest id when it is full.
-  void add(const std::string& id, std::size_t width = 1);
-  void remove(const std::string& id);
-  std::optional<std::size_t> width(const std::string& id) const;
-
-private:
-  mutable std::mutex mutex_;
-  std::deque<std::pair<std::string, std::size_t>> widths_;
+/// Shared by the callers of a queue's successive actors.
+struct actor_suspects {
+  std::mutex mutex;
+  suspects jobs;
 };
 
 /// One job of a handler actor.
@@ -35,7 +26,6 @@ struct actor_call {
   std::optional<failure> error{};
   bool is_bounced = false; ///< CAF reported that the receiver was down
   bool is_suspect = false;
-  std::size_t width = actor_suspects::any_width;
   bool is_stopping = false; ///< a stop request was sent
   bool has_waited = false;  ///< for a suspect, or as one
 };
@@ -53,8 +43,10 @@ public:
     : suspects_{std::move(suspects)} {}
 
   void add(shared_delivery job, async_reply reply);
-  /// Opens the next call; null if none may start. Each keeps to its width.
-  open_calls::value_type* open_next();
+  /// Opens the next call; null if none may start.
+  open_calls::value_type* open_next(instant now);
+  /// When a call that waits for a suspect may start after all.
+  [[nodiscard]] instant next_change() const noexcept { return next_change_; }
   open_calls& open() noexcept { return open_; }
 
   /// Only the first result of a call counts.
@@ -65,7 +57,6 @@ public:
 
   /// The actor has ended, and no response names the cause. Returns all jobs
   /// except the one that is to use an attempt; the others become suspects.
-  /// Suspects first run together, and each further end halves their width.
   /// @returns that call, or null if the cause is uncertain.
   actor_call* blame();
 
@@ -73,13 +64,12 @@ public:
   answer_lists take_answers() { return std::exchange(answers_, {}); }
 
 private:
-  void find_width();
   void answer(const actor_call& call, handled result);
 
   std::shared_ptr<actor_suspects> suspects_;
   std::deque<actor_call> waiting_;
   open_calls open_;
-  std::size_t width_ = actor_suspects::any_width; ///< the least of `open_`
+  instant next_change_ = instant::max();
   answer_lists answers_;
   std::uint64_t last_number_ = 0;
 };

@@ -53,9 +53,11 @@ private:
     if (health_ >= health::silent || is_retired_)
       calls_.release_waiting();
     while (health_ == health::good && !has_actor_ended(target_.actor)) {
-      auto* next = calls_.open_next();
-      if (!next)
+      auto* next = calls_.open_next(steady_now(self_));
+      if (!next) {
+        arm(calls_.next_change());
         break;
+      }
       send(next->first, next->second);
     }
     // Responses that are already in the mailbox share one reply.

@@ -55,13 +55,14 @@ struct async_line::state {
         ended.push_back({.delivery = number,
                          .answer = std::move(answer),
                          .asked = at->second.asked});
-    if (!ends || ended.empty())
+    if (!ends || (ended.empty() && !answers.empty()))
       return;
     if (start_ahead) {
       in_flight -= ended.size();
       start_waiting();
     }
-    ends->put(ended, waiting.empty() || is_draining ? 1 : gathered);
+    const auto enough = waiting.empty() || is_draining ? 1 : gathered;
+    ends->put(ended, answers.empty() ? 0 : enough);
   }
 
   /// Answers for a job that is too late to start. @returns whether it is.
@@ -114,11 +115,14 @@ async_line::async_line(std::shared_ptr<async_handler> handler,
                        std::uint32_t concurrency,
                        std::shared_ptr<call_ends> ends)
   : handler_{std::move(handler)},
+    process_{dynamic_cast<process_handler*>(handler_.get())},
     calls_{std::make_shared<state>()},
     reply_{std::make_shared<async_reply::element_type>(
       std::bind_front(&state::answer, calls_))} {
   calls_->ends = std::move(ends);
   calls_->concurrency = concurrency;
+  if (process_ != nullptr)
+    process_->report_readiness(reply_);
 }
 
 void async_line::queue_ahead(std::function<instant()> now) {
@@ -138,6 +142,10 @@ std::uint32_t async_line::room(std::uint32_t line) const {
                            + (calls_->start_ahead ? line : 0);
   const auto taken = calls_->running.size() + calls_->waiting.size();
   return static_cast<std::uint32_t>(most - std::min(most, taken));
+}
+
+std::uint32_t async_line::idle() const {
+  return process_ == nullptr || process_->is_ready() ? room(0) : 0;
 }
 
 void async_line::run(std::vector<shared_delivery> jobs) {

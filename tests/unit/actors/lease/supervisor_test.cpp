@@ -246,7 +246,7 @@ CAF_TEST(a row set aside leaves its credit to the rows behind it) {
 
 CAF_TEST(B27 a crash suspect runs alone and its neighbours go back) {
   start(form::lease, [](auto& s) { s.workers = 4; });
-  arrive({{.id = 1, .attempt = 2}, {.id = 2}, {.id = 3}});
+  arrive({{.id = 1, .attempt = 4}, {.id = 2}, {.id = 3}});
   send(work, repaid{});
   CAF_CHECK(calls().empty());
   CAF_REQUIRE_EQUAL(ends.size(), 2u);
@@ -263,7 +263,7 @@ CAF_TEST(B27 a crash suspect runs alone and its neighbours go back) {
 
 CAF_TEST(B27 a suspect waits until no claim can bring a neighbour) {
   start(form::lease, [](auto& s) { s.workers = 4; });
-  arrive({{.id = 1, .attempt = 2}});
+  arrive({{.id = 1, .attempt = 4}});
   arrive_fresh(2, 2); // of a claim that was under way
   CAF_CHECK(write().what == event::release);
   CAF_CHECK_EQUAL(recalls, 1);
@@ -272,7 +272,7 @@ CAF_TEST(B27 a suspect waits until no claim can bring a neighbour) {
   CAF_CHECK_EQUAL(credit_given(), 4u);
   answer(ack());
   write();
-  CAF_CHECK_EQUAL(credit_given(), 8u);
+  CAF_CHECK_EQUAL(credit_given(), 5u); // The next job may be a suspect too.
 }
 
 CAF_TEST(a row this process retried or failed to settle is no suspect) {

@@ -119,7 +119,8 @@ CAF_TEST(the wait behind a suspect does not count towards the timeout) {
         [this](const outcome& result) { promises.back().deliver(result); }};
     }));
     const auto suspects = std::make_shared<actor_suspects>();
-    suspects->add("7");
+    for (int loss = 0; loss < 2; ++loss)
+      suspects->jobs.on_loss(*job(1), 2, true);
     const auto caller = keep(spawn_actor_caller(
       actor_handler{host},
       {.timeout = timeout, .suspects = suspects, .on_change = [](auto...) {}}));

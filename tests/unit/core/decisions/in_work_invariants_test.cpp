@@ -74,7 +74,7 @@ private:
                       ? static_cast<std::int64_t>(number_)
                       : static_cast<std::int64_t>(dice_.below(10));
     const auto key = is_by_key() ? dice_.below(4) : 0;
-    const int attempt = dice_.chance(25) ? 3 : 1;
+    const int attempt = dice_.chance(25) ? 5 : 1;
     held_[number_] = {id, key, attempt > 1, state::waiting};
     book_.add(row_of(number_, id, attempt,
                      key == 0 ? value{} : value{std::to_string(key)}));
@@ -154,7 +154,7 @@ private:
   test::random& dice_;
   rows which_;
   lock_book locks_;
-  in_work book_{{.workers = 4}, locks_};
+  in_work book_{locks_};
   instant now_ = start;
   delivery_number number_ = 0;
   std::map<delivery_number, seen> held_;

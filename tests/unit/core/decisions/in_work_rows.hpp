@@ -28,4 +28,27 @@ inline shared_delivery row_of(delivery_number number, std::int64_t id,
     deliver(of, {id, "emails", key, attempt, {}}, time_point{30s}, number));
 }
 
+struct crashed_row {
+  std::int64_t id = 1;
+  int attempt = 1;
+  std::uint32_t limit = 25;
+  value history{};
+};
+
+/// A job of a queue with 16 workers, in a table that has a history.
+inline shared_delivery crashed_job(delivery_number number,
+                                   const crashed_row& row) {
+  const auto of = jobs({{column_role::id, column_type::integer},
+                        {column_role::attempt, column_type::integer},
+                        {column_role::locked_until, column_type::time},
+                        {column_role::history, column_type::text}},
+                       [&row](subscription_settings& settings) {
+                         settings.workers = settings.prefetch = 16;
+                         settings.lease = 30s;
+                         settings.max_attempts = row.limit;
+                       });
+  return std::make_shared<const delivery>(deliver(
+    of, {row.id, row.attempt, {}, row.history}, time_point{30s}, number));
+}
+
 } // namespace inbox::test

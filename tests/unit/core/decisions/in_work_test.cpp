@@ -21,7 +21,7 @@ struct fixture {
   }
 
   lock_book locks;
-  in_work book{{.workers = 4}, locks};
+  in_work book{locks};
 };
 
 } // namespace
@@ -42,146 +42,105 @@ CAF_TEST(deliveries start in claim order as workers are free) {
 }
 
 CAF_TEST(C-133 a row claimed again waits until its first delivery ends) {
-  in_work unwatched{{.watch = 0s}, locks};
-  unwatched.add(row_of(1, 7));
-  CAF_REQUIRE_EQUAL(unwatched.next(4, start).size(), 1u);
-  unwatched.add(row_of(2, 7, 2));
-  unwatched.add(row_of(3, 8));
-  CAF_CHECK(unwatched.next(3, start) == (steps{{kind::start, 3}}));
-  CAF_CHECK(unwatched.next(2, start).empty());
-  unwatched.finish(1, ending::gone);
-  CAF_CHECK(unwatched.next(3, start) == (steps{{kind::start, 2}}));
+  in_work rows{locks};
+  rows.add(row_of(1, 7));
+  CAF_REQUIRE_EQUAL(rows.next(4, start).size(), 1u);
+  rows.add(row_of(2, 7, 2));
+  rows.add(row_of(3, 8));
+  CAF_CHECK(rows.next(3, start) == (steps{{kind::start, 3}}));
+  CAF_CHECK(rows.next(2, start).empty());
+  rows.finish(1, ending::gone);
+  CAF_CHECK(rows.next(3, start) == (steps{{kind::start, 2}}));
 }
 
 CAF_TEST(C-132 a row that ended does not start again before its time) {
-  in_work unwatched{{.watch = 0s}, locks};
-  unwatched.add(row_of(1, 7));
-  CAF_REQUIRE(unwatched.next(1, start) == (steps{{kind::start, 1}}));
-  unwatched.finish(1, ending::retried, start + 1s);
-  CAF_CHECK_EQUAL(unwatched.size(), 0u);
-  unwatched.add(row_of(2, 7, 2));
-  CAF_CHECK(unwatched.next(1, start).empty());
-  CAF_CHECK_EQUAL(unwatched.blocked(), 1u);
+  in_work rows{locks};
+  rows.add(row_of(1, 7));
+  CAF_REQUIRE(rows.next(1, start) == (steps{{kind::start, 1}}));
+  rows.finish(1, ending::retried, start + 1s);
+  CAF_CHECK_EQUAL(rows.size(), 0u);
+  rows.add(row_of(2, 7, 2));
+  CAF_CHECK(rows.next(1, start).empty());
+  CAF_CHECK_EQUAL(rows.blocked(), 1u);
   CAF_CHECK(locks.on_time(start + 1s));
-  CAF_CHECK(unwatched.next(1, start + 1s) == (steps{{kind::start, 2}}));
+  CAF_CHECK(rows.next(1, start + 1s) == (steps{{kind::start, 2}}));
 }
 
-CAF_TEST(a suspect starts once its neighbours are released) {
+CAF_TEST(jobs that have lost one attempt start together with new ones) {
   book.add(row_of(1, 1, 2));
+  book.add(row_of(2, 2));
+  book.add(row_of(3, 3, 2));
+  CAF_CHECK(book.next(4, start, 10)
+            == (steps{{kind::start, 1}, {kind::start, 2}, {kind::start, 3}}));
+  CAF_CHECK_EQUAL(book.claim_room(), suspects::any_width);
+}
+
+CAF_TEST(a narrow suspect starts once its neighbours are released) {
+  book.add(row_of(1, 1, 5));
   book.add(row_of(2, 2));
   book.add(row_of(3, 3, 3));
   CAF_CHECK(book.next(4, start)
             == (steps{{kind::release, 2}, {kind::release, 3}}));
-  CAF_CHECK(!book.may_claim());
+  CAF_CHECK_EQUAL(book.claim_room(), 0U);
   book.finish(2, ending::gone);
   CAF_CHECK(book.next(4, start).empty());
   book.finish(3, ending::gone);
+  CAF_CHECK(book.next(4, start, 1).empty()); // A claim is under way.
   CAF_CHECK(book.next(4, start) == (steps{{kind::start, 1}}));
-  CAF_CHECK(!book.may_claim());
+  CAF_CHECK_EQUAL(book.claim_room(), 0U);
   CAF_CHECK(book.next_due() == start + 250ms);
 }
 
-CAF_TEST(a suspect that has run for its watch holds nobody up) {
-  book.add(row_of(1, 1, 2));
+CAF_TEST(a suspect that has had its head start holds nobody up) {
+  book.add(row_of(1, 1, 5));
   CAF_REQUIRE_EQUAL(book.next(4, start).size(), 1u);
   book.add(row_of(2, 2));
   CAF_CHECK(book.next(3, start + 249ms) == (steps{{kind::release, 2}}));
   book.finish(2, ending::gone);
   CAF_CHECK(book.next(3, start + 250ms).empty());
-  CAF_CHECK(book.may_claim());
-  CAF_CHECK(!book.next_due());
+  CAF_CHECK_EQUAL(book.claim_room(), suspects::any_width);
+  CAF_CHECK(book.next_due() == instant::max());
   book.add(row_of(3, 2));
   CAF_CHECK(book.next(3, start + 251ms) == (steps{{kind::start, 3}}));
 }
 
-CAF_TEST(a job whose attempts have all crashed runs alone for a lease) {
-  const auto job_of = [](int attempt, const value& errors,
-                         std::uint32_t limit) {
-    const auto of = test::jobs({{column_role::id, column_type::integer},
-                                {column_role::attempt, column_type::integer},
-                                {column_role::locked_until, column_type::time},
-                                {column_role::history, column_type::text}},
-                               [limit](subscription_settings& settings) {
-                                 settings.max_attempts = limit;
-                               });
-    return std::make_shared<const delivery>(
-      test::deliver(of, {2, attempt, {}, errors}, time_point{30s}, 2));
-  };
-  const auto stays_alone = [](const shared_delivery& job) {
-    fixture other;
-    auto& jobs = other.book;
-    add_first(jobs, 1);
-    jobs.next(4, start);
-    jobs.add(job);
-    const bool waits = jobs.next(3, start).empty();
-    jobs.finish(1, ending::gone);
-    CAF_CHECK_EQUAL(jobs.next(4, start).size(), waits ? 1U : 0U);
-    jobs.next(3, start + 29s);
-    CAF_CHECK_EQUAL(jobs.may_claim(), !waits);
-    jobs.next(3, start + 30s);
-    CAF_CHECK(jobs.may_claim());
-    return waits;
-  };
-  CAF_CHECK(stays_alone(job_of(3, {}, 25)));
-  CAF_CHECK(stays_alone(job_of(2, {}, 3)));
-  CAF_CHECK(!stays_alone(job_of(2, {}, 25)));
-  CAF_CHECK(!stays_alone(job_of(3, "it failed\n", 3)));
-  CAF_MESSAGE("it waits for a running job no longer than a lease");
+CAF_TEST(a suspect on its last attempt waits in the table for running jobs) {
   add_first(book, 1);
   book.next(4, start);
-  book.add(job_of(3, {}, 25));
-  CAF_CHECK(book.next(3, start).empty());
-  CAF_CHECK(book.next_due() == start + 30s);
-  CAF_CHECK(book.next(3, start + 30s) == (steps{{kind::start, 2}}));
+  book.add(test::crashed_job(2, {.id = 2, .attempt = 2, .limit = 2}));
+  CAF_CHECK(book.next(3, start) == (steps{{kind::release, 2}}));
+  book.finish(2, ending::gone);
+  book.next(3, start);
+  CAF_CHECK_EQUAL(book.claim_room(), 0U);
+  CAF_MESSAGE("but for no longer than a lease");
+  const auto later = book.next_due();
+  CAF_CHECK(book.next(3, later).empty());
+  CAF_CHECK_EQUAL(book.claim_room(), suspects::any_width);
+  book.add(test::crashed_job(3, {.id = 2, .attempt = 2, .limit = 2}));
+  CAF_CHECK(book.next(3, later) == (steps{{kind::start, 3}}));
 }
 
-CAF_TEST(a suspect that ends lets the others start) {
-  book.add(row_of(1, 1, 2));
+CAF_TEST(claims stay narrow until a job comes that is no suspect) {
+  book.add(row_of(1, 1, 5));
   book.next(4, start);
   book.finish(1, ending::gone);
-  CAF_CHECK(book.may_claim());
+  book.next(4, start);
+  CAF_CHECK_EQUAL(book.claim_room(), 1U);
   book.add(row_of(2, 2));
   CAF_CHECK(book.next(4, start) == (steps{{kind::start, 2}}));
+  CAF_CHECK_EQUAL(book.claim_room(), suspects::any_width);
 }
 
-CAF_TEST(a row that this process retried is no suspect) {
-  book.add(row_of(1, 1));
-  book.next(4, start);
-  book.finish(1, ending::retried);
-  book.add(row_of(2, 1, 2));
-  book.add(row_of(3, 3));
-  CAF_CHECK_EQUAL(book.next(4, start).size(), 2u);
-  CAF_CHECK(book.may_claim());
-  book.finish(2, ending::gone);
-  book.finish(3, ending::gone);
-  book.add(row_of(4, 1, 4));
-  book.next(4, start);
-  CAF_CHECK(!book.may_claim());
-}
-
-CAF_TEST(B07 a row that was snoozed here is no suspect) {
-  book.add(row_of(1, 1, 3));
-  book.next(4, start);
-  CAF_CHECK(!book.may_claim());
-  book.finish(1, ending::snoozed);
-  book.add(row_of(2, 1, 3));
-  book.next(4, start);
-  CAF_CHECK(book.may_claim());
-}
-
-CAF_TEST(only so many retried rows are remembered) {
-  in_work forgetful{{.workers = 4, .remembered = 2}, locks};
-  for (delivery_number n = 1; n <= 3; ++n) {
-    forgetful.add(row_of(n, static_cast<std::int64_t>(n)));
-    forgetful.next(1, start);
-    forgetful.finish(n, ending::retried);
+CAF_TEST(B07 a row that was retried or snoozed here is no suspect) {
+  for (const auto how : {ending::retried, ending::snoozed, ending::gone}) {
+    fixture own;
+    own.book.add(row_of(1, 1, 4));
+    own.book.next(4, start);
+    own.book.finish(1, how);
+    own.book.add(row_of(2, 1, how == ending::snoozed ? 4 : 5));
+    own.book.next(4, start);
+    CAF_CHECK_EQUAL(own.book.claim_room() == 0, how == ending::gone);
   }
-  forgetful.add(row_of(4, 3, 2));
-  forgetful.next(1, start);
-  CAF_CHECK(forgetful.may_claim());
-  forgetful.add(row_of(5, 1, 2));
-  forgetful.next(1, start);
-  CAF_CHECK(!forgetful.may_claim());
 }
 
 CAF_TEST(B74 a row over its cap is no suspect since it does not run) {
@@ -189,14 +148,6 @@ CAF_TEST(B74 a row over its cap is no suspect since it does not run) {
   book.add(row_of(2, 2));
   CAF_CHECK_EQUAL(book.next(4, start).size(), 2u);
   CAF_CHECK(over_cap(*book.find(1)).has_value());
-}
-
-CAF_TEST(without a watch nothing is suspected) {
-  in_work unwatched{{.watch = 0s}, locks};
-  unwatched.add(row_of(1, 1, 2));
-  unwatched.add(row_of(2, 2, 2));
-  CAF_CHECK_EQUAL(unwatched.next(4, start).size(), 2u);
-  CAF_CHECK(unwatched.may_claim());
 }
 
 CAF_TEST(a drain releases all that has not started) {
@@ -211,24 +162,8 @@ CAF_TEST(a drain releases all that has not started) {
   CAF_CHECK(book.next(1, start) == (steps{{kind::release, 4}}));
 }
 
-CAF_TEST(a suspect waits for a worker that is surely free) {
-  in_work small{{.workers = 2}, locks};
-  small.add(row_of(1, 7));
-  small.add(row_of(2, 8));
-  small.add(row_of(3, 9));
-  CAF_REQUIRE_EQUAL(small.next(10, start).size(), 3u);
-  small.add(row_of(4, 10, 2));
-  small.add(row_of(5, 11));
-  small.finish(1, ending::gone);
-  CAF_CHECK(small.next(10, start).empty());
-  small.finish(2, ending::gone);
-  CAF_CHECK(small.next(10, start) == (steps{{kind::release, 5}}));
-  small.finish(5, ending::gone);
-  CAF_CHECK(small.next(10, start) == (steps{{kind::start, 4}}));
-}
-
 CAF_TEST(a row put back waits in its place again) {
-  in_work small{{.workers = 2}, locks};
+  in_work small{locks};
   add_first(small, 4);
   CAF_REQUIRE_EQUAL(small.next(3, start).size(), 3u);
   small.put_back(3);
@@ -242,7 +177,7 @@ CAF_TEST(a row put back waits in its place again) {
 }
 
 CAF_TEST(the newest that wait are released) {
-  in_work plain{{}, locks};
+  in_work plain{locks};
   add_first(plain, 4);
   plain.next(1, start);
   CAF_CHECK(plain.release_newest(2) == (std::vector<delivery_number>{4, 3}));
@@ -267,7 +202,7 @@ CAF_TEST(a row that waits is taken out by its id) {
 
 CAF_TEST(C-235 rows that wait for their key keep no other out) {
   lock_book by_key{true};
-  in_work keyed{{.workers = 4}, by_key};
+  in_work keyed{by_key};
   for (delivery_number n = 1; n <= 4; ++n)
     keyed.add(row_of(n, static_cast<std::int64_t>(n), 1, n == 4 ? "b" : "a"));
   CAF_CHECK_EQUAL(keyed.behind(), 2u);
@@ -283,7 +218,7 @@ CAF_TEST(C-235 rows that wait for their key keep no other out) {
 
 CAF_TEST(C-235 the newest of a key go back first and nothing is claimed then) {
   lock_book by_key{true};
-  in_work keyed{{.workers = 4}, by_key};
+  in_work keyed{by_key};
   keyed.add(row_of(1, 1, 1, "a"));
   keyed.add(row_of(2, 2, 1, "a"));
   keyed.add(row_of(3, 3, 1, "b"));
@@ -298,7 +233,7 @@ CAF_TEST(C-235 the newest of a key go back first and nothing is claimed then) {
 
 CAF_TEST(C-235 ten thousand rows of one key run in their order) {
   lock_book by_key{true};
-  in_work keyed{{.workers = 4}, by_key};
+  in_work keyed{by_key};
   constexpr delivery_number rows = 10'000;
   for (delivery_number n = 1; n <= rows; ++n)
     keyed.add(row_of(n, static_cast<std::int64_t>(n), 1, "a"));
@@ -311,7 +246,7 @@ CAF_TEST(C-235 ten thousand rows of one key run in their order) {
 
 CAF_TEST(C-235 rows of ten thousand keys do not wait for one another) {
   lock_book by_key{true};
-  in_work keyed{{.workers = 4}, by_key};
+  in_work keyed{by_key};
   constexpr delivery_number rows = 10'000;
   for (delivery_number n = 1; n <= rows; ++n)
     keyed.add(row_of(n, static_cast<std::int64_t>(n), 1, std::to_string(n)));
