@@ -35,6 +35,11 @@ if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
   add_subdirectory(support)
 endif()
 
+# For inbox_repeat_in_locale. The package "locales" has the definition.
+add_test(NAME locale_build
+  COMMAND localedef -i tr_TR -f UTF-8 "${CMAKE_CURRENT_BINARY_DIR}/tr_TR.UTF-8")
+set_tests_properties(locale_build PROPERTIES FIXTURES_SETUP locale LABELS compiles)
+
 # Where tests/package installs this build.
 set(INBOX_TEST_PREFIX "${CMAKE_CURRENT_BINARY_DIR}/an installed inbox")
 

@@ -77,6 +77,17 @@ function(inbox_suites name)
   set(${name}_SUITES ${suites} PARENT_SCOPE)
 endfunction()
 
+# inbox_repeat_in_locale(PROGRAM SUITE...): runs these suites again in Turkish. That
+# locale has a decimal comma, groups thousands, and does not lower "I" to "i".
+function(inbox_repeat_in_locale program)
+  foreach(suite IN LISTS ARGN)
+    add_test(NAME ${suite}_in_locale COMMAND ${program} -n -v 4 -r 600 -s "^${suite}$")
+    set_tests_properties(${suite}_in_locale PROPERTIES
+      TIMEOUT 600 FIXTURES_REQUIRED locale FAIL_REGULAR_EXPRESSION "suites:  0"
+      ENVIRONMENT "LOCPATH=${PROJECT_BINARY_DIR}/tests;INBOX_TEST_LOCALE=tr_TR.UTF-8")
+  endforeach()
+endfunction()
+
 # inbox_label(LABEL TEST...): adds a label to those of these tests that the current
 # directory has. tests/support/stages.py sorts the tests by their labels.
 function(inbox_label label)

@@ -68,6 +68,16 @@ CAF_TEST(B46 a pool by transaction is refused by name unless it is told of) {
   }
 }
 
+CAF_TEST(a pool by statement is refused by name) {
+  for (const bool prepares : {true, false}) {
+    stand s{cell::postgres_lease};
+    s.other_url = through("statement");
+    s.prepared_statements = prepares;
+    check_refused(s.refusal_of(s.queue()), errc::connect,
+                  {"statement pooling mode", "set its pool_mode"});
+  }
+}
+
 CAF_TEST(B47 eight workers drain two sessions by transaction) {
   for (const auto form : {cell::postgres_lease, cell::postgres_row_lock}) {
     by_transaction s{form};

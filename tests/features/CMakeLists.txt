@@ -58,6 +58,7 @@ inbox_suites(features_durable
     durable/actor_metrics_test.cpp
     durable/actor_repair_test.cpp
     durable/actor_settings_test.cpp
+    durable/actor_sql_test.cpp
     durable/actor_timers_test.cpp
     durable/actor_versions_test.cpp
     durable/ask_test.cpp
@@ -72,6 +73,7 @@ inbox_suites(features_durable
     MySQLConnector::MySQLConnector SQLiteCpp
   LABELS features
   TIMEOUT 600)
+inbox_repeat_in_locale(features_durable actor_sql)
 target_compile_definitions(features_durable PRIVATE
   INBOX_ACTORS_PAGE="${PROJECT_SOURCE_DIR}/config/site/durable-actors.md")
 

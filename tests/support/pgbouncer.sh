@@ -4,8 +4,9 @@
 pgbouncer_pid=
 
 # start_pgbouncer: its database "session" keeps a server's session for each
-# client, its database "transaction" has two of them for all. Sets and exports
-# INBOX_TEST_PGBOUNCER_URL, in which DATABASE stands for either.
+# client, its database "transaction" has two of them for all. "tokyo" is like that
+# in another time zone, and "statement" allows no transaction. Sets and exports
+# INBOX_TEST_PGBOUNCER_URL, in which DATABASE stands for one of them.
 start_pgbouncer() {
   local directory=$postgres_directory/pgbouncer bouncer attempt
   bouncer=$(PATH=$PATH:/usr/sbin type -P pgbouncer) \
@@ -28,6 +29,8 @@ configure_pgbouncer() {
 [databases]
 session = host=$postgres_directory port=$server user=inbox dbname=inbox pool_mode=session pool_size=40
 transaction = host=$postgres_directory port=$server user=inbox dbname=inbox pool_mode=transaction pool_size=2
+tokyo = host=$postgres_directory port=$server user=inbox dbname=inbox pool_mode=transaction pool_size=2 timezone=Asia/Tokyo
+statement = host=$postgres_directory port=$server user=inbox dbname=inbox pool_mode=statement pool_size=2
 [pgbouncer]
 listen_addr =
 unix_socket_dir = $1

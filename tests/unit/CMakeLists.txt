@@ -76,6 +76,7 @@ inbox_suites(unit_core
     core/values/value_test.cpp
   LINK inbox::core
   LABELS unit plain)
+inbox_repeat_in_locale(unit_core cron_expression settings value)
 set_source_files_properties(core/settings/example_config_test.cpp PROPERTIES
   COMPILE_DEFINITIONS
     INBOX_EXAMPLE_CONFIG="${PROJECT_SOURCE_DIR}/config/inboxctl.example.toml")

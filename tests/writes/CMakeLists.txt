@@ -19,4 +19,5 @@ if(TARGET inbox::stand AND INBOX_MYSQL)
             failed_writes_test.cpp sqlite_handles_test.cpp
     LINK inbox::stand inbox::mysql MySQLConnector::MySQLConnector SQLiteCpp inbox_other_clients
     LABELS writes)
+  inbox_repeat_in_locale(writes every_write)
 endif()

@@ -91,3 +91,43 @@ CAF_TEST(every write works through every target on Postgres) {
 CAF_TEST(every write works through every target on MySQL) {
   check_table<mysql_db>(cell::mariadb_lease);
 }
+
+CAF_TEST(a write on MySQL survives changes since the snapshot of its caller) {
+  if (!has_server(cell::mariadb_lease))
+    return;
+  write_shop shop{cell::mariadb_lease};
+  const auto target = mysql_caller(shop, "REPEATABLE READ");
+  for (const auto& row : all_writes()) {
+    CAF_MESSAGE(row.name);
+    const auto input = prepare(shop, row);
+    const auto write = [&](const writer& calls) {
+      shop.db->run("UPDATE inbox_jobs SET priority = priority + 1");
+      CAF_CHECK_EQUAL(row.write(calls, input), row.answer);
+    };
+    target.run(write, true);
+    CAF_CHECK_EQUAL(stored_copies(shop, input.text), row.is_stored() ? 1 : 0);
+  }
+}
+
+CAF_TEST(an INSERT for MariaDB keeps a duplicate that is newer than the snapshot) {
+  if (!has_server(cell::mariadb_lease))
+    return;
+  write_shop shop{cell::mariadb_lease};
+  const job_options once{.unique_key = "once"};
+  for (const auto& client : other_clients(shop)) {
+    client.command("SET autocommit = 1 "
+                   "/*M!101108 , innodb_snapshot_isolation = ON*/");
+    client.command("START TRANSACTION WITH CONSISTENT SNAPSHOT");
+    unbox(shop.jobs.enqueue(shop.operators, "first", once));
+    auto insert = unbox(
+      shop.jobs.insert_statement(format_of(shop, client), "second", once));
+    // The text names the version in which the setting became the default.
+    const auto version = insert.text.find("110602");
+    CAF_REQUIRE(version != std::string::npos);
+    insert.text.replace(version, 6, "101108");
+    client.run(insert);
+    client.command("COMMIT");
+    CAF_CHECK_EQUAL(shop.db->count("SELECT count(*) FROM inbox_jobs"), 1);
+    shop.db->run("DELETE FROM inbox_jobs");
+  }
+}

@@ -50,9 +50,9 @@ inline write_target mysql_caller(write_shop& shop, const std::string& level) {
   return {
     .name = level, .run = [=, &shop](const write_body& body, bool commits) {
       const mysql::statement_ptr text{link->createStatement()};
-      // Newer MariaDBs report a conflict when the snapshot is outdated.
+      // The default since MariaDB 11.6.2.
       text->execute(
-        "SET autocommit = 1/*M!110602 , innodb_snapshot_isolation = OFF*/");
+        "SET autocommit = 1/*M!101108 , innodb_snapshot_isolation = ON*/");
       text->execute("SET SESSION TRANSACTION ISOLATION LEVEL " + level);
       text->execute("START TRANSACTION WITH CONSISTENT SNAPSHOT");
       body(caller_writer<mysql_db>(shop, *link));

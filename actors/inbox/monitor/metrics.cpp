@@ -1,9 +1,9 @@
 #include "inbox/monitor/metrics.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include "inbox/actors/runtime/exported_metrics.hpp"
+#include "inbox/values/text/numbers.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -23,13 +23,6 @@ std::string_view to_string(kind is) noexcept {
 
 double in_seconds(duration span) noexcept {
   return std::chrono::duration<double>(span).count();
-}
-
-/// The shortest text that reads back as the number.
-std::string number(double value) {
-  char text[32];
-  const auto end = std::to_chars(text, text + sizeof text, value).ptr;
-  return {text, end};
 }
 
 /// "inbox_acked_rows_total", "inbox_empty_claims_total", "inbox_held_rows"
@@ -250,7 +243,7 @@ void metrics_text::add(const std::string& labels, const time_histogram& seen) {
   double all = 0;
   for (std::size_t i = 0; i < seen.bounds.size(); ++i) {
     all += static_cast<double>(seen.counts[i]);
-    line("_bucket", upto(number(in_seconds(seen.bounds[i]))), all);
+    line("_bucket", upto(real_text(in_seconds(seen.bounds[i]))), all);
   }
   all += static_cast<double>(seen.counts.back());
   line("_bucket", upto("+Inf"), all);
@@ -272,7 +265,7 @@ std::string metrics_text::label(std::string_view name, std::string_view value) {
 void metrics_text::line(std::string_view suffix, const std::string& labels,
                         double value) {
   text_ += name_ + std::string{suffix}
-           + (labels.empty() ? "" : "{" + labels + "}") + " " + number(value)
+           + (labels.empty() ? "" : "{" + labels + "}") + " " + real_text(value)
            + "\n";
 }
 

@@ -5,6 +5,7 @@
 #include <random>
 
 #include "inbox/http/signature.hpp"
+#include "inbox/values/text/letter_case.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox::http {
@@ -95,21 +96,13 @@ bool is_header_value(std::string_view text) {
          && !text.starts_with(' ') && !text.ends_with(' ');
 }
 
-std::string to_lower(std::string_view text) {
-  std::string lower{text};
-  for (auto& c : lower)
-    if (c >= 'A' && c <= 'Z')
-      c = static_cast<char>(c - 'A' + 'a');
-  return lower;
-}
-
 expected<std::vector<std::string>>
 header_lines(const endpoint& target, const request& message, time_point now) {
   auto lines = own_lines(target, message, now);
   bool has_type = false;
   auto bytes = message.id.size();
   for (const auto& [name, value] : message.headers) {
-    const auto lower = to_lower(name);
+    const auto lower = in_lower_case(name);
     if (!is_header_name(lower) || !is_header_value(value))
       return refuse(errc::undecodable,
                     "the header \"" + to_printable(name, 60)

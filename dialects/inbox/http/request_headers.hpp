@@ -13,9 +13,6 @@ namespace inbox::http {
 /// a server would trim.
 bool is_header_value(std::string_view text);
 
-/// The text with its ASCII letters in lower case.
-std::string to_lower(std::string_view text);
-
 /// A request's header lines in libcurl's notation, signed for the time `now`.
 /// @returns `errc::undecodable` for a header that HTTP cannot carry.
 expected<std::vector<std::string>>

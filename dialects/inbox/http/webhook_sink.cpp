@@ -5,6 +5,7 @@
 #include "inbox/http/request_headers.hpp"
 #include "inbox/http/transport.hpp"
 #include "inbox/transport/streaming_sink.hpp"
+#include "inbox/values/text/letter_case.hpp"
 
 namespace inbox::http {
 
@@ -21,7 +22,7 @@ request to_request(const outgoing& message) {
                .headers = message.headers};
   const auto set = [&post](std::string_view name, const std::string& value) {
     std::erase_if(post.headers, [name](const auto& header) {
-      auto other = to_lower(header.first);
+      auto other = in_lower_case(header.first);
       std::ranges::replace(other, '_', '-');
       return other == name;
     });

@@ -1,13 +1,13 @@
 #include "inbox/mysql/bind.hpp"
 
 #include <algorithm>
-#include <array>
 #include <charconv>
 
 #include "inbox/mysql/cells.hpp"
 #include "inbox/sql/lists.hpp"
 #include "inbox/statements/writer.hpp"
 #include "inbox/values/hex.hpp"
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox::mysql {
 
@@ -15,13 +15,6 @@ namespace {
 
 std::string hex(std::string_view octets) {
   return "X'" + to_hex(octets) + "'";
-}
-
-std::string shortest(double n) {
-  std::array<char, 32> text{};
-  const auto end = std::to_chars(text.begin(), text.end(), n,
-                                 std::chars_format::scientific);
-  return {text.begin(), end.ptr};
 }
 
 } // namespace
@@ -54,7 +47,8 @@ std::string literal_of(const value_view& v) {
     case value_kind::null: return "NULL";
     case value_kind::boolean: return *v.as_boolean() ? "1" : "0";
     case value_kind::integer: return std::to_string(*v.as_integer());
-    case value_kind::real: return shortest(*v.as_real());
+    case value_kind::real: // without an exponent, it would be a DECIMAL
+      return real_text(*v.as_real(), std::chars_format::scientific);
     case value_kind::time: return "'" + instant_text(*v.as_time()) + "'";
     case value_kind::bytes: return hex(*v.as_octets());
     case value_kind::decimal:

@@ -1,5 +1,7 @@
 #include "inbox/mysql/cluster.hpp"
 
+#include "inbox/workflow/job_signal.hpp"
+
 namespace inbox::mysql {
 
 namespace {
@@ -20,6 +22,9 @@ std::optional<lock_use> find_lock_use(const subscription& queue,
       .alternative = "use the lease form (a locked_until column)"};
   if (jobs.is_fifo())
     return lock_use{.feature = "a FIFO group", .alternative = "turn fifo off"};
+  if (queue.group() == signals_queue)
+    return lock_use{.feature = "the mail of durable actors and workflows",
+                    .alternative = "turn routes_signals off"};
   if (queue.settings.ordered_by_key)
     return lock_use{.feature = "ordered_by_key",
                     .alternative = "turn ordered_by_key off"};

@@ -5,6 +5,7 @@
 #include "inbox/mysql/errors.hpp"
 #include "inbox/mysql/examine.hpp"
 #include "inbox/mysql/lease_rows.hpp"
+#include "inbox/mysql/set_up.hpp"
 #include "inbox/sql/answers.hpp"
 #include "inbox/sql/fetch.hpp"
 #include "inbox/sql/writing_trip.hpp"
@@ -271,6 +272,32 @@ expected<shared_rows> connection::last_ids(std::uint64_t rows) {
                                  : first.error());
   return ids_in_turn(first->rows->at(0, 0),
                      first->rows->at(0, 1).as_integer().value_or(1), rows);
+}
+
+/// A time is bound as text in UTC. A TIMESTAMP column would read it in the
+/// server's zone, and so store another instant.
+expected<void> connection::execute_with_server_settings(
+  std::span<const store::user_statement> statements) {
+  if (rules_.set_up) // A custom dialect has chosen the settings.
+    return store::execute_each(*this, statements);
+  const auto is_time = [](const value& one) {
+    return one.view().kind() == value_kind::time;
+  };
+  expected<void> done;
+  std::string_view applied;
+  for (auto one = statements.begin(); done && one != statements.end(); ++one) {
+    const auto wanted = use_server_settings(
+      std::ranges::any_of(one->values, is_time));
+    if (std::exchange(applied, wanted) != wanted)
+      done = execute_pipelined(wanted, {});
+    if (done)
+      done = execute_pipelined(one->text, one->values);
+  }
+  // No rollback restores these settings.
+  const auto restored = execute_pipelined("SET " + library_settings(), {});
+  if (!restored)
+    session_.on.lose(restored.error());
+  return done ? restored : done;
 }
 
 expected<void> connection::begin() {

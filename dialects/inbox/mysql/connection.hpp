@@ -4,13 +4,15 @@
 #include "inbox/mysql/product.hpp"
 #include "inbox/mysql/session.hpp"
 #include "inbox/statements/driver.hpp"
+#include "inbox/store/user_sql.hpp"
 
 namespace inbox::mysql {
 
 /// One session with a MySQL or MariaDB server over mysql-connector-c++. It
 /// prepares each statement once and speaks UTC, and works at READ COMMITTED
 /// unless a table opens transactions otherwise.
-class connection final : public inbox::connection {
+class connection final : public inbox::connection,
+                         public store::server_settings {
 public:
   /// @param found the product that the sessions of the same pool met.
   connection(address where, session_settings settings, shared_product found,
@@ -37,6 +39,8 @@ public:
   expected<execution> execute(std::string_view text,
                               std::span<const value> values) override;
   expected<void> begin() override;
+  expected<void> execute_with_server_settings(
+    std::span<const store::user_statement> statements) override;
   expected<void> commit() override;
   void roll_back() noexcept override;
   std::unique_ptr<lent_client> lend() override;

@@ -1,13 +1,13 @@
 #include "inbox/mysql/examine.hpp"
 
 #include <array>
-#include <cctype>
 
 #include "inbox/mysql/dialect.hpp"
 #include "inbox/mysql/keepalive_check.hpp"
 #include "inbox/mysql/key_checks.hpp"
 #include "inbox/sql/key_order.hpp"
 #include "inbox/sql/similar_groups.hpp"
+#include "inbox/values/text/letter_case.hpp"
 
 namespace inbox::mysql {
 
@@ -105,7 +105,7 @@ findings check_claim_locks(const check_context& context, product server) {
 std::string cell(const row_set& rows, std::size_t at, std::string_view name) {
   const auto& columns = rows.columns();
   for (std::size_t c = 0; c < columns.size(); ++c)
-    if (std::ranges::equal(columns[c], name, {}, ::tolower, ::tolower))
+    if (equal_ignoring_case(columns[c], name))
       return rows.at(at, c).to_display();
   return {};
 }

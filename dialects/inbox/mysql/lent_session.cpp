@@ -67,9 +67,9 @@ expected<void> lent_session::enter() {
     const auto before = told->at(0, 3).as_text().value_or("");
     if (before.empty())
       return {};
-    return run("SET NAMES utf8mb4, time_zone = '+00:00', sql_mode = "
-               + std::string{strict_mode})
-      .map([&] { speak_as_before_ = before; });
+    return run("SET NAMES utf8mb4, " + library_settings()).map([&] {
+      speak_as_before_ = before;
+    });
   });
 }
 
@@ -133,9 +133,15 @@ lent_session::run_plain(const std::string& text,
 expected<void> lent_session::prepare(const std::string& text) {
   if (text == requested_)
     return {};
-  const auto prepare_text = [this](const std::string& sql) {
+  // With that setting, a statement that locks a row which has changed since the
+  // caller's snapshot would roll back the caller's whole transaction.
+  const std::string prefix
+    = peer_.has_snapshot_isolation
+        ? "SET STATEMENT innodb_snapshot_isolation = OFF FOR "
+        : "";
+  const auto prepare_text = [&](const std::string& sql) {
     return guarded([&]() -> expected<void> {
-      prepared_.reset(of_.prepareStatement(sql));
+      prepared_.reset(of_.prepareStatement(prefix + sql));
       return {};
     });
   };

@@ -31,6 +31,16 @@ std::string plain(std::string_view version) {
     version.substr(0, version.find_first_not_of("0123456789."))};
 }
 
+/// MariaDB has added the setting to each series that was maintained then.
+bool has_snapshot_isolation(const number& version) {
+  constexpr number first_releases[] = {
+    {10, 6, 18}, {10, 11, 8}, {11, 0, 6}, {11, 1, 5}, {11, 2, 4}};
+  for (const auto& first : first_releases)
+    if (version[0] == first[0] && version[1] == first[1])
+      return version >= first;
+  return version >= number{11, 4, 2};
+}
+
 /// The room that a packet needs beside the largest value in it.
 constexpr std::uint64_t packet_margin = 4096;
 
@@ -54,6 +64,8 @@ expected<server> check_server(std::string_view version,
   server s;
   s.which = is_mariadb ? product::mariadb : product::mysql;
   s.facts = {is_mariadb ? "MariaDB" : "MySQL", plain(version)};
+  s.has_snapshot_isolation = is_mariadb
+                             && has_snapshot_isolation(number_of(version));
   if (!rules.accepts && number_of(version) < oldest)
     return refuse(errc::server_too_old,
                   "the server is " + s.facts.product + " " + s.facts.version

@@ -21,6 +21,8 @@ struct server {
   bool offers_tls = false;
   /// A lock wait that times out undoes its whole transaction.
   bool rolls_back_on_timeout = false;
+  /// Whether it has the setting innodb_snapshot_isolation.
+  bool has_snapshot_isolation = false;
   /// The kind of cluster, if other nodes accept writes without seeing this
   /// node's locks. Empty otherwise.
   std::string_view cluster;

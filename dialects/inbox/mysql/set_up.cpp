@@ -3,6 +3,7 @@
 #include "inbox/mysql/client.hpp"
 #include "inbox/mysql/cluster.hpp"
 #include "inbox/mysql/tls.hpp"
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox::mysql {
 
@@ -20,10 +21,6 @@ std::string_view setting(const row_set& rows, std::string_view name) {
   return {};
 }
 
-std::int64_t to_number(std::string_view text) {
-  return std::strtoll(std::string{text}.c_str(), nullptr, 10);
-}
-
 /// A session that holds a lock is idle for as long as the handler of its row
 /// runs (B49). MySQL takes a year at most.
 constexpr auto for_ever = "31536000";
@@ -33,8 +30,9 @@ expected<void> choose_settings(link& on) {
   const auto locks = seconds_text(on.bounds().busy_timeout);
   const std::string texts[] = {
     "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED",
-    std::string{"SET time_zone = '+00:00', autocommit = 1, sql_mode = "}
-      + strict_mode + ", innodb_lock_wait_timeout = " + locks
+    "SET @inbox_time_zone = @@time_zone, @inbox_sql_mode = @@sql_mode, "
+      + library_settings()
+      + ", autocommit = 1, innodb_lock_wait_timeout = " + locks
       + ", lock_wait_timeout = " + locks + ", wait_timeout = " + for_ever};
   for (const auto& text : texts)
     if (auto done = on.run(text); !done)
@@ -65,8 +63,9 @@ expected<server> find_out(link& on, const server_rules& rules) {
   auto found = check_server(setting(*rows, "version"), rules);
   if (!found)
     return found;
-  found->largest_packet = static_cast<std::uint64_t>(
-    to_number(setting(*rows, "max_allowed_packet")));
+  found->largest_packet = parse_number<std::uint64_t>(
+                            setting(*rows, "max_allowed_packet"))
+                            .value_or(0);
   found->logs_statements = setting(*rows, "log_bin") == "ON"
                            && setting(*rows, "binlog_format") == "STATEMENT";
   // MySQL 8.4 dropped the variable, and enables TLS by default.
@@ -84,10 +83,8 @@ expected<server> find_out(link& on, const server_rules& rules) {
 /// A limit on idle transactions would roll back the claim of a slow handler,
 /// and its job would run again without using up an attempt.
 expected<void> choose_mariadb_settings(link& on) {
-  const auto seconds = static_cast<double>(
-                         on.bounds().statement_timeout.count())
-                       / 1e6;
-  auto done = on.run("SET max_statement_time = " + std::to_string(seconds)
+  const std::chrono::duration<double> limit = on.bounds().statement_timeout;
+  auto done = on.run("SET max_statement_time = " + real_text(limit.count())
                      + ", idle_transaction_timeout = 0"
                        ", idle_readonly_transaction_timeout = 0"
                        ", idle_write_transaction_timeout = 0"
@@ -120,10 +117,15 @@ expected<void> apply_settings(link& on, product which,
   return done && which == product::mariadb ? choose_mariadb_settings(on) : done;
 }
 
-/// A lease may be settled on another node than the one that wrote it. Reads,
-/// updates and deletes then wait until this node has applied that write.
-expected<void> wait_for_other_nodes(link& on) {
-  return on.run("SET wsrep_sync_wait = @@wsrep_sync_wait | 3")
+/// A lease may be settled, or a reply read, on another node than the one that
+/// wrote it. Statements then wait until this node has applied that write.
+expected<void> wait_for_other_nodes(link& on, std::string_view cluster) {
+  return on
+    .run(cluster == galera
+           ? "SET wsrep_sync_wait = @@wsrep_sync_wait | 3"
+           : "/*!80014 SET group_replication_consistency = "
+             "IF(@@group_replication_consistency LIKE '%AFTER', "
+             "'BEFORE_AND_AFTER', 'BEFORE') */")
     .map([](const answer&) {});
 }
 
@@ -142,8 +144,8 @@ expected<server> set_up(link& on, const address& where,
       return tl::make_unexpected(done.error());
   if (where.single_writer)
     found->cluster = {};
-  if (found->cluster == galera)
-    if (auto done = wait_for_other_nodes(on); !done)
+  if (!found->cluster.empty())
+    if (auto done = wait_for_other_nodes(on, found->cluster); !done)
       return tl::make_unexpected(done.error());
   if (auto warning = tls_warning(where, found->offers_tls,
                                  loaded_client_library().vendor))

@@ -135,6 +135,9 @@ expected<void> connection::prepare(const shared_statements& statements) {
        "keep the advisory form's locks; remove the setting, and connect "
        "directly or through a session pooler"},
       *statements, event::lock));
+  if (through_->is_expected && !session_.in_transaction())
+    if (auto ok = check_transactions(session_.on, session_.until()); !ok)
+      return ok;
   const auto all = statements_of(*statements);
   std::vector<std::string_view> texts;
   for (const auto& s : all)
@@ -320,6 +323,19 @@ expected<void> connection::read_pipelined(
     });
   session_.deferred.add(std::move(*ready), on_result);
   return {};
+}
+
+expected<void> connection::execute_with_server_settings(
+  std::span<const store::user_statement> statements) {
+  const auto run = [&] { return store::execute_each(*this, statements); };
+  if (rules_.set_up) // A custom dialect has chosen the settings.
+    return run();
+  const value is_local{true};
+  return execute_pipelined(use_server_settings, {&is_local, 1})
+    .and_then(run)
+    .and_then([&] {
+      return execute_pipelined(use_library_settings, {&is_local, 1});
+    });
 }
 
 expected<segment_result> connection::flush(const segment& next) {

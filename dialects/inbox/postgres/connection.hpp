@@ -9,6 +9,7 @@
 #include "inbox/postgres/pooler.hpp"
 #include "inbox/postgres/session.hpp"
 #include "inbox/statements/driver.hpp"
+#include "inbox/store/user_sql.hpp"
 #include "inbox/table/own_dialect.hpp"
 
 namespace inbox::postgres {
@@ -19,7 +20,8 @@ class lent_session;
 /// once, sends values in their binary form, and a trip's statements without
 /// waiting for each answer. It speaks UTC and UTF-8, and works at READ
 /// COMMITTED unless a table opens transactions otherwise.
-class connection final : public inbox::connection {
+class connection final : public inbox::connection,
+                         public store::server_settings {
 public:
   connection(address where, session_settings settings,
              shared_pooling through = std::make_shared<pooling>(),
@@ -51,6 +53,8 @@ public:
     const std::function<void(const execution&)>& on_result) override;
   expected<void> execute_pipelined(std::string_view text,
                                    std::span<const value> values) override;
+  expected<void> execute_with_server_settings(
+    std::span<const store::user_statement> statements) override;
   expected<void> commit() override;
   void roll_back() noexcept override;
   std::unique_ptr<lent_client> lend() override;

@@ -1,10 +1,11 @@
 #include <bit>
 #include <charconv>
-#include <cstdlib>
 #include <limits>
 
 #include "inbox/postgres/wire.hpp"
 #include "inbox/values/hex.hpp"
+#include "inbox/values/text/numbers.hpp"
+
 namespace inbox::postgres {
 
 namespace {
@@ -187,17 +188,10 @@ std::optional<value_view> read_instant(std::string_view text) {
   return std::nullopt;
 }
 
-std::optional<value_view> read_number(std::string_view text, Oid type) {
-  if (type == oid::float4 || type == oid::float8) {
-    const std::string copy{text}; // strtod wants its end
-    return value_view::of(std::strtod(copy.c_str(), nullptr));
-  }
-  std::int64_t n = 0;
-  const auto* end = text.data() + text.size();
-  const auto [stop, error] = std::from_chars(text.data(), end, n);
-  if (error != std::errc{} || stop != end)
-    return std::nullopt;
-  return value_view::of(n);
+template <class Number>
+std::optional<value_view> read_number(std::string_view text) {
+  const auto number = parse_number<Number>(text);
+  return number ? std::optional{value_view::of(*number)} : std::nullopt;
 }
 
 bool add_text(row_set::builder& out, std::string_view text, Oid type) {
@@ -210,9 +204,10 @@ bool add_text(row_set::builder& out, std::string_view text, Oid type) {
       return false;
     out.add(value_view::bytes(*octets));
     return true;
-  } else if (oid::is_integer(type) || type == oid::float4
-             || type == oid::float8) {
-    v = read_number(text, type);
+  } else if (oid::is_integer(type)) {
+    v = read_number<std::int64_t>(text);
+  } else if (type == oid::float4 || type == oid::float8) {
+    v = read_number<double>(text);
   } else if (type == oid::numeric) {
     v = value_view::decimal(text);
   } else if (oid::is_instant(type)) {

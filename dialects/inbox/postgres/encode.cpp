@@ -1,10 +1,10 @@
 #include <algorithm>
 #include <bit>
 #include <cmath>
-#include <cstdio>
 #include <limits>
 
 #include "inbox/postgres/wire.hpp"
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox::postgres {
 
@@ -156,11 +156,7 @@ std::optional<std::string> to_input_text(const value_view& v, Oid type) {
       if (oid::is_instant(type))
         return std::nullopt;
       return v.to_display();
-    case value_kind::real: {
-      char text[32];
-      const auto size = std::snprintf(text, sizeof text, "%.17g", *v.as_real());
-      return std::string{text, static_cast<std::size_t>(size)};
-    }
+    case value_kind::real: return real_text(*v.as_real());
     default:
       if (v.as_octets()->find('\0') != std::string_view::npos)
         return std::nullopt;

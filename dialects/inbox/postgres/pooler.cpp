@@ -51,6 +51,8 @@ expected<pooler> find_pooler(link& on, const address& where, duration timeout) {
   if (auto in = other.open(where, timeout); !in)
     return tl::make_unexpected(in.error());
   const auto until = within(timeout);
+  if (auto allowed = check_transactions(other, until); !allowed)
+    return tl::make_unexpected(allowed.error());
   for (int look = 0; look < looks; ++look) {
     const auto shared = is_shared(on, other, *process, until);
     if (!shared)
@@ -80,6 +82,21 @@ expected<void> check_pooler(pooling& through, link& on, const address& where,
                 "pool_mode = transaction); set prepared_statements = false for "
                 "the row lock and lease forms; for the advisory form and "
                 "listen_notify, connect directly or through a session pooler");
+}
+
+expected<void> check_transactions(link& on, deadline until) {
+  const auto begun = on.ask("BEGIN", until);
+  if (begun) {
+    on.roll_back(until);
+    return on.usable();
+  }
+  // PgBouncer gives all of its errors the same code.
+  if (begun.error().message().find("statement pooling") == std::string::npos)
+    return tl::make_unexpected(begun.error());
+  return refuse(errc::connect,
+                "the server is behind PgBouncer in statement pooling mode, "
+                "which allows no transactions; set its pool_mode to "
+                "transaction or session");
 }
 
 } // namespace inbox::postgres

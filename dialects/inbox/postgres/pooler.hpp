@@ -36,4 +36,8 @@ using shared_pooling = std::shared_ptr<pooling>;
 expected<void> check_pooler(pooling& through, link& on, const address& where,
                             duration timeout);
 
+/// Refuses a pooler by statement, which ends a connection that begins a
+/// transaction.
+[[nodiscard]] expected<void> check_transactions(link& on, deadline until);
+
 } // namespace inbox::postgres

@@ -33,4 +33,18 @@ constexpr std::string_view reset_for_handlers
     "SELECT set_config('transaction_timeout', NULL, false) "
     "WHERE current_setting('transaction_timeout', true) IS NOT NULL";
 
+/// Gives the open transaction the server's values of the settings that `set_up`
+/// overrides, and keeps the present ones for `use_library_settings`. Both take
+/// `true`, because only a statement with a value is pipelined.
+constexpr std::string_view use_server_settings
+  = "SELECT set_config('inbox.own_' || name, current_setting(name), $1), "
+    "set_config(name, NULL, $1) FROM unnest(ARRAY['TimeZone', 'DateStyle', "
+    "'extra_float_digits', 'enable_bitmapscan', 'enable_seqscan', 'jit', "
+    "'plan_cache_mode']) AS name";
+
+constexpr std::string_view use_library_settings
+  = "SELECT set_config(name, current_setting('inbox.own_' || name), $1) "
+    "FROM unnest(ARRAY['TimeZone', 'DateStyle', 'extra_float_digits', "
+    "'enable_bitmapscan', 'enable_seqscan', 'jit', 'plan_cache_mode']) AS name";
+
 } // namespace inbox::postgres

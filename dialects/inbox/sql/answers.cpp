@@ -1,7 +1,8 @@
 #include "inbox/sql/answers.hpp"
 
 #include <algorithm>
-#include <cctype>
+
+#include "inbox/values/text/letter_case.hpp"
 
 namespace inbox::sql {
 
@@ -30,10 +31,7 @@ failure not_opened(const failure& why, std::string_view server) {
 
 bool only_reads(std::string_view text) {
   const auto begin = text.find_first_not_of(" \t\r\n(");
-  std::string word{text.substr(std::min(begin, text.size()), 6)};
-  std::ranges::transform(word, word.begin(), [](unsigned char c) {
-    return static_cast<char>(std::tolower(c));
-  });
+  const auto word = in_lower_case(text.substr(std::min(begin, text.size()), 6));
   return word == "select" || word.substr(0, 4) == "show";
 }
 

@@ -4,6 +4,7 @@
 
 #include "inbox/sql/tables.hpp"
 #include "inbox/statements/conditions.hpp"
+#include "inbox/values/text/letter_case.hpp"
 
 namespace inbox::sqlite {
 
@@ -34,9 +35,7 @@ std::vector<value> arguments_of(const table_name& t) {
 void set_affinity(stored_column& c) {
   using enum value_kind;
   auto declared = c.declared;
-  std::ranges::transform(declared, declared.begin(), [](unsigned char letter) {
-    return static_cast<char>(std::toupper(letter));
-  });
+  std::ranges::transform(declared, declared.begin(), ascii_upper);
   const auto says = [&](std::string_view part) {
     return declared.find(part) != std::string::npos;
   };

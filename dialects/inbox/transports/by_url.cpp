@@ -2,7 +2,8 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
+
+#include "inbox/values/text/letter_case.hpp"
 
 #ifdef INBOX_WITH_REDIS
 #include "inbox/redis/transport.hpp"
@@ -77,9 +78,7 @@ constexpr std::array transports{
 };
 
 expected<const transport*> find_transport(std::string_view url) {
-  std::string scheme;
-  for (const unsigned char c : url.substr(0, url.find(':')))
-    scheme += static_cast<char>(std::tolower(c));
+  const auto scheme = in_lower_case(url.substr(0, url.find(':')));
   const auto* found = std::ranges::find_if(transports, [&](const auto& known) {
     return scheme == known.scheme || scheme == std::string{known.scheme} + "s";
   });

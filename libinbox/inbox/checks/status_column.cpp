@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 
 #include "inbox/statements/conditions.hpp"
 #include "inbox/store/executor.hpp"
 #include "inbox/table/detail/status_values.hpp"
 #include "inbox/table/standard_table.hpp"
+#include "inbox/values/text/letter_case.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -25,13 +25,6 @@ constexpr auto job_status_words = std::to_array<std::string_view>(
    "created",  "running", "processing", "progress",  "active",    "done",
    "complete", "finish",  "succe",      "processed", "sent",      "fail",
    "error",    "dead",    "cancel"});
-
-std::string in_lower_case(std::string text) {
-  std::ranges::transform(text, text.begin(), [](unsigned char letter) {
-    return static_cast<char>(std::tolower(letter));
-  });
-  return text;
-}
 
 bool has_status_word(const std::string& text) {
   const auto lower = in_lower_case(text);

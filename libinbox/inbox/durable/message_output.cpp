@@ -5,6 +5,7 @@
 #include "inbox/commit/publish_layers.hpp"
 #include "inbox/replay/run_loader.hpp"
 #include "inbox/statements/user_statement.hpp"
+#include "inbox/store/user_sql.hpp"
 #include "inbox/values/trace.hpp"
 
 namespace inbox {
@@ -25,20 +26,20 @@ public:
 
   expected<void> apply(write_batch& batch,
                        std::span<const pending_write> writes) const override {
-    for (const auto& job : writes)
-      if (auto done = job.as<statement_write>().run(batch); !done)
-        return done;
-    return {};
+    std::vector<store::user_statement> statements;
+    for (const auto& job : writes) {
+      const auto& one = job.as<statement_write>();
+      auto text = to_native_statement(batch.sql, one.text_, one.values_.size());
+      if (!text)
+        return tl::make_unexpected(std::move(text).error());
+      statements.push_back({.text = std::move(*text), .values = one.values_});
+    }
+    if (auto* server = dynamic_cast<store::server_settings*>(&batch.database))
+      return server->execute_with_server_settings(statements);
+    return store::execute_each(batch.database, statements);
   }
 
 private:
-  expected<void> run(const write_batch& batch) const {
-    return to_native_statement(batch.sql, text_, values_.size())
-      .and_then([&](const std::string& native) {
-        return batch.database.execute_pipelined(native, values_);
-      });
-  }
-
   std::string text_;
   std::vector<value> values_;
 };

@@ -1,6 +1,7 @@
 #include "inbox/replay/workflow_waits.hpp"
 
 #include <algorithm>
+#include <locale>
 #include <sstream>
 
 #include "inbox/steps/detail/operation.hpp"
@@ -265,6 +266,7 @@ wait_move workflow_waits::collect_children(detail::operation& wait,
   if (!children)
     return tl::make_unexpected(attempt_failure(children.error(), wait.name));
   std::istringstream stored{record.result.value_or("")};
+  stored.imbue(std::locale::classic());
   if (std::size_t count = 0; !(stored >> count) || count != children->size())
     return refuse(errc::undecodable,
                   "records of the children of \"" + record.name

@@ -1,11 +1,11 @@
 #include "inbox/schedule/cron_field.hpp"
 
 #include <algorithm>
-#include <cctype>
 #include <charconv>
 #include <optional>
 #include <utility>
 
+#include "inbox/values/text/letter_case.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -14,12 +14,6 @@ namespace {
 
 /// The other number of that day, with which a week may end.
 constexpr unsigned sunday = 7;
-
-bool is_same(std::string_view a, std::string_view b) {
-  return std::ranges::equal(a, b, [](unsigned char x, unsigned char y) {
-    return std::tolower(x) == std::tolower(y);
-  });
-}
 
 std::optional<unsigned> number(std::string_view text) {
   unsigned n = 0;
@@ -72,7 +66,8 @@ private:
 
   std::optional<unsigned> value(std::string_view text) const {
     const auto word = std::ranges::find_if(
-      rule_.words, [text](std::string_view w) { return is_same(w, text); });
+      rule_.words,
+      [text](std::string_view w) { return equal_ignoring_case(w, text); });
     if (word != rule_.words.end())
       return rule_.least + static_cast<unsigned>(word - rule_.words.begin());
     const auto n = number(text);

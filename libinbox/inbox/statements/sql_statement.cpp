@@ -153,9 +153,9 @@ private:
       text.replace(text.find(values), values.size(), "\") (SELECT ");
   }
 
-  /// For this statement only: TIMESTAMP columns take UTC, and a value that does
-  /// not fit is an error. MariaDB reads the first comment, and MySQL the
-  /// second.
+  /// For this statement only: TIMESTAMP columns take UTC, a value that does not
+  /// fit is an error, and a duplicate that is newer than the snapshot is none.
+  /// MariaDB reads the comments before the verb, and MySQL the one after it.
   ///
   /// MariaDB must keep the other modes. It reports the statement's
   /// NO_BACKSLASH_ESCAPES to the client, which escapes its next values by that.
@@ -164,7 +164,8 @@ private:
     const auto verb = std::ranges::find_if(text, detail::goes_on);
     const auto end = std::find_if_not(verb, text.end(), detail::goes_on);
     text = "/*M! SET STATEMENT time_zone = '+00:00', sql_mode = "
-           "CONCAT(@@sql_mode, ',STRICT_TRANS_TABLES') FOR */ "
+           "CONCAT(@@sql_mode, ',STRICT_TRANS_TABLES') */ "
+           "/*M!110602 , innodb_snapshot_isolation = OFF */ /*M! FOR */ "
            + std::string{text.begin(), end}
            + " /*+ SET_VAR(time_zone = '+00:00') SET_VAR(sql_mode = "
              "'STRICT_TRANS_TABLES') */"

@@ -1,12 +1,11 @@
 #include "inbox/statements/text_parameter.hpp"
 
 #include <algorithm>
-#include <array>
-#include <charconv>
 
 #include "inbox/statements/writer.hpp"
 #include "inbox/table/database_tag.hpp"
 #include "inbox/values/hex.hpp"
+#include "inbox/values/text/numbers.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -117,13 +116,9 @@ std::string time_parameter(const dialect_traits& traits, time_point time) {
   return time == time_point::min() ? "-infinity" : to_rfc3339(time);
 }
 
-/// Independent of the locale, which Qt sets from the environment.
 std::string number_digits(const value_view& cell) {
-  if (const auto real = cell.as_real()) {
-    std::array<char, 32> digits{};
-    return {digits.data(),
-            std::to_chars(digits.begin(), digits.end(), *real).ptr};
-  }
+  if (const auto real = cell.as_real())
+    return real_text(*real);
   return std::to_string(
     cell.as_integer().value_or(cell.as_boolean() == true ? 1 : 0));
 }

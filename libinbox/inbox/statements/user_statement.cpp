@@ -5,6 +5,7 @@
 #include <cctype>
 
 #include "inbox/statements/detail/dialect_traits.hpp"
+#include "inbox/values/text/letter_case.hpp"
 
 namespace inbox {
 
@@ -85,9 +86,7 @@ bool stays_in_transaction(std::string_view first_word) {
   constexpr std::array<std::string_view, 7> verbs{
     "insert", "update", "delete", "replace", "merge", "select", "with"};
   return std::ranges::any_of(verbs, [first_word](std::string_view verb) {
-    return std::ranges::equal(first_word, verb, {}, [](char letter) {
-      return std::tolower(static_cast<unsigned char>(letter));
-    });
+    return equal_ignoring_case(first_word, verb);
   });
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "inbox/values/text/letter_case.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -45,14 +46,6 @@ std::optional<value> read_as(std::string_view text, column_type as) {
   }
 }
 
-char to_lower(char c) noexcept {
-  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-}
-
-bool is_same_name(std::string_view a, std::string_view b) noexcept {
-  return std::ranges::equal(a, b, {}, to_lower, to_lower);
-}
-
 } // namespace
 
 std::optional<std::string> header_text(const table_column& c,
@@ -82,7 +75,7 @@ const table_column* find_header_column(const table& in,
                                        std::string_view header) {
   const auto all = in.columns();
   const auto at = std::ranges::find_if(all, [header](const table_column& c) {
-    return c.is_header && is_same_name(c.name, header);
+    return c.is_header && equal_ignoring_case(c.name, header);
   });
   return at == all.end() ? nullptr : &*at;
 }

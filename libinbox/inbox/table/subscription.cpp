@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "inbox/table/custom_text.hpp"
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox {
 
@@ -79,10 +80,10 @@ result check_backoff(const backoff& wait) {
   if (auto checked = within("backoff.cap", wait.cap, wait.first); !checked)
     return checked;
   if (!std::isfinite(wait.factor) || wait.factor < 1)
-    return refuse_setting("backoff.factor is " + std::to_string(wait.factor)
+    return refuse_setting("backoff.factor is " + real_text(wait.factor)
                           + "; it must be 1 or more");
   if (!(wait.jitter >= 0 && wait.jitter <= 1))
-    return refuse_setting("backoff.jitter is " + std::to_string(wait.jitter)
+    return refuse_setting("backoff.jitter is " + real_text(wait.jitter)
                           + "; it must be between 0 and 1");
   return within("backoff.step", wait.step, 0s);
 }

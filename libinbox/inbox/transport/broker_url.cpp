@@ -4,6 +4,7 @@
 #include <cctype>
 
 #include "inbox/values/hex.hpp"
+#include "inbox/values/text/letter_case.hpp"
 
 namespace inbox {
 
@@ -84,8 +85,7 @@ expected<broker_url> broker_url::parse(std::string_view url) {
   if (std::ranges::any_of(url, is_control_character))
     return invalid_broker_url("has a line break or another control character");
   broker_url parts;
-  for (const unsigned char c : scheme)
-    parts.scheme += static_cast<char>(std::tolower(c));
+  parts.scheme = in_lower_case(scheme);
   if (!read_url_authority(authority, parts)
       || !decode_percent(path, parts.path))
     return invalid_percent_escape();

@@ -1,9 +1,9 @@
 #include "inbox/values/value.hpp"
 
-#include <cstdio>
 #include <functional>
 
 #include "inbox/values/hex.hpp"
+#include "inbox/values/text/numbers.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -34,11 +34,7 @@ std::string value_view::to_display() const {
     case value_kind::null: return "NULL";
     case value_kind::boolean: return number_ != 0 ? "true" : "false";
     case value_kind::integer: return std::to_string(number_);
-    case value_kind::real: {
-      char text[32];
-      const auto size = std::snprintf(text, sizeof text, "%.17g", *as_real());
-      return {text, static_cast<std::size_t>(size)};
-    }
+    case value_kind::real: return real_text(*as_real());
     case value_kind::time: return to_rfc3339(time_point{duration{number_}});
     case value_kind::bytes: {
       auto hex = to_hex(octets_.substr(0, display_limit / 2));

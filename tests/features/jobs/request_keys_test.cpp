@@ -171,7 +171,7 @@ CAF_TEST(a request key is read past the snapshot of a MySQL transaction) {
     own->setAutoCommit(false);
     const std::unique_ptr<::sql::Statement> statement{own->createStatement()};
     statement->execute("SET wait_timeout = 28800"
-                       "/*M!110602 , innodb_snapshot_isolation = OFF*/");
+                       "/*M!101108 , innodb_snapshot_isolation = ON*/");
     statement->execute("SELECT count(*) INTO @seen FROM "
                        + shop.name_of("inbox_replies"));
     const auto first = add_keyed(shop, shop.operators, "a");

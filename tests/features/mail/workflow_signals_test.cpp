@@ -158,9 +158,8 @@ CAF_TEST(a signal reads past the snapshot of a MySQL transaction) {
     own->setTransactionIsolation(::sql::TRANSACTION_REPEATABLE_READ);
     own->setAutoCommit(false);
     const std::unique_ptr<::sql::Statement> statement{own->createStatement()};
-    // Newer MariaDBs would report a conflict instead.
     statement->execute("SET wait_timeout = 28800"
-                       "/*M!110602 , innodb_snapshot_isolation = OFF*/");
+                       "/*M!101108 , innodb_snapshot_isolation = ON*/");
     statement->execute("SELECT count(*) INTO @seen FROM "
                        + at.name_of("inbox_steps"));
     at.start([](text, steps& s) -> workflow<int> {

@@ -1,10 +1,12 @@
 #define CAF_SUITE mysql_address
 #include "inbox/mysql/address.hpp"
 
+#include "inbox/mysql/cluster.hpp"
 #include "inbox/mysql/errors.hpp"
 #include "inbox/mysql/insert_text.hpp"
 #include "inbox/mysql/server.hpp"
 #include "inbox/mysql/tls.hpp"
+#include "inbox/table/standard_table.hpp"
 #include "inbox/test/unit.hpp"
 
 using namespace inbox;
@@ -131,6 +133,28 @@ CAF_TEST(the version decides - C-109) {
     CAF_CHECK(why.message().find(c.product) != std::string::npos);
     CAF_CHECK(why.message().find("SKIP LOCKED") != std::string::npos);
   }
+}
+
+CAF_TEST(the version shows whether MariaDB has innodb_snapshot_isolation) {
+  const auto has_it = [](const std::string& version) {
+    return unbox(check_server(version)).has_snapshot_isolation;
+  };
+  for (const std::string version : {"10.6.18", "10.11.8", "11.4.2", "12.0.1"})
+    CAF_CHECK(has_it(version + "-MariaDB"));
+  for (const std::string version : {"10.6.17", "10.9.8", "11.2.3", "11.3.2"})
+    CAF_CHECK(!has_it(version + "-MariaDB"));
+  CAF_CHECK(!has_it("26.7.0"));
+}
+
+CAF_TEST(a cluster refuses the mail of actors by that name) {
+  const auto mail = unbox(
+    standard_queue("inbox.signals", {.ordered_by_key = true}));
+  server node;
+  node.cluster = galera;
+  const auto found = check_cluster(node, mail).value();
+  CAF_CHECK(found.text.find("durable actors") != std::string::npos);
+  CAF_CHECK(found.fix.find("ordered_by_key") == std::string::npos);
+  CAF_CHECK(found.fix.find("single_writer=true") != std::string::npos);
 }
 
 CAF_TEST(a fork that ignores SKIP LOCKED is named - B54) {

@@ -6,6 +6,7 @@
 #include "inbox/admin/detail/actor_checks.hpp"
 #include "inbox/admin/doctor/recent_expiry.hpp"
 #include "inbox/values/in_words.hpp"
+#include "inbox/values/text/letter_case.hpp"
 
 namespace inbox::actors {
 
@@ -179,7 +180,7 @@ std::optional<queue_look::verdict> queue_look::judge_actors() const {
   if (found.empty())
     return std::nullopt;
   auto why = found.front().text + ".";
-  why.front() = static_cast<char>(std::toupper(why.front()));
+  why.front() = ascii_upper(why.front());
   return verdict{actors_->hanging.empty() ? "lags" : "stands", std::move(why)};
 }
 

@@ -3,6 +3,7 @@
 #include <cctype>
 
 #include "inbox/admin/adopt/vocabulary.hpp"
+#include "inbox/values/text/letter_case.hpp"
 
 namespace inbox::adopt {
 
@@ -92,10 +93,9 @@ std::span<const sql_token> enclosed(std::span<const sql_token> tokens) {
 }
 
 bool names_column(const sql_token& token, const column_survey& column) {
-  const auto lower = [](unsigned char c) { return std::tolower(c); };
   return (token.what == sql_token::kind::word
           || token.what == sql_token::kind::quoted_name)
-         && std::ranges::equal(token.text, column.name(), {}, lower, lower);
+         && equal_ignoring_case(token.text, column.name());
 }
 
 /// Whether a token can be part of `IN (...)`, `= ANY (ARRAY[...])` or

@@ -1,6 +1,7 @@
 // A plan as a C++ struct with its description.
 
 #include "inbox/admin/adopt/planner.hpp"
+#include "inbox/values/text/letter_case.hpp"
 
 namespace inbox::adopt {
 
@@ -25,7 +26,7 @@ std::string cpp_identifier(std::string_view name) {
   std::string text;
   for (const unsigned char c : name)
     if (c < 0x80 && std::isalnum(c) != 0)
-      text += static_cast<char>(std::tolower(c));
+      text += ascii_lower(static_cast<char>(c));
     else if (!text.empty() && text.back() != '_')
       text += '_';
   if (text.ends_with('_'))

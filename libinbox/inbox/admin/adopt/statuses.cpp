@@ -1,6 +1,7 @@
 // The status column and its four values.
 
 #include "inbox/admin/adopt/planner.hpp"
+#include "inbox/values/text/letter_case.hpp"
 
 namespace inbox::adopt {
 
@@ -53,7 +54,7 @@ std::string in_case_of(std::string_view ready, std::string word) {
   if (std::ranges::none_of(
         ready, [](unsigned char c) { return std::islower(c) != 0; }))
     for (auto& c : word)
-      c = static_cast<char>(std::toupper(c));
+      c = ascii_upper(c);
   return word;
 }
 

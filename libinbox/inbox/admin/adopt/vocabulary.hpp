@@ -5,19 +5,20 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "inbox/values/text/letter_case.hpp"
 
 namespace inbox::adopt {
 
 /// Makes "runAt", "run_at" and "RUN-AT" equal.
 inline std::string normalized(std::string_view name) {
   std::string text;
-  for (const unsigned char c : name)
+  for (const char c : name)
     if (c != '_' && c != '-' && c != ' ')
-      text += static_cast<char>(std::tolower(c));
+      text += ascii_lower(c);
   return text;
 }
 

@@ -1,26 +1,19 @@
 #include "inbox/admin/doctor/table_risks.hpp"
 
 #include <algorithm>
-#include <cctype>
 
 #include "inbox/admin/schema/stored_columns.hpp"
 #include "inbox/store/jobs/jobs.hpp"
 #include "inbox/values/escape.hpp"
+#include "inbox/values/text/letter_case.hpp"
 
 namespace inbox::adopt {
 
 namespace {
 
-std::string in_lower(std::string_view text) {
-  std::string lower{text};
-  for (auto& c : lower)
-    c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  return lower;
-}
-
 /// Whether SQL names the column, outside of its string literals.
 bool names_column(std::string_view definition, std::string_view column) {
-  auto text = " " + in_lower(definition) + " ";
+  auto text = " " + in_lower_case(definition) + " ";
   bool is_literal = false;
   for (auto& c : text) {
     is_literal = is_literal != (c == '\'');
@@ -29,7 +22,7 @@ bool names_column(std::string_view definition, std::string_view column) {
              != std::string_view::npos)
       c = ' ';
   }
-  return text.find(" " + in_lower(column) + " ") != std::string::npos;
+  return text.find(" " + in_lower_case(column) + " ") != std::string::npos;
 }
 
 void find_unread_due_times(const store::executor& tables,
@@ -85,7 +78,7 @@ index_risk find_index_risk(const unique_index& index,
   const std::string_view whole = index.definition;
   if (whole.empty()
       || has({id, unique_key},
-             whole.substr(0, in_lower(whole).find(" where "))))
+             whole.substr(0, in_lower_case(whole).find(" where "))))
     return index_risk::none;
   if (has({status, locked_until, attempt}, whole))
     return index_risk::blocks_claims;
@@ -113,7 +106,7 @@ std::string_view advice_for(index_risk risk) {
 }
 
 bool may_delay_jobs(std::string_view column) {
-  const auto name = in_lower(column);
+  const auto name = in_lower_case(column);
   return std::ranges::none_of(
     std::array{"expir", "keep", "deadline", "timeout", "lock", "lease"},
     [&](const char* part) { return name.find(part) != std::string::npos; });

@@ -1,8 +1,7 @@
 #include "inbox/admin/jobs/search_cursor.hpp"
 
-#include <charconv>
-
 #include "inbox/values/hex.hpp"
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox::detail {
 
@@ -22,15 +21,6 @@ std::string cursor_part(const value_view& key) {
          + to_hex(key.as_octets().value_or(""));
 }
 
-std::optional<std::int64_t> cursor_number(std::string_view text) {
-  std::int64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(),
-                                            text.data() + text.size(), number);
-  if (error != std::errc{} || end != text.data() + text.size())
-    return std::nullopt;
-  return number;
-}
-
 std::optional<value> cursor_key(char kind, std::string_view text) {
   if (kind == 's' || kind == 'b') {
     const auto bytes = text.empty() ? std::string{} : from_hex(text);
@@ -38,7 +28,7 @@ std::optional<value> cursor_key(char kind, std::string_view text) {
       return std::nullopt;
     return kind == 's' ? value{*bytes} : value::bytes(*bytes);
   }
-  const auto number = cursor_number(text);
+  const auto number = parse_number<std::int64_t>(text);
   switch (number ? kind : '?') {
     case 'i': return value{*number};
     case 't': return value{time_point{duration{*number}}};
@@ -61,7 +51,7 @@ expected<search_cursor> search_cursor::parse(std::string_view text) {
   if (text.empty())
     return search_cursor{};
   auto end = text.find('.');
-  const auto pass = cursor_number(text.substr(0, end));
+  const auto pass = parse_number<std::int64_t>(text.substr(0, end));
   if (!pass || *pass < 0)
     return invalid();
   search_cursor cursor{.pass = static_cast<std::size_t>(*pass), .keys = {}};

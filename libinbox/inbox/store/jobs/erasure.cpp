@@ -15,6 +15,7 @@
 #include "inbox/store/workflows/children.hpp"
 #include "inbox/store/workflows/steps.hpp"
 #include "inbox/table/standard_table.hpp"
+#include "inbox/values/text/letter_case.hpp"
 
 namespace inbox::store {
 
@@ -41,7 +42,7 @@ std::string as_escaped(const std::string& pattern) {
   auto escaped = nlohmann::json(pattern).dump(
     -1, ' ', true, nlohmann::json::error_handler_t::replace);
   for (char& c : escaped)
-    c = c == '\\' ? '_' : static_cast<char>(std::tolower(c));
+    c = c == '\\' ? '_' : ascii_lower(c);
   return escaped.substr(1, escaped.size() - 2);
 }
 

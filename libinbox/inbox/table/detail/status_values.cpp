@@ -5,6 +5,7 @@
 #include <cctype>
 #include <utility>
 
+#include "inbox/values/text/letter_case.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox::detail {
@@ -45,8 +46,7 @@ expected<void> check_one_status(const named_status& one, value_kind kind) {
 
 /// MySQL's default collations ignore case.
 bool is_same_status(const value& left, const value& right) {
-  const auto lower = [](unsigned char letter) { return std::tolower(letter); };
-  return std::ranges::equal(id_text(left), id_text(right), {}, lower, lower);
+  return equal_ignoring_case(id_text(left), id_text(right));
 }
 
 /// Only ready and running may share a value, and discarded may share that of

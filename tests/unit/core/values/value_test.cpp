@@ -65,6 +65,11 @@ CAF_TEST(values are shown readably) {
   CAF_CHECK_EQUAL(value{-3}.view().to_display(), "-3");
   CAF_CHECK_EQUAL(value{true}.view().to_display(), "true");
   CAF_CHECK_EQUAL(value{0.5}.view().to_display(), "0.5");
+  CAF_CHECK_EQUAL(value{19.99}.view().to_display(), "19.99");
+  CAF_CHECK_EQUAL(value{-1e6}.view().to_display(), "-1000000");
+  CAF_CHECK_EQUAL(value{0.0}.view().to_display(), "0");
+  CAF_CHECK_EQUAL(value{1e300}.view().to_display(), "1e+300");
+  CAF_CHECK_EQUAL(value{2.5e-300}.view().to_display(), "2.5e-300");
   CAF_CHECK_EQUAL(value{"a\nb"}.view().to_display(), "a?b");
   CAF_CHECK_EQUAL(value::bytes(std::string{"\x01\xff", 2}).view().to_display(),
                   "01ff");
