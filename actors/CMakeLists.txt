@@ -30,8 +30,6 @@ inbox_library(actors
     inbox/actors/locks/session_threads.cpp
     inbox/actors/locks/session_work.cpp
     inbox/actors/message.cpp
-    inbox/actors/notify/announcer.cpp
-    inbox/actors/notify/auto_notifier.cpp
     inbox/actors/notify/ended_jobs.cpp
     inbox/actors/notify/listener.cpp
     inbox/actors/notify/lookout.cpp

@@ -167,7 +167,6 @@ inbox_library(core
     inbox/statements/insertion.cpp
     inbox/statements/key_turn.cpp
     inbox/statements/needed_index.cpp
-    inbox/statements/notify_budget.cpp
     inbox/statements/plan_hints.cpp
     inbox/statements/sql_statement.cpp
     inbox/statements/statement_set.cpp
@@ -248,6 +247,8 @@ inbox_library(core
     inbox/store/mail/step_sends.cpp
     inbox/store/mend.cpp
     inbox/store/mender.cpp
+    inbox/store/notify/notifier.cpp
+    inbox/store/notify/server_room.cpp
     inbox/store/pause.cpp
     inbox/store/resolved_table.cpp
     inbox/store/schema/index_builder.cpp

@@ -3,7 +3,11 @@
 
 #include <pqxx/pqxx>
 
+#include "inbox/admin/admin.hpp"
+#include "inbox/handler.hpp"
+#include "inbox/job_queue.hpp"
 #include "inbox/postgres/enqueue.hpp"
+#include "inbox/postgres/transaction.hpp"
 
 using namespace inbox;
 using namespace inbox::test;
@@ -204,6 +208,39 @@ CONFORMANCE("C-265", "rows that cannot be announced are enqueued all the same") 
   CAF_CHECK_EQUAL(s.logged("could not send a notification", log_level::warning),
                   1u);
   INBOX_UNTIL(s, s.settlements() == 1);
+}
+
+CONFORMANCE("C-265", "jobs that handlers add are notified after their commit") {
+  stand s{where};
+  s.listen_notify = true;
+  unbox(admin{s.make_pool()}.migrate(s.name("inbox_jobs")));
+  s.session_options = {"search_path=" + s.place_name() + ",pg_catalog"};
+  s.db().run("CREATE FUNCTION pg_notify(text, text) RETURNS void LANGUAGE "
+             "plpgsql AS $$ BEGIN RAISE EXCEPTION 'queue is full'; END $$");
+  const job_queue<std::string> labels{"labels", s.name("inbox_jobs")};
+  auto& served = s.make_service();
+  served.serve(s.queue(), s.seen.answering(ack().then(labels, "x")));
+  served.serve(s.queue({}, "letters"),
+               adapt([parcels = s.queue({}, "parcels")](
+                       std::string_view, transaction<postgres_db>& work) {
+                 const std::array<new_row, 1> parcel{};
+                 return enqueue_many(work, parcels, parcel) ? ack() : retry();
+               }));
+  unbox(served.start());
+  s.add();
+  s.add({.group = "letters"});
+  INBOX_UNTIL(s, s.settlements() == 2
+                   && s.logged("could not send a notification") == 2);
+  CAF_CHECK_EQUAL(s.count("inbox_jobs"), 1);
+  s.db().run("CREATE OR REPLACE FUNCTION pg_notify(text, text) RETURNS void "
+             "LANGUAGE sql AS 'SELECT pg_catalog.pg_notify($1, $2)'");
+  const auto ear = ear_at(s);
+  s.add({.group = "letters"});
+  INBOX_UNTIL(s, s.settlements() == 3);
+  s.stop(served);
+  // A stop that overtakes the notification wakes all queues of the table.
+  const auto woken = unbox(ear->wait(10s)).at(0).payload;
+  CAF_CHECK(woken == "parcels" || woken.empty());
 }
 
 CONFORMANCE("C-267", "nobody listens after the stop") {

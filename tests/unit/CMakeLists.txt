@@ -184,7 +184,7 @@ if(INBOX_VIRTUAL_TIME)
       actors/locks/session_order_test.cpp
       actors/locks/session_work_test.cpp
       actors/locks/waiting_sessions_test.cpp
-      actors/notify/announcement_pace_test.cpp
+      actors/notify/giving_way_test.cpp
       actors/notify/probe_plan_test.cpp
       actors/notify/reopening_test.cpp
       actors/notify/wake_list_test.cpp

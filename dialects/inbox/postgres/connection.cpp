@@ -221,8 +221,14 @@ connection::run_as_one(std::span<const trip* const> requests, time_point now) {
 
 expected<execution> connection::execute_probe(std::string_view text,
                                               std::span<const value> values) {
-  const store::lock_wait_limit limit{*this, store::brief_lock_wait};
-  return execute(text, values);
+  std::optional<store::lock_wait_limit> limit;
+  if (session_.lock_limit.empty())
+    limit.emplace(*this, store::brief_lock_wait);
+  // The limit also holds for the commit, where a notification takes its lock.
+  const bool commits_wait = std::exchange(session_.on.commits_wait, false);
+  auto result = execute(text, values);
+  session_.on.commits_wait = commits_wait;
+  return result;
 }
 
 expected<execution> connection::execute(std::string_view text,
@@ -447,7 +453,7 @@ expected<void> connection::begin() {
 /// The statements that wait share its round trip. The server skips the commit
 /// if one of them fails.
 expected<result_ptr> connection::send_commit() {
-  if (session_.deferred.empty())
+  if (session_.deferred.empty() && !session_.on.commits_wait)
     return session_.on.run("COMMIT", session_.until())
       .map_error([](const failure& why) {
         return failure{sql::unknown_after(why).at("COMMIT")};
@@ -465,10 +471,15 @@ expected<void> connection::commit() {
     return ok;
   is_pipelining_ = false;
   auto result = send_commit();
-  if (!result)
+  if (!result) {
+    session_.roll_back(); // The server may have skipped the COMMIT.
     return tl::make_unexpected(std::move(result).error());
-  if (PQresultStatus(result->get()) != PGRES_COMMAND_OK)
-    return tl::make_unexpected(session_.on.refused(result->get()).at("COMMIT"));
+  }
+  if (PQresultStatus(result->get()) != PGRES_COMMAND_OK) {
+    auto why = session_.on.refused(result->get());
+    session_.on.commits_wait |= why.code() == errc::busy;
+    return tl::make_unexpected(std::move(why).at("COMMIT"));
+  }
   // A transaction that had failed before is rolled back by COMMIT, without an
   // error.
   if (std::string_view{PQcmdStatus(result->get())} != "COMMIT")

@@ -243,12 +243,7 @@ private:
     auto rows = fetch_rows(on_, set_, now_, std::move(taken));
     if (!rows)
       return rows;
-    // A function may have caught an error that failed the transaction.
-    if (set_.query_of<rows_query>(event::fetch))
-      return on_.owner->commit().and_then([&] { return std::move(rows); });
-    if (auto done = on_.on.run("COMMIT", on_.until()); !done)
-      return tl::make_unexpected(done.error());
-    return rows;
+    return on_.owner->commit().and_then([&] { return std::move(rows); });
   }
 
   session& on_;

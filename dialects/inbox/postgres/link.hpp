@@ -111,6 +111,11 @@ public:
   bool is_citus() const noexcept { return is_citus_; }
   void set_citus(bool is_so) noexcept { is_citus_ = is_so; }
 
+  /// A commit has failed on a lock, so later ones lift the transaction's lock
+  /// limit. If a trigger sends NOTIFY, the commit queues for a lock that may
+  /// never be free, and each try with a short limit joins the end of the line.
+  bool commits_wait = false;
+
 private:
   struct finish {
     void operator()(PGconn* c) const noexcept { PQfinish(c); }

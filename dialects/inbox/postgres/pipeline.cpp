@@ -10,6 +10,15 @@ namespace inbox::postgres {
 
 namespace {
 
+/// Lets a commit wait for a lock for most of the time that is left. Deferred
+/// constraints run first, so that their waits for rows stay short.
+std::string lift_lock_limit(deadline until) {
+  const auto left = std::chrono::ceil<std::chrono::milliseconds>(
+    std::clamp<deadline::duration>(until - within({}), 4ms, 1h));
+  return "DO $$ BEGIN SET CONSTRAINTS ALL IMMEDIATE; SET LOCAL lock_timeout = "
+         + std::to_string(left.count() * 3 / 4) + "; END $$";
+}
+
 /// One round trip: what is sent, and what comes back.
 class pipeline {
 public:
@@ -37,6 +46,7 @@ private:
     if (link_.is_lost())
       return tl::make_unexpected(
         link_.lose({errc::connection_lost, "the connection was interrupted"}));
+    status_ = PQtransactionStatus(link_.raw());
     if (PQenterPipelineMode(link_.raw()) == 0)
       return link_.broken();
     // A pooler that lends sessions by transaction loses what follows a Sync.
@@ -72,15 +82,36 @@ private:
   }
 
   expected<void> send(std::size_t i) {
-    for (const auto& s : segments_[i])
-      if (!send(s))
+    const auto& steps = segments_[i];
+    for (const auto& s : steps) {
+      if ((s.text == "COMMIT" && !send_lift(&s)) || !send(s))
         return link_.broken();
+      if (s.text == "COMMIT" || s.text == "ROLLBACK")
+        status_ = PQTRANS_IDLE;
+      else if (s.text.starts_with("BEGIN"))
+        status_ = PQTRANS_INTRANS;
+      else if (status_ == PQTRANS_IDLE)
+        status_ = PQTRANS_ACTIVE;
+    }
     const auto ended = ended_by(i);
+    if (!ended.empty() && status_ == PQTRANS_ACTIVE) {
+      if (!send_lift(nullptr)) // The Sync commits; `await_sync` reads this.
+        return link_.broken();
+      status_ = PQTRANS_IDLE;
+    }
     for (auto& r : ended)
       r.is_sent = true; // from here on the server may have seen it
     if (!ended.empty() && PQpipelineSync(link_.raw()) == 0)
       return link_.broken();
     return {};
+  }
+
+  /// A transaction that has failed would refuse the statement, and stay open.
+  bool send_lift(const step* commit) {
+    if (!link_.commits_wait || status_ == PQTRANS_INERROR)
+      return true;
+    lifted_.push_back(commit);
+    return send({.text = lift_lock_limit(until_)});
   }
 
   bool send(const step& s) {
@@ -96,33 +127,41 @@ private:
 
   expected<void> receive(std::size_t i) {
     auto& result = results_[i];
-    for (std::size_t at = 0; at < segments_[i].size(); ++at)
-      for (;;) {
-        auto one = link_.next(until_);
-        if (!one)
-          return tl::make_unexpected(one.error());
-        if (!*one)
-          break;
-        if (const auto* how = segments_[i][at].how)
-          compare_result_types(*how, one->get());
-        keep(std::move(*one), result);
-      }
+    for (const auto& s : segments_[i]) {
+      if (std::ranges::count(lifted_, &s) > 0)
+        if (auto lifted = receive(nullptr, result); !lifted)
+          return lifted;
+      if (auto came = receive(&s, result); !came)
+        return came;
+    }
     if (ended_by(i).empty())
       return {};
     return await_sync(i).map([&] { end(ended_by(i)); });
   }
 
+  /// @param sent null for a lift of the lock limit.
+  expected<void> receive(const step* sent, segment_result& result) {
+    for (;;) {
+      auto one = link_.next(until_);
+      if (!one || !*one)
+        return one.map([](const result_ptr&) {});
+      if (sent != nullptr && sent->how != nullptr)
+        compare_result_types(*sent->how, one->get());
+      keep(std::move(*one), sent, result);
+    }
+  }
+
   /// Reads up to the Sync. A deferred constraint is refused by the commit,
   /// after the answers of all steps.
   expected<void> await_sync(std::size_t i) {
-    for (int ends = 0; ends < 3;) {
+    for (int ends = 0; ends < 4;) {
       auto one = link_.next(until_);
       if (!one)
         return tl::make_unexpected(one.error());
       if (*one && PQresultStatus(one->get()) == PGRES_PIPELINE_SYNC)
         return {};
       if (*one)
-        keep(std::move(*one), results_[i]);
+        keep(std::move(*one), nullptr, results_[i]);
       else
         ++ends;
     }
@@ -140,16 +179,19 @@ private:
     }
   }
 
-  void keep(result_ptr one, segment_result& result) {
+  /// @param sent null for what belongs to the commit; only its error is kept.
+  void keep(result_ptr one, const step* sent, segment_result& result) {
     const auto status = PQresultStatus(one.get());
     if (status == PGRES_FATAL_ERROR) {
       if (result.why)
         return;
       result.why = link_.refused(one.get());
+      link_.commits_wait |= result.why->code() == errc::busy
+                            && (sent == nullptr || sent->text == "COMMIT");
       result.is_stale = is_stale(one.get());
       if (result.is_stale)
         result.why = as_retryable(*result.why);
-    } else if (status != PGRES_PIPELINE_ABORTED) {
+    } else if (sent != nullptr && status != PGRES_PIPELINE_ABORTED) {
       result.results.push_back(std::move(one));
     }
   }
@@ -159,6 +201,9 @@ private:
   deadline until_;
   commits how_;
   segment_results results_;
+  /// After the steps sent so far; active in a transaction without BEGIN.
+  PGTransactionStatusType status_ = PQTRANS_IDLE;
+  std::vector<const step*> lifted_; ///< the commits that follow a lift
 };
 
 bool controls_transaction(const segment& steps) {

@@ -151,7 +151,7 @@ std::string dialect::announcing_trigger(const table& t) const {
   w.text(
     "-- Sends a notification for every insert, once per group and statement.\n"
     "-- Postgres 11 or newer. Jobs that inbox enqueues do not need this "
-    "trigger.\n");
+    "trigger.\n-- Citus allows no trigger on a distributed table.\n");
   w.text("CREATE OR REPLACE FUNCTION ").put(named);
   w.text(" RETURNS trigger LANGUAGE plpgsql AS $announce$\nBEGIN\n"
          "  PERFORM pg_notify("

@@ -322,7 +322,7 @@ expected<execution> connection::execute_probe(std::string_view text,
   const probe_cache::version seen{
     .of_others = others->rows->at(0, 0).as_integer().value_or(0),
     .own_changes = sqlite3_total_changes64(file_->raw())};
-  return probes_.get(text, seen, instant::clock::now(),
+  return probes_.get(text, values, seen, instant::clock::now(),
                      [&] { return execute(text, values); });
 }
 

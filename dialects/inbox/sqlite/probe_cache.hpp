@@ -1,6 +1,8 @@
 #pragma once
 
+#include <algorithm>
 #include <map>
+#include <vector>
 
 #include "inbox/statements/driver.hpp"
 
@@ -22,22 +24,33 @@ public:
 
   /// @param seen read before `run` is called.
   template <class Run>
-  expected<execution> get(std::string_view text, version seen, instant now,
-                          const Run& run) {
+  expected<execution> get(std::string_view text, std::span<const value> values,
+                          version seen, instant now, const Run& run) {
     auto found = last_.find(text);
     if (found == last_.end())
       found = last_.emplace(text, entry{}).first;
     auto& last = found->second;
-    if (last.seen == seen && now < last.expiry)
+    if (last.seen == seen && now < last.expiry
+        && std::ranges::equal(last.values, values, are_alike))
       return last.result;
     return run().map([&](const execution& result) {
-      last = {.seen = seen, .expiry = now + lifetime, .result = result};
+      last = {.values = {values.begin(), values.end()},
+              .seen = seen,
+              .expiry = now + lifetime,
+              .result = result};
       return result;
     });
   }
 
 private:
+  /// Each probe has another time, which `lifetime` accounts for.
+  static bool are_alike(const value& old, const value& next) {
+    return old == next
+           || (old.kind() == value_kind::time && next.kind() == old.kind());
+  }
+
   struct entry {
+    std::vector<value> values{};
     version seen{};
     instant expiry{};
     execution result{};

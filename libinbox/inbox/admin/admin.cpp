@@ -2,9 +2,8 @@
 
 #include "inbox/admin/call.hpp"
 #include "inbox/statements/added_signal.hpp"
-#include "inbox/statements/announcement.hpp"
 #include "inbox/statements/bindings.hpp"
-#include "inbox/statements/notify_budget.hpp"
+#include "inbox/store/notify/notifier.hpp"
 
 namespace inbox {
 
@@ -74,19 +73,8 @@ void admin_call::wake(const subscription& target,
   if (groups.empty())
     groups = {described.has(column_role::group) ? target.group() : ""};
   expected_jobs().notify({.to = described.name(), .groups = groups});
-  if (!database.listen_notify) {
-    auto& budget = notify_budget::of(**database.to, described.name());
-    if (database.auto_notify && budget.take(instant::clock::now()))
-      budget.send(link, sql, described, groups);
-    return;
-  }
-  const auto sent = announce(link, sql, described, groups);
-  if (!sent && settings.log)
-    settings.log(
-      {.level = log_level::warning,
-       .text
-       = "could not send a notification for the jobs; polling will find them",
-       .fields = {{"error", sent.error().to_string()}}});
+  store::notifier{{.source = database, .log = settings.log}}.notify(
+    link, target, std::move(groups));
 }
 
 } // namespace detail

@@ -62,7 +62,7 @@ write_mail_of_pairs(const store::executor& tables,
 /// @param rows are all for one table.
 expected<void> insert_follow_ups(write_batch& batch,
                                  std::span<const routed_row* const> rows,
-                                 bool announces, bool delivers) {
+                                 bool delivers) {
   const auto& target = rows.front()->queue->description;
   std::vector<const new_row*> mail;
   std::vector<const routed_row*> others;
@@ -93,9 +93,7 @@ expected<void> insert_follow_ups(write_batch& batch,
   if (!others.empty())
     woken->merge(groups.all());
   batch.due.push_back({.to = target.name(), .groups = *woken});
-  if (!announces || !batch.sql.channel(target))
-    return {};
-  return announce(batch.database, batch.sql, target, *woken);
+  return {};
 }
 
 } // namespace
@@ -137,7 +135,7 @@ follow_up_write::apply(write_batch& batch,
         return next->queue == queue
                || next->queue->description == queue->description;
       });
-    done = insert_follow_ups(batch, {first, last}, announces, delivers);
+    done = insert_follow_ups(batch, {first, last}, delivers);
     first = last;
   }
   return done;
@@ -154,7 +152,6 @@ follow_up_write_for(const delivery& job, const outcome& answer, bool ends_job) {
       "they need a queue in a database; over a broker, use a publisher"));
   const auto trace = detail::trace_of(job);
   auto write = std::make_shared<follow_up_write>();
-  write->announces = routes->announces;
   for (auto& item : *items) {
     continue_trace(item, trace);
     auto next = route_follow_up(std::move(item), *routes, job.claimed_at());

@@ -23,8 +23,6 @@ public:
   std::vector<routed_row> rows;
   /// One of the rows takes over the unique key of the job that ends.
   bool takes_unique_key = false;
-  /// Notifies other processes. It is the same for all writes of a queue.
-  bool announces = false;
 
 private:
   /// Only the first try delivers mail at once, so that a receiver's trouble

@@ -25,8 +25,6 @@ struct message_routes {
   /// The user's layers, which come before `find_row`.
   std::vector<publish_layer> layers{};
   row_finder find_row{};
-  /// New rows are announced to other processes.
-  bool announces = false;
 };
 
 } // namespace inbox

@@ -53,10 +53,12 @@ void session_book::on_opened(std::uint32_t slot) {
   sessions_[slot].is = state::free;
   sessions_[slot].proven = false;
   not_before_.reset();
+  is_refused_ = false;
 }
 
 void session_book::on_lost(std::uint32_t slot, instant now, double random) {
   sessions_[slot].is = state::closed;
+  is_refused_ = true;
   back_off(now, random);
 }
 
@@ -86,10 +88,12 @@ std::vector<loan_number> session_book::take_refused() {
 
 std::vector<session_book::step> session_book::next(instant now,
                                                    const has_ended& ended) {
+  if (not_before_ && now >= *not_before_) {
+    not_before_.reset();
+    is_refused_ = false;
+  }
   std::vector<step> steps;
   lend(steps, ended);
-  if (not_before_ && now >= *not_before_)
-    not_before_.reset();
   if (!not_before_)
     open(steps);
   return steps;
@@ -176,6 +180,10 @@ std::uint32_t session_book::busy() const noexcept {
   return count(all, state::opening) + count(all, state::lent);
 }
 
+bool session_book::is_short() const noexcept {
+  return size() - count({0, size()}, state::closed) < settings_.needed;
+}
+
 session_book::range session_book::range_of(loan_purpose p) const noexcept {
   if (!settings_.one_writer || size() == 1)
     return {0, size()};
@@ -183,8 +191,8 @@ session_book::range session_book::range_of(loan_purpose p) const noexcept {
 }
 
 std::uint32_t session_book::kept_free(loan_purpose p) const noexcept {
-  return p == loan_purpose::hold
-             || (p == loan_purpose::claim && !settings_.one_writer)
+  const bool may_take_last = settings_.one_writer || is_refused_;
+  return p == loan_purpose::hold || (p == loan_purpose::claim && !may_take_last)
            ? 1
            : 0;
 }

@@ -36,7 +36,8 @@ enum class loan_purpose : std::uint8_t {
 /// deliveries hold sessions can always settle. Where one session does all the
 /// writing, slot 0 is that one, `hold` and `other` loans take the rest, and a
 /// claim may take it, since it is given back at once. There, `settle`, `extend`
-/// and `retry` rank alike.
+/// and `retry` rank alike. While no other connection can be opened, a claim may
+/// take the last free one too, or a server at its limit would stop the queues.
 ///
 /// After three loans have overtaken older requests, the oldest request that can
 /// be served is next. Connections of a busy pool come back one at a time, so
@@ -50,6 +51,8 @@ public:
     bool one_writer = false;
     duration first_backoff = 100ms; ///< doubled at each failure in a row
     duration backoff_cap = 10s;
+    /// With fewer connections, the work stalls. Zero makes all optional.
+    std::uint32_t needed = 1;
   };
 
   /// What the pool has to do next.
@@ -103,6 +106,9 @@ public:
   /// Sessions that are lent or being opened.
   std::uint32_t busy() const noexcept;
 
+  /// Whether fewer connections are open or being opened than the work needs.
+  [[nodiscard]] bool is_short() const noexcept;
+
 private:
   enum class state : std::uint8_t { closed, opening, free, lent };
   struct session {
@@ -154,6 +160,7 @@ private:
   loan_number loans_ = 0;
   std::uint32_t failures_ = 0; ///< in a row
   std::optional<instant> not_before_;
+  bool is_refused_ = false; ///< An opening has failed during this backoff.
 };
 
 } // namespace inbox

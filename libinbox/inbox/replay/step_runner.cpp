@@ -215,7 +215,6 @@ expected<void> step_runner::call_untraced(detail::operation& step,
 /// The scope lets the service refuse a write that would wait for this one.
 expected<void> step_runner::call_lent(detail::operation& step,
                                       step_record& record, lent_client& lent) {
-  lent.announces = environment_.announces;
   expected<void> ran;
   std::vector<after_call> left;
   {

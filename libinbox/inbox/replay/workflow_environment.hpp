@@ -25,8 +25,7 @@ struct workflow_environment {
     with_connection{};
   /// Wakes the queues that a transactional step has added jobs to.
   std::function<void(const added_rows&)> on_added{};
-  bool announces = false; ///< those jobs, to other services
-  tracer trace{};         ///< begins the spans of steps; may be empty
+  tracer trace{}; ///< begins the spans of steps; may be empty
   std::function<bool()>
     is_draining{}; ///< whether the service stops; may be empty
   /// Requests the stop after that time. Without it, no step is told of its

@@ -2,9 +2,14 @@
 #define CAF_SUITE conformance_new_work
 #include "inbox/test/conformance.hpp"
 
+#include <future>
+
+#include <fmt/format.h>
+
 #include "inbox/admin/admin.hpp"
 #include "inbox/statements/added_signal.hpp"
 #include "inbox/store/claims/shared_probe.hpp"
+#include "inbox/store/lock_waits.hpp"
 
 using namespace inbox;
 using namespace inbox::test;
@@ -57,6 +62,43 @@ std::unique_ptr<listener> listen_to_jobs(const stand& place) {
   return ear;
 }
 
+/// Makes the next services log in as a user whose connections are limited.
+void limit_connections(stand& place, int limit) {
+  const auto& user = place.place_name();
+  if (!place.other_url) {
+    place.db().run("DROP ROLE IF EXISTS " + user);
+    place.db().run("CREATE ROLE " + user + " LOGIN PASSWORD 'limited'");
+    for (const auto* what :
+         {"SCHEMA", "ALL TABLES IN SCHEMA", "ALL SEQUENCES IN SCHEMA"})
+      place.db().run(fmt::format("GRANT ALL ON {0} {1} TO {1}", what, user));
+    place.other_url = place.over_tcp(0, user + ":limited");
+  }
+  place.db().run("ALTER ROLE " + user + " CONNECTION LIMIT "
+                 + std::to_string(limit));
+}
+
+/// No statement can hold NOTIFY's lock, and all tests share it. A lock on the
+/// table `turn` stands in for it.
+void create_turn(stand& place) {
+  place.session_options = {"search_path=" + place.place_name() + ",pg_catalog"};
+  place.db().run("CREATE TABLE turn (n int)");
+  place.db().run("CREATE FUNCTION take_turn() RETURNS void LANGUAGE plpgsql AS "
+                 "$$ BEGIN LOCK TABLE turn IN SHARE MODE; END $$");
+}
+
+std::unique_ptr<raw_database> hold_turn(const stand& place) {
+  auto holder = place.client();
+  holder->run("BEGIN; LOCK TABLE turn");
+  return holder;
+}
+
+/// Whether a statement has waited for longer than the short lock limits allow.
+bool waits_its_turn(stand& place) {
+  return connections(place, "wait_event_type = 'Lock' AND query_start < "
+                            "clock_timestamp() - interval '200 ms'")
+         > 0;
+}
+
 } // namespace
 
 CONFORMANCE("W-1", "one probe tells which queues have a job to claim") {
@@ -73,6 +115,14 @@ CONFORMANCE("W-1", "one probe tells which queues have a job to claim") {
   s.add();
   CAF_CHECK(unbox(probe.run()) == (positions{0, 1}));
   CAF_CHECK(unbox(probe.run({0})) == positions{0});
+}
+
+CONFORMANCE("W-1", "a probe does not get the result of one for other queues") {
+  stand s{where};
+  two_queues probe{s};
+  s.add({.group = "letters"});
+  CAF_CHECK(unbox(probe.run({0})).empty());
+  CAF_CHECK(unbox(probe.run({0, 1})) == positions{1});
 }
 
 CONFORMANCE("W-1", "a probe finds a job that becomes due without a write") {
@@ -176,4 +226,84 @@ CONFORMANCE("W-2", "a refused notification fails no enqueue, and is not repeated
     unbox(enqueue(s.make_pool(), s.queue()));
   CAF_CHECK_EQUAL(s.count(), 3);
   CAF_CHECK_EQUAL(s.db().count("SELECT nextval('calls')"), 2);
+}
+
+CONFORMANCE("W-2", "the listener gives up a connection that claims need") {
+  stand s{where};
+  limit_connections(s, 8);
+  auto& served = s.serve(s.queue(), ack());
+  INBOX_UNTIL(s, served.snapshot().listener_connected);
+  limit_connections(s, 2);
+  s.db().run("SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity "
+             "WHERE query NOT LIKE 'LISTEN%' AND usename = '"
+             + s.place_name() + "'");
+  s.add();
+  INBOX_UNTIL(s, s.count() == 0 && !served.snapshot().listener_connected);
+  limit_connections(s, 8);
+  INBOX_UNTIL(s, served.snapshot().listener_connected);
+}
+
+CONFORMANCE("W-2", "an enqueue does not wait for the lock of its notification") {
+  stand s{where};
+  s.how_connected = waits_for_ever;
+  create_turn(s);
+  s.db().run("CREATE FUNCTION pg_notify(text, text) RETURNS void LANGUAGE sql "
+             "AS 'SELECT take_turn(); SELECT pg_catalog.pg_notify($1, $2)'");
+  const auto ear = listen_to_jobs(s);
+  const auto by_default = s.make_pool();
+  auto& served = s.listen();
+  auto added = std::future<bool>{};
+  const auto holder = hold_turn(s);
+  added = std::async([&, queue = s.queue({}, "letters")] {
+    return enqueue(by_default, queue) && served.enqueue("emails", new_row{});
+  });
+  CAF_CHECK(added.wait_for(10s) == std::future_status::ready);
+  holder->run("ROLLBACK");
+  CAF_CHECK(added.get());
+  // With listen_notify, the notification is sent later.
+  CAF_CHECK_EQUAL(unbox(ear->wait(10s)).at(0).payload, "emails");
+}
+
+CONFORMANCE("W-2", "a short lock limit does not starve a commit") {
+  stand s{where};
+  create_turn(s);
+  // Like NOTIFY, such a cursor runs in the commit, after deferred triggers.
+  s.db().run("CREATE FUNCTION at_commit(int) RETURNS void LANGUAGE plpgsql AS "
+             "$$ BEGIN EXECUTE format('DECLARE c%s CURSOR WITH HOLD FOR SELECT "
+             "take_turn()', txid_current()); END $$");
+  s.db().run("CREATE TABLE parent (id int PRIMARY KEY); CREATE TABLE child (id "
+             "int REFERENCES parent DEFERRABLE INITIALLY DEFERRED); "
+             "INSERT INTO parent VALUES (1)");
+  enum class way : std::uint8_t { alone, in_transaction, pipelined };
+  for (const auto how : {way::alone, way::in_transaction, way::pipelined}) {
+    const auto source = unbox(s.make_pool().to);
+    const auto link = source->connect();
+    unbox(link->open());
+    const store::lock_wait_limit limit{*link, store::brief_lock_wait};
+    const auto commit = [&](std::string_view text) -> expected<void> {
+      const std::array one{value{std::int64_t{1}}};
+      const auto write = [&] { return link->execute_pipelined(text, one); };
+      if (how == way::alone)
+        return write();
+      return how == way::pipelined ? store::transact_pipelined(*link, write)
+                                   : store::transact(*link, write);
+    };
+    const auto notify = [&] { return commit("SELECT at_commit($1)"); };
+    unbox(notify());
+    auto second = std::future<expected<void>>{};
+    const auto holder = hold_turn(s);
+    CAF_CHECK_EQUAL(refusal(notify()).code(), errc::busy);
+    second = std::async(notify);
+    INBOX_UNTIL(s, waits_its_turn(s)
+                     || second.wait_for(0s) == std::future_status::ready);
+    holder->run("ROLLBACK");
+    CAF_CHECK(second.get().has_value());
+    // A deferred constraint still gives up on a locked row.
+    holder->run("BEGIN; SELECT 1 FROM parent FOR UPDATE");
+    auto third = std::async(commit, "INSERT INTO child VALUES ($1)");
+    CAF_CHECK(third.wait_for(10s) == std::future_status::ready);
+    holder->run("ROLLBACK");
+    CAF_CHECK_EQUAL(refusal(third.get()).code(), errc::busy);
+    unbox(notify());
+  }
 }

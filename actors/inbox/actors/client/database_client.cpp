@@ -27,6 +27,7 @@ database_client::database_client(const pool& source)
 
 database_client::~database_client() {
   writer_.close();
+  writer_.jobs().finish_notifying();
   connections_->close();
 }
 
@@ -42,11 +43,7 @@ database_client::open_writer(const pool& source) {
      .on_death = death_sink()});
   auto jobs = std::make_shared<job_writer>(target, connections_, host_now,
                                            added_by_handles());
-  if (source.listen_notify)
-    jobs->announce_by(std::make_shared<announcer>(target, 0s, log_to_stderr));
-  else if (source.auto_notify)
-    jobs->notify_by(std::make_shared<auto_notifier>(
-      target, std::vector<shared_statements>{}));
+  jobs->start_notifying({.source = source, .log = log_to_stderr});
   return jobs;
 }
 

@@ -33,8 +33,6 @@ public:
     on_ = of.session().direct.lock();
     if (on_)
       client_ = on_->lend();
-    if (client_)
-      client_->announces = of.announces();
   }
 
   /// Null when its row's transaction is none of the handler's business.

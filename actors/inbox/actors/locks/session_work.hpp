@@ -73,7 +73,6 @@ public:
     std::shared_ptr<work_book> book = std::make_shared<work_book>();
     std::shared_ptr<cancelled_calls> cancelled
       = std::make_shared<cancelled_calls>();
-    bool announces = false; ///< see `lent_client::announces`
     /// Hears of rows that handlers have added to queues, once they are there.
     std::function<void(const added_rows&)> on_added{};
   };
@@ -126,8 +125,6 @@ public:
 
   /// Whether handlers write in the transaction that ends their row.
   bool is_lent() const noexcept { return queue().transactional; }
-
-  bool announces() const noexcept { return of_->announces; }
 
   /// A handler has added rows. They are told of once its row is acknowledged.
   void note(std::vector<added_rows> added) { added_ = std::move(added); }

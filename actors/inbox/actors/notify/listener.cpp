@@ -3,6 +3,7 @@
 #include "inbox/actors/caf.hpp"
 #include "inbox/actors/notify/reopening.hpp"
 #include "inbox/actors/random.hpp"
+#include "inbox/store/notify/server_room.hpp"
 
 namespace inbox::actors {
 
@@ -10,6 +11,8 @@ namespace {
 
 /// How long the end of a listener is waited for.
 constexpr duration end_margin = 5s;
+/// How soon the listener notices that the work lacks a connection, or has it.
+constexpr duration shortage_interval = 250ms;
 
 using listener_actor = interface<caf::result<void>(tick)>;
 
@@ -37,10 +40,15 @@ public:
 private:
   /// Stays here for as long as the connection lasts, which `line::cut` ends.
   void go_on() {
-    auto went = open();
+    auto went = check_shortage().and_then([this] { return open(); });
     while (went)
-      went = hear();
+      went = hear().and_then([this] { return check_shortage(); });
     lose(went.error());
+  }
+
+  expected<void> check_shortage() const {
+    return store::server_room::of(settings_.database->description())
+      .check_connections(steady_now(self_));
   }
 
   expected<void> open() {
@@ -63,9 +71,7 @@ private:
   }
 
   expected<void> hear() {
-    auto come = on_->wait(std::max(
-      std::chrono::ceil<duration>(heard_ + settings_.quiet - steady_now(self_)),
-      duration::zero()));
+    auto come = on_->wait(std::min(settings_.quiet, shortage_interval));
     if (!come)
       return tl::make_unexpected(come.error());
     if (!come->empty())
@@ -102,8 +108,10 @@ private:
                      "not listening for new jobs; queues are polled until the "
                      "connection is back",
                      {{"error", why.to_string()}}});
-    tell_after(self_, listener_actor{self_},
-               reopening_.on_lost(steady_now(self_), random_part()), tick{});
+    const auto wait = check_shortage()
+                        ? reopening_.on_lost(steady_now(self_), random_part())
+                        : shortage_interval;
+    tell_after(self_, listener_actor{self_}, wait, tick{});
   }
 
   listener_actor::pointer self_;

@@ -5,11 +5,11 @@
 
 #include <caf/actor.hpp>
 
-#include "inbox/actors/notify/own_notifications.hpp"
 #include "inbox/actors/notify/queue_watch.hpp"
 #include "inbox/actors/notify/wake_list.hpp"
 #include "inbox/actors/runtime/supervision.hpp"
 #include "inbox/actors/sessions/session.hpp"
+#include "inbox/store/notify/own_notifications.hpp"
 #include "inbox/values/log.hpp"
 
 namespace inbox::actors {
@@ -18,8 +18,8 @@ struct listener_settings {
   shared_database database; ///< one that listens
   wake_list channels;       ///< of the queues, in their order
   std::vector<waker> queues;
-  std::shared_ptr<own_notifications> own
-    = std::make_shared<own_notifications>();
+  std::shared_ptr<store::own_notifications> own
+    = std::make_shared<store::own_notifications>();
   log_sink log;
   failure_sink on_death;
   /// Without a word for so long, the server is asked whether it is there.
@@ -28,7 +28,8 @@ struct listener_settings {
 
 /// Hears of new rows on a connection of its own and wakes their queues. Opens
 /// the connection again when it is lost, and wakes every queue once then, since
-/// what was announced meanwhile is gone. Owned by the service, on the service's
+/// what was announced meanwhile is gone. It closes the connection while the
+/// work lacks one; see `store::server_room`. Owned by the service, on its
 /// thread.
 class listener {
 public:

@@ -237,7 +237,6 @@ void queue_runtime::serve_by_sessions(caf::actor_system& sys,
   rows->cancelled = cancelled_;
   rows->log = std::make_shared<delivery_log>(statements_, settings.log,
                                              counters_, after_);
-  rows->announces = settings.announces;
   rows->on_added = settings.on_added;
   rows->book = std::make_shared<work_book>(of.workers_by_key);
   rows->book->idle = of.workers;

@@ -55,8 +55,7 @@ struct queue_settings {
   std::vector<handler_wrapper> wrappers; ///< inside the layers
   std::shared_ptr<key_limits> limits;    ///< null where there are none
   tracer trace;                          ///< may be empty
-  shared_session shared;  ///< null where the database has no use for it
-  bool announces = false; ///< what handlers add to queues, to other services
+  shared_session shared; ///< null where the database has no use for it
   std::function<void(const added_rows&)> on_added;
   std::shared_ptr<const connection_pool> connections; ///< for workflows
   std::function<bool()>

@@ -32,7 +32,6 @@ void worker_factory::take(const workflow_handler& function) {
       .with_connection = borrowing_from(settings_.connections,
                                         settings_.one_writer),
       .on_added = settings_.on_added,
-      .announces = settings_.announces,
       .trace = settings_.trace,
       .is_draining = settings_.is_draining,
       .stop_after = settings_.stop_after,

@@ -134,10 +134,16 @@ expected<void> declared_queues::check() const {
   return {};
 }
 
+std::uint32_t declared_queues::holders() const {
+  std::uint32_t count = 0;
+  for (const auto& declared : queues_)
+    if (declared.queue.keeps_session())
+      count += declared.queue.settings.workers;
+  return count;
+}
+
 std::uint32_t declared_queues::pool_size() const {
-  const bool holds = std::ranges::any_of(queues_, [](const auto& declared) {
-    return declared.queue.keeps_session();
-  });
+  const bool holds = holders() > 0;
   // The writer, one that holds a job, and one that stays free for settling.
   return std::max(pool_.size, (*pool_.to)->has_one_writer() && holds ? 3U : 2U);
 }
@@ -146,14 +152,11 @@ bool declared_queues::spares_listener() const {
   // A custom database that wraps Postgres may have no listener.
   if (!pool_.auto_notify || pool_.listen_notify || !(*pool_.to)->listen())
     return false;
-  std::uint64_t needed = 3; // for claims, settlements and all the rest
-  bool is_wanted = false;
-  for (const auto& declared : queues_) {
-    const auto& queue = declared.queue;
-    needed += queue.keeps_session() ? queue.settings.workers : 0;
-    is_wanted = is_wanted || queue.polls_adaptively();
-  }
-  return is_wanted && needed < pool_size();
+  const bool is_wanted = std::ranges::any_of(queues_, [](const auto& declared) {
+    return declared.queue.polls_adaptively();
+  });
+  // Three for claims, settlements and all the rest.
+  return is_wanted && holders() + 3 < pool_size();
 }
 
 bool declared_queues::crowd_the_pool() const {

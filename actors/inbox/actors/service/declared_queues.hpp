@@ -43,6 +43,8 @@ public:
   std::uint32_t pool_size() const;
   /// Whether one of those connections listens; see `pool::auto_notify`.
   bool spares_listener() const;
+  /// The workers that keep a connection while their job runs.
+  [[nodiscard]] std::uint32_t holders() const;
   /// Whether there are more lease queues than connections.
   bool crowd_the_pool() const;
   /// @param pools the main one, and those of distributed schemas.

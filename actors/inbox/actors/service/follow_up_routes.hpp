@@ -41,9 +41,7 @@ inline void route_follow_ups(const declared_queues& queues,
     });
   };
   const auto shared = std::make_shared<const message_routes>(
-    message_routes{.layers = routes.custom_layers(),
-                   .find_row = find_row,
-                   .announces = queues.source().listen_notify});
+    message_routes{.layers = routes.custom_layers(), .find_row = find_row});
   for (const auto& declared : queues.all())
     declared.queue.channel->route_by(shared);
 }

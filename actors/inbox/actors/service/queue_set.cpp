@@ -72,16 +72,12 @@ void queue_set::declare_signal_routers() {
 
 expected<void> queue_set::start() {
   log_notes();
-  std::shared_ptr<announcer> sender;
-  if (declared_.source().listen_notify && !statements_.empty())
-    sender = std::make_shared<announcer>(*declared_.source().to,
-                                         context_.settings.announce_interval,
-                                         context_.settings.log);
-  writer_->announce_by(sender);
-  if (declared_.source().auto_notify && !declared_.source().listen_notify)
-    notifier_ = std::make_shared<auto_notifier>(*declared_.source().to,
-                                                statements_);
-  writer_->notify_by(notifier_);
+  const bool listens = declared_.source().listen_notify;
+  notifier_ = writer_->start_notifying(
+    {.source = declared_.source(),
+     .log = context_.settings.log,
+     .interval = listens ? context_.settings.announce_interval : 0s,
+     .served = statements_});
   for (std::size_t i = 0; i < statements_.size(); ++i)
     spawn_queue(i);
   limits_.clear(); // each queue has its own now
@@ -103,8 +99,8 @@ expected<void> queue_set::start() {
   return begin_claiming(attached).map([&] {
     for (auto& shard : shards_) {
       shard.wakeups.start_lookouts(shard.queues, shard.pool->actor());
-      if (sender || declared_.spares_listener())
-        shard.wakeups.listen(shard.queues, sender.get());
+      if (listens || declared_.spares_listener())
+        shard.wakeups.listen(shard.queues, *notifier_);
     }
   });
 }
@@ -187,14 +183,13 @@ queue_settings queue_set::settings_for(std::size_t queue,
   settings.wrappers = declared.wrappers;
   settings.limits = limits_[queue];
   settings.trace = context_.settings.trace;
-  settings.announces = declared_.source().listen_notify;
-  settings.on_added = [added = context_.added,
-                       notifier = std::weak_ptr{notifier_},
-                       pool = shard.pool](const added_rows& rows) {
-    added->notify(rows);
-    if (const auto sender = notifier.lock())
-      sender->notify(*pool, rows);
-  };
+  settings.on_added =
+    [added = context_.added,
+     notifier = std::weak_ptr{notifier_}](const added_rows& rows) {
+      added->notify(rows);
+      if (const auto sender = notifier.lock())
+        sender->notify_later(rows);
+    };
   return settings;
 }
 
@@ -216,6 +211,7 @@ void queue_set::stop() {
     queue->finish_after();
   for (auto& shard : shards_)
     shard.wakeups.stop();
+  writer_->finish_notifying();
   // First the pool: round trips that still run call into the queues.
   disconnect();
   auto metrics = snapshot().queues;

@@ -76,7 +76,7 @@ private:
   std::shared_ptr<job_writer> writer_;
   std::shared_ptr<batch_writer> requests_ = std::make_shared<batch_writer>(
     writer_);
-  std::shared_ptr<const auto_notifier> notifier_; ///< may be null
+  std::shared_ptr<store::notifier> notifier_; ///< null before the start
   std::optional<publisher> publisher_;
   std::vector<shared_statements> statements_;       ///< by queue
   std::vector<std::shared_ptr<key_limits>> limits_; ///< by queue; may be null

@@ -22,7 +22,8 @@ expected<void> queue_set::connect() {
                {.database = watch_schemas(*declared_.source().to, settings.log),
                 .book = {.size = declared_.pool_size()
                                  - (declared_.spares_listener() ? 1 : 0),
-                         .one_writer = source().has_one_writer()},
+                         .one_writer = source().has_one_writer(),
+                         .needed = 1 + std::max(declared_.holders(), 1U)},
                 .clock = settings.clock,
                 .log = settings.log,
                 .on_death = context_.on_death});

@@ -185,16 +185,16 @@ void queue_wakeups::start_lookout(std::vector<polled_queue> polled,
     });
 }
 
-void queue_wakeups::listen(const queues& running, const announcer* sender) {
+void queue_wakeups::listen(const queues& running,
+                           const store::notifier& sender) {
   listener_settings settings;
   settings.database = *pool_.to;
   settings.on_death = context_.on_death;
-  if (sender != nullptr) {
-    settings.own = sender->own();
+  settings.own = sender.own();
+  if (pool_.listen_notify)
     settings.log = context_.settings.log;
-  }
   for (const auto* queue : running)
-    if ((sender != nullptr || queue->of().polls_adaptively())
+    if ((pool_.listen_notify || queue->of().polls_adaptively())
         && add_channel(settings.channels, (*pool_.to)->speaks(), queue->of()))
       settings.queues.push_back(queue->notified());
   if (settings.queues.empty())

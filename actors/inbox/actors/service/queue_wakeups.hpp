@@ -3,10 +3,10 @@
 #include <list>
 
 #include "inbox/actors/control/control_actor.hpp"
-#include "inbox/actors/notify/announcer.hpp"
 #include "inbox/actors/notify/ended_jobs.hpp"
 #include "inbox/actors/queue/queue_runtime.hpp"
 #include "inbox/actors/service/part.hpp"
+#include "inbox/store/notify/notifier.hpp"
 
 namespace inbox::actors {
 
@@ -34,9 +34,9 @@ public:
   /// Lets the idle queues of each table share their polls.
   void start_lookouts(const queues& running, const session_pool& connections);
 
-  /// @param sender null without `listen_notify`. Then it listens only for the
-  ///        queues that poll adaptively, and logs nothing.
-  void listen(const queues& running, const announcer* sender);
+  /// Without `listen_notify`, it listens only for the queues that poll
+  /// adaptively, and logs nothing.
+  void listen(const queues& running, const store::notifier& sender);
 
   void stop();
 

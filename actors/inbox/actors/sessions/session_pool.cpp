@@ -4,6 +4,7 @@
 
 #include "inbox/actors/random.hpp"
 #include "inbox/actors/sessions/parked_connections.hpp"
+#include "inbox/store/notify/server_room.hpp"
 
 namespace inbox::actors {
 
@@ -91,12 +92,26 @@ private:
       tell_recovery();
       settings_.counters->note(s.facts->notes);
       book_->on_opened(s.slot);
+      room().on_opened();
     } else {
       tell_outage(s.facts.error());
       drop(s.slot);
       book_->on_lost(s.slot, steady_now(self_), random_part());
+      if (book_->is_short() && s.facts.error().code() == errc::connect)
+        room().on_refused(s.facts.error(), steady_now(self_));
     }
     follow();
+  }
+
+  store::server_room& room() const {
+    return store::server_room::of(settings_.database->description());
+  }
+
+  /// @returns why an optional pool has to do without connections.
+  expected<void> check_shortage() const {
+    return settings_.book.needed > 0
+             ? expected<void>{}
+             : room().check_connections(steady_now(self_));
   }
 
   void on_tick() {
@@ -112,7 +127,7 @@ private:
         take_back({loan, true});
     using kind = session_book::step::kind;
     const auto ended = [this](std::uint32_t at) {
-      return slots_[at].on->has_ended();
+      return slots_[at].on->has_ended() || !check_shortage();
     };
     for (const auto& step : book_->next(steady_now(self_), ended))
       switch (step.what) {
@@ -147,9 +162,13 @@ private:
 
   void open(std::uint32_t at) {
     auto& s = slots_[at];
+    ++s.generation;
+    if (const auto spare = check_shortage(); !spare)
+      return tell(
+        self_, session_pool{self_},
+        session_opened{at, s.generation, tl::make_unexpected(spare.error())});
     s.on = settings_.connect ? settings_.connect()
                              : settings_.database->connect();
-    ++s.generation;
     s.actor = settings_.make_session(
       {at, s.generation, caf::actor_cast<session_owner>(self_),
        settings_.counters->live, settings_.parking},
@@ -169,8 +188,8 @@ private:
   void drop(std::uint32_t at) {
     auto& s = slots_[at];
     s.on.reset();
-    tell(self_, s.actor, close_session{});
-    s.actor = nullptr;
+    if (const auto ended = std::exchange(s.actor, nullptr))
+      tell(self_, ended, close_session{});
   }
 
   void refuse_request(loan_number loan, const failure& why) {

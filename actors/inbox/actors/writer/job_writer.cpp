@@ -4,6 +4,7 @@
 #include <functional>
 #include <numeric>
 
+#include "inbox/actors/caf.hpp"
 #include "inbox/statements/announcement.hpp"
 #include "inbox/store/executor.hpp"
 #include "inbox/store/mail/signals.hpp"
@@ -58,16 +59,46 @@ expected<void> job_writer::may_write() const {
   return check_not_blocked(*database_, "use the handler's transaction");
 }
 
+std::shared_ptr<store::notifier>
+job_writer::start_notifying(store::notifier::settings settings) {
+  const auto purpose = settings.source.listen_notify ? loan_purpose::other
+                                                     : loan_purpose::spare;
+  settings.run_later = [purpose, main = pool_,
+                        shards = shards_](const table_name& jobs,
+                                          duration delay, session_job task) {
+    const auto pool = shards ? shards->of(jobs) : main;
+    const do_job job{.job = std::move(task), .purpose = purpose};
+    if (const auto actor = pool->actor(); actor && delay > 0s)
+      tell_anonymously_after(actor, delay, job);
+    else
+      pool->submit(job);
+  };
+  auto notifier = std::make_shared<store::notifier>(std::move(settings));
+  notifier_.store(notifier);
+  return notifier;
+}
+
+void job_writer::finish_notifying() const {
+  const auto notifier = notifier_.load();
+  if (!notifier)
+    return;
+  for (const auto& jobs : notifier->unsent())
+    (void)pool_->run(
+      [&](connection& database) {
+        notifier->send(database, jobs, {""});
+        return expected<void>{};
+      },
+      1s);
+}
+
 void job_writer::announce(connection& database, const subscription& queue,
-                          const announcer::groups& groups) const {
-  if (const auto sender = announcer_.load())
-    sender->announce(database, queue, groups, pool_of(queue).actor());
-  else if (const auto notifier = notifier_.load())
-    notifier->notify(database, queue.description, groups);
+                          const store::notifier::groups& groups) const {
+  if (const auto notifier = notifier_.load())
+    notifier->notify(database, queue, groups);
 }
 
 void job_writer::wake(connection& database, const subscription& queue,
-                      const announcer::groups& groups) const {
+                      const store::notifier::groups& groups) const {
   announce(database, queue, groups);
   added_->notify({.to = queue.description.name(), .groups = groups});
 }

@@ -1,11 +1,10 @@
 #pragma once
 
-#include "inbox/actors/notify/announcer.hpp"
-#include "inbox/actors/notify/auto_notifier.hpp"
 #include "inbox/actors/runtime/shared_slot.hpp"
 #include "inbox/actors/sessions/shard_pools.hpp"
 #include "inbox/statements/added_signal.hpp"
 #include "inbox/statements/insertion.hpp"
+#include "inbox/store/notify/notifier.hpp"
 #include "inbox/table/new_rows.hpp"
 #include "inbox/workflow/job_signal.hpp"
 
@@ -17,7 +16,7 @@ new_row job_for_message(const outgoing& message);
 /// Rows whose statements and values are ready, so that they can be sent again.
 struct prepared_rows {
   std::vector<insertion> inserts;
-  announcer::groups groups; ///< those with new work
+  store::notifier::groups groups; ///< those with new work
 };
 
 /// Inserts jobs, all or none, then announces them and wakes their queues. A
@@ -43,14 +42,12 @@ public:
       clock_{std::move(clock)},
       added_{std::move(added)} {}
 
-  /// From now on, new jobs are announced to other processes.
-  void announce_by(std::shared_ptr<announcer> sender) {
-    announcer_.store(std::move(sender));
-  }
-  /// The same for `pool::auto_notify`.
-  void notify_by(std::shared_ptr<const auto_notifier> sender) {
-    notifier_.store(std::move(sender));
-  }
+  /// From now on, other processes are notified of new jobs.
+  std::shared_ptr<store::notifier>
+  start_notifying(store::notifier::settings settings);
+
+  /// Sends the notifications that closing the pools would cut off.
+  void finish_notifying() const;
 
   time_point now() const { return clock_(); }
   const dialect& sql() const noexcept { return database_->speaks(); }
@@ -91,11 +88,11 @@ public:
 
   /// Announces committed jobs, and wakes their queues in this process.
   void wake(connection& database, const subscription& queue,
-            const announcer::groups& groups) const;
+            const store::notifier::groups& groups) const;
 
   /// Announces jobs that became due in another way.
   void announce(connection& database, const subscription& queue,
-                const announcer::groups& groups) const;
+                const store::notifier::groups& groups) const;
 
 private:
   shared_database database_;
@@ -103,8 +100,7 @@ private:
   std::shared_ptr<const shard_pools> shards_; ///< null without a service
   clock_source clock_;
   std::shared_ptr<const added_signal> added_;
-  shared_slot<announcer> announcer_;
-  shared_slot<const auto_notifier> notifier_;
+  shared_slot<store::notifier> notifier_;
 };
 
 } // namespace inbox::actors

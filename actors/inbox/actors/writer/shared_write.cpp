@@ -42,7 +42,7 @@ private:
     write_request* first = nullptr;
     std::vector<std::pair<write_request*, const new_row*>> rows{};
     std::vector<insertion> inserts{};
-    announcer::groups groups{}; ///< those with new work
+    store::notifier::groups groups{}; ///< those with new work
     std::vector<write_request*> requests{};
     bool has_keys = false; ///< It has signals, or rows with unique keys.
   };

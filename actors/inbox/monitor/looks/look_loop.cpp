@@ -52,12 +52,13 @@ public:
 
 private:
   void open_own_pool(const connection_source& source) {
-    own_pool_->open(system_.get(),
-                    {.database = source.database,
-                     .book = {.size = source.size, .backoff_cap = 1s},
-                     .clock = host_now,
-                     .log = {},
-                     .on_death = on_gone_});
+    own_pool_->open(
+      system_.get(),
+      {.database = source.database,
+       .book = {.size = source.size, .backoff_cap = 1s, .needed = 0},
+       .clock = host_now,
+       .log = {},
+       .on_death = on_gone_});
     pool_ = [pool = own_pool_] { return pool; };
   }
 

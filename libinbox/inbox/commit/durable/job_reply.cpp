@@ -2,7 +2,6 @@
 
 #include "inbox/commit/durable/actor_mail.hpp"
 #include "inbox/commit/follow_up_write.hpp"
-#include "inbox/commit/job_channel.hpp"
 #include "inbox/store/lock_waits.hpp"
 
 namespace inbox {
@@ -22,8 +21,6 @@ public:
   expected<void> apply(write_batch& batch,
                        std::span<const pending_write> writes) const override {
     follow_up_write replies;
-    const auto routes = job_channel::routes_of(batch.queue);
-    replies.announces = routes && routes->announces;
     for (const auto& job : writes)
       if (!comes_back(job.end->what))
         if (auto row = route_job(job.as<job_reply>().mail_for(*job.end)))

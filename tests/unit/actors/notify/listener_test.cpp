@@ -128,8 +128,8 @@ struct fixture {
 
   crier server;
   test::log_book log;
-  std::shared_ptr<own_notifications> own
-    = std::make_shared<own_notifications>();
+  std::shared_ptr<store::own_notifications> own
+    = std::make_shared<store::own_notifications>();
   caf::actor_system_config config;
   caf::actor_system sys{config};
   std::unique_ptr<actors::listener> hears;

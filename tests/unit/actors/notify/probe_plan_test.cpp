@@ -2,7 +2,6 @@
 #include "inbox/test/unit.hpp"
 
 #include "inbox/actors/notify/probe_plan.hpp"
-#include "inbox/statements/notify_budget.hpp"
 
 using namespace inbox;
 using namespace inbox::actors;
@@ -158,16 +157,4 @@ CAF_TEST(a slow probe still replaces the polls of many queues) {
   actors.cost = 10ms;
   actors.run_for(10s);
   CAF_CHECK_EQUAL(actors.wakes, 0);
-}
-
-CAF_TEST(notifications have a rate and pause after a refusal) {
-  notify_budget budget;
-  instant now{1h};
-  int sent = 0;
-  for (const auto end = now + 1s; now < end; now += 100us)
-    sent += budget.take(now) ? 1 : 0;
-  CAF_CHECK_EQUAL(sent, 99 + notify_budget::burst);
-  budget.on_refused(now);
-  CAF_CHECK(!budget.take(now + 9min));
-  CAF_CHECK(budget.take(now + 10min));
 }

@@ -1,6 +1,8 @@
 #define CAF_SUITE session_pool
 #include "inbox/test/actors.hpp"
 
+#include "inbox/store/notify/server_room.hpp"
+
 using namespace inbox;
 using namespace inbox::actors;
 
@@ -105,6 +107,24 @@ CAF_TEST(an outage refuses claims at once and writes one line to the log) {
   CAF_CHECK_EQUAL(heard.refusals.size(), 20u);
   CAF_CHECK(heard.refusals.back().why.code() == errc::connect);
   CAF_CHECK_EQUAL(log.count(log_level::error), 1u);
+}
+
+CAF_TEST(an optional pool gives way while a needed connection is refused) {
+  // Earlier cases of this process have left the server in an outage.
+  store::server_room::of(table->database()->description()).on_opened();
+  start({.size = 1, .needed = 0});
+  const auto [optional, optional_counters] = std::pair{pool, counters};
+  ask(1, loan_purpose::other);
+  send(pool, end_loan{heard.loans.at(0).loan, true});
+  start({.size = 2, .needed = 2});
+  table->fail_opens(1, refused);
+  ask(2, loan_purpose::settle);
+  send(optional, borrow{3, loan_purpose::other, asks});
+  CAF_CHECK_EQUAL(optional_counters->open.load(), 0U);
+  CAF_CHECK_EQUAL(heard.refusals.size(), 1U);
+  advance(1s);
+  send(optional, borrow{4, loan_purpose::other, asks});
+  CAF_CHECK_EQUAL(lent_tickets(), (std::vector<std::uint64_t>{1, 2, 4}));
 }
 
 CAF_TEST(B67 a settlement waits for the outage to end) {

@@ -57,6 +57,7 @@ private:
       return;
     const auto slot = *opening_.begin();
     opening_.erase(opening_.begin());
+    is_refused_ = !well;
     if (well) {
       free_.insert(slot);
       book_.on_opened(slot);
@@ -92,7 +93,9 @@ private:
       CAF_CHECK_EQUAL(s.slot == 0, p < purpose::hold);
     const auto left = free_.size()
                       - (settings_.one_writer ? free_.count(0) : 0);
-    if (p == purpose::hold || (p == purpose::claim && !settings_.one_writer))
+    // A claim may take the last connection if no other can be opened.
+    if (p == purpose::hold
+        || (p == purpose::claim && !settings_.one_writer && !is_refused_))
       CAF_CHECK(left > 0 || !back_soon_.empty());
     else if (!settings_.one_writer || s.slot != 0)
       back_soon_.insert(s.slot);
@@ -115,6 +118,7 @@ private:
   std::map<loan_number, std::uint32_t> lent_;
   std::set<std::uint32_t> free_;
   std::set<std::uint32_t> opening_;
+  bool is_refused_ = false; ///< the last opening
 };
 
 } // namespace

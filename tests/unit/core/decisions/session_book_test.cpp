@@ -178,6 +178,25 @@ CAF_TEST(B69 the last free session is never lent for a claim) {
   CAF_CHECK_EQUAL(serve(book).size(), 1u);
 }
 
+CAF_TEST(claims use the only connection while the server refuses a second) {
+  session_book book{{.size = 8}};
+  const auto claim = book.ask(purpose::claim);
+  const auto opens = book.next(start);
+  CAF_REQUIRE_EQUAL(opens.size(), 2U);
+  book.on_opened(opens[0].slot);
+  CAF_CHECK(book.next(start).empty());
+  book.on_lost(opens[1].slot, start, 0);
+  const auto lent = book.next(start);
+  CAF_REQUIRE_EQUAL(lent.size(), 1U);
+  CAF_CHECK_EQUAL(lent[0].loan, claim);
+  book.end_loan(claim, true, start, 0);
+  // After the backoff, the pool tries for a second connection again.
+  book.ask(purpose::claim);
+  const auto later = book.next(start + 1min);
+  CAF_REQUIRE_EQUAL(later.size(), 1U);
+  CAF_CHECK(later[0].what == kind::open);
+}
+
 CAF_TEST(one writer takes everything but other work) {
   session_book book{{.size = 3, .one_writer = true}};
   const auto claim = book.ask(purpose::claim);

@@ -7,7 +7,7 @@
 
 #include "inbox/statements/driver.hpp"
 
-namespace inbox::actors {
+namespace inbox::store {
 
 /// Announcements of a service's own, which it will hear itself. An enqueue
 /// wakes its queue, and one write is one wake (C-262).
@@ -49,4 +49,4 @@ private:
   std::map<key, std::uint64_t> due_;
 };
 
-} // namespace inbox::actors
+} // namespace inbox::store
