@@ -24,7 +24,7 @@ OPTIONAL = {
     "postgres": ["libpqxx/[>=6.4 <9]", "libpq/[>=12]"],
     "rabbitmq": ["rabbitmq-c/[>=0.11 <1]"],
     "redis": ["hiredis/[>=1 <2]", OPENSSL],
-    "sqlite": ["sqlitecpp/[>=3.2 <4]", "sqlite3/[>=3.35 <4]"],
+    "sqlite": ["sqlitecpp/[>=3.2 <4]", "sqlite3/[>=3.35.2 <4]"],
 }
 
 # ConanCenter builds these libraries without TLS or compression by default.

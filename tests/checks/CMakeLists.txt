@@ -27,6 +27,10 @@ add_test(NAME readme COMMAND
   ${CMAKE_CURRENT_SOURCE_DIR}/readme.sh ${PROJECT_SOURCE_DIR})
 set_tests_properties(readme PROPERTIES LABELS checks TIMEOUT 60)
 
+add_test(NAME sqlite_functions COMMAND
+  ${CMAKE_CURRENT_SOURCE_DIR}/sqlite_functions.sh ${PROJECT_SOURCE_DIR})
+set_tests_properties(sqlite_functions PROPERTIES LABELS checks TIMEOUT 60)
+
 add_test(NAME promises COMMAND
   ${CMAKE_CURRENT_SOURCE_DIR}/promises.sh ${PROJECT_SOURCE_DIR})
 set_tests_properties(promises PROPERTIES LABELS checks TIMEOUT 60)
@@ -85,6 +89,7 @@ if(INBOX_DOXYGEN)
   set_tests_properties(site PROPERTIES LABELS checks TIMEOUT 120)
 endif()
 
-inbox_label(source_check format headers_installed layers promises readme structure)
+inbox_label(source_check format headers_installed layers promises readme
+  sqlite_functions structure)
 inbox_label(library_check privileges_page statements_document)
 inbox_label(compiles lint_faults site structure_planted)

@@ -15,8 +15,8 @@ namespace inbox::sqlite {
 
 namespace {
 
-/// RETURNING came with 3.35.
-constexpr int oldest_version = 3'035'000;
+/// RETURNING came with 3.35. This is the oldest release that was tested.
+constexpr int oldest_version = 3'035'002;
 
 /// How many texts `execute` remembers at most.
 constexpr std::size_t remembered_texts = 200;
@@ -106,7 +106,7 @@ expected<server_facts> connection::open() {
       return tl::make_unexpected(accepted.error());
   if (!rules.accepts && sqlite3_libversion_number() < oldest_version)
     return refuse(errc::server_too_old,
-                  std::string{"SQLite 3.35 or later is needed, this is "}
+                  std::string{"SQLite 3.35.2 or later is needed, this is "}
                     + sqlite3_libversion());
   auto file = open_file::open(settings_.where, settings_.bounds, breaker_);
   if (!file)
@@ -321,7 +321,7 @@ expected<execution> connection::execute_probe(std::string_view text,
     return others;
   const probe_cache::version seen{
     .of_others = others->rows->at(0, 0).as_integer().value_or(0),
-    .own_changes = sqlite3_total_changes64(file_->raw())};
+    .own_changes = sqlite3_total_changes(file_->raw())};
   return probes_.get(text, values, seen, instant::clock::now(),
                      [&] { return execute(text, values); });
 }
@@ -337,14 +337,14 @@ expected<execution> connection::execute_one(prepared& text,
     turn = file_->enter_queue();
   if (!turn)
     return tl::make_unexpected(turn.error());
-  const auto before = sqlite3_total_changes64(file_->raw());
+  const auto before = sqlite3_total_changes(file_->raw());
   auto rows = read_rows(text);
   if (!rows)
     return tl::make_unexpected(rows.error());
-  const bool wrote = sqlite3_total_changes64(file_->raw()) != before;
+  const bool wrote = sqlite3_total_changes(file_->raw()) != before;
   return execution{
     std::move(*rows),
-    wrote ? static_cast<std::uint64_t>(sqlite3_changes64(file_->raw())) : 0};
+    wrote ? static_cast<std::uint64_t>(sqlite3_changes(file_->raw())) : 0};
 }
 
 expected<void> connection::begin() {

@@ -75,9 +75,8 @@ void prepared::reset() noexcept {
 }
 
 expected<std::uint64_t> prepared::run() {
-  return each_row([] {}).map([this] {
-    return static_cast<std::uint64_t>(sqlite3_changes64(in_->raw()));
-  });
+  return each_row([] {}).map(
+    [this] { return static_cast<std::uint64_t>(sqlite3_changes(in_->raw())); });
 }
 
 ready_statement::ready_statement(prepared t, const statement& meaning)

@@ -16,8 +16,8 @@ namespace {
 /// unique.
 constexpr auto columns_query = R"(
 WITH c AS (SELECT * FROM pragma_table_xinfo(?1, ?2) WHERE hidden <> 1),
-  key AS (SELECT max(name) AS name, upper(max(type)) = 'INTEGER' AS counts
-    FROM c WHERE pk > 0 HAVING count(*) = 1)
+  key AS (SELECT name, upper(type) = 'INTEGER' AS counts
+    FROM c WHERE pk = 1 AND NOT EXISTS (SELECT 1 FROM c WHERE pk > 1))
 SELECT c.name, c.type, '', ifnull(c.dflt_value, ''), NOT c."notnull",
   c.dflt_value IS NOT NULL OR ifnull(key.counts, 0), c.hidden > 1,
   key.name IS NOT NULL OR EXISTS (
