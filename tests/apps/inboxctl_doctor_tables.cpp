@@ -70,3 +70,43 @@ CAF_TEST(F06 an engine without transactions is named with its fix) {
     healthy(at, "mail");
   });
 }
+
+CAF_TEST(row security is checked on the tables beside the job table) {
+  for (const auto& at : places()) {
+    if (at->product() != "Postgres")
+      continue;
+    at->configure("[standard_table]\nname = \"@jobs\"\n[queue.mail]\n");
+    CAF_REQUIRE_EQUAL(at->run({"migrate"}).code, 0);
+    auto schema = at->table("");
+    schema.pop_back();
+    const auto role = schema + "_worker";
+    at->sql("CREATE ROLE " + role + " LOGIN");
+    at->sql("GRANT USAGE ON SCHEMA " + schema + " TO " + role);
+    at->sql("GRANT ALL ON ALL TABLES IN SCHEMA " + schema + " TO " + role);
+    const auto url = at->url() + (count_of(at->url(), "?") > 0 ? "&" : "?")
+                     + "user=" + role;
+    const auto check_doctor = [&](int code, std::size_t policies) {
+      const auto ended = at->run({"doctor", "mail", "--db", url});
+      CAF_MESSAGE(ended.out << ended.err);
+      CAF_CHECK_EQUAL(ended.code, code);
+      CAF_CHECK_EQUAL(count_of(ended.out, "CREATE POLICY"), policies);
+    };
+    const auto tables = at->sql("SELECT CAST(tablename AS text) FROM pg_tables "
+                                "WHERE tablename NOT IN ('inbox_outbox') AND "
+                                "schemaname = '"
+                                + schema + "'");
+    const auto for_each_table = [&](const std::string& before,
+                                    const std::string& after) {
+      for (std::size_t row = 0; row < tables->size(); ++row)
+        at->sql(before + tables->at(row, 0).to_display() + after);
+    };
+    at->sql("ALTER TABLE @inbox_control ENABLE ROW LEVEL SECURITY");
+    check_doctor(1, 1);
+    for_each_table("ALTER TABLE @", " ENABLE ROW LEVEL SECURITY");
+    check_doctor(1, tables->size());
+    for_each_table("CREATE POLICY inbox ON @", " USING (true)");
+    check_doctor(0, 0);
+    at->sql("DROP OWNED BY " + role);
+    at->sql("DROP ROLE " + role);
+  }
+}

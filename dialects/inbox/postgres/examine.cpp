@@ -251,6 +251,7 @@ findings dialect::diagnose(inbox::connection& link,
          "at this level may fail with serialization errors"),
        check_fillfactor(p), check_settlements(p), look_at_announcements(p)});
   add(check_times(p));
+  add(check_side_tables(p));
   if (is_citus(*this))
     add(check_citus_ids(p));
   add(check_hazards(p, s.description.name()));

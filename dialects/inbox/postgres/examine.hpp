@@ -17,6 +17,10 @@ finding check_announcements(int percent);
 expected<table_facts> look_at(const sql::check_context& p,
                               const table_name& which);
 
+/// Judges the row security of the library's other tables, such as
+/// `inbox_control`, in the schema of the queue's table.
+[[nodiscard]] findings check_side_tables(const sql::check_context& p);
+
 /// See `schema_versions::schema_version`. Takes no lock on the table.
 expected<std::string> read_schema_version(inbox::connection& on,
                                           const table_name& which);

@@ -1,9 +1,12 @@
 #include "inbox/postgres/examine.hpp"
 
+#include <utility>
+
 #include "inbox/postgres/citus.hpp"
 #include "inbox/postgres/dialect.hpp"
 #include "inbox/postgres/hazards.hpp"
 #include "inbox/sql/tables.hpp"
+#include "inbox/store/executor.hpp"
 
 namespace inbox::postgres {
 
@@ -89,6 +92,15 @@ CROSS JOIN LATERAL (
               WHERE r = 0 OR pg_has_role(r, 'USAGE'))) AS p
 WHERE c.oid = to_regclass($1))";
 
+/// The library's other tables in the schema of $1 that have row security.
+constexpr auto side_tables_query = R"(
+SELECT c.relname::text FROM pg_class AS c JOIN pg_class AS queue
+  ON queue.oid = to_regclass($1) AND c.relnamespace = queue.relnamespace
+WHERE c.relname IN ('inbox_children', 'inbox_control', 'inbox_fan_outs',
+  'inbox_ingested', 'inbox_messages', 'inbox_processes', 'inbox_rates',
+  'inbox_replies', 'inbox_steps', 'inbox_workflow_versions', 'seen_messages')
+AND row_security_active(c.oid) ORDER BY 1)";
+
 /// Everything of a table that the examination judges, up to its name.
 constexpr auto version_query = R"(
 SELECT md5(ROW(c.oid, c.relpersistence, c.relrowsecurity, c.relreplident,
@@ -115,13 +127,17 @@ struct command {
   std::size_t policy; ///< the column that tells what row security lets it do
 };
 
+constexpr command select_rows{.name = "SELECT", .right = 1, .policy = 6};
+constexpr command update_rows{.name = "UPDATE", .right = 2, .policy = 7};
+constexpr command delete_rows{.name = "DELETE", .right = 3, .policy = 8};
+constexpr command insert_rows{.name = "INSERT", .right = 4, .policy = 9};
+
 std::vector<command> commands_of(const table_use& how) {
-  std::vector all{how.is_queue ? command{"SELECT", 1, 6}
-                               : command{"INSERT", 4, 9}};
+  std::vector all{how.is_queue ? select_rows : insert_rows};
   if (how.updates)
-    all.push_back({"UPDATE", 2, 7});
+    all.push_back(update_rows);
   if (how.deletes)
-    all.push_back({"DELETE", 3, 8});
+    all.push_back(delete_rows);
   return all;
 }
 
@@ -145,8 +161,21 @@ public:
     return found;
   }
 
-private:
+  /// A role's tasks are unknown here, so its privileges tell what it needs.
+  [[nodiscard]] std::optional<finding> judge_side_table() const {
+    bool is_used = false;
+    std::string without;
+    for (const auto& c : {select_rows, insert_rows, update_rows, delete_rows}) {
+      is_used = is_used || is(c.right);
+      if (is(c.right) && !is(c.policy))
+        without.append(without.empty() ? "" : ", ").append(c.name);
+    }
+    return is_used ? std::optional{judge_policies(without)} : std::nullopt;
+  }
+
   static constexpr std::size_t row_security = 5;
+
+private:
   static constexpr std::size_t has_identity = 10;
   static constexpr std::size_t identity_index = 11;
   static constexpr std::size_t references = 12;
@@ -215,6 +244,30 @@ private:
 
 } // namespace
 
+findings check_side_tables(const check_context& p) {
+  const auto& queue = p.of.description.name();
+  const auto run = [&p](const char* query, const table_name& which) {
+    const value name{writer{p.speaks}.name(which).finish().text};
+    return p.on.execute(query, {&name, 1});
+  };
+  const auto tables = run(side_tables_query, queue);
+  if (!tables)
+    return {not_told("row security", tables.error())};
+  findings found;
+  for (std::size_t at = 0; at < tables->rows->size(); ++at) {
+    const auto name = store::own_table(
+      queue, tables->rows->at(at, 0).as_text().value_or(""));
+    const auto facts = run(table_query, name);
+    if (!facts)
+      return {not_told("row security", facts.error())};
+    if (facts->rows->size() == 0) // dropped meanwhile
+      continue;
+    if (auto hidden = table_judge{*facts->rows, name, {}}.judge_side_table())
+      found.push_back(std::move(*hidden));
+  }
+  return found;
+}
+
 expected<table_facts> look_at(const check_context& p, const table_name& which) {
   const value name{writer{p.speaks}.name(which).finish().text};
   const auto use = use_of(p.of, which);
@@ -246,6 +299,12 @@ expected<table_facts> look_at(const check_context& p, const table_name& which) {
     std::ranges::move(
       check_first_attempt(p, facts.columns, !dialect::is_citus(p.speaks)),
       std::back_inserter(facts.found));
+  // The service may not use those tables, so only the doctor reports errors.
+  if (use.is_queue
+      && told->rows->at(0, table_judge::row_security).as_boolean() == true)
+    for (auto& hidden : check_side_tables(p))
+      if (std::exchange(hidden.how, level::advice) == level::fault)
+        facts.found.push_back(std::move(hidden));
   std::ranges::copy(*hazards, std::back_inserter(facts.found));
   return facts;
 }
