@@ -57,6 +57,55 @@ CAF_TEST(a refused statement says why with its SQLSTATE and leaves the session) 
   CAF_CHECK_EQUAL(count("SELECT 41 + 1"), 42);
 }
 
+// A deferred trigger sends what Citus sends when a node does not commit.
+CAF_TEST(a commit that a node has rejected is told from a lost node) {
+  run("CREATE TABLE shard (state text)");
+  run("CREATE FUNCTION fail() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN "
+      "IF NEW.state <> '' THEN "
+      "RAISE WARNING 'from the node' USING ERRCODE = NEW.state; END IF; "
+      "RAISE WARNING 'failed to commit transaction on node:5432'; "
+      "RAISE 'could not commit transaction for shard 1 on at least one active "
+      "node' USING ERRCODE = 'XX000'; END $$");
+  run("CREATE CONSTRAINT TRIGGER fail AFTER INSERT ON shard INITIALLY DEFERRED "
+      "FOR EACH ROW EXECUTE FUNCTION fail()");
+  for (const auto& [state, code] : {std::pair{"23503", errc::constraint},
+                                    {"P0001", errc::statement},
+                                    {"40001", errc::conflict},
+                                    {"XX000", errc::connection_lost},
+                                    {"57P01", errc::connection_lost},
+                                    {"53100", errc::connection_lost},
+                                    {"", errc::connection_lost}}) {
+    CAF_MESSAGE(state);
+    const auto session = connect();
+    const std::array values{value{std::string{state}}};
+    unbox(session->begin());
+    unbox(session->execute("INSERT INTO shard VALUES ($1)", values));
+    const auto why = refusal(session->commit());
+    CAF_CHECK_EQUAL(why.code(), code);
+    CAF_CHECK_EQUAL(session->is_lost(), code == errc::connection_lost);
+    CAF_CHECK_EQUAL(why.message().starts_with("from the node"),
+                    code != errc::connection_lost);
+  }
+}
+
+CAF_TEST(a node that is lost in a statement is no refusal) {
+  using row = std::tuple<std::string, std::string, errc>;
+  for (const auto& [state, text, code] : std::initializer_list<row>{
+         {"58030", "failed to COPY to shard 1 on n:1", errc::connection_lost},
+         {"58030", "failed to complete COPY on n:1", errc::connection_lost},
+         {"XX000", "server closed the connection unexpectedly",
+          errc::connection_lost},
+         {"XX000", "terminating connection due to administrator command",
+          errc::connection_lost},
+         {"XX000", "null value violates not-null constraint", errc::statement},
+         {"P0001", "server closed the connection", errc::statement}}) {
+    CAF_MESSAGE(text);
+    const auto raises = "DO $$ BEGIN RAISE '" + text + "' USING ERRCODE = '"
+                        + state + "'; END $$";
+    CAF_CHECK_EQUAL(refusal(connect()->execute(raises, {})).code(), code);
+  }
+}
+
 CAF_TEST(without a usable schema the error names the grants) {
   run("SET search_path = nowhere");
   const auto why = refusal(db().execute("CREATE TABLE u (id int)", {}));

@@ -78,15 +78,38 @@ bool waited_for_row(const PGresult* refused) noexcept {
   return at.starts_with("while ") && at.find(" tuple (") != at.npos;
 }
 
+bool contains_any(std::string_view message,
+                  std::initializer_list<std::string_view> phrases) noexcept {
+  return std::ranges::any_of(phrases, [message](std::string_view words) {
+    return message.find(words) != message.npos;
+  });
+}
+
 /// PgBouncer reports all of its own errors as 08P01, so only the text tells a
 /// refused login from a server that is away.
 bool is_refused_by_pooler(std::string_view message) noexcept {
-  constexpr std::string_view refusals[] = {"authentication failed",
-                                           "no such user", "no such database",
-                                           "login rejected"};
-  return std::ranges::any_of(refusals, [message](std::string_view words) {
-    return message.find(words) != message.npos;
-  });
+  return contains_any(message, {"authentication failed", "no such user",
+                                "no such database", "login rejected"});
+}
+
+constexpr std::string_view failed_shard_commit
+  = "could not commit transaction for shard";
+
+/// Citus reports a lost node as an I/O error or as an internal one, often with
+/// the words of libpq or of the node. It does not translate its own.
+bool names_lost_node(std::string_view sqlstate,
+                     std::string_view message) noexcept {
+  if (sqlstate == "58030")
+    return contains_any(message,
+                        {"failed to COPY to shard", "failed to complete COPY"});
+  return sqlstate == "XX000"
+         && contains_any(
+           message,
+           {failed_shard_commit, "failure on connection marked as essential",
+            "server closed the connection", "no connection to the server",
+            "connection not open", "could not receive data from server",
+            "could not send data to server", "SSL SYSCALL error",
+            "SSL connection has been closed", "terminating connection"});
 }
 
 /// Whether the server, parsing a prepared statement again, found that its
@@ -105,7 +128,9 @@ bool has_outdated_parameters(const PGresult* refused) noexcept {
 
 } // namespace
 
-errc classify(std::string_view sqlstate) noexcept {
+errc classify(std::string_view sqlstate, std::string_view message) noexcept {
+  if (names_lost_node(sqlstate, message))
+    return errc::connection_lost;
   for (const auto& [code, meaning] : by_code)
     if (code == sqlstate)
       return meaning;
@@ -152,9 +177,9 @@ failure failure_of(const PGresult* refused,
   auto message = scrub(field(refused, PG_DIAG_MESSAGE_PRIMARY), secrets);
   if (message.empty())
     message = scrub(PQresultErrorMessage(refused), secrets);
-  const auto code = state.empty() || is_fatal(refused) || is_node_lost(refused)
+  const auto code = state.empty() || is_fatal(refused)
                       ? errc::connection_lost
-                      : classify(state);
+                      : classify(state, message);
   const bool waited = code == errc::timed_out && waited_for_row(refused);
   message += state == "3F000" ? missing_schema_advice
                               : advice(waited ? errc::busy : code);
@@ -192,12 +217,35 @@ bool is_fatal(const PGresult* refused) noexcept {
 }
 
 bool is_node_lost(const PGresult* refused) noexcept {
-  // These functions of Citus report it as an internal error.
-  const auto source = field(refused, PG_DIAG_SOURCE_FUNCTION);
-  return classify(field(refused, PG_DIAG_SQLSTATE)) == errc::connection_lost
-         || source == "ErrorIfPostCommitFailedShardPlacements"
-         || source == "CheckRemoteTransactionsHealth"
-         || source == "MarkRemoteTransactionFailed";
+  return classify(field(refused, PG_DIAG_SQLSTATE),
+                  field(refused, PG_DIAG_MESSAGE_PRIMARY))
+         == errc::connection_lost;
+}
+
+void commit_warnings::add(const PGresult* notice,
+                          std::span<const std::string> secrets) {
+  if (field(notice, PG_DIAG_SEVERITY_NONLOCALIZED) != "WARNING")
+    return;
+  if (field(notice, PG_DIAG_MESSAGE_PRIMARY)
+        .starts_with("failed to commit transaction on"))
+    causes_.push_back(std::exchange(last_, std::nullopt));
+  else
+    last_ = failure_of(notice, secrets);
+}
+
+std::optional<failure> commit_warnings::take_rejection(const PGresult* error) {
+  last_.reset();
+  auto causes = std::exchange(causes_, {});
+  if (causes.size() != 1 || !causes.front()
+      || !field(error, PG_DIAG_MESSAGE_PRIMARY)
+            .starts_with(failed_shard_commit))
+    return std::nullopt;
+  // After trouble of the node itself, the commit may have happened.
+  const auto kind = causes.front()->native().substr(0, 2);
+  if (causes.front()->is_session_lost()
+      || contains_any(kind, {"53", "57", "58", "XX"}))
+    return std::nullopt;
+  return std::move(causes.front());
 }
 
 bool is_stale(const PGresult* refused) noexcept {

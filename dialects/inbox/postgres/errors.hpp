@@ -1,8 +1,10 @@
 #pragma once
 
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include <libpq-fe.h>
 
@@ -11,7 +13,9 @@
 namespace inbox::postgres {
 
 /// The code of an SQLSTATE; `errc::statement` when it has no code of its own.
-errc classify(std::string_view sqlstate) noexcept;
+/// @param message tells a node that Citus has lost from other errors.
+errc classify(std::string_view sqlstate,
+              std::string_view message = {}) noexcept;
 
 /// The SQLSTATE in a message of libpq's, as in "FATAL:  28P01: ..."; empty
 /// without one. Of a refused login there is nothing else to read it from.
@@ -43,5 +47,21 @@ failure as_retryable(const failure& stale);
 
 /// Whether Citus lost the table's node, which may have committed all the same.
 bool is_node_lost(const PGresult* refused) noexcept;
+
+/// Citus ends a commit with the same error whether the node has rejected it or
+/// was lost. The node's own error comes before that, as a warning.
+class commit_warnings {
+public:
+  void add(const PGresult* notice, std::span<const std::string> secrets);
+
+  /// Forgets the warnings that came before this error.
+  /// @returns the node's error, if the commit has certainly failed.
+  [[nodiscard]] std::optional<failure> take_rejection(const PGresult* error);
+
+private:
+  std::optional<failure> last_;
+  /// For each node that has failed to commit, the warning before that news.
+  std::vector<std::optional<failure>> causes_;
+};
 
 } // namespace inbox::postgres

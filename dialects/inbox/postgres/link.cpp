@@ -90,9 +90,11 @@ expected<result_ptr> link::next(deadline until) {
       return tl::make_unexpected(got.error());
   }
   result_ptr result{PQgetResult(raw())};
-  if (result && PQresultStatus(result.get()) == PGRES_FATAL_ERROR
-      && (PQstatus(raw()) == CONNECTION_BAD || is_fatal(result.get())
-          || (is_citus() && is_node_lost(result.get()))))
+  if (!result || PQresultStatus(result.get()) != PGRES_FATAL_ERROR)
+    return result;
+  rejected_commit_ = warnings_.take_rejection(result.get());
+  if (PQstatus(raw()) == CONNECTION_BAD || is_fatal(result.get())
+      || (is_citus() && !rejected_commit_ && is_node_lost(result.get())))
     return tl::make_unexpected(lose(failure_of(result.get(), secrets_)));
   return result;
 }
@@ -158,7 +160,7 @@ tl::unexpected<failure> link::broken() {
 }
 
 failure link::refused(const PGresult* result) {
-  auto why = failure_of(result, secrets_);
+  auto why = rejected_commit_.value_or(failure_of(result, secrets_));
   return why.is_session_lost() ? lose(std::move(why)) : why;
 }
 

@@ -12,6 +12,7 @@
 
 #include "inbox/postgres/address.hpp"
 #include "inbox/postgres/endpoints.hpp"
+#include "inbox/postgres/errors.hpp"
 #include "inbox/values/error.hpp"
 #include "inbox/values/time.hpp"
 
@@ -137,6 +138,9 @@ private:
   std::unique_ptr<PGconn, finish> conn_;
   std::vector<std::string> secrets_;
   std::optional<failure> lost_;
+  commit_warnings warnings_;
+  /// Stands for the last error, if that is a commit that a node has rejected.
+  std::optional<failure> rejected_commit_;
   bool is_citus_ = false;
   std::atomic<bool> is_lost_{false};
   std::atomic<bool> interrupted_{false};

@@ -11,9 +11,6 @@ namespace inbox::postgres {
 
 namespace {
 
-/// Notices are written for people at a console.
-void drop_notice(void*, const PGresult*) {}
-
 PGconn* start_connecting(const parameter_list& parameters) {
   std::vector<const char*> names;
   std::vector<const char*> values;
@@ -126,7 +123,11 @@ expected<void> link::log_in(const parameter_list& parameters,
     return refuse(errc::connect, "out of memory or file descriptors");
   if (const char* password = PQpass(raw()))
     hide(password);
-  PQsetNoticeReceiver(raw(), drop_notice, nullptr);
+  const auto on_notice = [](void* self, const PGresult* notice) noexcept {
+    auto& receiver = *static_cast<link*>(self);
+    receiver.warnings_.add(notice, receiver.secrets_);
+  };
+  PQsetNoticeReceiver(raw(), on_notice, this);
   // Only the verbose text of a refused login holds its SQLSTATE.
   PQsetErrorVerbosity(raw(), PQERRORS_VERBOSE);
   const auto seconds = positive_option(raw(), "connect_timeout", 0);

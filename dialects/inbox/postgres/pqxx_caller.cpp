@@ -17,7 +17,7 @@ failure failure_of(const pqxx::sql_error& e) {
   text = text.substr(0, text.find('\n'));
   if (const auto at = text.find(":  "); at != std::string_view::npos)
     text.remove_prefix(at + 3);
-  return failure{classify(e.sqlstate()), std::string{text}}.with_native(
+  return failure{classify(e.sqlstate(), text), std::string{text}}.with_native(
     std::string{e.sqlstate()});
 }
 
