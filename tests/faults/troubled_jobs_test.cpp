@@ -196,9 +196,9 @@ private:
       ids.push_back(job.at(0).value_or(""));
     CAF_REQUIRE_EQUAL(std::ssize(ids), troubled_rows);
     const auto is_logged = [&](const std::string& id) {
-      return place_.logged("queue=" + row.queue + " id=" + id + " write=",
-                           log_level::warning)
-             > 0;
+      const auto job = "queue=" + row.queue + " id=" + id;
+      return place_.logged(job + " write=", log_level::warning) > 0
+             || place_.logged(job + " event=", log_level::error) > 0;
     };
     INBOX_UNTIL(place_, std::ranges::all_of(ids, is_logged));
     const auto names_all = [&ids](const std::string& text) {

@@ -55,7 +55,8 @@ void delivery_log::concluded(const delivery& d, const conclusion& c) {
     else
       counters_->add<&queue_snapshot::undecodable>();
     auto entry = job_entry(
-      ran || is_first(d) ? log_level::warning : log_level::debug,
+      ran || is_first(d.id().to_display()) ? log_level::warning
+                                           : log_level::debug,
       ran ? "the handler failed" : unread(of_->of(), *c.fault), d);
     entry.fields.emplace_back("event", to_string(c.decision.end.what));
     tell(std::move(entry), c.fault);
@@ -160,15 +161,9 @@ void delivery_log::failed(const settlement& end,
 }
 
 void delivery_log::refused(const settlement& end, const failure& why) {
-  constexpr std::size_t remembered = 100;
-  std::unique_lock lock{mutex_};
-  const bool is_new = refusals_.size() < remembered
-                      && refusals_
-                           .insert(std::string{to_string(end.what)}
-                                   + (why.native().empty() ? why.message()
-                                                           : why.native()))
-                           .second;
-  lock.unlock();
+  const bool is_new = is_first(
+    id_text(end.id) + '\n'
+    + (why.native().empty() ? why.message() : why.native()));
   const auto& of = of_->of();
   const bool moves = end.what == event::dead_letter;
   const auto target = of.dead_letter_table();
@@ -195,12 +190,12 @@ void delivery_log::count(event what) {
   }
 }
 
-bool delivery_log::is_first(const delivery& d) {
+bool delivery_log::is_first(std::string key) {
   constexpr std::size_t remembered = 10'000;
   const std::lock_guard lock{mutex_};
-  if (unread_.size() == remembered)
-    unread_.clear();
-  return unread_.insert(d.id().to_display()).second;
+  if (logged_.size() == remembered)
+    logged_.clear();
+  return logged_.insert(std::move(key)).second;
 }
 
 void delivery_log::tell_row(std::string text, const delivery& d,

@@ -33,10 +33,10 @@ public:
   void abandoned(const delivery& d);
 
   /// Of settlements that fail in an outage because their sessions were lost,
-  /// the first is an error and the others are told at `debug`; so are those
-  /// that the database refuses for the same reason.
+  /// the first is an error and the others are told at `debug`.
   void settled(const settlement& end, const inbox::settled& result,
                instant now);
+  /// An error for each job and cause. Repeats are logged at `debug`.
   void refused(const settlement& end, const failure& why);
 
 private:
@@ -44,9 +44,8 @@ private:
               instant now);
   void expired(const delivery& job);
   void count(event what);
-  /// Whether this row is told of for the first time as one that no handler can
-  /// read: it comes back until somebody mends it.
-  bool is_first(const delivery& d);
+  /// Whether a job's trouble, which returns until it is fixed, is new.
+  bool is_first(std::string key);
   void tell_row(std::string text, const delivery& d,
                 const std::optional<failure>& why = {},
                 log_level level = log_level::warning);
@@ -61,8 +60,7 @@ private:
   std::mutex mutex_; ///< of what follows
   burst losses_;     ///< of sessions with settlements on them
   instant next_expiry_line_{};
-  std::set<std::string> refusals_; ///< causes that were told of
-  std::set<std::string> unread_;   ///< ids of rows that were told of
+  std::set<std::string> logged_; ///< the keys that `is_first` has seen
 };
 
 } // namespace inbox::actors

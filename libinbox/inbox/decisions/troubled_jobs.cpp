@@ -150,7 +150,9 @@ std::vector<store::troubled_job> troubled_jobs::take_new(instant now) {
     if ((is_lasting || which == part::lease)
         && !std::exchange(job.counts, true))
       on_change();
-    if (is_lasting && !std::exchange(job.is_lasting, true)) {
+    // The queue logs a rejected outcome, on custom databases too.
+    if (is_lasting && !std::exchange(job.is_lasting, true)
+        && (which != part::outcome || job.report.is_locked)) {
       const auto other = entries_.find(
         {which == part::lease ? part::outcome : part::lease, at->first.second});
       if (other == entries_.end() || !other->second.is_lasting)

@@ -50,7 +50,7 @@ CAF_TEST(a rejection is reported at once and until the job is written) {
     return report ? std::ssize(*report) : -1;
   };
   CAF_CHECK_EQUAL(settle(jobs, 1, errc::constraint, start).size(), 1U);
-  CAF_CHECK_EQUAL(jobs.take_new(start).size(), 1U);
+  CAF_CHECK(jobs.take_new(start).empty()); // the queue logs it
   CAF_CHECK_EQUAL(reported(start), 1);
   CAF_CHECK_EQUAL(reported(start + 1s), -1);
   CAF_CHECK_EQUAL(reported(start + 8s), 1);
