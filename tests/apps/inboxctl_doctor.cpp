@@ -144,7 +144,9 @@ CAF_TEST(a queue that stands still is told why) {
     CAF_CHECK(says(of_check(healthy(at), "waiting"), "no job is running"));
     at.sql("UPDATE @jobs SET locked_until = '2099-01-01 00:00:00' "
            "WHERE id = 1");
-    CAF_CHECK(says(of_check(healthy(at), "waiting"), "handlers are stuck"));
+    CAF_CHECK(
+      says(of_check(healthy(at), "waiting"),
+           "(job 1): there are too few workers, or handlers are stuck"));
     at.sql("UPDATE @jobs SET queue = 'dead' WHERE id = 1");
     CAF_CHECK(of_check(healthy(at), "groups").is_null());
     at.sql("UPDATE @jobs SET queue = 'emials' WHERE id = 2");
@@ -161,7 +163,7 @@ CAF_TEST(a row that is in work for long is told of) {
     at.sql("UPDATE @jobs SET due = '2026-01-01 00:00:00', locked_until = "
            "'2099-01-01 00:00:00'");
     const auto seen = of_check(healthy(at), "in work");
-    CAF_CHECK(says(seen, "its handler is slow or stuck"));
+    CAF_CHECK(says(seen, "(job 1): its handler is slow or stuck"));
   });
 }
 

@@ -79,17 +79,35 @@ duration time_since_due(const job_summary& job) {
   return due ? host_now() - std::max(*due, time_point{}) : duration{};
 }
 
-/// Finds jobs that are still running long after they were due.
-void find_hanging(const job_page& first, findings& into) {
+/// The ids of the first jobs in that state that were due long enough ago.
+std::string ids_of_oldest(const job_page& first, job_state state,
+                          duration age) {
+  std::string ids;
+  std::size_t count = 0;
+  for (const auto& job : first.jobs)
+    if (job.state == state && time_since_due(job) >= age
+        && count++ <= most_shown)
+      ids.append(ids.empty() ? "" : ", ")
+        .append(count <= most_shown ? escape_controls(id_text(job.id)) : "...");
+  return count == 0 ? "" : (count == 1 ? " (job " : " (jobs ") + ids + ")";
+}
+
+duration longest_since_due(const job_page& first, job_state state) {
   duration longest{};
   for (const auto& job : first.jobs)
-    if (job.state == job_state::in_work)
+    if (job.state == state)
       longest = std::max(longest, time_since_due(job));
+  return longest;
+}
+
+/// Finds jobs that are still running long after they were due.
+void find_hanging(const job_page& first, findings& into) {
+  const auto longest = longest_since_due(first, job_state::in_work);
   if (longest >= long_work)
     advise(into, "in work",
-           "a job that was due " + in_words(longest)
-             + " ago is still running: its handler is slow or stuck, or it "
-               "waits behind such a job",
+           "a job that was due " + in_words(longest) + " ago is still running"
+             + ids_of_oldest(first, job_state::in_work, long_work)
+             + ": its handler is slow or stuck, or it waits behind such a job",
            end_hanging);
 }
 
@@ -106,15 +124,15 @@ queue_backlog backlog_in(const job_page& first) {
 /// Finds a job that has been ready for long, and the reason.
 void find_waiting(admin& api, const subscription& queue, const job_page& first,
                   findings& into) {
-  duration waited{};
-  for (const auto& job : first.jobs)
-    if (job.state == job_state::ready)
-      waited = std::max(waited, time_since_due(job));
+  const auto waited = longest_since_due(first, job_state::ready);
   if (waited < long_wait)
     return find_hanging(first, into);
   const auto backlog = backlog_in(first);
   const auto wait = api.explain_wait(queue, backlog).value_or(wait_report{});
-  const auto text = "a job has been ready for " + in_words(waited);
+  auto text = "a job has been ready for " + in_words(waited);
+  if (const auto ids = ids_of_oldest(first, job_state::in_work, long_wait);
+      !ids.empty())
+    text += ", behind running work" + ids;
   if (!wait.cause.empty())
     advise(into, "waiting", text + ": " + wait.cause,
            wait.reason == wait_reason::blocked
@@ -122,7 +140,8 @@ void find_waiting(admin& api, const subscription& queue, const job_page& first,
              : "more workers would not help; raise the limit if it is too low");
   else if (first.hides_work)
     advise(into, "waiting",
-           "a job has been ready or running for " + in_words(waited),
+           "a job has been ready or running for " + in_words(waited)
+             + ids_of_oldest(first, job_state::ready, long_wait),
            "check the service's log and metrics");
   else if (backlog.running > 0 || wait.running > 0)
     advise(into, "waiting",
@@ -292,6 +311,33 @@ void find_failed_records(admin& reader, const subscription& outbox,
          command_for("outbox list", outbox.name) + " # shows why");
 }
 
+/// A record that is not due has failed, or waits for its handler. One that is
+/// due may be so since 1970, so its age counts too.
+void find_unsent_records(admin& reader, const subscription& outbox,
+                         findings& into) {
+  const auto counts = reader.record_stats(outbox).value_or(record_counts{});
+  auto waited = std::chrono::floor<duration>(
+    std::chrono::duration<double>{counts.oldest_seconds.value_or(0)});
+  if (waited < long_wait)
+    return;
+  const auto first = reader.list(
+    outbox, {.limit = look_statements::first, .order = job_order::preview});
+  const auto lacks_due_time = [](const job_summary& record) {
+    return record.state == job_state::ready && record.retry_after.is_null();
+  };
+  if (first && std::ranges::none_of(first->jobs, lacks_due_time))
+    waited = std::min(waited, longest_since_due(*first, job_state::ready));
+  if (waited < long_wait)
+    return;
+  const auto text = "a record has been ready for " + in_words(waited);
+  if (first && backlog_in(*first).running > 0)
+    advise(into, "waiting", text + ": the relay is too slow, or is stuck",
+           "check the relay's log and its destination");
+  else
+    advise(into, "waiting", text + ", and none is being sent",
+           command_for("relay", outbox.name) + " # if no relay is running");
+}
+
 } // namespace
 
 expected<findings> admin::doctor(const subscription& queue,
@@ -356,6 +402,7 @@ expected<findings> admin::doctor_outbox(const subscription& outbox,
     advise_column(records, column_role::created_at, "how old a record is", all);
     admin same{pool_, call.link};
     find_failed_records(same, outbox, all);
+    find_unsent_records(same, outbox, all);
     find_unknown_names(call, all);
     return all;
   });
