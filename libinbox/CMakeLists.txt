@@ -183,6 +183,7 @@ inbox_library(core
     inbox/steps/effects.cpp
     inbox/steps/send_signal.cpp
     inbox/steps/typed_actor.cpp
+    inbox/store/bulk_change.cpp
     inbox/store/claims/claimed_cells.cpp
     inbox/store/claims/floor_survey.cpp
     inbox/store/claims/job_probes.cpp

@@ -31,6 +31,7 @@ add_library(inboxctl_parts STATIC
   commands/outbox_changes.cpp
   commands/pause.cpp
   commands/prune.cpp
+  commands/rejected_rows.cpp
   commands/relay.cpp
   commands/relay_checks.cpp
   commands/relaying.cpp

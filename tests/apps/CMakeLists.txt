@@ -20,6 +20,7 @@ if(TARGET inboxctl AND INBOX_SQLITE)
       inboxctl_prune.cpp
       inboxctl_redrive.cpp
       inboxctl_refusals.cpp
+      inboxctl_rejected_rows.cpp
       inboxctl_relay.cpp
       inboxctl_row_text.cpp
       inboxctl_rows.cpp

@@ -118,6 +118,10 @@ next 0 'set_aside .* due .* Time out' 1234 mail bank --error 'time OUT'
 next 0 'inboxctl mail' 1234 list bank --error 'time out'
 next 2 'requires --error' 1234 mail bank --resend-all
 next 0 'would send 1 message again' 1234 mail bank --error time --resend-all --dry-run
+sql "CREATE TRIGGER frozen BEFORE DELETE ON inbox_messages BEGIN
+  SELECT RAISE(ABORT, 'frozen'); END"
+next 1 'could not change 2: .*frozen' 1234 mail bank --error time --resend-all
+sql 'DROP TRIGGER frozen'
 next 0 '"resent":1,"kept":0' 1234 mail bank --error time --resend-all --json
 
 row 2 'job 1 is the actor "idle"' 1234 erase bank 1

@@ -31,7 +31,7 @@ CAF_TEST(records are listed and shown and ended and repeated by hand) {
     CAF_CHECK(shown["created_at"].is_string());
     CAF_CHECK_EQUAL(at.run({"outbox", "show", "emails", "--id", "4"}).code, 1);
     at.sql("UPDATE @box SET due = '2099-01-01 00:00:00', attempt = 7, "
-           "locked_until = '2099-01-01 00:00:00' WHERE id = 3");
+           "locked_until = '2020-01-01 00:00:00' WHERE id = 3");
     const auto resent = at.run(
       {"outbox", "resend", "emails", "--id", "1", "3", "77"});
     CAF_CHECK_EQUAL(resent.out, "2 records of emails due again, 1 not found\n");
@@ -40,6 +40,52 @@ CAF_TEST(records are listed and shown and ended and repeated by hand) {
     CAF_CHECK_EQUAL(stats_of(at)["waiting"], 3);
     CAF_CHECK_EQUAL(at.run({"relay", "--until-empty"}).code, 0);
     CAF_CHECK_EQUAL(at.sql("SELECT id FROM @jobs")->size(), 3u);
+  });
+}
+
+CAF_TEST(a record that a relay has leased is neither dropped nor resent) {
+  for_each_place(routed(), [](const place& at) {
+    leave(at, "emails", {"held", "free"});
+    at.sql("UPDATE @box SET locked_until = '2099-01-01 00:00:00' WHERE id = 1");
+    for (const auto* command : {"resend", "drop"}) {
+      const auto alone = at.run({"outbox", command, "emails", "--id", "1"});
+      CAF_CHECK_EQUAL(alone.code, 1);
+      CAF_CHECK(alone.says("may still be sent"));
+    }
+    const auto both = at.run({"outbox", "drop", "emails", "--id", "1", "2"});
+    CAF_CHECK_EQUAL(both.code, 1);
+    CAF_CHECK_EQUAL(both.out,
+                    "dropped 1 record of emails, 0 were not waiting\n");
+    CAF_CHECK(both.says("could not change 1: a relay"));
+    CAF_CHECK_EQUAL(stats_of(at)["waiting"], 1);
+  });
+}
+
+CAF_TEST(a record that a relay has locked is not dropped) {
+  const auto sends = plain_outbox("order", "exec = [\"./send\"]\n");
+  for_each_server(sends, [](const place& at) {
+    at.script("send", "echo >began; until [ -e go ]; do sleep 0.05; done");
+    at.sql("INSERT INTO @plain (name, body) VALUES ('order', 'a')");
+    const auto relay = at.start({"relay", "--until-empty"});
+    CAF_REQUIRE(eventually([&] { return fs::exists(at.folder() / "began"); }));
+    const auto dropped = at.run({"outbox", "drop", "order", "--id", "1"});
+    write_file(at.folder() / "go", "");
+    CAF_CHECK_EQUAL(dropped.code, 1);
+    CAF_CHECK(dropped.says("may still be sent"));
+    CAF_CHECK_EQUAL(relay->wait().code, 0);
+  });
+}
+
+CAF_TEST(a doctor warns of old records that are due and not being sent) {
+  for_each_place(routed(), [](const place& at) {
+    const auto warns = [&at](const std::string& change) {
+      at.sql("UPDATE @box SET " + change);
+      return count_of(at.run({"doctor"}).out, "inboxctl relay emails") == 1;
+    };
+    leave(at, "emails", {"one"});
+    CAF_CHECK(!warns("due = '2020-01-01 00:00:00'"));
+    CAF_CHECK(warns("created_at = '2020-01-01 00:00:00'"));
+    CAF_CHECK(!warns("due = '2099-01-01 00:00:00'"));
   });
 }
 

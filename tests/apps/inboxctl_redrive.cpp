@@ -186,8 +186,8 @@ CAF_TEST(an id that is in the queue already keeps none of the others back) {
       at.sql("INSERT INTO @dead (id, body) VALUES (" + id + ", 'dead')");
     const auto ended = at.run({"redrive", "bare", "--json"});
     CAF_CHECK_EQUAL(ended.code, 1);
-    CAF_CHECK_EQUAL(ended.out,
-                    "{\"queue\":\"bare\",\"redriven\":2,\"kept\":1}\n");
+    CAF_CHECK(ended.out.starts_with(
+      R"({"queue":"bare","redriven":2,"kept":1,"rejected":[{"id":1,)"));
     CAF_CHECK(ended.says("1 dead letter stays"));
     CAF_CHECK_EQUAL(at.sql("SELECT id FROM @dead")->size(), 1u);
     CAF_CHECK_EQUAL(at.sql("SELECT id FROM @bare_jobs")->size(), 3u);

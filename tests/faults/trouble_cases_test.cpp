@@ -130,6 +130,39 @@ CAF_TEST(a job whose follow-up is rejected can be cancelled) {
   CAF_CHECK_EQUAL(place.seen.size(), 1U);
 }
 
+CAF_TEST(a rejected child holds back the cancel of no other child) {
+  for (const auto where : lease_cells) {
+    if (!has_server(where))
+      continue;
+    standard_stand place{where};
+    const auto queue = place.standard();
+    const std::array children{child_jobs{
+      .queue = queue,
+      .jobs = {{.payload = "a"}, {.payload = "odd"}, {.payload = "b"}}}};
+    const auto parent = unbox(place.api.enqueue_after(queue, {}, children));
+    troublemaker application{place, trouble::rejection, "inbox_jobs"};
+    const auto odd = application.begin("payload = 'odd'").front();
+    const auto why = refusal(place.api.cancel(queue, {parent}));
+    CAF_CHECK(why.message().starts_with("the child " + odd + " is not"));
+    CAF_CHECK_EQUAL(place.jobs_where("status = 'discarded'"), 3);
+  }
+}
+
+CAF_TEST(a rejected job holds back the retry of no other job) {
+  for (const auto where : lease_cells) {
+    if (!has_server(where))
+      continue;
+    standard_stand place{where};
+    const auto queue = place.standard();
+    const std::vector<value> ids{place.enqueue("odd", {.delay = 1h}),
+                                 place.enqueue("x", {.delay = 1h})};
+    troublemaker application{place, trouble::rejection, "inbox_jobs"};
+    application.begin("payload = 'odd'");
+    const auto done = unbox(place.api.retry_now(queue, ids));
+    CAF_CHECK(done.rows == 1 && done.kept == 1 && done.why);
+  }
+}
+
 CAF_TEST(doctor says when it cannot look for troubled jobs) {
   standard_stand place{cell::sqlite_lease};
   const auto queue = place.standard();

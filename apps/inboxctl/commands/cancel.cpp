@@ -11,6 +11,7 @@
 
 #include "commands/actor_guard.hpp"
 #include "commands/actor_keys.hpp"
+#include "commands/rejected_rows.hpp"
 #include "duration_option.hpp"
 #include "json_text.hpp"
 #include "octets.hpp"
@@ -111,7 +112,7 @@ cancel_rows(inbox::admin& admin, const inbox::subscription& queue,
             const reporter& tell) {
   constexpr const char* names[] = {"ended",     "in-work",     "unknown",
                                    "untouched", "cleaning-up", "requested",
-                                   "too-late"};
+                                   "too-late",  "rejected"};
   std::vector<inbox::cancel_report> reports(ids.size());
   const auto state = how.filter.stored_state();
   std::stop_source stop;
@@ -207,6 +208,8 @@ void print_json(const cancel_options& how, const std::vector<row_found>& rows) {
       all.back()["unread_messages"] = r.report.unread_messages;
     if (r.report.has_completed)
       all.back()["completed"] = true;
+    if (r.report.why)
+      all.back()["error"] = r.report.why->message();
     if (r.is_actor)
       all.back().update({{"actor", true}, {"actor_key", r.actor_key}});
   }
@@ -310,6 +313,12 @@ expected<exit_code> run(const cancel_options& how, const surroundings& with) {
       "finishes as usual; --force ends it without a clean-up");
     is_good = false;
   }
+  std::vector<inbox::rejected_row> rejected;
+  for (const auto& row : *rows)
+    if (row.report.why)
+      rejected.push_back({.id = row.id, .why = *row.report.why});
+  report_rejected(rejected, with.tell);
+  is_good &= rejected.empty();
   const auto left = std::ranges::count(*rows, "untouched", &row_found::state);
   if (left > 0)
     with.tell.complain(fmt::format(

@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <iostream>
 
 #include <CLI/CLI.hpp>
@@ -5,6 +6,7 @@
 
 #include "commands/actor_keys.hpp"
 #include "commands/mail_list.hpp"
+#include "commands/rejected_rows.hpp"
 #include "octets.hpp"
 #include "whole_number.hpp"
 #include "workspace.hpp"
@@ -82,21 +84,27 @@ inbox::expected<std::string> set_hanging_aside(inbox::admin& admin,
     });
 }
 
-std::string resent_text(const inbox::change_result& result, bool dry_run,
-                        bool as_json) {
-  if (as_json)
-    return document(
-      {{"resent", result.rows},
-       {"kept", result.kept},
-       {"dry_run", dry_run},
-       {"error", result.why ? json(result.why->message()) : json()}});
+exit_code print_resent(const inbox::change_result& result, bool dry_run,
+                       const surroundings& with) {
+  json summary{{"resent", result.rows},
+               {"kept", result.kept},
+               {"dry_run", dry_run},
+               {"error", result.why ? json(result.why->message()) : json()}};
+  add_rejected(result.rejected, summary);
   auto text = fmt::format("{} {} message{} again\n",
                           dry_run ? "would send" : "sent", result.rows,
                           result.rows == 1 ? "" : "s");
   if (result.why)
     text += fmt::format("kept {} aside: {}\n", result.kept,
                         printable(result.why->message()));
-  return text;
+  std::cout << (with.options.json ? document(summary) : text);
+  report_rejected(result.rejected, with.tell);
+  // Messages that the command's own rules keep aside are no failure.
+  const auto is_rejected = [](const inbox::rejected_row& row) {
+    return !row.why.native().empty();
+  };
+  return std::ranges::any_of(result.rejected, is_rejected) ? exit_code::failed
+                                                           : exit_code::success;
 }
 
 /// @returns what the command prints.
@@ -113,13 +121,6 @@ inbox::expected<std::string> apply_to_mail(const workspace& work,
   };
   if (given.sets_hanging_aside)
     return set_hanging_aside(admin, queue, id, given, as_json);
-  if (given.resends_all)
-    return admin
-      .resend_messages(queue, given.listing.error,
-                       {.dry_run = given.dry_run, .with_told = given.with_told})
-      .map([&](const inbox::change_result& result) {
-        return resent_text(result, given.dry_run, as_json);
-      });
   if (given.aside.number || given.aside.step)
     return admin.set_aside(queue, id, given.aside)
       .map(report("set_aside", given.aside.number.value_or(0) < 0
@@ -147,6 +148,14 @@ inbox::expected<exit_code> run_mail(const mail_arguments& given,
     return tl::unexpected{work.error()};
   const auto& queue = work->queues.front().queue;
   auto admin = admin_of(*work);
+  if (given.resends_all)
+    return admin
+      .resend_messages(queue, given.listing.error,
+                       {.dry_run = given.dry_run, .with_told = given.with_told})
+      .map_error(explaining(queue))
+      .map([&](const inbox::change_result& result) {
+        return print_resent(result, given.dry_run, with);
+      });
   inbox::expected<inbox::value> id;
   if (given.id)
     id = given.is_by_key ? find_actor(admin, queue, *given.id)

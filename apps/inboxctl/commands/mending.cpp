@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "commands/actor_guard.hpp"
+#include "commands/rejected_rows.hpp"
 #include "progress.hpp"
 
 namespace inboxctl {
@@ -53,6 +54,7 @@ void complain_of(const change_result& done, const row_change& how,
       "{} {}{}: {}", amount(done.kept, how), done.kept == 1 ? "stays" : "stay",
       done.why->native().empty() ? "" : ", rejected by the database",
       done.why->to_string()));
+  report_rejected(done.rejected, tell);
 }
 
 /// Old rows of a large table take longer to count than to find.
@@ -165,6 +167,7 @@ json to_json(const row_change& how, const change_result& done, bool dry_run) {
     told["actors_kept"] = done.actors_kept;
   if (done.messages_set_aside > 0)
     told["messages_set_aside"] = done.messages_set_aside;
+  add_rejected(done.rejected, told);
   if (dry_run)
     told["dry_run"] = true;
   return told;

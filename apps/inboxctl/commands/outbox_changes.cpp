@@ -5,6 +5,7 @@
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
 
+#include "commands/rejected_rows.hpp"
 #include "json_text.hpp"
 #include "workspace.hpp"
 
@@ -32,11 +33,17 @@ change(const records_named& which, change_by call, const surroundings& with) {
   });
 }
 
-exit_code tell_of_missing(const inbox::change_result& done,
-                          const std::string& name, const reporter& tell) {
+/// Prints the result as JSON or as text, and names the records that are left.
+exit_code print_change(const inbox::change_result& done, json result,
+                       const std::string& text, const std::string& name,
+                       const surroundings& with) {
+  add_rejected(done.rejected, result);
+  std::cout << (with.options.json ? document(result) : text);
   for (const auto& id : done.missing)
-    tell.complain(fmt::format("no record {} in {}", id_text(id), name));
-  return done.missing.empty() ? exit_code::success : exit_code::failed;
+    with.tell.complain(fmt::format("no record {} in {}", id_text(id), name));
+  report_rejected(done.rejected, with.tell);
+  return done.missing.empty() && !done.why ? exit_code::success
+                                           : exit_code::failed;
 }
 
 expected<exit_code> drop_records(const records_named& which,
@@ -44,15 +51,16 @@ expected<exit_code> drop_records(const records_named& which,
   const auto done = change(which, &inbox::admin::drop_records, with);
   if (!done)
     return tl::unexpected{done.error()};
-  if (with.options.json)
-    std::cout << document({{"name", which.name},
-                           {"dropped", done->rows},
-                           {"not_waiting", done->kept + done->missing.size()}});
-  else
-    std::cout << fmt::format("dropped {} of {}, {} were not waiting\n",
-                             records_in_words(done->rows), which.name,
-                             done->kept + done->missing.size());
-  return tell_of_missing(*done, which.name, with.tell);
+  const auto not_waiting = done->kept - done->rejected.size()
+                           + done->missing.size();
+  return print_change(*done,
+                      {{"name", which.name},
+                       {"dropped", done->rows},
+                       {"not_waiting", not_waiting}},
+                      fmt::format("dropped {} of {}, {} were not waiting\n",
+                                  records_in_words(done->rows), which.name,
+                                  not_waiting),
+                      which.name, with);
 }
 
 expected<exit_code> resend_records(const records_named& which,
@@ -60,15 +68,14 @@ expected<exit_code> resend_records(const records_named& which,
   const auto done = change(which, &inbox::admin::resend_records, with);
   if (!done)
     return tl::unexpected{done.error()};
-  if (with.options.json)
-    std::cout << document({{"name", which.name},
-                           {"resent", done->rows},
-                           {"missing", done->missing.size()}});
-  else
-    std::cout << fmt::format("{} of {} due again, {} not found\n",
-                             records_in_words(done->rows), which.name,
-                             done->missing.size());
-  return tell_of_missing(*done, which.name, with.tell);
+  return print_change(*done,
+                      {{"name", which.name},
+                       {"resent", done->rows},
+                       {"missing", done->missing.size()}},
+                      fmt::format("{} of {} due again, {} not found\n",
+                                  records_in_words(done->rows), which.name,
+                                  done->missing.size()),
+                      which.name, with);
 }
 
 /// Both take a name and ids.

@@ -32,6 +32,9 @@ struct ask_target;
 /// opens on first use and reopens after it was lost; a failed call is never
 /// repeated. Use an object from one thread at a time.
 ///
+/// A call that changes several rows goes on past one that the database rejects,
+/// and lists it in `change_result::rejected`.
+///
 /// An outbox is passed as a `subscription` with the name of its messages and
 /// the table of its records. An id may be given as text, as `id_text` prints
 /// it.
@@ -143,7 +146,7 @@ public:
   expected<change_result> redrive(const subscription& queue,
                                   const redrive_options& which = {},
                                   const change_options& options = {});
-  /// Makes delayed jobs due now, in one transaction, and keeps their attempts.
+  /// Makes delayed jobs due now, and keeps their attempts.
   /// An id that is not that of a delayed job is reported as `missing`.
   /// @returns `errc::missing_role` if the table has no due times.
   expected<change_result> retry_now(const subscription& queue,
@@ -283,10 +286,12 @@ public:
   /// Reads a record with its message; nothing if there is no such record.
   expected<std::optional<record_summary>>
   show_record(const subscription& outbox, const value& id);
-  /// Ends waiting records as if they were processed, in one transaction.
+  /// Ends waiting records as if they were processed. A record that a relay
+  /// holds is rejected with `errc::conflict`, because it may still be sent.
   expected<change_result> drop_records(const subscription& outbox,
                                        const std::vector<value>& ids);
-  /// Makes records due again at their first attempt, in one transaction.
+  /// Makes records due again at their first attempt. A record that a relay
+  /// holds is rejected with `errc::conflict`.
   expected<change_result> resend_records(const subscription& outbox,
                                          const std::vector<value>& ids);
 

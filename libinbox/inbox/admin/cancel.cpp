@@ -110,6 +110,12 @@ expected<row_cancel::state> row_cancel::end(const claimed_rows& taken,
   const auto went = on_.run(request, now).settlements.front();
   if (went.went == settled::how::lost)
     return state::in_work;
+  // Otherwise no worker could take the job until this claim's lease ends.
+  if (went.why && went.why->is_refusal()
+      && of_.description.kind() == form::lease) {
+    request.settlements = {release(*row)};
+    (void)on_.run(request, now);
+  }
   if (went.why)
     return tl::make_unexpected(*went.why);
   if (!is_it)

@@ -83,6 +83,7 @@ struct cancel_report {
   std::uint64_t unread_messages = 0;
   /// The running job has ended by its own outcome, before the cancel could.
   bool has_completed = false;
+  std::optional<failure> why{}; ///< Set if its state is `rejected`.
 };
 
 /// How jobs are cancelled.

@@ -86,11 +86,17 @@ struct record_page {
   std::optional<value> next{};
 };
 
+/// A job or a record that could not be changed.
+struct rejected_row {
+  value id;    ///< Its id. For a message, that of its job.
+  failure why; ///< The error of its transaction.
+};
+
 /// The result of a change of jobs or records.
 struct change_result {
   std::uint64_t rows = 0; ///< Changed, or would be changed in a dry run.
-  /// Left as they were: jobs that the database refused to change, or records
-  /// that were already processed.
+  /// Left as they were: rows that could not be changed, and records that were
+  /// already processed.
   std::uint64_t kept = 0;
   std::optional<failure> why{}; ///< The database's first refusal.
   std::vector<value> missing{}; ///< Requested ids that matched nothing.
@@ -109,6 +115,8 @@ struct change_result {
   std::uint64_t actors = 0;
   /// Typed actors that were left alone; see `change_options::with_actors`.
   std::uint64_t actors_kept = 0;
+  /// The first 10,000 of `kept` whose change has failed.
+  std::vector<rejected_row> rejected{};
 };
 
 /// The result of cancelling one job.
@@ -121,6 +129,9 @@ enum class cancel_state : std::uint8_t {
   /// The cancel is recorded, but the workflow may finish without receiving it.
   requested,
   too_late, ///< The workflow has finished or died without cleaning up.
+  /// The job or one of its children could not be changed; see
+  /// `cancel_report::why`. If it is the only id, the call fails instead.
+  rejected,
 };
 
 /// The slots of a schedule.

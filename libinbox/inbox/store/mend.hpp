@@ -3,9 +3,9 @@
 #include <functional>
 #include <span>
 
-#include "inbox/admin/results.hpp"
 #include "inbox/checks/redrive.hpp"
 #include "inbox/statements/mending.hpp"
+#include "inbox/store/bulk_change.hpp"
 
 namespace inbox {
 
@@ -38,7 +38,7 @@ using mended = change_result;
 ///
 /// Each transaction finds a few hundred rows, locks them and changes them, so
 /// that none is settled or claimed meanwhile, and each is in exactly one place
-/// at any time. Those of a transaction that the database refuses go one by one,
+/// at any time. Those of a transaction that the database refuses go in parts,
 /// so that none stops the others. Rows that others have locked are passed over.
 /// @param ids these alone; all of them when there are none.
 /// @returns `errc::declaration` for a queue without dead letters and for two

@@ -5,6 +5,7 @@
 
 #include "inbox/statements/bindings.hpp"
 #include "inbox/statements/insertion.hpp"
+#include "inbox/store/bulk_change.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/durable/actors.hpp"
 #include "inbox/store/jobs/leaving_jobs.hpp"
@@ -119,7 +120,7 @@ expected<void> mender::change_page(const statement& find, ids by,
     lock_wait_.reset(); // No job is to blame, so all wait as usual.
     done = change_found(find, by, found);
   }
-  return done ? done : each_alone(found, done.error());
+  return done ? done : change_apart(found, done.error());
 }
 
 /// A full page of ids shares a transaction. The jobs that it skips as locked,
@@ -152,26 +153,35 @@ expected<mended> mender::named(ids rows) {
   return std::move(sum_);
 }
 
-expected<void> mender::each_alone(ids rows, const failure& why) {
-  if (rows.empty() || why.is_session_lost())
+/// Halving finds a rejected row in a few transactions. It would wait for a lock
+/// at each level, so after a lock the rows go singly.
+expected<void> mender::change_apart(ids rows, const failure& why) {
+  constexpr std::size_t most_changed_singly = 16;
+  if (rows.empty() || !store::concerns_rows({on_, sql_, what_.of}, why))
     return tl::make_unexpected(why);
+  if (rows.size() > most_changed_singly && why.is_refusal())
+    return change_part(rows.first(rows.size() / 2)).and_then([&] {
+      return change_part(rows.subspan(rows.size() / 2));
+    });
   for (const auto& id : rows)
     if (auto done = alone(id); !done)
       return tl::make_unexpected(std::move(done.error()));
   return {};
 }
 
+expected<void> mender::change_part(ids rows) {
+  std::vector<value> page{rows.begin(), rows.end()};
+  page.resize(by_.page, rows.back());
+  std::vector<value> found;
+  return change_page(by_.some, page, found);
+}
+
 expected<bool> mender::alone(const value& id) {
   std::vector<value> found;
   auto done = change_found(by_.one, {&id, 1}, found);
-  if (!done && (found.empty() || done.error().is_session_lost()))
-    return tl::make_unexpected(std::move(done.error()));
-  if (!done) {
-    ++sum_.kept;
-    if (!sum_.why)
-      sum_.why = std::move(done.error());
-  }
-  return !found.empty();
+  if (!done && !found.empty())
+    done = store::leave_row({on_, sql_, what_.of}, id, done.error(), sum_);
+  return done.map([&found] { return !found.empty(); });
 }
 
 expected<void> mender::change_found(const statement& find, ids by,

@@ -26,11 +26,12 @@ public:
 private:
   using ids = std::span<const value>;
 
-  /// Changes what `find` returns; singly if the database refuses them together.
+  /// Changes what `find` returns; in parts if the database refuses them.
   expected<void> change_page(const statement& find, ids by,
                              std::vector<value>& found);
-  /// After a refusal; a session that is lost has no second try.
-  expected<void> each_alone(ids rows, const failure& why);
+  /// Changes rows whose shared transaction has failed.
+  expected<void> change_apart(ids rows, const failure& why);
+  expected<void> change_part(ids rows);
   /// @returns whether it is one of them.
   expected<bool> alone(const value& id);
   /// Finds rows, changes them while they are locked, and counts them once that

@@ -29,16 +29,16 @@ expected<std::uint64_t> forget_seen(connection& on, const dialect& speaks,
 expected<std::uint64_t> prune_outbox(connection& database, const dialect& sql,
                                      std::span<const shared_records> names,
                                      time_point before) {
-  std::uint64_t gone = 0;
+  auto gone = forget_seen(database, sql, before);
+  // A record that cannot be deleted holds back no other name.
   for (const auto& name : names) {
+    if (database.is_lost())
+      break;
     const auto some = name->prune(database, before);
-    if (!some)
-      return some;
-    gone += *some;
+    if (gone)
+      gone = some.map([&gone](std::uint64_t count) { return *gone + count; });
   }
-  return forget_seen(database, sql, before).map([gone](std::uint64_t some) {
-    return gone + some;
-  });
+  return gone;
 }
 
 } // namespace inbox::actors

@@ -39,7 +39,7 @@ struct prune_task {
     conflicts = has_prune_conflict(batch) ? conflicts + 1 : 0;
     if (conflicts > 0 && conflicts <= most_quiet_conflicts)
       return settings.clock() + 100ms;
-    report(batch ? batch->deleted.why : batch.error(), settings.log);
+    report(batch, settings.log);
     // A batch skips locked rows, so a short one may not be a backlog's end.
     if (batch && batch->is_full) {
       rechecks = 2;
@@ -51,13 +51,19 @@ struct prune_task {
   }
 
   /// Logs the first error of a series. The pool reports lost connections.
-  void report(const std::optional<failure>& error, const log_sink& log) {
+  void report(const expected<pruned_batch>& batch, const log_sink& log) {
+    const auto error = batch ? batch->deleted.why : batch.error();
     if (error && error->is_session_lost())
       return;
-    if (!std::exchange(is_failing, error.has_value()) && error)
-      log({.level = log_level::warning,
-           .text = subject + " could not be deleted; the service keeps trying",
-           .fields = {{"queue", queue}, {"error", error->message()}}});
+    if (std::exchange(is_failing, error.has_value()) || !error)
+      return;
+    log_entry entry{
+      .level = log_level::warning,
+      .text = subject + " could not be deleted; the service keeps trying",
+      .fields = {{"queue", queue}, {"error", error->message()}}};
+    if (batch && !batch->deleted.rejected.empty())
+      entry.fields.emplace_back("id", id_text(batch->deleted.rejected[0].id));
+    log(entry);
   }
 
   std::string subject;

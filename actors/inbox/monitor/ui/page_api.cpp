@@ -18,6 +18,7 @@ const char* key_of(cancel_state state) {
     case cancel_state::cleaning_up: return "cleaning_up";
     case cancel_state::requested: return "requested";
     case cancel_state::too_late: return "too_late";
+    case cancel_state::rejected: return "rejected";
     default: return "missing";
   }
 }
@@ -37,11 +38,13 @@ expected<page_json> cancel_each(admin& api, const subscription& queue,
                                 cancel_options options) {
   std::uint64_t unread = 0;
   std::size_t completed = 0;
+  std::optional<failure> why;
   options.wait = cancel_wait;
   options.by = operator_name;
   options.report = [&](const cancel_report& job) {
     unread += job.unread_messages;
     completed += job.has_completed ? 1 : 0;
+    why = why ? why : job.why;
   };
   return api.cancel(queue, ids, options)
     .map([&](const std::vector<cancel_state>& states) {
@@ -54,6 +57,8 @@ expected<page_json> cancel_each(admin& api, const subscription& queue,
         result["unread_messages"] = unread;
       if (completed > 0)
         result["completed"] = completed;
+      if (why)
+        result["why"] = why->to_string();
       return result;
     });
 }
@@ -90,7 +95,10 @@ expected<page_json> retry_jobs(admin& api, const subscription& queue,
     auto missing = page_json::array();
     for (const auto& id : done.missing)
       missing.push_back(id_text(id));
-    return page_json{{"retried", done.rows}, {"missing", std::move(missing)}};
+    page_json result{{"retried", done.rows}, {"missing", std::move(missing)}};
+    if (done.why)
+      result.update({{"kept", done.kept}, {"why", done.why->to_string()}});
+    return result;
   });
 }
 

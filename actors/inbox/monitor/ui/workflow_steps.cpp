@@ -143,7 +143,10 @@ page_json with_steps(page_json view, admin& api, const subscription& queue,
 expected<page_json> wake_jobs(admin& api, const subscription& queue,
                               const std::vector<value>& ids) {
   return api.wake(queue, ids).map([](const change_result& done) {
-    return page_json{{"woken", done.rows}};
+    page_json result{{"woken", done.rows}};
+    if (done.why)
+      result.update({{"kept", done.kept}, {"why", done.why->to_string()}});
+    return result;
   });
 }
 

@@ -2,6 +2,7 @@
 
 #include "inbox/admin/durable/mail_repair.hpp"
 #include "inbox/commit/durable/message_closer.hpp"
+#include "inbox/store/bulk_change.hpp"
 #include "inbox/store/durable/actor_view.hpp"
 #include "inbox/store/durable/mail_view.hpp"
 #include "inbox/store/durable/replies.hpp"
@@ -259,11 +260,6 @@ expected<resend_plan> plan_resend(const store::executor& tables,
   });
 }
 
-bool concerns_one_message(const failure& why) {
-  return why.code() == errc::invalid_setting || why.code() == errc::no_such_job
-         || why.code() == errc::busy || why.code() == errc::constraint;
-}
-
 } // namespace
 
 expected<signal_result> admin::resend_message(const subscription& queue,
@@ -302,11 +298,17 @@ expected<change_result> admin::resend_messages(const subscription& queue,
     const auto sent = options.dry_run || held_back.contains(job)
                         ? signal_result::stored
                         : resend_message(queue, job, number);
-    if (!sent && !concerns_one_message(sent.error()))
-      return tl::make_unexpected(sent.error());
-    if (!sent && held_back.insert(job).second && !result.why)
-      result.why = sent.error();
-    ++(held_back.contains(job) ? result.kept : result.rows);
+    if (sent) {
+      ++(held_back.contains(job) ? result.kept : result.rows);
+    } else {
+      const value id{job};
+      const auto left = run(queue, [&](const detail::admin_call& call) {
+        return store::leave_row(call.tables(), id, sent.error(), result);
+      });
+      if (!left)
+        return tl::make_unexpected(left.error());
+      held_back.insert(job);
+    }
     if (options.progress && !options.progress(result.rows))
       break;
   }

@@ -5,6 +5,7 @@
 #include "inbox/commit/durable/actor_agenda.hpp"
 #include "inbox/statements/announcement.hpp"
 #include "inbox/statements/insertion.hpp"
+#include "inbox/store/bulk_change.hpp"
 #include "inbox/store/dead_letters.hpp"
 #include "inbox/store/durable/actor_view.hpp"
 #include "inbox/store/durable/actors.hpp"
@@ -55,11 +56,11 @@ expected<change_result> restore_actors(const admin_call& call,
     const auto restored = actors->contains(id_text(id))
                             ? store::transact(call.link, restore)
                             : false;
-    if (!restored && restored.error().code() != errc::constraint)
-      return tl::make_unexpected(restored.error());
     if (!restored) {
-      ++done.kept;
-      done.why = done.why.value_or(restored.error());
+      if (auto left = store::leave_row(call.tables(), id, restored.error(),
+                                       done);
+          !left)
+        return tl::make_unexpected(left.error());
     } else if (*restored) {
       ++done.rows;
       ++done.actors;

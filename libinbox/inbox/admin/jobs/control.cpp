@@ -6,6 +6,7 @@
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/workflows/family_cancel.hpp"
 #include "inbox/schedule/cron_expression.hpp"
+#include "inbox/store/bulk_change.hpp"
 #include "inbox/store/control/rates.hpp"
 #include "inbox/store/jobs/jobs.hpp"
 #include "inbox/store/pause.hpp"
@@ -29,7 +30,7 @@ bool wait_for_next_poll(const std::stop_token& stop) {
 }
 
 /// Cancels the plain, unclaimed jobs of a standard table, with one
-/// transaction for each chunk. After an error the rest are left as they are.
+/// transaction for each chunk. A chunk that fails is left as it is.
 /// @param on_cancelled gets the place of each such job among the ids.
 void cancel_plain_jobs(const admin_call& call, std::span<const value> ids,
                        const cancel_options& options,
@@ -53,11 +54,14 @@ void cancel_plain_jobs(const admin_call& call, std::span<const value> ids,
                              : store::cancel_unclaimed(batch, found);
       });
     };
-    return store::transact(call.link, cancel_locked).map([&] {
-      for (const auto& id : *locked)
-        if (const auto place = std::ranges::find(some, id); place != some.end())
-          on_cancelled(at + static_cast<std::size_t>(place - some.begin()));
-    });
+    if (auto done = store::transact(call.link, cancel_locked); !done)
+      return store::concerns_rows(call.tables(), done.error())
+               ? expected<void>{}
+               : done;
+    for (const auto& id : *locked)
+      if (const auto place = std::ranges::find(some, id); place != some.end())
+        on_cancelled(at + static_cast<std::size_t>(place - some.begin()));
+    return expected<void>{};
   });
 }
 
@@ -93,11 +97,14 @@ expected<std::vector<cancel_state>> cancel_jobs(const admin_call& call,
                                  options.skips_running)
                     .first->second;
       const auto state = job.look();
-      if (!state)
+      if (!state
+          && ((ids.size() == 1 && !options.in_bulk)
+              || !store::concerns_rows(call.tables(), state.error())))
         return tl::make_unexpected(state.error());
-      states[at] = *state;
-      if (!job.is_open()) {
-        report(job.report(at));
+      states[at] = state.value_or(cancel_state::rejected);
+      if (!state || !job.is_open()) {
+        report(state ? job.report(at)
+                     : cancel_report{.index = at, .why = state.error()});
         // Erasing withdraws the request, before a new job can get the same id.
         open.erase(at);
         ++ended;

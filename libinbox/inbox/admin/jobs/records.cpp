@@ -2,6 +2,8 @@
 
 #include "inbox/admin/call.hpp"
 #include "inbox/delivery/detail/event_calls.hpp"
+#include "inbox/statements/bindings.hpp"
+#include "inbox/store/bulk_change.hpp"
 
 namespace inbox {
 
@@ -59,34 +61,65 @@ record_change discard(const admin_call& call, record_statements all) {
   return by_statements(call, all.custom[event::discard]);
 }
 
-/// Changes each record: all of them or, on an error, none.
+enum class record_state : std::uint8_t { missing, waiting, processed };
+
+/// Locks a waiting record, so that no relay claims it before the commit. A
+/// relay sends from memory what it has claimed, so such a record is an error.
+/// @param lock finds and locks the record if it waits and no process holds it.
+expected<record_state> lock_record(const admin_call& call,
+                                   const statement& lock, const value& id) {
+  const auto locked = call.link.clock().and_then([&](time_point now) {
+    return execute(call.link, lock, call.queue, {&id, 1}, now);
+  });
+  if (!locked)
+    return tl::make_unexpected(locked.error());
+  if (locked->rows->size() > 0)
+    return record_state::waiting;
+  const auto found = read_record(call, admin_query::kind::find_record, id);
+  if (!found)
+    return tl::make_unexpected(found.error());
+  if (!*found)
+    return record_state::missing;
+  if (!(*found)->processed_at.is_null())
+    return record_state::processed;
+  return refuse(errc::conflict,
+                "a relay or another transaction holds the record, so its "
+                "message may still be sent; stop the relays, and try again");
+}
+
 expected<change_result> change_records(const admin_call& call,
                                        const std::vector<value>& ids,
                                        const record_change& change,
                                        bool waiting_only) {
-  const auto typed = read_ids(ids, call.link, call.queue);
+  const auto finds = call.sql.mend(
+    {.of = call.queue, .which = mending::rows::waiting});
+  const auto typed = finds.and_then(
+    [&](const auto&) { return read_ids(ids, call.link, call.queue); });
   if (!typed)
     return tl::make_unexpected(typed.error());
-  change_result result;
-  const auto change_all = [&]() -> expected<void> {
-    for (std::size_t at = 0; at < ids.size(); ++at) {
-      const auto& id = (*typed)[at];
-      const auto found = read_record(call, admin_query::kind::find_record, id);
-      if (!found)
-        return tl::make_unexpected(found.error());
-      if (!*found) {
-        result.missing.push_back(ids[at]);
-      } else if (waiting_only && !(*found)->processed_at.is_null()) {
-        ++result.kept;
-      } else {
-        if (auto done = change(id); !done)
-          return done;
-        ++result.rows;
-      }
-    }
-    return {};
+  const auto is_meant = [waiting_only](record_state state) {
+    return state == record_state::waiting
+           || (state == record_state::processed && !waiting_only);
   };
-  return store::transact(call.link, change_all).map([&] { return result; });
+  change_result result;
+  const auto change_one = [&](const value& id) {
+    const auto lock_and_change = [&] {
+      return lock_record(call, finds->one, id).and_then([&](auto state) {
+        return (is_meant(state) ? change(id) : expected<void>{}).map([state] {
+          return state;
+        });
+      });
+    };
+    return store::transact(call.link, lock_and_change).map([&](auto state) {
+      if (state == record_state::missing)
+        result.missing.push_back(ids[&id - typed->data()]); // as it was given
+      else
+        ++(is_meant(state) ? result.rows : result.kept);
+    });
+  };
+  return store::change_each(call.tables(), *typed, change_one, result).map([&] {
+    return std::move(result);
+  });
 }
 
 } // namespace

@@ -4,6 +4,7 @@
 
 #include "inbox/admin/workflows/family_cancel.hpp"
 #include "inbox/admin/workflows/forgotten_steps.hpp"
+#include "inbox/store/bulk_change.hpp"
 #include "inbox/store/durable/mail_view.hpp"
 #include "inbox/store/durable/replies.hpp"
 #include "inbox/store/jobs/jobs.hpp"
@@ -189,11 +190,17 @@ workflow_repair::repair_children(const std::string& run_id,
            [&] { return store::reopen_dead_children(tables, run_id, settled); })
     .and_then([&] { return store::read_unfinished_children(tables, run_id); })
     .and_then([&](const std::vector<child_status>& children) {
-      expected<void> done;
-      for (const auto& child : children)
-        if (std::ranges::count(settled, child.fan_out) == 0)
-          done = done.and_then([&] { return repair_child(child); });
-      return done;
+      expected<void> first_error;
+      for (const auto& child : children) {
+        if (std::ranges::count(settled, child.fan_out) > 0)
+          continue;
+        auto done = repair_child(child);
+        if (!done && !store::concerns_rows(tables, done.error()))
+          return done;
+        if (first_error)
+          first_error = std::move(done);
+      }
+      return first_error;
     });
 }
 

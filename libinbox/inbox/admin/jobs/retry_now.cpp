@@ -2,6 +2,7 @@
 
 #include "inbox/admin/call.hpp"
 #include "inbox/statements/bindings.hpp"
+#include "inbox/store/bulk_change.hpp"
 #include "inbox/store/jobs/jobs.hpp"
 #include "inbox/store/workflows/children.hpp"
 
@@ -27,25 +28,22 @@ expected<change_result> make_jobs_due(const detail::admin_call& call,
   // A column of whole seconds could round any other time into the future.
   const auto now = std::chrono::floor<std::chrono::seconds>(host_now());
   change_result result;
-  const auto update_all = [&]() -> expected<void> {
-    for (const auto& id : ids) {
-      const auto waits = has_unfinished_children(call, id);
-      if (!waits)
-        return tl::make_unexpected(waits.error());
-      if (*waits) { // its last child makes it due
-        result.missing.push_back(id);
-        continue;
-      }
-      const auto done = execute(call.link, update, call.queue, {&id, 1}, now);
-      if (!done)
-        return tl::make_unexpected(done.error());
-      result.rows += done->affected;
-      if (done->affected == 0)
-        result.missing.push_back(id);
-    }
-    return {};
+  const auto make_due = [&](const value& id) -> expected<std::uint64_t> {
+    const auto waits = has_unfinished_children(call, id);
+    if (waits != false) // its last child makes it due
+      return waits.map([](bool) { return std::uint64_t{0}; });
+    return execute(call.link, update, call.queue, {&id, 1}, now)
+      .map([](const execution& done) { return done.affected; });
   };
-  return store::transact(call.link, update_all).map([&] {
+  const auto change = [&](const value& id) {
+    return store::transact(call.link, [&] { return make_due(id); })
+      .map([&](std::uint64_t changed) {
+        result.rows += changed;
+        if (changed == 0)
+          result.missing.push_back(id);
+      });
+  };
+  return store::change_each(call.tables(), ids, change, result).map([&] {
     if (result.rows > 0)
       call.wake(call.queue);
     return std::move(result);

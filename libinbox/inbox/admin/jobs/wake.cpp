@@ -2,6 +2,7 @@
 
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/workflow_status.hpp"
+#include "inbox/store/bulk_change.hpp"
 #include "inbox/store/durable/mail_view.hpp"
 #include "inbox/store/schema/workflow_tables.hpp"
 
@@ -40,23 +41,34 @@ expected<std::uint64_t> wake_some(const detail::admin_call& call,
   });
 }
 
-/// Named jobs go one by one, so that each missing one is known.
+/// Named jobs go one by one, so that each missing one is known. So do those of
+/// a page that has failed.
 expected<change_result> wake_in_pages(const detail::admin_call& call,
                                       std::span<const value> ids,
                                       bool are_named,
                                       const change_options& options) {
   const std::size_t page = are_named ? 1 : 128;
   change_result result;
+  const auto wake = [&](std::span<const value> some) {
+    return wake_some(call, some, options.dry_run).map([&](std::uint64_t woken) {
+      result.rows += woken;
+      if (are_named && woken == 0)
+        result.missing.push_back(some.front());
+    });
+  };
+  const auto wake_one = [&wake](const value& id) { return wake({&id, 1}); };
   for (std::size_t at = 0; at < ids.size(); at += page) {
     if (at > 0 && options.progress && !options.progress(result.rows))
       break;
-    const auto woken = wake_some(
-      call, ids.subspan(at, std::min(page, ids.size() - at)), options.dry_run);
-    if (!woken)
-      return tl::make_unexpected(woken.error());
-    result.rows += *woken;
-    if (are_named && *woken == 0)
-      result.missing.push_back(ids[at]);
+    const auto some = ids.subspan(at, std::min(page, ids.size() - at));
+    auto done = wake(some);
+    if (!done && some.size() > 1
+        && store::concerns_rows(call.tables(), done.error()))
+      done = store::change_each(call.tables(), some, wake_one, result);
+    else if (!done && ids.size() > 1)
+      done = store::leave_row(call.tables(), some[0], done.error(), result);
+    if (!done)
+      return tl::make_unexpected(done.error());
   }
   if (result.rows > 0 && !options.dry_run)
     call.wake(call.queue);

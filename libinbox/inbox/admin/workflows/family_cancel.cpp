@@ -5,6 +5,7 @@
 #include <set>
 
 #include "inbox/admin/ids.hpp"
+#include "inbox/store/bulk_change.hpp"
 #include "inbox/store/durable/actors.hpp"
 #include "inbox/store/durable/mail_owner.hpp"
 #include "inbox/store/jobs/jobs.hpp"
@@ -18,7 +19,7 @@ namespace inbox {
 namespace {
 
 /// Cancels those of the children that wait in the parent's standard table, many
-/// in each transaction, until the first error.
+/// in each transaction.
 /// @returns the children that have to be cancelled one by one.
 expected<std::vector<child_status>>
 cancel_in_bulk(const family_cancel::context& shared, const subscription& queue,
@@ -39,12 +40,15 @@ cancel_in_bulk(const family_cancel::context& shared, const subscription& queue,
                     .sql = shared.sql,
                     .queue = queue,
                     .now = host_now()};
-  // After an error, the children that remain are cancelled one by one.
+  // The children of a transaction that fails are cancelled one by one.
   (void)store::in_chunks(ids, [&](std::span<const value> some, std::size_t) {
     if (shared.options.stop.stop_requested())
       return expected<void>{};
-    return store::transact(
+    auto done = store::transact(
       shared.database, [&] { return store::cancel_unclaimed(batch, some); });
+    return done || store::concerns_rows(batch.tables(), done.error())
+             ? expected<void>{}
+             : done;
   });
   // A clean-up may have begun by now, and its own children stay.
   std::set<std::string> fan_outs;
@@ -259,6 +263,8 @@ expected<void> family_cancel::cancel_children() {
        untried_.pop_front())
     if (auto started = start(untried_.front()); !started)
       return started;
+  if (child_error_ && !has_open_children())
+    return tl::make_unexpected(*child_error_);
   return {};
 }
 
@@ -276,12 +282,19 @@ expected<void> family_cancel::start(const child_status& child) {
 
 expected<void>
 family_cancel::look_at(std::list<family_cancel>::iterator child) {
-  return child->look().map([&](cancel_state) {
-    if (child->is_open())
-      return;
-    unread_by_children_ += child->report(0).unread_messages;
-    running_.erase(child);
-  });
+  const auto state = child->look();
+  if (state && child->is_open())
+    return {};
+  if (!state && !store::concerns_rows(child->tables(), state.error()))
+    return tl::make_unexpected(state.error());
+  if (!state && !child_error_)
+    child_error_ = failure{state.error().code(),
+                           "the child " + id_text(child->id_)
+                             + " is not cancelled: " + state.error().message()}
+                     .with_native(state.error().native());
+  unread_by_children_ += child->report(0).unread_messages;
+  running_.erase(child);
+  return {};
 }
 
 expected<subscription> queue_of_child(const child_status& child,

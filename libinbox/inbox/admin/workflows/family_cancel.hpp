@@ -72,6 +72,8 @@ private:
   std::string run_id_;
   std::uint64_t unread_ = 0;
   std::uint64_t unread_by_children_ = 0;
+  /// The first one. It is returned once the other children are cancelled.
+  std::optional<failure> child_error_;
   std::deque<child_status> untried_;
   std::list<family_cancel> running_;
 };

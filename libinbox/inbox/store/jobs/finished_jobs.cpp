@@ -6,6 +6,7 @@
 #include "inbox/statements/exact_text.hpp"
 #include "inbox/store/executor.hpp"
 #include "inbox/store/mender.hpp"
+#include "inbox/store/schema/privileges.hpp"
 
 namespace inbox {
 
@@ -86,9 +87,9 @@ expected<pruned_batch> finished_jobs::prune_batch(connection& link,
                            statements_.unordered, position_);
   if (!first || first->deleted.kept <= statements_.page / 2)
     return first;
-  // Other errors, such as a missing privilege, would refuse every job.
+  // A missing privilege would refuse every job.
   if (const auto& why = first->deleted.why;
-      !why || why->code() != errc::constraint)
+      !why || !why->is_refusal() || store::is_missing_privilege(*why))
     return first;
   // Refused jobs, such as those that a foreign key refers to, would fill the
   // same page again. Only in id order can the query continue after them.

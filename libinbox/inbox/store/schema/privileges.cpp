@@ -12,10 +12,7 @@ namespace {
 bool is_forbidden(const executor& tables, std::string_view statement,
                   arguments values = {}) {
   const auto done = tables.execute(statement, values);
-  if (done)
-    return false;
-  const auto& code = done.error().native();
-  return code == "42501" || code == "MySQL 1142" || code == "MySQL 1143";
+  return !done && is_missing_privilege(done.error());
 }
 
 sql::fragment column_name_of(const table_column& column) {
@@ -95,6 +92,11 @@ std::string privileges_on(const executor& tables, std::string_view list,
 }
 
 } // namespace
+
+bool is_missing_privilege(const failure& why) {
+  const auto& code = why.native();
+  return code == "42501" || code == "MySQL 1142" || code == "MySQL 1143";
+}
 
 privileges missing_of(const executor& tables, const needs::grant& needed) {
   const auto includes = [&needed](std::string_view privilege) {

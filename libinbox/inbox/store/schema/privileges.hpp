@@ -11,6 +11,8 @@ namespace inbox::store {
 
 using privileges = std::vector<std::string>;
 
+[[nodiscard]] bool is_missing_privilege(const failure& why);
+
 /// What the user lacks of that grant; nothing if its table is known to be
 /// missing. INSERT on the job table includes the sequences of its columns.
 privileges missing_of(const executor& tables, const needs::grant& needed);

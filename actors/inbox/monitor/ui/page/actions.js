@@ -90,8 +90,8 @@ export const jobActions = [{
   states: ["delayed"],
   question: (amount) => `Retry ${amount} now?`,
   effect: () => "Each becomes due now, and keeps its count of attempts.",
-  report: ({retried, missing}, _asked, _queue, noun) =>
-    `Made ${counted(retried, noun)} due now.`
+  report: ({retried, missing, kept = 0, why}, _asked, _queue, noun) =>
+    `Made ${counted(retried, noun)} due now.` + skipped(kept, why)
     + skipped(missing.length, "no longer delayed, or waiting for children"),
 }, {
   path: "wake",
@@ -99,8 +99,9 @@ export const jobActions = [{
   states: ["waiting"],
   question: (amount) => `Wake ${amount}?`,
   effect: () => "Each replays with the current code, and waits again unless that code finds a signal or a message. No wait ends early.",
-  report: ({woken}, asked, _queue, noun) =>
-    `Woke ${counted(woken, noun)}.` + skipped(asked - woken, "no longer waiting, or waiting for children"),
+  report: ({woken, kept = 0, why}, asked, _queue, noun) =>
+    `Woke ${counted(woken, noun)}.` + skipped(kept, why)
+    + skipped(asked - woken - kept, "no longer waiting, or waiting for children"),
 }, {
   path: "cancel",
   label: "Cancel",
@@ -112,13 +113,14 @@ export const jobActions = [{
     + (actorsAmong(selected) > 0 ? removalWarning(actorsAmong(selected)) : "This cannot be undone."),
   fields: (selected) => selected.some((job) => job.handles_cancel)
     ? [{name: "force", label: "Do not let the workflow clean up", type: "checkbox"}] : [],
-  report: ({cancelled, running, missing, cleaning_up: cleaningUp, requested, too_late: tooLate,
+  report: ({cancelled, running, missing, cleaning_up: cleaningUp, requested, too_late: tooLate, rejected, why,
             unread_messages: unread = 0, completed = 0, actors_kept: actorsKept = 0}, _asked, _queue, noun) =>
     `Cancelled ${counted(cancelled.length - completed, noun)}.` + skipped(missing.length + completed, "finished or started meanwhile")
     + skipped(actorsKept, "a search does not remove actors")
     + (cleaningUp?.length > 0 ? ` Cleaning up first: ${someIds(cleaningUp)}.` : "")
     + (requested ? ` Not received yet, so they may still finish: ${someIds(requested)}.` : "")
     + (tooLate ? ` Ended without a clean-up: ${someIds(tooLate)}.` : "")
+    + (rejected ? ` Rejected by the database: ${someIds(rejected)} (${why}).` : "")
     + (unread > 0 ? ` Unread messages that will not be handled: ${count(unread)}.` : "")
     + (running.length > 0 ? ` Still running after 10 s: ${someIds(running)}.` : ""),
 }];

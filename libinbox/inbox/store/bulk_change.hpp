@@ -1,0 +1,29 @@
+#pragma once
+
+// The rule of every command that changes many rows: it goes on past a row that
+// it cannot change, and reports that row.
+
+#include "inbox/admin/results.hpp"
+#include "inbox/store/executor.hpp"
+
+namespace inbox::store {
+
+/// Whether other rows may still be changed after a transaction has failed with
+/// this error. @pre no transaction is open.
+[[nodiscard]] bool concerns_rows(const executor& tables, const failure& why);
+
+/// Adds a row whose own transaction has failed to `result`.
+/// @returns the error if the command cannot go on.
+[[nodiscard]] expected<void> leave_row(const executor& tables, const value& id,
+                                       const failure& why,
+                                       change_result& result);
+
+/// Calls `change` for each id. It runs a transaction, and after the commit it
+/// counts the row in `result`.
+/// @returns the error of the only id, or one after which no row can be changed.
+[[nodiscard]] expected<void>
+change_each(const executor& tables, std::span<const value> ids,
+            const std::function<expected<void>(const value& id)>& change,
+            change_result& result);
+
+} // namespace inbox::store
