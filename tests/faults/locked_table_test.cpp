@@ -70,6 +70,46 @@ CAF_TEST(jobs outlast a lock that keeps readers out) {
              "UNLOCK TABLES");
 }
 
+CAF_TEST(a job outlasts a lock on SQLite that outcomes and claims wait for) {
+  door during;
+  door after;
+  std::atomic<int> stopped{0};
+  standard_stand place{cell::sqlite_lease};
+  place.add_backlog("", 6);
+  place.serve(place.standard({.workers = 3, .lease = trouble_lease}),
+              [&](const call& job, context& about) {
+                (job.id == 1 ? after : during).wait(about);
+                stopped += about.stopping().stop_requested() ? 1 : 0;
+                return ack();
+              });
+  INBOX_UNTIL(place, place.seen.size() == 3);
+  const auto owner = place.client();
+  owner->run("BEGIN IMMEDIATE");
+  during.open();
+  std::this_thread::sleep_for(trouble_lease * 3 / 2); // All leases run out.
+  owner->run("COMMIT");
+  INBOX_UNTIL(place, place.jobs_where("status = 'done'") >= 5);
+  after.open();
+  INBOX_UNTIL(place, place.jobs_where("status = 'done'") == 6);
+  CAF_CHECK_EQUAL(place.seen.size(), 6U);
+  CAF_CHECK_EQUAL(stopped.load(), 0);
+}
+
+CAF_TEST(doctor names a lock that keeps only writers out) {
+  for (const auto where : {cell::postgres_lease, cell::mariadb_lease}) {
+    if (!has_server(where))
+      continue;
+    standard_stand place{where};
+    const auto queue = place.standard();
+    const auto owner = place.client();
+    owner->run(place.is_mariadb() ? "LOCK TABLES inbox_jobs READ"
+                                  : "BEGIN; LOCK inbox_jobs IN SHARE MODE");
+    const auto found = unbox(place.api.doctor(queue));
+    CAF_REQUIRE_EQUAL(found.size(), 1U);
+    CAF_CHECK_EQUAL(found.front().check, "locked");
+  }
+}
+
 CAF_TEST(jobs outlast a long transaction on SQLite) {
   check_lock(cell::sqlite_lease, "BEGIN IMMEDIATE", "COMMIT");
 }

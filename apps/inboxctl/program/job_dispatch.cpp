@@ -139,6 +139,9 @@ std::optional<process_loss> job_dispatch::check_deadlines(instant now) {
         .by = process_loss::cause::stop,
         .reason = "the program did not answer a cancel line and was killed"};
     } else {
+      job.silent_timeouts += last_answered_ + calls_of_process_ <= last_call_
+                               ? 1
+                               : 0;
       job.has_hung = has_hung(call, job, now);
       loss = {.by = process_loss::cause::timeout,
               .reason = "the program did not answer within the queue's "
@@ -149,9 +152,11 @@ std::optional<process_loss> job_dispatch::check_deadlines(instant now) {
 }
 
 /// A job may have spent its time in the pipe of a sequential program. It has
-/// not if a later job was answered, or if no earlier one was left.
+/// not if a later job was answered, or if no earlier one was left. If three
+/// processes have answered nothing, all jobs hang, as when a service that they
+/// call is down.
 bool job_dispatch::has_hung(call_id call, const entry& job, instant now) const {
-  return call < last_answered_
+  return call < last_answered_ || job.silent_timeouts >= 3
          || (call == in_flight_.begin()->first
              && now - oldest_since_ >= job.timeout);
 }

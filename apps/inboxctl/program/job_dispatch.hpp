@@ -89,6 +89,7 @@ private:
     inbox::stop_reason asked = inbox::stop_reason::none;
     bool saw_sigterm = false;
     bool has_hung = false;
+    int silent_timeouts = 0; ///< in processes that answered no job
 
     /// Whether it must not run again.
     bool is_stopped() const {

@@ -1,6 +1,7 @@
 #include "inbox/decisions/claim_ahead.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace inbox {
 
@@ -17,7 +18,9 @@ claim_ahead::claim_ahead(std::uint32_t least, std::uint32_t prefetch) noexcept
     target_{least_} {}
 
 void claim_ahead::fit(std::uint32_t least) noexcept {
-  least_ = least;
+  // Otherwise the first claim for a node would bring the whole prefetch.
+  if (std::exchange(least_, least) > least)
+    target_ = least;
   most_ = least == 0 ? 0 : std::max(prefetch_, least);
   target_ = std::clamp(target_, least_, most_);
 }

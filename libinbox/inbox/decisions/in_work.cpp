@@ -62,7 +62,9 @@ std::vector<in_work::step> in_work::next(std::uint32_t room, instant now,
   waiting_.erase(stays, at);
   if (held_back)
     release_all_but(*held_back, steps);
-  claim_width_ = held_back.value_or(0) != 0 ? 0 : suspects_.claim_width(now);
+  claim_width_ = held_back.value_or(0) != 0
+                   ? 0
+                   : suspects_.claim_width(running_, now);
   next_due_ = suspects_.next_change(now);
   return steps;
 }

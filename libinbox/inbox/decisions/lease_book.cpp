@@ -23,6 +23,12 @@ void lease_book::hold_again(delivery_number d, value id, token held,
   e.expires = instant::max();
 }
 
+void lease_book::keep_until(instant until) noexcept {
+  for (auto& [number, e] : held_)
+    if (!e.lost)
+      e.expires = std::max(e.expires, until);
+}
+
 std::vector<extension> lease_book::take_due(instant now, std::size_t most) {
   using place = held_rows::iterator;
   std::vector<place> due;
@@ -30,7 +36,7 @@ std::vector<extension> lease_book::take_due(instant now, std::size_t most) {
   bool is_other_due = false;
   for (auto at = held_.begin(); at != held_.end(); ++at) {
     const auto& e = at->second;
-    if (e.extending || e.lost || is_ended(e, now) || e.due > now + lease_ / 20)
+    if (e.extending || e.lost || e.is_ended(now) || e.due > now + lease_ / 20)
       continue;
     (has_lapsed(e, now) ? is_lapsed_due : is_other_due) |= e.due <= now;
     due.push_back(at);
@@ -66,7 +72,7 @@ bool lease_book::has_lapsed(const entry& e, instant now) const {
 
 bool lease_book::is_held(delivery_number d, instant now) const {
   const auto at = held_.find(d);
-  return at != held_.end() && !is_ended(at->second, now);
+  return at != held_.end() && !at->second.is_ended(now);
 }
 
 std::optional<checkpoint> lease_book::take_fence(delivery_number d) {
@@ -82,7 +88,7 @@ std::optional<instant> lease_book::next_due() const noexcept {
   for (const auto& [number, e] : held_) {
     if (e.lost)
       continue;
-    const auto at = e.extending ? expiry(e) : std::min(e.due, e.expires);
+    const auto at = e.extending ? e.expires : std::min(e.due, e.expires);
     if (at == instant::max())
       continue;
     next = next ? std::min(*next, at) : at;
@@ -112,9 +118,6 @@ lease_book::on_extended(const std::vector<settled>& results, instant since,
 void lease_book::note(entry& e, const settled& result, instant since,
                       instant now) {
   e.extending = false;
-  // It may have waited until the end that it writes has passed too.
-  if (one_writer_ && now - since > lease_ / 10)
-    e.expires = std::max(e.expires, now + lease_ / 4);
   if (std::exchange(e.is_fence, false) && result.went != settled::how::lost)
     return;
   switch (result.went) {
@@ -170,7 +173,7 @@ std::optional<settlement> lease_book::finish(settlement&& end) {
 std::vector<delivery_number> lease_book::take_lost(instant now) {
   std::vector<delivery_number> lost;
   for (auto& [number, e] : held_)
-    if (!e.lost && is_ended(e, now)) {
+    if (!e.lost && e.is_ended(now)) {
       e.lost = true;
       lost.push_back(number);
     }

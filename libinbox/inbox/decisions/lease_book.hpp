@@ -17,10 +17,7 @@ namespace inbox {
 /// `on_extended` with the token the row then holds.
 class lease_book {
 public:
-  /// @param one_writer the database has one lock for all writes. No job can be
-  ///        claimed while a write waits for it, so no lease is lost meanwhile.
-  explicit lease_book(duration lease, bool one_writer = false) noexcept
-    : lease_{lease}, one_writer_{one_writer} {}
+  explicit lease_book(duration lease) noexcept : lease_{lease} {}
 
   /// A delivery starts to be held.
   /// @param since when its claim read the clock, at the latest.
@@ -30,6 +27,9 @@ public:
   /// has left is not known, so it is extended soon. No handler has to be
   /// stopped, so it is lost only when another claim has taken it.
   void hold_again(delivery_number d, value id, token held, instant now);
+
+  /// No lease that is still held counts as lost before then.
+  void keep_until(instant until) noexcept;
 
   /// Removes a delivery whose settlement has been written or given up.
   void forget(delivery_number d) { held_.erase(d); }
@@ -83,6 +83,10 @@ public:
 
 private:
   struct entry {
+    bool is_ended(instant now) const noexcept {
+      return taken_over || now >= expires;
+    }
+
     value id;
     token held;
     instant due;     ///< of the next extension
@@ -99,16 +103,9 @@ private:
 
   [[nodiscard]] bool has_lapsed(const entry& e, instant now) const;
   duration pause_while_blocked(entry& e, instant since, instant now) const;
-  [[nodiscard]] instant expiry(const entry& e) const noexcept {
-    return e.extending && one_writer_ ? instant::max() : e.expires;
-  }
-  [[nodiscard]] bool is_ended(const entry& e, instant now) const noexcept {
-    return e.taken_over || expiry(e) <= now;
-  }
   void note(entry& e, const settled& result, instant since, instant now);
 
   duration lease_;
-  bool one_writer_;
   delivery_number newest_ = 0;
   std::uint32_t lapsed_rounds_ = 0;
   bool took_lapsed_ = false; ///< They take turns with the other jobs.

@@ -13,6 +13,7 @@ namespace {
 constexpr std::size_t most_suspect_records = 4096;
 
 constexpr std::string_view node_lost_code = "node_lost";
+constexpr std::string_view lost_alone_code = "node_lost_with_one_job";
 
 std::size_t places_beside(std::size_t running, std::size_t width) {
   return width == suspects::any_width ? width
@@ -27,25 +28,31 @@ std::size_t suspects::room_for(const delivery& job, std::size_t running,
   const bool is_turn_taken = !is_next && latest_ && !latest_->has_started
                              && now < latest_->limits.until;
   const auto beside_others = places_beside(
-    running, is_turn_taken ? claim_width(now) : running_width(now));
+    running, is_turn_taken ? claim_width(running, now) : running_width(now));
   const auto own = suspicion_of(job);
   if (own.width == any_width || beside_others == 0)
     return beside_others;
   if (!is_next)
-    latest_ = {.id = value::copy_of(job.id()),
-               .limits = {.width = own.width,
-                          .until = own.waits ? now + own.patience : now}};
+    latest_ = {
+      .id = value::copy_of(job.id()),
+      .limits = {.width = own.width, .until = end_of_wait(job, own, now)}};
   const std::size_t at_least = now < latest_->limits.until ? 0 : 1;
   return std::min(beside_others,
                   std::max(places_beside(running, own.width), at_least));
 }
 
-bool suspects::has_next_turn(const delivery& job) const {
-  return is_latest(job) && !latest_->has_started;
+/// Jobs that have outlasted the last suspect's wait get no second one.
+instant suspects::end_of_wait(const delivery& job, const suspicion& own,
+                              instant now) {
+  if (!own.waits || (latest_ && latest_->is_overdue))
+    return now;
+  auto& ends = record_of(job).wait_ends;
+  return *(ends = ends.value_or(now + own.patience));
 }
 
-bool suspects::is_latest(const delivery& job) const {
-  return latest_ && latest_->id == value::copy_of(job.id());
+bool suspects::has_next_turn(const delivery& job) const {
+  return latest_ && !latest_->has_started
+         && latest_->id == value::copy_of(job.id());
 }
 
 void suspects::on_start(const delivery& job, std::size_t running, instant now) {
@@ -54,10 +61,12 @@ void suspects::on_start(const delivery& job, std::size_t running, instant now) {
     return latest_.reset();
   const limit limits{.width = own.width, .until = now + own.patience};
   running_[job.number()] = limits;
+  if (own.waits)
+    record_of(job).wait_ends.reset();
   latest_ = {.id = value::copy_of(job.id()),
              .limits = limits,
              .has_started = true,
-             .is_alone = running == 0};
+             .is_overdue = running >= own.width};
 }
 
 void suspects::on_outcome(const delivery& job, std::uint64_t next_attempt) {
@@ -91,10 +100,10 @@ std::optional<handled> suspects::judge(const delivery& job,
                                        std::size_t running) {
   if (answer)
     on_outcome(job);
-  if (answer || answer.error().native() != node_lost_code)
+  const bool was_alone = !answer && answer.error().native() == lost_alone_code;
+  if (answer || (!was_alone && answer.error().native() != node_lost_code))
     return std::nullopt;
-  // The node's own jobs are not known here, so all running jobs count.
-  const bool was_alone = is_latest(job) && latest_->is_alone;
+  // The width applies to the whole queue, so all running jobs count.
   const bool is_cause = on_loss(
     job, was_alone ? 1 : std::max<std::size_t>(running, 2), false);
   if (!is_cause && is_last_attempt(job))
@@ -110,10 +119,11 @@ std::size_t suspects::running_width(instant now) const {
   return width;
 }
 
-std::size_t suspects::claim_width(instant now) const {
-  const bool applies = latest_ && now < latest_->limits.until;
+std::size_t suspects::claim_width(std::size_t running, instant now) const {
+  if (!latest_ || now >= latest_->limits.until)
+    return running_width(now);
   return std::min(running_width(now),
-                  applies ? latest_->limits.width : any_width);
+                  latest_->limits.width + (latest_->has_started ? running : 0));
 }
 
 instant suspects::next_change(instant now) const {
@@ -130,9 +140,9 @@ suspects::suspicion suspects::suspicion_of(const delivery& job) const {
   if (known == nullptr)
     return from_row(job);
   // The row may not record an outcome that this process has seen.
-  const auto& [after_loss, cleared_attempt] = *known;
-  const auto stored = cleared_attempt == job.attempt() ? suspicion{}
-                                                       : from_row(job);
+  const auto& after_loss = known->after_loss;
+  const auto stored = known->cleared_attempt == job.attempt() ? suspicion{}
+                                                              : from_row(job);
   return after_loss && after_loss->width <= stored.width ? *after_loss : stored;
 }
 
@@ -179,10 +189,10 @@ suspects::record& suspects::record_of(const delivery& job) {
   return found->second;
 }
 
-handled node_lost(std::string reason) {
+handled node_lost(std::string reason, bool was_alone) {
   return tl::make_unexpected(
     failure{errc::connection_lost, std::move(reason)}.with_native(
-      std::string{node_lost_code}));
+      was_alone ? lost_alone_code : node_lost_code));
 }
 
 } // namespace inbox

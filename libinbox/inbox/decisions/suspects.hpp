@@ -56,9 +56,9 @@ public:
   [[nodiscard]] std::optional<handled>
   judge(const delivery& job, const handled& answer, std::size_t running);
 
-  /// How many jobs to hold at most. The last suspect's width applies until
-  /// another job starts, because more of its group are likely to follow.
-  [[nodiscard]] std::size_t claim_width(instant now) const;
+  /// How many jobs to hold at most. The last suspect's width limits claims
+  /// until another job starts, because more of its group are likely to follow.
+  [[nodiscard]] std::size_t claim_width(std::size_t running, instant now) const;
   /// When a limit ends by itself.
   [[nodiscard]] instant next_change(instant now) const;
 
@@ -72,6 +72,8 @@ private:
   struct record {
     std::optional<suspicion> after_loss{};
     std::uint64_t cleared_attempt = 0;
+    /// Other jobs may pass it meanwhile, and it still waits only once.
+    std::optional<instant> wait_ends{};
   };
   struct limit {
     std::size_t width = any_width;
@@ -81,13 +83,13 @@ private:
     value id;
     limit limits;
     bool has_started = false;
-    bool is_alone = false;
+    bool is_overdue = false; ///< It has started beside too many jobs.
   };
 
   [[nodiscard]] suspicion suspicion_of(const delivery& job) const;
   [[nodiscard]] suspicion from_row(const delivery& job) const;
   [[nodiscard]] std::size_t running_width(instant now) const;
-  [[nodiscard]] bool is_latest(const delivery& job) const;
+  instant end_of_wait(const delivery& job, const suspicion& own, instant now);
   [[nodiscard]] const record* find(const delivery& job) const;
   record& record_of(const delivery& job);
 
@@ -100,6 +102,7 @@ private:
 };
 
 /// The answer for a job whose worker node was lost. `suspects::judge` reads it.
-[[nodiscard]] handled node_lost(std::string reason);
+/// @param was_alone the node had no other job.
+[[nodiscard]] handled node_lost(std::string reason, bool was_alone);
 
 } // namespace inbox

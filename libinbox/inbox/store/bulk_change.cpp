@@ -6,7 +6,9 @@ namespace inbox::store {
 
 bool concerns_rows(const executor& tables, const failure& why) {
   switch (why.code()) {
-    case errc::busy: return !is_table_locked(tables);
+    case errc::busy:
+    case errc::timed_out:
+      return !tables.database.is_lost() && !is_table_locked(tables);
     case errc::missing_role: return false;
     case errc::conflict:
     case errc::handler_failed:
@@ -41,6 +43,37 @@ change_each(const executor& tables, std::span<const value> ids,
       return done;
   }
   return {};
+}
+
+expected<change_result> change_together(const executor& tables,
+                                        std::span<const value> ids,
+                                        const row_change& change) {
+  change_result result;
+  const auto commit = [&](std::span<const value> some) {
+    change_result counted;
+    const auto change_all = [&] {
+      counted = {};
+      expected<void> done;
+      for (auto id = some.begin(); done && id != some.end(); ++id)
+        done = change(*id, counted);
+      return done;
+    };
+    return transact(tables.database, change_all).map([&] {
+      result.rows += counted.rows;
+      result.kept += counted.kept;
+      result.missing.insert(result.missing.end(), counted.missing.begin(),
+                            counted.missing.end());
+    });
+  };
+  auto done = commit(ids);
+  if (!done && ids.size() > 1 && concerns_rows(tables, done.error()))
+    done = change_each(
+      tables, ids,
+      [&commit](const value& id) {
+        return commit({&id, 1});
+      },
+      result);
+  return done.map([&result] { return std::move(result); });
 }
 
 } // namespace inbox::store

@@ -26,4 +26,13 @@ change_each(const executor& tables, std::span<const value> ids,
             const std::function<expected<void>(const value& id)>& change,
             change_result& result);
 
+/// Changes one row in the open transaction, and counts it.
+using row_change = std::function<expected<void>(const value&, change_result&)>;
+
+/// Changes all rows in one transaction, so that no worker sees only some of a
+/// key's rows changed. After a rejection, each row gets its own.
+[[nodiscard]] expected<change_result>
+change_together(const executor& tables, std::span<const value> ids,
+                const row_change& change);
+
 } // namespace inbox::store

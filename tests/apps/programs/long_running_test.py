@@ -149,6 +149,13 @@ class LongRunning(unittest.TestCase):
         self.assertIn("timeout", self.project.jobs("last_error")[0][0])
         self.assertEqual(self.project.events("job"), ["1", "2", "3"])
 
+    def test_many_hanging_jobs_need_three_restarts(self):
+        self.project.configure("max_attempts = 1", 'timeout = "50ms"')
+        self.project.enqueue(*["hang"] * 8)
+        log = self.serve_all("--workers", "8")
+        self.assertEqual(self.project.jobs("status"), [("failed",)] * 8)
+        self.assertEqual(log.count("restart_in="), 3)
+
     def test_suspects_are_repeated_together_with_new_jobs(self):
         self.project.configure("max_attempts = 1")
         self.project.enqueue("hold", "hold", "hold")

@@ -40,7 +40,7 @@ public:
     pool_ = std::move(pool);
     settler_ = std::move(to);
     work_ = std::move(work);
-    book_.emplace(settings_.statements->of().lease(), settings_.one_writer);
+    book_.emplace(settings_.statements->of().lease());
     outcomes_.emplace(settings_.statements->of(), *book_);
     channel_ = settings_.statements->of().channel;
     if (channel_)
@@ -135,13 +135,25 @@ private:
       return;
     armed_.reset();
     const auto now = steady_now(self_);
+    wait_for_writer(now);
     note_lateness(now); // first, because a lost lease is no longer due
     tell_lost(now);
     ask_if_due(now);
     arm();
   }
 
+  /// Where one lock serves all writes, nobody can claim a job while its
+  /// extension waits for that lock, or behind another write that does.
+  void wait_for_writer(instant now) {
+    const auto lease = settings_.statements->of().lease();
+    if (settings_.one_writer && asked_[for_extensions]
+        && now - extensions_asked_ > lease / 10)
+      book_->keep_until(now + lease / 4);
+  }
+
   void ask_if_due(instant now) {
+    if (!asked_[for_extensions])
+      extensions_asked_ = now;
     for (const auto ticket : {for_extensions, for_writes, for_outcomes})
       if (next_due(ticket).value_or(instant::max()) <= now
           && !std::exchange(asked_[ticket], true))
@@ -165,6 +177,7 @@ private:
     request.statements = settings_.statements;
     request.locks = lock_rule::brief;
     const auto now = steady_now(self_);
+    wait_for_writer(now);
     if (l.ticket == for_extensions) {
       request.extensions = book_->take_due(now, settings_.chunk);
       request.lock_wait = duration::zero(); // a blocked job stays held
@@ -203,9 +216,10 @@ private:
   void on_trip_done(trip_done& t) {
     const auto ticket = tickets_[t.loan];
     tickets_.erase(t.loan);
+    const auto now = steady_now(self_);
+    wait_for_writer(now);
     asked_[ticket] = false;
     tell(self_, pool_, end_loan{t.loan, !t.result.session_lost});
-    const auto now = steady_now(self_);
     if (ticket == for_outcomes)
       report(outcomes_->on_written(
         {.ends = std::move(t.ends), .results = std::move(t.result.settlements)},
@@ -271,6 +285,7 @@ private:
   std::optional<instant> armed_;
   std::uint64_t timer_ = 0;
   std::array<bool, 3> asked_{}; ///< by ticket: a loan is asked for, or in use
+  instant extensions_asked_{};
   std::map<loan_number, std::uint64_t> tickets_; ///< of the loans in use
 };
 

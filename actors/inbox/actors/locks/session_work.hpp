@@ -24,7 +24,7 @@ struct work_book {
   /// Whether the suspects allow a claim beside so many jobs. Takes `mutex`.
   [[nodiscard]] bool has_room_beside(std::size_t held, instant now) {
     const std::lock_guard guard{mutex};
-    return held < suspects.claim_width(now);
+    return held < suspects.claim_width(held, now);
   }
 
   /// Had from before a claim until its rows are in the book, where rows of one

@@ -289,7 +289,9 @@ void node_hub::lose(node_ticket ticket, const std::string& why) {
   for (const auto& call : had)
     if (const auto by = lines_.find(call.line); by != lines_.end())
       by->second.ends->put(
-        {call.row, node_lost("worker node " + gone.name + " was lost: " + why),
+        {call.row,
+         node_lost("worker node " + gone.name + " was lost: " + why,
+                   had.size() == 1),
          stop_reason::none});
   tell_lines(gone);
 }

@@ -14,10 +14,10 @@ class lock_pause {
 public:
   explicit lock_pause(duration lease) noexcept : lease_{lease} {}
 
-  /// Whether a lock that began after the last claim may have outlasted a lease.
+  /// Whether a lock that began after the last write may have outlasted a lease.
   /// Leases are extended when half is left.
   [[nodiscard]] bool may_have_lapsed(instant now) const noexcept {
-    return last_claim_.load() + lease_ / 3 <= now;
+    return last_write_.load() + lease_ / 3 <= now;
   }
 
   /// Whether the table was locked when it was last tested.
@@ -34,21 +34,21 @@ public:
       return;
     until_ = now + std::min<duration>(lease_ / 5, 1s) * 3 / 2;
     // The claim that follows must not pause again for a short lock.
-    last_claim_ = until_.load() + 1s;
+    last_write_ = until_.load() + 1s;
   }
 
-  /// A claim that has taken that long has probably waited for a lock.
-  void on_claim(instant begun, instant ended) noexcept {
-    if (ended - begun >= lease_ / 3) {
+  /// A write that has taken a third of a lease has probably waited for a lock.
+  /// @param has_waited it is known to have done so.
+  void on_write(instant begun, instant ended, bool has_waited) noexcept {
+    if (has_waited || ended - begun >= lease_ / 3)
       on_locked();
-      return on_free(ended);
-    }
-    last_claim_ = ended;
+    on_free(ended);
+    last_write_ = std::max(last_write_.load(), ended);
   }
 
 private:
   duration lease_;
-  std::atomic<instant> last_claim_{instant::min()};
+  std::atomic<instant> last_write_{instant::min()};
   std::atomic<instant> until_{instant::min()};
   std::atomic<bool> is_locked_{false};
 };

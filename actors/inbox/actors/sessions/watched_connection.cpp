@@ -39,10 +39,11 @@ bool is_busy(const failure* why) {
   return why != nullptr && why->code() == errc::busy;
 }
 
-void note_claim(queue_watches& watch, const trip_result& result,
-                instant begun) {
-  if (result.claim && *result.claim)
-    watch.pause.on_claim(begun, instant::clock::now());
+/// Whether `test` holds for the result of one of the trip's writes to jobs.
+bool any_write(const trip_result& result, bool (*test)(const settled&)) {
+  return std::ranges::any_of(result.settlements, test)
+         || std::ranges::any_of(result.extensions, test)
+         || std::ranges::any_of(result.checkpoints, test);
 }
 
 /// How long a claim waits for a lock that is not due to any job.
@@ -83,7 +84,6 @@ trip_result watched_connection::run(const trip& request, time_point now) {
     return inner_->run(request, now);
   if (request.claim && !request.statements->of().keeps_session())
     watch->trouble.refresh(*inner_, now);
-  const auto begun = instant::clock::now();
   const auto unchanged = watch->trouble.find_unchanged(*inner_, request);
   auto outdated = watch->trouble.reject_outdated(*inner_, request);
   auto result = outdated ? std::move(*outdated)
@@ -100,7 +100,6 @@ trip_result watched_connection::run(const trip& request, time_point now) {
     if (!must_test_table(*watch, request) || !is_busy(claim_error(result)))
       pass_over_trouble(*watch, request, now, result);
   }
-  note_claim(*watch, result, begun);
   watch->trouble.on_trip(*inner_, request, result);
   return result;
 }
@@ -185,9 +184,8 @@ expected<void> watched_connection::wait_for_table(queue_watches& watch,
                           && request.read_backs.empty();
     const auto locked = store::wait_for_table(
       tables, is_alone ? std::nullopt : std::optional{claim_lock_wait});
-    // Where a writer locks the whole database, a short wait is normal.
     if (!locked || tables.traits().has_row_locks()
-        || instant::clock::now() - begun > claim_lock_wait / 2)
+        || has_waited_for_writer(begun))
       watch.pause.on_locked();
     if (!locked)
       return locked;
@@ -247,7 +245,7 @@ watched_connection::run_as_one(std::span<const trip* const> requests,
   auto results = inner_->run_as_one(current, now);
   for (std::size_t at = 0; results && at < requests.size(); ++at)
     if (auto* watch = watches_->find(requests[at]->statements)) {
-      note_claim(*watch, (*results)[at], begun);
+      note_locks(*watch, *requests[at], (*results)[at], begun);
       watch->trouble.on_trip(*inner_, *requests[at], (*results)[at]);
     }
   return results;
@@ -256,13 +254,39 @@ watched_connection::run_as_one(std::span<const trip* const> requests,
 trip_result watched_connection::run_with(queue_watches& watch,
                                          const shared_statements& statements,
                                          const trip& request, time_point now) {
-  if (const auto skipping = watch.trouble.with_skips(statements, request))
-    return inner_->run(*skipping, now);
-  if (statements == request.statements)
-    return inner_->run(request, now);
-  auto current = request;
-  current.statements = statements;
-  return inner_->run(current, now);
+  auto changed = watch.trouble.with_skips(statements, request);
+  if (!changed && statements != request.statements)
+    changed.emplace(request).statements = statements;
+  const auto begun = instant::clock::now();
+  auto result = inner_->run(changed ? *changed : request, now);
+  note_locks(watch, request, result, begun);
+  return result;
+}
+
+/// A process without room for jobs sends no claims, so each write counts.
+void watched_connection::note_locks(queue_watches& watch, const trip& request,
+                                    const trip_result& result, instant begun) {
+  const auto now = instant::clock::now();
+  const auto is_done = [](const settled& one) {
+    return one.went == settled::how::done;
+  };
+  const auto is_blocked = [](const settled& one) {
+    return one.why && one.why->code() == errc::busy && !one.was_skipped;
+  };
+  if ((result.claim && *result.claim) || any_write(result, is_done))
+    return watch.pause.on_write(begun, now, has_waited_for_writer(begun));
+  // A transaction may be open if the queue's jobs keep their connection.
+  const auto& queue = request.statements->of();
+  if (any_write(result, is_blocked) && !watch.pause.is_locked()
+      && watch.pause.may_have_lapsed(now) && !queue.keeps_session()
+      && store::is_table_locked({*inner_, watches_->sql(), queue}))
+    watch.pause.on_locked();
+}
+
+/// Where a writer locks the whole database, a short wait is normal.
+bool watched_connection::has_waited_for_writer(instant begun) const {
+  return !traits_of(watches_->sql()).has_row_locks()
+         && instant::clock::now() - begun > claim_lock_wait / 2;
 }
 
 trip_result watched_connection::run_watched(queue_watches& watch,

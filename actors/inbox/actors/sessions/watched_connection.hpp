@@ -105,6 +105,9 @@ private:
                          time_point now, trip_result& result);
   [[nodiscard]] bool must_test_table(const queue_watches& watch,
                                      const trip& request) const;
+  void note_locks(queue_watches& watch, const trip& request,
+                  const trip_result& result, instant begun);
+  [[nodiscard]] bool has_waited_for_writer(instant begun) const;
   expected<void> wait_for_table(queue_watches& watch, const trip& request);
   void claim_again(queue_watches& watch, claim_order order, lock_rule locks,
                    time_point now, trip_result& result,

@@ -18,6 +18,7 @@
 #include "inbox/checks/status_column.hpp"
 #include "inbox/store/dead_letters.hpp"
 #include "inbox/store/jobs/jobs.hpp"
+#include "inbox/store/lock_waits.hpp"
 #include "inbox/store/schema/migrations.hpp"
 #include "inbox/values/detail/shell_quote.hpp"
 #include "inbox/values/escape.hpp"
@@ -238,8 +239,8 @@ void find_unknown_names(const admin_call& call, findings& into) {
              + " that no [outbox.NAME] sends: " + name_list(unknown, "..."));
 }
 
-/// Detects a table that is locked against readers. Every other check would wait
-/// for its time-out then.
+/// Detects a table that is locked against readers or writers. Other checks
+/// would wait for their time-outs then, and give wrong advice.
 std::optional<finding> find_table_lock(const admin_call& call,
                                        const doctor_options& options) {
   if (options.table_findings && !options.table_findings->empty())
@@ -252,9 +253,11 @@ std::optional<finding> find_table_lock(const admin_call& call,
   const auto read = store::probe_table(
     {probe ? *probe : call.link, call.sql, name});
   // Behind a pooler it is the statement's time-out that ends the wait.
-  if (read
-      || (read.error().code() != errc::busy
-          && read.error().code() != errc::timed_out))
+  const bool is_locked = read ? call.tables().traits().has_row_locks()
+                                  && !store::wait_for_table(call.tables(), 2s)
+                              : read.error().code() == errc::busy
+                                  || read.error().code() == errc::timed_out;
+  if (!is_locked)
     return std::nullopt;
   return finding{
     .check = "locked",

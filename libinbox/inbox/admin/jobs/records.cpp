@@ -97,29 +97,20 @@ expected<change_result> change_records(const admin_call& call,
     [&](const auto&) { return read_ids(ids, call.link, call.queue); });
   if (!typed)
     return tl::make_unexpected(typed.error());
-  const auto is_meant = [waiting_only](record_state state) {
-    return state == record_state::waiting
-           || (state == record_state::processed && !waiting_only);
+  const auto change_one = [&](const value& id,
+                              change_result& result) -> expected<void> {
+    const auto state = lock_record(call, finds->one, id);
+    if (!state)
+      return tl::make_unexpected(state.error());
+    if (*state == record_state::missing)
+      result.missing.push_back(ids[&id - typed->data()]); // as it was given
+    else if (*state == record_state::processed && waiting_only)
+      ++result.kept;
+    else
+      return change(id).map([&result] { ++result.rows; });
+    return {};
   };
-  change_result result;
-  const auto change_one = [&](const value& id) {
-    const auto lock_and_change = [&] {
-      return lock_record(call, finds->one, id).and_then([&](auto state) {
-        return (is_meant(state) ? change(id) : expected<void>{}).map([state] {
-          return state;
-        });
-      });
-    };
-    return store::transact(call.link, lock_and_change).map([&](auto state) {
-      if (state == record_state::missing)
-        result.missing.push_back(ids[&id - typed->data()]); // as it was given
-      else
-        ++(is_meant(state) ? result.rows : result.kept);
-    });
-  };
-  return store::change_each(call.tables(), *typed, change_one, result).map([&] {
-    return std::move(result);
-  });
+  return store::change_together(call.tables(), *typed, change_one);
 }
 
 } // namespace

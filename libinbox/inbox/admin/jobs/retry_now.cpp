@@ -27,7 +27,6 @@ expected<change_result> make_jobs_due(const detail::admin_call& call,
                                       const std::vector<value>& ids) {
   // A column of whole seconds could round any other time into the future.
   const auto now = std::chrono::floor<std::chrono::seconds>(host_now());
-  change_result result;
   const auto make_due = [&](const value& id) -> expected<std::uint64_t> {
     const auto waits = has_unfinished_children(call, id);
     if (waits != false) // its last child makes it due
@@ -35,19 +34,19 @@ expected<change_result> make_jobs_due(const detail::admin_call& call,
     return execute(call.link, update, call.queue, {&id, 1}, now)
       .map([](const execution& done) { return done.affected; });
   };
-  const auto change = [&](const value& id) {
-    return store::transact(call.link, [&] { return make_due(id); })
-      .map([&](std::uint64_t changed) {
-        result.rows += changed;
-        if (changed == 0)
-          result.missing.push_back(id);
-      });
+  const auto change = [&](const value& id, change_result& result) {
+    return make_due(id).map([&](std::uint64_t changed) {
+      result.rows += changed;
+      if (changed == 0)
+        result.missing.push_back(id);
+    });
   };
-  return store::change_each(call.tables(), ids, change, result).map([&] {
-    if (result.rows > 0)
-      call.wake(call.queue);
-    return std::move(result);
-  });
+  return store::change_together(call.tables(), ids, change)
+    .map([&](change_result result) {
+      if (result.rows > 0)
+        call.wake(call.queue);
+      return result;
+    });
 }
 
 } // namespace

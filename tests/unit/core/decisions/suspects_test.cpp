@@ -82,11 +82,31 @@ CAF_TEST(a suspect waits and keeps others out for a lease each) {
   CAF_CHECK(rule.next_change(start) == start + 60s);
 }
 
+CAF_TEST(a suspect waits only once although other jobs pass it) {
+  suspects rule{suspects::evidence::history};
+  const auto job = crashed_job(1, {.attempt = 2, .limit = 2});
+  CAF_CHECK_EQUAL(rule.room_for(*job, 1, start), 0U);
+  rule.on_start(*crashed_job(2, {.id = 2}), 1, start + 30s);
+  CAF_CHECK_EQUAL(rule.room_for(*job, 2, start + 31s), 1U);
+}
+
+CAF_TEST(a long job delays only the first of several suspects) {
+  suspects rule{suspects::evidence::history};
+  const auto first = crashed_job(1, {.attempt = 2, .limit = 2});
+  CAF_CHECK_EQUAL(rule.room_for(*first, 1, start), 0U);
+  rule.on_start(*first, 1, start + 30s);
+  rule.on_end(1);
+  CAF_CHECK_EQUAL(rule.claim_width(1, start + 31s), 2U);
+  const auto second = crashed_job(2, {.id = 2, .attempt = 2, .limit = 2});
+  CAF_CHECK_EQUAL(rule.room_for(*second, 1, start + 31s), 1U);
+}
+
 CAF_TEST(a lost node takes the last attempt only from its cause) {
   suspects rule;
   const auto lose = [&rule](const delivery& job, std::size_t running) {
     rule.on_start(job, running - 1, start);
-    return rule.judge(job, node_lost("gone"), running).value_or(ack());
+    return rule.judge(job, node_lost("gone", running == 1), running)
+      .value_or(ack());
   };
   CAF_CHECK(lose(*crashed_job(2, {.id = 2}), 2) == handled{retry("gone")});
   const auto last = crashed_job(1, {.limit = 1});
