@@ -1,9 +1,10 @@
 #include "inbox/monitor/web_server.hpp"
 
-#include <charconv>
 #include <optional>
 
 #include <netinet/tcp.h>
+
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox::actors {
 
@@ -27,10 +28,8 @@ std::optional<body_refusal> check_body(const httplib::Request& request,
     return body_refusal{415, "send the request body uncompressed"};
   const auto text = has_length ? request.get_header_value("Content-Length")
                                : "0";
-  const auto* end = text.data() + text.size();
-  std::uint64_t length = 0;
-  const auto read = std::from_chars(text.data(), end, length);
-  if (read.ec != std::errc{} || read.ptr != end || length > limit)
+  const auto length = parse_number<std::uint64_t>(text);
+  if (!length || *length > limit)
     return body_refusal{413, "Content-Length must be a number of at most "
                                + std::to_string(limit) + " bytes"};
   return std::nullopt;

@@ -1,9 +1,9 @@
 #include "inbox/mysql/address.hpp"
 
-#include <charconv>
 #include <optional>
 
 #include "inbox/values/hex.hpp"
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox::mysql {
 
@@ -50,9 +50,8 @@ expected<void> read_host(std::string_view text, address& into) {
   }
   if (text.empty())
     return {};
-  const auto* end = text.data() + text.size();
-  const auto read = std::from_chars(text.data(), end, into.port);
-  if (read.ec != std::errc{} || read.ptr != end || into.port == 0)
+  into.port = parse_number<std::uint16_t>(text).value_or(0);
+  if (into.port == 0)
     return unreadable("a port that is not a number");
   return {};
 }

@@ -1,7 +1,6 @@
 #include "inbox/mysql/client.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <cstdlib>
 #include <mutex>
 #include <random>
@@ -13,6 +12,8 @@
 #include <cppconn/driver.h>
 #include <mysql_connection.h>
 #include <mysql_driver.h>
+
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox::mysql {
 
@@ -96,10 +97,9 @@ std::uint64_t changed_rows(::sql::Connection& on) {
   const auto behind_first = text.find_first_not_of(digits,
                                                    text.find_first_of(digits));
   const auto second = text.find_first_of(digits, behind_first);
-  std::uint64_t rows = 0;
-  if (second != text.npos)
-    std::from_chars(text.data() + second, text.data() + text.size(), rows);
-  return rows;
+  if (second == text.npos)
+    return 0;
+  return leading_number<std::uint64_t>(text.substr(second)).value_or(0);
 }
 
 connection_ptr open_client(const address& where,

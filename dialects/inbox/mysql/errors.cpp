@@ -1,13 +1,13 @@
 #include "inbox/mysql/errors.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <string>
 #include <utility>
 
 #include <cppconn/exception.h>
 
 #include "inbox/mysql/tls.hpp"
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox::mysql {
 
@@ -191,12 +191,10 @@ failure login_failure(const std::exception& thrown, const address& where) {
 }
 
 int number_of(const failure& f) noexcept {
-  int number = 0;
   const std::string_view native{f.native()};
-  if (native.starts_with(prefix))
-    std::from_chars(native.data() + prefix.size(),
-                    native.data() + native.size(), number);
-  return number;
+  if (!native.starts_with(prefix))
+    return 0;
+  return leading_number<int>(native.substr(prefix.size())).value_or(0);
 }
 
 bool is_denied(const failure& f) noexcept {

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <cctype>
-#include <charconv>
 #include <cstdint>
 
 #include "inbox/transport/broker_url.hpp"
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox::nats {
 
@@ -29,10 +29,7 @@ std::vector<std::string_view> split(std::string_view text, char separator) {
 }
 
 bool is_port(std::string_view text) {
-  std::uint16_t port = 0;
-  const std::string digits{text};
-  const auto* end = digits.data() + digits.size();
-  return std::from_chars(digits.data(), end, port).ptr == end && port != 0;
+  return parse_number<std::uint16_t>(text).value_or(0) != 0;
 }
 
 bool is_host(std::string_view host) {

@@ -1,6 +1,6 @@
 #include "inbox/nats/reply_inbox.hpp"
 
-#include <charconv>
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox::nats {
 
@@ -30,14 +30,9 @@ expected<void> reply_inbox::subscribe() {
 std::optional<std::uint64_t>
 reply_inbox::request_of(const natsMsg& reply) const {
   const std::string_view subject{natsMsg_GetSubject(&reply)};
-  std::uint64_t request = 0;
-  if (!subject.starts_with(prefix_)
-      || std::from_chars(subject.data() + prefix_.size(),
-                         subject.data() + subject.size(), request)
-             .ec
-           != std::errc{})
+  if (!subject.starts_with(prefix_))
     return std::nullopt;
-  return request;
+  return leading_number<std::uint64_t>(subject.substr(prefix_.size()));
 }
 
 bool reply_inbox::has_messages() const {

@@ -1,5 +1,4 @@
 #include <bit>
-#include <charconv>
 #include <limits>
 
 #include "inbox/postgres/wire.hpp"
@@ -164,18 +163,9 @@ bool add_binary(row_set::builder& out, std::string_view octets, Oid type) {
 
 /// Reads "\x00ff" as the two octets that it stands for.
 std::optional<std::string> read_hex(std::string_view text) {
-  if (text.substr(0, 2) != "\\x" || text.size() % 2 != 0)
+  if (text.substr(0, 2) != "\\x")
     return std::nullopt;
-  std::string octets;
-  for (std::size_t i = 2; i < text.size(); i += 2) {
-    unsigned octet = 0;
-    const auto [stop, error] = std::from_chars(text.data() + i,
-                                               text.data() + i + 2, octet, 16);
-    if (error != std::errc{} || stop != text.data() + i + 2)
-      return std::nullopt;
-    octets += static_cast<char>(octet);
-  }
-  return octets;
+  return from_hex(text.substr(2));
 }
 
 std::optional<value_view> read_instant(std::string_view text) {

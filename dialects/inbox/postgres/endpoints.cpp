@@ -1,11 +1,12 @@
 #include "inbox/postgres/endpoints.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <cstdlib>
 #include <memory>
 
 #include <netdb.h>
+
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox::postgres {
 
@@ -63,8 +64,7 @@ std::string effective_option(PGconn* connection, std::string_view name) {
 
 int positive_option(PGconn* connection, std::string_view name, int fallback) {
   const auto text = effective_option(connection, name);
-  int number = 0;
-  std::from_chars(text.data(), text.data() + text.size(), number);
+  const int number = leading_number<int>(text).value_or(0);
   return number > 0 ? number : fallback;
 }
 

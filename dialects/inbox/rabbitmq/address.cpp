@@ -1,8 +1,7 @@
 #include "inbox/rabbitmq/address.hpp"
 
-#include <charconv>
-
 #include "inbox/transport/broker_url.hpp"
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox::rabbitmq {
 
@@ -14,11 +13,8 @@ tl::unexpected<failure> invalid_url(const std::string& why) {
 
 /// @returns -1 unless the text is a number from 0 to 65535.
 int to_uint16(std::string_view text) {
-  std::uint16_t number = 0;
-  const auto* begin = text.data();
-  const auto* end = begin + text.size();
-  const auto read = std::from_chars(begin, end, number);
-  return read.ec == std::errc{} && read.ptr == end ? number : -1;
+  const auto number = parse_number<std::uint16_t>(text);
+  return number ? *number : -1;
 }
 
 void read_host(std::string_view text, address& into) {

@@ -1,11 +1,11 @@
 #include "inbox/redis/address.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 
 #include "inbox/redis/tls.hpp"
 #include "inbox/values/hex.hpp"
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox::redis {
 
@@ -32,16 +32,6 @@ halves split(std::string_view text, char mark) {
   return {text.substr(0, at), text.substr(at + 1)};
 }
 
-template <class Number>
-std::optional<Number> number_in(std::string_view text) {
-  Number read{};
-  const auto* end = text.data() + text.size();
-  const auto [stopped, error] = std::from_chars(text.data(), end, read);
-  if (error != std::errc{} || stopped != end)
-    return std::nullopt;
-  return read;
-}
-
 expected<void> read_login(std::string_view text, address& into) {
   const auto [user, password] = split(text, ':');
   auto plain_user = decode_url_part(user);
@@ -66,7 +56,7 @@ expected<void> read_host(std::string_view text, address& into) {
   into.host = host;
   if (!port)
     return {};
-  const auto number = number_in<std::uint16_t>(*port);
+  const auto number = parse_number<std::uint16_t>(*port);
   if (!number || *number == 0)
     return unreadable("a port that is not a number");
   into.port = *number;
@@ -76,9 +66,10 @@ expected<void> read_host(std::string_view text, address& into) {
 /// Reads what stands between the slashes and the settings.
 expected<void> read_place(std::string_view text, address& into) {
   const auto [server, database] = split(text, '/');
-  if (!database.value_or("").empty() && !number_in<std::uint32_t>(*database))
+  if (!database.value_or("").empty() && !parse_number<std::uint32_t>(*database))
     return unreadable("text after its host that is not a number");
-  into.database = number_in<std::uint32_t>(database.value_or("")).value_or(0);
+  into.database
+    = parse_number<std::uint32_t>(database.value_or("")).value_or(0);
   const auto [login, host] = split(server, '@');
   if (!host)
     return read_host(server, into);

@@ -1,8 +1,7 @@
 #include "inbox/redis/stream_url.hpp"
 
-#include <charconv>
-
 #include "inbox/transport/broker_url.hpp"
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox::redis {
 
@@ -19,9 +18,8 @@ expected<void> read_count(const broker_url& url, const std::string& name,
   if (!url.options.contains(name))
     return {};
   const auto text = url.option(name);
-  const auto* end = text.data() + text.size();
-  std::int64_t count = 0;
-  if (std::from_chars(text.data(), end, count).ptr != end || count <= 0)
+  const auto count = parse_number<std::int64_t>(text).value_or(0);
+  if (count <= 0)
     return invalid_option(name, "a positive whole number");
   into = static_cast<std::uint64_t>(count);
   return {};

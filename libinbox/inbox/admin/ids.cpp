@@ -1,9 +1,8 @@
 #include "inbox/admin/ids.hpp"
 
-#include <charconv>
-
 #include "inbox/admin/schema/stored_columns.hpp"
 #include "inbox/values/hex.hpp"
+#include "inbox/values/text/numbers.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -27,11 +26,9 @@ bool is_id(std::string_view text, const stored_column& of) {
 }
 
 value read_id(const std::string& text, column_type type) {
-  std::int64_t number = 0;
-  const auto* end = text.data() + text.size();
-  const auto [stop, error] = std::from_chars(text.data(), end, number);
-  if (type == column_type::integer && error == std::errc{} && stop == end)
-    return number;
+  if (const auto number = parse_number<std::int64_t>(text);
+      number && type == column_type::integer)
+    return *number;
   if (type == column_type::bytes)
     if (const auto octets = from_hex(text))
       return value::copy_of(value_view::bytes(*octets));

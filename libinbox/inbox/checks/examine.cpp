@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cctype>
-#include <charconv>
 #include <optional>
 
 #include "inbox/checks/key_order.hpp"
@@ -10,6 +9,7 @@
 #include "inbox/decisions/settle.hpp"
 #include "inbox/delivery/delivery.hpp"
 #include "inbox/table/standard_table.hpp"
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox {
 
@@ -80,14 +80,9 @@ std::optional<std::size_t> length_of(std::string_view declared) {
   if (declared == "tinytext") // MySQL's
     return 255;
   const auto from = declared.find('(');
-  std::size_t length = 0;
-  if (from == declared.npos
-      || std::from_chars(declared.data() + from + 1,
-                         declared.data() + declared.size(), length)
-             .ec
-           != std::errc{})
+  if (from == declared.npos)
     return std::nullopt;
-  return length;
+  return leading_number<std::size_t>(declared.substr(from + 1));
 }
 
 /// The characters that a failure may write to a column; none where it writes

@@ -1,11 +1,10 @@
 #include "inbox/decisions/job_history.hpp"
 
-#include <charconv>
-
 #include "inbox/commit/job_end.hpp"
 #include "inbox/decisions/settle.hpp"
 #include "inbox/store/jobs/job_marks.hpp"
 #include "inbox/store/jobs/jobs.hpp"
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox {
 
@@ -15,9 +14,7 @@ constexpr std::uint64_t most_lost_lines = 25;
 
 std::uint64_t last_recorded_attempt(std::string_view history) {
   const auto rest = find_history_line(history, "attempt ").value_or("");
-  std::uint64_t attempt = 0;
-  std::from_chars(rest.data(), rest.data() + rest.size(), attempt);
-  return attempt;
+  return leading_number<std::uint64_t>(rest).value_or(0);
 }
 
 /// A redrive, a move and a restart count the attempts from 1 again.

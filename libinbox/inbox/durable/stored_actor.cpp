@@ -1,12 +1,12 @@
 #include "inbox/durable/stored_actor.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include "inbox/decisions/job_history.hpp"
 #include "inbox/store/claims/payloads.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/jobs/jobs.hpp"
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox {
 
@@ -16,13 +16,6 @@ namespace {
 constexpr std::size_t short_message_size = 16384;
 /// Those are read one by one, until a turn has so many bytes of them.
 constexpr std::size_t long_message_bytes = std::size_t{1} << 20U;
-
-template <class Number>
-Number parse_stored_number(std::string_view text) {
-  Number number = 0;
-  std::from_chars(text.data(), text.data() + text.size(), number);
-  return number;
-}
 
 class actor_reader {
 public:
@@ -149,7 +142,7 @@ private:
     const bool is_next = record.kind == step_kind::message
                          && record.name == "next";
     if (record.kind == step_kind::restart)
-      actor_.round = parse_stored_number<std::int64_t>(result);
+      actor_.round = leading_number<std::int64_t>(result).value_or(0);
     else if (is_next && record.state == step_state::waiting)
       actor_.progress = mail_progress::read(result);
     else if (record.kind == step_kind::message
@@ -167,7 +160,8 @@ private:
              record.name == "next\tkey" && key.is_string())
       received_.key = key.get<std::string>();
     else if (record.name.starts_with("try "))
-      tries_ = std::max(tries_, parse_stored_number<std::uint32_t>(result));
+      tries_ = std::max(tries_,
+                        leading_number<std::uint32_t>(result).value_or(0));
   }
 
   /// It came before all unread messages, so the ordinal below them is free.
@@ -198,7 +192,7 @@ stored_actor to_stored_actor(const delivery& job,
                              const store::actor_records& records) {
   const auto run_id = role_text(job, column_role::run_id);
   return {.run_id = std::string{run_id},
-          .round = parse_stored_number<std::int64_t>(records.round),
+          .round = leading_number<std::int64_t>(records.round).value_or(0),
           .state = std::string{job.payload()},
           .headers = job.headers().value_or(header_map{}),
           .progress = mail_progress::read(records.progress),

@@ -1,11 +1,11 @@
 #include "inbox/schedule/cron_field.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 #include <utility>
 
 #include "inbox/values/text/letter_case.hpp"
+#include "inbox/values/text/numbers.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -15,13 +15,6 @@ namespace {
 /// The other number of that day, with which a week may end.
 constexpr unsigned sunday = 7;
 
-std::optional<unsigned> number(std::string_view text) {
-  unsigned n = 0;
-  const auto* end = text.data() + text.size();
-  const auto [stop, wrong] = std::from_chars(text.data(), end, n);
-  return wrong == std::errc{} && stop == end ? std::optional{n} : std::nullopt;
-}
-
 /// Reads the parts of one field.
 class field_reader {
 public:
@@ -30,8 +23,9 @@ public:
   /// Adds the values of "7", "mon-fri", "8-18/2" or "5/15".
   expected<void> add(std::string_view part, cron_field& to) const {
     const auto slash = std::min(part.find('/'), part.size());
-    const auto step = slash == part.size() ? 1U
-                                           : number(part.substr(slash + 1));
+    const auto step = slash == part.size()
+                        ? 1U
+                        : parse_number<unsigned>(part.substr(slash + 1));
     const auto most = rule_.most - rule_.least;
     if (!step || *step == 0 || *step > most)
       return wrong(part,
@@ -70,7 +64,7 @@ private:
       [text](std::string_view w) { return equal_ignoring_case(w, text); });
     if (word != rule_.words.end())
       return rule_.least + static_cast<unsigned>(word - rule_.words.begin());
-    const auto n = number(text);
+    const auto n = parse_number<unsigned>(text);
     return n && *n >= rule_.least && *n <= rule_.most ? n : std::nullopt;
   }
 

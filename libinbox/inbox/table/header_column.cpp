@@ -1,9 +1,9 @@
 #include "inbox/table/header_column.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include "inbox/values/text/letter_case.hpp"
+#include "inbox/values/text/numbers.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -15,12 +15,10 @@ constexpr std::size_t shown_of_header = 60;
 
 template <class Number>
 std::optional<value> read_number(std::string_view text) {
-  Number read{};
-  const auto* end = text.data() + text.size();
-  const auto went = std::from_chars(text.data(), end, read);
-  if (went.ec != std::errc{} || went.ptr != end)
+  const auto read = parse_number<Number>(text);
+  if (!read)
     return std::nullopt;
-  return value{read};
+  return value{*read};
 }
 
 std::optional<value> read_boolean(std::string_view text) {

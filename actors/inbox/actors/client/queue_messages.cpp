@@ -1,6 +1,6 @@
 #include "inbox/actors/queue_messages.hpp"
 
-#include <charconv>
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox::detail {
 
@@ -19,9 +19,7 @@ std::optional<T> number_option(const option_fields& fields, const char* name) {
   const auto text = text_option(fields, name);
   if (!text)
     return std::nullopt;
-  std::int64_t number = 0;
-  std::from_chars(text->data(), text->data() + text->size(), number);
-  return static_cast<T>(number);
+  return static_cast<T>(leading_number<std::int64_t>(*text).value_or(0));
 }
 
 } // namespace

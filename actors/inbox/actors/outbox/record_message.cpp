@@ -1,7 +1,6 @@
 #include "inbox/actors/outbox/record_message.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include <nlohmann/json.hpp>
 
@@ -13,6 +12,7 @@
 #include "inbox/values/detail/json_depth.hpp"
 #include "inbox/values/hex.hpp"
 #include "inbox/values/stable_hash.hpp"
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox::actors {
 
@@ -32,11 +32,7 @@ std::optional<std::string> take_text(header_map& headers,
 }
 
 std::optional<std::int64_t> take_number(header_map& headers, const char* name) {
-  const auto text = take_text(headers, name).value_or("");
-  std::int64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(),
-                                            text.data() + text.size(), number);
-  return error == std::errc{} ? std::optional{number} : std::nullopt;
+  return leading_number<std::int64_t>(take_text(headers, name).value_or(""));
 }
 
 /// NULL if the row lacks the column.

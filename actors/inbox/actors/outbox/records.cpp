@@ -1,7 +1,6 @@
 #include "inbox/actors/outbox/records.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include <nlohmann/json.hpp>
 
@@ -14,6 +13,7 @@
 #include "inbox/table/header_column.hpp"
 #include "inbox/values/detail/json_depth.hpp"
 #include "inbox/values/hex.hpp"
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox::actors {
 
@@ -75,11 +75,9 @@ std::string records::write_id(const value_view& id) {
 
 std::optional<value> records::read_id(std::string_view header) const {
   const auto type = of_.description.id().type;
-  std::int64_t number = 0;
-  const auto* const end = header.data() + header.size();
-  const auto [at, fault] = std::from_chars(header.data(), end, number);
-  if (fault == std::errc{} && at == end && type != column_type::text)
-    return value{number};
+  if (const auto number = parse_number<std::int64_t>(header);
+      number && type != column_type::text)
+    return value{*number};
   if (type == column_type::integer || header.empty())
     return std::nullopt;
   if (type == column_type::text || !header.starts_with(octets_mark))

@@ -1,10 +1,9 @@
 // The routes that show durable actors and repair their mail.
 
-#include <charconv>
-
 #include "inbox/monitor/ui/actor_views.hpp"
 #include "inbox/monitor/ui/page_routes.hpp"
 #include "inbox/values/detail/json_depth.hpp"
+#include "inbox/values/text/numbers.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox::actors {
@@ -42,13 +41,11 @@ expected<page_json> change_message(const page_json& body, Change change) {
   const auto text = required_text(body, "number");
   if (!id || !text)
     return tl::make_unexpected((id ? text : id).error());
-  std::int64_t number = 0;
-  const auto* end = text->data() + text->size();
-  if (const auto read = std::from_chars(text->data(), end, number);
-      read.ec != std::errc{} || read.ptr != end)
+  const auto number = parse_number<std::int64_t>(*text);
+  if (!number)
     return refuse(errc::invalid_setting,
                   "\"number\" must be a message's number, in digits");
-  if (const auto done = change(*id, number); !done)
+  if (const auto done = change(*id, *number); !done)
     return tl::make_unexpected(done.error());
   return page_json{{"changed", true}};
 }

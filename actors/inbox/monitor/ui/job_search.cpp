@@ -1,11 +1,10 @@
 // The page's lists and searches.
 
-#include <charconv>
-
 #include "inbox/monitor/ui/page_api.hpp"
 #include "inbox/store/dead_letters.hpp"
 #include "inbox/values/detail/time_input.hpp"
 #include "inbox/values/hex.hpp"
+#include "inbox/values/text/numbers.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox::actors {
@@ -40,15 +39,6 @@ expected<void> read_parameter(const query_parameter& parameter,
   const auto result = *parsed;
   target = result;
   return {};
-}
-
-std::optional<std::uint32_t> parse_limit(std::string_view text) {
-  std::uint32_t limit = 0;
-  const auto [end, error] = std::from_chars(text.data(),
-                                            text.data() + text.size(), limit);
-  if (error != std::errc{} || end != text.data() + text.size())
-    return std::nullopt;
-  return limit;
 }
 
 /// The start of a text, without a character that is cut in two. Unset if it is
@@ -99,8 +89,8 @@ expected<search_options> read_search_options(const query_parameter& parameter) {
                        "ready, in-work, delayed, processed or dead"),
         read_parameter(parameter, "from", options.from, read_time, a_time),
         read_parameter(parameter, "until", options.until, read_time, a_time),
-        read_parameter(parameter, "limit", options.limit, parse_limit,
-                       "a number from 1 to 1000")})
+        read_parameter(parameter, "limit", options.limit,
+                       parse_number<std::uint32_t>, "a number from 1 to 1000")})
     if (!read)
       return tl::make_unexpected(read.error());
   return check_period(options, period_fields).map([&] { return options; });

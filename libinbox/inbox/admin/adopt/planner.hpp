@@ -1,12 +1,12 @@
 #pragma once
 
-#include <charconv>
 #include <functional>
 
 #include "inbox/admin/adopt/plan.hpp"
 #include "inbox/admin/adopt/vocabulary.hpp"
 #include "inbox/admin/adopt/wording.hpp"
 #include "inbox/admin/doctor/table_risks.hpp"
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox::adopt {
 
@@ -99,12 +99,7 @@ bool suits(const column_survey& column, column_role role);
 std::string list_values(const column_survey& column);
 
 inline std::optional<std::int64_t> to_integer(std::string_view text) {
-  std::int64_t number = 0;
-  const auto* begin = std::to_address(text.begin());
-  const auto* end = begin + text.size();
-  const auto [stop, error] = std::from_chars(begin, end, number);
-  return error == std::errc{} && stop == end ? std::optional{number}
-                                             : std::nullopt;
+  return parse_number<std::int64_t>(text);
 }
 
 inline auto bad_choice(std::initializer_list<std::string_view> message) {

@@ -1,10 +1,10 @@
 #include "inbox/commit/durable/actor_agenda.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include "inbox/commit/durable/actor_mail.hpp"
 #include "inbox/commit/durable/permanent_error.hpp"
+#include "inbox/values/text/numbers.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -216,8 +216,8 @@ actor_agenda::entry actor_agenda::find(agenda_entry::kind what,
                                        std::string_view id) const {
   if (!id.starts_with(id_prefix_))
     return nullptr;
-  std::int64_t serial = 0;
-  std::from_chars(id.data() + id_prefix_.size(), id.data() + id.size(), serial);
+  const auto serial
+    = leading_number<std::int64_t>(id.substr(id_prefix_.size())).value_or(0);
   return first([&](const agenda_entry& one) {
     return one.serial == serial && one.what == what;
   });

@@ -1,9 +1,8 @@
 #include "inbox/store/durable/actor_messages.hpp"
 
-#include <charconv>
-
 #include "inbox/values/detail/json_depth.hpp"
 #include "inbox/values/stable_hash.hpp"
+#include "inbox/values/text/numbers.hpp"
 #include "inbox/workflow/step_record.hpp"
 
 namespace inbox::store {
@@ -25,11 +24,10 @@ void add_sender(std::string& json, std::string_view mark) {
 } // namespace
 
 std::uint32_t state_version(const header_map& headers) {
-  std::uint32_t version = 0;
-  if (const auto found = headers.find(version_header); found != headers.end())
-    std::from_chars(found->second.data(),
-                    found->second.data() + found->second.size(), version);
-  return version;
+  const auto found = headers.find(version_header);
+  if (found == headers.end())
+    return 0;
+  return leading_number<std::uint32_t>(found->second).value_or(0);
 }
 
 std::string delayed_sender(std::string_view job_id) {

@@ -1,7 +1,6 @@
 #include "inbox/store/durable/replies.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include "inbox/statements/insertion.hpp"
 #include "inbox/statements/requests/job_keys.hpp"
@@ -11,6 +10,7 @@
 #include "inbox/store/key_match.hpp"
 #include "inbox/store/workflows/steps.hpp"
 #include "inbox/values/stable_hash.hpp"
+#include "inbox/values/text/numbers.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox::store {
@@ -137,8 +137,7 @@ bool may_have_expired(std::string_view request_key) {
   if (!is_generated_key(request_key))
     return false;
   const auto digits = request_key.substr(generated_key_prefix.size(), 16);
-  std::int64_t created = 0;
-  std::from_chars(digits.data(), digits.data() + digits.size(), created);
+  const auto created = leading_number<std::int64_t>(digits).value_or(0);
   return host_now() > time_point{duration{created}} + short_reply_window;
 }
 

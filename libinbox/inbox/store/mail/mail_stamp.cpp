@@ -1,8 +1,7 @@
 #include "inbox/store/mail/mail_stamp.hpp"
 
-#include <charconv>
-
 #include "inbox/store/durable/actor_messages.hpp"
+#include "inbox/values/text/numbers.hpp"
 #include "inbox/values/trace.hpp"
 #include "inbox/workflow/step_record.hpp"
 
@@ -68,9 +67,8 @@ mail_stamp take_stamp(std::string& body) {
 std::optional<time_point> stamped_time(std::string_view body) {
   if (!body.starts_with(stamp_start))
     return std::nullopt;
-  std::int64_t microseconds = 0;
-  std::from_chars(body.data() + stamp_start.size(), body.data() + body.size(),
-                  microseconds);
+  body.remove_prefix(stamp_start.size());
+  const auto microseconds = leading_number<std::int64_t>(body).value_or(0);
   if (microseconds <= 0)
     return std::nullopt;
   return time_point{duration{microseconds}};

@@ -1,12 +1,11 @@
 #include "inbox/store/mail/queued_mail.hpp"
 
-#include <charconv>
-
 #include "inbox/statements/plan_hints.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail/signal_request.hpp"
 #include "inbox/store/workflows/steps.hpp"
 #include "inbox/values/stable_hash.hpp"
+#include "inbox/values/text/numbers.hpp"
 #include "inbox/values/trace.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -68,9 +67,7 @@ std::optional<time_point> due_time_in(std::string_view unique_key) {
   if (!unique_key.starts_with(mail_key_start) || mark >= unique_key.size())
     return std::nullopt;
   const auto digits = unique_key.substr(mark + 1, time_digits);
-  std::int64_t microseconds = 0;
-  std::from_chars(digits.data(), digits.data() + digits.size(), microseconds);
-  return time_point{duration{microseconds}};
+  return time_point{duration{leading_number<std::int64_t>(digits).value_or(0)}};
 }
 
 bool is_mail_of_pair(const new_row& job) {

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 #include <nlohmann/json.hpp>
 
 #include "inbox/values/detail/json_depth.hpp"
+#include "inbox/values/text/numbers.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -85,14 +85,11 @@ expected<signal_request> parse_routed_request(std::string_view text) {
                   R"(the request has no "queue"; name the workflow's queue)");
   if (!request || request->signal.key)
     return request;
-  const auto digits = id_text(request->signal.job);
-  const auto* last = digits.data() + digits.size();
-  std::int64_t id = 0;
-  if (const auto [end, error] = std::from_chars(digits.data(), last, id);
-      error != std::errc{} || end != last)
+  const auto id = parse_number<std::int64_t>(id_text(request->signal.job));
+  if (!id)
     return refuse(errc::undecodable,
                   R"("id" is not a job's id; address a unique key with "key")");
-  request->signal.job = id;
+  request->signal.job = *id;
   return request;
 }
 

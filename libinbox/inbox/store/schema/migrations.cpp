@@ -1,10 +1,9 @@
 #include "inbox/store/schema/migrations.hpp"
 
-#include <charconv>
-
 #include "inbox/store/schema/workflow_tables.hpp"
 #include "inbox/table/outbox_tables.hpp"
 #include "inbox/table/standard_table.hpp"
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox {
 
@@ -17,8 +16,7 @@ stored_version parse_version_label(std::string_view label) {
   if (!label.starts_with(version_label))
     return std::nullopt;
   label.remove_prefix(version_label.size());
-  std::uint32_t version = 0;
-  std::from_chars(label.data(), label.data() + label.size(), version);
+  const auto version = leading_number<std::uint32_t>(label).value_or(0);
   return version > 0 ? stored_version{version} : std::nullopt;
 }
 

@@ -1,12 +1,12 @@
 #include "inbox/store/workflows/children.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <map>
 
 #include "inbox/statements/value_size.hpp"
 #include "inbox/store/key_match.hpp"
 #include "inbox/store/workflows/parent_address.hpp"
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox {
 
@@ -68,14 +68,12 @@ namespace store {
 std::optional<std::pair<std::string, std::int64_t>>
 parse_link(std::string_view link) {
   const auto colon = link.find(':');
-  std::int64_t ordinal = 0;
-  if (colon == std::string_view::npos
-      || std::from_chars(link.data() + colon + 1, link.data() + link.size(),
-                         ordinal)
-             .ec
-           != std::errc{})
+  if (colon == std::string_view::npos)
     return std::nullopt;
-  return std::pair{std::string{link.substr(0, colon)}, ordinal};
+  const auto ordinal = leading_number<std::int64_t>(link.substr(colon + 1));
+  if (!ordinal)
+    return std::nullopt;
+  return std::pair{std::string{link.substr(0, colon)}, *ordinal};
 }
 
 expected<void> insert_fan_out(const write_batch& batch, const fan_out& parent,

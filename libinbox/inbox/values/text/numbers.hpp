@@ -1,7 +1,7 @@
 #pragma once
 
-// Floating-point numbers as text. The C library, `std::to_string` and streams
-// follow the program's locale, which may have a decimal comma.
+// Numbers as text. The C library, `std::to_string` and streams follow the
+// program's locale, which may have a decimal comma.
 
 #include <array>
 #include <charconv>
@@ -36,6 +36,17 @@ template <class Number>
   const auto* end = text.data() + text.size();
   const auto [stop, error] = std::from_chars(text.data(), end, number);
   if (error != std::errc{} || stop != end)
+    return std::nullopt;
+  return number;
+}
+
+/// Ignores what follows the number. Nothing if the text does not begin with a
+/// number that fits the type.
+template <class Number>
+[[nodiscard]] std::optional<Number> leading_number(std::string_view text) {
+  Number number{};
+  const auto* end = text.data() + text.size();
+  if (std::from_chars(text.data(), end, number).ec != std::errc{})
     return std::nullopt;
   return number;
 }
