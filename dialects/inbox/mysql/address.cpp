@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "inbox/values/hex.hpp"
+#include "inbox/values/text/lists.hpp"
 #include "inbox/values/text/numbers.hpp"
 
 namespace inbox::mysql {
@@ -17,15 +18,6 @@ constexpr auto default_socket = "/run/mysqld/mysqld.sock";
 tl::unexpected<failure> unreadable(std::string_view what) {
   return refuse(errc::invalid_setting,
                 "the MySQL URL has " + std::string{what} + "; " + form);
-}
-
-/// Cuts off the text up to `mark` and returns it; all of the text without a
-/// mark.
-std::string_view take_until(std::string_view& rest, char mark) {
-  const auto end = rest.find(mark);
-  const auto taken = rest.substr(0, end);
-  rest.remove_prefix(end == rest.npos ? rest.size() : end + 1);
-  return taken;
 }
 
 expected<void> read_login(std::string_view login, address& into) {

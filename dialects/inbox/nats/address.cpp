@@ -5,6 +5,7 @@
 #include <cstdint>
 
 #include "inbox/transport/broker_url.hpp"
+#include "inbox/values/text/lists.hpp"
 #include "inbox/values/text/numbers.hpp"
 
 namespace inbox::nats {
@@ -16,16 +17,6 @@ constexpr std::size_t longest_subject = 3000;
 
 tl::unexpected<failure> invalid_url(const std::string& why) {
   return refuse(errc::invalid_setting, "the NATS URL " + why);
-}
-
-std::vector<std::string_view> split(std::string_view text, char separator) {
-  std::vector<std::string_view> parts;
-  for (std::size_t end = 0; end != std::string_view::npos;) {
-    end = text.find(separator);
-    parts.push_back(text.substr(0, end));
-    text.remove_prefix(std::min(parts.back().size() + 1, text.size()));
-  }
-  return parts;
 }
 
 bool is_port(std::string_view text) {
@@ -43,7 +34,7 @@ bool is_host(std::string_view host) {
 }
 
 expected<void> read_servers(std::string_view hosts, address& into) {
-  for (const auto each : split(hosts, ',')) {
+  for (const auto each : split_at(hosts, ',')) {
     std::string server{each};
     if (each.ends_with(']') || each.find(':') == std::string_view::npos)
       server += ":4222";
@@ -97,7 +88,7 @@ expected<void> check_subject(std::string_view subject, bool allow_wildcards) {
     return invalid("has no spaces or control characters");
   if (subject.starts_with('$') || subject.starts_with("_INBOX."))
     return invalid("that begins with $ or _INBOX. is reserved");
-  for (const auto token : split(subject, '.')) {
+  for (const auto token : split_at(subject, '.')) {
     if (token.empty())
       return invalid("consists of non-empty tokens between dots");
     if (!allow_wildcards && (token == "*" || token == ">"))

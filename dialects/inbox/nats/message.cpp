@@ -1,13 +1,13 @@
 #include "inbox/nats/message.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <cstdlib>
 #include <span>
 
 #include "inbox/transport/detail/message_ids.hpp"
 #include "inbox/transport/settings.hpp"
 #include "inbox/values/hex.hpp"
+#include "inbox/values/text/lists.hpp"
 
 namespace inbox::nats {
 
@@ -76,9 +76,7 @@ std::string header_value(natsMsg& message, const char* name) {
   const char** values = nullptr;
   int count = 0;
   natsMsgHeader_Values(&message, name, &values, &count);
-  std::string joined;
-  for (const char* value : std::span(values, static_cast<std::size_t>(count)))
-    joined.append(joined.empty() ? "" : ", ").append(value);
+  auto joined = comma_list(std::span(values, static_cast<std::size_t>(count)));
   std::free(static_cast<void*>(values));
   return joined;
 }
@@ -104,8 +102,7 @@ std::optional<std::string> take_header(header_map& headers,
 
 void add_escaped_headers(std::string_view escaped, header_map& headers) {
   while (!escaped.empty()) {
-    const auto pair = escaped.substr(0, escaped.find('&'));
-    escaped.remove_prefix(std::min(pair.size() + 1, escaped.size()));
+    const auto pair = take_until(escaped, '&');
     if (const auto equals = pair.find('='); equals != std::string_view::npos)
       headers[percent_decoded(pair.substr(0, equals))] = percent_decoded(
         pair.substr(equals + 1));

@@ -6,6 +6,7 @@
 
 #include "inbox/postgres/errors.hpp"
 #include "inbox/values/hex.hpp"
+#include "inbox/values/text/lists.hpp"
 
 namespace inbox::postgres {
 
@@ -86,17 +87,15 @@ std::string server_location(const PQconninfoOption* options) {
   auto port = option(options, "port");
   if (port.empty())
     port = "5432";
+  const auto names = split_at(name, ',');
+  const auto ports = split_at(port, ',');
   std::string all;
-  for (std::size_t at = 0, nth = 0; at <= name.size(); ++nth) {
-    const auto end = std::min(name.find(',', at), name.size());
-    // There is one port for all hosts, or one for each.
-    auto begin = std::size_t{0};
-    for (std::size_t i = 0; i < nth && port.find(',', begin) != port.npos; ++i)
-      begin = port.find(',', begin) + 1;
-    all += (all.empty() ? "" : ",") + name.substr(at, end - at) + ":"
-           + port.substr(begin, port.find(',', begin) - begin);
-    at = end + 1;
-  }
+  // There is one port for all hosts, or one for each.
+  for (std::size_t nth = 0; nth < names.size(); ++nth)
+    all.append(all.empty() ? "" : ",")
+      .append(names[nth])
+      .append(":")
+      .append(ports[std::min(nth, ports.size() - 1)]);
   return all;
 }
 

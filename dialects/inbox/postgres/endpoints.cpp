@@ -6,6 +6,7 @@
 
 #include <netdb.h>
 
+#include "inbox/values/text/lists.hpp"
 #include "inbox/values/text/numbers.hpp"
 
 namespace inbox::postgres {
@@ -20,16 +21,6 @@ std::string take_option(PQconninfoOption* list, std::string_view name) {
     if (entry->keyword == name && entry->val)
       return entry->val;
   return {};
-}
-
-std::vector<std::string> split_at_commas(std::string_view text) {
-  std::vector<std::string> items(1);
-  for (const char c : text)
-    if (c == ',')
-      items.emplace_back();
-    else
-      items.back() += c;
-  return items;
 }
 
 std::string port_or_default(std::string port) {
@@ -69,9 +60,14 @@ int positive_option(PGconn* connection, std::string_view name, int fallback) {
 }
 
 std::vector<endpoint> hosts_of(PGconn* connection) {
-  auto names = split_at_commas(effective_option(connection, "host"));
-  auto addresses = split_at_commas(effective_option(connection, "hostaddr"));
-  auto ports = split_at_commas(effective_option(connection, "port"));
+  const auto items_of = [connection](std::string_view name) {
+    const auto text = effective_option(connection, name);
+    const auto items = split_at(text, ',');
+    return std::vector<std::string>(items.begin(), items.end());
+  };
+  auto names = items_of("host");
+  auto addresses = items_of("hostaddr");
+  auto ports = items_of("port");
   const auto count = std::max(names.size(), addresses.size());
   names.resize(count);
   addresses.resize(count);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "inbox/values/text/letter_case.hpp"
+#include "inbox/values/text/lists.hpp"
 #include "inbox/values/text/numbers.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -85,14 +86,10 @@ expected<cron_field> read_cron_field(const cron_field_rule& rule,
                                      std::string_view text) {
   const field_reader reader{rule};
   cron_field field{0, text.starts_with('*')};
-  for (auto rest = text;; rest.remove_prefix(1)) {
-    const auto part = rest.substr(0, rest.find(','));
+  for (const auto part : split_at(text, ','))
     if (auto added = reader.add(part, field); !added)
       return tl::make_unexpected(std::move(added.error()));
-    rest.remove_prefix(part.size());
-    if (rest.empty())
-      return field;
-  }
+  return field;
 }
 
 } // namespace inbox

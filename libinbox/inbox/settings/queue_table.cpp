@@ -4,6 +4,7 @@
 
 #include "inbox/settings/queue.hpp"
 #include "inbox/settings/relay.hpp"
+#include "inbox/values/text/lists.hpp"
 
 namespace inbox::settings {
 
@@ -38,10 +39,7 @@ struct vocabulary {
     return role == column_role::group ? group : to_string(role);
   }
   std::string event_names() const {
-    std::string names;
-    for (const auto e : events)
-      names.append(names.empty() ? "" : ", ").append(to_string(e));
-    return names;
+    return comma_list(events, [](auto e) { return to_string(e); });
   }
 };
 

@@ -3,18 +3,13 @@
 #include <algorithm>
 #include <limits>
 
+#include "inbox/values/text/lists.hpp"
+
 namespace inbox::settings {
 
 namespace {
 
 const node::members nothing;
-
-std::string listed(std::span<const std::string_view> words) {
-  std::string text;
-  for (const auto word : words)
-    text.append(text.empty() ? "" : ", ").append(word);
-  return text;
-}
 
 std::string needs_unit(std::string_view key, const node& given) {
   const std::string name{key};
@@ -214,7 +209,7 @@ expected<void> section::check_keys() const {
         fault_at(*file_, member.value.line,
                  named("unknown key \"" + member.key + "\"; "
                        + quoting_hint(name_, key_, member)
-                       + "legal keys: " + listed(legal_))));
+                       + "legal keys: " + comma_list(legal_))));
   return {};
 }
 
@@ -240,7 +235,7 @@ section::word(std::string_view key, std::span<const std::string_view> legal) {
   if (at != legal.end())
     return static_cast<std::size_t>(at - legal.begin());
   refuse(key, std::string{key} + " is \"" + text
-                + "\"; legal values: " + listed(legal));
+                + "\"; legal values: " + comma_list(legal));
   return std::nullopt;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "inbox/table/custom_rules.hpp"
+#include "inbox/values/text/lists.hpp"
 
 namespace inbox {
 
@@ -139,10 +140,7 @@ bool has(const std::vector<custom_event>& all, event what) {
 } // namespace
 
 std::string custom_event_names() {
-  std::string names;
-  for (const auto e : custom_events)
-    names.append(names.empty() ? "" : ", ").append(to_string(e));
-  return names;
+  return comma_list(custom_events, [](auto e) { return to_string(e); });
 }
 
 expected<void> check_custom(const std::vector<custom_event>& all, form in) {

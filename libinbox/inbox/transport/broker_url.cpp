@@ -5,6 +5,7 @@
 
 #include "inbox/values/hex.hpp"
 #include "inbox/values/text/letter_case.hpp"
+#include "inbox/values/text/lists.hpp"
 
 namespace inbox {
 
@@ -12,14 +13,6 @@ namespace {
 
 tl::unexpected<failure> invalid_broker_url(const std::string& why) {
   return refuse(errc::invalid_setting, "the broker's URL " + why);
-}
-
-/// Removes the text up to the first `separator` from `rest`, and returns it.
-std::string_view take_until(std::string_view& rest, char separator) {
-  const auto end = std::min(rest.find(separator), rest.size());
-  const auto taken = rest.substr(0, end);
-  rest.remove_prefix(std::min(end + 1, rest.size()));
-  return taken;
 }
 
 /// @returns false for a percent sign without two hexadecimal digits, or %00.
@@ -101,9 +94,7 @@ broker_url::allow_only(std::initializer_list<std::string_view> known) const {
   };
   if (std::ranges::all_of(options, is_known))
     return {};
-  std::string names;
-  for (const auto name : known)
-    names.append(names.empty() ? "" : ", ").append(name);
+  const auto names = comma_list(known);
   return invalid_broker_url("has an unknown option; " + scheme + ":// takes "
                             + (names.empty() ? "none" : names));
 }

@@ -1,10 +1,10 @@
 #include "inbox/actors/nodes/link.hpp"
 
-#include "inbox/actors/nodes/comma_list.hpp"
 #include "inbox/actors/nodes/pending_progress.hpp"
 #include "inbox/actors/nodes/proof.hpp"
 #include "inbox/actors/nodes/received_rows.hpp"
 #include "inbox/values/in_words.hpp"
+#include "inbox/values/text/lists.hpp"
 
 namespace inbox::actors {
 

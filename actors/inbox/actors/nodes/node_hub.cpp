@@ -1,12 +1,12 @@
 #include "inbox/actors/nodes/node_hub.hpp"
 
-#include "inbox/actors/nodes/comma_list.hpp"
 #include "inbox/actors/nodes/wire_roles.hpp"
 #include "inbox/actors/workers/async_line.hpp"
 #include "inbox/decisions/expiry.hpp"
 #include "inbox/decisions/job_history.hpp"
 #include "inbox/decisions/suspects.hpp"
 #include "inbox/table/new_row.hpp"
+#include "inbox/values/text/lists.hpp"
 
 namespace inbox::actors {
 

@@ -1,5 +1,7 @@
 #include "inbox/monitor/ui/row_history.hpp"
 
+#include "inbox/values/text/lists.hpp"
+
 namespace inbox::actors {
 
 namespace {
@@ -48,12 +50,9 @@ page_json history_of(const table& t, const row& seen) {
   auto all = page_json::array();
   add(all, time_in(at_role(t, seen, column_role::created_at)), "Added");
   auto lines = at_role(t, seen, column_role::history).as_text().value_or("");
-  while (!lines.empty()) {
-    const auto line = lines.substr(0, lines.find('\n'));
-    if (!line.empty())
+  while (!lines.empty())
+    if (const auto line = take_until(lines, '\n'); !line.empty())
       add_failure(all, line);
-    lines.remove_prefix(std::min(line.size() + 1, lines.size()));
-  }
   add(all, time_in(at_role(t, seen, column_role::processed_at)), "Finished");
   std::ranges::reverse(all);
   return all;

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "inbox/values/text/letter_case.hpp"
+#include "inbox/values/text/lists.hpp"
 
 namespace inbox::adopt {
 
@@ -25,11 +26,8 @@ inline std::string normalized(std::string_view name) {
 /// The normalized names of a list.
 inline std::vector<std::string> names_in(std::string_view list) {
   std::vector<std::string> names;
-  while (!list.empty()) {
-    const auto word = list.substr(0, list.find(' '));
-    names.push_back(normalized(word));
-    list.remove_prefix(std::min(word.size() + 1, list.size()));
-  }
+  while (!list.empty())
+    names.push_back(normalized(take_until(list, ' ')));
   return names;
 }
 

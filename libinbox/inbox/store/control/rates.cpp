@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <bit>
-#include <charconv>
 #include <map>
 
 #include "inbox/statements/citus_option.hpp"
@@ -11,6 +10,8 @@
 #include "inbox/store/key_match.hpp"
 #include "inbox/store/resolved_table.hpp"
 #include "inbox/store/schema/privileges.hpp"
+#include "inbox/values/text/lists.hpp"
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox::store {
 
@@ -63,11 +64,8 @@ rate_row to_rate_row(const row& found) {
   rate_row rate{.id = found.at(0).as_integer().value_or(0),
                 .stamp = found.at(1).as_integer().value_or(0)};
   for (auto rest = found.at(2).as_octets().value_or(""); !rest.empty();) {
-    const auto length = std::min(rest.find(' '), rest.size());
-    std::int64_t count = 0;
-    std::from_chars(rest.data(), rest.data() + rest.size(), count);
-    rate.free_at.emplace_back(duration{count});
-    rest.remove_prefix(std::min(length + 1, rest.size()));
+    const auto count = leading_number<std::int64_t>(take_until(rest, ' '));
+    rate.free_at.emplace_back(duration{count.value_or(0)});
   }
   return rate;
 }

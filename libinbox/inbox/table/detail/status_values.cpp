@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "inbox/values/text/letter_case.hpp"
+#include "inbox/values/text/lists.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox::detail {
@@ -153,10 +154,7 @@ std::string status_literal(const value& status) {
 }
 
 std::string status_list(const std::vector<value>& statuses) {
-  std::string list;
-  for (const auto& status : statuses)
-    list.append(list.empty() ? "" : ", ").append(status_literal(status));
-  return list;
+  return comma_list(statuses, status_literal);
 }
 
 } // namespace inbox::detail
