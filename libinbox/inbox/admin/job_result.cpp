@@ -11,17 +11,12 @@
 #include "inbox/admin/jobs/result_lookup.hpp"
 #include "inbox/admin/jobs/result_polls.hpp"
 #include "inbox/commit/job_end.hpp"
+#include "inbox/table/detail/cells.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
 
 namespace {
-
-value_view cell_of_role(const row& job, const table& jobs, column_role role) {
-  const auto* column = jobs.find(role);
-  const auto at = column ? job.find(column->name) : std::nullopt;
-  return at ? job.at(*at) : value_view{};
-}
 
 /// Nothing for a value that libinbox did not write.
 std::optional<job_progress> parse_progress(const value_view& cell) {
@@ -54,9 +49,7 @@ result_state state_by_status(const value_view& status, const table& jobs) {
 
 /// Without a status, a job that is done has a result or no error.
 result_state state_of_row(const row& job, const table& jobs) {
-  const auto cell = [&](column_role role) {
-    return cell_of_role(job, jobs, role);
-  };
+  const auto cell = [&](column_role role) { return cell_of(job, jobs, role); };
   if (jobs.has(column_role::status))
     return state_by_status(cell(column_role::status), jobs);
   if (cell(column_role::processed_at).is_null())
@@ -73,12 +66,12 @@ result_state state_of_row(const row& job, const table& jobs) {
 job_result detail::result_in_row(const row& job, const table& jobs,
                                  bool is_dead) {
   const auto text = [&](column_role role) {
-    return std::string{cell_of_role(job, jobs, role).as_octets().value_or("")};
+    return std::string{cell_of(job, jobs, role).as_octets().value_or("")};
   };
   job_result found{
     .state = is_dead ? result_state::dead : state_of_row(job, jobs),
     .error = text(column_role::last_error),
-    .progress = parse_progress(cell_of_role(job, jobs, column_role::progress))};
+    .progress = parse_progress(cell_of(job, jobs, column_role::progress))};
   if (found.state == result_state::done) {
     if (auto result = text(column_role::result); !result.empty())
       found.result = std::move(result);

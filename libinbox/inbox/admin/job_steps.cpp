@@ -8,6 +8,7 @@
 #include "inbox/store/mail/signals.hpp"
 #include "inbox/store/workflows/children.hpp"
 #include "inbox/store/workflows/steps.hpp"
+#include "inbox/table/detail/cells.hpp"
 
 namespace inbox {
 
@@ -154,8 +155,7 @@ expected<std::vector<step_summary>> admin::steps(const subscription& queue,
   if (!*found)
     return refuse(errc::no_such_job,
                   "there is no job with the id " + id.view().to_display());
-  const auto at = (*found)->find(column->name);
-  const auto run_id = at ? (*found)->at(*at).as_octets() : std::nullopt;
+  const auto run_id = cell_named(**found, column->name).as_octets();
   if (!run_id)
     return std::vector<step_summary>{};
   return run(queue, [&run_id](const detail::admin_call& call) {

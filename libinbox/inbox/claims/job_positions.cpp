@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <numeric>
 
+#include "inbox/table/detail/cells.hpp"
+
 namespace inbox::claims {
 
 namespace {
@@ -41,10 +43,8 @@ position_columns position_columns::of_scan(const table& jobs) {
 }
 
 turn_position position_of(value_view priority, value_view due, value_view id) {
-  const auto text = due.as_text();
-  const auto time = text ? parse_time(*text) : due.as_time();
   return {.priority = priority.as_integer().value_or(0),
-          .due = time.value_or(time_point::min()),
+          .due = time_in(due).value_or(time_point::min()),
           .id = id.as_integer().value_or(0)};
 }
 

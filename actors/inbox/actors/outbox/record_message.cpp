@@ -7,6 +7,7 @@
 #include "inbox/actors/outbox.hpp"
 #include "inbox/actors/outbox/message_id.hpp"
 #include "inbox/actors/outbox/records.hpp"
+#include "inbox/table/detail/cells.hpp"
 #include "inbox/transport/ingest_settings.hpp"
 #include "inbox/transport/settings.hpp"
 #include "inbox/values/detail/json_depth.hpp"
@@ -35,30 +36,11 @@ std::optional<std::int64_t> take_number(header_map& headers, const char* name) {
   return leading_number<std::int64_t>(take_text(headers, name).value_or(""));
 }
 
-/// NULL if the row lacks the column.
-value_view cell_named(const row& columns, std::string_view name) {
-  const auto position = columns.find(name);
-  return position ? columns.at(*position) : value_view{};
-}
-
-value_view cell_of(const row& columns, const table& records, column_role role) {
-  const auto* column = records.find(role);
-  return column ? cell_named(columns, column->name) : value_view{};
-}
-
 std::string cell_text(const value_view& cell) {
   if (cell.is_null())
     return {};
   const auto bytes = cell.as_octets();
   return bytes ? std::string{*bytes} : cell.to_display();
-}
-
-/// SQLite stores times as text.
-std::optional<time_point> creation_time(const row& columns,
-                                        const table& records) {
-  const auto cell = cell_of(columns, records, column_role::created_at);
-  const auto text = cell.as_text();
-  return text ? parse_time(*text) : cell.as_time();
 }
 
 void restore_job_options(outgoing& message, time_point now) {
@@ -123,7 +105,8 @@ void add_cloudevents(outgoing& message, const table& records,
   add("type", is_debezium_outbox(records) && columns.find("type")
                 ? cell_text(cell_named(columns, "type"))
                 : message.name);
-  if (const auto created = creation_time(columns, records))
+  if (const auto created = time_in(
+        cell_of(columns, records, column_role::created_at)))
     add("time", to_rfc3339(*created));
   if (message.partition_key)
     add("partitionkey", *message.partition_key);
@@ -202,7 +185,8 @@ outgoing message_from(record_view record, std::string_view source,
        .table = description.name(),
        .name = message.name,
        .id = event_id,
-       .created_at = creation_time(record.columns, description),
+       .created_at = time_in(
+         cell_of(record.columns, description, column_role::created_at)),
        .payload = message.payload});
   set_message_id(message, std::move(id));
   message.headers.insert_or_assign(std::string{outbox_id_header},

@@ -10,6 +10,7 @@
 #include "inbox/delivery/detail/event_calls.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/store/mend.hpp"
+#include "inbox/table/detail/cells.hpp"
 #include "inbox/table/header_column.hpp"
 #include "inbox/values/detail/json_depth.hpp"
 #include "inbox/values/hex.hpp"
@@ -35,11 +36,6 @@ bool is_same(const value_view& kept, std::string_view payload) {
     return false;
   const auto first = nlohmann::json::parse(octets, nullptr, false);
   return first == nlohmann::json::parse(payload, nullptr, false);
-}
-
-value_view named_in(const row& r, const table_column* c) {
-  const auto at = c ? r.find(c->name) : std::nullopt;
-  return at ? r.at(*at) : value_view{};
 }
 
 } // namespace
@@ -214,12 +210,12 @@ expected<outgoing> records::message_in(const row& record, const value_view& id,
                                        time_point now) const {
   const auto& t = of_.description;
   auto headers = parse_headers(
-    named_in(record, t.find(column_role::headers)).as_text().value_or(""));
+    cell_of(record, t, column_role::headers).as_text().value_or(""));
   if (!headers)
     return tl::make_unexpected(headers.error());
   for (const auto& column : t.columns())
     if (column.is_header)
-      if (auto text = header_text(column, named_in(record, &column)))
+      if (auto text = header_text(column, cell_named(record, column.name)))
         headers->insert_or_assign(column.name, std::move(*text));
   auto message = message_from({.outbox = of_,
                                .columns = record,
@@ -303,7 +299,7 @@ expected<record_page> records::recover(connection& on, time_point now) const {
   record_page page;
   for (std::size_t i = 0; i < (*found)->size(); ++i) {
     const row r{*found, i};
-    const auto id = named_in(r, &t.id());
+    const auto id = cell_named(r, t.id().name);
     if (id.is_null())
       return refuse(errc::schema, "the custom recover returns no column \""
                                     + t.id().name + "\"");

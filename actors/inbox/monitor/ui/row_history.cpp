@@ -1,22 +1,11 @@
 #include "inbox/monitor/ui/row_history.hpp"
 
+#include "inbox/table/detail/cells.hpp"
 #include "inbox/values/text/lists.hpp"
 
 namespace inbox::actors {
 
 namespace {
-
-value_view at_role(const table& t, const row& seen, column_role role) {
-  const auto* c = t.find(role);
-  const auto at = c ? seen.find(c->name) : std::nullopt;
-  return at ? seen.at(*at) : value_view{};
-}
-
-/// SQLite keeps times as text.
-std::optional<time_point> time_in(const value_view& v) {
-  const auto text = v.as_text();
-  return text ? parse_time(*text) : v.as_time();
-}
 
 void add(page_json& to, const std::optional<time_point>& at,
          std::string_view what) {
@@ -48,12 +37,12 @@ void add_failure(page_json& to, std::string_view line) {
 
 page_json history_of(const table& t, const row& seen) {
   auto all = page_json::array();
-  add(all, time_in(at_role(t, seen, column_role::created_at)), "Added");
-  auto lines = at_role(t, seen, column_role::history).as_text().value_or("");
+  add(all, time_in(cell_of(seen, t, column_role::created_at)), "Added");
+  auto lines = cell_of(seen, t, column_role::history).as_text().value_or("");
   while (!lines.empty())
     if (const auto line = take_until(lines, '\n'); !line.empty())
       add_failure(all, line);
-  add(all, time_in(at_role(t, seen, column_role::processed_at)), "Finished");
+  add(all, time_in(cell_of(seen, t, column_role::processed_at)), "Finished");
   std::ranges::reverse(all);
   return all;
 }

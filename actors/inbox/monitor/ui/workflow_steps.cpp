@@ -3,6 +3,7 @@
 #include "inbox/admin/workflow_status.hpp"
 #include "inbox/monitor/ui/page_api.hpp"
 #include "inbox/store/workflows/steps.hpp"
+#include "inbox/table/detail/cells.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox::actors {
@@ -111,12 +112,11 @@ page_json parent_json(connection& database, const dialect& sql,
 page_json awaited_signals(connection& database, const dialect& sql,
                           const subscription& queue, const row& job) {
   auto names = page_json::array();
-  const auto* column = queue.description.find(column_role::run_id);
-  const auto at = column ? job.find(column->name) : std::nullopt;
-  if (!at || job.at(*at).is_null())
+  const auto run_id = cell_of(job, queue.description, column_role::run_id);
+  if (run_id.is_null())
     return names;
   if (const auto steps = store::read_steps({database, sql, queue},
-                                           store::text_at(job, *at)))
+                                           run_id.as_octets().value_or("")))
     for (const auto& step : *steps)
       if (step.kind == step_kind::signal && step.state == step_state::waiting)
         names.push_back(step.name);

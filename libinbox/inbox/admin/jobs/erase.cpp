@@ -13,6 +13,7 @@
 #include "inbox/store/mail/queued_mail.hpp"
 #include "inbox/store/workflows/children.hpp"
 #include "inbox/store/workflows/parent_address.hpp"
+#include "inbox/table/detail/cells.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -129,9 +130,8 @@ private:
 
   void add(const value& id, const row& job, job_location where, bool is_actor) {
     const auto text = [&](column_role role) {
-      const auto* column = call_.queue.description.find(role);
-      const auto at = column ? job.find(column->name) : std::nullopt;
-      return at && !job.at(*at).is_null() ? id_text(job.at(*at)) : "";
+      const auto cell = cell_of(job, call_.queue.description, role);
+      return cell.is_null() ? "" : id_text(cell);
     };
     jobs_.push_back({.id = id,
                      .run_id = text(column_role::run_id),

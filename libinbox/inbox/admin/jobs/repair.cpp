@@ -12,6 +12,7 @@
 #include "inbox/store/mail/signal_request.hpp"
 #include "inbox/store/workflows/children.hpp"
 #include "inbox/store/workflows/steps.hpp"
+#include "inbox/table/detail/cells.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -71,11 +72,11 @@ check_has_effect(const std::vector<store::stored_child>& children,
 /// Refuses to run the children of a job that could not return to its queue.
 expected<void> check_key_is_free(const detail::admin_call& call,
                                  const row& dead, const value& id) {
-  const auto* column = call.queue.description.find(column_role::unique_key);
-  const auto at = column ? dead.find(column->name) : std::nullopt;
-  if (!at || dead.at(*at).is_null())
+  const auto key = cell_of(dead, call.queue.description,
+                           column_role::unique_key);
+  if (key.is_null())
     return {};
-  return store::read_key_holder(call.tables(), value::copy_of(dead.at(*at)))
+  return store::read_key_holder(call.tables(), value::copy_of(key))
     .and_then([&id](const std::vector<row>& holders) -> expected<void> {
       if (holders.empty())
         return {};

@@ -6,6 +6,7 @@
 #include "inbox/commit/workflows/fan_out.hpp"
 #include "inbox/store/jobs/jobs.hpp"
 #include "inbox/store/workflows/steps.hpp"
+#include "inbox/table/detail/cells.hpp"
 
 namespace inbox {
 
@@ -79,9 +80,8 @@ expected<std::vector<child_status>> admin::children(const subscription& queue,
     return tl::make_unexpected(
       naming(queue)({errc::no_such_job,
                      "there is no job with the id " + id.view().to_display()}));
-  const auto* column = queue.description.find(column_role::run_id);
-  const auto at = column ? (*job)->find(column->name) : std::nullopt;
-  const auto run_id = at ? (*job)->at(*at).as_octets() : std::nullopt;
+  const auto run_id
+    = cell_of(**job, queue.description, column_role::run_id).as_octets();
   if (!run_id)
     return std::vector<child_status>{};
   return run(queue, [&](const detail::admin_call& call) {

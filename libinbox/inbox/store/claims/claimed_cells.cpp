@@ -1,13 +1,9 @@
 #include "inbox/store/claims/claimed_cells.hpp"
 
 #include "inbox/statements/value_size.hpp"
+#include "inbox/table/detail/cells.hpp"
 
 namespace inbox::store {
-
-std::optional<time_point> time_in(const value_view& cell) {
-  const auto text = cell.as_text();
-  return text ? parse_time(*text) : cell.as_time();
-}
 
 sql::fragment claimed_columns(const table& jobs, std::size_t max_payload) {
   return [&jobs, max_payload](sql::writer& out) {

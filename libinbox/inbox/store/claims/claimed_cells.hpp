@@ -7,9 +7,6 @@
 
 namespace inbox::store {
 
-/// A time, which SQLite returns as text.
-std::optional<time_point> time_in(const value_view& cell);
-
 /// The columns that a claim reads.
 /// @param max_payload a larger one is NULL, if the table defers payloads.
 sql::fragment claimed_columns(const table& jobs,

@@ -8,6 +8,7 @@
 #include "inbox/store/claims/claimed_cells.hpp"
 #include "inbox/store/key_runs.hpp"
 #include "inbox/store/lock_waits.hpp"
+#include "inbox/table/detail/cells.hpp"
 #include "inbox/table/outbox_tables.hpp"
 
 namespace inbox::store {

@@ -6,6 +6,7 @@
 #include "inbox/store/durable/actors.hpp"
 #include "inbox/store/key_match.hpp"
 #include "inbox/store/mail/mail_stamp.hpp"
+#include "inbox/table/detail/cells.hpp"
 #include "inbox/table/standard_table.hpp"
 
 namespace inbox::store {
@@ -15,26 +16,20 @@ namespace {
 constexpr auto viewed_columns
   = "id, unique_key, run_id, status, run_at, locked_until, last_error";
 
-std::optional<time_point> time_in_cell(const value_view& cell) {
-  const auto text = cell.as_text(); // on SQLite
-  return text ? parse_time(*text) : cell.as_time();
-}
-
 actor_status status_of_actor(const row& job, time_point now) {
   const auto status = text_at(job, 3);
   if (status == "failed")
     return actor_status::dead;
   if (status != "pending" && status != "running")
     return actor_status::removed;
-  if (time_in_cell(job.at(5)) > now)
+  if (time_in(job.at(5)) > now)
     return actor_status::running;
   const auto error = text_at(job, 6);
   if (error.starts_with(code_wait_prefix))
     return actor_status::other_code;
   if (!error.empty())
     return actor_status::retrying;
-  return time_in_cell(job.at(4)) > now ? actor_status::idle
-                                       : actor_status::ready;
+  return time_in(job.at(4)) > now ? actor_status::idle : actor_status::ready;
 }
 
 /// Without a stamp, the first unread message is the one that made the job due.
@@ -47,7 +42,7 @@ viewed_actor to_viewed_actor(const subscription& queue, const row& job,
   actor.status = status_of_actor(job, now);
   actor.last_error = text_at(job, 6);
   actor.state = job.size() > 7 ? text_at(job, 7) : "";
-  const auto due = time_in_cell(job.at(4)).value_or(now);
+  const auto due = time_in(job.at(4)).value_or(now);
   actor.unread_since = std::clamp(due, time_point{}, now);
   if (due > now && due < now + (max_delay / 2)
       && actor.status < actor_status::dead)

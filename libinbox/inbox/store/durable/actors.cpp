@@ -12,6 +12,7 @@
 #include "inbox/store/jobs/jobs.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail/mailbox.hpp"
+#include "inbox/table/detail/cells.hpp"
 #include "inbox/table/standard_table.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -381,9 +382,7 @@ expected<std::optional<time_point>> read_next_timer(const executor& tables,
     .map([](const std::vector<row>& found) -> std::optional<time_point> {
       if (found.empty())
         return std::nullopt;
-      const auto due = found.front().at(0);
-      const auto text = due.as_text(); // on SQLite
-      return text ? parse_time(*text) : due.as_time();
+      return time_in(found.front().at(0));
     });
 }
 

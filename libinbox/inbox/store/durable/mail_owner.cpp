@@ -5,6 +5,7 @@
 #include "inbox/store/durable/mail_view.hpp"
 #include "inbox/store/durable/replies.hpp"
 #include "inbox/store/jobs/job_marks.hpp"
+#include "inbox/table/detail/cells.hpp"
 #include "inbox/table/standard_table.hpp"
 
 namespace inbox::store {
@@ -32,8 +33,7 @@ expected<mail_owner> lock_mail_owner(const executor& tables, const value& id) {
   if (!actors)
     return tl::make_unexpected(actors.error());
   const auto& job = found->front();
-  const auto text = job.at(2).as_text(); // on SQLite
-  const auto lease_end = text ? parse_time(*text) : job.at(2).as_time();
+  const auto lease_end = time_in(job.at(2));
   return mail_owner{.id = id,
                     .run_id = text_at(job, 0),
                     .unique_key = job.at(1).is_null()

@@ -8,6 +8,7 @@
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/workflows/children.hpp"
+#include "inbox/table/detail/cells.hpp"
 
 namespace inbox::store {
 
@@ -139,9 +140,7 @@ expected<std::optional<time_point>> read_last_death(const executor& tables) {
     .rows("SELECT max({processed_at}) FROM {jobs} WHERE {in_queue} AND {dead} "
           "AND {processed_at} IS NOT NULL")
     .map([](const std::vector<row>& found) {
-      const auto last = found.front().at(0);
-      const auto text = last.as_text(); // on SQLite
-      return text ? parse_time(*text) : last.as_time();
+      return time_in(found.front().at(0));
     });
 }
 

@@ -3,6 +3,7 @@
 #include "inbox/store/durable/mail_view.hpp"
 #include "inbox/store/schema/workflow_tables.hpp"
 #include "inbox/store/workflows/steps.hpp"
+#include "inbox/table/detail/cells.hpp"
 
 namespace inbox {
 
@@ -28,9 +29,8 @@ expected<void> leaving_jobs::read(std::span<const value> ids) {
 
 void leaving_jobs::note(const row& job) {
   const auto text = [&](column_role role) {
-    const auto* column = change_.of.description.find(role);
-    const auto at = column ? job.find(column->name) : std::nullopt;
-    return std::string{at ? job.at(*at).as_octets().value_or("") : ""};
+    const auto cell = cell_of(job, change_.of.description, role);
+    return std::string{cell.as_octets().value_or("")};
   };
   if (auto run_id = text(column_role::run_id); !run_id.empty())
     run_ids_.emplace_back(std::move(run_id));

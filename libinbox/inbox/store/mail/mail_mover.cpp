@@ -3,11 +3,11 @@
 #include <algorithm>
 
 #include "inbox/statements/value_size.hpp"
-#include "inbox/store/claims/claimed_cells.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail/mail_way.hpp"
 #include "inbox/store/mail/signal_request.hpp"
+#include "inbox/table/detail/cells.hpp"
 #include "inbox/values/trace.hpp"
 
 namespace inbox::store {
