@@ -20,11 +20,6 @@ constexpr auto oldest_transactions
     "GROUP_CONCAT(id)) FROM (SELECT trx_mysql_thread_id AS id FROM "
     "information_schema.innodb_trx ORDER BY trx_started LIMIT 5) AS oldest";
 
-std::string schema_value(const table_name& table) {
-  return table.schema().empty() ? "DATABASE()"
-                                : surveyor{}.text_literal(table.schema());
-}
-
 std::string from_catalog(const std::string& view, const table_name& table) {
   return " FROM information_schema." + view
          + " WHERE table_schema = " + schema_value(table)

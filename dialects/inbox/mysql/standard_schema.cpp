@@ -74,9 +74,7 @@ migration_lock standard_schemas::lock_for_changes() const {
 
 standard_schema standard_schemas::schema_of(const inbox::dialect& speaks,
                                             const table_name& table) const {
-  const auto schema = table.schema().empty()
-                        ? "DATABASE()"
-                        : surveyor{}.text_literal(table.schema());
+  const auto schema = schema_value(table);
   return {
     .find_version = "SELECT table_comment FROM information_schema.tables "
                     "WHERE table_schema = "

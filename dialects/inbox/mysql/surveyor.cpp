@@ -18,10 +18,14 @@ REPLACE(REPLACE(check_clause, CHAR(92, 92, 92, 39 USING utf8mb4), ''''''),
 
 } // namespace
 
+std::string schema_value(const table_name& table) {
+  return table.schema().empty() ? "DATABASE()"
+                                : surveyor{}.text_literal(table.schema());
+}
+
 adopt::catalog_queries surveyor::catalog(const inbox::dialect&,
                                          const table_name& table) const {
-  const auto schema = table.schema().empty() ? "DATABASE()"
-                                             : text_literal(table.schema());
+  const auto schema = schema_value(table);
   const auto name = text_literal(table.name());
   const auto of_table = " WHERE table_schema = " + schema
                         + " AND table_name = " + name;

@@ -4,6 +4,9 @@
 
 namespace inbox::mysql {
 
+/// The table's schema as an SQL value, to compare with the catalog's.
+[[nodiscard]] std::string schema_value(const table_name& table);
+
 /// The SQL for adopting a table on MySQL and MariaDB.
 class surveyor : public adopt::surveyor {
 public:

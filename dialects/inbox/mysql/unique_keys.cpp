@@ -24,9 +24,7 @@ statement select_key_holder(const inbox::dialect& speaks, const table& jobs,
 statement select_unique_index(const table_name& table,
                               std::string_view column) {
   const surveyor texts;
-  const auto schema = table.schema().empty()
-                        ? "DATABASE()"
-                        : texts.text_literal(table.schema());
+  const auto schema = schema_value(table);
   return {.text = "SELECT 1 FROM information_schema.columns "
                   "WHERE column_key = 'UNI' AND table_schema = "
                   + schema

@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "inbox/postgres/wire.hpp"
+#include "inbox/statements/array_literal.hpp"
 #include "inbox/values/text/numbers.hpp"
 
 namespace inbox::postgres {
@@ -81,16 +82,6 @@ bool append_octets(std::pmr::string& out, const value_view& v, Oid type) {
     return false;
   out += *v.as_octets();
   return true;
-}
-
-std::string quoted_element(std::string_view text) {
-  std::string quoted{'"'};
-  for (const char c : text) {
-    if (c == '"' || c == '\\')
-      quoted += '\\';
-    quoted += c;
-  }
-  return quoted + '"';
 }
 
 tl::unexpected<failure> misfit(const value_view& v, Oid type) {

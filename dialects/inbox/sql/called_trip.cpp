@@ -1,8 +1,7 @@
-#include "inbox/sql/called_trip.hpp"
-
 #include "inbox/delivery/detail/event_calls.hpp"
 #include "inbox/sql/answers.hpp"
 #include "inbox/sql/batch_write.hpp"
+#include "inbox/sql/lent_trip.hpp"
 
 namespace inbox::sql {
 
@@ -10,6 +9,11 @@ namespace {
 
 using how = settled::how;
 
+/// Runs a trip whose settlements may be functions of the service's own. Each of
+/// them has a transaction for itself, in which its row is seen to be held, and
+/// the function writes; a row lock has such a transaction already. A function
+/// that claims or extends also has a transaction for each call. The rest of the
+/// trip goes as the table's form does it.
 class called_trip {
 public:
   called_trip(connection& on, const trip& request, const lent_steps& steps)
@@ -174,13 +178,8 @@ private:
 
 trip_result run_lending(connection& on, const trip& request,
                         const lent_steps& how) {
-  return request.statements->has_calls() ? run_called(on, request, how)
+  return request.statements->has_calls() ? called_trip{on, request, how}.run()
                                          : run_lent(on, request, how);
-}
-
-trip_result run_called(connection& on, const trip& request,
-                       const lent_steps& how) {
-  return called_trip{on, request, how}.run();
 }
 
 } // namespace inbox::sql

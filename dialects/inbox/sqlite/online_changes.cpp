@@ -1,5 +1,6 @@
 #include "inbox/sqlite/online_changes.hpp"
 
+#include "inbox/sqlite/surveyor.hpp"
 #include "inbox/statements/writer.hpp"
 #include "inbox/values/stable_hash.hpp"
 
@@ -8,9 +9,7 @@ namespace inbox::sqlite {
 expected<index_plan> online_changes::plan(const index_request& request) const {
   const auto& index = request.index;
   const auto& table = request.table;
-  const auto schema = table.schema().empty()
-                        ? ""
-                        : request.sql.quote(table.schema()) + ".";
+  const auto schema = schema_prefix(request.sql, table);
   const auto name = sql::quoted_text(index.name);
   const auto list = "SELECT iif(name = " + name + " COLLATE NOCASE, " + name
                     + ", name), sql, 1, sql LIKE 'CREATE UNIQUE%', 0, type = "

@@ -3,6 +3,7 @@
 #include "inbox/sql/schema.hpp"
 #include "inbox/sql/standard_schema.hpp"
 #include "inbox/sqlite/standard_schema.hpp"
+#include "inbox/sqlite/surveyor.hpp"
 
 namespace inbox::sqlite {
 
@@ -24,9 +25,7 @@ constexpr auto outbox_version_1_columns = R"( (
 /// The version is the end of the name of an index that holds no rows.
 std::vector<std::string> create_outbox_version_1(const inbox::dialect& speaks,
                                                  const table_name& table) {
-  const auto schema = table.schema().empty()
-                        ? ""
-                        : speaks.quote(table.schema()) + ".";
+  const auto schema = schema_prefix(speaks, table);
   const auto index = [&](std::string_view ending) {
     return "CREATE INDEX " + schema
            + speaks.quote(sql::index_name(table, ending)) + " ON "

@@ -6,6 +6,7 @@
 
 #include "inbox/sql/schema.hpp"
 #include "inbox/sql/standard_schema.hpp"
+#include "inbox/sqlite/surveyor.hpp"
 
 namespace inbox::sqlite {
 
@@ -32,12 +33,6 @@ constexpr auto version_1_columns = R"( (
   run_id TEXT,
   parent TEXT
 ))";
-
-/// What precedes the name of an object in the table's schema.
-std::string schema_prefix(const inbox::dialect& speaks,
-                          const table_name& table) {
-  return table.schema().empty() ? "" : speaks.quote(table.schema()) + ".";
-}
 
 /// SQLite has no table comments. The version is the end of the name of an index
 /// that holds no rows.

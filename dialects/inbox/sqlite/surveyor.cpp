@@ -5,14 +5,9 @@
 
 namespace inbox::sqlite {
 
-namespace {
-
-std::string quoted_schema_dot(const inbox::dialect& sql,
-                              const table_name& table) {
+std::string schema_prefix(const inbox::dialect& sql, const table_name& table) {
   return table.schema().empty() ? "" : sql.quote(table.schema()) + ".";
 }
-
-} // namespace
 
 adopt::catalog_queries surveyor::catalog(const inbox::dialect& sql,
                                          const table_name& table) const {
@@ -20,7 +15,7 @@ adopt::catalog_queries surveyor::catalog(const inbox::dialect& sql,
   const auto schema = table.schema().empty() ? "NULL"
                                              : text_literal(table.schema());
   const auto arguments = "(" + name + ", " + schema + ")";
-  const auto tables = quoted_schema_dot(sql, table) + "sqlite_schema AS t";
+  const auto tables = schema_prefix(sql, table) + "sqlite_schema AS t";
   return {
     .arguments = {},
     .primary_key = "SELECT name FROM pragma_table_xinfo" + arguments
@@ -83,7 +78,7 @@ std::string surveyor::time_definition(column_role) const {
 std::string surveyor::id_index(const inbox::dialect& sql,
                                const table_name& table,
                                const std::string& id) const {
-  return "CREATE INDEX " + quoted_schema_dot(sql, table)
+  return "CREATE INDEX " + schema_prefix(sql, table)
          + sql.quote("inbox_id_" + table.name()) + " ON "
          + sql.quote(table.name()) + " (" + id + ");";
 }

@@ -4,6 +4,10 @@
 
 namespace inbox::sqlite {
 
+/// What precedes the name of an object in the table's schema.
+[[nodiscard]] std::string schema_prefix(const inbox::dialect& sql,
+                                        const table_name& table);
+
 /// The SQL for adopting a table on SQLite.
 class surveyor : public adopt::surveyor {
 public:

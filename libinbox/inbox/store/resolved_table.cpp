@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "inbox/statements/driver.hpp"
+#include "inbox/values/text/letter_case.hpp"
 
 namespace inbox {
 
@@ -25,12 +26,8 @@ resolved_table read_resolved(const row_set& rows, const table_name& spelt) {
 } // namespace
 
 bool resolved_table::is_called(std::string_view spelling) const {
-  const auto fold = [this](char c) {
-    return ignores_case && c >= 'A' && c <= 'Z'
-             ? static_cast<char>(c - 'A' + 'a')
-             : c;
-  };
-  return std::ranges::equal(spelling, name.name(), {}, fold, fold);
+  return ignores_case ? equal_ignoring_case(spelling, name.name())
+                      : spelling == name.name();
 }
 
 expected<std::optional<resolved_table>> resolve_table(connection& database,

@@ -11,6 +11,7 @@
 #include "inbox/store/durable/replies.hpp"
 #include "inbox/store/mail/mail_stamp.hpp"
 #include "inbox/values/stable_hash.hpp"
+#include "inbox/values/text/letter_case.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox::store {
@@ -211,10 +212,9 @@ bool has_reason(const mail_item& message, std::string_view text) {
   if (constexpr std::string_view thrown = "the handler threw: ";
       text.starts_with(thrown))
     text.remove_prefix(thrown.size());
-  const auto lower = [](char c) {
-    return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c;
-  };
-  return !std::ranges::search(message.reason, text, {}, lower, lower).empty();
+  return !std::ranges::search(message.reason, text, {}, ascii_lower,
+                              ascii_lower)
+            .empty();
 }
 
 expected<bool> delete_aside(const executor& tables, const value& job_id,
