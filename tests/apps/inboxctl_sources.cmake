@@ -15,6 +15,10 @@ list(APPEND installed /inbox/monitor/monitor.hpp /inbox/monitor/ui.hpp)
 # A build without worker nodes compiles none of the lines that include theirs.
 list(APPEND installed /inbox/actors/node_access.hpp /inbox/actors/node_port.hpp
   /inbox/actors/worker_node.hpp)
+# Long-running programs are a part of the call path, and share its rules. Users
+# do not need these headers, so they are not installed.
+list(APPEND installed /inbox/actors/workers/async_line.hpp
+  /inbox/decisions/suspects.hpp)
 
 set(failures "")
 foreach(file IN LISTS tool)

@@ -39,7 +39,8 @@ void check_lock(cell where, const std::string& lock, const std::string& unlock,
   const auto owner = place.client();
   owner->run(lock);
   during.open();
-  std::this_thread::sleep_for(trouble_lease * 3 / 2); // All leases run out.
+  // All leases run out, and the other services' probes find that.
+  std::this_thread::sleep_for(2 * trouble_lease);
   owner->run(unlock);
   // Another service finishes this only after its claims have begun again.
   place.enqueue("later");

@@ -118,7 +118,8 @@ class Node(unittest.TestCase):
         self.join(address, "--workers", "5", *LONG_RUNNING)
         self.project.wait_for_jobs()
         self.assertEqual(self.project.jobs("payload", "status = 'failed'"),
-                         [("hang",), ("crash",)])
+                         [("hang",), ("crash",)],
+                         self.project.jobs("last_error"))
 
     def test_only_the_job_that_kills_its_node_becomes_a_dead_letter(self):
         self.project.configure("max_attempts = 1")
