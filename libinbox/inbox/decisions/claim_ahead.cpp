@@ -1,7 +1,6 @@
 #include "inbox/decisions/claim_ahead.hpp"
 
 #include <algorithm>
-#include <utility>
 
 namespace inbox {
 
@@ -18,11 +17,10 @@ claim_ahead::claim_ahead(std::uint32_t least, std::uint32_t prefetch) noexcept
     target_{least_} {}
 
 void claim_ahead::fit(std::uint32_t least) noexcept {
-  // Otherwise the first claim for a node would bring the whole prefetch.
-  if (std::exchange(least_, least) > least)
-    target_ = least;
+  least_ = least;
   most_ = least == 0 ? 0 : std::max(prefetch_, least);
-  target_ = std::clamp(target_, least_, most_);
+  // Nothing is claimed ahead until a job has shown the pace.
+  target_ = window_ == instant{} ? least_ : std::clamp(target_, least_, most_);
 }
 
 void claim_ahead::on_finished(std::uint32_t count, instant now) noexcept {

@@ -52,3 +52,13 @@ CAF_TEST(it comes down when the handlers become slow) {
   CAF_CHECK_EQUAL(ahead.target(), 100u);
   CAF_CHECK_EQUAL(after(ahead, 1s, 3s, start + 1s), 2u);
 }
+
+CAF_TEST(nothing is claimed ahead for the first node before a job has ended) {
+  claim_ahead ahead{100, 100};
+  ahead.fit(2);
+  CAF_CHECK_EQUAL(ahead.target(), 2U);
+  ahead.on_finished(50, instant{} + 1h);
+  ahead.on_finished(50, instant{} + 1h + 1ms);
+  ahead.fit(1);
+  CAF_CHECK_EQUAL(ahead.target(), 4U); // Fewer places keep the known pace.
+}
