@@ -176,8 +176,8 @@ class LongRunning(unittest.TestCase):
             "inbox_jobs BEGIN INSERT INTO claims VALUES (NEW.id); END")
         self.serve()
         self.project.wait_until(lambda: len(self.project.events("start")) > 2)
-        self.assertEqual(
-            self.project.database.execute("SELECT * FROM claims").fetchall(), [])
+        claims = self.project.database.execute("SELECT * FROM claims")
+        self.assertEqual(claims.fetchall(), [])
 
     def test_timeout_is_sent(self):
         self.project.configure("max_attempts = 1", 'timeout = "50ms"')

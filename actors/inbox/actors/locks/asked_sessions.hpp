@@ -31,6 +31,8 @@ public:
   ///        its last one.
   template <class F>
   void take_answers(F f) {
+    if (!ends_) // before `begin`
+      return;
     std::vector<call_end> ends;
     ends_->take(ends);
     for (const auto& end : ends) {

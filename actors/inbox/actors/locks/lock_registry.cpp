@@ -49,8 +49,10 @@ public:
 private:
   void on_begin(serve_by& by) {
     threads_ = std::move(by.threads);
-    if (!threads_)
-      return asked_.begin(std::move(by.asks), std::move(by.ends));
+    if (!threads_) {
+      asked_.begin(std::move(by.asks), std::move(by.ends));
+      return on_calls_ended(); // The workers may have nudged already.
+    }
     const lock_registry me{self_};
     threads_->report_to(
       [me](session_news n) { tell_anonymously(me, std::move(n)); },

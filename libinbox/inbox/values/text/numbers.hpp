@@ -33,9 +33,9 @@ namespace inbox {
 template <class Number>
 [[nodiscard]] std::optional<Number> parse_number(std::string_view text) {
   Number number{};
-  const auto* end = text.data() + text.size();
-  const auto [stop, error] = std::from_chars(text.data(), end, number);
-  if (error != std::errc{} || stop != end)
+  const auto [stop, error] = std::from_chars(text.data(),
+                                             text.data() + text.size(), number);
+  if (error != std::errc{} || stop != text.data() + text.size())
     return std::nullopt;
   return number;
 }
@@ -45,8 +45,8 @@ template <class Number>
 template <class Number>
 [[nodiscard]] std::optional<Number> leading_number(std::string_view text) {
   Number number{};
-  const auto* end = text.data() + text.size();
-  if (std::from_chars(text.data(), end, number).ec != std::errc{})
+  if (std::from_chars(text.data(), text.data() + text.size(), number).ec
+      != std::errc{})
     return std::nullopt;
   return number;
 }

@@ -71,6 +71,19 @@ struct fixture : test::supervisor_log, test::actor_fixture {
 
 CAF_TEST_FIXTURE_SCOPE(lock_registry_tests, fixture)
 
+CAF_TEST(a nudge before the start does not swallow the later ones) {
+  int nudges = 0;
+  const auto early = std::make_shared<call_ends>([&nudges] { ++nudges; });
+  const auto other = keep(spawn_lock_registry(
+    sys, rows, pool.actor, keep(spawn_recorder(sys, *this))));
+  std::vector<call_end> none;
+  early->put(none, 0);
+  send(other, calls_ended{});
+  send(other, serve_by{{}, workers, early});
+  early->put(none, 0);
+  CAF_CHECK_EQUAL(nudges, 2);
+}
+
 CAF_TEST(each claim has a session of its own that its rows settle on) {
   table->insert_ids(1, 2);
   test::fake_session a{*this, table};
