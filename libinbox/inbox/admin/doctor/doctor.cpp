@@ -239,6 +239,15 @@ void find_unknown_names(const admin_call& call, findings& into) {
              + " that no [outbox.NAME] sends: " + name_list(unknown, "..."));
 }
 
+/// It needs a connection of its own, because a read-only server ends that.
+bool keeps_writers_out(const admin_call& call) {
+  if (!call.tables().traits().has_row_locks())
+    return false;
+  const auto own = (*call.database.to)->connect();
+  return own && own->open()
+         && !store::wait_for_table({*own, call.sql, call.queue}, 2s);
+}
+
 /// Detects a table that is locked against readers or writers. Other checks
 /// would wait for their time-outs then, and give wrong advice.
 std::optional<finding> find_table_lock(const admin_call& call,
@@ -253,8 +262,7 @@ std::optional<finding> find_table_lock(const admin_call& call,
   const auto read = store::probe_table(
     {probe ? *probe : call.link, call.sql, name});
   // Behind a pooler it is the statement's time-out that ends the wait.
-  const bool is_locked = read ? call.tables().traits().has_row_locks()
-                                  && !store::wait_for_table(call.tables(), 2s)
+  const bool is_locked = read ? keeps_writers_out(call)
                               : read.error().code() == errc::busy
                                   || read.error().code() == errc::timed_out;
   if (!is_locked)
