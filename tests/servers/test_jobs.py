@@ -3,7 +3,6 @@
 import hashlib
 import http.client
 import os
-import unittest
 from urllib.parse import urlsplit
 
 from fixture import ServerTest
@@ -32,24 +31,26 @@ class Jobs(ServerTest):
             by_key = sorted(self.lines(f"ran.{queue}"), key=lambda p: p[0])
             self.assertEqual(by_key, sorted(payloads))
 
-    @unittest.skipIf(IS_POSTGRES or IS_MARIADB, "only MySQL has the plugin")
-    def test_a_member_of_a_replication_group_waits_for_the_others(self):
-        self.migrate()
-        self.sql("CREATE TRIGGER note BEFORE INSERT ON inbox_jobs FOR EACH ROW "
-                 "SET NEW.last_error = @@group_replication_consistency")
-        self.sql("INSTALL PLUGIN group_replication "
-                 "SONAME 'group_replication.so'")
-        self.addCleanup(self.sql, "UNINSTALL PLUGIN group_replication")
-        self.addCleanup(self.sql,
-                        "SET GLOBAL group_replication_consistency = DEFAULT")
-        self.sql("SET GLOBAL group_replication_group_name = "
-                 "'aaaaaaaa-aaaa-aaaa-aaaa-aaaaaaaaaaaa'")
-        self.sql("SET GLOBAL group_replication_single_primary_mode = OFF")
-        for level in "EVENTUAL", "AFTER":
-            self.sql("SET GLOBAL group_replication_consistency = %s", level)
-            self.ctl("producer", "enqueue mails --payload x")
-        self.assertEqual(self.jobs("last_error", "mails"),
-                         ["BEFORE", "BEFORE_AND_AFTER"])
+    if not IS_POSTGRES and not IS_MARIADB:  # Only MySQL has the plugin.
+        def test_a_replication_group_waits_for_its_members(self):
+            self.migrate()
+            self.sql("CREATE TRIGGER note BEFORE INSERT ON inbox_jobs "
+                     "FOR EACH ROW "
+                     "SET NEW.last_error = @@group_replication_consistency")
+            self.sql("INSTALL PLUGIN group_replication "
+                     "SONAME 'group_replication.so'")
+            self.addCleanup(self.sql, "UNINSTALL PLUGIN group_replication")
+            self.addCleanup(
+                self.sql, "SET GLOBAL group_replication_consistency = DEFAULT")
+            self.sql("SET GLOBAL group_replication_group_name = "
+                     "'aaaaaaaa-aaaa-aaaa-aaaa-aaaaaaaaaaaa'")
+            self.sql("SET GLOBAL group_replication_single_primary_mode = OFF")
+            for level in "EVENTUAL", "AFTER":
+                self.sql("SET GLOBAL group_replication_consistency = %s",
+                         level)
+                self.ctl("producer", "enqueue mails --payload x")
+            self.assertEqual(self.jobs("last_error", "mails"),
+                             ["BEFORE", "BEFORE_AND_AFTER"])
 
     def test_jobs_are_debounced_expired_and_pruned(self):
         self.migrate("[queue.late]\n[queue.gone]\ndelete_when_done = true\n"

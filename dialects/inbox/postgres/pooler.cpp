@@ -53,8 +53,12 @@ expected<pooler> find_pooler(link& on, const address& where, duration timeout) {
   const auto until = within(timeout);
   if (auto allowed = check_transactions(other, until); !allowed)
     return tl::make_unexpected(allowed.error());
+  // No transaction may come between this and the first look.
+  const auto first = process_of(on, until);
+  if (!first)
+    return tl::make_unexpected(first.error());
   for (int look = 0; look < looks; ++look) {
-    const auto shared = is_shared(on, other, *process, until);
+    const auto shared = is_shared(on, other, *first, until);
     if (!shared)
       return tl::make_unexpected(shared.error());
     if (*shared)
