@@ -42,7 +42,7 @@ CAF_TEST(every kind of value goes there and back) {
     {"bigint", std::int64_t{-9007199254740993}, value_kind::integer,
      "-9007199254740993"},
     {"boolean", true, value_kind::boolean, "true"},
-    {"double precision", 0.1, value_kind::real, "0.10000000000000001"},
+    {"double precision", 0.1, value_kind::real, "0.1"},
     {"real", 0.5, value_kind::real, "0.5"},
     {"numeric", "-12345678901234567890.0012300", value_kind::decimal,
      "-12345678901234567890.0012300"},

@@ -275,6 +275,9 @@ void watched_connection::note_locks(queue_watches& watch, const trip& request,
   };
   if ((result.claim && *result.claim) || any_write(result, is_done))
     return watch.pause.on_write(begun, now, has_waited_for_writer(begun));
+  if (!traits_of(watches_->sql()).has_row_locks()
+      && (any_write(result, is_blocked) || is_busy(claim_error(result))))
+    return watch.pause.on_locked();
   // A transaction may be open if the queue's jobs keep their connection.
   const auto& queue = request.statements->of();
   if (any_write(result, is_blocked) && !watch.pause.is_locked()

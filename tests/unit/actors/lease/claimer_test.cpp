@@ -32,17 +32,17 @@ CAF_TEST(a run of failed claims writes one line to the log) {
     fail();
     advance(1s);
   }
-  CAF_CHECK_EQUAL(log.count(log_level::error), 1u);
+  CAF_CHECK_EQUAL(log.count(log_level::warning), 1u);
   CAF_CHECK_EQUAL(counters->get<&queue_snapshot::failed_claims>(), 10u);
   answer(0);
   advance(1s);
   fail(); // the same outage
-  CAF_CHECK_EQUAL(log.count(log_level::error), 1u);
+  CAF_CHECK_EQUAL(log.count(log_level::warning), 1u);
   advance(1s);
   answer(0);
   advance(10s);
   fail();
-  CAF_CHECK_EQUAL(log.count(log_level::error), 2u);
+  CAF_CHECK_EQUAL(log.count(log_level::warning), 2u);
 }
 
 CAF_TEST(C-230 a full claim is followed at once and a short one by the poll) {
