@@ -191,7 +191,7 @@ expected<void> watched_connection::wait_for_table(queue_watches& watch,
       return locked;
   }
   const auto now = instant::clock::now();
-  watch.pause.on_free(now);
+  watch.pause.on_write(now, now, false);
   if (!watch.pause.is_paused(now))
     return {};
   return refuse(errc::busy, "the table was locked, so claims pause until "
@@ -273,9 +273,14 @@ void watched_connection::note_locks(queue_watches& watch, const trip& request,
   const auto is_blocked = [](const settled& one) {
     return one.why && one.why->code() == errc::busy && !one.was_skipped;
   };
-  if ((result.claim && *result.claim) || any_write(result, is_done))
+  // Without row locks, a claim that finds nothing only reads.
+  const bool has_row_locks = traits_of(watches_->sql()).has_row_locks();
+  const bool has_claimed = result.claim && *result.claim
+                           && (has_row_locks
+                               || (*result.claim)->rows->size() > 0);
+  if (has_claimed || any_write(result, is_done))
     return watch.pause.on_write(begun, now, has_waited_for_writer(begun));
-  if (!traits_of(watches_->sql()).has_row_locks()
+  if (!has_row_locks
       && (any_write(result, is_blocked) || is_busy(claim_error(result))))
     return watch.pause.on_locked();
   // A transaction may be open if the queue's jobs keep their connection.
