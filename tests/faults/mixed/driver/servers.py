@@ -144,7 +144,8 @@ class Mariadb(Database):
     begin_locking = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; BEGIN;"
     lock_rows = lock_running_jobs("LOCK IN SHARE MODE", "unix_timestamp()")
     lock_key = f"INSERT IGNORE {INTO_TAKEN_KEY};"
-    lock_table = "LOCK TABLES inbox_jobs READ;"
+    # Busy writers would starve a READ lock.
+    lock_table = "LOCK TABLES inbox_jobs WRITE WAIT 3;"
 
     def __init__(self):
         self.folder, port = shell("mariadb.sh", (
