@@ -57,7 +57,7 @@ def plan_round(chance, database, number):
                ("silence", connected, 1.5 * LEASE)),
         series(17, *((kind, None, 0) for kind in database.faults),
                ("fill_disk", None, 2), ("lock_rows", None, lock_seconds),
-               ("lock_table", None, lock_seconds),
+               *[("lock_table", None, lock_seconds)] * bool(database.ports),
                ("shift_clock", processes.WORKERS, 2)),
         series(3, ("restart_broker", None, 2), ("hold_snapshot", None, 15)),
         [Fault(kind, target, seconds, chance.uniform(2, 3),
@@ -188,11 +188,8 @@ class Injector:
 
     def lock_table(self, fault):
         """As an index build or a dump does. SQLite has only the one lock."""
-        if not self.database.lock_table:
-            return False
         with self.database.transaction(self.database.lock_table):
             pause(fault.seconds)
-        return True
 
     def hold_snapshot(self, fault):
         with self.database.transaction(self.database.begin_snapshot):

@@ -121,7 +121,6 @@ class Sqlite(Database):
     faults = ()
     begin_snapshot = "BEGIN; SELECT count(*) FROM offers;"
     begin_locking, lock_rows, lock_key = "BEGIN IMMEDIATE;", "", ""
-    lock_table = ""
 
     def __init__(self):
         self.file = DISK / "jobs.db"
