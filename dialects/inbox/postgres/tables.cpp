@@ -301,7 +301,9 @@ expected<table_facts> look_at(const check_context& p, const table_name& which) {
       std::back_inserter(facts.found));
   // The service may not use those tables, so only the doctor reports errors.
   if (use.is_queue
-      && told->rows->at(0, table_judge::row_security).as_boolean() == true)
+      && told->rows->at(0, table_judge::row_security)
+           .as_boolean()
+           .value_or(false))
     for (auto& hidden : check_side_tables(p))
       if (std::exchange(hidden.how, level::advice) == level::fault)
         facts.found.push_back(std::move(hidden));

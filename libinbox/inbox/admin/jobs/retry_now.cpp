@@ -29,8 +29,10 @@ expected<change_result> make_jobs_due(const detail::admin_call& call,
   const auto now = std::chrono::floor<std::chrono::seconds>(host_now());
   const auto make_due = [&](const value& id) -> expected<std::uint64_t> {
     const auto waits = has_unfinished_children(call, id);
-    if (waits != false) // its last child makes it due
-      return waits.map([](bool) { return std::uint64_t{0}; });
+    if (!waits)
+      return tl::make_unexpected(waits.error());
+    if (*waits) // its last child makes it due
+      return std::uint64_t{0};
     return execute(call.link, update, call.queue, {&id, 1}, now)
       .map([](const execution& done) { return done.affected; });
   };
