@@ -85,7 +85,7 @@ private:
   }
 
   void on_announced() {
-    const auto wait = delay_.on_announced();
+    const auto wait = delay_.on_announced(steady_now(self_));
     if (wait == duration::zero())
       look_for_announced();
     else if (wait)
@@ -184,7 +184,7 @@ private:
     pace_.end(c.order.number, c.since, steady_now(self_));
     if (c.rows > 0)
       found_at_ = steady_now(self_);
-    delay_.on_claimed(c.rows > 0);
+    delay_.on_claimed(c.rows > 0, steady_now(self_));
     later_.on_claimed(c.order.number, c.rows > 0);
     mark_.on_claimed(c.order, c.rows >= c.asked, c.first_due, c.rows);
     loop_->on_claimed(c.order, c.asked, c.rows);
@@ -259,7 +259,7 @@ private:
       note_failure(*f.why);
       loop_->on_trouble();
     } else if (f.is_dry) {
-      delay_.on_claimed(false);
+      delay_.on_claimed(false, steady_now(self_));
       loop_->on_dry();
     } else {
       loop_->on_wake(); // it gave the session to others; there may be more rows

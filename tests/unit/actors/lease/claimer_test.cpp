@@ -201,7 +201,7 @@ CAF_TEST(B44 who gets what is announced looks at once) {
   start({.poll_interval = 1h});
   send(claims, credit{5});
   answer(0);
-  for (std::uint32_t n = 0; n < 100; ++n) {
+  for (std::uint32_t n = 1; n < 100; ++n) {
     send(claims, announced{});
     answer(n % 2); // an earlier claim had the others
     send(claims, credit{n % 2});
@@ -216,6 +216,52 @@ CAF_TEST(B44 who gets what is announced looks at once) {
   answer(1);
   send(claims, announced{});
   CAF_CHECK_EQUAL(heard.wants.size(), 1u);
+}
+
+CAF_TEST(ten processes claim fewer than three times for each job) {
+  struct process {
+    wake_delay delay;
+    std::optional<instant> claims_at;
+  };
+  std::array<process, 10> all;
+  constexpr int jobs = 1000;
+  int claims = 0;
+  int late = 0;
+  instant now{1h};
+  for (int job = 0; job < jobs; ++job) {
+    const auto announced_at = now;
+    bool is_waiting = true;
+    for (auto& each : all)
+      if (const auto wait = each.delay.on_announced(now))
+        each.claims_at = now + *wait;
+    // Claims that begin within the same millisecond have the same chance.
+    for (; now < announced_at + 20ms; now += 1ms) {
+      std::ranges::shuffle(all, random_source());
+      for (auto& each : all) {
+        if (each.claims_at.value_or(instant::max()) >= now + 1ms)
+          continue;
+        ++claims;
+        late += is_waiting && now > announced_at ? 1 : 0;
+        each.claims_at.reset();
+        each.delay.on_look();
+        each.delay.on_claimed(std::exchange(is_waiting, false), now);
+      }
+    }
+    CAF_REQUIRE(!is_waiting);
+  }
+  CAF_CHECK_LESS(claims, 3 * jobs);
+  CAF_CHECK_EQUAL(late, 0);
+}
+
+CAF_TEST(a rare job waits little for a process that has missed the others) {
+  wake_delay delay;
+  instant now{1h};
+  for (int job = 0; job < 20; ++job) {
+    now += 1s;
+    CAF_CHECK(delay.on_announced(now).value_or(1h) < 10ms);
+    delay.on_look();
+    delay.on_claimed(false, now);
+  }
 }
 
 CAF_TEST(the limits in flight never exceed the credit) {
