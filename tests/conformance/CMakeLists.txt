@@ -52,6 +52,7 @@ if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
       transactions_test.cpp
       unique_test.cpp
       claims/claim_order_test.cpp
+      claims/commit_and_claim_test.cpp
       claims/fair_turns_test.cpp
       claims/limited_claims_test.cpp
       claims/lock_share_test.cpp

@@ -183,11 +183,12 @@ trip_result connection::run_parts(const trip& request, time_point now) {
   const bool has_writes = sql::has_writes(request);
   if (!has_writes && !sql::lends(set))
     return by_form(request);
-  const sql::lent_steps steps{
+  const auto opening = dialect{}.begin(set.description()).value_or("BEGIN");
+  sql::lent_steps steps{
     .by_form = by_form,
     .begin =
       [&] {
-        auto text = *dialect{}.begin(set.description());
+        auto text = opening;
         if (through_->is_expected)
           text.append("; ").append(lift_transaction_limits);
         return begin_by(text);
@@ -199,6 +200,14 @@ trip_result connection::run_parts(const trip& request, time_point now) {
         return fetch_rows(session_, set, now, std::move(taken));
       },
     .now = now};
+  steps.begin_and_write = [&](const settlement& s) {
+    return write_row(session_, set, s, now, opening);
+  };
+  // Citus would commit each statement of the claim by itself.
+  if (!session_.on.is_citus() && session_.deferred.empty())
+    steps.commit_and_claim = [&](const trip& rest) {
+      return commit_and_claim(session_, rest, now);
+    };
   if (!has_writes)
     return sql::run_lending(*this, request, steps);
   return sql::run_writing(*this, dialect{session_.on.is_citus()}, request,
@@ -480,14 +489,9 @@ expected<void> connection::commit() {
     session_.on.commits_wait |= why.code() == errc::busy;
     return tl::make_unexpected(std::move(why).at("COMMIT"));
   }
-  // A transaction that had failed before is rolled back by COMMIT, without an
-  // error.
-  if (std::string_view{PQcmdStatus(result->get())} != "COMMIT")
-    return tl::make_unexpected(
-      failure{errc::statement, "the transaction had failed before its commit "
-                               "and was rolled back"}
-        .at("COMMIT"));
-  return {};
+  return check_commit(result->get()).map_error([](failure why) {
+    return failure{std::move(why).at("COMMIT")};
+  });
 }
 
 std::unique_ptr<lent_client> connection::lend() {

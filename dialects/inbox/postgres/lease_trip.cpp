@@ -43,6 +43,22 @@ public:
     return std::move(result_);
   }
 
+  expected<trip_result> commit_and_claim() {
+    std::vector<segment> sent(1);
+    sent.front().push_back(on_.command("COMMIT"));
+    if (!add_claim(sent))
+      return on_.owner->commit().map([&] { return std::move(result_); });
+    auto came = run_after_commit(on_.on, sent, on_.until());
+    return commit_result(came.front())
+      .and_then([&] { return check_commit(came.front().results.back().get()); })
+      .map_error(
+        [](failure why) { return failure{std::move(why).at("COMMIT")}; })
+      .map([&] {
+        claim(std::move(sent.back()), std::move(came.back()));
+        return std::move(result_);
+      });
+  }
+
   /// Adds its statements to a commit that it shares.
   /// @returns false when it cannot share one.
   bool join(std::vector<segment>& sent) {
@@ -265,6 +281,14 @@ private:
 
 trip_result run_lease(session& on, const trip& request, time_point now) {
   return lease_trip{on, request, now}.run();
+}
+
+expected<trip_result> commit_and_claim(session& on, const trip& request,
+                                       time_point now) {
+  auto result = lease_trip{on, request, now}.commit_and_claim();
+  if (result && on.on.is_lost())
+    result->session_lost = on.on.lost();
+  return result;
 }
 
 std::optional<std::vector<trip_result>>

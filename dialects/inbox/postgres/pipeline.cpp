@@ -288,4 +288,28 @@ segment_results run_as_one(link& on, std::span<const segment> segments,
   return pipeline{on, segments, until, pipeline::commits::once, room}.run();
 }
 
+segment_results run_after_commit(link& on, std::span<const segment> both,
+                                 deadline until,
+                                 std::pmr::memory_resource* room) {
+  auto came = run_as_one(on, both, until, room);
+  auto& end = came.front();
+  end.is_sent = true; // libpq may have sent the COMMIT before the Sync
+  if (end.results.size() == both.front().size()) {
+    end.is_answered = true;
+    end.why.reset();
+  } else if (end.is_answered) {
+    came.back().why = failure{errc::statement,
+                              "the previous settlement was rejected"}
+                        .with_native(not_run);
+  }
+  return came;
+}
+
+expected<void> check_commit(PGresult* answer) {
+  if (std::string_view{PQcmdStatus(answer)} == "COMMIT")
+    return {};
+  return refuse(errc::statement, "the transaction had failed before its "
+                                 "commit and was rolled back");
+}
+
 } // namespace inbox::postgres

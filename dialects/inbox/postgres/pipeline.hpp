@@ -67,4 +67,18 @@ segment_results
 run_as_one(link& on, std::span<const segment> segments, deadline until,
            std::pmr::memory_resource* room = std::pmr::get_default_resource());
 
+/// The SQLSTATE of a statement that follows a refused one in its transaction.
+inline constexpr const char* not_run = "25P02";
+
+/// Runs two segments up to one Sync, so that the server answers once. The first
+/// ends with COMMIT. Once that is answered the segment is done, whatever
+/// becomes of the second. If it is refused, the second is `not_run`.
+segment_results run_after_commit(
+  link& on, std::span<const segment> both, deadline until,
+  std::pmr::memory_resource* room = std::pmr::get_default_resource());
+
+/// The server answers the COMMIT of a transaction that had failed with
+/// ROLLBACK, and without an error.
+expected<void> check_commit(PGresult* answer);
+
 } // namespace inbox::postgres

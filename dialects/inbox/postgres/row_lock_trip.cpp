@@ -13,9 +13,6 @@ namespace {
 
 using how = settled::how;
 
-/// The SQLSTATE of a statement that follows a refused one in its transaction.
-constexpr const char* not_run = "25P02";
-
 /// The port of `sql::run_locked`. It sends the whole plan in one pipeline.
 class row_lock_trip {
 public:
@@ -34,7 +31,7 @@ public:
       sent_.emplace_back().push_back({.text = "ROLLBACK"});
     const bool claims = plan.claims && add(opened_claim(), claim_error_);
     came_ = settles && claims
-              ? settle_and_claim(sent_)
+              ? run_after_commit(on_.on, sent_, on_.until(), room_.get())
               : run_segments(on_.on, sent_, on_.until(), room_.get());
   }
 
@@ -89,24 +86,6 @@ private:
     else
       error = steps.error();
     return steps.has_value();
-  }
-
-  /// Sends both segments up to one Sync, so that the server answers once. The
-  /// last step of the first one is its COMMIT. Once that is answered the
-  /// settlements are written, whatever becomes of the claim.
-  segment_results settle_and_claim(const segments& sent) {
-    auto came = run_as_one(on_.on, sent, on_.until(), room_.get());
-    auto& end = came.front();
-    end.is_sent = true; // libpq may have sent the COMMIT before the Sync
-    if (end.results.size() == sent.front().size()) {
-      end.is_answered = true;
-      end.why.reset();
-    } else if (end.is_answered) {
-      came.back().why = failure{errc::statement,
-                                "the previous settlement was rejected"}
-                          .with_native(not_run);
-    }
-    return came;
   }
 
   expected<segment> settlement_steps() {
@@ -186,11 +165,8 @@ private:
   }
 
   expected<void> answer(const segment_result& came) {
-    // The server answers the COMMIT of a transaction that had failed with
-    // ROLLBACK.
-    if (std::string_view{PQcmdStatus(came.results.back().get())} != "COMMIT")
-      return refuse(errc::statement, "the transaction had failed before its "
-                                     "commit and was rolled back");
+    if (auto committed = check_commit(came.results.back().get()); !committed)
+      return committed;
     if (request_.settlements.size() > 1)
       return answer_batches(came);
     const auto& s = request_.settlements.front();

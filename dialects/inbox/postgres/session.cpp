@@ -41,6 +41,15 @@ expected<void> bind_step(segment& to, session& on, const statement& s,
   return bind_once(to, on, s, with);
 }
 
+/// The first steps of a transaction. @param opened_by may be empty.
+void add_opening(segment& to, session& on, std::string_view opened_by) {
+  if (!opened_by.empty())
+    to.push_back(on.command(opened_by));
+  on.limit_lock_waits(to);
+  if (!opened_by.empty() && !on.statements.is_named())
+    to.push_back({.text = lift_transaction_limits});
+}
+
 } // namespace
 
 expected<const prepared*> session::known(std::string_view text) {
@@ -118,11 +127,14 @@ expected<void> commit_result(const segment_result& came) {
 }
 
 expected<bool> write_row(session& on, const statement_set& set,
-                         const settlement& s, time_point now) {
+                         const settlement& s, time_point now,
+                         std::string_view opened_by) {
   const value_view id[] = {s.id.view()};
   segment steps;
-  if (!on.in_transaction() && on.deferred.empty() && !set.at(s.what).empty())
-    on.limit_lock_waits(steps);
+  if (!opened_by.empty()
+      || (!on.in_transaction() && on.deferred.empty()
+          && !set.at(s.what).empty()))
+    add_opening(steps, on, opened_by);
   if (auto added = add_steps(steps, on, set.at(s.what),
                              {.of = set.of(),
                               .now = now,
@@ -232,11 +244,7 @@ expected<segment> claim_steps(session& on, const trip& request, time_point now,
   const auto& order = *request.claim;
   segment steps{room};
   steps.reserve(3);
-  if (!opened_by.empty())
-    steps.push_back(on.command(opened_by));
-  on.limit_lock_waits(steps);
-  if (!opened_by.empty() && !on.statements.is_named())
-    steps.push_back({.text = lift_transaction_limits});
+  add_opening(steps, on, opened_by);
   if (!on.statements.is_named())
     steps.push_back({.text = set.description().kind() == form::lease
                                ? plan_by_index

@@ -131,12 +131,18 @@ expected<claimed_rows> fetch_rows(session& on, const statement_set& set,
                                   time_point now, claimed_rows taken);
 
 /// Writes an event of a row in the open transaction.
+/// @param opened_by begins that transaction; empty for nothing.
 /// @returns whether the row was still held.
 expected<bool> write_row(session& on, const statement_set& set,
-                         const settlement& s, time_point now);
+                         const settlement& s, time_point now,
+                         std::string_view opened_by = {});
 
 /// Runs a trip of the lease form. @pre its statements are of that form.
 trip_result run_lease(session& on, const trip& request, time_point now);
+
+/// See `sql::lent_steps::commit_and_claim`. @pre as for `run_lease`.
+expected<trip_result> commit_and_claim(session& on, const trip& request,
+                                       time_point now);
 
 /// Runs trips of the lease form in one commit; see `connection::run_as_one`.
 std::optional<std::vector<trip_result>>

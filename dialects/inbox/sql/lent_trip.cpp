@@ -21,7 +21,9 @@ public:
   trip_result run() {
     const auto ended = end();
     trip_result result;
-    if (!ended || ended->went != how::held)
+    if (after_commit_)
+      result = std::move(*after_commit_);
+    else if (!ended || ended->went != how::held)
       result = steps_.by_form(rest_);
     if (ended)
       result.settlements = {*ended};
@@ -55,9 +57,17 @@ private:
       return refused(row, is_hit.error());
     if (!*is_hit)
       return {row.delivery, how::lost, {}, {}};
-    if (const auto done = on_.commit(); !done)
+    if (const auto done = commit(); !done)
       return refused(row, done.error());
     return {row.delivery, how::done, {}, {}};
+  }
+
+  expected<void> commit() {
+    if (!steps_.commit_and_claim || !is_leased_ || !rest_.claim
+        || !rest_.extensions.empty() || !rest_.read_backs.empty())
+      return on_.commit();
+    return steps_.commit_and_claim(rest_).map(
+      [this](trip_result claimed) { after_commit_ = std::move(claimed); });
   }
 
   expected<bool> write(const settlement& row) {
@@ -83,7 +93,7 @@ private:
     auto row = delivery::from_row(rest_.statements, *claim, 0, 1);
     if (!row)
       return; // nobody can settle it, and no handler will see it
-    const auto is_held = steps_.begin().and_then([&] { return hold(*row); });
+    const auto is_held = begin_and_hold(*row);
     if (is_held && *is_held)
       return;
     on_.roll_back();
@@ -99,11 +109,14 @@ private:
     claim = tl::make_unexpected(of_event(is_held.error(), set_, event::claim));
   }
 
-  expected<bool> hold(const delivery& row) {
+  expected<bool> begin_and_hold(const delivery& row) {
     if (!is_leased_ || !steps_.locks_rows)
-      return true;
-    return steps_.write(
-      {.what = event::held, .id = row.shared_id(), .held = row.held()});
+      return steps_.begin().map([] { return true; });
+    const settlement lock{
+      .what = event::held, .id = row.shared_id(), .held = row.held()};
+    return steps_.begin_and_write
+             ? steps_.begin_and_write(lock)
+             : steps_.begin().and_then([&] { return steps_.write(lock); });
   }
 
   connection& on_;
@@ -111,6 +124,8 @@ private:
   const lent_steps& steps_;
   trip rest_; ///< what the form's own trip does
   bool is_leased_;
+  std::optional<trip_result>
+    after_commit_; ///< if it has shared the commit's trip
 };
 
 } // namespace

@@ -36,6 +36,14 @@ struct lent_steps {
   /// Reads the rows that a claim function took, in the open transaction.
   std::function<expected<claimed_rows>(claimed_rows)> fetch{};
   time_point now{}; ///< the instant that functions get
+
+  // Where statements can share a round trip. Either may be empty.
+
+  /// `begin`, and then `write`.
+  std::function<expected<bool>(const settlement&)> begin_and_write{};
+  /// Commits the open transaction, and then runs a trip that only claims.
+  /// @returns the commit's error, after which nothing was claimed.
+  std::function<expected<trip_result>(const trip&)> commit_and_claim{};
 };
 
 /// Runs a trip of the lease or the advisory form. The row is held by its claim,
