@@ -35,8 +35,9 @@ inline constexpr auto heads = R"(
 ## Heads of keys
 
 Sent with `ordered_by_key`. The head of a key is its oldest unfinished job. The claim takes the heads of
-keys that have no lease, and jobs without a key. It first checks a window of due jobs. If the window is
-full and has too few of them, it steps from key to key. The guard lets one claim run at a time.
+keys that have no lease, and jobs without a key. It first checks a window of due jobs, which shrinks with
+the limit while there are few keys. If the window is full and has too few of them, it steps from key to key.
+The guard lets one claim run at a time.
 
 Finding jobs without a key behind the window takes a scan. An order with `skips_keyless` sends
 the same text without the part `inbox_keyless`.

@@ -43,7 +43,8 @@ key_terms terms_of(const table& jobs) {
           .from_due = from_table(jobs),
           .is_due = postgres::is_due(jobs),
           .is_free = not_leased(jobs),
-          .running_keys = running_keys(jobs)};
+          .running_keys = running_keys(jobs),
+          .names_window = true};
 }
 
 fragment bound_old_keys() {

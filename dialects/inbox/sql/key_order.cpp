@@ -174,6 +174,10 @@ fragment is_claimable_in_window(const key_terms& terms,
       out.text("WHEN libinbox_key IN (")
         .put(terms.running_keys)
         .text(") THEN FALSE ");
+    // Looks up the head once for each key, and not for each of its jobs.
+    if (terms.names_window && terms.jobs->id().type == column_type::integer)
+      out.text("WHEN libinbox_id NOT IN (SELECT min(libinbox_id) FROM "
+               "inbox_window GROUP BY libinbox_key) THEN FALSE ");
     out.text("ELSE libinbox_id = (");
     out.put(select_head(terms, {named(&terms.jobs->id())}, same_key, operand));
     out.text(") END");

@@ -9,7 +9,8 @@ namespace inbox::sql {
 // The oldest unfinished job of a key is its head. A claim takes only heads and
 // jobs without a key, and finds them in two steps:
 //
-// 1. It checks the window: a fixed number of due jobs, in claim order.
+// 1. It checks the window: due jobs in claim order, a few for each job that it
+//    may take.
 // 2. If the window is full and had too few of them, it jumps from key to key
 //    in the key index. The length of a key's backlog then costs nothing.
 //
@@ -58,8 +59,9 @@ struct key_terms {
   fragment from_keys;      ///< ` FROM` the table, by the key index
   fragment from_due;       ///< ` FROM` the table, by the claim index
   fragment is_due;
-  fragment is_free;      ///< The job has no lease.
-  fragment running_keys; ///< Selects the keys that have a lease.
+  fragment is_free;          ///< The job has no lease.
+  fragment running_keys;     ///< Selects the keys that have a lease.
+  bool names_window = false; ///< The statement has it as `inbox_window`.
 };
 
 /// ` FROM` the table.

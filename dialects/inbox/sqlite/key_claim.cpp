@@ -22,7 +22,8 @@ key_terms terms_of(const table& jobs) {
     .is_free = is_free(jobs),
     .running_keys = select_running_keys(
       jobs, expression(jobs.find(column_role::locked_until),
-                       "$ BETWEEN -1e999 AND x'ff' AND NOT ?", is_free(jobs)))};
+                       "$ BETWEEN -1e999 AND x'ff' AND NOT ?", is_free(jobs))),
+    .names_window = true};
 }
 
 /// Joins the jobs whose ids are in `libinbox_id`.

@@ -7,6 +7,8 @@ claim_policy::claim_policy(const settings& options)
 
 bool claim_policy::plan(claim_order& order, instant now) {
   order.start = surveys_.start();
+  if (!turns_.is_active())
+    order.limit = std::min(order.limit, most_heads_);
   if (!settings_.has_queue_limit)
     return turns_.plan(order, now);
   if (queue_room_ == 0)
@@ -38,7 +40,17 @@ bool claim_policy::on_claimed(const claim_order& order,
     surveys_.on_claimed(taken, now);
   turns_.on_claimed(order, taken, now);
   return_room(order.limit - std::min(order.limit, taken.jobs));
+  fit_to_heads(taken);
   return order.turns != nullptr;
+}
+
+/// A claim of an ordered queue reads a window that grows with its limit. Behind
+/// few keys, nearly all of that is blocked.
+void claim_policy::fit_to_heads(const claim_report& taken) noexcept {
+  if (!settings_.fewest_heads || taken.jobs == 0)
+    return;
+  most_heads_ = std::max(3 * taken.jobs,
+                         taken.is_full ? most_heads_ : *settings_.fewest_heads);
 }
 
 void claim_policy::on_failed(const claim_order& order) {

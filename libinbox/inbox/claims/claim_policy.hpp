@@ -14,6 +14,8 @@ public:
     bool has_marks = false;
     std::optional<turn_plan::settings> turns{}; ///< if it is fair or limited
     bool has_queue_limit = false; ///< a limit on a table without keys
+    /// For an ordered queue, the limit to which its claims may shrink.
+    std::optional<std::uint32_t> fewest_heads{};
   };
 
   /// What an answer means for the owner.
@@ -52,11 +54,13 @@ public:
 
 private:
   void return_room(std::uint32_t jobs) noexcept;
+  void fit_to_heads(const claim_report& taken) noexcept;
 
   settings settings_;
   survey_plan surveys_;
   turn_plan turns_;
-  std::uint32_t queue_room_ = 0; ///< under a limit on the whole queue
+  std::uint32_t queue_room_ = 0;          ///< under a limit on the whole queue
+  std::uint32_t most_heads_ = UINT32_MAX; ///< while there are few keys
   bool asks_for_room_ = settings_.has_queue_limit;
 };
 

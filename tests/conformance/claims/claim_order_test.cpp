@@ -185,6 +185,21 @@ CAF_TEST(jobs without a key are skipped only if the order says so) {
   }
 }
 
+CAF_TEST(a window yields the head of each key and all jobs without a key) {
+  for (const auto where : lease_cells) {
+    standard_stand s{where};
+    s.add_backlog("a", 1, {.priority = 2});
+    s.add_backlog("a", 2, {.priority = 1});
+    s.add_backlog("", 2, {.priority = 1});
+    s.add_backlog("b", 2, {.priority = 1});
+    s.add_backlog("delayed", 1, {.delay = 1h});
+    s.add_backlog("delayed", 2);
+    queue_connection link{s, s.standard({.ordered_by_key = true})};
+    CAF_CHECK_EQUAL(link.claim({.limit = 10}), (job_ids{4, 5, 6, 1}));
+    CAF_CHECK_EQUAL(link.claim({.limit = 10}), job_ids{});
+  }
+}
+
 CAF_TEST(a preview has the free jobs of a key in claim order with or without the index) {
   for (const auto where : lease_cells) {
     standard_stand s{where};

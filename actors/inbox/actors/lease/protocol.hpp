@@ -101,8 +101,7 @@ struct claimed {
   instant since{};      ///< when a session took the claim up, if that is known
   shared_rows jobs{};   ///< in the lease form; may be null
   bool is_poll = false; ///< its round trip settled nothing
-  bool has_followers = false; ///< see `arrived`
-  bool is_direct = false;     ///< It was for idle actors; only `rows` is set.
+  bool is_direct = false; ///< It was for idle actors; only `rows` is set.
 };
 
 /// What the policy had asked to read.

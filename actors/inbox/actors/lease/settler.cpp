@@ -231,7 +231,7 @@ private:
     settings_.counters->on_claim(t.claim_rows, t.claim_asked);
     tell(self_, claimer_,
          claimed{*t.claim, t.claim_asked, t.claim_rows, t.first_due, false,
-                 t.since, t.claimed, t.ends.empty(), t.has_followers});
+                 t.since, t.claimed, t.ends.empty()});
   }
 
   /// A result is final, or the settlement goes on: read back when its outcome

@@ -19,6 +19,8 @@ claims::claim_policy::settings claim_surveyor::policy() const {
                  && (is_standard_table(queue.description)
                      || is_standard_outbox(queue.description)),
     .has_queue_limit = plans_claims(queue) && !takes_turns(queue)};
+  if (queue.settings.ordered_by_key)
+    policy.fewest_heads = std::max(queue.rows_a_session(), 5U);
   if (queue_->turns()) // unless a custom dialect has written the claim
     policy.turns = {.is_fair = queue.settings.fair_by_key,
                     .is_ordered = queue.settings.ordered_by_key,

@@ -14,8 +14,6 @@ constexpr duration own_look = 30s;
 /// have had no room for so long. A slow database is no reason: the mailbox
 /// would cost it more.
 constexpr duration longest_wait_for_credit = 50ms;
-/// The smallest limit of a claim that expects few keys.
-constexpr std::uint32_t fewest_heads = 20;
 
 class claimer_state {
 public:
@@ -175,11 +173,6 @@ private:
       loop_->on_direct(c.rows);
       return follow();
     }
-    // The window that a claim checks grows with its limit.
-    if (c.has_followers)
-      most_heads_ = std::max(fewest_heads, 3 * c.rows);
-    else if (c.rows >= c.asked)
-      most_heads_ = UINT32_MAX;
     *settings_.is_failing = false;
     pace_.end(c.order.number, c.since, steady_now(self_));
     if (c.rows > 0)
@@ -279,7 +272,6 @@ private:
   void claim(claim_order order, bool may_look) {
     const auto now = steady_now(self_);
     const auto limit = order.limit;
-    order.limit = std::min(limit, most_heads_);
     if (!settings_.starts_workers && !policy()->plan(order, now)) {
       if (settings_.policy->options().has_queue_limit)
         settings_.counters->on_claim(0, limit);
@@ -408,7 +400,6 @@ private:
   std::vector<instant> armed_; ///< when its timers fire, the next one last
   std::vector<instant> steps_armed_{instant::max()}; ///< as `armed_`
   bool is_draining_ = false;
-  std::uint32_t most_heads_ = UINT32_MAX; ///< while there are few keys
   bool is_line_open_ = false;
   bool is_patient_ = false; ///< the timer for it is armed
   bool has_leased_ = false; ///< an idle actor, since then

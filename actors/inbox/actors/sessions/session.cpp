@@ -141,7 +141,6 @@ private:
       heads);
     if (!count && connection_->is_lost())
       done.result.session_lost = count.error();
-    done.has_followers = count.value_or(0) > 0;
     return count.value_or(0);
   }
 

@@ -50,9 +50,8 @@ struct trip_done {
   instant since; ///< steady time when the trip read its clock
   /// Of `run_trips`: nothing was done of these, which cannot share a commit.
   std::vector<run_trip> refused;
-  bool is_well = true;        ///< of `run_trips`: the database refused nothing
-  shared_rows claimed{};      ///< the rows that went to the sink
-  bool has_followers = false; ///< see `arrived`; they are not counted here
+  bool is_well = true;   ///< of `run_trips`: the database refused nothing
+  shared_rows claimed{}; ///< the rows that went to the sink
 };
 
 /// A session is lent; see `loan_number`.

@@ -194,3 +194,23 @@ CAF_TEST(a round that is slow or has no end in sight does not stop the claims) {
     CAF_CHECK_EQUAL(order.turns != nullptr, is_slow);
   }
 }
+
+CAF_TEST(an ordered claim shrinks behind few keys and grows when it is full) {
+  claims::claim_policy policy{{.fewest_heads = 5}};
+  /// @returns the limit of a claim that then finds at most so many heads.
+  const auto claim = [&policy](std::uint32_t heads) {
+    claim_order order{.limit = 100};
+    CAF_REQUIRE(policy.plan(order, instant{1h}));
+    policy.on_claimed(
+      order,
+      {.jobs = std::min(heads, order.limit), .is_full = heads >= order.limit},
+      instant{1h});
+    return order.limit;
+  };
+  CAF_CHECK_EQUAL(claim(0), 100U);
+  CAF_CHECK_EQUAL(claim(10), 100U);
+  CAF_CHECK_EQUAL(claim(1), 30U);
+  CAF_CHECK_EQUAL(claim(0), 5U);
+  for (const auto limit : {5U, 15U, 45U, 100U})
+    CAF_CHECK_EQUAL(claim(1000), limit);
+}
