@@ -30,8 +30,8 @@ service::body::body(pool source, service_settings settings)
     queues{context, source},
     router{source.to.value_or(nullptr), queues.requests()},
     scheduler{context, queues, router},
-    pruner{context, queues},
-    waker{context, queues},
+    pruner{"pruner", actors::plan_pruning, context, queues},
+    waker{"actor waker", actors::plan_actor_searches, context, queues},
     ingests{context, queues},
     heartbeat{context, queues, [this] { return scheduler.snapshot(); }} {
   queues.publish_to(router.as_publisher());

@@ -4,9 +4,8 @@
 #include "inbox/actors/outbox/outbox_part.hpp"
 #include "inbox/actors/schedule/scheduler.hpp"
 #include "inbox/actors/service.hpp"
-#include "inbox/actors/service/actor_waker.hpp"
 #include "inbox/actors/service/heartbeat.hpp"
-#include "inbox/actors/service/pruner.hpp"
+#include "inbox/actors/service/periodic_part.hpp"
 #include "inbox/actors/workers/log_queue.hpp"
 
 namespace inbox {
@@ -36,8 +35,8 @@ public:
   actors::queue_set queues;
   actors::router router;
   actors::scheduler scheduler;
-  actors::pruner pruner;
-  actors::actor_waker waker;
+  actors::periodic_part pruner;
+  actors::periodic_part waker;
   actors::ingest_part ingests;
   actors::heartbeat heartbeat;
   std::vector<std::unique_ptr<actors::outbox_part>> outboxes;

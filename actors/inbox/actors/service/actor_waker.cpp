@@ -1,4 +1,4 @@
-#include "inbox/actors/service/actor_waker.hpp"
+#include "inbox/actors/service/periodic_part.hpp"
 
 #include <algorithm>
 
@@ -41,8 +41,8 @@ auto paced(const subscription& queue, const dialect& sql, clock_source clock,
 
 /// An error is not logged: claims meet and report the same ones, and each
 /// search is repeated.
-expected<void> actor_waker::add_tasks(const queue_set& queues,
-                                      const service_settings& settings) {
+expected<void> plan_actor_searches(periodic_part& part, const queue_set& queues,
+                                   const service_settings& settings) {
   const auto& clock = settings.clock;
   for (const auto& declared : queues.declared().all()) {
     const auto& queue = declared.queue;
@@ -56,7 +56,7 @@ expected<void> actor_waker::add_tasks(const queue_set& queues,
       return search_result{.wakes = mail.deliver(tables, now) == true};
     };
     if (!settings.routes_signals)
-      add(queue, paced(queue, sql, clock, std::move(sweep)));
+      part.add(queue, paced(queue, sql, clock, std::move(sweep)));
     const auto* type = handler->actor_type();
     if (type == nullptr)
       continue;
@@ -67,13 +67,14 @@ expected<void> actor_waker::add_tasks(const queue_set& queues,
       return search_result{.wakes = waker.wake(tables, now).value_or(true),
                            .pause = waker.pause()};
     };
-    add(queue, paced(queue, sql, clock, std::move(wake)));
-    add(queue, [owner = *handler, queue, &sql, clock](connection& database) {
-      if (!owner.actor_type()->has_run())
-        return clock() + 5s;
-      (void)store::promote_new_actors({database, sql, queue}, clock());
-      return clock() + 1s;
-    });
+    part.add(queue, paced(queue, sql, clock, std::move(wake)));
+    part.add(queue,
+             [owner = *handler, queue, &sql, clock](connection& database) {
+               if (!owner.actor_type()->has_run())
+                 return clock() + 5s;
+               (void)store::promote_new_actors({database, sql, queue}, clock());
+               return clock() + 1s;
+             });
   }
   return {};
 }

@@ -5,7 +5,7 @@ namespace inbox::actors {
 expected<void> periodic_part::check() {
   tasks_.clear();
   task_queues_.clear();
-  return add_tasks(queues_, context_.settings);
+  return plan_(*this, queues_, context_.settings);
 }
 
 void periodic_part::add(const subscription& queue, task run) {

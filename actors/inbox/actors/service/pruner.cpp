@@ -1,4 +1,4 @@
-#include "inbox/actors/service/pruner.hpp"
+#include "inbox/actors/service/periodic_part.hpp"
 
 #include <set>
 
@@ -122,13 +122,13 @@ prune_task rate_prune_task(const dialect& sql, const subscription& queue) {
 
 } // namespace
 
-expected<void> pruner::add_tasks(const queue_set& queues,
-                                 const service_settings& settings) {
+expected<void> plan_pruning(periodic_part& part, const queue_set& queues,
+                            const service_settings& settings) {
   const auto add = [&](const subscription& queue, prune_task pruning) {
-    periodic_part::add(
-      queue,
-      [shared = std::make_shared<prune_task>(std::move(pruning)), settings](
-        connection& database) { return shared->run(database, settings); });
+    part.add(queue, [shared = std::make_shared<prune_task>(std::move(pruning)),
+                     settings](connection& database) {
+      return shared->run(database, settings);
+    });
   };
   std::set<std::string> reply_tables;
   std::set<std::string> rate_tables;
