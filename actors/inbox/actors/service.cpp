@@ -2,7 +2,6 @@
 
 #include "inbox/actors/body.hpp"
 #include "inbox/actors/outbox.hpp"
-#include "inbox/actors/service/queue_commands.hpp"
 #include "inbox/actors/service/signal_watch.hpp"
 #include "inbox/actors/workers/async_line.hpp"
 #include "inbox/asyncapi.hpp"
@@ -167,12 +166,6 @@ service::enqueue_many(std::string_view queue, std::span<const new_row> rows) {
     });
 }
 
-expected<std::vector<row_id>> service::enqueue_into(std::string_view queue,
-                                                    const table& to,
-                                                    const new_rows& rows) {
-  return actors::enqueue_rows(body_->queues, queue, to, rows);
-}
-
 service& service::route(std::string name, expected<table> into) {
   body_->router.add_route(std::move(name), std::move(into));
   return *this;
@@ -233,22 +226,6 @@ publisher service::as_publisher() const {
 expected<subscription> service::routed(std::string name,
                                        subscription_settings how) {
   return body_->router.queue_for(std::move(name), std::move(how));
-}
-
-expected<std::uint64_t> service::redrive(std::string_view queue,
-                                         const redrive_options& which) {
-  auto moved = actors::redrive_queue(body_->queues, queue, which,
-                                     body_->context.settings.log);
-  body_->log.flush();
-  return moved;
-}
-
-expected<bool> service::pause(std::string_view queue, std::string_view by) {
-  return actors::set_queue_paused(body_->queues, queue, by);
-}
-
-expected<bool> service::resume(std::string_view queue) {
-  return actors::set_queue_paused(body_->queues, queue, std::nullopt);
 }
 
 void service::wake(std::string_view queue) {

@@ -1,21 +1,25 @@
-#include "inbox/actors/service/queue_commands.hpp"
+// What an application can do to a queue of its running service. Each function
+// waits for the database, and may be called from any thread.
 
+#include "inbox/actors/body.hpp"
+#include "inbox/checks/redrive.hpp"
 #include "inbox/store/dead_letters.hpp"
 #include "inbox/store/mend.hpp"
 #include "inbox/store/pause.hpp"
 
-namespace inbox::actors {
+namespace inbox {
 
 namespace {
 
-expected<const subscription*> find_writable(const queue_set& queues,
+expected<const subscription*> find_writable(const actors::queue_set& queues,
                                             std::string_view name) {
   return queues.declared().find(name).and_then([&](const subscription* queue) {
     return queues.writer()->may_write().map([queue] { return queue; });
   });
 }
 
-expected<mended> redrive_on(connection& database, const job_writer& writer,
+expected<mended> redrive_on(connection& database,
+                            const actors::job_writer& writer,
                             const subscription& queue,
                             const redrive_options& options) {
   auto done = redrive(database, writer.sql(), queue, options,
@@ -28,28 +32,11 @@ expected<mended> redrive_on(connection& database, const job_writer& writer,
   return done;
 }
 
-} // namespace
-
-expected<std::vector<row_id>> enqueue_rows(const queue_set& queues,
-                                           std::string_view queue,
-                                           const table& described,
-                                           const new_rows& rows) {
-  const auto served = queues.declared().find(queue);
-  if (!served)
-    return tl::make_unexpected(served.error());
-  const auto& name = (*served)->description.name();
-  if (described.name() == name)
-    return queues.requests()->add_and_wait(**served, described, rows);
-  return tl::make_unexpected(
-    failure{errc::unknown_queue, "the rows belong to the table "
-                                   + described.name().qualified()
-                                   + ", which is not this queue's table; "
-                                     "enqueue them in a queue of that table"}
-      .in_subscription(queue)
-      .on_table(name.qualified()));
-}
-
-expected<bool> set_queue_paused(const queue_set& queues, std::string_view queue,
+/// Changes the control table, and has this service obey at once.
+/// @param paused_by resumes the queue when it is not set.
+/// @returns whether that changed anything.
+expected<bool> set_queue_paused(const actors::queue_set& queues,
+                                std::string_view queue,
                                 std::optional<std::string_view> paused_by) {
   const auto served = find_writable(queues, queue);
   if (!served)
@@ -67,7 +54,7 @@ expected<bool> set_queue_paused(const queue_set& queues, std::string_view queue,
   return changed;
 }
 
-expected<std::uint64_t> redrive_queue(const queue_set& queues,
+expected<std::uint64_t> redrive_queue(const actors::queue_set& queues,
                                       std::string_view queue,
                                       const redrive_options& options,
                                       const log_sink& log) {
@@ -94,4 +81,40 @@ expected<std::uint64_t> redrive_queue(const queue_set& queues,
   return done->rows;
 }
 
-} // namespace inbox::actors
+} // namespace
+
+expected<std::vector<row_id>> service::enqueue_into(std::string_view queue,
+                                                    const table& to,
+                                                    const new_rows& rows) {
+  const auto& queues = body_->queues;
+  const auto served = queues.declared().find(queue);
+  if (!served)
+    return tl::make_unexpected(served.error());
+  const auto& name = (*served)->description.name();
+  if (to.name() == name)
+    return queues.requests()->add_and_wait(**served, to, rows);
+  return tl::make_unexpected(failure{
+    errc::unknown_queue, "the rows belong to the table " + to.name().qualified()
+                           + ", which is not this queue's table; "
+                             "enqueue them in a queue of that table"}
+                               .in_subscription(queue)
+                               .on_table(name.qualified()));
+}
+
+expected<bool> service::pause(std::string_view queue, std::string_view by) {
+  return set_queue_paused(body_->queues, queue, by);
+}
+
+expected<bool> service::resume(std::string_view queue) {
+  return set_queue_paused(body_->queues, queue, std::nullopt);
+}
+
+expected<std::uint64_t> service::redrive(std::string_view queue,
+                                         const redrive_options& which) {
+  auto moved = redrive_queue(body_->queues, queue, which,
+                             body_->context.settings.log);
+  body_->log.flush();
+  return moved;
+}
+
+} // namespace inbox
