@@ -1,9 +1,6 @@
 #include "inbox/actors/writer/batch_writer.hpp"
 
-#include <map>
-
 #include "inbox/actors/writer/shared_write.hpp"
-#include "inbox/actors/writer/writer_actor.hpp"
 #include "inbox/store/lock_waits.hpp"
 
 namespace inbox::actors {
@@ -18,14 +15,8 @@ instant write_deadline(std::optional<duration> timeout) {
 
 } // namespace
 
-class batch_writer::actors_by_pool {
-public:
-  std::map<const connection_pool*, std::shared_ptr<writer_handle>> handles;
-  std::atomic<bool> is_open{false}; ///< `handles` does not change afterwards
-};
-
 batch_writer::batch_writer(std::shared_ptr<const job_writer> jobs)
-  : jobs_{std::move(jobs)}, actors_{std::make_unique<actors_by_pool>()} {}
+  : jobs_{std::move(jobs)} {}
 
 batch_writer::batch_writer(caf::actor_system& system,
                            std::shared_ptr<const job_writer> jobs,
@@ -44,19 +35,18 @@ void batch_writer::open(caf::actor_system& system, const failure_sink& on_death,
     const auto handle = std::make_shared<writer_handle>();
     spawn_writer(system, handle, jobs_, budget);
     monitor_actor(handle->get(), "writer", on_death);
-    actors_->handles.emplace(pool.get(), handle);
+    handles_.emplace(pool.get(), handle);
   }
-  actors_->is_open = true;
+  is_open_ = true;
 }
 
 void batch_writer::submit(write_request request) const {
   const auto order = submit_write::of(std::move(request));
-  if (!actors_->is_open)
+  if (!is_open_)
     return;
-  const auto& all = actors_->handles;
-  const auto writer = all.size() == 1
-                        ? all.begin()
-                        : all.find(&jobs_->pool_of(*order.request->queue));
+  const auto writer = handles_.size() == 1
+                        ? handles_.begin()
+                        : handles_.find(&jobs_->pool_of(*order.request->queue));
   writer->second->send(order);
 }
 
@@ -156,9 +146,9 @@ batch_writer::write_and_wait(const subscription& queue,
 }
 
 void batch_writer::close() const {
-  if (!actors_->is_open)
+  if (!is_open_)
     return;
-  for (const auto& [pool, handle] : actors_->handles) {
+  for (const auto& [pool, handle] : handles_) {
     const auto writer = handle->get();
     if (!writer)
       continue;

@@ -1,12 +1,14 @@
 #pragma once
 
+#include <atomic>
+#include <map>
+
 #include "inbox/actors/writer/job_writer.hpp"
 #include "inbox/actors/writer/write_budget.hpp"
+#include "inbox/actors/writer/writer_actor.hpp"
 #include "inbox/workflow/job_signal.hpp"
 
 namespace inbox::actors {
-
-struct write_request;
 
 /// Adds jobs and sends signals, for actors and for blocking calls. It runs a
 /// `writer_actor` for each pool, so that no transaction waits for two nodes.
@@ -63,13 +65,13 @@ public:
   void close() const;
 
 private:
-  class actors_by_pool;
   void submit(write_request request) const;
   expected<std::vector<row_id>> write_and_wait(const subscription& queue,
                                                write_request request) const;
 
   std::shared_ptr<const job_writer> jobs_;
-  std::unique_ptr<actors_by_pool> actors_;
+  std::map<const connection_pool*, std::shared_ptr<writer_handle>> handles_;
+  std::atomic<bool> is_open_{false}; ///< `handles_` does not change afterwards
 };
 
 } // namespace inbox::actors

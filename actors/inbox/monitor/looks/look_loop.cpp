@@ -1,11 +1,5 @@
 #include "inbox/monitor/looks/look_loop.hpp"
 
-#include <deque>
-
-#include "inbox/actors/sessions/periodic_job.hpp"
-#include "inbox/monitor/looks/look_budget.hpp"
-#include "inbox/store/cost_meter.hpp"
-
 namespace inbox::actors {
 
 namespace {
@@ -14,95 +8,64 @@ constexpr duration reconnect_after = 2s;
 
 } // namespace
 
-class look_loop::body {
-public:
-  body(connection_source source, std::vector<look> looks, sink on_gone,
-       duration after)
-    : looks_{looks.begin(), looks.end()},
-      on_gone_{std::move(on_gone)},
-      pool_{std::move(source.borrowed)} {
-    if (!pool_)
-      open_own_pool(source);
-    const auto job = [this](connection* database, const failure* why) {
-      if (database)
-        return run_next(*database);
-      on_gone_(*why);
-      return reconnect_after;
-    };
-    timer_.emplace(system_.get(), periodic_job::settings{.name = "table count",
-                                                         .pool = pool_,
-                                                         .job = job,
-                                                         .first_delay = after,
-                                                         .on_death = on_gone_});
-  }
-
-  ~body() {
-    timer_.reset();
-    own_pool_->close();
-  }
-  body(const body&) = delete;
-  body& operator=(const body&) = delete;
-
-  std::shared_ptr<const connection_pool> pool() const { return pool_(); }
-
-  void add(look next) {
-    looks_.push_back(std::move(next));
-    budget_.add();
-  }
-
-private:
-  void open_own_pool(const connection_source& source) {
-    own_pool_->open(
-      system_.get(),
-      {.database = source.database,
-       .book = {.size = source.size, .backoff_cap = 1s, .needed = 0},
-       .clock = host_now,
-       .log = {},
-       .on_death = on_gone_});
-    pool_ = [pool = own_pool_] { return pool; };
-  }
-
-  /// @returns the time until the next query is due.
-  duration run_next(connection& database) {
-    using std::chrono::steady_clock;
-    const auto which = budget_.next();
-    if (budget_.due(which) <= steady_clock::now()) {
-      meter_.start(database);
-      const auto went = looks_[which](database);
-      const auto ended = steady_clock::now();
-      const auto begun = ended - meter_.cost();
-      went ? budget_.end(which, begun, ended)
-           : budget_.fail(which, begun, ended);
-    }
-    return std::chrono::ceil<duration>(budget_.due(budget_.next())
-                                       - steady_clock::now());
-  }
-
-  std::deque<look> looks_; ///< One may add others while it runs.
-  const sink on_gone_;
-  look_budget budget_{looks_.size()};
-  store::cost_meter meter_;
-  private_system system_;
-  const std::shared_ptr<connection_pool> own_pool_
-    = std::make_shared<connection_pool>();
-  pool_source pool_;
-  std::optional<periodic_job> timer_;
-};
-
 look_loop::look_loop(connection_source source, std::vector<look> looks,
                      sink on_gone, duration after)
-  : body_{std::make_unique<body>(std::move(source), std::move(looks),
-                                 std::move(on_gone), after)} {}
+  : looks_{looks.begin(), looks.end()},
+    on_gone_{std::move(on_gone)},
+    pool_{std::move(source.borrowed)} {
+  if (!pool_)
+    open_own_pool(source);
+  const auto job = [this](connection* database, const failure* why) {
+    if (database)
+      return run_next(*database);
+    on_gone_(*why);
+    return reconnect_after;
+  };
+  timer_.emplace(system_.get(), periodic_job::settings{.name = "table count",
+                                                       .pool = pool_,
+                                                       .job = job,
+                                                       .first_delay = after,
+                                                       .on_death = on_gone_});
+}
 
-look_loop::~look_loop() = default;
+look_loop::~look_loop() {
+  timer_.reset();
+  own_pool_->close();
+}
 
 void look_loop::add(look next) {
-  body_->add(std::move(next));
+  looks_.push_back(std::move(next));
+  budget_.add();
+}
+
+void look_loop::open_own_pool(const connection_source& source) {
+  own_pool_->open(
+    system_.get(),
+    {.database = source.database,
+     .book = {.size = source.size, .backoff_cap = 1s, .needed = 0},
+     .clock = host_now,
+     .log = {},
+     .on_death = on_gone_});
+  pool_ = [pool = own_pool_] { return pool; };
+}
+
+duration look_loop::run_next(connection& database) {
+  using std::chrono::steady_clock;
+  const auto which = budget_.next();
+  if (budget_.due(which) <= steady_clock::now()) {
+    meter_.start(database);
+    const auto went = looks_[which](database);
+    const auto ended = steady_clock::now();
+    const auto begun = ended - meter_.cost();
+    went ? budget_.end(which, begun, ended) : budget_.fail(which, begun, ended);
+  }
+  return std::chrono::ceil<duration>(budget_.due(budget_.next())
+                                     - steady_clock::now());
 }
 
 expected<std::shared_ptr<connection>>
 look_loop::borrow(duration at_most) const {
-  const auto pool = body_->pool();
+  const auto pool = pool_();
   if (!pool)
     return refuse(errc::closed, "the service is not running");
   return pool->take(at_most).map([&pool](connection_loan loan) {

@@ -1,10 +1,14 @@
 #pragma once
 
+#include <deque>
 #include <functional>
 #include <memory>
 #include <vector>
 
 #include "inbox/actors/service/service_table.hpp"
+#include "inbox/actors/sessions/periodic_job.hpp"
+#include "inbox/monitor/looks/look_budget.hpp"
+#include "inbox/store/cost_meter.hpp"
 
 namespace inbox::actors {
 
@@ -40,8 +44,19 @@ public:
   expected<std::shared_ptr<connection>> borrow(duration at_most) const;
 
 private:
-  class body;
-  std::unique_ptr<body> body_;
+  void open_own_pool(const connection_source& source);
+  /// @returns the time until the next query is due.
+  duration run_next(connection& database);
+
+  std::deque<look> looks_; ///< One may add others while it runs.
+  const sink on_gone_;
+  look_budget budget_{looks_.size()};
+  store::cost_meter meter_;
+  private_system system_;
+  const std::shared_ptr<connection_pool> own_pool_
+    = std::make_shared<connection_pool>();
+  pool_source pool_;
+  std::optional<periodic_job> timer_;
 };
 
 } // namespace inbox::actors
