@@ -149,13 +149,11 @@ void broker_link::log(log_level level, const char* text,
                       const send_result* cause) const {
   if (!log_)
     return;
+  log_entry entry{
+    .level = level, .text = text, .fields = {{"to", sink_->description()}}};
   if (cause)
-    log_({.level = level,
-          .text = text,
-          .fields = {{"to", sink_->description()}, {"error", cause->reason}}});
-  else
-    log_(
-      {.level = level, .text = text, .fields = {{"to", sink_->description()}}});
+    entry.fields.emplace_back("error", cause->reason);
+  log_(entry);
 }
 
 } // namespace inbox::actors

@@ -185,8 +185,7 @@ outgoing message_from(record_view record, std::string_view source,
        .table = description.name(),
        .name = message.name,
        .id = event_id,
-       .created_at = time_in(
-         cell_of(record.columns, description, column_role::created_at)),
+       .created_at = time_in(cell(column_role::created_at)),
        .payload = message.payload});
   set_message_id(message, std::move(id));
   message.headers.insert_or_assign(std::string{outbox_id_header},

@@ -56,11 +56,6 @@ void records::add_check(outgoing& message) const {
     add_record_check(message, of_.description);
 }
 
-bool records::may_have_deleted(const header_map& headers,
-                               std::string_view payload) const {
-  return may_be_of_deleted_record(headers, payload, of_.description);
-}
-
 std::string records::write_id(const value_view& id) {
   if (id.kind() == value_kind::bytes)
     return std::string{octets_mark} + to_hex(*id.as_octets());

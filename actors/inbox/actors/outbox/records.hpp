@@ -46,10 +46,6 @@ public:
   /// Adds `record_check_header` if the record waits for a handler.
   void add_check(outgoing& message) const;
 
-  /// Whether a job that names a missing record is a copy of a processed one.
-  bool may_have_deleted(const header_map& headers,
-                        std::string_view payload) const;
-
   /// Writes a message's record, which nobody else sends for a while.
   expected<value> add(connection& on, const outgoing& message,
                       time_point now) const;

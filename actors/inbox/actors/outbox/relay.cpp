@@ -255,8 +255,10 @@ expected<outgoing> relayed_message(const delivery& record,
 
 duration wait_for_handler(duration resend_after,
                           const std::optional<std::uint64_t>& attempt) {
-  return resend_policy{{.resend_after = resend_after}}.consumer_time(
-    attempt.value_or(1));
+  return backoff{.first = resend_after,
+                 .cap = std::max<duration>(resend_after, 1h),
+                 .jitter = 0}
+    .delay(attempt.value_or(1), 0);
 }
 
 expected<void> check_relay(const subscription& of, const outbox_settings& how) {

@@ -44,11 +44,4 @@ duration resend_policy::retry_delay(std::uint64_t failures) noexcept {
   return backoff{.first = 200ms, .cap = 5s, .jitter = 0}.delay(failures, 0);
 }
 
-duration resend_policy::consumer_time(std::uint64_t attempt) const noexcept {
-  return backoff{.first = resend_after_,
-                 .cap = std::max<duration>(resend_after_, 1h),
-                 .jitter = 0}
-    .delay(attempt, 0);
-}
-
 } // namespace inbox::actors

@@ -17,9 +17,7 @@ enum class send_verdict : std::uint8_t {
 class resend_policy {
 public:
   explicit resend_policy(const outbox_settings& settings)
-    : when_{settings.when},
-      unsent_{settings.unsent},
-      resend_after_{settings.resend_after} {}
+    : when_{settings.when}, unsent_{settings.unsent} {}
 
   /// An error is transient unless it is known to be about the message.
   static send_verdict judge(const expected<void>& result) noexcept;
@@ -31,10 +29,6 @@ public:
   /// The wait after so many failed attempts in a row.
   static duration retry_delay(std::uint64_t failures) noexcept;
 
-  /// How long a consumer has for a message before it is sent again. It grows
-  /// with each attempt.
-  duration consumer_time(std::uint64_t attempt) const noexcept;
-
   /// Whether a record is processed as soon as its message is sent.
   bool marks_when_sent() const noexcept {
     return when_ == processed::when_sent;
@@ -45,7 +39,6 @@ public:
 private:
   processed when_;
   unsent unsent_;
-  duration resend_after_;
 };
 
 } // namespace inbox::actors

@@ -1,5 +1,6 @@
 #include "inbox/actors/outbox/tracker.hpp"
 
+#include "inbox/actors/outbox/record_message.hpp"
 #include "inbox/actors/pass_time.hpp"
 #include "inbox/delivery/client.hpp"
 
@@ -136,7 +137,8 @@ expected<records::state> tracker::claim_record(const tracked_name& name,
   auto state = client->check(table, *id, job, ticket);
   if (state == records::state::processed
       && !table->of().description.has(column_role::processed_at)
-      && !table->may_have_deleted(*job.headers(), job.payload()))
+      && !may_be_of_deleted_record(*job.headers(), job.payload(),
+                                   table->of().description))
     return records::state::unknown;
   if (state == records::state::waiting)
     mark_when_settled(
