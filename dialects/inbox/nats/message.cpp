@@ -92,13 +92,7 @@ header_map headers_of(natsMsg& message) {
   return headers;
 }
 
-std::optional<std::string> take_header(header_map& headers,
-                                       std::string_view name) {
-  const auto found = headers.find(name);
-  if (found == headers.end())
-    return std::nullopt;
-  return std::move(headers.extract(found).mapped());
-}
+using detail::take_header;
 
 void add_escaped_headers(std::string_view escaped, header_map& headers) {
   while (!escaped.empty()) {

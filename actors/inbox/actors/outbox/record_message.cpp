@@ -8,6 +8,7 @@
 #include "inbox/actors/outbox/message_id.hpp"
 #include "inbox/actors/outbox/records.hpp"
 #include "inbox/table/detail/cells.hpp"
+#include "inbox/transport/detail/message_ids.hpp"
 #include "inbox/transport/ingest_settings.hpp"
 #include "inbox/transport/settings.hpp"
 #include "inbox/values/detail/json_depth.hpp"
@@ -24,16 +25,10 @@ constexpr auto priority_header = "x-outbox-priority";
 constexpr auto unique_key_header = "x-outbox-unique-key";
 constexpr auto due_header = "x-outbox-due"; // microseconds since 1970
 
-std::optional<std::string> take_text(header_map& headers,
-                                     std::string_view name) {
-  const auto found = headers.find(name);
-  if (found == headers.end())
-    return std::nullopt;
-  return std::move(headers.extract(found).mapped());
-}
+using inbox::detail::take_header;
 
 std::optional<std::int64_t> take_number(header_map& headers, const char* name) {
-  return leading_number<std::int64_t>(take_text(headers, name).value_or(""));
+  return leading_number<std::int64_t>(take_header(headers, name).value_or(""));
 }
 
 std::string cell_text(const value_view& cell) {
@@ -45,9 +40,9 @@ std::string cell_text(const value_view& cell) {
 
 void restore_job_options(outgoing& message, time_point now) {
   auto& headers = message.headers;
-  message.partition_key = take_text(headers, partition_key_header);
+  message.partition_key = take_header(headers, partition_key_header);
   message.priority = take_number(headers, priority_header);
-  message.unique_key = take_text(headers, unique_key_header);
+  message.unique_key = take_header(headers, unique_key_header);
   if (const auto due = take_number(headers, due_header))
     message.delay = std::max(time_point{duration{*due}}, now) - now;
 }
@@ -63,7 +58,7 @@ bool are_copied(const header_map& headers) {
 std::string take_own_id(header_map& headers) {
   const auto marker = headers.find(outbox_id_header);
   const bool was_replaced = marker != headers.end() && marker->second.empty();
-  auto id = take_text(headers, message_id_header).value_or("");
+  auto id = take_header(headers, message_id_header).value_or("");
   return was_replaced || !are_copied(headers) ? id : std::string{};
 }
 

@@ -20,15 +20,23 @@ inline bool is_id_header(std::string_view name) {
   return name == message_id_header || name == id_check_header;
 }
 
-/// Removes those headers from a received message.
+/// Removes a header, and returns its value.
+inline std::optional<std::string> take_header(header_map& headers,
+                                              std::string_view name) {
+  const auto found = headers.find(name);
+  if (found == headers.end())
+    return std::nullopt;
+  return std::move(headers.extract(found).mapped());
+}
+
+/// Removes the id's headers from a received message.
 /// @returns its id; empty if it has none, or that of another message.
 inline std::string take_header_id(outgoing& received) {
-  auto id = received.headers.extract(std::string{message_id_header});
-  const auto check = received.headers.extract(std::string{id_check_header});
-  if (!id
-      || (check && check.mapped() != id_check(id.mapped(), received.payload)))
+  auto id = take_header(received.headers, message_id_header);
+  const auto check = take_header(received.headers, id_check_header);
+  if (!id || (check && *check != id_check(*id, received.payload)))
     return {};
-  return std::move(id.mapped());
+  return std::move(*id);
 }
 
 } // namespace inbox::detail
