@@ -41,17 +41,12 @@ bool node_book::on_alive(node_ticket ticket, instant now) {
   return true;
 }
 
-std::uint32_t node_book::slots(std::string_view queue) const noexcept {
+std::uint32_t node_book::slots(std::string_view queue,
+                               bool free) const noexcept {
   std::uint32_t all = 0;
   for (const auto& [ticket, n] : nodes_)
-    all += n.queues.contains(queue) ? n.slots : 0;
-  return all;
-}
-
-std::uint32_t node_book::free_slots(std::string_view queue) const noexcept {
-  std::uint32_t all = 0;
-  for (const auto& [ticket, n] : nodes_)
-    all += n.queues.contains(queue) ? free_of(n) : 0;
+    if (n.queues.contains(queue))
+      all += free ? free_of(n) : n.slots;
   return all;
 }
 

@@ -45,9 +45,9 @@ public:
   /// @returns true when the node begins to take rows.
   bool on_alive(node_ticket ticket, instant now);
 
-  /// Slots for rows of that queue.
-  std::uint32_t slots(std::string_view queue) const noexcept;
-  std::uint32_t free_slots(std::string_view queue) const noexcept;
+  /// Slots for rows of that queue: all of them, or the free ones.
+  [[nodiscard]] std::uint32_t slots(std::string_view queue,
+                                    bool free) const noexcept;
 
   /// Gives a row to the node with the most free slots. Nodes that return the
   /// queue's jobs come after all others with a free slot, and take turns.

@@ -130,21 +130,14 @@ void node_hub::join(node_ticket ticket, node_book::node joined, node_link to) {
 }
 
 /// Their queues may claim more now, or less.
-void node_hub::tell_lines(const node_book::node& changed) {
-  std::vector<call_end> none;
-  for (const auto& [number, l] : lines_)
-    if (changed.queues.contains(l.queue))
-      l.ends->put(none, 0);
-}
-
+///
 /// A node's queues share its slots. A queue whose jobs wait for one has no call
 /// that could end, so it has to hear of the others'. It hears first, which
 /// makes the queues take turns.
-void node_hub::tell_other_lines(node_ticket ticket, line_number freed_by) {
-  const auto& queues = book_.find(ticket)->queues;
+void node_hub::tell_lines(const node_book::node& changed, line_number except) {
   std::vector<call_end> none;
   for (const auto& [number, l] : lines_)
-    if (number != freed_by && queues.contains(l.queue))
+    if (number != except && changed.queues.contains(l.queue))
       l.ends->put(none, 0);
 }
 
@@ -210,13 +203,7 @@ std::optional<node_book::call> node_hub::end_call(node_ticket ticket,
 
 void node_hub::on_answer(const call_answer& a) {
   const std::lock_guard lock{mutex_};
-  const auto ended = end_call(a.ticket, a);
-  if (!ended)
-    return; // too late: the row went to somebody else
-  tell_other_lines(a.ticket, ended->line);
-  if (const auto by = lines_.find(ended->line); by != lines_.end())
-    by->second.ends->put(
-      {ended->row, a.read(), static_cast<stop_reason>(a.asked)});
+  pass_on(a.ticket, {&a, 1});
 }
 
 void node_hub::set_offer(node_ticket ticket, const std::string& queue,
@@ -249,13 +236,19 @@ void node_hub::on_batch(const answer_batch& batch) {
   const std::lock_guard lock{mutex_};
   if (book_.find(batch.ticket))
     batching_.insert(batch.ticket);
+  pass_on(batch.ticket, batch.answers);
+}
+
+/// An answer is too late, and is dropped, once its job has gone back.
+void node_hub::pass_on(node_ticket ticket,
+                       std::span<const call_answer> answers) {
   std::map<line_number, std::vector<call_end>> by_line;
-  for (const auto& a : batch.answers)
-    if (const auto ended = end_call(batch.ticket, a))
+  for (const auto& a : answers)
+    if (const auto ended = end_call(ticket, a))
       by_line[ended->line].push_back(
         {ended->row, a.read(), static_cast<stop_reason>(a.asked)});
   for (auto& [number, ends] : by_line) {
-    tell_other_lines(batch.ticket, number);
+    tell_lines(*book_.find(ticket), number);
     if (const auto by = lines_.find(number); by != lines_.end())
       by->second.ends->put(ends);
   }
@@ -311,7 +304,7 @@ void node_hub::look(instant silent_since) {
 
 std::uint32_t node_hub::slots(const std::string& queue, bool free) const {
   const std::lock_guard lock{mutex_};
-  return free ? book_.free_slots(queue) : book_.slots(queue);
+  return book_.slots(queue, free);
 }
 
 void node_hub::run(line_number by, const std::vector<shared_delivery>& jobs) {

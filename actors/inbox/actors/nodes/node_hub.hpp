@@ -67,8 +67,8 @@ private:
   void warn_of_unserved(node_ticket ticket, order_batch notice);
   void set_offer(node_ticket ticket, const std::string& queue, bool is_open);
   void report_progress(const answer_batch& batch);
-  void tell_other_lines(node_ticket ticket, line_number freed_by);
-  void tell_lines(const node_book::node& changed);
+  void pass_on(node_ticket ticket, std::span<const call_answer> answers);
+  void tell_lines(const node_book::node& changed, line_number except = 0);
 
   log_sink log_;
   mutable std::mutex mutex_;
