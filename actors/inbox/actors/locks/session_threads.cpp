@@ -11,18 +11,6 @@ instant now() {
   return std::chrono::steady_clock::now();
 }
 
-/// The answer where the pool has closed the session meanwhile.
-trip_result closed(const trip& request) {
-  const failure why{errc::connection_lost, "the connection was closed"};
-  trip_result result;
-  for (const auto& end : request.settlements)
-    result.settlements.push_back({end.delivery, settled::how::failed, why, {}});
-  result.session_lost = why;
-  if (request.claim)
-    result.claim = tl::make_unexpected(why);
-  return result;
-}
-
 /// Lends the session to a handler that writes in its row's transaction, for one
 /// call.
 class client_loan {
@@ -121,7 +109,10 @@ void session_threads::run_trip(session_work& work) {
     const auto turn = work.wait_for_turn();
     const auto request = work.next_trip(may_claim(work), now());
     const auto on = work.session().direct.lock();
-    auto result = on ? on->run(request, clock_()) : closed(request);
+    // The pool may have closed the connection meanwhile.
+    auto result = on ? on->run(request, clock_())
+                     : all_failed(request, {errc::connection_lost,
+                                            "the connection was closed"});
     again = work.on_trip(request, std::move(result), now());
     tell_news(work);
   }
