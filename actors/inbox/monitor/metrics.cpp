@@ -1,6 +1,7 @@
 #include "inbox/monitor/metrics.hpp"
 
 #include <algorithm>
+#include <functional>
 
 #include "inbox/actors/runtime/exported_metrics.hpp"
 #include "inbox/values/text/numbers.hpp"
@@ -33,21 +34,31 @@ std::string name_of(const queue_figure& figure) {
   return name + (figure.is == queue_figure::kind::total ? "_total" : "");
 }
 
+/// Returns a function that writes a metric, with a sample for each of `all`.
+template <class Named>
+auto writer_for_each(metrics_text& to, const char* label,
+                     const std::vector<Named>& all) {
+  return
+    [&to, label, &all](const char* name, const char* help, kind is, auto read) {
+      to.begin(name, help, is);
+      for (const auto& one : all)
+        to.add(metrics_text::label(label, one.name), std::invoke(read, one));
+    };
+}
+
 void add_queues(metrics_text& to, const std::vector<queue_snapshot>& all) {
-  const auto each = [&](const auto& value) {
-    for (const auto& queue : all)
-      to.add(metrics_text::label("queue", queue.name), value(queue));
-  };
   for (const auto& figure : queue_figures) {
     to.begin(figure);
-    each([&](const auto& queue) { return exported_value(figure, queue); });
+    for (const auto& queue : all)
+      to.add(metrics_text::label("queue", queue.name),
+             exported_value(figure, queue));
   }
-  to.begin("inbox_wait_seconds",
-           "Time from a job's due time to the start of its handler",
-           kind::histogram);
-  each([](const auto& queue) { return queue.waits; });
-  to.begin("inbox_run_seconds", "Duration of handler calls", kind::histogram);
-  each([](const auto& queue) { return queue.runs; });
+  const auto each = writer_for_each(to, "queue", all);
+  each("inbox_wait_seconds",
+       "Time from a job's due time to the start of its handler",
+       kind::histogram, &queue_snapshot::waits);
+  each("inbox_run_seconds", "Duration of handler calls", kind::histogram,
+       &queue_snapshot::runs);
 }
 
 void add_messages(metrics_text& to, std::vector<queue_snapshot> all) {
@@ -62,27 +73,20 @@ void add_messages(metrics_text& to, std::vector<queue_snapshot> all) {
       to.add(label("queue", queue.name) + "," + label("message", name) + ","
                + label("outcome", outcome),
              static_cast<double>(count));
-  to.begin("inbox_actor_reply_seconds",
-           "Time from a message's arrival to the commit of its reply",
-           kind::histogram);
-  for (const auto& queue : all)
-    to.add(label("queue", queue.name), queue.messages.delays);
-  to.begin("inbox_actor_hanging_messages",
-           "Messages whose handlers have run for 30 seconds, or their timeout",
-           kind::gauge);
-  for (const auto& queue : all)
-    to.add(label("queue", queue.name),
-           static_cast<double>(queue.messages.activity.hanging.size()));
+  const auto each = writer_for_each(to, "queue", all);
+  each("inbox_actor_reply_seconds",
+       "Time from a message's arrival to the commit of its reply",
+       kind::histogram,
+       [](const auto& queue) { return queue.messages.delays; });
+  each("inbox_actor_hanging_messages",
+       "Messages whose handlers have run for 30 seconds, or their timeout",
+       kind::gauge, [](const auto& queue) {
+         return queue.messages.activity.hanging.size();
+       });
 }
 
 void add_ingests(metrics_text& to, const std::vector<ingest_snapshot>& all) {
-  const auto each = [&](const char* name, const char* help, kind is,
-                        auto member) {
-    to.begin(name, help, is);
-    for (const auto& ingest : all)
-      to.add(metrics_text::label("ingest", ingest.name),
-             static_cast<double>(ingest.*member));
-  };
+  const auto each = writer_for_each(to, "ingest", all);
   each("inbox_ingest_stored_total", "Messages that became jobs", kind::counter,
        &ingest_snapshot::stored);
   each("inbox_ingest_duplicates_total", "Messages that were seen before",
@@ -101,13 +105,7 @@ void add_ingests(metrics_text& to, const std::vector<ingest_snapshot>& all) {
 }
 
 void add_relays(metrics_text& to, const std::vector<relay_snapshot>& all) {
-  const auto each = [&](std::string name, std::string_view help, kind is,
-                        auto member) {
-    to.begin(std::move(name), help, is);
-    for (const auto& relay : all)
-      to.add(metrics_text::label("outbox", relay.name),
-             static_cast<double>(relay.*member));
-  };
+  const auto each = writer_for_each(to, "outbox", all);
   each("inbox_relay_available",
        "Whether the relay's destination takes messages", kind::gauge,
        &relay_snapshot::is_available);
