@@ -9,14 +9,6 @@ namespace {
 constexpr std::size_t timers_shown = 100;
 constexpr std::size_t actor_text_length = 2000;
 
-template <class Item, class Writer>
-page_json array_json(const std::vector<Item>& items, Writer write) {
-  auto all = page_json::array();
-  for (const auto& item : items)
-    all.push_back(write(item));
-  return all;
-}
-
 page_json hanging_json(const hanging_message& message) {
   return {{"key", message.key},
           {"name", message.name},

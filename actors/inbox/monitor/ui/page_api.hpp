@@ -71,6 +71,15 @@ expected<page_json> outbox_json(admin& api, const subscription& outbox);
 page_json with_steps(page_json view, admin& api, const subscription& queue,
                      const value& id);
 
+/// An array of what `write` makes of each item.
+template <class Items, class Writer>
+[[nodiscard]] page_json array_json(const Items& items, Writer write) {
+  auto all = page_json::array();
+  for (const auto& item : items)
+    all.push_back(write(item));
+  return all;
+}
+
 /// A value as text, or null.
 inline page_json text_or_null(const value& cell) {
   return cell.is_null() ? page_json{} : page_json(id_text(cell));

@@ -231,17 +231,13 @@ void queue_plots::note_pause(connection& on, seen_queue& queue) {
 }
 
 void queue_plots::ask_services() {
-  try {
-    count_finished();
-  } catch (const std::exception&) {
-    // The host's function has its own ways to tell; the plot has a gap.
-  }
-}
-
-void queue_plots::count_finished() {
   std::map<std::string, std::uint64_t> finished;
-  for (const auto& q : services_())
-    finished[q.name] += q.acked + q.dropped;
+  try {
+    for (const auto& q : services_())
+      finished[q.name] += q.acked + q.dropped;
+  } catch (const std::exception&) {
+    return; // The host's function has its own ways to tell; the plot has a gap.
+  }
   const std::lock_guard lock{mutex_};
   for (auto& seen : seen_) {
     const auto q = finished.find(seen.counter.queue().name);

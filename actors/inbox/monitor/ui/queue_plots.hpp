@@ -69,7 +69,6 @@ private:
                                            seen_queue& queue);
   void note_pause(connection& on, seen_queue& queue);
   static void add_point(seen_queue& queue, time_point now);
-  void count_finished();
   void lose_sight(const failure& why);
   static page_json tell(const seen_queue& queue, std::int64_t after);
 

@@ -26,19 +26,15 @@ std::string_view cut(std::string_view octets) {
   return octets.substr(0, end);
 }
 
-page_json brief(const value& v) {
-  return v.is_null() ? page_json{} : page_json(id_text(v));
-}
-
 page_json summary_of(const job_summary& job) {
   return {{"id", id_text(job.id)},
           {"state", to_string(job.state)},
-          {"attempt", brief(job.attempt)},
-          {"attempts_made", brief(job.attempts_made)},
-          {"retry_after", brief(job.retry_after)},
-          {"locked_until", brief(job.locked_until)},
-          {"processed_at", brief(job.processed_at)},
-          {"last_error", brief(job.last_error)}};
+          {"attempt", text_or_null(job.attempt)},
+          {"attempts_made", text_or_null(job.attempts_made)},
+          {"retry_after", text_or_null(job.retry_after)},
+          {"locked_until", text_or_null(job.locked_until)},
+          {"processed_at", text_or_null(job.processed_at)},
+          {"last_error", text_or_null(job.last_error)}};
 }
 
 /// Text as it is, other octets as digits, and how many there are where they are
@@ -163,13 +159,9 @@ expected<page_json> queue_questions::rows(const subscription& queue,
       "unknown state \"" + std::string{state}
         + "\"; the states are ready, in-work, delayed, processed and dead");
   const auto to_json = [](const job_page& page) {
-    auto all = page_json::array();
-    for (const auto& job : page.jobs)
-      all.push_back(summary_of(job));
-    return page_json{{"rows", std::move(all)}};
+    return page_json{{"rows", array_json(page.jobs, summary_of)}};
   };
-  return answer([&](admin& api) { return api.list(queue, which).map(to_json); },
-                to_look);
+  return read([&](admin& api) { return api.list(queue, which).map(to_json); });
 }
 
 expected<page_json> queue_questions::row(const subscription& queue,
@@ -181,9 +173,8 @@ expected<page_json> queue_questions::row(const subscription& queue,
     return page_json{{"columns", columns_of(queue.description, *found)},
                      {"history", history_of(queue.description, *found)}};
   };
-  return answer(
-    [&](admin& api) { return api.show(queue, id, where).and_then(to_json); },
-    to_look);
+  return read(
+    [&](admin& api) { return api.show(queue, id, where).and_then(to_json); });
 }
 
 expected<page_json> queue_questions::job(const subscription& queue,
@@ -282,9 +273,8 @@ expected<page_json> queue_questions::redrive(const subscription& queue,
       result["may_fail_again"].push_back(id_text(id));
     return result;
   };
-  return answer(
-    [&](admin& api) { return api.redrive(queue, which).map(to_json); },
-    to_change);
+  return change(
+    [&](admin& api) { return api.redrive(queue, which).map(to_json); });
 }
 
 } // namespace inbox::actors

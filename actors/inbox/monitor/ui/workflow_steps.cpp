@@ -23,9 +23,6 @@ page_json child_json(const child_status& child) {
 }
 
 page_json step_json(const step_summary& step) {
-  auto children = page_json::array();
-  for (const auto& child : step.children)
-    children.push_back(child_json(child));
   auto counts = page_json::array();
   for (const auto& [state, count] : step.children_by_state)
     counts.push_back({{"state", to_string(state)}, {"count", count}});
@@ -46,7 +43,7 @@ page_json step_json(const step_summary& step) {
           {"child_count", step.child_count},
           {"unfinished_children", step.unfinished_children},
           {"children_by_state", std::move(counts)},
-          {"children", std::move(children)}};
+          {"children", array_json(step.children, child_json)}};
 }
 
 page_json mail_page_json(const mail_page& page) {
@@ -130,9 +127,7 @@ page_json with_steps(page_json view, admin& api, const subscription& queue,
     view["steps_error"] = steps.error().to_string();
     return view;
   }
-  view["steps"] = page_json::array();
-  for (const auto& step : *steps)
-    view["steps"].push_back(step_json(step));
+  view["steps"] = array_json(*steps, step_json);
   if (steps->empty())
     return view;
   if (const auto mail = api.mail(queue, id); mail && !mail->messages.empty())
