@@ -5,6 +5,7 @@ inbox_library(sql
     inbox/sql/build.cpp
     inbox/sql/called_trip.cpp
     inbox/sql/claims.cpp
+    inbox/sql/common_dialect.cpp
     inbox/sql/custom.cpp
     inbox/sql/examine.cpp
     inbox/sql/fetch.cpp

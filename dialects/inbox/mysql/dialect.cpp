@@ -1,13 +1,11 @@
 #include "inbox/mysql/dialect.hpp"
 
 #include "inbox/mysql/claim.hpp"
-#include "inbox/mysql/examine.hpp"
 #include "inbox/mysql/key_claim.hpp"
 #include "inbox/mysql/unique_keys.hpp"
 #include "inbox/sql/build.hpp"
+#include "inbox/sql/inspect.hpp"
 #include "inbox/sql/mend.hpp"
-#include "inbox/sql/records.hpp"
-#include "inbox/sql/request_keys.hpp"
 #include "inbox/sql/unique_rows.hpp"
 
 namespace inbox::mysql {
@@ -158,11 +156,6 @@ expected<statement> dialect::insert(const table& t,
 /// The server refuses a key that is there, and no statement of its own leaves
 /// that to one index. The refusal locks the key's entry in the index, and so
 /// does the select, which waits for no row in work.
-expected<request_key_statements> dialect::request_keys(const table& t,
-                                                       std::size_t keys) const {
-  return sql::request_keys(*this, t, keys);
-}
-
 expected<unique_row_statements>
 dialect::insert_unique(const table& t,
                        std::span<const std::uint16_t> columns) const {
@@ -179,13 +172,8 @@ std::size_t dialect::insert_limit(std::size_t columns) const noexcept {
   return columns == 0 ? 1 : most_placeholders / columns;
 }
 
-expected<record_statements> dialect::records(const table& t) const {
-  return sql::records(*this, t);
-}
-
 expected<mending_statements> dialect::mend(const mending& what) const {
-  return sql::mend(inspect(*this, what.of), what,
-                   {.now = now(what.of.description)});
+  return sql::mend(inspect(what.of), what, {.now = now(what.of.description)});
 }
 
 } // namespace inbox::mysql

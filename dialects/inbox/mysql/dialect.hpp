@@ -3,9 +3,8 @@
 #include "inbox/mysql/claim_indexes.hpp"
 #include "inbox/mysql/portable_sql.hpp"
 #include "inbox/mysql/product.hpp"
-#include "inbox/statements/dialect.hpp"
+#include "inbox/sql/common_dialect.hpp"
 #include "inbox/statements/exact_text.hpp"
-#include "inbox/statements/key_indexes.hpp"
 
 namespace inbox::mysql {
 
@@ -20,9 +19,7 @@ std::string claim_index_name(const table& t);
 /// The statements of MySQL and MariaDB. In the lease form a settlement takes a
 /// list of ids that share a lease. In the row lock form it takes one id, in the
 /// transaction of the claim.
-class dialect : public inbox::dialect,
-                public sql::collated_text,
-                public key_index_source {
+class dialect : public sql::common_dialect, public sql::collated_text {
 public:
   explicit dialect(product of) noexcept : of_{of} {}
 
@@ -48,8 +45,6 @@ public:
                              std::span<const std::uint16_t> columns,
                              std::size_t rows) const override;
 
-  [[nodiscard]] expected<request_key_statements>
-  request_keys(const table& t, std::size_t keys) const override;
   expected<unique_row_statements>
   insert_unique(const table& t,
                 std::span<const std::uint16_t> columns) const override;
@@ -60,12 +55,8 @@ public:
   std::size_t insert_limit(std::size_t columns) const noexcept override;
 
   expected<mending_statements> mend(const mending& what) const override;
-  expected<look_statements> look(const subscription& s) const override;
-  expected<statement> administer(const subscription& s,
-                                 const admin_query& what) const override;
   findings diagnose(inbox::connection& link,
                     const subscription& s) const override;
-  expected<record_statements> records(const table& t) const override;
 
   /// InnoDB also locks the index entry behind the rows that a short claim
   /// takes, until its transaction ends. It may be the first row of the next
@@ -108,6 +99,8 @@ public:
   expected<std::string> level(const table& t) const;
 
 private:
+  [[nodiscard]] sql::inspection inspect(const subscription& s) const override;
+
   product of_;
 };
 

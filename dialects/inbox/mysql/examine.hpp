@@ -13,8 +13,4 @@ namespace inbox::mysql {
 expected<table_facts> look_at(const sql::check_context& p,
                               const table_name& which);
 
-/// How MySQL and MariaDB tell the state of a queue's rows. Both arguments
-/// outlive the answer.
-sql::inspection inspect(const inbox::dialect& speaks, const subscription& s);
-
 } // namespace inbox::mysql

@@ -1,6 +1,6 @@
+#include "inbox/sql/inspect.hpp"
 #include "inbox/mysql/claim.hpp"
 #include "inbox/mysql/dialect.hpp"
-#include "inbox/mysql/examine.hpp"
 
 namespace inbox::mysql {
 
@@ -15,10 +15,10 @@ constexpr auto lock_free_rows
 
 } // namespace
 
-inspection inspect(const inbox::dialect& speaks, const subscription& s) {
+inspection dialect::inspect(const subscription& s) const {
   const auto& t = s.description;
   return {
-    .speaks = speaks,
+    .speaks = *this,
     .of = s,
     .due = is_due(t),
     .age = expression(t.find(column_role::retry_after),
@@ -30,16 +30,6 @@ inspection inspect(const inbox::dialect& speaks, const subscription& s) {
     .key_is_held = t.kind() == form::advisory ? key_is_held(t) : fragment{},
     .later = expression(t.find(column_role::retry_after), "$ > ?", now(t)),
     .now = now(t)};
-}
-
-expected<look_statements> dialect::look(const subscription& s) const {
-  return build(s).map(
-    [&](const auto&) { return sql::look(inspect(*this, s)); });
-}
-
-expected<statement> dialect::administer(const subscription& s,
-                                        const admin_query& what) const {
-  return sql::administer(inspect(*this, s), what);
 }
 
 } // namespace inbox::mysql

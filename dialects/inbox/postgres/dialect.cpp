@@ -1,13 +1,11 @@
 #include "inbox/postgres/dialect.hpp"
 
 #include "inbox/postgres/claim.hpp"
-#include "inbox/postgres/examine.hpp"
 #include "inbox/postgres/key_claim.hpp"
 #include "inbox/postgres/turns.hpp"
 #include "inbox/sql/build.hpp"
+#include "inbox/sql/inspect.hpp"
 #include "inbox/sql/mend.hpp"
-#include "inbox/sql/records.hpp"
-#include "inbox/sql/request_keys.hpp"
 #include "inbox/sql/unique_rows.hpp"
 
 namespace inbox::postgres {
@@ -210,11 +208,6 @@ expected<statement> dialect::insert(const table& t,
   return sql::insert(*this, t, columns, rows);
 }
 
-expected<request_key_statements> dialect::request_keys(const table& t,
-                                                       std::size_t keys) const {
-  return sql::request_keys(*this, t, keys);
-}
-
 expected<unique_row_statements>
 dialect::insert_unique(const table& t,
                        std::span<const std::uint16_t> columns) const {
@@ -257,14 +250,10 @@ std::string dialect::payload_for(std::string_view group) const {
   return group.size() <= longest_payload ? std::string{group} : "";
 }
 
-expected<record_statements> dialect::records(const table& t) const {
-  return sql::records(*this, t);
-}
-
 expected<mending_statements> dialect::mend(const mending& what) const {
   auto how = by_hand(what.of.description);
   how.find_holders = find_holders(*this, what.of.description);
-  return sql::mend(inspect(*this, what.of), what, how);
+  return sql::mend(inspect(what.of), what, how);
 }
 
 } // namespace inbox::postgres

@@ -1,17 +1,14 @@
 #pragma once
 
+#include "inbox/sql/common_dialect.hpp"
 #include "inbox/statements/citus_option.hpp"
-#include "inbox/statements/dialect.hpp"
-#include "inbox/statements/key_indexes.hpp"
 
 namespace inbox::postgres {
 
 /// The statements of Postgres. In the lease form a settlement takes an array of
 /// ids that share a lease, and answers the ids of the rows that it changed. In
 /// the row lock form it takes one id, in the transaction of the claim.
-class dialect : public inbox::dialect,
-                public key_index_source,
-                public citus_option {
+class dialect : public sql::common_dialect, public citus_option {
 public:
   dialect() = default;
   /// @param for_citus avoids what Citus cannot run on a distributed schema. The
@@ -30,8 +27,6 @@ public:
                              std::span<const std::uint16_t> columns,
                              std::size_t rows) const override;
 
-  [[nodiscard]] expected<request_key_statements>
-  request_keys(const table& t, std::size_t keys) const override;
   expected<unique_row_statements>
   insert_unique(const table& t,
                 std::span<const std::uint16_t> columns) const override;
@@ -40,12 +35,8 @@ public:
   std::size_t insert_limit(std::size_t columns) const noexcept override;
 
   expected<mending_statements> mend(const mending& what) const override;
-  expected<look_statements> look(const subscription& s) const override;
-  expected<statement> administer(const subscription& s,
-                                 const admin_query& what) const override;
   findings diagnose(inbox::connection& link,
                     const subscription& s) const override;
-  expected<record_statements> records(const table& t) const override;
 
   /// A claim of the advisory form locks the keys that it sees for a moment, and
   /// keeps out whoever wants to lock one meanwhile. So does a claim of a FIFO
@@ -73,6 +64,9 @@ public:
   /// The statement that opens a transaction of this table (C-091).
   /// @returns `errc::unsupported_opening` for what only others have.
   expected<std::string> begin(const table& t) const;
+
+private:
+  [[nodiscard]] sql::inspection inspect(const subscription& s) const override;
 };
 
 } // namespace inbox::postgres

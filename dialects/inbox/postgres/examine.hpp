@@ -25,8 +25,4 @@ expected<table_facts> look_at(const sql::check_context& p,
 expected<std::string> read_schema_version(inbox::connection& on,
                                           const table_name& which);
 
-/// How Postgres tells the state of a queue's rows. Both arguments outlive the
-/// answer.
-sql::inspection inspect(const inbox::dialect& speaks, const subscription& s);
-
 } // namespace inbox::postgres

@@ -1,15 +1,15 @@
+#include "inbox/sql/inspect.hpp"
 #include "inbox/postgres/claim.hpp"
 #include "inbox/postgres/dialect.hpp"
-#include "inbox/postgres/examine.hpp"
 
 namespace inbox::postgres {
 
 using namespace sql;
 
-inspection inspect(const inbox::dialect& speaks, const subscription& s) {
+inspection dialect::inspect(const subscription& s) const {
   const auto& t = s.description;
   return {
-    .speaks = speaks,
+    .speaks = *this,
     .of = s,
     .due = is_due(t),
     .age = expression(t.find(column_role::retry_after),
@@ -24,16 +24,6 @@ inspection inspect(const inbox::dialect& speaks, const subscription& s) {
     .as_text = "CAST($ AS text)",
     // There is no min of uuid or bytea. In an array, NULL sorts last.
     .minimum = "(min(ARRAY[?]))[1]"};
-}
-
-expected<look_statements> dialect::look(const subscription& s) const {
-  return build(s).map(
-    [&](const auto&) { return sql::look(inspect(*this, s)); });
-}
-
-expected<statement> dialect::administer(const subscription& s,
-                                        const admin_query& what) const {
-  return sql::administer(inspect(*this, s), what);
 }
 
 } // namespace inbox::postgres

@@ -3,14 +3,12 @@
 #include "inbox/sql/build.hpp"
 #include "inbox/sql/claims.hpp"
 #include "inbox/sql/fifo.hpp"
+#include "inbox/sql/inspect.hpp"
 #include "inbox/sql/lists.hpp"
 #include "inbox/sql/lock_key.hpp"
 #include "inbox/sql/mend.hpp"
-#include "inbox/sql/records.hpp"
-#include "inbox/sql/request_keys.hpp"
 #include "inbox/sql/unique_rows.hpp"
 #include "inbox/sqlite/due_times.hpp"
-#include "inbox/sqlite/examine.hpp"
 #include "inbox/sqlite/key_claim.hpp"
 #include "inbox/table/standard_table.hpp"
 
@@ -267,11 +265,6 @@ expected<statement> dialect::insert(const table& t,
 }
 
 /// SQLite refuses a key that is there, and the transaction goes on.
-expected<request_key_statements> dialect::request_keys(const table& t,
-                                                       std::size_t keys) const {
-  return sql::request_keys(*this, t, keys);
-}
-
 expected<unique_row_statements>
 dialect::insert_unique(const table& t,
                        std::span<const std::uint16_t> columns) const {
@@ -296,10 +289,6 @@ std::optional<statement> dialect::find_unreadable_time(const table& t) const {
   return find_unreadable(*this, t);
 }
 
-expected<record_statements> dialect::records(const table& t) const {
-  return sql::records(*this, t, record_spelling);
-}
-
 std::string dialect::table_lookup(const table_name& t) const {
   writer w{*this};
   w.text(
@@ -314,7 +303,7 @@ std::string dialect::table_lookup(const table_name& t) const {
 }
 
 expected<mending_statements> dialect::mend(const mending& what) const {
-  return sql::mend(inspect(*this, what.of), what, by_hand());
+  return sql::mend(inspect(what.of), what, by_hand());
 }
 
 } // namespace inbox::sqlite

@@ -2,18 +2,15 @@
 
 #include <optional>
 
-#include "inbox/statements/dialect.hpp"
+#include "inbox/sql/common_dialect.hpp"
 #include "inbox/statements/exact_text.hpp"
-#include "inbox/statements/key_indexes.hpp"
 
 namespace inbox::sqlite {
 
 /// The statements of SQLite, which serve the lease form and the advisory form.
 /// A claim is a SELECT and the `acquire` of its rows, in one BEGIN IMMEDIATE.
 /// The placeholder in a list of ids stands for one id or for many.
-class dialect : public inbox::dialect,
-                public sql::collated_text,
-                public key_index_source {
+class dialect : public sql::common_dialect, public sql::collated_text {
 public:
   std::string_view name() const noexcept override { return "sqlite"; }
   std::string quote(std::string_view identifier) const override;
@@ -31,8 +28,6 @@ public:
                              std::span<const std::uint16_t> columns,
                              std::size_t rows) const override;
 
-  [[nodiscard]] expected<request_key_statements>
-  request_keys(const table& t, std::size_t keys) const override;
   expected<unique_row_statements>
   insert_unique(const table& t,
                 std::span<const std::uint16_t> columns) const override;
@@ -42,12 +37,8 @@ public:
   std::size_t insert_limit(std::size_t columns) const noexcept override;
 
   expected<mending_statements> mend(const mending& what) const override;
-  expected<look_statements> look(const subscription& s) const override;
-  expected<statement> administer(const subscription& s,
-                                 const admin_query& what) const override;
   findings diagnose(inbox::connection& link,
                     const subscription& s) const override;
-  expected<record_statements> records(const table& t) const override;
 
   expected<std::string> ddl(const subscription& s) const override;
   std::string_view skip_condition() const noexcept override {
@@ -68,6 +59,16 @@ public:
   /// that they never become due. It answers id and value of ten rows at most.
   /// @returns nothing for a table without due times.
   std::optional<statement> find_unreadable_time(const table& t) const;
+
+private:
+  /// Goes by the date functions, and so is right for every form of time.
+  [[nodiscard]] sql::inspection inspect(const subscription& s) const override;
+
+  /// SQLite compares times of any form only as Julian days, and has no DEFAULT
+  /// in an UPDATE.
+  [[nodiscard]] sql::record_style record_spelling() const override {
+    return {"julianday($)", "NULL"};
+  }
 };
 
 } // namespace inbox::sqlite

@@ -12,12 +12,4 @@ namespace inbox::sqlite {
 expected<table_facts> look_at(const sql::check_context& p,
                               const table_name& which);
 
-/// How SQLite tells the state of a queue's rows. It goes by the date functions,
-/// and so is right for every form of time. Both arguments outlive the answer.
-sql::inspection inspect(const inbox::dialect& speaks, const subscription& s);
-
-/// SQLite compares times of any form only as Julian days, and has no DEFAULT in
-/// an UPDATE.
-inline constexpr sql::record_style record_spelling{"julianday($)", "NULL"};
-
 } // namespace inbox::sqlite

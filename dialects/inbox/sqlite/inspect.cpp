@@ -1,6 +1,6 @@
+#include "inbox/sql/inspect.hpp"
 #include "inbox/sqlite/dialect.hpp"
 #include "inbox/sqlite/due_times.hpp"
-#include "inbox/sqlite/examine.hpp"
 
 namespace inbox::sqlite {
 
@@ -19,9 +19,9 @@ std::vector<fragment> order(const table& t) {
 
 } // namespace
 
-inspection inspect(const inbox::dialect& speaks, const subscription& s) {
+inspection dialect::inspect(const subscription& s) const {
   const auto& t = s.description;
-  return {.speaks = speaks,
+  return {.speaks = *this,
           .of = s,
           .due = t.has(column_role::retry_after) ? is_due(t) : fragment{},
           .age = expression(t.find(column_role::retry_after),
@@ -30,16 +30,6 @@ inspection inspect(const inbox::dialect& speaks, const subscription& s) {
           .order = order(t),
           .free = is_free(t),
           .instant_function = "julianday"};
-}
-
-expected<look_statements> dialect::look(const subscription& s) const {
-  return build(s).map(
-    [&](const auto&) { return sql::look(inspect(*this, s)); });
-}
-
-expected<statement> dialect::administer(const subscription& s,
-                                        const admin_query& what) const {
-  return sql::administer(inspect(*this, s), what, record_spelling);
 }
 
 } // namespace inbox::sqlite
