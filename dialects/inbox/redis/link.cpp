@@ -101,20 +101,17 @@ expected<void> link::log_in(const address& to, instant until) {
   // As in redis-cli, redis://secret@host has a password. If the server refuses
   // that, it is the name of a user who needs none.
   if (!to.user.empty() && to.password.empty()) {
-    const auto accepted = send({"AUTH", to.user}, until).and_then([&] {
-      return receive(until);
-    });
+    const auto accepted = ask({"AUTH", to.user}, until);
     if (accepted)
       return {};
     if (!context_)
       return tl::make_unexpected(accepted.error());
   }
   const bool has_login = !to.user.empty() || !to.password.empty();
-  const auto sent = !has_login ? send({"PING"}, until)
-                    : to.user.empty()
-                      ? send({"AUTH", to.password}, until)
-                      : send({"AUTH", to.user, to.password}, until);
-  const auto answer = sent.and_then([&] { return receive(until); });
+  const auto answer = !has_login ? ask({"PING"}, until)
+                      : to.user.empty()
+                        ? ask({"AUTH", to.password}, until)
+                        : ask({"AUTH", to.user, to.password}, until);
   if (answer)
     return {};
   const auto& why = answer.error();

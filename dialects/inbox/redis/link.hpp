@@ -16,6 +16,11 @@ struct free_reply {
 };
 using reply = std::unique_ptr<redisReply, free_reply>;
 
+/// The bytes of a string reply; empty for any other reply.
+inline std::string_view bytes_of(const redisReply& value) {
+  return {value.str, value.str ? static_cast<std::size_t>(value.len) : 0};
+}
+
 /// A connection to a server whose every wait ends: with the answer, at an
 /// instant, or by a file that can be read. One thread at a time.
 ///
@@ -44,6 +49,12 @@ public:
   /// `errc::too_large`.
   /// @returns as `send`; `errc::statement` when it is a refusal.
   expected<reply> receive(instant until, std::size_t max_bytes = SIZE_MAX);
+
+  /// Sends one command and waits for its reply.
+  [[nodiscard]] expected<reply> ask(const std::vector<std::string_view>& words,
+                                    instant until) {
+    return send(words, until).and_then([&] { return receive(until); });
+  }
 
   /// Whether the connection is of no more use: closed by either side, or with
   /// something in it that nobody asked for. Only between command and answer.

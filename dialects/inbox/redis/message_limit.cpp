@@ -3,8 +3,6 @@
 #include <charconv>
 #include <limits>
 
-#include "inbox/redis/stream_connection.hpp"
-
 namespace inbox::redis {
 
 namespace {
@@ -29,10 +27,8 @@ std::size_t subscriber_buffer_in(std::string_view setting) {
 
 /// Assumes the default if the server hides its configuration.
 expected<std::size_t> ask_subscriber_buffer(link& server, instant until) {
-  const auto answer = server
-                        .send({"CONFIG", "GET", "client-output-buffer-limit"},
-                              until)
-                        .and_then([&] { return server.receive(until); });
+  const auto answer = server.ask(
+    {"CONFIG", "GET", "client-output-buffer-limit"}, until);
   if (answer && (*answer)->elements == 2)
     return subscriber_buffer_in(bytes_of(*(*answer)->element[1]));
   if (answer || answer.error().native() == "ERR"

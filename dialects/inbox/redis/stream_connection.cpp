@@ -44,14 +44,6 @@ expected<void> stream_connection::connect(const address& server,
                   + selected.error().message());
 }
 
-expected<reply>
-stream_connection::ask(const std::vector<std::string_view>& command,
-                       instant until) {
-  return link_->send(command, until).and_then([&] {
-    return link_->receive(until);
-  });
-}
-
 expected<void> stream_connection::check_stream(const std::string& key,
                                                bool may_be_missing,
                                                instant until) {

@@ -31,7 +31,9 @@ public:
 
   /// Sends one command and waits for its reply. @pre connected.
   expected<reply> ask(const std::vector<std::string_view>& command,
-                      instant until);
+                      instant until) {
+    return link_->ask(command, until);
+  }
 
   /// @returns `errc::no_route` if the key is no stream and cannot become one.
   expected<void> check_stream(const std::string& key, bool may_be_missing,
@@ -47,10 +49,5 @@ private:
   std::atomic<bool> interrupted_ = false;
   std::optional<link> link_;
 };
-
-/// The bytes of a string reply; empty for any other reply.
-inline std::string_view bytes_of(const redisReply& value) {
-  return {value.str, value.str ? static_cast<std::size_t>(value.len) : 0};
-}
 
 } // namespace inbox::redis

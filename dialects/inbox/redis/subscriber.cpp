@@ -15,14 +15,10 @@ constexpr std::chrono::milliseconds last_delay = 5s;
 /// Between two looks for room in a full queue.
 constexpr std::chrono::milliseconds crowded_delay = 10ms;
 
-std::string_view text(const redisReply& said) {
-  return {said.str, said.str ? static_cast<std::size_t>(said.len) : 0};
-}
-
 /// A server tells of each thing by an array: what it is, the name, the rest.
 bool tells(const redisReply& said, std::string_view what) {
   return said.type == REDIS_REPLY_ARRAY && said.elements == 3
-         && text(*said.element[0]) == what;
+         && bytes_of(*said.element[0]) == what;
 }
 
 } // namespace
@@ -122,11 +118,11 @@ std::optional<link> subscriber::subscribe_again() const {
 bool subscriber::take(const redisReply& said) {
   if (!tells(said, "message"))
     return true;
-  const auto to = queues_.find(text(*said.element[1]));
+  const auto to = queues_.find(bytes_of(*said.element[1]));
   if (to == queues_.end())
     return true;
   const auto message = std::make_shared<const outgoing>(
-    unwrap(to->first, text(*said.element[2])));
+    unwrap(to->first, bytes_of(*said.element[2])));
   for (;;) {
     const auto given = into_->deliver_to(to->second, message);
     if (given || given.error().code() != errc::full)
