@@ -141,16 +141,9 @@ statement dialect::returning_id(statement insert, const table& t) const {
 expected<statement> dialect::insert(const table& t,
                                     std::span<const std::uint16_t> columns,
                                     std::size_t rows) const {
-  const bool returns = of_ == product::mariadb;
-  bool makes_ids = true;
-  for (const auto at : columns)
-    makes_ids = makes_ids && t.position(column_role::id) != at;
-  auto made = sql::insert(
-    *this, t, columns, rows,
-    {.defaults = " () VALUES ()", .returns_ids = returns});
-  if (made && !returns && makes_ids)
-    made->text += gives_last_ids;
-  return made;
+  return sql::insert(*this, t, columns, rows,
+                     {.defaults = " () VALUES ()", .returns_ids = false})
+    .map([&](statement made) { return returning_id(std::move(made), t); });
 }
 
 /// The server refuses a key that is there, and no statement of its own leaves
