@@ -58,21 +58,6 @@ fragment due_state(const inspection& how) {
                              "THEN 'ready' ELSE 'in-work' END");
 }
 
-/// The job is finished, and is not a dead letter. No claim takes a row that has
-/// a processed_at, so it counts as finished even if its status says ready.
-fragment was_processed(const table& t) {
-  const auto* mark = t.find(column_role::processed_at);
-  if (!t.has(column_role::status))
-    return expression(mark, "$ IS NOT NULL");
-  if (!mark)
-    return has_finished_status(t);
-  return [&t, mark](writer& w) {
-    w.text("(").put(has_finished_status(t)).text(" OR (");
-    w.put(expression(mark, "$ IS NOT NULL AND ?", has_unfinished_status(t)));
-    w.text("))");
-  };
-}
-
 /// Leaves out dead letters, and rows with a status that the queue does not
 /// know.
 fragment has_listed_status(const table& t) {
@@ -145,17 +130,6 @@ std::vector<fragment> listed(const inspection& how, fragment state,
           std::move(lease),
           at(column_role::processed_at),
           at(column_role::last_error)};
-}
-
-/// Finds the dead letters in the queue's own table.
-fragment is_dead_here(const table& t) {
-  if (!t.has(column_role::status))
-    return of_destination(t);
-  return [&t](writer& w) {
-    if (const auto group = of_group(t))
-      w.put(group).text(" AND ");
-    w.put(has_dead_status(t));
-  };
 }
 
 /// Where the dead letters lie.
@@ -380,12 +354,29 @@ fragment is_in_state(const inspection& queue, job_state wanted) {
   };
 }
 
-fragment is_kept_processed(const table& jobs) {
-  return was_processed(jobs);
+/// No claim takes a row that has a processed_at, so it counts as finished even
+/// if its status says ready.
+fragment was_processed(const table& t) {
+  const auto* mark = t.find(column_role::processed_at);
+  if (!t.has(column_role::status))
+    return expression(mark, "$ IS NOT NULL");
+  if (!mark)
+    return has_finished_status(t);
+  return [&t, mark](writer& w) {
+    w.text("(").put(has_finished_status(t)).text(" OR (");
+    w.put(expression(mark, "$ IS NOT NULL AND ?", has_unfinished_status(t)));
+    w.text("))");
+  };
 }
 
-fragment is_dead_in_table(const table& jobs) {
-  return is_dead_here(jobs);
+fragment is_dead_here(const table& t) {
+  if (!t.has(column_role::status))
+    return of_destination(t);
+  return [&t](writer& w) {
+    if (const auto group = of_group(t))
+      w.put(group).text(" AND ");
+    w.put(has_dead_status(t));
+  };
 }
 
 statement list_with_columns(const inspection& queue, bool dead_letters,

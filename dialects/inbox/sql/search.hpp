@@ -23,10 +23,10 @@ fragment is_in_state(const inspection& queue, job_state wanted);
 
 /// The job is finished, and is not a dead letter. Empty if the table deletes
 /// finished jobs.
-fragment is_kept_processed(const table& jobs);
+fragment was_processed(const table& jobs);
 
 /// The job is a dead letter in the queue's own table.
-fragment is_dead_in_table(const table& jobs);
+fragment is_dead_here(const table& jobs);
 
 /// Lists the jobs or dead letters that meet `queue.after`, in any order, with
 /// the columns of a list and then `more`.

@@ -114,13 +114,13 @@ private:
       passes_.push_back(std::move(pass));
       return;
     }
-    pass.scope = {is_dead_in_table(jobs_), not_processed(jobs_)};
+    pass.scope = {is_dead_here(jobs_), not_processed(jobs_)};
     add_with_null_keys(std::move(pass), {});
   }
 
   /// Selects the wanted jobs among those that finished in the queue's group.
   fragment is_finished() const {
-    auto done = includes(job_state::processed) ? is_kept_processed(jobs_)
+    auto done = includes(job_state::processed) ? was_processed(jobs_)
                                                : fragment{};
     auto dead = includes(job_state::dead) ? has_dead_status(jobs_) : fragment{};
     if (!done || !dead)
