@@ -68,7 +68,6 @@ expected<void> scheduler::start() {
     return {};
   scheduler_settings settings{.schedules = {},
                               .times = times_,
-                              .pool = queues_.pool().actor(),
                               .clock = context_.settings.clock,
                               .log = context_.settings.log};
   std::vector<schedule_snapshot> times;

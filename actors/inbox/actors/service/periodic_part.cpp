@@ -23,7 +23,6 @@ expected<void> periodic_part::start() {
   actor_.reset(spawn_scheduler(context_.system,
                                {.schedules = std::move(tasks_),
                                 .times = std::make_shared<schedule_times>(),
-                                .pool = queues_.pool().actor(),
                                 .clock = context_.settings.clock,
                                 .log = no_log}));
   monitor_actor(actor_.get(), name_, context_.on_death);

@@ -59,8 +59,7 @@ private:
   }
 
   const session_pool& pool_of(std::size_t schedule) const {
-    const auto& own = settings_.schedules[schedule].pool;
-    return own ? own : settings_.pool;
+    return settings_.schedules[schedule].pool;
   }
 
   duration time_left(std::size_t schedule) const {

@@ -55,13 +55,12 @@ struct timed_schedule {
   time_point next;
   /// Enqueues the jobs that are due. @returns the time of the next slot.
   std::function<expected<time_point>(connection&)> run;
-  session_pool pool{}; ///< null for that of `scheduler_settings`
+  session_pool pool{}; ///< where it runs; must be set
 };
 
 struct scheduler_settings {
   std::vector<timed_schedule> schedules;
   std::shared_ptr<schedule_times> times; ///< kept up to date, for snapshots
-  session_pool pool;
   clock_source clock;
   log_sink log;
 };

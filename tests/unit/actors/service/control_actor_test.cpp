@@ -89,12 +89,11 @@ struct scheduled : one_connection {
         return refuse(failures[runs.size() - 1], "scripted");
       return wall()() + 1h;
     };
-    scheduler = keep(
-      spawn_scheduler(sys, {.schedules = {{.next = first_slot, .run = run}},
-                            .times = times,
-                            .pool = pool,
-                            .clock = wall(),
-                            .log = log.sink()}));
+    scheduler = keep(spawn_scheduler(
+      sys, {.schedules = {{.next = first_slot, .run = run, .pool = pool}},
+            .times = times,
+            .clock = wall(),
+            .log = log.sink()}));
   }
 
   time_point first_slot = wall()() + 90s;
