@@ -4,6 +4,7 @@
 
 #include "inbox/commit/follow_ups.hpp"
 #include "inbox/commit/job_channel.hpp"
+#include "inbox/delivery/cells/role_cell.hpp"
 #include "inbox/delivery/tracer.hpp"
 #include "inbox/statements/announcement.hpp"
 #include "inbox/statements/insertion.hpp"
@@ -36,9 +37,9 @@ route_follow_up(follow_up item, const message_routes& routes, time_point now) {
 /// ack, and would take such a row for a duplicate.
 bool has_key_of(const routed_row& next, const delivery& job) {
   const auto& jobs = job.of().description;
-  const auto key = jobs.position(column_role::unique_key);
-  return next.row.unique_key && key && *key < job.columns().size()
-         && job.columns().at(*key).as_octets() == *next.row.unique_key
+  return next.row.unique_key
+         && role_cell(job, column_role::unique_key).as_octets()
+              == *next.row.unique_key
          && next.queue->description.name().name() == jobs.name().name()
          && is_standard_table(jobs);
 }

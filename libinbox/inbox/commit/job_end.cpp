@@ -6,6 +6,7 @@
 #include "inbox/commit/durable/job_reply.hpp"
 #include "inbox/commit/durable/message_closer.hpp"
 #include "inbox/commit/durable/undelivered.hpp"
+#include "inbox/delivery/cells/role_cell.hpp"
 #include "inbox/store/jobs/jobs.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail/mailbox_end.hpp"
@@ -145,19 +146,6 @@ private:
   bool is_own_drop_;
 };
 
-bool has_unique_key(const delivery& job) {
-  const auto at = job.of().description.position(column_role::unique_key);
-  return at && *at < job.columns().size() && !job.columns().at(*at).is_null();
-}
-
-/// Empty for NULL, and where the table has no such column.
-std::string_view text_of_role(const delivery& job, column_role role) {
-  const auto at = job.of().description.position(role);
-  if (!at || *at >= job.columns().size())
-    return {};
-  return job.columns().at(*at).as_octets().value_or("");
-}
-
 void add_result(settlement& end, const table& jobs, std::string_view result,
                 const std::string& problem) {
   if (!jobs.has(column_role::result))
@@ -169,7 +157,7 @@ void add_result(settlement& end, const table& jobs, std::string_view result,
 }
 
 void add_reply(settlement& end, const delivery& job, std::string_view result) {
-  if (text_of_role(job, column_role::headers).find(store::reply_header)
+  if (role_text(job, column_role::headers).find(store::reply_header)
       == std::string_view::npos)
     return;
   const auto problem = result_problem(result);
@@ -183,7 +171,7 @@ void add_reply(settlement& end, const delivery& job, std::string_view result) {
 
 bool may_have_run(const delivery& job) {
   return job.of().runs_workflows
-         || !text_of_role(job, column_role::run_id).empty();
+         || !role_text(job, column_role::run_id).empty();
 }
 
 bool deletes_job(const subscription& queue, event settled_by) noexcept {
@@ -197,7 +185,7 @@ bool deletes_job(const subscription& queue, event settled_by) noexcept {
 void add_end_writes(settlement& end, const delivery& job,
                     std::string_view result) {
   std::optional<std::string> for_parent;
-  const auto link = text_of_role(job, column_role::parent);
+  const auto link = role_text(job, column_role::parent);
   if (!result.empty()) {
     const auto problem = result_problem(result);
     add_result(end, job.of().description, result, problem);
@@ -205,7 +193,7 @@ void add_end_writes(settlement& end, const delivery& job,
       for_parent = problem.empty() ? std::string{result} : problem;
   } else if (end.what == event::ack
              && !job.of().description.has(column_role::status)
-             && !text_of_role(job, column_role::last_error).empty()) {
+             && !role_text(job, column_role::last_error).empty()) {
     // An empty result tells this job from one that was dropped with the error.
     add_result(end, job.of().description, result, {});
   }
@@ -216,9 +204,9 @@ void add_end_writes(settlement& end, const delivery& job,
   if (end.what != event::ack && job.of().group() == signals_queue
       && job.of().description.has(column_role::run_id))
     add_write(end, undelivered_write());
-  const auto run_id = text_of_role(job, column_role::run_id);
+  const auto run_id = role_text(job, column_role::run_id);
   if (may_have_run(job) && end.what != event::dead_letter
-      && (has_unique_key(job)
+      && (!role_cell(job, column_role::unique_key).is_null()
           || (end.what == event::discard && job.of().runs_workflows)))
     add_write(end, std::make_shared<mailbox_end_write>());
   if (!run_id.empty() && end.what != event::dead_letter

@@ -82,16 +82,6 @@ private:
 
 } // namespace
 
-value_view role_cell(const delivery& job, column_role role) {
-  const auto at = job.of().description.position(role);
-  return at && *at < job.columns().size() ? job.columns().at(*at)
-                                          : value_view{};
-}
-
-std::string_view role_text(const delivery& job, column_role role) {
-  return role_cell(job, role).as_octets().value_or("");
-}
-
 previous_attempt previous_attempt_of(const delivery& job) {
   using enum previous_attempt;
   const auto attempt = job.attempt().value_or(1);

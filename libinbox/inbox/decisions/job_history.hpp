@@ -2,15 +2,9 @@
 
 // What a job's row records about its earlier attempts.
 
-#include "inbox/delivery/delivery.hpp"
+#include "inbox/delivery/cells/role_cell.hpp"
 
 namespace inbox {
-
-/// NULL if the table has no such column, or the claim has not read it.
-value_view role_cell(const delivery& job, column_role role);
-
-/// The cell's text; empty for NULL.
-std::string_view role_text(const delivery& job, column_role role);
 
 /// How the attempt before this one has ended.
 enum class previous_attempt : std::uint8_t {

@@ -84,12 +84,10 @@ std::optional<std::uint64_t> attempt_limit(const delivery& job) noexcept {
   if (job.of().holds_actors)
     return std::nullopt;
   for (const auto role : {column_role::max_attempts, column_role::max_retries})
-    if (const auto at = job.of().description.position(role);
-        at && *at < job.columns().size())
-      if (const auto own = job.columns().at(*at).as_integer();
-          own >= (role == column_role::max_retries ? 0 : 1))
-        return static_cast<std::uint64_t>(*own)
-               + (role == column_role::max_retries ? 1 : 0);
+    if (const auto own = role_cell(job, role).as_integer();
+        own >= (role == column_role::max_retries ? 0 : 1))
+      return static_cast<std::uint64_t>(*own)
+             + (role == column_role::max_retries ? 1 : 0);
   return job.of().settings.max_attempts;
 }
 

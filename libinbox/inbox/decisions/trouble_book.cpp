@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "inbox/decisions/settle.hpp"
+#include "inbox/delivery/cells/role_cell.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -60,16 +61,12 @@ std::size_t content_of(const delivery& d) {
   return hash;
 }
 
-value due_of(const delivery& d) {
-  const auto at = d.of().description.position(column_role::retry_after);
-  return at && *at < d.columns().size() ? value::copy_of(d.columns().at(*at))
-                                        : value{};
-}
-
 } // namespace
 
 trouble_book::sighting::sighting(const delivery& d)
-  : attempt{d.attempt()}, due{due_of(d)}, content{content_of(d)} {}
+  : attempt{d.attempt()},
+    due{value::copy_of(role_cell(d, column_role::retry_after))},
+    content{content_of(d)} {}
 
 /// A delivery counts, unless its transaction was undone with all that it wrote.
 bool trouble_book::sighting::is_before(const sighting& later) const {

@@ -1,5 +1,6 @@
 #include "inbox/delivery/tracer.hpp"
 
+#include "inbox/delivery/cells/role_cell.hpp"
 #include "inbox/delivery/delivery.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/values/trace.hpp"
@@ -104,11 +105,9 @@ header_map detail::trace_of(const delivery& job) {
 }
 
 std::string_view detail::actor_key_of(const delivery& job) {
-  const auto at = job.of().description.position(column_role::unique_key);
-  if (!job.of().holds_actors || !at || *at >= job.columns().size())
+  if (!job.of().holds_actors)
     return {};
-  return store::bare_key(job.of(),
-                         job.columns().at(*at).as_octets().value_or(""));
+  return store::bare_key(job.of(), role_text(job, column_role::unique_key));
 }
 
 expected<void> detail::trace_step(const tracer& by, const delivery& job,

@@ -136,11 +136,8 @@ void call_path::on_end(instant started) const {
 /// -infinity only puts a job first, and does not say how long it has waited.
 void call_path::record_wait(const delivery& job, time_point now) const {
   for (const auto role : {column_role::retry_after, column_role::created_at})
-    if (const auto column = job.of().description.position(role))
-      if (const auto due = job.columns().at(*column).as_time();
-          due > time_point{})
-        return parts_.counters->waits.add(
-          std::max(now - *due, duration::zero()));
+    if (const auto due = role_cell(job, role).as_time(); due > time_point{})
+      return parts_.counters->waits.add(std::max(now - *due, duration::zero()));
 }
 
 } // namespace inbox::actors

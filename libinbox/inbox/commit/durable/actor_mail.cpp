@@ -1,5 +1,6 @@
 #include "inbox/commit/durable/actor_mail.hpp"
 
+#include "inbox/delivery/cells/role_cell.hpp"
 #include "inbox/store/durable/replies.hpp"
 #include "inbox/store/mail/queued_mail.hpp"
 #include "inbox/values/utf8.hpp"
@@ -31,14 +32,11 @@ expected<follow_up_job> signals_job(const mail_address& to,
 } // namespace
 
 mail_address mail_address::of(const delivery& job, std::string call) {
-  const auto& jobs = job.of().description;
-  const auto key = jobs.position(column_role::unique_key);
-  return {.table = jobs.name().qualified(),
+  return {.table = job.of().description.name().qualified(),
           .queue = job.of().group(),
           .id = id_text(job.id()),
-          .key = std::string{key && *key < job.columns().size()
-                                 && job.of().holds_actors
-                               ? job.columns().at(*key).as_octets().value_or("")
+          .key = std::string{job.of().holds_actors
+                               ? role_text(job, column_role::unique_key)
                                : ""},
           .call = std::move(call),
           .deletes_when_done = job.of().settings.delete_when_done};
