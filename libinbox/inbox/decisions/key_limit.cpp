@@ -2,32 +2,13 @@
 
 #include <algorithm>
 
+#include "inbox/values/stable_hash.hpp"
+
 namespace inbox {
 
 namespace {
 
 constexpr std::uint32_t most_permits = 10;
-
-/// FNV-1a, since std::hash may differ from one build to the next.
-class permit_hash {
-public:
-  permit_hash& add(std::string_view text) noexcept {
-    for (const char c : text)
-      add(static_cast<unsigned char>(c));
-    return add(std::uint64_t{0x100}); // between two texts; no octet is this
-  }
-  permit_hash& add(std::uint64_t number) noexcept {
-    hash_ = (hash_ ^ number) * 0x100000001b3;
-    return *this;
-  }
-  /// As many bits as every kind of lock takes.
-  std::int64_t get() const noexcept {
-    return static_cast<std::int64_t>((hash_ ^ (hash_ >> 32)) >> 2);
-  }
-
-private:
-  std::uint64_t hash_ = 0xcbf29ce484222325;
-};
 
 } // namespace
 
@@ -46,12 +27,17 @@ std::vector<std::int64_t> permits_of(std::string_view table,
                                      const subscription& queue,
                                      const key_limit& limit,
                                      std::string_view key) {
-  permit_hash of_key;
-  of_key.add(table);
-  of_key.add(queue.group()).add(limit.setting).add(key);
+  stable_hash of_key;
+  // No byte is 0x100, so it keeps the texts apart.
+  for (const auto text :
+       {table, std::string_view{queue.group()}, limit.setting, key})
+    of_key.add_bytes(text).add_unit(0x100);
   std::vector<std::int64_t> all;
-  for (std::uint32_t i = 0; i < limit.permits; ++i)
-    all.push_back(permit_hash{of_key}.add(i).get());
+  for (std::uint32_t i = 0; i < limit.permits; ++i) {
+    const auto hash = stable_hash{of_key}.add_unit(i).number();
+    // As many bits as every kind of lock takes.
+    all.push_back(static_cast<std::int64_t>((hash ^ (hash >> 32)) >> 2));
+  }
   return all;
 }
 

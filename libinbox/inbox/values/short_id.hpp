@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "inbox/values/stable_hash.hpp"
 #include "inbox/values/value.hpp"
 
 namespace inbox {
@@ -14,10 +15,7 @@ inline std::string short_id(const value_view& id) {
   const auto whole = id_text(id);
   if (shown == whole && !whole.ends_with(' ')) // MySQL ignores such blanks
     return shown;
-  std::uint64_t hash = 0xcbf29ce484222325;
-  for (const unsigned char octet : whole)
-    hash = (hash ^ octet) * 0x100000001b3;
-  return shown + "#" + std::to_string(hash);
+  return shown + "#" + std::to_string(stable_hash{}.add_bytes(whole).number());
 }
 
 } // namespace inbox

@@ -14,7 +14,13 @@ class stable_hash {
 public:
   stable_hash& add_bytes(std::string_view bytes) noexcept {
     for (const unsigned char byte : bytes)
-      state_ = (state_ ^ byte) * 0x100000001b3;
+      add_unit(byte);
+    return *this;
+  }
+
+  /// One round of the hash, for a number that may be larger than a byte.
+  stable_hash& add_unit(std::uint64_t unit) noexcept {
+    state_ = (state_ ^ unit) * 0x100000001b3;
     return *this;
   }
 
