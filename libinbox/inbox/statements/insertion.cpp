@@ -70,37 +70,26 @@ insertions::insertions(const dialect& speaks, const table& to, consumer take)
 
 expected<void> insertions::add(const new_rows& rows) {
   now_ = rows.now;
-  if (to_.has_custom(event::insert))
-    return add_custom(rows);
+  std::shared_ptr<const statement> custom;
+  if (to_.has_custom(event::insert)) {
+    auto written = detail::custom_insert(speaks_, to_);
+    if (!written)
+      return tl::make_unexpected(std::move(written.error()));
+    custom = std::make_shared<const statement>(std::move(*written));
+  }
   for (std::size_t at = 0; at < rows.count; ++at) {
+    if (custom) // Each row goes alone.
+      told_.values.clear();
     const auto from = told_.values.size();
     auto added = rows.at(at, told_).and_then([&] {
       put_ready_status(to_, from, told_);
       put_trace(to_, from, told_);
-      return add_last(from);
+      return custom ? hand_over_custom(custom) : add_last(from);
     });
     if (!added)
       return added;
   }
   return finish();
-}
-
-expected<void> insertions::add_custom(const new_rows& rows) {
-  auto text = detail::custom_insert(speaks_, to_);
-  if (!text)
-    return tl::make_unexpected(std::move(text.error()));
-  const auto insert = std::make_shared<const statement>(std::move(*text));
-  for (std::size_t at = 0; at < rows.count; ++at) {
-    told_.values.clear();
-    auto added = rows.at(at, told_).and_then([&] {
-      put_ready_status(to_, 0, told_);
-      put_trace(to_, 0, told_);
-      return hand_over_custom(insert);
-    });
-    if (!added)
-      return added;
-  }
-  return {};
 }
 
 expected<void>

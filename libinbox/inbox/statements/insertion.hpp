@@ -56,7 +56,6 @@ public:
   expected<void> add(const new_rows& rows);
 
 private:
-  expected<void> add_custom(const new_rows& rows);
   expected<void> hand_over_custom(std::shared_ptr<const statement> insert);
   expected<void> add_last(std::size_t from);
   void start();
