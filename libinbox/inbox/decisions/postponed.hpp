@@ -1,11 +1,11 @@
 #pragma once
 
 #include <algorithm>
-#include <charconv>
 #include <string>
 #include <string_view>
 
 #include "inbox/values/error.hpp"
+#include "inbox/values/text/numbers.hpp"
 #include "inbox/values/time.hpp"
 
 namespace inbox {
@@ -26,11 +26,10 @@ inline failure with_wait(failure why, duration wait) {
 /// The wait that `with_wait` has set; otherwise zero.
 inline duration wait_of(const failure& why) {
   const std::string_view code = why.native();
-  duration::rep wait = 0;
-  if (code.starts_with(wait_code))
-    std::from_chars(code.data() + wait_code.size(), code.data() + code.size(),
-                    wait);
-  return duration{wait};
+  if (!code.starts_with(wait_code))
+    return {};
+  return duration{
+    leading_number<duration::rep>(code.substr(wait_code.size())).value_or(0)};
 }
 
 /// A handler's result that snoozes a job whose table has no due times. The job

@@ -13,12 +13,9 @@ namespace {
 /// Octets of a header that a message shows.
 constexpr std::size_t shown_of_header = 60;
 
-template <class Number>
-std::optional<value> read_number(std::string_view text) {
-  const auto read = parse_number<Number>(text);
-  if (!read)
-    return std::nullopt;
-  return value{*read};
+template <class T>
+std::optional<value> if_read(const std::optional<T>& read) {
+  return read ? std::optional{value{*read}} : std::nullopt;
 }
 
 std::optional<value> read_boolean(std::string_view text) {
@@ -27,17 +24,12 @@ std::optional<value> read_boolean(std::string_view text) {
   return value{text == "true"};
 }
 
-std::optional<value> read_time(std::string_view text) {
-  const auto t = parse_time(text);
-  return t ? std::optional{value{*t}} : std::nullopt;
-}
-
 std::optional<value> read_as(std::string_view text, column_type as) {
   switch (as) {
-    case column_type::integer: return read_number<std::int64_t>(text);
-    case column_type::real: return read_number<double>(text);
+    case column_type::integer: return if_read(parse_number<std::int64_t>(text));
+    case column_type::real: return if_read(parse_number<double>(text));
     case column_type::boolean: return read_boolean(text);
-    case column_type::time: return read_time(text);
+    case column_type::time: return if_read(parse_time(text));
     case column_type::bytes: return value::bytes(std::string{text});
     case column_type::json: return value::json(std::string{text});
     default: return value{text};

@@ -2,9 +2,10 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 #include "inbox/values/detail/time_input.hpp"
+#include "inbox/values/text/letter_case.hpp"
+#include "inbox/values/text/numbers.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -190,10 +191,8 @@ std::optional<duration> times_unit(std::string_view number, duration unit) {
   const auto whole = take_leading(number, "0123456789");
   if (whole.empty() || number == "." || std::ranges::count(number, '.') > 1)
     return std::nullopt;
-  std::int64_t count = 0;
-  const auto read = std::from_chars(whole.data(), whole.data() + whole.size(),
-                                    count);
-  if (read.ec != std::errc{} || count > max_delay / unit)
+  const auto count = parse_number<std::int64_t>(whole).value_or(INT64_MAX);
+  if (count > max_delay / unit)
     return 2 * max_delay;
   duration fraction{};
   for (; number.size() > 1; number.remove_suffix(1))
@@ -240,10 +239,7 @@ std::optional<time_point> parse_time(std::string_view text) {
 
 std::optional<time_point> detail::parse_time_input(std::string_view text,
                                                    time_point now) {
-  std::string lower{trimmed_time(text)};
-  for (char& c : lower)
-    if (c >= 'A' && c <= 'Z')
-      c = static_cast<char>(c - 'A' + 'a');
+  const auto lower = in_lower_case(trimmed_time(text));
   text = lower;
   const auto utc = text.find("utc");
   if (utc == std::string_view::npos)

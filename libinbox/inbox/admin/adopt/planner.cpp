@@ -46,9 +46,8 @@ std::optional<column_role> role_named(std::string_view name) {
 }
 
 auto no_such_column(const table_survey& survey, std::string_view name) {
-  std::string names;
-  for (const auto& c : survey.columns)
-    append_item(names, shown(c.name()));
+  const auto names = comma_list(survey.columns,
+                                [](const auto& c) { return shown(c.name()); });
   return bad_choice({shown(survey.name.qualified()), " has no column ",
                      shown(name), "; its columns are ", names});
 }

@@ -1,6 +1,7 @@
 #include "inbox/admin/jobs/search_cursor.hpp"
 
 #include "inbox/values/hex.hpp"
+#include "inbox/values/text/lists.hpp"
 #include "inbox/values/text/numbers.hpp"
 
 namespace inbox::detail {
@@ -50,15 +51,12 @@ std::string search_cursor::to_text() const {
 expected<search_cursor> search_cursor::parse(std::string_view text) {
   if (text.empty())
     return search_cursor{};
-  auto end = text.find('.');
-  const auto pass = parse_number<std::int64_t>(text.substr(0, end));
+  const auto parts = split_at(text, '.');
+  const auto pass = parse_number<std::int64_t>(parts.front());
   if (!pass || *pass < 0)
     return invalid();
   search_cursor cursor{.pass = static_cast<std::size_t>(*pass), .keys = {}};
-  while (end != std::string_view::npos) {
-    text.remove_prefix(end + 1);
-    end = text.find('.');
-    const auto part = text.substr(0, end);
+  for (const auto part : std::span{parts}.subspan(1)) {
     auto key = part.empty() ? std::nullopt
                             : cursor_key(part.front(), part.substr(1));
     if (!key)
