@@ -220,12 +220,9 @@ expected<void> in_chunks(
   std::span<const value> values,
   const std::function<expected<void>(std::span<const value>, std::size_t)>&
     work) {
-  expected<void> done;
-  for (std::size_t at = 0, count = 0; done && at < values.size(); at += count) {
-    count = rows_that_fit(values.subspan(at), 1);
-    done = work(values.subspan(at, count), at);
-  }
-  return done;
+  return in_row_chunks(values, 1, [&](std::span<const value> part) {
+    return work(part, static_cast<std::size_t>(part.data() - values.data()));
+  });
 }
 
 expected<void> in_row_chunks(

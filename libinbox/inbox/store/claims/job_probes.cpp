@@ -1,6 +1,7 @@
 #include "inbox/store/claims/job_probes.hpp"
 
 #include "inbox/statements/conditions.hpp"
+#include "inbox/statements/insertion.hpp"
 #include "inbox/statements/status.hpp"
 #include "inbox/store/lock_waits.hpp"
 
@@ -66,9 +67,7 @@ private:
       .run("SELECT {id} FROM {jobs}? AND {id} IN (?)?",
            {where_claimable(jobs_, now_), ids, for_update(queue_.sql, true)})
       .and_then([this](const execution& found) -> expected<void> {
-        std::vector<value> locked;
-        for (std::size_t at = 0; at < found.rows->size(); ++at)
-          locked.push_back(value::copy_of(found.rows->at(at, 0)));
+        const auto locked = first_values(*found.rows);
         if (locked.empty())
           return {};
         return queue_.execute("UPDATE {jobs}? WHERE {id} IN (?)",
@@ -114,14 +113,8 @@ expected<std::vector<value>> first_due_jobs(const executor& queue,
     out.text(" LIMIT " + std::to_string(limit));
   };
   return queue
-    .rows("SELECT {id} FROM {jobs}??", {where_claimable(jobs, now), ending})
-    .map([](const std::vector<row>& found) {
-      std::vector<value> ids;
-      ids.reserve(found.size());
-      for (const auto& job : found)
-        ids.push_back(value::copy_of(job.at(0)));
-      return ids;
-    });
+    .run("SELECT {id} FROM {jobs}??", {where_claimable(jobs, now), ending})
+    .map([](const execution& found) { return first_values(*found.rows); });
 }
 
 expected<std::vector<unclaimable_job>>

@@ -101,7 +101,7 @@ expected<void> count_children(write_batch& batch,
     if (const auto child = parse_link(end.link)) {
       auto& group = groups[{child->first, end.state}];
       group.ordinals.emplace_back(child->second);
-      group.texts.push_back(end.text ? value{*end.text} : value{});
+      group.texts.push_back(text_or_null(end.text));
     }
   expected<void> done;
   std::map<std::string, std::int64_t> counts;

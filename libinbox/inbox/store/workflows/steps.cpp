@@ -47,10 +47,6 @@ expected<step_record> to_step_record(const row& stored) {
     .position = stored.at(4).as_integer().value_or(0)};
 }
 
-value step_result(const step_record& step) {
-  return step.result ? value{*step.result} : value{};
-}
-
 std::mt19937_64 seeded_engine() {
   std::random_device device;
   std::seed_seq seed{device(), device(), device(),
@@ -169,8 +165,9 @@ void append_step(std::string_view run_id, const step_record& step,
                  std::vector<value>& values) {
   values.insert(values.end(),
                 {run_id, to_string(step.kind), step.name, to_string(step.state),
-                 step.position, step_result(step), step_time(step.started_at),
-                 step_time(step.due_at), step_time(step.ended_at)});
+                 step.position, text_or_null(step.result),
+                 step_time(step.started_at), step_time(step.due_at),
+                 step_time(step.ended_at)});
 }
 
 expected<void> insert_steps(const executor& tables,
@@ -187,8 +184,8 @@ expected<void> update_step(const executor& tables, std::string_view run_id,
     "UPDATE {inbox_steps} SET state = ?, result = ?, ended_at = ? "
     "WHERE run_id = ? AND kind = ? AND name = ? "
     "AND (state = 'waiting' OR ? = 0)",
-    {to_string(step.state), step_result(step), step_time(step.ended_at), run_id,
-     to_string(step.kind), step.name,
+    {to_string(step.state), text_or_null(step.result), step_time(step.ended_at),
+     run_id, to_string(step.kind), step.name,
      step.state == step_state::timed_out ? 1 : 0});
 }
 
