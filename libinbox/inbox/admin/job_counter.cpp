@@ -90,8 +90,7 @@ expected<queue_stats> job_counter::count(connection& link,
     });
   return execute(link, *query(scope), queue_).map([&](const execution& result) {
     auto stats = read(scope, *result.rows);
-    if (sql_)
-      store::count_idle_actors({link, *sql_, queue_}, stats);
+    store::count_idle_actors({link, *sql_, queue_}, stats);
     return stats;
   });
 }

@@ -7,6 +7,7 @@
 #include "inbox/store/workflows/children.hpp"
 #include "inbox/store/workflows/parent_address.hpp"
 #include "inbox/store/workflows/steps.hpp"
+#include "inbox/table/detail/cells.hpp"
 
 namespace inbox {
 
@@ -151,10 +152,8 @@ expected<std::optional<job_parent>> read_parent(connection& database,
                                                 const dialect& sql,
                                                 const table& jobs,
                                                 const row& child) {
-  const auto* column = jobs.find(column_role::parent);
-  const auto at = column ? child.find(column->name) : std::nullopt;
-  return store::read_child_link({database, sql, jobs},
-                                at ? store::text_at(child, *at) : "")
+  const auto link = cell_of(child, jobs, column_role::parent).as_octets();
+  return store::read_child_link({database, sql, jobs}, link.value_or(""))
     .map([](const std::vector<row>& found) -> std::optional<job_parent> {
       if (found.empty())
         return std::nullopt;

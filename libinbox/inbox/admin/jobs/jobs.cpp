@@ -49,19 +49,6 @@ queue_stats stats_in(const row_set& rows, const table& of) {
   return stats;
 }
 
-job_summary job_in(const row& r, const table& of) {
-  return {.id = value::copy_of(r.at(0)),
-          .group = value::copy_of(r.at(1)),
-          .state = state_in(r.at(2)),
-          .attempt = value::copy_of(r.at(3)),
-          .retry_after = to_time_value(r.at(4)),
-          .locked_until = to_time_value(r.at(5)),
-          .processed_at = to_time_value(r.at(6)),
-          .last_error = value::copy_of(r.at(7)),
-          .attempts_made = attempts_made(of, r.at(3), state_in(r.at(2))),
-          .is_discarded = is_discarded_state(r.at(2))};
-}
-
 /// Unset if the table cannot have jobs in that state.
 std::optional<statement> preview_of(const look_statements& statements,
                                     job_state state) {
@@ -111,7 +98,7 @@ job_page page_of(const shared_rows& rows, const table& of,
   for (std::size_t at = 0; at < rows->size() && jobs.size() < options.limit;
        ++at)
     if (!options.state || state_in(rows->at(at, 2)) == options.state)
-      jobs.push_back(job_in({rows, at}, of));
+      jobs.push_back(detail::read_job_summary({rows, at}, of));
   if (options.order == job_order::id && jobs.size() == options.limit)
     page.next = jobs.back().id;
   return page;
@@ -138,7 +125,17 @@ expected<std::optional<row>> find_job(const admin_call& call,
 } // namespace
 
 job_summary detail::read_job_summary(const row& listed, const table& jobs) {
-  return job_in(listed, jobs);
+  return {
+    .id = value::copy_of(listed.at(0)),
+    .group = value::copy_of(listed.at(1)),
+    .state = state_in(listed.at(2)),
+    .attempt = value::copy_of(listed.at(3)),
+    .retry_after = to_time_value(listed.at(4)),
+    .locked_until = to_time_value(listed.at(5)),
+    .processed_at = to_time_value(listed.at(6)),
+    .last_error = value::copy_of(listed.at(7)),
+    .attempts_made = attempts_made(jobs, listed.at(3), state_in(listed.at(2))),
+    .is_discarded = is_discarded_state(listed.at(2))};
 }
 
 value attempts_made(const table& of, const value_view& stored,

@@ -136,9 +136,10 @@ expected<void> workflow_repair::prepare_job(const value& id, bool dry_run) {
   const auto dead = api_.show(call_.queue, id, job_location::dead_letters);
   if (!dead || !*dead)
     return dead.map([](const auto&) {});
-  const auto column = (*dead)->find(
-    call_.queue.description.find(column_role::run_id)->name);
-  const auto run_id = column ? store::text_at(**dead, *column) : "";
+  const std::string run_id{
+    cell_of(**dead, call_.queue.description, column_role::run_id)
+      .as_octets()
+      .value_or("")};
   const auto records = store::read_steps(call_.tables(), run_id);
   if (!records)
     return tl::make_unexpected(records.error());

@@ -6,6 +6,7 @@
 
 #include "inbox/admin/call.hpp"
 #include "inbox/store/jobs/jobs.hpp"
+#include "inbox/table/detail/cells.hpp"
 
 namespace inbox {
 
@@ -20,7 +21,7 @@ std::vector<key_backlog> backlogs_of(const std::vector<row>& jobs,
   std::set<std::string> counted;
   for (const auto& job : jobs) {
     const auto time = [&job](std::size_t column) {
-      return to_time_value(job.at(column)).view().as_time();
+      return time_in(job.at(column));
     };
     if (time(2) > now || time(4) > now
         || !counted.insert(id_text(job.at(0))).second)

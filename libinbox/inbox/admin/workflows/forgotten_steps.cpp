@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "inbox/commit/durable/message_closer.hpp"
+#include "inbox/commit/workflows/replay.hpp"
 #include "inbox/store/mail/mailbox.hpp"
 #include "inbox/store/workflows/steps.hpp"
 
@@ -26,11 +27,6 @@ bool holds_message(const step_record& record) {
          && holds_input(record);
 }
 
-/// The record that has the key of the request in that `receive`.
-step_record key_companion_of(const std::string& name) {
-  return {.name = name + "\tkey", .kind = step_kind::message};
-}
-
 mail_item to_received(std::span<const step_record> records,
                       const step_record& receive) {
   mail_item message{.state = mail_state::received,
@@ -38,7 +34,7 @@ mail_item to_received(std::span<const step_record> records,
                     .json = receive.result.value_or("null"),
                     .at = receive.ended_at};
   const auto companion = std::ranges::find(
-    records, key_companion_of(receive.name).name, &step_record::name);
+    records, replay::request_marker(receive, {}).name, &step_record::name);
   if (companion == records.end())
     return message;
   const auto key = nlohmann::json::parse(companion->result.value_or(""),
@@ -150,7 +146,8 @@ expected<void> set_received_aside(const store::executor& tables,
                                   const step_record& receive,
                                   const std::string& reason) {
   auto forgotten = records_from(records, &receive);
-  forgotten.insert(forgotten.end(), {receive, key_companion_of(receive.name)});
+  forgotten.insert(forgotten.end(),
+                   {receive, replay::request_marker(receive, {})});
   const auto set_aside = [&](message_closer& closer) {
     return closer.end(to_received(records, receive),
                       {errc::handler_failed, reason}, end_cause::failure);
