@@ -2,8 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <condition_variable>
-#include <mutex>
 
 #include <nlohmann/json.hpp>
 
@@ -13,6 +11,7 @@
 #include "inbox/commit/job_end.hpp"
 #include "inbox/table/detail/cells.hpp"
 #include "inbox/values/utf8.hpp"
+#include "inbox/values/waits/pass_time.hpp"
 
 namespace inbox {
 
@@ -123,15 +122,11 @@ expected<job_result> admin::wait_for_result(const subscription& queue,
                                             const std::stop_token& stop) {
   using clock = std::chrono::steady_clock;
   const detail::result_polls polls{clock::now(), timeout};
-  std::mutex mutex;
-  std::unique_lock lock{mutex};
   while (true) {
     auto found = result(queue, id);
     if (polls.is_final(found, clock::now()))
       return polls.answer(std::move(found), id);
-    std::condition_variable_any{}.wait_for(
-      lock, stop, polls.pause(clock::now()), [] { return false; });
-    if (stop.stop_requested())
+    if (!pass_time(polls.pause(clock::now()), stop))
       return refuse(errc::interrupted, "the wait for the result was stopped");
   }
 }

@@ -9,7 +9,6 @@
 #include <cppconn/driver.h>
 
 #include "inbox/actors/outbox/message_id.hpp"
-#include "inbox/actors/pass_time.hpp"
 #include "inbox/delivery/seen.hpp"
 #include "inbox/mysql/address.hpp"
 #include "inbox/mysql/jobs.hpp"
@@ -17,6 +16,7 @@
 #include "inbox/sqlite/jobs.hpp"
 #include "inbox/test/server.hpp"
 #include "inbox/transport/streaming_sink.hpp"
+#include "inbox/values/waits/pass_time.hpp"
 
 using namespace inbox;
 using namespace inbox::test;
@@ -78,7 +78,7 @@ struct hanging_sink final : streaming_sink {
       if (batch[at].payload != "hang")
         on_result(at, results[at]);
     if (std::ranges::count(batch, "hang", &outgoing::payload) > 0)
-      actors::pass_time(1h, reply.get_token());
+      inbox::pass_time(1h, reply.get_token());
     return results;
   }
   duration timeout() const override { return 1h; }
@@ -411,7 +411,7 @@ CAF_TEST(a job that runs alone keeps no other job waiting) {
   const auto send = [hangs, reply](auto jobs, const auto&) {
     for (const auto& job : jobs)
       if (hangs(*job))
-        actors::pass_time(5min, reply.get_token());
+        inbox::pass_time(5min, reply.get_token());
     return std::vector(jobs.size(), handled{ack()});
   };
   s.serve(s.queue({.workers = 2, .batch = 10}),

@@ -1,8 +1,8 @@
 #include "inbox/actors/ingest/ingest_part.hpp"
 
-#include "inbox/actors/pass_time.hpp"
 #include "inbox/store/prune_pace.hpp"
 #include "inbox/store/schema/migrations.hpp"
+#include "inbox/values/waits/pass_time.hpp"
 
 namespace inbox::actors {
 

@@ -1,8 +1,8 @@
 #include "inbox/actors/outbox/tracker.hpp"
 
 #include "inbox/actors/outbox/record_message.hpp"
-#include "inbox/actors/pass_time.hpp"
 #include "inbox/delivery/client.hpp"
+#include "inbox/values/waits/pass_time.hpp"
 
 namespace inbox::actors {
 

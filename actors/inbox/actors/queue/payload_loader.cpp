@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "inbox/actors/pass_time.hpp"
 #include "inbox/actors/sessions/connection_pool.hpp"
 #include "inbox/actors/workers/byte_budget.hpp"
 #include "inbox/decisions/job_history.hpp"
 #include "inbox/decisions/postponed.hpp"
 #include "inbox/statements/value_size.hpp"
 #include "inbox/store/claims/payloads.hpp"
+#include "inbox/values/waits/pass_time.hpp"
 
 namespace inbox::actors {
 

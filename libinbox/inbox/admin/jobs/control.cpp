@@ -1,7 +1,6 @@
 // The calls of `admin` that use the control table.
 
 #include <algorithm>
-#include <condition_variable>
 
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/workflows/family_cancel.hpp"
@@ -13,21 +12,13 @@
 #include "inbox/store/schema/migrations.hpp"
 #include "inbox/store/schema/workflow_tables.hpp"
 #include "inbox/store/slot_line.hpp"
+#include "inbox/values/waits/pass_time.hpp"
 
 namespace inbox {
 
 namespace {
 
 using detail::admin_call;
-
-/// @returns false if a stop was requested.
-bool wait_for_next_poll(const std::stop_token& stop) {
-  std::mutex mutex;
-  std::unique_lock lock{mutex};
-  std::condition_variable_any{}.wait_for(lock, stop, 200ms,
-                                         [] { return false; });
-  return !stop.stop_requested();
-}
 
 /// Cancels the plain, unclaimed jobs of a standard table, with one
 /// transaction for each chunk. A chunk that fails is left as it is.
@@ -117,7 +108,7 @@ expected<std::vector<cancel_state>> cancel_jobs(const admin_call& call,
            && std::chrono::floor<duration>(std::chrono::steady_clock::now()
                                            - *all_asked)
                 < options.wait
-           && wait_for_next_poll(options.stop));
+           && pass_time(200ms, options.stop));
   for (const auto& [at, job] : open)
     report(job.report(at));
   for (std::size_t at = 0; at < ids.size(); ++at)

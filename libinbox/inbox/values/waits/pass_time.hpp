@@ -6,7 +6,7 @@
 
 #include "inbox/values/time.hpp"
 
-namespace inbox::actors {
+namespace inbox {
 
 /// Keeps this thread waiting for so long, or until it is told to stop.
 /// @returns false when it was told.
@@ -18,4 +18,4 @@ inline bool pass_time(duration span, const std::stop_token& stop) {
   return !stop.stop_requested();
 }
 
-} // namespace inbox::actors
+} // namespace inbox
