@@ -12,7 +12,6 @@
 #include "inbox/sql/detail/spoken_dialect.hpp"
 #include "inbox/sql/session_locks.hpp"
 #include "inbox/statements/schema_locks.hpp"
-#include "inbox/statements/schema_versions.hpp"
 
 namespace inbox::mysql {
 
@@ -63,8 +62,7 @@ class database final : public inbox::database,
                        public standard_schemas,
                        public online_changes,
                        public schema_locks,
-                       public surveyor,
-                       public schema_versions {
+                       public surveyor {
 public:
   database(address where, session_settings settings,
            const std::optional<dialect_words>& speaks)

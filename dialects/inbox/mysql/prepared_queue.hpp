@@ -65,7 +65,7 @@ private:
   std::optional<statement> ack_of_many_;
 };
 
-/// See `schema_versions::schema_version`.
+/// See `online_changes::schema_version`.
 expected<std::string> read_schema_version(inbox::connection& on,
                                           const table_name& table);
 

@@ -21,7 +21,7 @@ expected<table_facts> look_at(const sql::check_context& p,
 /// `inbox_control`, in the schema of the queue's table.
 [[nodiscard]] findings check_side_tables(const sql::check_context& p);
 
-/// See `schema_versions::schema_version`. Takes no lock on the table.
+/// See `online_changes::schema_version`. Takes no lock on the table.
 expected<std::string> read_schema_version(inbox::connection& on,
                                           const table_name& which);
 

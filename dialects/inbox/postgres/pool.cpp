@@ -10,7 +10,6 @@
 #include "inbox/postgres/standard_schema.hpp"
 #include "inbox/postgres/surveyor.hpp"
 #include "inbox/sql/detail/spoken_dialect.hpp"
-#include "inbox/statements/schema_versions.hpp"
 #include "inbox/statements/sharded_schemas.hpp"
 
 namespace inbox::postgres {
@@ -34,7 +33,6 @@ class database final : public inbox::database,
                        public standard_schemas,
                        public online_changes,
                        public surveyor,
-                       public schema_versions,
                        public sharded_schemas {
 public:
   database(address where, const pool_settings& how,

@@ -7,7 +7,6 @@
 #include "inbox/sqlite/online_changes.hpp"
 #include "inbox/sqlite/standard_schema.hpp"
 #include "inbox/sqlite/surveyor.hpp"
-#include "inbox/statements/schema_versions.hpp"
 
 namespace inbox::sqlite {
 
@@ -16,8 +15,7 @@ namespace {
 class file_database final : public database,
                             public standard_schemas,
                             public online_changes,
-                            public surveyor,
-                            public schema_versions {
+                            public surveyor {
 public:
   file_database(connection_settings s,
                 const std::optional<dialect_words>& speaks)

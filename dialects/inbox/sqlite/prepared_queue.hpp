@@ -105,7 +105,7 @@ private:
   std::map<shared_statements, prepared_queue> made_;
 };
 
-/// See `schema_versions::schema_version`.
+/// See `online_changes::schema_version`.
 expected<std::string> read_schema_version(inbox::connection& on,
                                           const table_name& table);
 

@@ -68,6 +68,11 @@ public:
     return dynamic_cast<const online_changes*>(&target);
   }
 
+  /// Returns a text that changes when the table's definition does. Costs one
+  /// light query, and leaves an open transaction as it is.
+  virtual expected<std::string>
+  schema_version(connection& database, const table_name& table) const = 0;
+
   /// Reads the catalog, and changes nothing.
   virtual expected<index_plan> plan(const index_request& request) const = 0;
 

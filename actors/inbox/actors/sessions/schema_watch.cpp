@@ -42,7 +42,7 @@ bool is_strict_superset(const std::vector<std::string>& larger,
 
 schema_watch::schema_watch(connection& database, shared_statements statements,
                            const dialect& speaks,
-                           const schema_versions& versions, log_sink log)
+                           const online_changes& versions, log_sink log)
   : original_{std::move(statements)},
     dialect_(speaks),
     versions_(versions),

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "inbox/checks/examine.hpp"
-#include "inbox/statements/schema_versions.hpp"
+#include "inbox/statements/online_changes.hpp"
 #include "inbox/values/log.hpp"
 
 namespace inbox::actors {
@@ -34,7 +34,7 @@ public:
   /// Records the versions of tables that have just passed the checks.
   /// `speaks` and `versions` outlive this.
   schema_watch(connection& database, shared_statements statements,
-               const dialect& speaks, const schema_versions& versions,
+               const dialect& speaks, const online_changes& versions,
                log_sink log);
 
   shared_statements statements() const;
@@ -73,7 +73,7 @@ private:
 
   const shared_statements original_;
   const dialect& dialect_;
-  const schema_versions& versions_;
+  const online_changes& versions_;
   const log_sink log_;
 
   mutable std::mutex mutex_;

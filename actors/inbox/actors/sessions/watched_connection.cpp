@@ -52,7 +52,7 @@ constexpr duration claim_lock_wait = 500ms;
 } // namespace
 
 schema_watches::schema_watches(shared_database source,
-                               const schema_versions& versions, log_sink log)
+                               const online_changes& versions, log_sink log)
   : source_{std::move(source)}, versions_(versions), log_{std::move(log)} {}
 
 void schema_watches::add(connection& database, const shared_statements& queue) {

@@ -21,7 +21,7 @@ struct queue_watches {
 class schema_watches {
 public:
   /// `versions` is a part of `source`.
-  schema_watches(shared_database source, const schema_versions& versions,
+  schema_watches(shared_database source, const online_changes& versions,
                  log_sink log);
 
   /// Starts to watch a queue, unless it is watched already.
@@ -34,7 +34,7 @@ public:
 
 private:
   shared_database source_;
-  const schema_versions& versions_;
+  const online_changes& versions_;
   log_sink log_;
   mutable std::mutex mutex_;
   std::map<shared_statements, std::unique_ptr<queue_watches>> watches_;

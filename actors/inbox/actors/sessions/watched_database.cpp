@@ -8,7 +8,7 @@ namespace {
 
 class watched_database final : public database {
 public:
-  watched_database(shared_database inner, const schema_versions& versions,
+  watched_database(shared_database inner, const online_changes& versions,
                    log_sink log)
     : inner_{std::move(inner)},
       watches_{
@@ -52,7 +52,7 @@ private:
 } // namespace
 
 shared_database watch_schemas(shared_database source, log_sink log) {
-  const auto* versions = dynamic_cast<const schema_versions*>(source.get());
+  const auto* versions = dynamic_cast<const online_changes*>(source.get());
   if (!versions)
     return source;
   return std::make_shared<const watched_database>(std::move(source), *versions,
