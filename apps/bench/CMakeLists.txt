@@ -107,21 +107,6 @@ inbox_in_batches(bench
   postgres "^(postgres|relay|broker)_"
   advisory "^postgres_advisory")
 
-if(INBOX_NODES)
-  inbox_program(bench_actors
-    SOURCES durable_actors.cpp
-    LINK inbox::nodes inbox::any CAF::io fmt::fmt)
-  target_include_directories(bench_actors SYSTEM PRIVATE "${CLI11_INCLUDE_DIR}")
-endif()
-
-inbox_program(bench_jobs
-  SOURCES steady_jobs.cpp
-  LINK inbox::actors inbox::any inbox::transports fmt::fmt)
-target_include_directories(bench_jobs SYSTEM PRIVATE "${CLI11_INCLUDE_DIR}")
-
-if(INBOX_POSTGRES)
-  inbox_program(bench_delay
-    SOURCES start_delay.cpp
-    LINK inbox::actors inbox::any inbox::postgres Pqxx::pqxx fmt::fmt)
-  target_include_directories(bench_delay SYSTEM PRIVATE "${CLI11_INCLUDE_DIR}")
+if(INBOX_NODES AND INBOX_POSTGRES AND INBOX_MYSQL AND INBOX_SQLITE)
+  include(programs.cmake)
 endif()

@@ -1,5 +1,5 @@
 // Measures requests to durable actors, each from the caller to its reply. The
-// script beside this file runs the rounds.
+// script `compare` runs the rounds.
 
 #include <random>
 
@@ -9,12 +9,20 @@
 #include <caf/scoped_actor.hpp>
 #include <caf/type_id.hpp>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
-#include "inbox/actors/front_node.hpp"
+#include "inbox/actors/durable_handle.hpp"
 #include "inbox/actors/node_port.hpp"
+#include "inbox/actors/service.hpp"
 #include "inbox/any/by_url.hpp"
-#include "inbox/store/durable/replies.hpp"
 
+// This file also compiles against 0.4.0, which has no front nodes.
+#if __has_include("inbox/actors/front_node.hpp")
+#include "inbox/actors/front_node.hpp"
+#define BENCH_FRONT_NODES
+#endif
+
+#include "application.hpp"
 #include "meter.hpp"
 
 namespace bench {
@@ -22,20 +30,25 @@ namespace bench {
 struct add {
   static constexpr std::string_view message_name = "add";
   std::int64_t amount = 1;
-  std::string pass_to{}; ///< another actor that gets the same, if any
+  std::string pass_to{};   ///< another actor that gets the same, if any
+  std::int64_t timers = 0; ///< how many the actor sets
 
   template <class Inspector>
   friend auto inspect(Inspector& f, add& message) {
-    return inbox::inspect_fields(f, "add", message.amount, message.pass_to);
+    return inbox::inspect_fields(f, "add", message.amount, message.pass_to,
+                                 message.timers);
   }
   friend void to_json(nlohmann::json& stored, const add& message) {
     stored = {{"amount", message.amount}};
     if (!message.pass_to.empty())
       stored["pass_to"] = message.pass_to;
+    if (message.timers != 0)
+      stored["timers"] = message.timers;
   }
   friend void from_json(const nlohmann::json& stored, add& message) {
     message = {.amount = stored.at("amount"),
-               .pass_to = stored.value("pass_to", "")};
+               .pass_to = stored.value("pass_to", ""),
+               .timers = stored.value("timers", 0)};
   }
 };
 
@@ -53,7 +66,13 @@ using namespace std::chrono_literals;
 
 std::atomic<std::size_t> handled{0};
 
+struct silence {
+  static constexpr std::string_view message_name = "silence";
+};
+
 struct counter {
+  using internal_messages = inbox::message_list<silence>;
+
   std::int64_t total = 0;
   NLOHMANN_DEFINE_TYPE_INTRUSIVE(counter, total)
 
@@ -61,8 +80,12 @@ struct counter {
     ++handled;
     if (!message.pass_to.empty())
       effects.send(message.pass_to, bench::add{});
+    for (std::int64_t timer = 0; timer < message.timers; ++timer)
+      effects.set_timer(fmt::format("timer {}", timer), 5min, silence{});
     return total += message.amount;
   }
+
+  void on(silence) {}
 };
 
 const inbox::durable<counter, bench::add> counters{"counters"};
@@ -70,7 +93,9 @@ const inbox::durable<counter, bench::add> counters{"counters"};
 struct load {
   std::size_t actors = 1000;
   std::size_t in_flight = 200;
-  bench::period measured;
+  std::int64_t timers = 0; ///< that each actor sets at its start
+  bench::meter_settings measured;
+  bool puts_off_timer = false;
   bool has_keys = false;
   bool passes_on = false;
   bool is_random = false;
@@ -114,16 +139,6 @@ void exit_with(const caf::error& why) {
   or_exit(inbox::expected<void>{tl::unexpect, inbox::to_failure(why)});
 }
 
-/// The rate includes the time until the last message has arrived.
-int report_with_deliveries(const bench::meter& replies,
-                           steady_clock::time_point begun) {
-  while (handled < 2 * replies.done())
-    std::this_thread::sleep_for(1ms);
-  const std::chrono::duration<double> time = steady_clock::now() - begun;
-  fmt::print("{:.0f}\n", static_cast<double>(replies.done()) / time.count());
-  return 0;
-}
-
 /// An actor's first request adds its rows, which a steady load does not.
 void start_actors(caf::actor_system& system, const counter_handle& handle,
                   const load& wanted) {
@@ -131,24 +146,22 @@ void start_actors(caf::actor_system& system, const counter_handle& handle,
   waiter->wait_for(system.spawn([&](caf::event_based_actor* self) {
     for (std::size_t key = 0; key < wanted.actors; ++key)
       inbox::actors::ask(self, handle, caf::infinite, std::to_string(key),
-                         bench::add{})
+                         bench::add{.timers = wanted.timers})
         .then([](std::int64_t) {},
               [](const caf::error& why) { exit_with(why); });
   }));
   handled = 0;
 }
 
-int ask_by_handle(caf::actor_system& system, const counter_handle& handle,
-                  const load& wanted) {
-  start_actors(system, handle, wanted);
-  const auto begun = steady_clock::now();
+void keep_asking(caf::actor_system& system, const counter_handle& handle,
+                 const load& wanted, bench::meter& replies) {
   addresses names{wanted};
-  bench::meter replies{wanted.measured};
   std::function<void(caf::event_based_actor*)> next = [&](auto* self) {
     const auto send = [&](auto... key) {
       inbox::actors::ask(
         self, handle, caf::infinite, names.next_actor(),
-        bench::add{.pass_to = wanted.passes_on ? names.any_actor() : ""},
+        bench::add{.pass_to = wanted.passes_on ? names.any_actor() : "",
+                   .timers = wanted.puts_off_timer ? 1 : 0},
         key...)
         .then(
           [&replies, &next, self, sent = steady_clock::now()](std::int64_t) {
@@ -165,10 +178,37 @@ int ask_by_handle(caf::actor_system& system, const counter_handle& handle,
     for (std::size_t count = 0; count < wanted.in_flight; ++count)
       next(self);
   }));
-  return wanted.passes_on ? report_with_deliveries(replies, begun)
-                          : replies.report();
 }
 
+/// Messages can lag behind the replies. So the figures cover the whole run,
+/// from its start until the last message has arrived.
+int ask_and_await_deliveries(caf::actor_system& system,
+                             const counter_handle& handle, load wanted) {
+  wanted.measured.seconds += std::exchange(wanted.measured.warm_up, 0);
+  const auto start = steady_clock::now();
+  const auto cpu = bench::cpu_times::now(wanted.measured.server_pid);
+  bench::meter replies{wanted.measured};
+  keep_asking(system, handle, wanted, replies);
+  while (handled < 2 * replies.done())
+    std::this_thread::sleep_for(1ms);
+  auto result = replies.finish();
+  const std::chrono::duration<double> elapsed = steady_clock::now() - start;
+  result.seconds = elapsed.count();
+  result.cpu = bench::cpu_times::now(wanted.measured.server_pid).since(cpu);
+  return result.report();
+}
+
+int ask_by_handle(caf::actor_system& system, const counter_handle& handle,
+                  const load& wanted) {
+  start_actors(system, handle, wanted);
+  if (wanted.passes_on)
+    return ask_and_await_deliveries(system, handle, wanted);
+  bench::meter replies{wanted.measured};
+  keep_asking(system, handle, wanted, replies);
+  return replies.finish().report();
+}
+
+#ifdef BENCH_FRONT_NODES
 int ask_as_front_node(caf::actor_system& system,
                       const std::vector<std::uint16_t>& ports,
                       const load& wanted) {
@@ -178,16 +218,37 @@ int ask_as_front_node(caf::actor_system& system,
   const auto front = or_exit(inbox::front_node::open(system, settings));
   return ask_by_handle(system, front.handle(counters), wanted);
 }
+#endif
+
+/// Each message is sent in a transaction of the application. If the actors are
+/// served, the senders pause while `in_flight` messages wait.
+int send_in_transactions(const std::string& url, const load& wanted,
+                         bool is_served) {
+  std::atomic<std::size_t> next{0};
+  bench::meter commits{wanted.measured};
+  bench::run_applications(url, [&](bench::application& client) {
+    while (commits.is_running()) {
+      if (is_served && next >= handled + wanted.in_flight) {
+        std::this_thread::sleep_for(5ms);
+        continue;
+      }
+      const auto sent = steady_clock::now();
+      const auto actor = std::to_string(next++ % wanted.actors);
+      client.commit([&actor](auto& transaction) {
+        or_exit(counters.send(transaction, actor, bench::add{}));
+      });
+      commits.on_done(sent);
+    }
+  });
+  return commits.finish().report();
+}
 
 /// As a program with only a Postgres client does: it inserts requests,
 /// and polls for their replies.
-int ask_by_insert(const inbox::pool& pool, const load& wanted) {
-  const auto database = or_exit(pool.to);
-  const auto connection = database->connect();
-  or_exit(connection->open());
-  const auto queue = or_exit(counters.to_subscription());
-  const inbox::store::executor tables{*connection, database->speaks(), queue};
-  std::map<inbox::store::request_address, steady_clock::time_point> open;
+int ask_by_insert(const std::string& url, const load& wanted) {
+  pqxx::connection connection{url};
+  pqxx::nontransaction client{connection};
+  std::map<std::string, steady_clock::time_point> open; // by request key
   addresses names{wanted};
   bench::meter replies{wanted.measured};
   while (replies.is_running() || !open.empty()) {
@@ -195,7 +256,7 @@ int ask_by_insert(const inbox::pool& pool, const load& wanted) {
     while (replies.is_running() && open.size() < wanted.in_flight) {
       const auto actor = "counters/" + names.next_actor();
       const auto key = names.request_key();
-      open[{.actor_key = actor, .request_key = key}] = steady_clock::now();
+      open[key] = steady_clock::now();
       requests.push_back({{"queue", "counters"},
                           {"key", actor},
                           {"topic", "call"},
@@ -204,23 +265,25 @@ int ask_by_insert(const inbox::pool& pool, const load& wanted) {
                           {"value", {{"add", bench::add{}}}}});
     }
     if (!requests.empty())
-      or_exit(
-        tables.execute("INSERT INTO inbox_jobs (queue, partition_key, payload) "
-                       "SELECT 'inbox.signals', value->>'key', value FROM "
-                       "json_array_elements(?::text::json)",
-                       {requests.dump()}));
+      client.exec(
+        fmt::format("INSERT INTO inbox_jobs (queue, partition_key, payload) "
+                    "SELECT 'inbox.signals', value->>'key', value "
+                    "FROM json_array_elements({})",
+                    client.quote(requests.dump())));
     std::this_thread::sleep_for(5ms);
-    std::vector<inbox::store::request_address> waiting;
-    waiting.reserve(open.size());
-    for (const auto& [request, sent] : open)
-      waiting.push_back(request);
+    std::vector<std::string> keys;
+    for (const auto& [key, sent] : open)
+      keys.push_back(key);
     for (const auto& reply :
-         or_exit(inbox::store::read_replies(tables, waiting))) {
-      or_exit(reply.json);
-      replies.on_done(open.extract(reply.to).mapped());
+         client.exec(fmt::format("SELECT request_key, error FROM inbox_replies "
+                                 "WHERE request_key = ANY('{{{}}}')",
+                                 fmt::join(keys, ",")))) {
+      if (!reply[1].is_null())
+        throw std::runtime_error{reply[1].c_str()};
+      replies.on_done(open.extract(reply[0].c_str()).mapped());
     }
   }
-  return replies.report();
+  return replies.finish().report();
 }
 
 } // namespace
@@ -229,25 +292,34 @@ int main(int argc, char** argv) {
   std::string url;
   std::string role = "handle";
   bool listens = false;
-  std::vector<std::uint16_t> node_ports;
   load wanted;
   CLI::App options{"Measures requests to durable actors"};
   options.add_option("url", url, "a throw-away database")->required();
-  options.add_option("--role", role, "handle and insert also serve the actors")
-    ->check(
-      CLI::IsMember({"handle", "insert", "caller", "server", "node", "front"}));
+  std::vector<std::string> roles{"handle",    "insert", "transactions",
+                                 "send_only", "caller", "server",
+                                 "node"};
+#ifdef BENCH_FRONT_NODES
+  roles.emplace_back("front");
+  std::vector<std::uint16_t> node_ports;
+  options.add_option("--node-port", node_ports,
+                     "of a server, or those that a front node joins");
+#endif
+  options.add_option("--role", role, "the first three also serve the actors")
+    ->check(CLI::IsMember(roles));
   options.add_option("--actors", wanted.actors)->check(CLI::PositiveNumber);
   options.add_option("--in-flight", wanted.in_flight);
   options.add_option("--warm-up", wanted.measured.warm_up);
   options.add_option("--seconds", wanted.measured.seconds);
+  options.add_option("--server-pid", wanted.measured.server_pid);
+  options.add_option("--timers", wanted.timers, "that each actor has");
+  options.add_flag("--put-off", wanted.puts_off_timer,
+                   "each request puts off a timer");
   options.add_flag("--request-keys", wanted.has_keys);
   options.add_flag("--pass-on", wanted.passes_on,
                    "each request also sends to another actor");
   options.add_flag("--random", wanted.is_random, "picks the actors at random");
   options.add_option("--port", wanted.port,
                      "on which a server publishes a handle, for a node");
-  options.add_option("--node-port", node_ports,
-                     "of a server, or those that a front node joins");
   options.add_flag("--listen", listens, "turns listen_notify on");
   CLI11_PARSE(options, argc, argv);
 
@@ -259,8 +331,10 @@ int main(int argc, char** argv) {
       or_exit(system.middleman().remote_actor<counter_handle>("127.0.0.1",
                                                               wanted.port)),
       wanted);
+#ifdef BENCH_FRONT_NODES
   if (role == "front")
     return ask_as_front_node(system, node_ports, wanted);
+#endif
   const auto pool = inbox::any::pool(
     url, {.listen_notify = listens, .wal = url.starts_with("sqlite:")});
   or_exit(inbox::migrate(pool));
@@ -269,15 +343,23 @@ int main(int argc, char** argv) {
   const auto handle = inbox::spawn_handle(system, pool, counters);
   if (wanted.port != 0)
     or_exit(system.middleman().publish(handle, wanted.port, "127.0.0.1", true));
+#ifdef BENCH_FRONT_NODES
   std::optional<inbox::node_port> nodes;
   if (!node_ports.empty()) {
     nodes = or_exit(inbox::node_port::open({.port = node_ports.front()}));
     or_exit(nodes->offer(service, counters));
   }
+#endif
   if (role == "server")
     return service.run() ? 0 : 1;
   if (role != "caller")
     or_exit(service.start());
-  return role == "insert" ? ask_by_insert(pool, wanted)
-                          : ask_by_handle(system, handle, wanted);
+  if (role == "insert")
+    return ask_by_insert(url, wanted);
+  if (role == "handle" || role == "caller")
+    return ask_by_handle(system, handle, wanted);
+  start_actors(system, handle, wanted);
+  if (role == "send_only")
+    or_exit(service.stop());
+  return send_in_transactions(url, wanted, role == "transactions");
 }

@@ -1,20 +1,40 @@
 #pragma once
 
-#include <algorithm>
 #include <atomic>
 #include <chrono>
+#include <cstdint>
+#include <future>
 #include <mutex>
 #include <vector>
 
-#include <fmt/format.h>
-#include <sys/resource.h>
-
 namespace bench {
 
-/// In seconds.
-struct period {
-  double warm_up = 2;
+struct meter_settings {
+  double warm_up = 2; ///< in seconds
   double seconds = 4;
+  int server_pid = 0; ///< of the database server, or 0
+};
+
+/// In seconds.
+struct cpu_times {
+  double library = 0; ///< of this process
+  double server = 0;  ///< of the database server and its children
+  double total = 0;   ///< of the whole machine
+
+  [[nodiscard]] static cpu_times now(int server_pid);
+  [[nodiscard]] cpu_times since(const cpu_times& start) const;
+};
+
+struct measurement {
+  double seconds = 0;
+  std::vector<double> delays; ///< in seconds, one for each unit of work
+  cpu_times cpu;
+  std::uint64_t claims = 0;
+
+  /// Prints a line of NAME=VALUE: the rate, the median delay, peak memory, and
+  /// the CPU times and claims for each unit of work. Omits what is zero.
+  /// @returns an exit code.
+  [[nodiscard]] int report();
 };
 
 /// Measures the work that ends after the warm-up. Thread-safe.
@@ -22,49 +42,28 @@ class meter {
 public:
   using clock = std::chrono::steady_clock;
 
-  explicit meter(period measured) : period_{measured} {}
+  explicit meter(const meter_settings& settings);
 
-  [[nodiscard]] bool is_running() const {
-    return seconds_since(begin_) < period_.warm_up + period_.seconds;
-  }
+  [[nodiscard]] bool is_running() const { return clock::now() < end_; }
   /// Includes the warm-up.
   [[nodiscard]] std::size_t done() const { return done_; }
 
-  void on_done(clock::time_point sent) {
-    ++done_;
-    if (seconds_since(begin_) <= period_.warm_up || !is_running())
-      return;
-    const std::lock_guard lock{mutex_};
-    delays_.push_back(seconds_since(sent));
-  }
+  void await_warm_up() const;
+  void await_end() const;
+  void on_done(clock::time_point sent);
 
-  /// Prints the rate a second, the median delay in ms, and peak memory in MB.
-  /// @returns an exit code.
-  int report() {
-    const std::lock_guard lock{mutex_};
-    if (delays_.empty()) {
-      fmt::print(stderr, "no work ended after the warm-up\n");
-      return 1;
-    }
-    std::ranges::sort(delays_);
-    rusage usage{};
-    getrusage(RUSAGE_SELF, &usage);
-    fmt::print("{:.0f} {:.2f} {}\n",
-               static_cast<double>(delays_.size()) / period_.seconds,
-               delays_[delays_.size() / 2] * 1000, usage.ru_maxrss / 1024);
-    return 0;
-  }
+  /// Waits for the end. Call it once.
+  [[nodiscard]] measurement finish();
 
 private:
-  static double seconds_since(clock::time_point then) {
-    return std::chrono::duration<double>{clock::now() - then}.count();
-  }
+  [[nodiscard]] cpu_times measure_cpu(int server_pid) const;
 
-  period period_;
-  clock::time_point begin_ = clock::now();
+  clock::time_point start_;
+  clock::time_point end_;
   std::atomic<std::size_t> done_{0};
   std::mutex mutex_;
   std::vector<double> delays_;
+  std::future<cpu_times> cpu_;
 };
 
 } // namespace bench

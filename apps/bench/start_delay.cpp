@@ -1,10 +1,13 @@
 // Measures how soon work starts with default settings. A child process plays
-// the other side. The script `start_delay` runs the rounds.
+// the other side. The script `compare` runs the rounds.
 
+#include <cstdio>
 #include <random>
+#include <system_error>
 #include <thread>
 
 #include <CLI/CLI.hpp>
+#include <fmt/format.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -13,9 +16,9 @@
 #include "inbox/any/by_url.hpp"
 #include "inbox/durable.hpp"
 #include "inbox/migrate.hpp"
-#include "inbox/postgres/jobs.hpp"
 #include "inbox/workflow.hpp"
 
+#include "application.hpp"
 #include "meter.hpp"
 
 namespace {
@@ -63,7 +66,8 @@ struct load_options {
   std::string url;
   double gap = 10; ///< in ms, on average
   int types = 0;
-  bench::period measured;
+  int processes = 1; ///< that play the measured side
+  bench::meter_settings measured;
 
   [[nodiscard]] inbox::pool open_pool() const {
     return inbox::any::pool(url, {.wal = url.starts_with("sqlite:")});
@@ -75,11 +79,11 @@ class side {
 public:
   explicit side(load_options given) : given_{std::move(given)} {}
 
-  int finish(bool reports) {
-    while (meter_.is_running())
-      std::this_thread::sleep_for(100ms);
+  bench::measurement finish() {
+    auto result = meter_.finish();
+    result.claims = claims_;
     (void)service_.stop(); // which may not have started
-    return reports ? meter_.report() : 0;
+    return result;
   }
 
   void nothing() {}
@@ -87,6 +91,13 @@ public:
   void serve_jobs() {
     service_.serve(jobs_, [this](const stamp& job) { arrive(job); });
     or_exit(service_.start());
+  }
+  void serve_and_count_claims() {
+    serve_jobs();
+    meter_.await_warm_up();
+    const auto before = service_.snapshot().queues.at(0).claims;
+    meter_.await_end();
+    claims_ = service_.snapshot().queues.at(0).claims - before;
   }
   void serve_relay() {
     outbox_.track("events").relay_to(
@@ -112,14 +123,12 @@ public:
     for (auto& producer : producers)
       producer = std::jthread{[this] { enqueue(); }};
   }
-  /// Postgres only.
   void serve_own_transactions() {
     serve_jobs();
-    pqxx::connection client{given_.url};
+    bench::application client{given_.url};
     repeat([&] {
-      pqxx::work transaction{client};
-      or_exit(jobs_.enqueue(transaction, {}));
-      transaction.commit();
+      client.commit(
+        [this](auto& transaction) { or_exit(jobs_.enqueue(transaction, {})); });
     });
   }
   void insert_jobs() { insert("inbox_jobs (queue, payload) VALUES ('jobs'"); }
@@ -181,6 +190,7 @@ private:
   inbox::job_queue<stamp> jobs_{"jobs"};
   inbox::job_queue<stamp> parents_{"parents"};
   meter meter_{given_.measured};
+  std::uint64_t claims_ = 0;
   inbox::outbox outbox_{pool_};
   inbox::service service_{pool_};
 };
@@ -191,21 +201,64 @@ struct load {
   bool reports = true;
 };
 
-int run(load_options given, const load& chosen) {
+bench::measurement play(const load_options& given, void (side::*part)()) {
+  side own{given};
+  std::invoke(part, own);
+  return own.finish();
+}
+
+/// Plays a part in another process, which returns its figures in a file.
+class child_process {
+public:
+  child_process(load_options given, void (side::*part)())
+    : id_{file_ ? fork() : -1} {
+    if (id_ < 0)
+      throw std::system_error{errno, std::generic_category(),
+                              "no child process"};
+    if (id_ != 0)
+      return;
+    given.measured.server_pid = 0;
+    const auto result = play(given, part);
+    const nlohmann::json figures{{"delays", result.delays},
+                                 {"claims", result.claims}};
+    fmt::print(file_.get(), "{}", figures.dump());
+    std::_Exit(std::fflush(file_.get()) == 0 ? 0 : 1);
+  }
+
+  /// Waits for the process. @returns false if it has failed.
+  [[nodiscard]] bool add_to(bench::measurement& sum) const {
+    int status = 0;
+    if (waitpid(id_, &status, 0) != id_ || status != 0
+        || std::fseek(file_.get(), 0, SEEK_SET) != 0)
+      return false;
+    const auto figures = nlohmann::json::parse(file_.get());
+    for (const auto& delay : figures.at("delays"))
+      sum.delays.push_back(delay.get<double>());
+    sum.claims += figures.at("claims").get<std::uint64_t>();
+    return true;
+  }
+
+private:
+  std::unique_ptr<std::FILE, int (*)(std::FILE*)> file_{std::tmpfile(),
+                                                        &std::fclose};
+  pid_t id_;
+};
+
+int run(const load_options& given, const load& chosen) {
   or_exit(inbox::migrate(given.open_pool()));
   or_exit(inbox::create_outbox(given.open_pool()));
-  const auto other = fork();
-  if (other < 0)
-    return 1;
-  if (other == 0 && chosen.here == &side::ask)
-    given.measured.seconds += 1; // for the last request
-  side own{std::move(given)};
-  std::invoke(other == 0 ? chosen.there : chosen.here, own);
-  if (other == 0)
-    return own.finish(false);
-  const auto code = own.finish(chosen.reports);
-  int status = 0;
-  return waitpid(other, &status, 0) == other && status == 0 ? code : 1;
+  auto other = given;
+  if (chosen.here == &side::ask)
+    other.measured.seconds += 1; // for the last request
+  std::vector<child_process> children;
+  children.emplace_back(other, chosen.there);
+  for (int count = 1; count < given.processes; ++count)
+    children.emplace_back(given, chosen.here);
+  auto result = play(given, chosen.here);
+  for (const auto& child : children)
+    if (!child.add_to(result))
+      return 1;
+  return chosen.reports ? result.report() : 0;
 }
 
 } // namespace
@@ -214,7 +267,8 @@ int main(int argc, char** argv) {
   const std::map<std::string, load> loads{
     {"ask", {.here = &side::ask, .there = &side::serve_actors}},
     {"child", {.here = &side::run_parents, .there = &side::serve_children}},
-    {"enqueue", {.here = &side::serve_jobs, .there = &side::enqueue}},
+    {"enqueue",
+     {.here = &side::serve_and_count_claims, .there = &side::enqueue}},
     {"idle_actors",
      {.here = &side::serve_actors, .there = &side::nothing, .reports = false}},
     {"idle_queue",
@@ -231,6 +285,8 @@ int main(int argc, char** argv) {
   options.add_option("load", name)->required()->check(CLI::IsMember(loads));
   options.add_option("--gap", given.gap, "between two jobs, in ms");
   options.add_option("--types", given.types, "of actors that are served");
+  options.add_option("--processes", given.processes, "that serve the jobs");
+  options.add_option("--server-pid", given.measured.server_pid);
   options.add_option("--warm-up", given.measured.warm_up);
   options.add_option("--seconds", given.measured.seconds);
   CLI11_PARSE(options, argc, argv);

@@ -16,6 +16,7 @@
 #include "inbox/transports/by_url.hpp"
 #include "inbox/workflow.hpp"
 
+#include "application.hpp"
 #include "meter.hpp"
 
 namespace bench {
@@ -46,25 +47,72 @@ using inbox::or_exit;
 using namespace std::chrono_literals;
 
 constexpr std::size_t batch_size = 500;
-constexpr std::size_t backlog = 5000;
 
 struct load_options {
   std::string url;
   std::string broker;
   bool listens = false;
+  std::size_t backlog = 5000;
+  std::size_t keys = 1; ///< of an ordered queue
   inbox::subscription_settings queue;
-  bench::period measured;
+  bench::meter_settings measured;
+
+  [[nodiscard]] inbox::pool open_pool() const {
+    return inbox::any::pool(
+      url, {.listen_notify = listens, .wal = url.starts_with("sqlite:")});
+  }
 };
 
 /// One measurement. Each public function is a load.
 class steady_run {
 public:
-  explicit steady_run(load_options given) : given_{std::move(given)} {
-    or_exit(inbox::migrate(pool_));
-  }
+  explicit steady_run(load_options given) : given_{std::move(given)} {}
 
   int batches() {
     serve([this](const timed_job& job) { return handle(job); });
+    return keep_backlog([this] { add_batch(); });
+  }
+
+  /// The jobs' keys take turns.
+  int ordered() {
+    given_.queue.ordered_by_key = true;
+    serve([this](const timed_job& job) { return handle(job); });
+    const auto queue = or_exit(jobs_.to_subscription(given_.queue));
+    auto rows = batch_of_rows();
+    for (std::size_t index = 0; index < rows.size(); ++index)
+      rows[index].partition_key = std::to_string(index % given_.keys);
+    return keep_backlog([&] { add_rows(queue, rows); });
+  }
+
+  /// Each job is enqueued in a transaction of the application.
+  int transactions() {
+    serve([this](const timed_job& job) { return handle(job); });
+    bench::run_applications(given_.url, [this](bench::application& client) {
+      add_while_running(1, [&] { add_one(client); });
+    });
+    return finish();
+  }
+
+  /// The application's part of `transactions`: no worker runs.
+  int enqueue_only() {
+    bench::run_applications(given_.url, [this](bench::application& client) {
+      while (meter_.is_running()) {
+        const auto sent = meter::clock::now();
+        add_one(client);
+        meter_.on_done(sent);
+      }
+    });
+    return meter_.finish().report();
+  }
+
+  /// The handler takes its job's transaction, and runs no statement.
+  int transactional() {
+    if (given_.url.starts_with("postgres"))
+      serve_transactional<inbox::postgres_db>();
+    else if (given_.url.starts_with("sqlite:"))
+      serve_transactional<inbox::sqlite_db>();
+    else
+      serve_transactional<inbox::mysql_db>();
     return keep_backlog([this] { add_batch(); });
   }
 
@@ -113,23 +161,20 @@ public:
       .name = "bench",
       .description = or_exit(inbox::standard_outbox()),
       .settings = {}};
-    const std::vector<inbox::new_row> rows(
-      batch_size, {.payload = nlohmann::json(timed_job{}).dump()});
-    return keep_backlog([&] {
-      or_exit(producer_.enqueue(
-        records, inbox::rows_of(records, rows, inbox::host_now())));
-    });
+    const auto rows = batch_of_rows();
+    return keep_backlog([&] { add_rows(records, rows); });
   }
 
 private:
-  [[nodiscard]] inbox::pool open_pool() const {
-    return inbox::any::pool(given_.url,
-                            {.listen_notify = given_.listens,
-                             .wal = given_.url.starts_with("sqlite:")});
-  }
-
   void serve(auto handler) {
     or_exit(service_.serve(jobs_, std::move(handler), given_.queue).start());
+  }
+
+  template <class Db>
+  void serve_transactional() {
+    serve([this](const timed_job& job, inbox::transaction<Db>&) {
+      return handle(job);
+    });
   }
 
   inbox::outcome handle(const timed_job& job) {
@@ -148,28 +193,49 @@ private:
     or_exit(jobs_.enqueue_many(service_, std::vector<timed_job>(batch_size)));
   }
 
-  int keep_backlog(const std::function<void()>& add) {
-    for (std::size_t added = 0; meter_.is_running();) {
-      if (added >= meter_.done() + backlog) {
+  static std::vector<inbox::new_row> batch_of_rows() {
+    return {batch_size, {.payload = nlohmann::json(timed_job{}).dump()}};
+  }
+
+  void add_rows(const inbox::subscription& queue,
+                const std::vector<inbox::new_row>& rows) {
+    or_exit(
+      producer_.enqueue(queue, inbox::rows_of(queue, rows, inbox::host_now())));
+  }
+
+  void add_one(bench::application& client) const {
+    client.commit(
+      [this](auto& transaction) { or_exit(jobs_.enqueue(transaction, {})); });
+  }
+
+  /// Pauses while the backlog is full. Each call of `add` adds `count` jobs.
+  void add_while_running(std::size_t count, const std::function<void()>& add) {
+    while (meter_.is_running()) {
+      if (added_ >= meter_.done() + given_.backlog) {
         std::this_thread::sleep_for(5ms);
         continue;
       }
       add();
-      added += batch_size;
+      added_ += count;
     }
+  }
+
+  int keep_backlog(const std::function<void()>& add) {
+    add_while_running(batch_size, add);
     return finish();
   }
 
   int finish() {
     or_exit(service_.stop());
-    return meter_.report();
+    return meter_.finish().report();
   }
 
   load_options given_;
-  inbox::pool pool_ = open_pool();
-  inbox::admin producer_{open_pool()};
+  inbox::pool pool_ = given_.open_pool();
+  inbox::admin producer_{given_.open_pool()};
   inbox::job_queue<timed_job> jobs_{"jobs"};
   meter meter_{given_.measured};
+  std::atomic<std::size_t> added_{0};
   caf::actor_system_config config_;
   std::optional<caf::actor_system> system_; ///< outlives the service
   inbox::outbox outbox_{pool_};
@@ -182,7 +248,11 @@ int main(int argc, char** argv) {
   const std::map<std::string, int (steady_run::*)()> loads{
     {"actors", &steady_run::actors},
     {"batches", &steady_run::batches},
+    {"enqueue_only", &steady_run::enqueue_only},
+    {"ordered", &steady_run::ordered},
     {"relay", &steady_run::relay},
+    {"transactional", &steady_run::transactional},
+    {"transactions", &steady_run::transactions},
     {"workflows", &steady_run::workflows}};
   load_options given;
   std::string load;
@@ -192,11 +262,16 @@ int main(int argc, char** argv) {
   options.add_option("--broker", given.broker, "the relay's destination");
   options.add_option("--warm-up", given.measured.warm_up);
   options.add_option("--seconds", given.measured.seconds);
+  options.add_option("--server-pid", given.measured.server_pid);
+  options.add_option("--backlog", given.backlog, "at which producers pause");
+  options.add_option("--keys", given.keys, "of the ordered load")
+    ->check(CLI::PositiveNumber);
   options.add_option("--workers", given.queue.workers);
   options.add_option("--prefetch", given.queue.prefetch);
   options.add_option("--max-attempts", given.queue.max_attempts);
   options.add_flag("--delete-when-done", given.queue.delete_when_done);
   options.add_flag("--listen", given.listens, "turns listen_notify on");
   CLI11_PARSE(options, argc, argv);
+  or_exit(inbox::migrate(given.open_pool()));
   return std::invoke(loads.at(load), steady_run{given});
 }

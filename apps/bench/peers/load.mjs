@@ -4,9 +4,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 
 /** @typedef {{sent: number, padding: string}} Job */
+/** @typedef {{query(statement: string | object, values?: unknown[]): Promise<unknown>}} Client */
 
 const batchSize = 500;
 const backlog = 5000;
+const producers = 8;
 
 /** Finds packages through NODE_PATH, which `import` ignores. */
 export const fromNodePath = createRequire(import.meta.url);
@@ -43,11 +45,21 @@ export class Run {
 
   /** @param {(jobs: Job[]) => Promise<unknown>} add */
   batches(add) {
-    let added = 0;
-    return this.#repeat(1, () => {
-      if (added >= this.#done + backlog) return sleep(5);
-      added += batchSize;
-      return add(Array.from({ length: batchSize }, newJob));
+    return this.#keepBacklog(1, batchSize, () => add(Array.from({ length: batchSize }, newJob)));
+  }
+
+  /**
+   * Enqueues each job in a transaction of the application.
+   * @param {(client: Client, job: Job) => Promise<unknown>} add
+   */
+  transactions(add) {
+    const pool = new (fromNodePath("pg").Pool)({ connectionString: url, max: producers });
+    return this.#keepBacklog(producers, 1, async () => {
+      const client = await pool.connect();
+      await client.query("BEGIN");
+      await add(client, newJob());
+      await client.query("COMMIT");
+      client.release();
     });
   }
 
@@ -67,6 +79,20 @@ export class Run {
 
   /**
    * @param {number} loops
+   * @param {number} count the jobs that each call of `add` adds
+   * @param {() => Promise<unknown>} add
+   */
+  #keepBacklog(loops, count, add) {
+    let added = 0;
+    return this.#repeat(loops, () => {
+      if (added >= this.#done + backlog) return sleep(5);
+      added += count;
+      return add();
+    });
+  }
+
+  /**
+   * @param {number} loops
    * @param {() => Promise<unknown>} step
    */
   async #repeat(loops, step) {
@@ -75,7 +101,20 @@ export class Run {
     }));
     const delays = this.#delays.sort((a, b) => a - b);
     if (delays.length === 0) throw new Error("no work ended after the warm-up");
-    console.log((delays.length / Number(options.seconds)).toFixed(0), delays[delays.length >> 1].toFixed(2));
+    const rate = delays.length / Number(options.seconds);
+    console.log(`per_second=${rate.toFixed(0)} ms=${delays[delays.length >> 1].toFixed(2)}`);
     process.exit(0);
   }
+}
+
+/**
+ * Asks the actors in turn. The warm-up begins when every actor exists.
+ * @param {(actor: number) => Promise<unknown>} ask
+ */
+export async function askActors(ask) {
+  const actors = Number(options.actors);
+  let sent = 0;
+  const askNext = () => ask(sent++ % actors);
+  while (sent < actors) await Promise.all(Array.from({ length: 20 }, askNext));
+  await new Run().requests(askNext);
 }

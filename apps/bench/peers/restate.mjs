@@ -7,7 +7,7 @@ import http2 from "node:http2";
 import net from "node:net";
 import os from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Run, options, fromNodePath } from "./load.mjs";
+import { askActors, fromNodePath } from "./load.mjs";
 
 const host = "127.0.0.1";
 const ports = { ingress: 8080, admin: 9070, handler: 9080 };
@@ -66,15 +66,8 @@ async function deployCounter() {
 await startServer();
 await deployCounter();
 const client = http2.connect(`http://${host}:${ports.ingress}`);
-let sent = 0;
-
-async function ask() {
-  const path = `/counter/${sent++ % Number(options.actors)}/add`;
-  const request = client.request({ ":method": "POST", ":path": path, ...json }).end("1");
+await askActors(async (actor) => {
+  const request = client.request({ ":method": "POST", ":path": `/counter/${actor}/add`, ...json }).end("1");
   const [[headers]] = await Promise.all([once(request, "response"), once(request.resume(), "end")]);
   if (headers[":status"] !== 200) throw new Error(`Restate answered ${headers[":status"]}`);
-}
-
-// Until the partitions are ready, and every actor exists.
-while (sent < Math.max(20, Number(options.actors))) await Promise.all(Array.from({ length: 20 }, ask));
-await new Run().requests(ask);
+});

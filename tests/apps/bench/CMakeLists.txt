@@ -10,16 +10,8 @@ endfunction()
 if(NOT TARGET bench)
   return()
 endif()
-if(INBOX_SQLITE AND INBOX_NODES)
-  add_test(NAME bench_actors COMMAND sh -c "rm -f actors.db* && exec \"$@\"" sh
-    $<TARGET_FILE:bench_actors> sqlite:actors.db --actors 20 --in-flight 2 --warm-up 0 --seconds 10)
-  set_tests_properties(bench_actors PROPERTIES LABELS apps TIMEOUT 300)
-endif()
 if(INBOX_SQLITE)
   bench_test(sqlite)
-  add_test(NAME bench_jobs COMMAND sh -c "rm -f jobs.db* && exec \"$@\"" sh
-    $<TARGET_FILE:bench_jobs> sqlite:jobs.db batches --warm-up 0 --seconds 10)
-  set_tests_properties(bench_jobs PROPERTIES LABELS apps TIMEOUT 300)
 endif()
 if(INBOX_POSTGRES)
   bench_test(postgres)
@@ -28,8 +20,16 @@ if(INBOX_POSTGRES)
   set_tests_properties(bench_isolation PROPERTIES LABELS apps TIMEOUT 300
     SKIP_REGULAR_EXPRESSION SKIPPED)
 endif()
-if(TARGET bench_delay AND INBOX_SQLITE)
-  add_test(NAME bench_delay COMMAND sh -c "rm -f delay.db* && exec \"$@\"" sh
-    $<TARGET_FILE:bench_delay> sqlite:delay.db child --gap 100 --warm-up 0 --seconds 10)
-  set_tests_properties(bench_delay PROPERTIES LABELS apps TIMEOUT 300)
+
+# load_test(PROGRAM ARGUMENT...): one load of the script compare, on SQLite.
+function(load_test program)
+  add_test(NAME ${program} COMMAND sh -c "rm -f ${program}.db* && exec \"$@\"" sh
+    $<TARGET_FILE:${program}> sqlite:${program}.db ${ARGN} --warm-up 0 --seconds 10)
+  set_tests_properties(${program} PROPERTIES LABELS apps TIMEOUT 300)
+endfunction()
+
+if(TARGET bench_jobs)
+  load_test(bench_actors --actors 20 --in-flight 2)
+  load_test(bench_delay child --gap 100)
+  load_test(bench_jobs batches)
 endif()
