@@ -70,6 +70,9 @@ std::optional<inbox::duration> family_cpu(int pid) {
     if (const auto child = pid_of(entry.path()))
       if (const auto p = read(*child); p && p->parent == pid)
         ticks += p->own;
+  // A child that has ended meanwhile may be in neither count.
+  if (const auto later = read(pid); later && later->ended != head->ended)
+    return family_cpu(pid);
   return inbox::duration{ticks * 1'000'000 / sysconf(_SC_CLK_TCK)};
 }
 
