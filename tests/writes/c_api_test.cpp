@@ -1,5 +1,7 @@
 // `PGconn*` and `sqlite3*` as targets, beside their columns in every_write.
 #define CAF_SUITE c_api
+#include <cstdio>
+
 #include "connections.hpp"
 #include "inbox/durable.hpp"
 
@@ -81,6 +83,21 @@ std::string next_notification(PGconn* handle) {
   return next ? next->extra : "none";
 }
 
+/// The statements that `call` sends with values, one on each line.
+std::string statements_of(PGconn* handle, const auto& call) {
+  const std::shared_ptr<std::FILE> log{std::tmpfile(), std::fclose};
+  PQtrace(handle, log.get());
+  unbox(call());
+  PQuntrace(handle);
+  std::rewind(log.get());
+  std::string statements;
+  for (std::array<char, 4096> line{};
+       std::fgets(line.data(), line.size(), log.get());)
+    if (std::string_view{line.data()}.find("\tParse\t") != std::string::npos)
+      statements += line.data();
+  return statements;
+}
+
 } // namespace
 
 CAF_TEST(every call takes a sqlite3 handle) {
@@ -123,6 +140,42 @@ CAF_TEST(outside a transaction a PGconn takes only single jobs) {
     PQclear(PQexec(handle, "SELECT pg_terminate_backend(pg_backend_pid())"));
     const auto lost = shop.jobs.enqueue(handle, "x");
     CAF_CHECK(!lost && lost.error().is_session_lost());
+  });
+}
+
+CAF_TEST(a write to a standard table reads no catalog) {
+  with_libpq([](write_shop& shop, PGconn* handle) {
+    const auto count = [handle](const auto& call) {
+      return std::ranges::count(statements_of(handle, call), '\n');
+    };
+    const auto enqueue = [&](const job_options& options) {
+      return shop.jobs.enqueue(handle, R"(a\\b)", options);
+    };
+    run_command(handle, "BEGIN");
+    CAF_CHECK_EQUAL(count([&] { return enqueue({}); }), 1);
+    CAF_CHECK_EQUAL(
+      count([&] { return enqueue({.delay = 1h, .unique_key = "k"}); }), 1);
+    CAF_CHECK_EQUAL(count([&] {
+                      return shop.records.record(
+                        handle, {.name = "events", .payload = "x"});
+                    }),
+                    1);
+    // The other two are those of the savepoint.
+    CAF_CHECK_EQUAL(count([&] {
+                      return shop.jobs.enqueue_many(handle, {"a", "b"});
+                    }),
+                    3);
+    run_command(
+      handle,
+      "UPDATE inbox_jobs SET status = 'running', locked_until = 'infinity'");
+    const auto replacing = statements_of(handle, [&] {
+      return enqueue({.unique_key = "k", .on_duplicate = duplicate::replace});
+    });
+    CAF_CHECK(replacing.find(R"("errors" =)") != std::string::npos);
+    CAF_CHECK(replacing.find("concat(")
+              == std::string::npos); // Citus refuses it.
+    run_command(handle, "COMMIT");
+    CAF_CHECK_EQUAL(shop.column(1, "payload"), R"(a\\b)");
   });
 }
 

@@ -5,7 +5,6 @@
 #include <map>
 
 #include "inbox/postgres/caller.hpp"
-#include "inbox/postgres/citus.hpp"
 #include "inbox/postgres/dialect.hpp"
 #include "inbox/postgres/wire.hpp"
 #include "inbox/sql/answers.hpp"
@@ -17,12 +16,10 @@ namespace inbox::postgres {
 namespace {
 
 /// A query of the types of a table's columns, by name. libpqxx does not tell
-/// the types of placeholders. The third column saves a round trip.
-std::string types_text() {
-  return std::string{"SELECT attname, atttypid, (SELECT "} + has_citus
-         + ") FROM pg_catalog.pg_attribute WHERE attrelid = "
-           "$1::pg_catalog.regclass AND attnum > 0 AND NOT attisdropped";
-}
+/// the types of placeholders.
+constexpr const char* types_text
+  = "SELECT attname, atttypid FROM pg_catalog.pg_attribute WHERE attrelid = "
+    "$1::pg_catalog.regclass AND attnum > 0 AND NOT attisdropped";
 
 /// A query of the type that a domain is made of; any other type answers itself.
 constexpr const char* base_text
@@ -40,6 +37,16 @@ tl::unexpected<failure> misfit(const std::string& column, const value_view& v,
                 "a " + std::string{to_string(v.kind())} + " (" + v.to_display()
                   + ") does not fit the column \"" + column
                   + "\", whose type has OID " + std::to_string(type));
+}
+
+/// The type with which `migrate` creates a column of a standard table.
+Oid standard_type(const table_column& column) {
+  switch (column.type) {
+    case column_type::integer: return oid::int8;
+    case column_type::json: return oid::jsonb;
+    case column_type::time: return oid::timestamptz;
+    default: return oid::text;
+  }
 }
 
 /// @param type an OID as the server has returned it.
@@ -78,15 +85,17 @@ public:
              caller_connection::reuse prepared)
     : in_{in}, to_{to}, reuse_{prepared}, types_(to.columns().size()) {}
 
-  expected<void> read_types() {
+  expected<void> find_types() {
     if (to_.has_custom(event::insert))
       return {};
-    const auto found = in_.run(types_text(),
-                               {dialect{}.quote_table(to_.name())});
+    if (to_.layout() != table_layout::described) {
+      std::ranges::transform(to_.columns(), types_.begin(), standard_type);
+      return {};
+    }
+    const auto found = in_.run(types_text, {dialect{}.quote_table(to_.name())});
     if (!found)
       return tl::make_unexpected(found.error());
     for (const auto& row : found->rows) {
-      is_citus_ = row[2] == "t";
       const auto column = std::ranges::find(to_.columns(), row[0],
                                             &table_column::name);
       if (column == to_.columns().end())
@@ -98,9 +107,6 @@ public:
     }
     return {};
   }
-
-  /// @pre `read_types` has run.
-  bool is_citus() const noexcept { return is_citus_; }
 
   /// Set if a statement has failed the caller's transaction.
   const std::optional<failure>& fatal_error() const noexcept {
@@ -163,7 +169,6 @@ private:
   caller_connection& in_;
   const table& to_;
   caller_connection::reuse reuse_;
-  bool is_citus_ = false;
   std::optional<failure> fatal_error_;
   std::vector<Oid> types_; ///< of the table's columns
   std::map<std::string, std::vector<Oid>> custom_types_; ///< by statement
@@ -186,11 +191,13 @@ expected<std::vector<row_id>> write(caller_connection& in, const table& to,
                                     const new_rows& rows, enqueue_options how) {
   using reuse = caller_connection::reuse;
   row_writer writes{in, to, rows.count > 1 ? reuse::yes : reuse::no};
-  if (auto read = writes.read_types(); !read)
-    return tl::make_unexpected(std::move(read.error()));
+  if (auto found = writes.find_types(); !found)
+    return tl::make_unexpected(std::move(found.error()));
+  // These statements run with and without Citus, so no query has to detect it.
+  const dialect sql{/*for_citus=*/true};
   written_groups groups{to};
   auto ids = insert_all(
-    dialect{writes.is_citus()}, to, how.announce ? groups.noting(rows) : rows,
+    sql, to, how.announce ? groups.noting(rows) : rows,
     [&writes](const auto& what, std::span<const value> values) {
       return writes.run(*what, values);
     });
