@@ -232,7 +232,6 @@ inbox_library(core
     inbox/store/mail/mail_mover.cpp
     inbox/store/mail/mail_of_pairs.cpp
     inbox/store/mail/mail_order.cpp
-    inbox/store/mail/mail_send.cpp
     inbox/store/mail/mail_stamp.cpp
     inbox/store/mail/mail_sweep.cpp
     inbox/store/mail/mailbox.cpp

@@ -134,6 +134,42 @@ CAF_TEST(a write finds a job that is newer than its snapshot) {
   });
 }
 
+CAF_TEST(a message allows for the mail that has come since its snapshot) {
+  on_each_server([](write_shop& shop) {
+    const bool conflicts = is_postgres(shop.where);
+    const auto target = (conflicts ? postgres_caller
+                                   : mysql_caller)(shop, "REPEATABLE READ");
+    for (const auto* name : {"message by id", "message key"}) {
+      const auto row = write_named(name);
+      const auto input = prepare(shop, row);
+      const std::string job = " FROM inbox_jobs WHERE id = "
+                              + id_text(input.id);
+      const auto own = " WHERE run_id = (SELECT run_id" + job + ")";
+      const auto other = writer_for(shop, shop.operators);
+      write_named("message by id").write(other, input);
+      target.run(
+        [&](const writer& calls) {
+          calls.record("takes the snapshot");
+          row.write(other, input);
+          shop.db->run("UPDATE inbox_steps SET result = 'go'" + own);
+          const auto answer = row.write(calls, input);
+          CAF_CHECK_EQUAL(answer.substr(0, answer.find(':')),
+                          conflicts                   ? "conflict"
+                          : row.name == "message key" ? "duplicate"
+                                                      : "delivered");
+        },
+        !conflicts);
+      const int sent = !conflicts && row.name != "message key" ? 1 : 0;
+      CAF_CHECK_EQUAL(
+        shop.db->count("SELECT max(ordinal) FROM inbox_messages" + own),
+        2 + sent);
+      CAF_CHECK_EQUAL(
+        shop.db->count("SELECT count(result) FROM inbox_steps" + own),
+        1 - sent);
+    }
+  });
+}
+
 CAF_TEST(no actor starts beside a dead one that is newer than the snapshot) {
   on_mysql([](write_shop& shop) {
     auto row = write_named("start, has a job");

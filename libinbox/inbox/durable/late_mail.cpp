@@ -4,7 +4,7 @@
 #include "inbox/store/durable/mail_owner.hpp"
 #include "inbox/store/durable/set_aside.hpp"
 #include "inbox/store/jobs/jobs.hpp"
-#include "inbox/store/mail/mail_send.hpp"
+#include "inbox/store/mail/mail_batch.hpp"
 #include "inbox/store/mail/one_signal.hpp"
 #include "inbox/store/mail/queued_mail.hpp"
 #include "inbox/table/standard_table.hpp"
@@ -31,7 +31,8 @@ expected<bool> keep_for_restore(const store::executor& tables,
       const auto transaction = signals_on(tables.database, tables.sql);
       return store::add_message(
                {.transaction = transaction, .queue = *tables.of.queue},
-               actor.run_id, mail, sent_at)
+               {.id = mail.job, .run_id = actor.run_id, .is_overdue = true},
+               mail, sent_at)
         .map([](signal_result) { return true; });
     });
 }

@@ -23,6 +23,17 @@ sql::fragment column_arrays(std::string types, std::span<const value> values) {
   };
 }
 
+sql::fragment rows_to_insert(std::string types, std::span<const value> values) {
+  return [types = std::move(types), values](sql::writer& out) {
+    if (values.size() > types.size())
+      out.text("SELECT * FROM unnest(").put(column_arrays(types, values));
+    else
+      for (std::size_t at = 0; at < values.size(); ++at)
+        out.text(at == 0 ? "VALUES (" : ", ").bind_value(values[at]);
+    out.text(")");
+  };
+}
+
 expected<void> insert_rows(const executor& tables, const std::string& head,
                            const std::string& types,
                            std::span<const value> values,

@@ -13,23 +13,6 @@ std::size_t key_width(const key_match& keys) {
   return static_cast<std::size_t>(std::ranges::count(keys.condition, '?'));
 }
 
-/// `(condition) OR (condition)`, padded like a list.
-sql::fragment any_key_of(const key_match& keys, std::span<const value> values) {
-  return [&keys, values](sql::writer& out) {
-    const auto count = values.size() / key_width(keys);
-    for (std::size_t key = 0; key < std::bit_ceil(count); ++key) {
-      auto next = std::min(key, count - 1) * key_width(keys);
-      std::string_view rest = keys.condition;
-      out.text(key == 0 ? "(" : " OR (");
-      for (auto at = rest.find('?'); at < rest.size(); at = rest.find('?')) {
-        out.text(rest.substr(0, at)).bind_value(values[next++]);
-        rest.remove_prefix(at + 1);
-      }
-      out.text(rest).text(")");
-    }
-  };
-}
-
 /// A Postgres array for each `?`.
 sql::fragment key_arrays(const key_match& keys) {
   std::string types;
@@ -76,6 +59,22 @@ expected<std::vector<row>> run_for_keys(const executor& tables,
 }
 
 } // namespace
+
+sql::fragment any_key_of(const key_match& keys, std::span<const value> values) {
+  return [&keys, values](sql::writer& out) {
+    const auto count = values.size() / key_width(keys);
+    for (std::size_t key = 0; key < std::bit_ceil(count); ++key) {
+      auto next = std::min(key, count - 1) * key_width(keys);
+      std::string_view rest = keys.condition;
+      out.text(key == 0 ? "(" : " OR (");
+      for (auto at = rest.find('?'); at < rest.size(); at = rest.find('?')) {
+        out.text(rest.substr(0, at)).bind_value(values[next++]);
+        rest.remove_prefix(at + 1);
+      }
+      out.text(rest).text(")");
+    }
+  };
+}
 
 expected<std::vector<row>> select_matching(const executor& tables,
                                            const std::string& columns,

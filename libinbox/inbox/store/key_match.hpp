@@ -18,6 +18,11 @@ struct key_match {
   std::string group{}; ///< for GROUP BY, if the columns have aggregates
 };
 
+/// `(condition) OR (condition)` for some of the keys' values, padded like a
+/// list.
+[[nodiscard]] sql::fragment any_key_of(const key_match& keys,
+                                       std::span<const value> values);
+
 /// The rows come in any order.
 expected<std::vector<row>> select_matching(const executor& tables,
                                            const std::string& columns,

@@ -3,6 +3,7 @@
 #include "mail_fixture.hpp"
 
 #include "inbox/store/mail/signals.hpp"
+#include "inbox/values/trace.hpp"
 
 using namespace inbox;
 using namespace inbox::test;
@@ -41,6 +42,7 @@ public:
       ++statements_;
       return run(sql, values);
     };
+    transaction.database = nullptr;
     statements_ = 0;
     if (!sees_present)
       transaction.sees_present = {};
@@ -51,6 +53,12 @@ public:
                       const send_options& options = {}) {
     const auto result = send(key, "x", options);
     return std::string{to_string(result)} + " " + std::to_string(statements_);
+  }
+  std::int64_t number(const std::string& query) {
+    return unbox(link_->execute(query, {}))
+      .rows->at(0, 0)
+      .as_integer()
+      .value_or(-1);
   }
   void commit() { unbox(link_->commit()); }
 
@@ -226,15 +234,83 @@ CAF_TEST(a send in a transaction takes three statements at most) {
     locker.send("locked", "b");
     insert_mail(shop, "behind", 1);
     application sender{shop};
+    const trace_scope trace{[] {
+      return header_map{
+        {"traceparent",
+         "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"}};
+    }};
     CAF_CHECK_EQUAL(sender.cost_of("new"), "delivered 3");
-    CAF_CHECK_EQUAL(sender.cost_of("new"), "stored 2");
+    CAF_CHECK_EQUAL(sender.cost_of("new"), "stored 3");
+    CAF_CHECK_EQUAL(sender.cost_of("new", {.request_key = "k"}), "stored 3");
     CAF_CHECK_EQUAL(sender.cost_of("keyed", {.request_key = "k"}),
                     "delivered 3");
     CAF_CHECK_EQUAL(sender.cost_of("keyed", {.request_key = "k"}),
-                    "duplicate 3");
+                    "duplicate 2");
     CAF_CHECK_EQUAL(sender.cost_of("locked"), "stored 2");
     CAF_CHECK_EQUAL(sender.cost_of("behind", {.request_key = "k"}), "stored 3");
     CAF_CHECK_EQUAL(sender.cost_of("new", {.queued = true}), "stored 1");
+  });
+}
+
+CAF_TEST(a sender wakes a resting actor once and leaves it its topic) {
+  on_each_database([](workflow_shop& shop) {
+    send(shop, "ada", "a");
+    for (const bool is_caller : {true, false}) {
+      const auto send_after = [&](const std::string& change) {
+        shop.db->run("UPDATE inbox_jobs SET " + change);
+        application sender{shop};
+        const auto sent = is_caller ? sender.send("ada", "b") : signal_result{};
+        sender.commit();
+        std::string facts{to_string(
+          is_caller
+            ? sent
+            : unbox(machines_of(shop).send(shop.operators, "ada", poke{"b"})))};
+        if (shop.db->count("SELECT count(*) FROM inbox_jobs WHERE run_at > "
+                           "'2002-01-01' AND run_at < '2098-01-01'")
+            == 1)
+          facts += ", moved";
+        if (shop.db->count("SELECT count(result) FROM inbox_steps") == 1)
+          facts += ", waits";
+        return facts;
+      };
+      const std::string asleep = "run_at = '2099-01-01 00:00:00', ";
+      const auto park = [&] {
+        shop.db->run("UPDATE inbox_steps SET result = 'call'");
+      };
+      park();
+      CAF_CHECK_EQUAL(send_after(asleep + "attempts = 0, last_error = NULL"),
+                      "delivered, moved, waits");
+      CAF_CHECK_EQUAL(send_after("run_at = '2001-01-01 00:00:00'"),
+                      "stored, waits");
+      // 0.4.0 leaves the topic as it is when it pauses for a retry.
+      for (const auto* pause :
+           {"attempts = 1", "attempts = 0, last_error = 'no'"}) {
+        park();
+        CAF_CHECK_EQUAL(send_after(asleep + pause), "delivered, moved");
+        CAF_CHECK_EQUAL(send_after(asleep + pause), "stored");
+      }
+    }
+  });
+}
+
+CAF_TEST(a request key is found without reading the mailbox) {
+  run_in(cell::postgres_lease, [](workflow_shop& shop) {
+    send(shop, "ada", "a");
+    shop.db->run(
+      "ALTER TABLE inbox_messages SET (autovacuum_enabled = false); INSERT "
+      "INTO "
+      "inbox_messages SELECT n, 'call', 1 FROM generate_series(1, 100) AS n; "
+      "ANALYZE inbox_messages; INSERT INTO inbox_messages SELECT run_id, '', "
+      "n, "
+      "repeat(md5(n::text), 6) FROM inbox_jobs, generate_series(1, 2000) AS n");
+    application sender{shop};
+    CAF_CHECK(sender.send("ada", "b", {.request_key = "k"})
+              == signal_result::stored);
+    CAF_CHECK_EQUAL(
+      sender.number("SELECT idx_tup_fetch + seq_tup_read FROM "
+                    "pg_stat_xact_user_tables WHERE relid = '"
+                    + shop.name_of("inbox_messages") + "'::regclass"),
+      0);
   });
 }
 

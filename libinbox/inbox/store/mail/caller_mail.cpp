@@ -5,19 +5,14 @@
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail/mail_batch.hpp"
-#include "inbox/store/mail/mail_send.hpp"
 #include "inbox/store/mail/mail_way.hpp"
 #include "inbox/store/mail/queued_mail.hpp"
 #include "inbox/store/workflows/steps.hpp"
 #include "inbox/table/standard_table.hpp"
-#include "inbox/values/trace.hpp"
 
 namespace inbox::store {
 
 namespace {
-
-/// Stands for the run id of a locked actor that has none yet.
-constexpr std::string_view no_run = "-";
 
 class caller_mail {
 public:
@@ -36,14 +31,12 @@ public:
       return std::nullopt;
     if (choose_way(facts_) == mail_way::queue)
       return queue();
-    if (!traits_of(tables_.sql()).has_writable_ctes)
-      return std::nullopt;
-    if (job_.id.is_null())
+    if (job_.id.is_null() && traits_of(tables_.sql()).has_privilege_functions)
       if (auto started = start(); !started)
         return tl::make_unexpected(std::move(started).error());
-    if (job_.id.is_null() || job_.run_id == no_run)
+    if (job_.id.is_null())
       return std::nullopt;
-    return add_to_mailbox();
+    return add_message(tables_, job_, message_, now_);
   }
 
 private:
@@ -80,35 +73,36 @@ private:
     check.add(key_);
     return tables_.snapshot()
       .cells(
-        "SELECT is_present, has_mail, actor, (SELECT COALESCE(run_id, ?) FROM "
-        "{jobs} WHERE id = actor AND {filter:unfinished} AND is_present = 1 "
-        "AND has_mail = 0?), CASE WHEN ? THEN 1 END FROM (SELECT CASE WHEN ? "
+        "SELECT is_present, has_mail, actor, run, (SELECT ? FROM {jobs} WHERE "
+        "id = actor AND run_id = run AND {filter:unfinished} AND is_present = "
+        "1 AND has_mail = 0?), CASE WHEN ? THEN 1 END FROM (SELECT CASE WHEN ? "
         "THEN 1 ELSE 0 END AS is_present, CASE WHEN ? THEN 1 ELSE 0 END AS "
-        "has_mail, ? AS actor LIMIT 1) AS facts",
-        {no_run,
+        "has_mail LIMIT 1) AS facts LEFT JOIN ? AS found ON 1 = 1",
+        {wake_state(now_),
          may_lock ? for_update(sql, !message_.message_key) : sql::fragment{},
          reads_replies, present, check.any(tables_, now_),
-         select_of_actor("id")})
+         select_of_actor("id AS actor, run_id AS run")})
       .map([this](const std::vector<value>& cells) {
         const auto text = [&cells](std::size_t at) {
           return cells.at(at).is_null() ? "" : id_text(cells.at(at));
         };
         job_ = {.id = text(2).empty() ? value{} : cells.at(2),
+                .unique_key = key_,
                 .run_id = text(3)};
-        facts_ = {.holds_receiver = job_.id.is_null() || !job_.run_id.empty(),
+        job_.read_wake_state(cells.at(4));
+        facts_ = {.holds_receiver = job_.id.is_null() || !text(4).empty(),
                   .has_earlier_mail = text(1) == "1",
                   .sees_present = text(0) == "1"};
-        reads_replies_ = text(4) == "1";
+        reads_replies_ = text(5) == "1";
       });
   }
 
   expected<signal_result> queue() const {
-    const auto is_known = message_.queued
-                            ? false
-                            : is_duplicate(tables_, select_of_actor("run_id"),
-                                           message_);
-    if (!is_known || *is_known)
-      return is_known.map([](bool) { return signal_result::duplicate; });
+    if (!message_.queued && message_.message_key)
+      if (auto known = look_for_key(tables_, select_of_actor("run_id"),
+                                    message_);
+          known != signal_result::stored)
+        return known;
     return queue_mail(tables_, message_, key_, now_).map([] {
       return signal_result::stored;
     });
@@ -137,19 +131,6 @@ private:
         {tables_.queue.group(), key_, initial_state, job_.run_id, now_, now_,
          key_, is_unanswered})
       .map([this](const auto& id) { job_.id = id.value_or(value{}); });
-  }
-
-  expected<signal_result> add_to_mailbox() {
-    batched_signal sent{.queue = &tables_.queue,
-                        .signal = &message_,
-                        .trace = trace_scope::copy()};
-    return add_in_one_statement(tables_, {{&job_, {&sent}}}, now_)
-      .and_then([&] {
-        return sent.result == signal_result::duplicate
-                 ? is_duplicate(tables_, job_.run_id, message_).map([](bool) {})
-                 : pass_trace(tables_, job_.id);
-      })
-      .and_then([&sent] { return sent.result; });
   }
 
   const signal_statements& tables_;

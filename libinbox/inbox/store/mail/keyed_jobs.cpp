@@ -70,6 +70,26 @@ found_job find_dead_actor(const signal_statements& tables,
     {key, sql::literal(is_standard_table(jobs) ? part : "")});
 }
 
+/// A new job would have none of a dead one's state, and keep it from a redrive.
+/// @returns a null id if `find` finds no job, even after a start.
+expected<keyed_job> find_or_start(const signal_statements& tables,
+                                  const std::function<found_job()>& find,
+                                  const job_signal& signal, time_point now) {
+  auto found = find();
+  if (found && !*found && signal.start)
+    found = find_dead_actor(tables, signal.key.value_or(""));
+  const bool starts = found && !*found && signal.start;
+  if (const auto answered = starts ? has_reply(tables, signal) : false;
+      answered != false)
+    return answered.map(
+      [](bool) { return keyed_job{.id = {}, .was_answered = true}; });
+  if (starts)
+    found = start_keyed_job(tables, signal, now).and_then(find);
+  return found.map([starts](const std::optional<value>& id) {
+    return keyed_job{.id = id.value_or(value{}), .is_new = starts};
+  });
+}
+
 expected<keyed_job> search_by_key(const signal_statements& tables,
                                   const job_signal& signal, time_point now) {
   const auto key = signal.key.value_or("");
@@ -80,33 +100,23 @@ expected<keyed_job> search_by_key(const signal_statements& tables,
         tables.queue.description, argument{key}.write,
         sql::unique_key_column(tables.sql(), tables.queue.description))});
   };
-  auto found = find_unfinished();
-  // A new job would have none of the dead one's state, and keep it from a
-  // redrive.
-  if (found && !*found && signal.start)
-    found = find_dead_actor(tables, key);
-  const bool starts = found && !*found && signal.start;
-  if (const auto answered = starts ? has_reply(tables, signal) : false;
-      answered != false)
-    return answered.map(
-      [](bool) { return keyed_job{.id = {}, .was_answered = true}; });
-  if (starts)
-    found = start_keyed_job(tables, signal, now).and_then(find_unfinished);
-  else if (found && !*found)
-    found = tables.first_value(
-      "SELECT {id} FROM {jobs} WHERE {unique_key} = ? AND {filter:in_queue}? "
-      "ORDER BY "
-      "1 DESC LIMIT 1",
-      {key,
-       sql::expression(tables.queue.description.find(column_role::processed_at),
-                       " AND $ IS NOT NULL")});
-  const bool is_taken = starts && found && !*found;
-  if (is_taken)
-    found = find_dead_actor(tables, key, false);
+  auto job = find_or_start(tables, find_unfinished, signal, now);
+  if (!job || job->was_answered || !job->id.is_null())
+    return job;
+  const bool starts = job->is_new;
+  const auto found = starts
+                       ? find_dead_actor(tables, key, false)
+                       : tables.first_value(
+                         "SELECT {id} FROM {jobs} WHERE {unique_key} = ? AND "
+                         "{filter:in_queue}? "
+                         "ORDER BY 1 DESC LIMIT 1",
+                         {key, sql::expression(tables.queue.description.find(
+                                                 column_role::processed_at),
+                                               " AND $ IS NOT NULL")});
   if (!found)
     return tl::make_unexpected(found.error());
   if (*found)
-    return keyed_job{.id = **found, .is_new = starts && !is_taken};
+    return keyed_job{.id = **found};
   return refuse(
     errc::no_such_job,
     starts ? "no job can start with the unique key \"" + to_printable(key, 100)
@@ -114,20 +124,6 @@ expected<keyed_job> search_by_key(const signal_statements& tables,
                  "the table keeps; check the queue's name, or use another key"
            : "there is no job with the unique key \"" + to_printable(key, 100)
                + "\"");
-}
-
-/// The snapshot lacks an actor that has begun and died since. After the insert,
-/// this read locks only the gap behind the new job. An error undoes the insert.
-expected<void> check_none_died(const signal_statements& tables,
-                               const std::string& key) {
-  const auto dead = find_dead_actor(tables, key);
-  if (!dead)
-    return tl::make_unexpected(dead.error());
-  if (!*dead)
-    return {};
-  return refuse(errc::conflict,
-                "the workflow with this unique key has died since the "
-                "transaction began; run the transaction again");
 }
 
 /// A locking search also locks gaps, and so blocks the jobs of other keys. This
@@ -142,32 +138,28 @@ expected<keyed_job> search_snapshot_first(const signal_statements& tables,
       "SELECT {id} FROM {jobs} WHERE ? = ?",
       {sql::unique_key_column(tables.sql(), tables.queue.description), key});
   };
-  auto seen = find_holder();
-  if (seen && !*seen && signal.start)
-    seen = find_dead_actor(snapshot, key);
-  const bool starts = seen && !*seen && signal.start;
-  if (const auto answered = starts ? has_reply(tables, signal) : false;
-      answered != false)
-    return answered.map(
-      [](bool) { return keyed_job{.id = {}, .was_answered = true}; });
-  if (starts)
-    seen = start_keyed_job(tables, signal, now).and_then(find_holder);
-  if (!seen)
-    return tl::make_unexpected(seen.error());
-  if (!*seen)
+  auto seen = find_or_start(snapshot, find_holder, signal, now);
+  if (!seen || seen->was_answered)
+    return seen;
+  if (seen->id.is_null())
     return search_by_key(tables, signal, now);
-  if (starts)
-    if (const auto checked = check_none_died(tables, key); !checked)
-      return tl::make_unexpected(checked.error());
+  // The snapshot lacks an actor that has begun and died since. After the
+  // insert, this read locks only the gap behind the new job. An error undoes
+  // the insert.
+  const auto dead = seen->is_new ? find_dead_actor(tables, key) : std::nullopt;
+  if (!dead)
+    return tl::make_unexpected(dead.error());
+  if (*dead)
+    return refuse(errc::conflict,
+                  "the workflow with this unique key has died since the "
+                  "transaction began; run the transaction again");
   const auto current = tables.first_value(
     "SELECT {id} FROM {jobs} "
     "WHERE {id} = ? AND {unique_key} = ? AND {in_queue} AND {unfinished}",
-    {**seen, key});
+    {seen->id, key});
   if (!current)
     return tl::make_unexpected(current.error());
-  if (!*current)
-    return search_by_key(tables, signal, now);
-  return keyed_job{.id = **current, .is_new = starts};
+  return *current ? seen : search_by_key(tables, signal, now);
 }
 
 } // namespace

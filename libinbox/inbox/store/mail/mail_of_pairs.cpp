@@ -79,7 +79,10 @@ expected<bool> deliver_bundles(const executor& tables,
     }
     bundle->is_delivered = wakes = true;
   }
-  return add_messages(tables, mail, now).map([wakes] { return wakes; });
+  const auto transaction = signals_on(tables.database, tables.sql);
+  return add_messages({.transaction = transaction, .queue = *tables.of.queue},
+                      mail, now)
+    .map([wakes] { return wakes; });
 }
 
 } // namespace

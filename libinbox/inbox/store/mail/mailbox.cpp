@@ -29,7 +29,9 @@ key_match message_ranges(std::span<const value> values) {
 } // namespace
 
 failure with_mailbox_advice(failure why) {
-  if (why.code() != errc::schema)
+  const std::string_view text = why.message();
+  if (why.code() != errc::schema || text.find("inbox_messages") == text.npos
+      || text.ends_with("inbox::migrate creates"))
     return why;
   return {why.code(), why.message()
                         + "; messages need the table inbox_messages, which "

@@ -1,8 +1,9 @@
 #include "inbox/store/mail/one_signal.hpp"
 
 #include "inbox/statements/conditions.hpp"
+#include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail/keyed_jobs.hpp"
-#include "inbox/store/mail/mail_send.hpp"
+#include "inbox/store/mail/mail_batch.hpp"
 #include "inbox/store/workflows/steps.hpp"
 #include "inbox/values/trace.hpp"
 
@@ -39,7 +40,6 @@ public:
   signal_writer(const signal_statements& tables, const job_signal& signal,
                 value job, time_point now, const signal_keeper& keep)
     : tables_(tables),
-      queue_(tables.queue),
       signal_(signal),
       job_{std::move(job)},
       now_{now},
@@ -47,21 +47,15 @@ public:
 
   expected<signal_result> write() const {
     if (keep_)
-      return find_run().and_then([&](const found_text& run_id) {
+      return find_run({}).and_then([&](const found_text& run_id) {
         return run_id ? keep_(job_, *run_id) : explain_absence();
       });
     return lock_job().and_then([this](const found_text& run_id) {
       if (!run_id)
         return explain_absence();
-      return (signal_.is_message
-                ? put_message(*run_id)
-                : reserve(*run_id).and_then([&] { return put(*run_id); }))
-        .and_then([this](signal_result result) {
-          const bool counts = result == signal_result::stored
-                              || result == signal_result::delivered;
-          return (counts ? pass_trace(tables_, job_) : expected<void>{})
-            .map([result] { return result; });
-        });
+      return reserve(*run_id).and_then([&] {
+        return signal_.is_message ? put_message(*run_id) : put(*run_id);
+      });
     });
   }
 
@@ -71,18 +65,20 @@ private:
   /// A dead letter that stays in place takes signals, for after its redrive.
   /// @returns the run id; nothing if the job has finished or does not exist.
   expected<found_text> lock_job() const {
+    auto run_id = find_run(for_update(tables_.sql(), false));
+    if (!run_id || *run_id != "")
+      return run_id;
     return tables_
-      .run("UPDATE {jobs} SET {run_id} = COALESCE({run_id}, ?) "
-           "WHERE {id} = ? AND {in_queue} AND ({unfinished} OR {dead})",
+      .run("UPDATE {jobs} SET {run_id} = COALESCE({run_id}, ?) WHERE {id} = ?",
            {new_run_id(), job_})
-      .and_then([this] { return find_run(); });
+      .and_then([this] { return find_run({}); });
   }
 
-  expected<found_text> find_run() const {
-    return tables_.first(
+  expected<found_text> find_run(const sql::fragment& lock) const {
+    return tables_.snapshot().first(
       "SELECT {run_id} FROM {jobs} "
-      "WHERE {id} = ? AND {in_queue} AND ({unfinished} OR {dead})",
-      {job_});
+      "WHERE {id} = ? AND {in_queue} AND ({unfinished} OR {dead})?",
+      {job_, lock});
   }
 
   expected<signal_result> explain_absence() const {
@@ -91,9 +87,10 @@ private:
       .and_then([this](const auto& found) -> expected<signal_result> {
         if (found)
           return signal_result::too_late;
-        const bool moves_dead = queue_.has_dead_letters()
-                                && (queue_.dead_letter_table()
-                                    || !queue_.description.has(
+        const auto& queue = tables_.queue;
+        const bool moves_dead = queue.has_dead_letters()
+                                && (queue.dead_letter_table()
+                                    || !queue.description.has(
                                       column_role::status));
         return refuse(errc::no_such_job,
                       "there is no job with the id " + job_.view().to_display()
@@ -103,31 +100,40 @@ private:
       });
   }
 
-  /// Only MySQL reads with locks here. Its locking read of a missing record
-  /// locks the gap, which blocks checkpoints and deadlocks with other senders.
-  /// So the record is added first, in a state that `put` overwrites.
+  /// MySQL's locking read of a missing record locks the gap, which blocks
+  /// checkpoints and deadlocks with other senders. So the record is added
+  /// first, in a state that the write replaces. On Postgres, this fails with a
+  /// conflict if the mailbox has changed since the snapshot.
   expected<void> reserve(const std::string& run_id) const {
-    if (tables_.transaction.locking_clause.empty())
+    const bool is_message = signal_.is_message;
+    if (is_message ? !tables_.transaction.may_read_old_snapshot()
+                   : tables_.transaction.locking_clause.empty())
       return {};
     return tables_.run(
-      "INSERT INTO {inbox_steps} (run_id, kind, state, position, "
-      "name, started_at) VALUES (?, 'signal', 'rejected', 0, ?, ?) "
-      "ON DUPLICATE KEY UPDATE name = name",
-      {run_id, signal_.name, step_time(now_)});
+      "INSERT INTO {inbox_steps} (run_id, kind, state, position, name, "
+      "started_at) VALUES (?, ?, 0, ?, ?)?",
+      {run_id,
+       sql::literal(is_message ? "'mailbox', 'done'" : "'signal', 'rejected'"),
+       is_message ? std::string{"mailbox"} : signal_.name, step_time(now_),
+       on_conflict(tables_.sql(), "name = name", "DO NOTHING")});
   }
 
   expected<signal_result> put(const std::string& run_id) const {
     auto result = preview_signal(tables_, signal_, run_id);
     if (result != signal_result::stored && result != signal_result::delivered)
       return result;
-    return fill(run_id).and_then(
-      [&] { return result == signal_result::delivered ? wake() : result; });
+    return fill(run_id)
+      .and_then(
+        [this] { return pass_trace(tables_, job_, trace_scope::copy()); })
+      .and_then(
+        [&] { return result == signal_result::delivered ? wake() : result; });
   }
 
   expected<signal_result> put_message(const std::string& run_id) const {
-    const auto result = add_message(tables_, run_id, signal_, now_);
+    auto result = add_message(tables_, {.id = job_, .run_id = run_id}, signal_,
+                              now_);
     if (result != signal_result::stored || !signal_.start)
-      return result == signal_result::delivered ? wake() : result;
+      return result;
     return revive_for_start(tables_, job_, run_id, now_).map([](bool is_due) {
       return is_due ? signal_result::delivered : signal_result::stored;
     });
@@ -154,7 +160,6 @@ private:
   }
 
   const signal_statements& tables_;
-  const subscription& queue_;
   const job_signal& signal_;
   value job_;
   time_point now_;
@@ -218,23 +223,6 @@ expected<signal_result> preview_signal(const signal_statements& tables,
       return state == to_string(step_state::timed_out)
                ? signal_result::too_late
                : signal_result::duplicate;
-    });
-}
-
-expected<void> pass_trace(const signal_statements& tables, const value& job) {
-  const auto* trace = trace_scope::here();
-  if (!trace || !tables.queue.description.has(column_role::headers))
-    return {};
-  return tables.first("SELECT {headers} FROM {jobs} WHERE {id} = ?", {job})
-    .and_then([&](const std::optional<std::string>& stored) -> expected<void> {
-      auto headers = parse_headers(stored.value_or(""));
-      if (!headers || has_traceparent(*headers))
-        return {};
-      headers->insert(trace->begin(), trace->end());
-      const auto json = to_json(*headers);
-      return json ? tables.run("UPDATE {jobs} SET {headers} = ? WHERE {id} = ?",
-                               {value::json(*json), job})
-                  : expected<void>{};
     });
 }
 

@@ -27,7 +27,4 @@ expected<signal_result> preview_signal(const signal_statements& tables,
                                        const job_signal& signal,
                                        const std::string& run_id);
 
-/// A workflow keeps its own trace. One without continues in this thread's.
-expected<void> pass_trace(const signal_statements& tables, const value& job);
-
 } // namespace inbox::store

@@ -8,7 +8,6 @@
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail/mail_batch.hpp"
 #include "inbox/store/mail/mail_mover.hpp"
-#include "inbox/store/mail/mail_send.hpp"
 #include "inbox/store/mail/one_signal.hpp"
 #include "inbox/table/standard_table.hpp"
 #include "inbox/values/trace.hpp"
@@ -135,27 +134,7 @@ private:
   }
 
   expected<void> flush() {
-    const auto mail = std::exchange(mail_, {});
-    auto done = add_messages(tables_, mail, now_);
-    for (const auto& [job, messages] : mail)
-      for (auto* message : messages)
-        done = done.and_then(
-          [&, job = job] { return complete(*job, *message); });
-    return done;
-  }
-
-  expected<void> complete(signal_receiver& job, batched_signal& message) const {
-    if (message.result != signal_result::duplicate) {
-      if (message.trace.empty() || std::exchange(job.has_trace, true))
-        return {};
-      const trace_scope trace{[&message] { return message.trace; }};
-      return pass_trace(statements_, job.id);
-    }
-    const auto known = is_duplicate(statements_, job.run_id, *message.signal);
-    if (known || !is_key_clash(known.error()))
-      return known.map([](bool) {});
-    message.result = tl::make_unexpected(known.error());
-    return {};
+    return add_messages(statements_, std::exchange(mail_, {}), now_);
   }
 
   expected<void> send_alone(batched_signal& next) {

@@ -1,8 +1,8 @@
 #include "inbox/store/mail/signal_receivers.hpp"
 
-#include "inbox/statements/array_literal.hpp"
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/plan_hints.hpp"
+#include "inbox/store/column_arrays.hpp"
 #include "inbox/store/jobs/jobs.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/workflows/steps.hpp"
@@ -19,15 +19,11 @@ sql::fragment has_queue_unindexed(const executor& tables) {
   };
 }
 
-value key_array(std::span<const value> keys) {
-  return array_literal(
-    keys, [](const value& key) { return quoted_element(id_text(key)); });
-}
-
-/// What `hold` reads. The argument is the time by which a job counts as due.
+/// What `hold` reads. The arguments are the time by which a job counts as due,
+/// and `wake_state`.
 constexpr auto held_columns
   = "id, unique_key, run_id, CASE WHEN status = 'pending' AND run_at <= ? THEN "
-    "1 WHEN status = 'pending' THEN 0 ELSE 2 END, headers";
+    "1 WHEN status = 'pending' THEN 0 ELSE 2 END, headers, ?";
 /// A job may have become due since the transaction read the time.
 constexpr auto due_margin = 1s;
 
@@ -39,11 +35,11 @@ expected<std::set<std::string>> find_dead_keys(const executor& tables,
   std::set<std::string> dead;
   const auto find = [&](std::span<const value> some, std::size_t) {
     const auto found = tables.traits().has_arrays
-                         ? tables.rows(
-                           "SELECT dead.* FROM unnest((SELECT ?::text[])) AS "
-                           "wanted, LATERAL ("
-                             + query + "= wanted OFFSET 0) AS dead",
-                           {key_array(some), has_queue_unindexed(tables)})
+                         ? tables.rows("SELECT dead.* FROM unnest(?) AS "
+                                       "wanted, LATERAL ("
+                                         + query + "= wanted OFFSET 0) AS dead",
+                                       {column_arrays("t", some),
+                                        has_queue_unindexed(tables)})
                          : tables.rows(query + "IN (?)",
                                        {has_queue_unindexed(tables), some});
     return found.map([&dead](const std::vector<row>& jobs) {
@@ -55,6 +51,20 @@ expected<std::set<std::string>> find_dead_keys(const executor& tables,
 }
 
 } // namespace
+
+sql::fragment wake_state(time_point now) {
+  return [now](sql::writer& out) {
+    out.text("CASE WHEN run_at <= ").bind_value(now);
+    out.text(" THEN 1 ELSE 0 END + CASE WHEN attempts = 0 AND last_error IS "
+             "NULL THEN 2 ELSE 0 END");
+  };
+}
+
+void signal_receiver::read_wake_state(const value_view& cell) {
+  const auto state = id_text(cell);
+  is_overdue = state == "1" || state == "3";
+  is_resting = state == "2" || state == "3";
+}
 
 signal_receiver* signal_receivers::find(const job_signal& signal) {
   auto id = signal.key ? std::nullopt : signal.job.view().as_integer();
@@ -104,10 +114,11 @@ expected<void> signal_receivers::lock_free_keys(std::vector<value>& keys) {
   if (!tables_.traits().has_arrays || keys.empty())
     return {};
   const auto held = tables_.rows(
-    "SELECT job.* FROM unnest((SELECT ?::text[])) AS wanted, LATERAL (SELECT "
+    "SELECT job.* FROM unnest(?) AS wanted, LATERAL (SELECT "
       + std::string{held_columns}
       + " FROM {jobs} WHERE ? AND {unfinished} AND ? LIMIT 1?) AS job",
-    {key_array(keys), now_ + due_margin, has_queue_unindexed(tables_),
+    {column_arrays("t", keys), now_ + due_margin, wake_state(now_),
+     has_queue_unindexed(tables_),
      sql::by_unique_key(*tables_.of.jobs, sql::literal("wanted")),
      for_update(tables_.sql, true)});
   return hold(held).map([&] {
@@ -121,10 +132,9 @@ expected<void> signal_receivers::find_keys(std::span<const value> keys) {
   const auto in_queue = has_queue_unindexed(tables_);
   if (tables_.traits().has_arrays && !keys.empty())
     return note(tables_.rows(
-      "SELECT job.* FROM unnest((SELECT ?::text[])) AS wanted, LATERAL (SELECT "
-      "id, unique_key FROM {jobs} WHERE ? AND {unfinished} AND ? LIMIT 1) AS "
-      "job",
-      {key_array(keys), in_queue,
+      "SELECT job.* FROM unnest(?) AS wanted, LATERAL (SELECT id, unique_key "
+      "FROM {jobs} WHERE ? AND {unfinished} AND ? LIMIT 1) AS job",
+      {column_arrays("t", keys), in_queue,
        sql::by_unique_key(*tables_.of.jobs, sql::literal("wanted"))}));
   const auto column = sql::literal(sql::active_key_column(tables_.sql));
   return in_chunks(keys, [&](std::span<const value> some, std::size_t) {
@@ -148,11 +158,11 @@ expected<void> signal_receivers::note(const expected<std::vector<row>>& found) {
 
 expected<void> signal_receivers::lock_rows(std::span<const value> ids) {
   const auto prefix = waits_ ? sql::fragment{} : allow_skip_locked(tables_.sql);
-  return hold(
-    tables_.rows("?SELECT " + std::string{held_columns}
-                   + " FROM {jobs}? WHERE id IN (?) AND {filter:unfinished}?",
-                 {prefix, now_ + due_margin, by_primary_key(tables_.sql), ids,
-                  for_update(tables_.sql, !waits_)}));
+  return hold(tables_.rows(
+    "?SELECT " + std::string{held_columns}
+      + " FROM {jobs}? WHERE id IN (?) AND {filter:unfinished}?",
+    {prefix, now_ + due_margin, wake_state(now_), by_primary_key(tables_.sql),
+     ids, for_update(tables_.sql, !waits_)}));
 }
 
 expected<void> signal_receivers::hold(const expected<std::vector<row>>& held) {
@@ -171,6 +181,7 @@ expected<void> signal_receivers::hold(const expected<std::vector<row>>& held) {
     job.run_id = text_at(found, 2);
     job.is_due = found.at(3).as_integer() == 1;
     job.is_running = found.at(3).as_integer() == 2;
+    job.read_wake_state(found.at(5));
     job.is_new = new_runs_.contains(job.run_id);
     job.has_trace = text_at(found, 4).find(traceparent_header)
                     != std::string::npos;

@@ -19,7 +19,18 @@ struct signal_receiver {
   bool is_running = false;
   bool is_new = false; ///< This transaction has added it, and it has no mail.
   bool has_trace = false;
+  /// Its time has come. To move that would cost a write, and its place in line.
+  bool is_overdue = false;
+  /// It neither runs nor waits for a retry. A typed actor then goes on waiting
+  /// for its topic, which saves its next turn a write.
+  bool is_resting = false;
+
+  /// Sets those two from the cell of `wake_state`.
+  void read_wake_state(const value_view& cell);
 };
+
+/// An expression for the query that locks a job of the standard table.
+[[nodiscard]] sql::fragment wake_state(time_point now);
 
 /// Finds, locks and starts many jobs of one queue in the standard table.
 class signal_receivers {

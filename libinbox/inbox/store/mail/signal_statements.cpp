@@ -39,6 +39,14 @@ expected<void> signal_statements::run(std::string_view text,
   return snapshot().cells(text, values).map([](const auto&) {});
 }
 
+expected<void> signal_statements::run_pipelined(std::string_view text,
+                                                store::arguments values) const {
+  if (transaction.database == nullptr)
+    return run(text, values);
+  return store::executor{*transaction.database, sql(), queue}.execute(text,
+                                                                      values);
+}
+
 expected<std::vector<value>>
 signal_statements::cells(std::string_view text, store::arguments values) const {
   auto bound = store::write(sql(), queue, text, values);
@@ -68,11 +76,13 @@ signal_statements::first(std::string_view text, store::arguments values) const {
 signal_transaction signals_on(connection& database, const dialect& sql) {
   return {
     .sql = sql,
-    .run = [&database](const std::string& text, std::span<const value> values) {
-      return database.execute(text, values).map([](const execution& done) {
-        return cells_of(*done.rows);
-      });
-    }};
+    .run =
+      [&database](const std::string& text, std::span<const value> values) {
+        return database.execute(text, values).map([](const execution& done) {
+          return cells_of(*done.rows);
+        });
+      },
+    .database = &database};
 }
 
 std::vector<value> cells_of(const row_set& rows) {

@@ -24,6 +24,11 @@ struct signal_transaction {
   /// A condition that holds if each statement sees all earlier commits. Empty
   /// if the connection cannot tell.
   std::string_view sees_present = "1 = 1";
+  connection* database = nullptr; ///< Null unless it is the library's own.
+
+  [[nodiscard]] bool may_read_old_snapshot() const noexcept {
+    return sees_present != "1 = 1";
+  }
 };
 
 /// Runs statements of the store in a sender's transaction.
@@ -40,6 +45,9 @@ struct signal_statements {
 
   [[nodiscard]] const dialect& sql() const noexcept { return transaction.sql; }
   expected<void> run(std::string_view text, store::arguments values) const;
+  /// A later statement, or the commit, may return this one's error.
+  [[nodiscard]] expected<void> run_pipelined(std::string_view text,
+                                             store::arguments values) const;
   /// The cells of a query's rows. A number may come as text.
   expected<std::vector<value>> cells(std::string_view text,
                                      store::arguments values) const;

@@ -6,6 +6,7 @@
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail/caller_mail.hpp"
+#include "inbox/store/mail/mailbox.hpp"
 #include "inbox/store/mail/signal_batch.hpp"
 #include "inbox/store/mail/step_sends.hpp"
 #include "inbox/values/trace.hpp"
@@ -81,7 +82,9 @@ expected<signal_result> commit_signal(connection& database, const dialect& sql,
     done = store::repeat_after_conflict(commit);
   if (done && sent.wakes && wake)
     wake();
-  return done.and_then([&sent] { return sent.result; });
+  return done.map_error(store::with_mailbox_advice).and_then([&sent] {
+    return sent.result;
+  });
 }
 
 } // namespace inbox

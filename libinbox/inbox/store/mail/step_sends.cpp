@@ -3,7 +3,7 @@
 #include <map>
 
 #include "inbox/store/lock_waits.hpp"
-#include "inbox/store/mail/mailbox.hpp"
+#include "inbox/store/mail/mail_batch.hpp"
 #include "inbox/store/mail/one_signal.hpp"
 #include "inbox/store/workflows/steps.hpp"
 #include "inbox/values/trace.hpp"
@@ -21,12 +21,9 @@ bool is_accepted(const expected<signal_result>& result) {
 expected<signal_result> preview_message(const signal_statements& tables,
                                         const job_signal& message,
                                         const std::string& run_id) {
-  const auto known = tables.first(
-    "SELECT 1 FROM {inbox_messages} WHERE run_id = ? AND message_key = ?",
-    {run_id, text_or_null(message.message_key)});
-  if (!known || *known)
-    return known.map([](const auto&) { return signal_result::duplicate; })
-      .map_error(with_mailbox_advice);
+  if (auto known = look_for_key(tables, run_id, message);
+      known != signal_result::stored)
+    return known;
   return tables
     .first("SELECT result FROM {inbox_steps} "
            "WHERE run_id = ? AND kind = 'mailbox' AND name = 'mailbox'",
