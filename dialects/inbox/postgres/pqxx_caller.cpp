@@ -12,24 +12,29 @@ namespace inbox::postgres {
 namespace {
 
 /// What the server says, without the detail, which may quote a row.
-failure failure_of(const pqxx::sql_error& e) {
+failure failure_of(const std::exception& e, const std::string& sqlstate) {
   std::string_view text{e.what()};
   text = text.substr(0, text.find('\n'));
   if (const auto at = text.find(":  "); at != std::string_view::npos)
     text.remove_prefix(at + 3);
-  return failure{classify(e.sqlstate(), text), std::string{text}}.with_native(
-    std::string{e.sqlstate()});
+  return failure{classify(sqlstate, text), std::string{text}}.with_native(
+    sqlstate);
 }
 
-/// Turns the exceptions of libpqxx into failures.
+/// Turns the exceptions of libpqxx into failures. In libpqxx 6, a conflict has
+/// no SQLSTATE.
 template <class F>
 auto guarded(F call) -> decltype(call()) {
   try {
     return call();
   } catch (const pqxx::broken_connection& e) {
     return refuse(errc::connection_lost, scrub(e.what(), {}));
+  } catch (const pqxx::serialization_failure& e) {
+    return tl::make_unexpected(failure_of(e, "40001"));
+  } catch (const pqxx::deadlock_detected& e) {
+    return tl::make_unexpected(failure_of(e, "40P01"));
   } catch (const pqxx::sql_error& e) {
-    return tl::make_unexpected(failure_of(e));
+    return tl::make_unexpected(failure_of(e, std::string{e.sqlstate()}));
   } catch (const std::exception& e) {
     return refuse(errc::statement, scrub(e.what(), {}));
   }
