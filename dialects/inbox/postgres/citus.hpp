@@ -11,10 +11,6 @@
 
 namespace inbox::postgres {
 
-/// An expression that is true in a database with Citus.
-inline constexpr auto has_citus
-  = "to_regclass('pg_dist_partition') IS NOT NULL";
-
 /// What the connections of one database have found out. Thread-safe.
 class citus_cluster {
 public:

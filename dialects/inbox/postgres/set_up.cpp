@@ -1,7 +1,5 @@
 #include "inbox/postgres/set_up.hpp"
 
-#include "inbox/postgres/citus.hpp"
-
 namespace inbox::postgres {
 
 namespace {
@@ -111,7 +109,7 @@ std::string set_up_sql(const session& s, bool is_pooled,
     return (is_pooled ? set_up_pooled
                       : bound_lock_waits(s.settings.statement_timeout)
                           + probe_client(s.on.raw()) + set_up_text)
-           + ", " + has_citus;
+           + ", to_regclass('pg_dist_partition') IS NOT NULL";
   std::string text;
   for (const auto& statement : *rules.set_up)
     text += statement + "\n;";
