@@ -275,13 +275,13 @@ bool actor_turn::call(const incoming& message,
   try {
     effects out{job_, now_, agenda_.id_of(agenda_.next_serial())};
     auto change = state_->call(handler, message.value.front(), out);
-    if (!change.call.reply)
-      return fail(message, change.call.reply.error(), end_cause::answer);
+    if (!change.reply)
+      return fail(message, change.reply.error(), end_cause::answer);
     auto output = begin_output();
     if (message.entry)
       output.agenda.finish(*message.entry, now_);
     else if (!handler.returns_promise)
-      output.end(message, change.call.reply);
+      output.end(message, change.reply);
     output.add(std::move(out.pending_),
                handler.returns_promise ? std::optional{message.target()}
                                        : std::nullopt,
@@ -289,8 +289,7 @@ bool actor_turn::call(const incoming& message,
     add_output(std::move(output));
     has_promised_ = handler.returns_promise;
     result_.progress.is_unstarted &= handler.is_query;
-    if (!handler.is_query)
-      state_->apply(std::move(change));
+    state_->apply(std::move(change));
     outcome_ = message_outcome::handled;
     return true;
   } catch (const detail::undecodable_message& error) {

@@ -31,28 +31,32 @@ std::string find_unknown_field(const nlohmann::json& stored,
 } // namespace
 
 turn_state::turn_state(const detail::actor_type& type, std::string_view stored)
-  : type_{type}, stored_(detail::parse_stored(std::string{stored})) {
-  type.behavior().check_state(stored_);
-}
+  : type_{type},
+    stored_(detail::parse_stored(std::string{stored})),
+    decoded_{type.behavior().decode_state(stored_)} {}
 
 /// The default state is stored with its first message, because later code may
 /// have other defaults.
 turn_state::change turn_state::call(const detail::named_handler& handler,
-                                    const nlohmann::json& body,
-                                    effects& out) const {
-  const auto& state = text_ ? changed_ : stored_;
-  change next{.call = handler.call(state, body, out,
-                                   type_.behavior().dependencies.get())};
-  const auto& after = next.call.after;
-  if (!next.call.reply
-      || after == (is_initial(state) ? state : next.call.before))
+                                    const nlohmann::json& body, effects& out) {
+  const auto& code = type_.behavior();
+  const auto state = decoded_ ? std::exchange(decoded_, nullptr)
+                              : code.decode_state(text_ ? changed_ : stored_);
+  if (!text_ && !handler.is_query)
+    known_ = is_initial(stored_) ? stored_ : code.encode_state(state.get());
+  change next{
+    .reply = handler.call(state.get(), body, out, code.dependencies.get())};
+  if (!next.reply || handler.is_query)
     return next;
-  if (is_initial(after) && !is_initial(type_.behavior().default_state()))
+  const auto after = code.encode_state(state.get());
+  if (after == (text_ ? changed_ : known_))
+    return next;
+  if (is_initial(after) && !is_initial(code.default_state()))
     throw permanent_error<>{"the state {} stands for the default state; give "
                             "its JSON a field that is always there"};
   try {
     next.parsed = detail::parse_stored(next.text.emplace(after.dump()));
-    type_.behavior().check_state(next.parsed);
+    next.decoded = code.decode_state(next.parsed);
   } catch (const std::exception& error) {
     throw permanent_error<>{error.what()};
   }
@@ -62,12 +66,10 @@ turn_state::change turn_state::call(const detail::named_handler& handler,
 void turn_state::apply(change next) {
   if (!next.text)
     return;
-  if (!text_)
-    known_ = std::move(next.call.before);
-  const bool is_restored = text_ && !is_initial(stored_)
-                           && next.call.after == known_;
+  const bool is_restored = text_ && next.parsed == known_;
   text_ = is_restored ? std::nullopt : std::move(next.text);
   changed_ = std::move(next.parsed);
+  decoded_ = is_restored ? nullptr : std::move(next.decoded);
 }
 
 std::string turn_state::find_dropped_field() const {

@@ -10,9 +10,10 @@ class turn_state {
 public:
   /// A handler's result, which has not changed the state yet.
   struct change {
-    detail::handled_message call;
+    expected<std::string> reply;       ///< as JSON, or the refusal
     std::optional<std::string> text{}; ///< nothing if the state is the same
     nlohmann::json parsed{};           ///< of `text`
+    std::shared_ptr<void> decoded{};   ///< from `parsed`
   };
 
   /// Throws if the type cannot read the state. @param type outlives this.
@@ -21,8 +22,7 @@ public:
   /// Throws what the handler throws, `detail::undecodable_message`, and an
   /// error if the new state could not be read again.
   [[nodiscard]] change call(const detail::named_handler& handler,
-                            const nlohmann::json& body, effects& out) const;
-  /// @pre the handler has not refused its message.
+                            const nlohmann::json& body, effects& out);
   void apply(change next);
 
   /// What to store; nothing if the state is unchanged.
@@ -39,6 +39,9 @@ private:
   nlohmann::json known_;            ///< `stored_`, as this code writes it
   nlohmann::json changed_;          ///< of `text_`
   std::optional<std::string> text_; ///< set while the state differs
+  /// The current state, until a handler gets it. Each handler gets one that was
+  /// just decoded, and so sees nothing that is not stored.
+  std::shared_ptr<void> decoded_;
 };
 
 } // namespace inbox

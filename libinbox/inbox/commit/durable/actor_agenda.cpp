@@ -1,6 +1,7 @@
 #include "inbox/commit/durable/actor_agenda.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include "inbox/commit/durable/actor_mail.hpp"
 #include "inbox/commit/durable/permanent_error.hpp"
@@ -47,7 +48,7 @@ nlohmann::json write_agenda_entry(const agenda_entry& entry) {
   return stored;
 }
 
-agenda_entry read_agenda_entry(const nlohmann::json& stored) {
+agenda_entry read_agenda_entry(nlohmann::json stored) {
   const auto span = [&stored](const char* field) {
     return duration{stored.value(field, std::int64_t{0})};
   };
@@ -58,7 +59,7 @@ agenda_entry read_agenda_entry(const nlohmann::json& stored) {
   return {.what = kind,
           .serial = stored.at("serial").get<std::int64_t>(),
           .due = time_point{duration{stored.at("due").get<std::int64_t>()}},
-          .message = stored.value("message", nlohmann::json{}),
+          .message = std::move(stored["message"]),
           .unknown_since = stored.contains("unknown_since")
                              ? std::optional{time_point{span("unknown_since")}}
                              : std::nullopt,
@@ -128,15 +129,14 @@ nlohmann::json agenda_entry::due_message() const {
 }
 
 actor_agenda::actor_agenda(std::string_view run_id, std::string_view stored)
-  : id_prefix_{std::string{run_id.substr(0, 8)} + "-"} {
+  : id_prefix_{std::string{run_id.substr(0, 8)} + "-"}, bytes_{stored.size()} {
   if (stored.empty())
     return;
   try {
-    const auto parsed = nlohmann::json::parse(stored);
+    auto parsed = nlohmann::json::parse(stored);
     last_ = parsed.at("last").get<std::int64_t>();
-    for (const auto& one :
-         parsed.at("entries").get_ref<const nlohmann::json::array_t&>())
-      insert(read_agenda_entry(one));
+    for (auto& one : parsed.at("entries").get_ref<nlohmann::json::array_t&>())
+      keep(read_agenda_entry(std::move(one)));
   } catch (const std::exception& error) {
     clear();
     damage_ = "its timers and open requests cannot be read: "
@@ -151,7 +151,7 @@ std::optional<std::string> actor_agenda::save() const {
   auto stored = nlohmann::json::array();
   for (const auto* list : {&entries_, &parked_})
     for (const auto& one : *list)
-      stored.push_back(write_agenda_entry(*one.value));
+      stored.push_back(write_agenda_entry(*one));
   return nlohmann::json{{"last", last_}, {"entries", std::move(stored)}}.dump();
 }
 
@@ -164,14 +164,14 @@ std::vector<step_record> actor_agenda::describe() const {
   std::vector<step_record> records;
   records.reserve(entries_.size());
   for (const auto& one : entries_)
-    records.push_back(describe_entry(*one.value));
+    records.push_back(describe_entry(*one));
   std::ranges::stable_sort(records, {}, &step_record::due_at);
   return records;
 }
 
 actor_agenda::entry actor_agenda::first(const filter& counts) const {
   entry found;
-  for (const auto& [one, bytes] : entries_)
+  for (const auto& one : entries_)
     if ((!found
          || std::tie(one->due, one->serial)
               < std::tie(found->due, found->serial))
@@ -183,8 +183,8 @@ actor_agenda::entry actor_agenda::first(const filter& counts) const {
 std::vector<actor_agenda::entry> actor_agenda::all(const filter& counts) const {
   std::vector<entry> found;
   for (const auto& one : entries_)
-    if (counts(*one.value))
-      found.push_back(one.value);
+    if (counts(*one))
+      found.push_back(one);
   return found;
 }
 
@@ -226,7 +226,7 @@ actor_agenda::entry actor_agenda::find(agenda_entry::kind what,
 std::int64_t actor_agenda::add(agenda_entry added) {
   added.serial = ++last_;
   insert(std::move(added));
-  if (!make_room())
+  if (bytes_ > max_step_value_size && !make_room())
     throw permanent_error<std::length_error>{
       "an actor's timers, open requests and promises take at most "
       + std::to_string(max_step_value_size)
@@ -236,44 +236,40 @@ std::int64_t actor_agenda::add(agenda_entry added) {
 
 /// What is kept only for an operator's resend gives way, the largest first.
 bool actor_agenda::make_room() {
-  for (;;) {
-    std::size_t bytes = 0;
-    const sized_entry* largest = nullptr;
-    for (const auto* list : {&entries_, &parked_})
-      for (const auto& one : *list) {
-        bytes += one.bytes;
-        const auto& target = one.value->target;
-        if ((list == &parked_
-             || !(target.message.is_null() || target.sender.is_array()))
-            && (largest == nullptr || one.bytes > largest->bytes))
-          largest = &one;
-      }
-    if (bytes <= max_step_value_size || largest == nullptr)
-      return bytes <= max_step_value_size;
-    auto smaller = *largest->value;
+  std::multimap<std::size_t, entry, std::greater<>> dispensable;
+  bytes_ = 0;
+  for (const auto* list : {&entries_, &parked_})
+    for (const auto& one : *list) {
+      const auto bytes = one->save().size();
+      bytes_ += bytes;
+      if (list == &parked_
+          || !(one->target.message.is_null() || one->target.sender.is_array()))
+        dispensable.emplace(bytes, one);
+    }
+  for (const auto& [bytes, one] : dispensable) {
+    if (bytes_ <= max_step_value_size)
+      break;
+    bytes_ -= bytes;
+    auto smaller = *one;
     smaller.target.message = nullptr;
     if (!unpark(smaller.serial))
       replace(std::move(smaller));
   }
+  return bytes_ <= max_step_value_size;
 }
 
 void actor_agenda::remove(std::int64_t serial) {
-  has_changed_ |= std::erase_if(entries_,
-                                [serial](const sized_entry& one) {
-                                  return one.value->serial == serial;
-                                })
-                  > 0;
+  const auto is_it = [serial](const entry& one) {
+    return one->serial == serial;
+  };
+  has_changed_ |= std::erase_if(entries_, is_it) > 0;
 }
 
 void actor_agenda::remove_timer(std::string_view name) {
-  if (const auto timer = first([name](const agenda_entry& one) {
-        return one.what == agenda_entry::kind::timer && one.name == name;
-      }))
-    remove(timer->serial);
-  has_changed_ |= std::erase_if(parked_,
-                                [name](const sized_entry& one) {
-                                  return one.value->name == name;
-                                })
+  const auto is_it = [name](const entry& one) {
+    return one->what == agenda_entry::kind::timer && one->name == name;
+  };
+  has_changed_ |= std::erase_if(entries_, is_it) + std::erase_if(parked_, is_it)
                   > 0;
 }
 
@@ -320,23 +316,24 @@ void actor_agenda::park(const agenda_entry& timer) {
 }
 
 std::optional<std::string> actor_agenda::unpark(std::int64_t serial) {
-  const auto found = std::ranges::find(
-    parked_, serial, [](const sized_entry& one) { return one.value->serial; });
+  const auto found = std::ranges::find(parked_, serial, &agenda_entry::serial);
   if (found == parked_.end())
     return std::nullopt;
-  auto name = found->value->name;
+  auto name = (*found)->name;
   parked_.erase(found);
   has_changed_ = true;
   return name;
 }
 
 void actor_agenda::insert(agenda_entry added) {
-  const auto bytes = added.save().size();
-  auto& list = added.due == parked_time ? parked_ : entries_;
-  list.push_back(
-    {.value = std::make_shared<const agenda_entry>(std::move(added)),
-     .bytes = bytes});
+  bytes_ += added.save().size();
   has_changed_ = true;
+  keep(std::move(added));
+}
+
+void actor_agenda::keep(agenda_entry stored) {
+  auto& list = stored.due == parked_time ? parked_ : entries_;
+  list.push_back(std::make_shared<const agenda_entry>(std::move(stored)));
 }
 
 } // namespace inbox

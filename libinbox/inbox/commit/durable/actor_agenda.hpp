@@ -123,18 +123,17 @@ public:
   std::optional<std::string> unpark(std::int64_t serial);
 
 private:
-  struct sized_entry {
-    entry value;
-    std::size_t bytes = 0; ///< as JSON
-  };
-
   void insert(agenda_entry added);
+  void keep(agenda_entry stored);
   bool make_room();
 
   std::string id_prefix_;
   std::string damage_;
-  std::vector<sized_entry> entries_;
-  std::vector<sized_entry> parked_;
+  std::vector<entry> entries_;
+  std::vector<entry> parked_;
+  /// At least the size of all entries as JSON. It spares `add` from encoding
+  /// them until the agenda may be full.
+  std::size_t bytes_ = 0;
   std::int64_t last_ = 0;
   bool has_changed_ = false;
 };

@@ -160,18 +160,11 @@ Message read_message([[maybe_unused]] const nlohmann::json& body) {
   }
 }
 
-/// One call of a handler, as JSON.
-struct handled_message {
-  nlohmann::json before; ///< null for the default state
-  nlohmann::json after;  ///< null if the message was refused
-  expected<std::string> reply = "null";
-};
-
-/// Each call reads the state anew, and so sees nothing that is not stored.
+/// @returns the reply as JSON, or the refusal.
 template <class State, class... Arguments>
-handled_message run_handler(const nlohmann::json& stored, effects& out,
-                            const void* dependencies, Arguments... arguments) {
-  auto state = stored.get<actor_state<State>>().value;
+expected<std::string> run_handler(State& state, effects& out,
+                                  const void* dependencies,
+                                  Arguments... arguments) {
   const auto run = [&] {
     return call_actor(state, out, dependencies, std::move(arguments)...);
   };
@@ -181,38 +174,33 @@ handled_message run_handler(const nlohmann::json& stored, effects& out,
       || std::is_void_v<result> || std::is_same_v<result, expected<void>>,
     "inbox: the handler of a continuation returns void or "
     "inbox::expected<void>; answer a promise with effects::reply");
-  handled_message call;
-  if (stored != nlohmann::json::object())
-    call.before = nlohmann::json(state);
-  if constexpr (std::is_void_v<result>)
+  if constexpr (std::is_void_v<result>) {
     run();
-  else
-    call.reply = to_reply(run());
-  if (call.reply)
-    call.after = nlohmann::json(state);
-  return call;
+    return "null";
+  } else {
+    return to_reply(run());
+  }
 }
 
 /// The body of a continuation is its result, with a further field "message".
 template <class State, class Message>
-handled_message handle_message(const nlohmann::json& stored,
-                               const nlohmann::json& body, effects& out,
-                               const void* dependencies) {
+expected<std::string> handle_message(void* object, const nlohmann::json& body,
+                                     effects& out, const void* dependencies) {
+  auto& state = static_cast<actor_state<State>*>(object)->value;
   if constexpr (takes_result<State, Message>)
-    return run_handler<State>(stored, out, dependencies,
-                              read_message<Message>(body.at("message")),
-                              read_result<typename Message::result_type>(body));
+    return run_handler(state, out, dependencies,
+                       read_message<Message>(body.at("message")),
+                       read_result<typename Message::result_type>(body));
   else
-    return run_handler<State>(stored, out, dependencies,
-                              read_message<Message>(body));
+    return run_handler(state, out, dependencies, read_message<Message>(body));
 }
 
 struct named_handler {
   std::string name;
   std::size_t size = 0; ///< of the message's type
-  handled_message (*call)(const nlohmann::json& state,
-                          const nlohmann::json& body, effects&,
-                          const void* dependencies)
+  /// Takes a state that `actor_behavior::decode_state` has returned.
+  expected<std::string> (*call)(void* state, const nlohmann::json& body,
+                                effects&, const void* dependencies)
     = nullptr;
   bool takes_result = false;
   bool returns_promise = false;
@@ -231,7 +219,8 @@ struct actor_behavior {
   actor_limits limits{};
   std::vector<named_handler> handlers{};
   /// Throws if the state cannot be read.
-  void (*check_state)(const nlohmann::json& stored) = nullptr;
+  std::shared_ptr<void> (*decode_state)(const nlohmann::json& stored) = nullptr;
+  nlohmann::json (*encode_state)(const void* state) = nullptr;
   nlohmann::json (*default_state)() = nullptr;
   std::shared_ptr<const void> dependencies{};
 };
@@ -277,8 +266,13 @@ template <class State, class... Messages>
 actor_behavior behavior_of(const actor_limits& limits) {
   actor_behavior behavior{.limits = limits};
   if constexpr (json_convertible<State>) {
-    behavior.check_state = [](const nlohmann::json& stored) {
-      stored.get<actor_state<State>>();
+    using state = actor_state<State>;
+    behavior.decode_state =
+      [](const nlohmann::json& stored) -> std::shared_ptr<void> {
+      return std::make_shared<state>(stored.get<state>());
+    };
+    behavior.encode_state = [](const void* object) {
+      return nlohmann::json(static_cast<const state*>(object)->value);
     };
     behavior.default_state = [] { return nlohmann::json(State{}); };
     add_handlers<State>(behavior, message_list<Messages...>{},

@@ -74,6 +74,24 @@ CAF_TEST(a full agenda is an error that no retry cures) {
   CAF_CHECK(is_refused);
 }
 
+CAF_TEST(the size limit counts stored entries and not removed ones) {
+  const auto large = timer(std::string(300'000, 'x'), 1h);
+  actor_agenda first{"run", ""};
+  first.add(large);
+  actor_agenda stored{"run", first.save().value_or("")};
+  for (int count = 0; count < 3; ++count) {
+    stored.remove_timer(large.name);
+    stored.add(large);
+  }
+  bool is_refused = false;
+  try {
+    actor_agenda{"run", stored.save().value_or("")}.add(large);
+  } catch (const is_permanent&) {
+    is_refused = true;
+  }
+  CAF_CHECK(is_refused);
+}
+
 CAF_TEST(a parked timer is never due and ends with its name) {
   actor_agenda agenda{"run", ""};
   for (const auto* name : {"kept", "cancelled"}) {
