@@ -56,6 +56,7 @@ inbox_suites(features_durable
     durable/actor_lease_test.cpp
     durable/actor_life_test.cpp
     durable/actor_metrics_test.cpp
+    durable/actor_records_test.cpp
     durable/actor_repair_test.cpp
     durable/actor_settings_test.cpp
     durable/actor_sql_test.cpp

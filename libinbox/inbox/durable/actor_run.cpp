@@ -10,6 +10,7 @@
 #include "inbox/replay/workflow_run.hpp"
 #include "inbox/store/durable/actors.hpp"
 #include "inbox/store/mail/next_start.hpp"
+#include "inbox/table/detail/cells.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -82,6 +83,7 @@ private:
     if (actor.has_received)
       write->put_back = actor.messages.front();
     ++write->progress.emplace(actor.progress).first.tries;
+    write->counts_round = true;
     ++round_;
     return {.write = std::move(write)};
   }
@@ -111,6 +113,9 @@ private:
       answer = snooze(held_mail_pause);
     if (!result.has_more)
       write->wakes_after = result.progress.last;
+    if (actor.is_direct && answer && keeps_due_time(result))
+      write->idle_delay = std::clamp(answer->delay(), duration::zero(),
+                                     max_delay);
     if (result.state)
       write->headers = versioned_headers(actor);
     write->state = std::move(result.state);
@@ -121,12 +126,25 @@ private:
       write->erasure = end_writes();
       result.progress.is_unstarted = true; // for a successor
     }
-    if (actor.is_direct && answer && !write->agenda && !result.erases)
-      write->idle_delay = std::clamp(answer->delay(), duration::zero(),
-                                     max_delay);
-    else
+    const bool has_stored_try = round_ != actor.round;
+    write->counts_round = round_ == 0 || has_stored_try
+                          || !is_guarded_by_token(job_.job().of());
+    if (write->counts_round || result.progress.save() != actor.saved_progress)
       write->progress = std::move(result.progress);
-    return end(std::move(write), std::move(answer));
+    write->raises_priority = has_default_priority();
+    return {.write = std::move(write), .answer = std::move(answer)};
+  }
+
+  /// A timer that is put off leaves the job due at the old time. The turn at
+  /// that time finds nothing to do, and sets the right one.
+  [[nodiscard]] bool keeps_due_time(const turn_result& result) const {
+    if (result.erases || has_default_priority())
+      return false;
+    if (!result.agenda)
+      return true;
+    const auto due = time_in(role_cell(job_.job(), column_role::retry_after));
+    return due && due <= result.next_due
+           && role_text(job_.job(), column_role::last_error).empty();
   }
 
   [[nodiscard]] handled answer_for(const turn_result& result) const {
@@ -170,8 +188,8 @@ private:
     }
     auto write = new_write(actor);
     write->wakes_after = actor.last_ordinal;
-    return end(std::move(write),
-               wait_for_code({.reason = why.message()}, true));
+    return {.write = std::move(write),
+            .answer = handled{wait_for_code({.reason = why.message()}, true)}};
   }
 
   /// Replaces a `start` that no code would have written as a state.
@@ -210,16 +228,6 @@ private:
     write->stored_round = round_;
     write->stored_progress = actor.progress;
     return write;
-  }
-
-  /// The priority puts actors that exist ahead of new ones, and lets queries
-  /// find them by the claim index.
-  [[nodiscard]] pause end(std::shared_ptr<turn_write> write,
-                          handled answer) const {
-    write->resets_attempts = job_.attempt() > 1;
-    write->raises_priority
-      = role_cell(job_.job(), column_role::priority).as_integer() == 0;
-    return {.write = std::move(write), .answer = std::move(answer)};
   }
 
   [[nodiscard]] std::optional<std::string>
@@ -263,6 +271,12 @@ private:
 
   [[nodiscard]] std::string actor_key() const {
     return std::string{detail::actor_key_of(job_.job())};
+  }
+
+  /// A higher one puts actors that exist ahead of new ones, and lets queries
+  /// find them by the claim index.
+  [[nodiscard]] bool has_default_priority() const {
+    return role_cell(job_.job(), column_role::priority).as_integer() == 0;
   }
 
   [[nodiscard]] bool is_stopping() const {

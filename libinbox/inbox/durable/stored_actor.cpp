@@ -49,6 +49,7 @@ public:
     actor_.mail = run.delivery;
     for (const auto& record : run.records)
       add(record);
+    actor_.progress = mail_progress::read(actor_.saved_progress);
     if (actor_.has_received)
       put_back_received();
     if (auto& first = actor_.progress.first;
@@ -59,7 +60,6 @@ public:
   }
 
 private:
-  /// The state is read after the records, whose round guards the turn's write.
   expected<void> read_run(const store::executor& tables) {
     const auto id = job_.shared_id();
     if (actor_.run_id.empty()) { // It was enqueued, and not sent a message.
@@ -73,8 +73,14 @@ private:
       .and_then([&](std::vector<step_record> records) {
         run_ = loaded_run{.records = std::move(records)};
         run_->agenda = agenda_in(run_->records, actor_.run_id);
-        return store::read_payloads(tables, {&id, 1});
-      })
+        return is_guarded_by_token(job_.of()) ? expected<void>{}
+                                              : read_state(tables, id);
+      });
+  }
+
+  /// A round guards only a state that was read after it.
+  expected<void> read_state(const store::executor& tables, const value& id) {
+    return store::read_payloads(tables, {&id, 1})
       .and_then([this](const store::rows_by_id& found) -> expected<void> {
         if (found.empty())
           return refuse(errc::interrupted, "the job was deleted");
@@ -144,7 +150,7 @@ private:
     if (record.kind == step_kind::restart)
       actor_.round = leading_number<std::int64_t>(result).value_or(0);
     else if (is_next && record.state == step_state::waiting)
-      actor_.progress = mail_progress::read(result);
+      actor_.saved_progress = result;
     else if (record.kind == step_kind::message
              || record.kind == step_kind::step)
       add_old(record, is_next);
@@ -196,6 +202,7 @@ stored_actor to_stored_actor(const delivery& job,
           .state = std::string{job.payload()},
           .headers = job.headers().value_or(header_map{}),
           .progress = mail_progress::read(records.progress),
+          .saved_progress = records.progress,
           .agenda = {run_id, records.agenda},
           .last_ordinal = records.last_ordinal};
 }

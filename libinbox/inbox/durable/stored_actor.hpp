@@ -10,10 +10,11 @@ namespace inbox {
 /// What the database has of a typed actor when its turn begins.
 struct stored_actor {
   std::string run_id{};
-  std::int64_t round = 0; ///< counts its commits
+  std::int64_t round = 0; ///< zero before its first commit
   std::string state{};
   header_map headers{};
   mail_progress progress{};
+  std::string saved_progress{}; ///< the text that `progress` was read from
   actor_agenda agenda{};
   std::deque<store::stored_message> messages{}; ///< the first unread ones
   bool has_more = false;                        ///< than `messages`

@@ -14,17 +14,21 @@ namespace inbox {
 
 namespace {
 
+bool stays_idle(const pending_write& job) {
+  return is_snoozed(job) && job.end->delay == job.as<turn_write>().idle_delay;
+}
+
 /// Collects what the turns of one transaction write in shared statements.
 class turn_writer {
 public:
-  turn_writer(write_batch& batch, const store::run_counts& counts)
-    : batch_{batch}, tables_{batch.tables()}, counts_{counts} {}
+  turn_writer(write_batch& batch, store::run_counts counts)
+    : batch_{batch}, tables_{batch.tables()}, counts_{std::move(counts)} {}
 
   expected<void> write(std::span<const pending_write> turns) && {
     for (const auto& job : turns)
       if (auto done = add(job, job.as<turn_write>()); !done)
         return done;
-    wait_for_mail(batch_, waits_, counts_, records_);
+    wait_for_mail(batch_, waits_, std::move(counts_), records_);
     for (const auto& job : turns)
       if (auto done = add_job(job, job.as<turn_write>()); !done)
         return done;
@@ -41,50 +45,40 @@ private:
   expected<void> add(const pending_write& job, const turn_write& turn) {
     mail_.push_back(
       {.write = &turn.mail, .job_id = job.id, .run_id = turn.run_id});
-    if (turn.progress)
-      add_records(turn, *turn.progress);
-    if (turn.agenda)
-      add_agenda(turn, *turn.agenda);
-    if (is_snoozed(job) && turn.erasure)
-      erase(job);
-    if (stays_idle(job, turn))
+    add_records(turn);
+    if (job.end == nullptr)
+      return convert_old_records(turn);
+    if (is_snoozed(job) && turn.erasure) {
+      job.end->what = event::ack;
+      erased_.push_back(&job);
+    }
+    if (stays_idle(job))
       return {};
     if (is_snoozed(job) && job.end->delay == duration::zero())
       make_due_now(batch_, job); // which also wakes the claimer
-    else if (turn.wakes_after && is_snoozed(job))
-      waits_.push_back({.job = &job,
-                        .run_id = turn.run_id,
-                        .topic = store::actor_topic,
-                        .last_ordinal = *turn.wakes_after});
-    else if (turn.direct && job.end->what == event::retry_after)
-      stop_waiting(turn);
-    return convert_old_records(turn);
+    else if (is_snoozed(job) || job.end->what == event::retry_after)
+      waits_.push_back(
+        {.job = &job,
+         .run_id = turn.run_id,
+         .topic = is_snoozed(job) && turn.wakes_after ? store::actor_topic : "",
+         .last_ordinal = turn.wakes_after.value_or(0)});
+    return {};
   }
 
-  static bool stays_idle(const pending_write& job, const turn_write& turn) {
-    return is_snoozed(job) && job.end->delay == turn.idle_delay;
-  }
-
-  /// The failed request comes to the mailbox, and must not end the pause.
-  void stop_waiting(const turn_write& turn) {
-    store::append_step(
-      turn.run_id,
-      {.name = "mailbox", .kind = step_kind::mailbox, .started_at = batch_.now},
-      records_);
-  }
-
-  /// The usual snooze shares one write with the state.
+  /// A snooze shares one write with the state. The database may have rejected
+  /// an error's characters.
   expected<void> add_job(const pending_write& job, const turn_write& turn) {
-    const bool is_idle = stays_idle(job, turn);
     auto done = turn.headers
                   ? store::set_headers(tables_, *job.id, *turn.headers)
                   : expected<void>{};
-    if (is_idle || (is_snoozed(job) && job.end->error.empty())) {
-      snoozed_.add(*job.id, turn.state,
-                   is_idle
-                     ? std::nullopt
-                     : std::optional{after_delay(batch_.now, job.end->delay)},
-                   turn.raises_priority);
+    if (is_snoozed(job)) {
+      const auto& error = job.end->error;
+      if (stays_idle(job))
+        snoozed_.add_idle(*job.id, turn.state);
+      else
+        snoozed_.add(*job.id, turn.state,
+                     after_delay(batch_.now, job.end->delay),
+                     batch_.is_last_try ? to_ascii(error) : error);
       batch_.settled_jobs.push_back(job.end->delivery);
       return done;
     }
@@ -98,7 +92,7 @@ private:
                                {&error, 1});
     if (turn.raises_priority)
       raised_.push_back(*job.id);
-    return done.and_then([&] { return reset_attempts(job, turn); });
+    return done;
   }
 
   /// A claim may have passed over a job for which mail came during its turn.
@@ -130,39 +124,29 @@ private:
   }
 
   /// These are the records of a workflow that waits in `receive` after a
-  /// restart, which is how 0.3.0 reads an actor.
-  void add_records(const turn_write& turn, const mail_progress& progress) {
-    store::append_step(turn.run_id,
-                       {.name = "restart",
-                        .kind = step_kind::restart,
-                        .started_at = batch_.now,
-                        .ended_at = batch_.now,
-                        .result = std::to_string(turn.stored_round + 1)},
-                       records_);
-    store::append_step(turn.run_id,
-                       {.name = "next",
-                        .kind = step_kind::message,
-                        .state = step_state::waiting,
-                        .started_at = batch_.now,
-                        .result = progress.save(),
-                        .position = 1},
-                       records_);
-  }
-
-  /// 0.3.0 takes it for a signal that has come early, and keeps it.
-  void add_agenda(const turn_write& turn, const std::string& agenda) {
-    store::append_step(turn.run_id,
-                       {.name = store::agenda_record,
-                        .kind = step_kind::signal,
-                        .started_at = batch_.now,
-                        .ended_at = batch_.now,
-                        .result = agenda},
-                       records_);
-  }
-
-  void erase(const pending_write& job) {
-    job.end->what = event::ack;
-    erased_.push_back(&job);
+  /// restart, which is how 0.3.0 reads an actor. It takes the agenda for a
+  /// signal that has come early, and keeps it.
+  void add_records(const turn_write& turn) {
+    const auto append = [&](step_record record) {
+      record.started_at = batch_.now;
+      if (record.state != step_state::waiting)
+        record.ended_at = batch_.now;
+      store::append_step(turn.run_id, record, records_);
+    };
+    if (turn.counts_round)
+      append({.name = "restart",
+              .kind = step_kind::restart,
+              .result = std::to_string(turn.stored_round + 1)});
+    if (turn.progress)
+      append({.name = "next",
+              .kind = step_kind::message,
+              .state = step_state::waiting,
+              .result = turn.progress->save(),
+              .position = 1});
+    if (turn.agenda)
+      append({.name = store::agenda_record,
+              .kind = step_kind::signal,
+              .result = turn.agenda});
   }
 
   /// A successor has the run, which the end of the old job must not delete.
@@ -195,19 +179,9 @@ private:
     });
   }
 
-  /// The settlement that follows expects the attempt that the row has then.
-  expected<void> reset_attempts(const pending_write& job,
-                                const turn_write& turn) const {
-    if (!turn.resets_attempts || !is_snoozed(job) || !job.end->held)
-      return {};
-    const auto first = tables_.of.jobs->attempts_from() + 1;
-    job.end->held->attempt = first;
-    return store::set_attempt(tables_, *job.id, first);
-  }
-
   write_batch& batch_;
   store::executor tables_;
-  const store::run_counts& counts_;
+  store::run_counts counts_;
   store::turn_ends snoozed_;
   std::vector<value> changed_;
   std::vector<value> states_;
@@ -226,8 +200,7 @@ expected<void> store_rejection(write_batch& batch, pending_write job,
   turn_write note;
   note.run_id = turn.run_id;
   note.stored_round = turn.stored_round;
-  note.deletes_old_records = turn.deletes_old_records;
-  note.resets_attempts = turn.resets_attempts;
+  note.counts_round = turn.counts_round;
   if (turn.direct) {
     note.idle_delay = job.end->delay;
   } else {
@@ -235,7 +208,7 @@ expected<void> store_rejection(write_batch& batch, pending_write job,
                          .on_rejected(turn.handled, why);
     if (is_snoozed(job)) {
       job.end->delay = pause;
-      job.end->error = to_ascii(error_text(why.message()));
+      job.end->error = error_text(why.message());
     }
   }
   job.write = &note;
@@ -244,20 +217,19 @@ expected<void> store_rejection(write_batch& batch, pending_write job,
 
 } // namespace
 
-/// A turn that leaves its actor idle counts no round. Its lease is its guard,
-/// and no other claim of a job that is not due has the same token.
+/// A turn that leaves its actor idle reads nothing; see `is_guarded_by_token`.
 expected<void> turn_write::apply(write_batch& batch,
                                  std::span<const pending_write> writes) const {
   std::vector<expected_round> rounds;
   for (const auto& job : writes)
-    if (const auto& turn = job.as<turn_write>();
-        !is_snoozed(job) || job.end->delay != turn.idle_delay)
+    if (const auto& turn = job.as<turn_write>(); !stays_idle(job))
       rounds.push_back({.run_id = turn.run_id, .round = turn.stored_round});
   return check_rounds(batch.tables(), rounds)
-    .and_then([&](const store::run_counts& counts) {
-      return batch.rejection ? store_rejection(batch, writes.front(), counts,
-                                               *batch.rejection)
-                             : turn_writer{batch, counts}.write(writes);
+    .and_then([&](store::run_counts counts) {
+      return batch.rejection
+               ? store_rejection(batch, writes.front(), counts,
+                                 *batch.rejection)
+               : turn_writer{batch, std::move(counts)}.write(writes);
     });
 }
 

@@ -20,8 +20,9 @@ public:
                        std::span<const pending_write> writes) const override;
 
   std::string run_id;
-  /// The write is refused if the actor has committed since this round.
+  /// The write is refused if the actor has counted a round since this one.
   std::int64_t stored_round = 0;
+  bool counts_round = false;
   mail_progress stored_progress;
 
   /// Deletes the records of `stored_actor::has_old_records`.
@@ -33,19 +34,17 @@ public:
   std::optional<std::string> agenda;
   std::optional<std::string> last_error; ///< while the job goes on running
   mail_write mail;
-  std::vector<std::int64_t> handled; ///< see `turn_result`
-  /// Nothing leaves the records and the round as they are.
-  std::optional<mail_progress> progress;
+  std::vector<std::int64_t> handled;     ///< see `turn_result`
+  std::optional<mail_progress> progress; ///< nothing if it is unchanged
 
   // These apply if the job is settled with a snooze.
-  bool resets_attempts = false;
-  /// A message with a higher ordinal makes the job due.
+  /// A message with a higher ordinal makes the job due. Without it, none does.
   std::optional<std::int64_t> wakes_after;
   /// If this is set, the snooze becomes an ack with these writes. So no layer
   /// or policy can end an actor, and a rejected turn does not.
   std::shared_ptr<const job_writes> erasure;
 
-  bool raises_priority = false;
+  bool raises_priority = false; ///< Any snooze but an idle one does so too.
 
   /// Is told of `ended` after the commit; may be null.
   std::shared_ptr<message_observer> observer;
@@ -54,8 +53,8 @@ public:
 
   shared_turn direct; ///< null unless it has handled requests directly
   direct_turn::replies direct_replies;
-  /// Such a turn has left its records alone. A snooze with this delay keeps the
-  /// job's due time, which a sender may have changed.
+  /// A snooze with this delay keeps the job's due time, which a sender may have
+  /// changed. So the mailbox is not read.
   std::optional<duration> idle_delay;
 };
 

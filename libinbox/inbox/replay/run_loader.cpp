@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <bit>
 
+#include "inbox/decisions/job_history.hpp"
 #include "inbox/store/claims/payloads.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/mail/signal_batch.hpp"
@@ -21,10 +22,8 @@ constexpr std::int64_t most_loaded_messages = 3072;
 constexpr std::size_t max_loaded_message = 4096;
 
 std::string role_text_of(const delivery& job, column_role role) {
-  const auto at = job.of().description.position(role);
-  if (!at || *at >= job.columns().size() || job.columns().at(*at).is_null())
-    return {};
-  return id_text(job.columns().at(*at));
+  const auto cell = role_cell(job, role);
+  return cell.is_null() ? "" : id_text(cell);
 }
 
 /// Reads the records, states and mail of claimed jobs. For typed actors on
@@ -44,16 +43,17 @@ public:
   }
 
   expected<loaded_runs> load() && {
-    const bool is_one_trip = tables_.of.queue->holds_actors
+    const bool is_one_trip = is_guarded_by_token(*tables_.of.queue)
                              && tables_.traits().pipelines_reads;
     const auto read_all = [this] {
-      return read_jobs().and_then([this] {
+      return read_records().and_then([this] {
         return store::read_next_messages(tables_, run_ids_, most_messages_,
                                          max_loaded_message, messages_);
       });
     };
     return (is_one_trip ? store::transact_pipelined(tables_.database, read_all)
-                        : read_jobs())
+                        : read_records())
+      .and_then([this] { return read_states(); })
       .and_then([&] {
         find_runs();
         return is_one_trip ? expected<void>{} : read_mail();
@@ -63,12 +63,17 @@ public:
   }
 
 private:
-  expected<void> read_jobs() {
-    return records_
-      .read(tables_, run_ids_,
-            max_records_of_actor * std::bit_ceil(ids_.size()))
-      .and_then(
-        [this] { return store::read_payloads_later(tables_, ids_, states_); });
+  expected<void> read_records() {
+    return records_.read(tables_, run_ids_,
+                         max_records_of_actor * std::bit_ceil(ids_.size()));
+  }
+
+  expected<void> read_states() {
+    if (is_guarded_by_token(*tables_.of.queue))
+      return {};
+    return store::read_payloads(tables_, ids_).map([this](auto found) {
+      states_ = std::move(found);
+    });
   }
 
   /// A job may have lost its lease while it waited, and restarted elsewhere.
@@ -83,7 +88,7 @@ private:
     auto records = records_.records();
     for (const auto& job : jobs_) {
       auto found = records.extract(role_text_of(*job, column_role::run_id));
-      if (!found || is_outdated(*job))
+      if (!found || (!is_guarded_by_token(job->of()) && is_outdated(*job)))
         continue;
       auto& run = runs_[job->number()];
       run.records = std::move(found.mapped());
@@ -254,6 +259,10 @@ deliver_before_deadlines(const store::executor& tables,
            .is_held = since.has_value()});
       return all;
     });
+}
+
+bool is_guarded_by_token(const subscription& queue) noexcept {
+  return queue.holds_actors && queue.lease_step <= 1ms;
 }
 
 std::string unique_key_of(const delivery& job) {

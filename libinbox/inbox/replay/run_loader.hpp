@@ -57,6 +57,11 @@ expected<std::vector<mail_delivery>>
 deliver_before_deadlines(const store::executor& tables,
                          std::span<const delivery* const> jobs, time_point now);
 
+/// Whether the queue's typed actors get a different lease token with each
+/// claim. The token alone then keeps a turn that has lost its lease from
+/// committing. Otherwise each turn also counts a round; see `check_rounds`.
+[[nodiscard]] bool is_guarded_by_token(const subscription& queue) noexcept;
+
 /// Empty if the job has none.
 std::string unique_key_of(const delivery& job);
 

@@ -11,6 +11,7 @@
 #include "inbox/actors/workflow/message_meter.hpp"
 #include "inbox/actors/workflow/step_timer.hpp"
 #include "inbox/commit/job_channel.hpp"
+#include "inbox/replay/run_loader.hpp"
 #include "inbox/store/claims/record_runs.hpp"
 #include "inbox/table/standard_table.hpp"
 
@@ -29,9 +30,8 @@ bool may_share(const statement_set& of) {
 /// A direct turn relies on a lease whose token does not repeat.
 std::shared_ptr<request_line> request_line_for(const queue_settings& settings) {
   const auto& queue = settings.statements->of();
-  if (!queue.holds_actors || !queue.settings.direct_requests
-      || !is_standard_table(queue.description) || queue.lease_step > 1ms
-      || queue.settings.ordered_by_key)
+  if (!is_guarded_by_token(queue) || !queue.settings.direct_requests
+      || !is_standard_table(queue.description) || queue.settings.ordered_by_key)
     return nullptr;
   const auto& handler = std::get<workflow_handler>(settings.target);
   return std::make_shared<request_line>(handler, *handler.actor_type());

@@ -20,11 +20,27 @@ constexpr std::size_t most_named_actors = 5;
 
 using viewed_actors = std::vector<store::viewed_actor>;
 
+/// A job stays due at the old time when its actor puts off a timer. An agenda
+/// may be large, so they are read one at a time.
+expected<void> correct_due_time(const store::executor& tables,
+                                store::viewed_actor& actor) {
+  if (!actor.due || actor.unread > 0 || !actor.last_error.empty())
+    return {};
+  return store::read_agenda(tables, actor.run_id).map([&](const auto& saved) {
+    const actor_agenda agenda{actor.run_id, saved};
+    if (const auto next = agenda.first([](const auto&) { return true; }))
+      actor.due = std::max(actor.due, std::optional{next->due});
+  });
+}
+
 expected<viewed_actors> view_with_hangs(const store::executor& tables,
                                         std::span<const value> ids) {
   auto actors = store::view_actors(tables, ids);
   if (!actors || actors->empty())
     return actors;
+  for (auto& actor : *actors)
+    if (auto done = correct_due_time(tables, actor); !done)
+      return tl::make_unexpected(std::move(done).error());
   return read_actor_activity(tables).map([&](const actor_activity& activity) {
     for (const auto& message : activity.hanging)
       for (auto& actor : *actors)

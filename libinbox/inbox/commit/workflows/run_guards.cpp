@@ -25,19 +25,21 @@ expected<store::run_counts> check_rounds(const store::executor& tables,
 }
 
 void wait_for_mail(write_batch& batch, std::span<const mail_wait> waits,
-                   const store::run_counts& counts,
-                   std::vector<value>& records) {
-  for (const auto& wait : waits)
-    if (const auto count = counts.find(wait.run_id);
-        count != counts.end() && count->second.last_ordinal > wait.last_ordinal)
+                   store::run_counts counts, std::vector<value>& records) {
+  for (const auto& wait : waits) {
+    const auto& stored = counts[std::string{wait.run_id}];
+    if (!wait.topic.empty() && stored.last_ordinal > wait.last_ordinal)
       make_due_now(batch, *wait.job);
-    else
+    else if (stored.awaited_topic != wait.topic)
       store::append_step(wait.run_id,
                          {.name = "mailbox",
                           .kind = step_kind::mailbox,
                           .started_at = batch.now,
-                          .result = std::string{wait.topic}},
+                          .result = wait.topic.empty()
+                                      ? std::nullopt
+                                      : std::optional<std::string>{wait.topic}},
                          records);
+  }
 }
 
 } // namespace inbox

@@ -31,7 +31,7 @@ expected<store::run_counts> check_rounds(const store::executor& tables,
 struct mail_wait {
   const pending_write* job = nullptr;
   std::string_view run_id;
-  std::string_view topic;
+  std::string_view topic; ///< empty for a pause that no message may end
   std::int64_t last_ordinal = 0;
 };
 
@@ -39,7 +39,6 @@ struct mail_wait {
 /// or it will find the awaited topic and wake the job.
 /// @param records receives what `store::overwrite_steps` has to write.
 void wait_for_mail(write_batch& batch, std::span<const mail_wait> waits,
-                   const store::run_counts& counts,
-                   std::vector<value>& records);
+                   store::run_counts counts, std::vector<value>& records);
 
 } // namespace inbox

@@ -38,13 +38,4 @@ expected<rows_by_id> read_payloads(const executor& tables,
     tables, write(tables.sql, tables.of, "{payload}, {headers}").text, ids);
 }
 
-expected<void> read_payloads_later(const executor& tables,
-                                   std::span<const value> ids,
-                                   rows_by_id& found) {
-  return tables.read(
-    "SELECT {id}, {payload} FROM {jobs} WHERE {id} IN (?) AND "
-    "{filter:in_queue}",
-    {ids}, [&found](const row& job) { found[id_text(job.at(0))] = job; });
-}
-
 } // namespace inbox::store

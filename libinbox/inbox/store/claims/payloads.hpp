@@ -20,10 +20,4 @@ expected<rows_by_id> read_payload_sizes(const executor& tables,
 expected<rows_by_id> read_payloads(const executor& tables,
                                    std::span<const value> ids);
 
-/// The id and payload of at most 128 jobs. It fills `found` as `executor::read`
-/// does.
-expected<void> read_payloads_later(const executor& tables,
-                                   std::span<const value> ids,
-                                   rows_by_id& found);
-
 } // namespace inbox::store

@@ -1,7 +1,5 @@
 #pragma once
 
-#include <map>
-
 #include "inbox/store/executor.hpp"
 
 namespace inbox::store {
@@ -10,9 +8,11 @@ namespace inbox::store {
 /// each job. It takes the place of a snooze.
 class turn_ends {
 public:
-  /// @param due nothing keeps the job's due time and its last error.
+  /// Keeps the job's due time and its last error.
+  void add_idle(const value& id, const std::optional<std::string>& state);
+  /// Also raises a priority of 0. @param error may be empty.
   void add(const value& id, const std::optional<std::string>& state,
-           std::optional<time_point> due, bool raises_priority);
+           time_point due, const std::string& error);
 
   /// @param on_due is called, as by `executor::read`, if a job that has kept
   ///        its due time is due.
@@ -21,14 +21,13 @@ public:
                                      const std::function<void()>& on_due) const;
 
 private:
-  struct jobs {
-    std::vector<value> ids;
-    std::vector<value> states;
-    std::vector<value> due_times;
-  };
-
-  /// By whether they get a due time, and a higher priority.
-  std::map<std::pair<bool, bool>, jobs> groups_;
+  std::vector<value> idle_ids_;
+  std::vector<value> idle_states_;
+  std::vector<value> ids_;
+  std::vector<value> states_;
+  std::vector<value> due_times_;
+  std::vector<value> errors_;
+  bool has_errors_ = false;
 };
 
 } // namespace inbox::store

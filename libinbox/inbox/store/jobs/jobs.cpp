@@ -169,12 +169,6 @@ expected<void> restart_job(const executor& tables, const value& id,
                          attempt ? value{*attempt} : value{}, id});
 }
 
-expected<void> set_attempt(const executor& tables, const value& id,
-                           std::int64_t attempt) {
-  return tables.execute("UPDATE {jobs} SET {attempt} = ? WHERE {id} = ?",
-                        {attempt, id});
-}
-
 expected<void> set_headers(const executor& tables, const value& id,
                            const std::string& json) {
   return tables.execute("UPDATE {jobs} SET {headers} = ? WHERE {id} = ?",

@@ -78,9 +78,6 @@ expected<void> restart_job(const executor& tables, const value& id,
                            const std::string& payload,
                            std::optional<std::int64_t> attempt);
 
-expected<void> set_attempt(const executor& tables, const value& id,
-                           std::int64_t attempt);
-
 expected<void> set_headers(const executor& tables, const value& id,
                            const std::string& json);
 

@@ -1,11 +1,11 @@
 #include "inbox/store/mail/mailbox.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include "inbox/statements/value_size.hpp"
 #include "inbox/store/column_arrays.hpp"
 #include "inbox/store/key_match.hpp"
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox::store {
 
@@ -149,12 +149,13 @@ expected<run_counts> read_run_counts(const executor& tables,
       run_counts by_run;
       for (const auto& record : found) {
         auto& count = by_run[text_at(record, 0)];
-        const auto round = text_at(record, 2);
-        if (record.at(1).as_octets() == "mailbox")
+        auto result = text_at(record, 2);
+        if (record.at(1).as_octets() == "mailbox") {
           count.last_ordinal = record.at(3).as_integer().value_or(0);
-        else
-          std::from_chars(round.data(), round.data() + round.size(),
-                          count.round);
+          count.awaited_topic = std::move(result);
+        } else {
+          count.round = leading_number<std::int64_t>(result).value_or(0);
+        }
       }
       return by_run;
     });

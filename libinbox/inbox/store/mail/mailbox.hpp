@@ -5,7 +5,8 @@
 //
 // A run that has messages, or waits for one, also has a record of the kind
 // `mailbox` in inbox_steps. It counts the messages, and its result is
-// the topic that the workflow waits for.
+// the topic that the workflow waits for. A message of that topic makes the job
+// due, and clears it unless `signal_receiver::keeps_topic`.
 
 #include <map>
 
@@ -75,6 +76,7 @@ expected<void> close_request(const executor& tables, std::string_view run_id,
 struct run_count {
   std::int64_t round = 0;        ///< its restarts
   std::int64_t last_ordinal = 0; ///< of its newest message
+  std::string awaited_topic{};   ///< empty if no message wakes it
 };
 /// By run id. A run without such records is left out.
 using run_counts = std::map<std::string, run_count, std::less<>>;
