@@ -2,76 +2,21 @@
 
 #include <algorithm>
 #include <map>
+#include <tuple>
 
 #include "inbox/commit/durable/actor_mail.hpp"
+#include "inbox/commit/durable/agenda_json.hpp"
 #include "inbox/commit/durable/permanent_error.hpp"
 #include "inbox/values/text/numbers.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
 
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(reply_target, request_key, message_tag,
-                                   sender, message)
-NLOHMANN_JSON_SERIALIZE_ENUM(agenda_entry::kind,
-                             {{agenda_entry::kind::timer, "timer"},
-                              {agenda_entry::kind::call, "call"},
-                              {agenda_entry::kind::promise, "promise"}})
-
 namespace {
 
 /// A parked timer is stored as one that is due in the year 8307. So 0.4.0 also
 /// removes it when it is replaced or cancelled.
 constexpr time_point parked_time{duration{200'000'000'000'000'000}};
-
-/// Times are in microseconds since 1970, as in the other records.
-nlohmann::json write_agenda_entry(const agenda_entry& entry) {
-  nlohmann::json stored{{"kind", entry.what},
-                        {"serial", entry.serial},
-                        {"due", entry.due.time_since_epoch().count()}};
-  if (entry.what == agenda_entry::kind::promise)
-    stored["target"] = entry.target;
-  else
-    stored["message"] = entry.message;
-  if (entry.unknown_since)
-    stored["unknown_since"] = entry.unknown_since->time_since_epoch().count();
-  if (!entry.name.empty())
-    stored["name"] = entry.name;
-  if (entry.repeats())
-    stored.update({{"period", entry.period.count()},
-                   {"tick", entry.tick.time_since_epoch().count()}});
-  if (entry.failures > 0)
-    stored.update({{"failures", entry.failures}, {"error", entry.error}});
-  if (entry.promise != 0)
-    stored["promise"] = entry.promise;
-  if (!entry.trace.empty())
-    stored["trace"] = entry.trace;
-  return stored;
-}
-
-agenda_entry read_agenda_entry(nlohmann::json stored) {
-  const auto span = [&stored](const char* field) {
-    return duration{stored.value(field, std::int64_t{0})};
-  };
-  const auto kind = stored.at("kind").get<agenda_entry::kind>();
-  if (stored.at("kind") != nlohmann::json(kind))
-    throw std::runtime_error{"the kind " + stored.at("kind").dump()
-                             + " is unknown"};
-  return {.what = kind,
-          .serial = stored.at("serial").get<std::int64_t>(),
-          .due = time_point{duration{stored.at("due").get<std::int64_t>()}},
-          .message = std::move(stored["message"]),
-          .unknown_since = stored.contains("unknown_since")
-                             ? std::optional{time_point{span("unknown_since")}}
-                             : std::nullopt,
-          .name = stored.value("name", ""),
-          .period = span("period"),
-          .tick = time_point{span("tick")},
-          .failures = stored.value("failures", 0U),
-          .error = stored.value("error", ""),
-          .promise = stored.value("promise", std::int64_t{0}),
-          .target = stored.value("target", reply_target{}),
-          .trace = stored.value("trace", header_map{})};
-}
 
 step_record describe_entry(const agenda_entry& entry) {
   step_record record{.kind = step_kind::sleep,
@@ -106,7 +51,11 @@ std::string agenda_entry::save() const {
 
 std::optional<agenda_entry> agenda_entry::read(std::string_view saved) {
   try {
-    return read_agenda_entry(nlohmann::json::parse(saved));
+    std::optional<agenda_entry> found;
+    std::ignore = parse_agenda(
+      R"({"last":0,"entries":[)" + std::string{saved} + "]}",
+      [&found](agenda_entry& one) { found = std::move(one); });
+    return found;
   } catch (const std::exception&) {
     return std::nullopt;
   }
@@ -133,10 +82,8 @@ actor_agenda::actor_agenda(std::string_view run_id, std::string_view stored)
   if (stored.empty())
     return;
   try {
-    auto parsed = nlohmann::json::parse(stored);
-    last_ = parsed.at("last").get<std::int64_t>();
-    for (auto& one : parsed.at("entries").get_ref<nlohmann::json::array_t&>())
-      keep(read_agenda_entry(std::move(one)));
+    last_ = parse_agenda(stored,
+                         [this](agenda_entry& one) { keep(std::move(one)); });
   } catch (const std::exception& error) {
     clear();
     damage_ = "its timers and open requests cannot be read: "

@@ -41,6 +41,32 @@ CAF_TEST(entries come by time and then by age and survive being stored) {
   CAF_CHECK_EQUAL(stored.next_serial(), 4);
 }
 
+CAF_TEST(all fields of an entry are read back and unknown ones are ignored) {
+  auto entry = timer("meter", 1h, 1min);
+  entry.message = nlohmann::json::parse(
+    R"({"ring": {"due": [1, -2.5, {"entries": [[], {}]}], "last": [null, true]}})");
+  entry.unknown_since = start;
+  entry.failures = 2;
+  entry.error = "no \"luck\"";
+  entry.promise = 7;
+  entry.trace = {{"traceparent", "00-1"}};
+  const agenda_entry promise{
+    .what = agenda_entry::kind::promise,
+    .target = {.request_key = "key", .sender = {1, 2}}};
+  for (const auto& saved : {entry.save(), promise.save()}) {
+    const actor_agenda agenda{
+      "run",
+      R"({"new": [{"last": 9}], "last": 4, "entries": [{"new": {"due": []},)"
+        + saved.substr(1) + "]}"};
+    CAF_REQUIRE_EQUAL(agenda.damage(), "");
+    CAF_CHECK_EQUAL(agenda.next_serial(), 5);
+    CAF_CHECK_EQUAL(first_of(agenda)->save(), saved);
+    CAF_CHECK_EQUAL(agenda_entry::read(saved).value_or(agenda_entry{}).save(),
+                    saved);
+  }
+  CAF_CHECK(!agenda_entry::read(""));
+}
+
 CAF_TEST(a late tick keeps its phase and a failed one backs off) {
   actor_agenda agenda{"run", ""};
   agenda.add(timer("meter", 1min, 1min));
@@ -118,7 +144,8 @@ CAF_TEST(a damaged record is reported and is not written again) {
   for (
     const auto* stored :
     {R"({"last": 1, "entries": [{"kind": "timer", "seri)", "[]", "null",
-     R"({"last": 1, "entries": null})",
+     R"({"last": 1, "entries": null})", R"({"entries": []})",
+     R"({"last": 1, "entries": [1]})", R"({"last": 1, "entries": [[{}]]})",
      R"({"last": 1, "entries": [{"kind": "timer", "serial": 1}]})",
      R"({"last": 1, "entries": [{"kind": "odd", "serial": 1, "due": 1}]})"}) {
     const actor_agenda agenda{"run", stored};
