@@ -24,6 +24,12 @@ void direct_turn::set_records(store::actor_records records) {
   records_ = std::move(records);
 }
 
+void direct_turn::defer() {
+  if (defer_ && defer_(offers_))
+    on_end_ = nullptr;
+  end();
+}
+
 /// A repeat, and what follows it, is left to the mailbox.
 std::optional<stored_actor> direct_turn::load(const delivery& job) {
   auto actor = to_stored_actor(job, records_);
@@ -173,6 +179,9 @@ expected<direct_claim> claim_directly(const store::executor& tables,
                        turn.mapped()->set_records(
                          std::move(leased.records[at]));
                    }
+                   for (const auto& key : leased.busy_keys)
+                     if (auto turn = unclaimed.extract(key))
+                       turn.mapped()->defer();
                    return found;
                  });
   for (const auto& [key, turn] : unclaimed)

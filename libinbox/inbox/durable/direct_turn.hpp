@@ -13,9 +13,16 @@ public:
   /// The replies of one run of the handlers, by request key.
   using replies = std::map<std::string, store::stored_reply, std::less<>>;
 
-  /// @param on_end is called once, after the callers have been told.
-  direct_turn(std::vector<shared_offer> offers, std::function<void()> on_end)
-    : offers_{std::move(offers)}, on_end_{std::move(on_end)} {}
+  /// Returns false if the offers cannot wait for a later lease.
+  using deferral = std::function<bool(const std::vector<shared_offer>&)>;
+
+  /// @param on_end is called once, after the callers have been told, unless
+  ///        `defer` has taken the offers back.
+  direct_turn(std::vector<shared_offer> offers, std::function<void()> on_end,
+              deferral defer = nullptr)
+    : offers_{std::move(offers)},
+      on_end_{std::move(on_end)},
+      defer_{std::move(defer)} {}
   ~direct_turn() { end(); }
   direct_turn(const direct_turn&) = delete;
   direct_turn& operator=(const direct_turn&) = delete;
@@ -28,6 +35,8 @@ public:
   void list_own_keys(std::vector<store::request_address>& requests) const;
   void add_earlier_reply(store::stored_reply reply);
   void set_records(store::actor_records records);
+  /// Leaves the requests to a later lease if that is allowed, and ends.
+  void defer();
 
   /// The actor, with the requests as its mail. Nothing if it has other work;
   /// the requests have then gone to the mailbox. A layer may repeat the turn,
@@ -54,6 +63,7 @@ private:
   replies earlier_replies_;
   std::mutex mutex_;
   std::function<void()> on_end_;
+  deferral defer_;
   bool is_committing_ = false;
   std::optional<failure> unconfirmed_; ///< why a commit's outcome is unknown
 };
@@ -66,7 +76,8 @@ struct direct_claim {
   std::vector<shared_turn> turns{}; ///< one for each job
 };
 
-/// Leases the actors that are idle. The turns of the others end.
+/// Leases the actors that are idle. The turn of a busy actor without mail is
+/// deferred, and the other turns end.
 /// @param turns at most 128, of different actors.
 expected<direct_claim> claim_directly(const store::executor& tables,
                                       std::span<const shared_turn> turns,

@@ -32,9 +32,19 @@ public:
   /// Gives back what `take` could return.
   void give_back();
 
+  /// A deferred turn waits for one tick, and twice as long each further time.
+  /// @returns whether any still waits, and needs another tick.
+  [[nodiscard]] bool tick();
+
 private:
+  struct actor_line {
+    std::list<shared_offer> offers;
+    int deferrals = 0; ///< since its last turn ended
+  };
+
   [[nodiscard]] bool needs_mailbox(const request_offer& requests) const;
   void make_ready(const std::string& actor_key);
+  bool defer(const std::vector<shared_offer>& offers);
   void on_turn_end(const std::string& actor_key);
 
   workflow_handler handler_;
@@ -43,8 +53,10 @@ private:
   mutable std::mutex mutex_;
   std::function<void()> notify_; ///< empty while it is closed
   /// The offers that wait, for each actor that has any or has a turn.
-  std::unordered_map<std::string, std::list<shared_offer>> lines_;
+  std::unordered_map<std::string, actor_line> lines_;
   std::deque<std::string> ready_; ///< those with offers and without a turn
+  /// The ticks after which each deferred actor is ready again.
+  std::unordered_map<std::string, int> deferred_;
 };
 
 } // namespace inbox

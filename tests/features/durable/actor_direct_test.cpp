@@ -7,6 +7,7 @@
 
 #include "inbox/actors/durable_handle.hpp"
 #include "inbox/durable/request_offer.hpp"
+#include "inbox/store/durable/idle_actors.hpp"
 #include "inbox/test/queue_host.hpp"
 
 using namespace inbox;
@@ -231,6 +232,75 @@ CAF_TEST(an actor is idle again once the lease of a killed direct turn ends) {
     CAF_CHECK_EQUAL(counts.idle_actors, 1U);
     CAF_CHECK_EQUAL(unbox(stand.ask("b")), "a;b;");
     CAF_CHECK_EQUAL(shop.db->count("SELECT max(attempts) FROM inbox_jobs"), 0);
+  });
+}
+
+CAF_TEST(only an actor without mail or trouble counts as busy) {
+  on_each_database([](workflow_shop& shop) {
+    std::vector<value> keys{"jobs/missing"};
+    {
+      const running server{shop, nothing};
+      for (const std::string key :
+           {"idle", "leased", "mailed", "queued", "killed", "failing"}) {
+        ask(shop, key, "a");
+        keys.emplace_back("jobs/" + key);
+      }
+    }
+    const auto source = shop.database();
+    const auto link = source->connect();
+    unbox(link->open());
+    const auto lease = [&](std::span<const value> wanted) {
+      return unbox(
+        store::lease_idle_actors({*link, source->speaks(), shop.queue}, wanted,
+                                 host_now(), [] { return expected<void>{}; }));
+    };
+    CAF_REQUIRE_EQUAL(lease(std::span{keys}.subspan(2, 4)).records.size(), 4U);
+    send(shop, "mailed", "b");
+    shop.db->run("INSERT INTO inbox_jobs (queue, partition_key) VALUES "
+                 "('inbox.signals', 'jobs/queued')");
+    shop.db->run("UPDATE inbox_jobs SET locked_until = "
+                 + shop.db->instant(host_now() - 1min)
+                 + " WHERE unique_key = 'jobs/killed'");
+    shop.db->run(
+      "UPDATE inbox_jobs SET attempts = 1 WHERE unique_key = 'jobs/failing'");
+    const auto found = lease(keys);
+    CAF_CHECK_EQUAL(found.records.size(), 1U);
+    CAF_CHECK(found.busy_keys == std::set<std::string>{"jobs/leased"});
+  });
+}
+
+CAF_TEST(a request waits for the direct turn of another process) {
+  on_each_database([](workflow_shop& shop) {
+    std::atomic<bool> has_waited{false};
+    service other{shop.make_pool(), {.log = [](const log_entry&) {}}};
+    const script note = [&](machine&, const std::string& text, effects& out) {
+      if (text == "y" && out.job().job().direct())
+        has_waited = true;
+    };
+    unbox(other.serve(machines_of(shop), note, quick_settings()).start());
+    std::future<expected<std::string>> second;
+    direct_stand stand{shop, [&](machine&, const std::string&, effects& out) {
+                         if (!out.job().job().direct())
+                           return;
+                         second = std::async(std::launch::async,
+                                             [&, key = std::string{out.key()}] {
+                                               return machines_of(shop).ask(
+                                                 other, key, poke{"y"}, 2min);
+                                             });
+                         // Long enough for the other process to meet this
+                         // lease.
+                         second.wait_for(25ms);
+                       }};
+    // A slow machine sends either request to the mailbox.
+    int tries = 0;
+    CAF_CHECK(eventually([&] {
+      stand.key = std::to_string(++tries);
+      unbox(stand.ask("a"));
+      CAF_REQUIRE_EQUAL(unbox(stand.ask("x")), "a;x;");
+      if (second.valid())
+        CAF_REQUIRE_EQUAL(unbox(second.get()), "a;x;y;");
+      return has_waited.load();
+    }));
   });
 }
 

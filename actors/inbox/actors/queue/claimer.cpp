@@ -14,6 +14,8 @@ constexpr duration own_look = 30s;
 /// have had no room for so long. A slow database is no reason: the mailbox
 /// would cost it more.
 constexpr duration longest_wait_for_credit = 50ms;
+/// The tick of requests that wait for another process's direct turn.
+constexpr duration deferral_tick = 2ms;
 
 class claimer_state {
 public:
@@ -320,6 +322,11 @@ private:
         tell_anonymously(self, poll{poll::timer::offers});
       })
               : line.close();
+    if (const auto now = steady_now(self_); now >= next_tick_ && line.tick()) {
+      next_tick_ = now + deferral_tick;
+      tell_after(self_, claimer{self_}, deferral_tick,
+                 poll{poll::timer::offers});
+    }
     const auto ready = line.ready();
     const auto limit = loop_->order_direct(std::min(ready, max_loaded_actors));
     if (limit > 0) {
@@ -401,6 +408,7 @@ private:
   std::vector<instant> steps_armed_{instant::max()}; ///< as `armed_`
   bool is_draining_ = false;
   bool is_line_open_ = false;
+  instant next_tick_{};     ///< of the line
   bool is_patient_ = false; ///< the timer for it is armed
   bool has_leased_ = false; ///< an idle actor, since then
   std::optional<claim_log> log_;

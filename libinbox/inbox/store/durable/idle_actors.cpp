@@ -14,9 +14,11 @@ namespace inbox::store {
 
 namespace {
 
-/// A job without an attempt has no lease. No index serves this condition.
-constexpr auto is_idle_actor
-  = "COALESCE(queue, queue) = ? AND status = 'pending' AND attempts = 0 AND "
+/// The actor is idle, or in a direct turn. A job without an attempt has no
+/// lease. No index serves this condition.
+constexpr auto is_not_due
+  = "COALESCE(queue, queue) = ? AND attempts = CASE WHEN status = 'pending' "
+    "THEN 0 WHEN status = 'running' AND locked_until > ? THEN 1 END AND "
     "run_id IS NOT NULL AND (run_at > ?) IS TRUE AND finished_at IS NULL";
 
 constexpr auto set_idle_lease
@@ -57,9 +59,12 @@ public:
       add_claimed(rows, jobs_, job);
       auto& records = all.records.emplace_back(
         std::move(records_[role_at(job, column_role::run_id)]));
-      records.has_queued_mail = must_queue(
-        role_at(job, column_role::unique_key));
+      const auto key = role_at(job, column_role::unique_key);
+      records.has_queued_mail = must_queue(key);
+      busy_keys_.erase(key);
     }
+    std::erase_if(busy_keys_, [this](auto& key) { return must_queue(key); });
+    all.busy_keys = std::move(busy_keys_);
     all.jobs.rows = std::move(rows).finish();
     return all;
   }
@@ -88,27 +93,45 @@ private:
   /// The update does not see a version that is newer than its snapshot, so the
   /// records belong to the row. If a crash of the server loses the lease, the
   /// turn cannot commit. So the lease need not be flushed.
+  /// The row of a busy actor has only its key, in the place of the round.
   expected<void> lease_in_one_statement(std::span<const value> keys) {
-    const auto on_job = [this](const row& job) {
-      add_records(role_at(job, column_role::run_id), job,
-                  jobs_.claimed().size());
+    const auto width = jobs_.claimed().size();
+    const auto on_job = [this, width](const row& job) {
+      if (job.at(0).is_null()) {
+        busy_keys_.insert(text_at(job, width));
+        return;
+      }
+      add_records(role_at(job, column_role::run_id), job, width);
       leased_.push_back(job);
     };
+    std::string no_job;
+    for (std::size_t column = 0; column < width; ++column)
+      no_job += "NULL, ";
+    const auto& queue = tables_.of.queue->group();
+    const auto wanted = column_arrays("t", keys);
+    const auto has_key = sql::by_unique_key(jobs_, sql::literal("wanted"));
     return tables_
       .execute("SELECT set_config('synchronous_commit', ?, true)", {"off"})
       .and_then([&] {
         return tables_.read(
           std::string{"WITH leased AS (UPDATE {jobs}"} + set_idle_lease
             + "ctid = ANY (ARRAY(SELECT job.ctid FROM unnest(?) AS wanted, "
-              "LATERAL (SELECT ctid FROM {jobs} WHERE "
-            + is_idle_actor
+              "LATERAL (SELECT ctid FROM {jobs} WHERE attempts = 0 AND "
+            + is_not_due
             + " AND ? LIMIT 1?) AS job)) RETURNING ?) SELECT * FROM leased, "
               "LATERAL (SELECT "
             + actor_record_columns
-            + " FROM {inbox_steps} WHERE run_id = leased.run_id) AS records",
-          {token_, column_arrays("t", keys), tables_.of.queue->group(), now_,
-           sql::by_unique_key(jobs_, sql::literal("wanted")),
-           for_update(tables_.sql, true), claimed_columns(jobs_)},
+            + " FROM {inbox_steps} WHERE run_id = leased.run_id) AS records "
+              "UNION ALL SELECT "
+            + no_job
+            + "wanted, NULL, NULL, NULL, NULL FROM unnest(?) AS wanted, "
+              "LATERAL (SELECT FROM {jobs} WHERE "
+            + is_not_due
+            + " AND ? LIMIT 1) AS job WHERE wanted NOT IN (SELECT unique_key "
+              "FROM leased)",
+          {token_, wanted, queue, now_, now_, has_key,
+           for_update(tables_.sql, true), claimed_columns(jobs_), wanted, queue,
+           now_, now_, has_key},
           on_job);
       });
   }
@@ -124,9 +147,7 @@ private:
     const auto* key = sql::active_key_column(tables_.sql);
     if (!tables_.traits().has_row_locks())
       return lock(key, free_keys);
-    return tables_
-      .rows("SELECT id FROM {jobs} WHERE ? IN (?)",
-            {sql::literal(key), std::span<const value>{free_keys}})
+    return find_idle(sql::literal("id"), key, free_keys, false)
       .and_then([this](const std::vector<row>& found) {
         const auto ids = column_of(found, 0);
         return ids.empty() ? expected<void>{} : lock("id", ids);
@@ -134,16 +155,36 @@ private:
   }
 
   expected<void> lock(const char* column, std::span<const value> wanted) {
-    return tables_
-      .rows(std::string{"?SELECT ? FROM {jobs}? WHERE ? IN (?) AND "}
-              + is_idle_actor + "?",
-            {allow_skip_locked(tables_.sql), claimed_columns(jobs_),
-             by_primary_key(tables_.sql), sql::literal(column), wanted,
-             tables_.of.queue->group(), now_, for_update(tables_.sql, true)})
+    return find_idle(claimed_columns(jobs_), column, wanted, true)
       .and_then([this](std::vector<row> found) {
         leased_ = std::move(found);
         return leased_.empty() ? expected<void>{} : lease_locked();
       });
+  }
+
+  /// Each actor that is not due counts as busy, unless it is leased later.
+  expected<std::vector<row>> find_idle(const sql::fragment& columns,
+                                       const char* column,
+                                       std::span<const value> wanted,
+                                       bool locks) {
+    const auto& sql = tables_.sql;
+    const sql::fragment none;
+    auto found = tables_.rows(
+      std::string{"?SELECT ?, unique_key, status FROM {jobs}? WHERE ? IN (?) "
+                  "AND "}
+        + is_not_due + "?",
+      {locks ? allow_skip_locked(sql) : none, columns,
+       locks ? by_primary_key(sql) : none, sql::literal(column), wanted,
+       tables_.of.queue->group(), now_, now_,
+       locks ? for_update(sql, true) : none});
+    if (!found)
+      return found;
+    for (const auto& job : *found)
+      busy_keys_.insert(text_at(job, job.size() - 2));
+    std::erase_if(*found, [](const row& job) {
+      return text_at(job, job.size() - 1) != "pending";
+    });
+    return found;
   }
 
   expected<void> lease_locked() {
@@ -179,6 +220,7 @@ private:
   time_point token_;
   mail_check mail_;
   std::vector<row> leased_;
+  std::set<std::string> busy_keys_;
   std::map<std::string, actor_records> records_; ///< by run id
 };
 

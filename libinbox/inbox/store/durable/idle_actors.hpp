@@ -3,6 +3,8 @@
 // Leases typed actors that are not due, for one turn without their mailboxes.
 // No index mentions what that changes, so Postgres writes only the heap.
 
+#include <set>
+
 #include "inbox/store/executor.hpp"
 
 namespace inbox::store {
@@ -20,6 +22,9 @@ struct actor_records {
 struct leased_actors {
   claimed_rows jobs{};
   std::vector<actor_records> records{}; ///< one for each job
+  /// The keys of other actors that have no mail. They are locked, or in another
+  /// direct turn.
+  std::set<std::string> busy_keys{};
 };
 
 /// Takes those that exist, and are not due, leased, locked or failing.

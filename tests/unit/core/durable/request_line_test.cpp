@@ -14,9 +14,11 @@ struct open_line {
     line->open([this] { ++notifications; });
   }
 
-  bool offer(const std::string& actor, const std::string& name = "note") {
+  bool offer(const std::string& actor, const std::string& name = "note",
+             const std::string& label = "") {
     const auto requests = std::make_shared<request_offer>(
-      actor, [this, actor](const auto&) { given_back += actor + ";"; });
+      actor,
+      [this, text = actor + label](const auto&) { given_back += text + ";"; });
     requests->add({.job = {},
                    .name = "call",
                    .json = R"({")" + name + R"(": {}})",
@@ -67,4 +69,37 @@ CAF_TEST(a line that closes gives back what waits and takes no more) {
   CAF_CHECK_EQUAL(std::string{test.given_back}, "ada;");
   CAF_CHECK(!test.offer("ada"));
   CAF_CHECK(test.line->take(10).empty());
+}
+
+CAF_TEST(a deferred request stays first and waits twice as long each time) {
+  open_line test;
+  test.offer("ada");
+  auto turn = test.line->take(1).at(0);
+  test.offer("ada", "note", " again");
+  for (const int ticks : {1, 2, 4, 8, 16}) {
+    turn->defer();
+    int waited = 0;
+    for (; test.line->tick(); ++waited)
+      CAF_CHECK_EQUAL(test.line->ready(), 0U);
+    CAF_CHECK_EQUAL(waited, ticks);
+    turn = test.line->take(1).at(0);
+  }
+  CAF_CHECK(test.given_back.empty());
+  turn->defer();
+  CAF_CHECK_EQUAL(std::string{test.given_back}, "ada;ada again;");
+  CAF_CHECK(!test.line->tick());
+}
+
+CAF_TEST(a line that closes gives back deferred requests and defers no more) {
+  open_line test;
+  test.offer("ada");
+  test.offer("bob");
+  const auto turns = test.line->take(2);
+  turns.at(0)->defer();
+  test.line->close();
+  turns.at(1)->defer();
+  CAF_CHECK_EQUAL(std::string{test.given_back}, "ada;bob;");
+  test.line->open([] {});
+  CAF_CHECK(!test.line->tick() && test.offer("ada") && test.offer("bob"));
+  CAF_CHECK_EQUAL(test.line->ready(), 2U);
 }
