@@ -46,6 +46,7 @@ inbox_suites(unit_core
     core/describe/read_row_test.cpp
     core/durable/actor_agenda_test.cpp
     core/durable/actor_turn_test.cpp
+    core/durable/code_waits_test.cpp
     core/durable/end_message_test.cpp
     core/durable/request_line_test.cpp
     core/durable/turn_order_test.cpp

@@ -47,6 +47,11 @@ bool actor_type::is_news(const std::string& subject) const {
   return logged_.size() < most_subjects && logged_.insert(subject).second;
 }
 
+std::string actor_type::code_wait_mark() const {
+  const auto time = std::min(instant::clock::now(), waited_at_.load() + 5s);
+  return instance_ + " " + std::to_string(time.time_since_epoch().count());
+}
+
 workflow_handler make_actor_handler(actor_behavior behavior) {
   return workflow_handler{
     std::make_shared<const actor_type>(std::move(behavior))};

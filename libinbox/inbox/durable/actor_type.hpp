@@ -43,7 +43,13 @@ public:
     return has_run_.exchange(false);
   }
 
+  void note_code_wait() const noexcept { waited_at_ = instant::clock::now(); }
+  /// Begins with `instance`. It changes while this process leaves actors to
+  /// other code, and for some seconds more, in which those commits end.
+  [[nodiscard]] std::string code_wait_mark() const;
+
 private:
+  mutable std::atomic<instant> waited_at_{};
   mutable std::atomic<bool> has_run_{false};
   mutable std::atomic<bool> has_blocking_asks_{false};
   actor_behavior behavior_;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "inbox/store/control/processes.hpp"
 #include "inbox/store/durable/actors.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -16,6 +17,7 @@ constexpr std::size_t longest_signatures = 200;
 
 outcome leave_to_other_code(const code_wait& wait, std::string_view last_error,
                             const detail::actor_type& type, time_point now) {
+  type.note_code_wait();
   auto since = now;
   std::string signatures;
   if (const auto label = last_error.rfind(signatures_label);
@@ -38,15 +40,55 @@ outcome leave_to_other_code(const code_wait& wait, std::string_view last_error,
                   + std::string{signatures_label} + signatures);
 }
 
+/// A mark takes up to 2 s to appear, so a wait is found within 10 s.
+code_wait_searches::scope code_wait_searches::next(std::set<std::string> marks,
+                                                   time_point now) {
+  const bool has_just_found = pause_ < 1s;
+  pause_ = std::min(2 * pause_,
+                    std::clamp<duration>(((now - found_at_) / 4) - 2s, 1s, 8s));
+  const auto own = std::erase_if(marks, [this](const std::string& mark) {
+    return mark.starts_with(instance_);
+  });
+  // Without its own mark, the marks of others are likely to be missing too.
+  const bool lacks_marks = own == 0 || marks.contains("");
+  if (std::exchange(marks_, marks) != marks)
+    needs_unsigned_ = needs_all_ = true;
+  if ((needs_all_ || lacks_marks) && now >= wakes_all_at_)
+    return scope::all_actors;
+  return needs_unsigned_ || lacks_marks || has_just_found
+           ? scope::unsigned_actors
+           : scope::none;
+}
+
+void code_wait_searches::on_searched(scope searched, bool has_found,
+                                     time_point now) {
+  needs_unsigned_ = false;
+  if (searched == scope::all_actors) {
+    needs_all_ = false;
+    wakes_all_at_ = now + std::max<duration>(2 * (now - started_at_), 10s);
+  }
+  if (has_found) {
+    pause_ = 20ms;
+    found_at_ = now;
+  }
+}
+
 expected<bool> code_wait_waker::wake(const store::executor& tables,
                                      time_point now) {
-  const bool wakes_all = now >= wakes_all_at_;
-  pause_ = std::min(2 * pause_,
-                    std::clamp<duration>((now - found_at_) / 4, 1s, 10s));
-  const auto waiting = wakes_all ? store::read_code_waits(tables, now)
-                                 : store::read_code_waits(
-                                   tables, now,
-                                   {type_.fingerprint(), type_.instance()});
+  using enum code_wait_searches::scope;
+  has_heartbeats_ = has_heartbeats_
+                    || tables.exists("inbox_processes").value_or(false);
+  std::set<std::string> marks;
+  if (has_heartbeats_)
+    marks = store::read_code_wait_marks(tables).value_or(marks);
+  const auto scope = searches_.next(std::move(marks), now);
+  if (scope == none)
+    return false;
+  const auto waiting = scope == all_actors
+                         ? store::read_code_waits(tables, now)
+                         : store::read_code_waits(
+                           tables, now,
+                           {type_.fingerprint(), type_.instance()});
   if (!waiting)
     return tl::make_unexpected(waiting.error());
   std::vector<value> ids;
@@ -56,12 +98,7 @@ expected<bool> code_wait_waker::wake(const store::executor& tables,
     return store::end_code_waits(tables, some, now);
   };
   return store::in_chunks(ids, wake_some).map([&] {
-    if (wakes_all)
-      wakes_all_at_ = now + std::max<duration>(2 * (now - started_at_), 10s);
-    if (!ids.empty()) {
-      pause_ = 20ms;
-      found_at_ = now;
-    }
+    searches_.on_searched(scope, !ids.empty(), now);
     return !ids.empty();
   });
 }

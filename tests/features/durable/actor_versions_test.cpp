@@ -2,6 +2,8 @@
 #include "inbox/test/actor_fixture.hpp"
 
 #include "../../../apps/demos/bank/bank_v2.hpp"
+#include "inbox/durable/code_waits.hpp"
+#include "inbox/store/control/processes.hpp"
 
 using namespace inbox;
 using namespace inbox::test;
@@ -57,6 +59,55 @@ CAF_TEST(a new message waits for a process that knows it and keeps its place) {
       R"(payload = '{"cents":11,"notes":"award at 1;","points":5}' OR )"
       R"(payload = '{"cents":11,"notes":"award at 1;"}')");
     CAF_CHECK(bank::set_aside(shop).empty());
+  });
+}
+
+CAF_TEST(a process searches for waiting actors only when a heartbeat asks) {
+  on_each_database([](workflow_shop& shop) {
+    const auto source = shop.database();
+    const auto link = source->connect();
+    unbox(link->open());
+    const store::executor tables{*link, source->speaks(), shop.queue};
+    const auto marks = [&] {
+      return unbox(store::read_code_wait_marks(tables));
+    };
+    std::optional<bank::process> old;
+    old.emplace(shop, bank::code_of<bank::old_code>(shop));
+    CAF_REQUIRE(eventually([&] { return marks().size() == 1; }));
+    const auto before = marks();
+    CAF_CHECK(!before.contains(""));
+    bank::send(shop, "ada", bank::award{});
+    bank::await_code_waits(shop, 1, "award");
+    CAF_CHECK(eventually([&] { return marks() != before; }));
+    old.reset();
+    shop.db->run("DELETE FROM inbox_processes");
+
+    const detail::actor_type type{
+      detail::actor_behavior{.default_state = [] { return nlohmann::json{}; }}};
+    const auto beat = [&](const std::string& id, const std::string& mark) {
+      unbox(store::write_heartbeat(
+        tables, {.id = id, .queues = {as_served(shop.queue)}}, {&mark, 1}));
+    };
+    const auto now = host_now();
+    code_wait_waker waker{type, now};
+    const auto finds_wait = [&] {
+      shop.db->run("UPDATE inbox_jobs SET run_at = "
+                   + shop.db->instant(now + 20s));
+      const bool has_found = unbox(waker.wake(tables, now));
+      while (waker.pause() < 1s)
+        CAF_REQUIRE(!unbox(waker.wake(tables, now)));
+      return has_found;
+    };
+    beat("own", type.code_wait_mark());
+    beat("other", "@other 1");
+    CAF_CHECK(finds_wait());
+    CAF_CHECK(!finds_wait());
+    beat("other", "@other 2");
+    CAF_CHECK(finds_wait());
+    CAF_CHECK(!finds_wait());
+    beat("other", ""); // as 0.4.0 writes it
+    CAF_CHECK(finds_wait());
+    CAF_CHECK(finds_wait());
   });
 }
 

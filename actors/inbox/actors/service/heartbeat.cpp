@@ -5,6 +5,7 @@
 
 #include <unistd.h>
 
+#include "inbox/durable/actor_type.hpp"
 #include "inbox/store/control/processes.hpp"
 #include "inbox/store/jobs/jobs.hpp"
 #include "inbox/store/workflows/steps.hpp"
@@ -24,6 +25,13 @@ constexpr duration activity_interval = std::chrono::seconds{2};
 
 bool is_at_work(const actor_activity& actors) {
   return actors.messages_per_second > 0 || !actors.hanging.empty();
+}
+
+/// Empty unless the queue has typed actors.
+std::string code_wait_mark_of(const declared_queue& declared) {
+  const auto* handler = std::get_if<workflow_handler>(&declared.target);
+  const auto* type = handler != nullptr ? handler->actor_type() : nullptr;
+  return type != nullptr ? type->code_wait_mark() : "";
 }
 
 /// A handler can hang for long after its actor was erased.
@@ -104,7 +112,10 @@ duration heartbeat::beat(shard& part, connection* database) {
 }
 
 bool heartbeat::note_activity(shard& part, const service_snapshot& now) const {
-  bool has_news = false;
+  std::string marks;
+  for (const auto& declared : queues_.declared().all())
+    marks += code_wait_mark_of(declared);
+  bool has_news = std::exchange(part.code_wait_marks, marks) != marks;
   for (const auto& queue : now.queues) {
     const auto known = part.activity.find(queue.name);
     if (known == part.activity.end())
@@ -176,14 +187,18 @@ expected<void> heartbeat::write(connection& database, const shard& part,
     return {};
   auto process = process_;
   process.id = in.id;
-  for (const auto& declared : queues_.declared().all())
-    if (declared.queue.description.name().schema() == in.beside.schema())
-      hide_erased_keys(
-        {database, tables.sql, declared.queue},
-        process.queues.emplace_back(describe(part, declared)).actors);
+  std::vector<std::string> marks;
+  for (const auto& declared : queues_.declared().all()) {
+    if (declared.queue.description.name().schema() != in.beside.schema())
+      continue;
+    hide_erased_keys(
+      {database, tables.sql, declared.queue},
+      process.queues.emplace_back(describe(part, declared)).actors);
+    marks.push_back(code_wait_mark_of(declared));
+  }
   for (const auto& schedule : schedules_())
     process.schedules.push_back(schedule.name);
-  auto done = store::write_heartbeat(tables, process);
+  auto done = store::write_heartbeat(tables, process, marks);
   const auto now = instant::clock::now();
   if (!done || part.activity.empty() || now < in.next_sweep)
     return done;

@@ -10,7 +10,7 @@
 namespace inbox::actors {
 
 /// The part of a service that tells operators what it serves, in each schema
-/// that has the table inbox_processes. Recovery does not read that, so a
+/// that has the table inbox_processes. Recovery does not need that, so a
 /// failure is only logged. It also reports what durable actors are doing.
 class heartbeat final : public service_part {
 public:
@@ -39,13 +39,15 @@ private:
     std::map<std::string, queue_snapshot> metrics, earlier_metrics;
     instant next_beat{};
     std::map<std::string, actor_activity> activity; ///< by queue of actors
+    std::string code_wait_marks; ///< of all queues, at the last call of `beat`
     std::optional<periodic_job> job; ///< Last: it uses the others.
   };
 
   /// Replaces the job of each shard that has schemas.
   void repeat(duration (heartbeat::*job)(shard&, connection*));
   duration beat(shard& part, connection* database);
-  /// @returns whether actors are at work, or were at the last call.
+  /// @returns whether actors are at work, were at the last call, or have been
+  ///          left to other code.
   bool note_activity(shard& part, const service_snapshot& now) const;
   void log_hang(const std::string& queue, const hanging_message& message) const;
   duration leave(shard& part, connection* database);

@@ -70,7 +70,8 @@ actor_activity stored_activity(const nlohmann::json& queue) {
   return activity;
 }
 
-std::string status_json(const process_status& process) {
+std::string status_json(const process_status& process,
+                        std::span<const std::string> marks) {
   auto queues = nlohmann::json::array();
   for (const auto& [table, group, nodes, capacity, actors] : process.queues) {
     queues.push_back({{"table", table}, {"group", group}, {"nodes", nodes}});
@@ -78,6 +79,9 @@ std::string status_json(const process_status& process) {
       queues.back()["capacity"] = capacity_json(*capacity);
     if (!actors.busiest.empty() || !actors.hanging.empty())
       queues.back()["actors"] = activity_json(actors);
+    if (const auto at = queues.size() - 1;
+        at < marks.size() && !marks[at].empty())
+      queues.back()["code_waits"] = marks[at];
   }
   return nlohmann::json{{"host", process.host},
                         {"pid", process.pid},
@@ -89,7 +93,9 @@ std::string status_json(const process_status& process) {
 }
 
 /// Nothing for a row that this version cannot read.
-std::optional<process_status> read_status(const row& stored) {
+/// @param marks gets one for each queue.
+std::optional<process_status> read_status(const row& stored,
+                                          std::vector<std::string>& marks) {
   const auto text = text_at(stored, 2);
   if (detail::is_json_too_deep(text))
     return std::nullopt;
@@ -103,12 +109,14 @@ std::optional<process_status> read_status(const row& stored) {
       .started_at = from_microseconds(status.at("started_at")),
       .seen_at = from_microseconds(stored.at(1).as_integer().value_or(0)),
       .schedules = status.at("schedules")};
-    for (const auto& queue : status.at("queues"))
+    for (const auto& queue : status.at("queues")) {
+      marks.push_back(queue.value("code_waits", ""));
       process.queues.push_back({.table = queue.at("table"),
                                 .group = queue.at("group"),
                                 .nodes = queue.at("nodes"),
                                 .capacity = stored_capacity(queue),
                                 .actors = stored_activity(queue)});
+    }
     return process;
   } catch (const nlohmann::json::exception&) {
     return std::nullopt;
@@ -130,8 +138,27 @@ queue_capacity capacity_of(const subscription& queue, const pool& connections) {
 }
 
 expected<void> write_heartbeat(const executor& tables,
-                               const process_status& process) {
-  return write_process_row(tables, process.id, status_json(process));
+                               const process_status& process,
+                               std::span<const std::string> marks) {
+  return write_process_row(tables, process.id, status_json(process, marks));
+}
+
+expected<std::set<std::string>> read_code_wait_marks(const executor& tables) {
+  const auto rows = tables.rows(
+    "SELECT id, seen_at, status FROM {inbox_processes}");
+  if (!rows)
+    return tl::make_unexpected(rows.error());
+  const auto served = as_served(*tables.of.queue);
+  std::set<std::string> found;
+  for (const auto& stored : *rows) {
+    std::vector<std::string> marks;
+    const auto process = read_status(stored, marks).value_or(process_status{});
+    for (std::size_t at = 0; at < process.queues.size(); ++at)
+      if (process.queues[at].table == served.table
+          && process.queues[at].group == served.group)
+        found.insert(marks[at]);
+  }
+  return found;
 }
 
 expected<void> write_process_row(const executor& tables, const std::string& id,
@@ -166,7 +193,8 @@ expected<void> forget_actor(const executor& tables, const std::string& key) {
   const auto served = as_served(*tables.of.queue);
   expected<void> done;
   for (const auto& stored : *rows) {
-    auto process = read_status(stored).value_or(process_status{});
+    std::vector<std::string> marks;
+    auto process = read_status(stored, marks).value_or(process_status{});
     bool has_key = false;
     for (auto& queue : process.queues) {
       if (queue.table != served.table || queue.group != served.group)
@@ -181,7 +209,8 @@ expected<void> forget_actor(const executor& tables, const std::string& key) {
     if (done && has_key)
       done = tables.execute(
         "UPDATE {inbox_processes} SET status = ? WHERE id = ? AND seen_at = ?",
-        {status_json(process), process.id, to_microseconds(process.seen_at)});
+        {status_json(process, marks), process.id,
+         to_microseconds(process.seen_at)});
   }
   return done;
 }
@@ -201,8 +230,9 @@ expected<process_list> read_processes(const executor& tables) {
     })
     .map([](const std::vector<row>& found) {
       std::vector<process_status> all;
+      std::vector<std::string> marks;
       for (const auto& stored : found)
-        if (auto process = read_status(stored))
+        if (auto process = read_status(stored, marks))
           all.push_back(std::move(*process));
       std::ranges::sort(all, {}, &process_status::started_at);
       return process_list{std::move(all)};

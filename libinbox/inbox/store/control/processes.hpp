@@ -2,6 +2,8 @@
 
 // The table inbox_processes, with a heartbeat of each running service.
 
+#include <set>
+
 #include "inbox/store/executor.hpp"
 #include "inbox/table/served_queues.hpp"
 
@@ -23,8 +25,14 @@ queue_capacity capacity_of(const subscription& queue, const pool& connections);
 
 /// Stores a heartbeat, with the database's time. The first one also deletes
 /// those of processes that are gone.
+/// @param marks for each queue, the `code_wait_mark` of its actors, or nothing.
 expected<void> write_heartbeat(const executor& tables,
-                               const process_status& process);
+                               const process_status& process,
+                               std::span<const std::string> marks);
+/// The marks of the processes that serve the queue. That of a process of 0.4.0
+/// or earlier is empty.
+[[nodiscard]] expected<std::set<std::string>>
+read_code_wait_marks(const executor& tables);
 /// Stores a row like a heartbeat. `read_processes` ignores other statuses.
 [[nodiscard]] expected<void> write_process_row(const executor& tables,
                                                const std::string& id,

@@ -221,7 +221,7 @@ expected<bool> restore_actor(const executor& tables, const value& id,
     .map([] { return true; });
 }
 
-/// Idle actors are due much later, so the range has few other rows.
+/// The range also has each actor whose timer is due within two hours.
 expected<std::vector<row>>
 read_code_waits(const executor& tables, time_point from,
                 const std::vector<std::string>& signatures) {
