@@ -60,6 +60,8 @@ def workflows(app):
     for value in 1, 0, 1:  # the last one starts a successor
         app.run(f"message flows {actor} events {value} --by-key --start actor "
                 f"--message-key {app.new_key()}")
+    # The keys "often0" and "often1" have 5,000 finished jobs each.
+    app.run("message flows often0 events 0 --by-key --start actor")
     app.run("signal flows past17 go --by-key", codes=[1])
     app.run("signal flows unknown go --by-key", codes=[1])
     for key in actor, "past17":
@@ -80,8 +82,9 @@ def workflows(app):
         app.run('message alarms alarms/first call {"set":{}} --by-key --wait '
                 f"--start {{}} --message-key {app.new_key()}")
         for body in ({"key": saga, "signal": "go"},
-                     {"key": app.new_key(), "topic": "events", "value": 0,
-                      "start": "actor"}):
+                     *({"key": key, "topic": "events", "value": 0,
+                        "start": "actor"}
+                       for key in ("often1", app.new_key()))):
             sent = app.enqueue("inbox.signals",
                                json.dumps({"queue": "flows"} | body), "--key a")
         app.run(f"cancel flows {cancelled}")

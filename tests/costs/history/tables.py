@@ -26,8 +26,10 @@ def add_history(database):
         last_error="CASE WHEN n % 500 = 0 THEN 'refused' END")
     # The queues are stored in the order of their names, as in a table with one
     # queue. That makes the claim index look cheapest to Postgres.
+    often, rarely = text("'often'", "n % 2"), text("'past'", f"n % {KEYS}")
     insert(database, "inbox_jobs", 60_000, queue="'flows'", run_id=run,
-           unique_key=text("'past'", f"n % {KEYS}"), **finished)
+           unique_key=f"CASE WHEN n > 50000 AND n % 5000 <> 0 THEN {often} "
+                      f"ELSE {rarely} END", **finished)
     insert(database, "inbox_jobs", 140_000, queue="'mails'", partition_key=key,
            **finished)
     insert(database, "inbox_jobs", 10_000, queue="'notes'", partition_key=key,

@@ -132,6 +132,22 @@ held_vacuum() {
   run_printed_fix "ROLLBACK PREPARED '[a-z]*'"
 }
 
+# One row in 400 stays, and so keeps a page of the primary key.
+sparse_primary_key() {
+  queue jobs true | configure
+  sql "INSERT INTO jobs (body) SELECT '' FROM generate_series(1, 440000);
+       ANALYZE jobs"
+  exits 0 doctor
+  ! grep REINDEX said || die "a full index counts as sparse"
+  sql 'DELETE FROM jobs WHERE id % 400 <> 0'
+  sql 'VACUUM ANALYZE jobs'
+  exits 0 doctor
+  said 'the primary key jobs_pkey takes 9 MB for about 1100 rows'
+  sql "$(grep -oE 'REINDEX INDEX CONCURRENTLY [^;]*' said)"
+  exits 0 doctor
+  ! grep REINDEX said || die "the fix has not helped"
+}
+
 # Two spellings of one schema, and a user who may not read the heartbeats.
 heartbeats() {
   { queue jobs true; queue mails true; } | configure
@@ -154,4 +170,4 @@ heartbeats() {
 
 start_postgres max_prepared_transactions=1
 run_cases unlogged_tables inexact_names unusable_claim_indexes \
-  unusable_key_indexes held_vacuum heartbeats
+  unusable_key_indexes held_vacuum sparse_primary_key heartbeats

@@ -122,6 +122,42 @@ CAF_TEST(an erased actor leaves no state and its mail goes to a new one) {
   });
 }
 
+CAF_TEST(no actor starts beside a dead one after many have erased themselves) {
+  on_each_database([](workflow_shop& shop) {
+    const auto add_ended = [&shop](const std::string& key, int count,
+                                   const std::string& status, duration age) {
+      std::string rows;
+      for (int at = 0; at < count; ++at)
+        rows += std::string{at == 0 ? "" : ", "} + "('jobs', 'jobs/" + key
+                + "', '" + key + status + "', '" + status + "', "
+                + shop.db->instant(host_now() - age) + ")";
+      shop.db->run("INSERT INTO inbox_jobs (queue, unique_key, run_id, status, "
+                   "finished_at) VALUES "
+                   + rows);
+    };
+    // None of the dead ones has a last error.
+    add_ended("early", 100, "done", 5h);
+    add_ended("early", 1, "failed", 4h);
+    add_ended("erased", 1100, "done", 3h);
+    add_ended("late", 100, "done", 2h);
+    add_ended("late", 1, "failed", 1h);
+    add_ended("replaced", 1, "failed", 2h);
+    add_ended("replaced", 3, "done", 1h);
+    const auto check_starts = [&shop](auto& sender) {
+      for (const auto* key : {"early", "erased", "late", "replaced"})
+        unbox(machines_of(shop).send(sender, key, poke{"a"}));
+      const auto started = shop.db->ask(
+        "SELECT unique_key FROM inbox_jobs WHERE finished_at IS NULL");
+      CAF_REQUIRE_EQUAL(started.size(), 1U);
+      CAF_CHECK_EQUAL(started[0][0].value_or(""), "jobs/erased");
+    };
+    check_starts(shop.operators);
+    shop.db->run("DELETE FROM inbox_jobs WHERE finished_at IS NULL");
+    const running server{shop, erase_on_request};
+    check_starts(*shop.server);
+  });
+}
+
 CAF_TEST(delayed messages that wait behind an erase start no actor) {
   on_each_database([](workflow_shop& shop) {
     constexpr int delayed = 100; // more than one turn reads

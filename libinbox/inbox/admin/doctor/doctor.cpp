@@ -285,6 +285,7 @@ expected<findings> diagnose_table(const admin_call& call, findings* shared) {
   }
   return run_diagnosis(**call.database.to, call.queue).map([&](findings found) {
     check_vacuum(call, found);
+    check_primary_key(call, found);
     if (shared) // without what is about this queue's jobs
       std::ranges::copy_if(
         found, std::back_inserter(*shared),

@@ -1,6 +1,7 @@
 #include "inbox/admin/doctor/old_snapshot.hpp"
 
 #include "inbox/store/claims/old_snapshot.hpp"
+#include "inbox/values/escape.hpp"
 #include "inbox/values/in_words.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -12,6 +13,13 @@ constexpr double long_hold_seconds = 60;
 constexpr std::int64_t long_hold_transactions = 10'000;
 constexpr std::int64_t many_dead_versions = 1000;
 constexpr std::size_t longest_holder_name = 200;
+
+/// Fewer rows keep few pages. The index's other pages are empty, and reused.
+constexpr std::int64_t many_rows = 1000;
+constexpr std::int64_t megabyte = 1'000'000;
+constexpr std::int64_t large_index_bytes = 8 * megabyte;
+/// A row needs 22 bytes.
+constexpr std::int64_t sparse_bytes_per_row = 500;
 
 std::string how_to_release(const snapshot_holder& holder) {
   const auto id = sql::quoted_text(
@@ -67,6 +75,23 @@ void check_vacuum(const detail::admin_call& call, findings& into) {
     found.fix = how_to_release(*holder);
   }
   into.push_back(std::move(found));
+}
+
+void check_primary_key(const detail::admin_call& call, findings& into) {
+  const auto index
+    = store::read_primary_key_size(call.tables()).value_or(std::nullopt);
+  if (!index || index->rows < many_rows || index->bytes < large_index_bytes
+      || index->bytes / index->rows < sparse_bytes_per_row)
+    return;
+  const auto name = escape_controls(index->name);
+  into.push_back({.check = "sparse",
+                  .how = finding::level::advice,
+                  .text = "the primary key " + name + " takes "
+                          + std::to_string(index->bytes / megabyte)
+                          + " MB for about " + std::to_string(index->rows)
+                          + " rows; its pages are nearly empty, and each "
+                            "vacuum reads them all",
+                  .fix = "REINDEX INDEX CONCURRENTLY " + name + ";"});
 }
 
 expected<std::optional<snapshot_holder>>

@@ -8,4 +8,8 @@ namespace inbox {
 /// has lasted a while and the queue's table has dead rows.
 void check_vacuum(const detail::admin_call& call, findings& into);
 
+/// Warns if the primary key is far larger than its rows need. Vacuum frees only
+/// empty pages, and each row that stays can keep one.
+void check_primary_key(const detail::admin_call& call, findings& into);
+
 } // namespace inbox

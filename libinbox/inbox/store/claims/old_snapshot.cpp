@@ -26,11 +26,15 @@ constexpr auto oldest_holder
     "pg_prepared_xacts) AS holders WHERE held IS NOT NULL "
     "ORDER BY 4 DESC, rank, seconds DESC LIMIT 1";
 
+bool has_vacuum(const executor& tables) {
+  return tables.sql.name() == "postgres";
+}
+
 } // namespace
 
 expected<std::optional<snapshot_holder>>
 find_snapshot_holder(const executor& tables) {
-  if (tables.sql.name() != "postgres")
+  if (!has_vacuum(tables))
     return std::nullopt;
   return tables.rows(oldest_holder)
     .map([](const std::vector<row>& found) -> std::optional<snapshot_holder> {
@@ -56,6 +60,25 @@ expected<std::int64_t> count_dead_versions(const executor& tables) {
           {tables.sql.quote_table(*tables.of.name)})
     .map([](const std::vector<row>& found) {
       return found.front().at(0).as_integer().value_or(0);
+    });
+}
+
+expected<std::optional<index_size>>
+read_primary_key_size(const executor& tables) {
+  if (!has_vacuum(tables))
+    return std::nullopt;
+  return tables
+    .rows("SELECT indexrelid::regclass::text, pg_relation_size(indexrelid), "
+          "greatest(reltuples::bigint, pg_stat_get_live_tuples(indrelid)) FROM "
+          "pg_index JOIN pg_class ON oid = indrelid WHERE indisprimary AND "
+          "indrelid = to_regclass(?::text)",
+          {tables.sql.quote_table(*tables.of.name)})
+    .map([](const std::vector<row>& found) -> std::optional<index_size> {
+      if (found.empty())
+        return std::nullopt;
+      return index_size{.name = text_at(found.front(), 0),
+                        .bytes = found.front().at(1).as_integer().value_or(0),
+                        .rows = found.front().at(2).as_integer().value_or(0)};
     });
 }
 

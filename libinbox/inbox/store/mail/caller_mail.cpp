@@ -4,6 +4,7 @@
 #include "inbox/statements/plan_hints.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/lock_waits.hpp"
+#include "inbox/store/mail/keyed_jobs.hpp"
 #include "inbox/store/mail/mail_batch.hpp"
 #include "inbox/store/mail/mail_way.hpp"
 #include "inbox/store/mail/queued_mail.hpp"
@@ -126,10 +127,11 @@ private:
       .first_value(
         "INSERT INTO {jobs} (queue, unique_key, payload, run_id, run_at, "
         "created_at) SELECT ?, ?, ?, ?, ?, ? WHERE NOT EXISTS (SELECT 1 FROM "
-        "{jobs} WHERE unique_key = ? AND finished_at IS NOT NULL AND {dead})? "
+        "{jobs} WHERE unique_key = ? AND finished_at IS NOT NULL AND {dead}?)? "
         "ON CONFLICT DO NOTHING RETURNING id",
         {tables_.queue.group(), key_, initial_state, job_.run_id, now_, now_,
-         key_, is_unanswered})
+         key_, skip_long_history(tables_.queue, argument{key_}.write),
+         is_unanswered})
       .map([this](const auto& id) { job_.id = id.value_or(value{}); });
   }
 

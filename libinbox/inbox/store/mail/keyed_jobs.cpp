@@ -3,6 +3,7 @@
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/statements/plan_hints.hpp"
+#include "inbox/statements/status.hpp"
 #include "inbox/store/durable/replies.hpp"
 #include "inbox/table/standard_table.hpp"
 #include "inbox/values/utf8.hpp"
@@ -65,9 +66,10 @@ found_job find_dead_actor(const signal_statements& tables,
                                      : " AND finished_at IS NULL";
   return tables.first_value(
     "SELECT {id} FROM {jobs} WHERE {unique_key} = ?? AND {filter:in_queue} AND "
-    "{dead} "
-    "AND {run_id} IS NOT NULL ORDER BY 1 DESC LIMIT 1",
-    {key, sql::literal(is_standard_table(jobs) ? part : "")});
+    "{dead} AND {run_id} IS NOT NULL? ORDER BY 1 DESC LIMIT 1",
+    {key, sql::literal(is_standard_table(jobs) ? part : ""),
+     has_finish_time ? skip_long_history(tables.queue, argument{key}.write)
+                     : sql::fragment{}});
 }
 
 /// A new job would have none of a dead one's state, and keep it from a redrive.
@@ -162,7 +164,51 @@ expected<keyed_job> search_snapshot_first(const signal_statements& tables,
   return *current ? seen : search_by_key(tables, signal, now);
 }
 
+/// No index has a key's last job, so it is sought among the last of the queue.
+/// Postgres tests this once, before it reads the history.
+void put_history_test(sql::writer& out, const subscription& queue,
+                      const sql::fragment& key) {
+  const auto& jobs = queue.description;
+  out.text(" AND ((SELECT 1 FROM ").name(jobs.name());
+  out.text(" WHERE finished_at IS NOT NULL AND ");
+  out.put(sql::by_unique_key(jobs, key));
+  out.text(" LIMIT 1 OFFSET " + std::to_string(last_jobs_of_key));
+  out.text(") IS NULL OR (SELECT ").put(sql::has_dead_status(jobs));
+  out.text(" FROM (SELECT unique_key, status FROM ").name(jobs.name());
+  out.text(" WHERE finished_at IS NOT NULL AND queue = ");
+  out.bind_value(queue.group()).put(sql::prefer_ordered_index(jobs));
+  out.text(
+    " ORDER BY finished_at DESC LIMIT 1000) AS last WHERE unique_key = ");
+  out.put(key).text(" LIMIT 1) IS NOT FALSE)");
+}
+
+void put_history_range(sql::writer& out, const table& jobs,
+                       const sql::fragment& key) {
+  const std::string order = key_history_order(out.speaks());
+  out.text(" AND " + order + " >= COALESCE((SELECT " + order + " FROM ");
+  out.name(jobs.name()).text(" WHERE finished_at IS NOT NULL AND ");
+  out.put(sql::by_unique_key(jobs, key));
+  out.text(" ORDER BY 1 DESC LIMIT 1 OFFSET "
+           + std::to_string(last_jobs_of_key - 1)
+           + (order == "id" ? "), 0)" : "), '1000-01-01')"));
+}
+
 } // namespace
+
+const char* key_history_order(const dialect& sql) {
+  return traits_of(sql).has_partial_indexes ? "id" : "finished_at";
+}
+
+sql::fragment skip_long_history(const subscription& queue, sql::fragment key) {
+  if (!is_standard_table(queue.description))
+    return {};
+  return [&queue, key = std::move(key)](sql::writer& out) {
+    if (out.traits().has_arrays)
+      put_history_test(out, queue, key);
+    else
+      put_history_range(out, queue.description, key);
+  };
+}
 
 expected<keyed_job> find_keyed_job(const signal_statements& tables,
                                    const job_signal& signal, time_point now) {

@@ -19,4 +19,18 @@ struct keyed_job {
 expected<keyed_job> find_keyed_job(const signal_statements& tables,
                                    const job_signal& signal, time_point now);
 
+/// No message starts a job beside a dead one, so that is the last of its key,
+/// unless the application has enqueued the key again. A search for it may
+/// therefore skip a key's other finished jobs, once there are more than these.
+inline constexpr std::size_t last_jobs_of_key = 64;
+
+/// A further condition for that search, which begins with AND. It is empty for
+/// a described table.
+[[nodiscard]] sql::fragment skip_long_history(const subscription& queue,
+                                              sql::fragment key);
+
+/// The column that orders a key's finished jobs in their index.
+/// @pre not Postgres, where that index has no such column.
+[[nodiscard]] const char* key_history_order(const dialect& sql);
+
 } // namespace inbox::store

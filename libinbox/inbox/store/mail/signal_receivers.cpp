@@ -4,7 +4,9 @@
 #include "inbox/statements/plan_hints.hpp"
 #include "inbox/store/column_arrays.hpp"
 #include "inbox/store/jobs/jobs.hpp"
+#include "inbox/store/key_runs.hpp"
 #include "inbox/store/lock_waits.hpp"
+#include "inbox/store/mail/keyed_jobs.hpp"
 #include "inbox/store/workflows/steps.hpp"
 #include "inbox/values/trace.hpp"
 
@@ -27,27 +29,36 @@ constexpr auto held_columns
 /// A job may have become due since the transaction read the time.
 constexpr auto due_margin = 1s;
 
+/// The rows have the unique key and the queue of each dead workflow, and NULL
+/// in the place of any other job's queue.
+expected<std::vector<row>> read_key_history(const executor& tables,
+                                            std::span<const value> keys) {
+  const auto wanted = sql::literal("wanted");
+  if (tables.traits().has_arrays)
+    return tables.rows(
+      "SELECT dead.* FROM unnest(?) AS wanted, LATERAL "
+      "(SELECT unique_key, queue FROM {jobs} WHERE finished_at IS NOT NULL AND "
+      "{dead} AND run_id IS NOT NULL? AND ?) AS dead",
+      {column_arrays("t", keys), skip_long_history(*tables.of.queue, wanted),
+       sql::by_unique_key(*tables.of.jobs, wanted)});
+  return select_runs(
+    tables, {.columns = "unique_key, CASE WHEN status = 'failed' AND run_id IS "
+                        "NOT NULL THEN queue END",
+             .condition = "unique_key = $0 AND finished_at IS NOT NULL",
+             .order = std::string{key_history_order(tables.sql)} + " DESC",
+             .limit = last_jobs_of_key,
+             .values = {keys.begin(), keys.end()}});
+}
+
 expected<std::set<std::string>> find_dead_keys(const executor& tables,
                                                std::span<const value> keys) {
-  const std::string query = "SELECT unique_key FROM {jobs} WHERE finished_at "
-                            "IS NOT NULL AND {dead} AND run_id IS NOT NULL AND "
-                            "? AND unique_key ";
-  std::set<std::string> dead;
-  const auto find = [&](std::span<const value> some, std::size_t) {
-    const auto found = tables.traits().has_arrays
-                         ? tables.rows("SELECT dead.* FROM unnest(?) AS "
-                                       "wanted, LATERAL ("
-                                         + query + "= wanted OFFSET 0) AS dead",
-                                       {column_arrays("t", some),
-                                        has_queue_unindexed(tables)})
-                         : tables.rows(query + "IN (?)",
-                                       {has_queue_unindexed(tables), some});
-    return found.map([&dead](const std::vector<row>& jobs) {
-      for (const auto& job : jobs)
+  return read_key_history(tables, keys).map([&](const std::vector<row>& jobs) {
+    std::set<std::string> dead;
+    for (const auto& job : jobs)
+      if (text_at(job, 1) == tables.of.queue->group())
         dead.insert(text_at(job, 0));
-    });
-  };
-  return in_chunks(keys, find).map([&dead] { return std::move(dead); });
+    return dead;
+  });
 }
 
 } // namespace
