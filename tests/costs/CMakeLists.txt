@@ -24,4 +24,15 @@ if(TARGET inboxctl AND INBOX_POSTGRES AND INBOX_MYSQL AND INBOX_SQLITE AND INBOX
         $<TARGET_FILE:shared_writes>)
     set_tests_properties(history_costs_${database} PROPERTIES LABELS costs TIMEOUT 900)
   endforeach()
+
+  # How many statements and row writes each unit of work takes.
+  inbox_program(units_workload SOURCES units/workload.cpp
+    LINK inbox::actors inbox::any inbox::postgres inbox::mysql inbox::sqlite
+         MySQLConnector::MySQLConnector SQLiteCpp)
+  foreach(database IN ITEMS mysql postgres sqlite)
+    add_test(NAME unit_costs_${database}
+      COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/units/run" ${database}
+        $<TARGET_FILE:units_workload> $<TARGET_FILE:history_sqlite_meter>)
+    set_tests_properties(unit_costs_${database} PROPERTIES LABELS costs TIMEOUT 600)
+  endforeach()
 endif()

@@ -23,6 +23,14 @@ class Cost:
     used: int  # rows that it returned or changed
     plan: str = ""
     is_compiled: bool = False
+    written: int = 0  # rows that it inserted, updated or deleted
+
+
+def shape(text):
+    """The text without quotes, values and lists of values."""
+    text = re.sub(r'["`]', "", " ".join(text.split()))
+    text = re.sub(r"'[-\w :.]*\d'|[$?]\d*|\b\d+\b", "?", text)
+    return re.sub(r"\?(, \?)+", "?", text)
 
 
 class Database:
@@ -33,6 +41,14 @@ class Database:
         cursor = self.connection.cursor()
         cursor.execute(text)
         return cursor.fetchall() if cursor.description else []
+
+    def costs(self):
+        """Those since the last call, once the measured processes have ended."""
+        wait_until(self.is_idle)
+        return self.logged_costs()
+
+    def is_idle(self):
+        return True
 
     def concat(self, *parts):
         return f"concat({', '.join(parts)})"
@@ -59,11 +75,13 @@ class Postgres(Database):
     def analyze(self):
         self.sql("VACUUM ANALYZE")
 
-    def costs(self):
-        # A process that stops may leave a statement running on the server.
-        wait_until(lambda: not self.sql(
+    def is_idle(self):
+        """A process that stops may leave a statement running on the server."""
+        return not self.sql(
             "SELECT 1 FROM pg_stat_activity WHERE state <> 'idle' AND "
-            "backend_type = 'client backend' AND pid <> pg_backend_pid()"))
+            "backend_type = 'client backend' AND pid <> pg_backend_pid()")
+
+    def logged_costs(self):
         marker = f"end of part {next(self.markers)}\n"
         self.sql(f"DO $$ BEGIN RAISE LOG '%', '{marker[:-1]}'; END $$")
 
@@ -78,10 +96,12 @@ class Postgres(Database):
             if "Actual Rows" not in top:  # an EXPLAIN
                 continue
             scans = [(self.read_by(node), node) for node in self.scans(top)]
+            written = self.written_by(top)
             if top["Node Type"] == "ModifyTable":
                 top = top["Plans"][-1]
             yield Cost(entry["Query Text"], sum(read for read, _ in scans),
                        top["Actual Rows"], is_compiled="JIT" in entry,
+                       written=written,
                        plan=", ".join(
                            f"{read} in "
                            + node.get("Index Name", node["Relation Name"])
@@ -93,6 +113,18 @@ class Postgres(Database):
             yield node
         for child in node.get("Plans", []):
             yield from self.scans(child)
+
+    def written_by(self, node):
+        children = node.get("Plans", [])
+        rows = sum(map(self.written_by, children))
+        if node["Node Type"] != "ModifyTable":
+            return rows
+        if node.get("Conflict Resolution") == "NOTHING":
+            rows -= node["Conflicting Tuples"]
+        rows -= node.get("Rows Removed by Conflict Filter", 0)
+        return rows + sum(
+            child["Actual Rows"] for child in children
+            if child["Parent Relationship"] in ("Outer", "Member"))
 
     def read_by(self, node):
         """Entries that an index rejects show only in its pages."""
@@ -143,15 +175,19 @@ class MariaDb(Database):
         for (table,) in self.sql("SHOW TABLES"):
             self.sql(f"ANALYZE TABLE {table}")
 
-    def costs(self):
-        # A statement is logged after its reply, before its connection ends.
-        wait_until(lambda: len(self.sql("SHOW PROCESSLIST")) == 1)
+    def is_idle(self):
+        """A statement is logged after its reply, before its connection ends."""
+        return len(self.sql("SHOW PROCESSLIST")) == 1
+
+    def logged_costs(self):
         for sent, read, changed, text in re.findall(
                 r"Rows_sent: (\d+)  Rows_examined: (\d+)\n"
                 r"# Rows_affected: (\d+).*?"
                 r"SET timestamp=\d+;\n(.*?);\n", self.log.read(), re.S):
             if "information_schema" not in text.lower():
-                yield Cost(text, int(read), int(sent) + int(changed))
+                yield Cost(text, int(read), int(sent) + int(changed),
+                           written=int(sent if " RETURNING " in text
+                                       else changed))
 
 
 class Sqlite(Database):
@@ -184,11 +220,12 @@ class Sqlite(Database):
     def analyze(self):
         self.sql("ANALYZE")
 
-    def costs(self):
+    def logged_costs(self):
         for entry in self.log.read().split("\0")[:-1]:
             instructions, rows, text = entry.split(" ", 2)
+            writes = re.search(r"\b(INSERT|UPDATE|DELETE) ", text)
             yield Cost(text, int(instructions) // self.instructions_per_row,
-                       int(rows))
+                       int(rows), written=int(rows) if writes else 0)
 
 
 DATABASES = {"postgres": Postgres, "pgbouncer": PgBouncer, "mysql": MariaDb,

@@ -7,19 +7,12 @@ import tempfile
 
 import tables
 from allowed import ALLOWED
-from databases import DATABASES
+from databases import DATABASES, shape
 from deployment import Deployment
 from features import FAIR, FEATURES, ORDERED, serve_some
 
 # A statement may read this many rows, and ten for each row that it uses.
 FREE_ROWS = 3_000
-
-
-def shape(text):
-    """The text without quotes, values and lists of values."""
-    text = re.sub(r'["`]', "", " ".join(text.split()))
-    text = re.sub(r"'[-\w :.]*\d'|[$?]\d*|\b\d+\b", "?", text)
-    return re.sub(r"\?(, \?)+", "?", text)
 
 
 def is_acceptable(database, action, cost):
