@@ -57,19 +57,43 @@ expected<bool> has_reply(const signal_statements& tables,
 
 using found_job = expected<std::optional<value>>;
 
+/// Searches the finished jobs of the standard table.
+found_job find_dead_in_history(const signal_statements& tables,
+                               const std::string& key) {
+  const std::string is_dead
+    = "{filter:in_queue} AND {dead} AND run_id IS NOT NULL";
+  if (traits_of(tables.sql()).has_arrays)
+    return tables.first_value(
+      "SELECT id FROM {jobs} WHERE finished_at IS NOT NULL AND " + is_dead
+        + "? AND ?, id DESC LIMIT 1",
+      {skip_long_history(tables.queue, argument{key}.write),
+       sql::by_unique_key(tables.queue.description, argument{key}.write)});
+  return tables
+    .cells("SELECT CASE WHEN " + is_dead
+             + " THEN id ELSE 0 END FROM {jobs} WHERE unique_key = ? AND "
+               "finished_at IS NOT NULL ORDER BY "
+             + key_history_order(tables.sql()) + " LIMIT "
+             + std::to_string(last_jobs_of_key),
+           {key})
+    .map([](const std::vector<value>& ids) -> std::optional<value> {
+      for (const auto& id : ids)
+        if (id_text(id) != "0")
+          return id;
+      return std::nullopt;
+    });
+}
+
 /// @param has_finish_time chooses an index of the standard table. A dead job
 /// lacks that time only if the application's SQL has set its status.
 found_job find_dead_actor(const signal_statements& tables,
                           const std::string& key, bool has_finish_time = true) {
-  const auto& jobs = tables.queue.description;
-  const auto* part = has_finish_time ? " AND finished_at IS NOT NULL"
-                                     : " AND finished_at IS NULL";
+  const bool is_standard = is_standard_table(tables.queue.description);
+  if (is_standard && has_finish_time)
+    return find_dead_in_history(tables, key);
   return tables.first_value(
     "SELECT {id} FROM {jobs} WHERE {unique_key} = ?? AND {filter:in_queue} AND "
-    "{dead} AND {run_id} IS NOT NULL? ORDER BY 1 DESC LIMIT 1",
-    {key, sql::literal(is_standard_table(jobs) ? part : ""),
-     has_finish_time ? skip_long_history(tables.queue, argument{key}.write)
-                     : sql::fragment{}});
+    "{dead} AND {run_id} IS NOT NULL ORDER BY 1 DESC LIMIT 1",
+    {key, sql::literal(is_standard ? " AND finished_at IS NULL" : "")});
 }
 
 /// A new job would have none of a dead one's state, and keep it from a redrive.
@@ -164,49 +188,29 @@ expected<keyed_job> search_snapshot_first(const signal_statements& tables,
   return *current ? seen : search_by_key(tables, signal, now);
 }
 
-/// No index has a key's last job, so it is sought among the last of the queue.
-/// Postgres tests this once, before it reads the history.
-void put_history_test(sql::writer& out, const subscription& queue,
-                      const sql::fragment& key) {
-  const auto& jobs = queue.description;
-  out.text(" AND ((SELECT 1 FROM ").name(jobs.name());
-  out.text(" WHERE finished_at IS NOT NULL AND ");
-  out.put(sql::by_unique_key(jobs, key));
-  out.text(" LIMIT 1 OFFSET " + std::to_string(last_jobs_of_key));
-  out.text(") IS NULL OR (SELECT ").put(sql::has_dead_status(jobs));
-  out.text(" FROM (SELECT unique_key, status FROM ").name(jobs.name());
-  out.text(" WHERE finished_at IS NOT NULL AND queue = ");
-  out.bind_value(queue.group()).put(sql::prefer_ordered_index(jobs));
-  out.text(
-    " ORDER BY finished_at DESC LIMIT 1000) AS last WHERE unique_key = ");
-  out.put(key).text(" LIMIT 1) IS NOT FALSE)");
-}
-
-void put_history_range(sql::writer& out, const table& jobs,
-                       const sql::fragment& key) {
-  const std::string order = key_history_order(out.speaks());
-  out.text(" AND " + order + " >= COALESCE((SELECT " + order + " FROM ");
-  out.name(jobs.name()).text(" WHERE finished_at IS NOT NULL AND ");
-  out.put(sql::by_unique_key(jobs, key));
-  out.text(" ORDER BY 1 DESC LIMIT 1 OFFSET "
-           + std::to_string(last_jobs_of_key - 1)
-           + (order == "id" ? "), 0)" : "), '1000-01-01')"));
-}
-
 } // namespace
 
 const char* key_history_order(const dialect& sql) {
-  return traits_of(sql).has_partial_indexes ? "id" : "finished_at";
+  return traits_of(sql).has_partial_indexes ? "id DESC" : "finished_at DESC";
 }
 
+/// No index has a key's last job, so it is sought among the last of the queue.
+/// Postgres tests this once, before it reads the history.
 sql::fragment skip_long_history(const subscription& queue, sql::fragment key) {
-  if (!is_standard_table(queue.description))
-    return {};
   return [&queue, key = std::move(key)](sql::writer& out) {
-    if (out.traits().has_arrays)
-      put_history_test(out, queue, key);
-    else
-      put_history_range(out, queue.description, key);
+    if (!out.traits().has_arrays)
+      return;
+    const auto& jobs = queue.description;
+    out.text(" AND ((SELECT 1 FROM ").name(jobs.name());
+    out.text(" WHERE finished_at IS NOT NULL AND ");
+    out.put(sql::by_unique_key(jobs, key));
+    out.text(" LIMIT 1 OFFSET " + std::to_string(last_jobs_of_key));
+    out.text(") IS NULL OR (SELECT ").put(sql::has_dead_status(jobs));
+    out.text(" FROM (SELECT unique_key, status FROM ").name(jobs.name());
+    out.text(" WHERE finished_at IS NOT NULL AND queue = ");
+    out.bind_value(queue.group()).put(sql::prefer_ordered_index(jobs));
+    out.text(" ORDER BY finished_at DESC LIMIT 1000) AS last WHERE ");
+    out.text("unique_key = ").put(key).text(" LIMIT 1) IS NOT FALSE)");
   };
 }
 

@@ -24,13 +24,13 @@ expected<keyed_job> find_keyed_job(const signal_statements& tables,
 /// therefore skip a key's other finished jobs, once there are more than these.
 inline constexpr std::size_t last_jobs_of_key = 64;
 
-/// A further condition for that search, which begins with AND. It is empty for
-/// a described table.
+/// On Postgres, a further condition for that search in the standard table. It
+/// begins with AND.
 [[nodiscard]] sql::fragment skip_long_history(const subscription& queue,
                                               sql::fragment key);
 
-/// The column that orders a key's finished jobs in their index.
-/// @pre not Postgres, where that index has no such column.
+/// On the other databases, the order that an index gives a key's finished jobs,
+/// the last one first.
 [[nodiscard]] const char* key_history_order(const dialect& sql);
 
 } // namespace inbox::store

@@ -45,7 +45,7 @@ expected<std::vector<row>> read_key_history(const executor& tables,
     tables, {.columns = "unique_key, CASE WHEN status = 'failed' AND run_id IS "
                         "NOT NULL THEN queue END",
              .condition = "unique_key = $0 AND finished_at IS NOT NULL",
-             .order = std::string{key_history_order(tables.sql)} + " DESC",
+             .order = key_history_order(tables.sql),
              .limit = last_jobs_of_key,
              .values = {keys.begin(), keys.end()}});
 }
