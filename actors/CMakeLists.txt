@@ -58,6 +58,7 @@ inbox_library(actors
     inbox/actors/queue/queue_runtime.cpp
     inbox/actors/queue/supervisor.cpp
     inbox/actors/queue/worker_factory.cpp
+    inbox/actors/queue_commands.cpp
     inbox/actors/result_reader.cpp
     inbox/actors/schedule/schedule_cursor.cpp
     inbox/actors/schedule/scheduler.cpp
@@ -68,7 +69,6 @@ inbox_library(actors
     inbox/actors/service/heartbeat.cpp
     inbox/actors/service/periodic_part.cpp
     inbox/actors/service/pruner.cpp
-    inbox/actors/service/queue_commands.cpp
     inbox/actors/service/queue_set.cpp
     inbox/actors/service/queue_set_connect.cpp
     inbox/actors/service/queue_wakeups.cpp

@@ -70,7 +70,7 @@ inbox_library(core
     inbox/commit/column_write.cpp
     inbox/commit/durable/actor_agenda.cpp
     inbox/commit/durable/actor_mail.cpp
-    inbox/commit/durable/agenda_json.cpp
+    inbox/commit/durable/agenda_entry.cpp
     inbox/commit/durable/job_reply.cpp
     inbox/commit/durable/mail_write.cpp
     inbox/commit/durable/message_closer.cpp

@@ -4,6 +4,7 @@
 
 #include "inbox/commit/job_end.hpp"
 #include "inbox/decisions/job_history.hpp"
+#include "inbox/delivery/cells/role_cell.hpp"
 #include "inbox/durable/blocking_ask.hpp"
 #include "inbox/durable/code_waits.hpp"
 #include "inbox/durable/turn_write.hpp"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <bit>
 
-#include "inbox/decisions/job_history.hpp"
+#include "inbox/delivery/cells/role_cell.hpp"
 #include "inbox/store/claims/payloads.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/mail/signal_batch.hpp"

@@ -5,7 +5,6 @@
 #include <tuple>
 
 #include "inbox/commit/durable/actor_mail.hpp"
-#include "inbox/commit/durable/agenda_json.hpp"
 #include "inbox/commit/durable/permanent_error.hpp"
 #include "inbox/values/text/numbers.hpp"
 #include "inbox/values/utf8.hpp"
@@ -44,38 +43,6 @@ step_record describe_entry(const agenda_entry& entry) {
 }
 
 } // namespace
-
-std::string agenda_entry::save() const {
-  return write_agenda_entry(*this).dump();
-}
-
-std::optional<agenda_entry> agenda_entry::read(std::string_view saved) {
-  try {
-    std::optional<agenda_entry> found;
-    std::ignore = parse_agenda(
-      R"({"last":0,"entries":[)" + std::string{saved} + "]}",
-      [&found](agenda_entry& one) { found = std::move(one); });
-    return found;
-  } catch (const std::exception&) {
-    return std::nullopt;
-  }
-}
-
-std::string agenda_entry::message_name() const {
-  return message.is_object() && !message.empty() ? message.begin().key() : "";
-}
-
-nlohmann::json agenda_entry::with_result(nlohmann::json result) const {
-  result["message"] = message.front();
-  return {{message_name(), std::move(result)}};
-}
-
-nlohmann::json agenda_entry::due_message() const {
-  if (what != kind::call)
-    return message;
-  return with_result(error_result(
-    {errc::timed_out, "no reply has come in time; the request may still run"}));
-}
 
 actor_agenda::actor_agenda(std::string_view run_id, std::string_view stored)
   : id_prefix_{std::string{run_id.substr(0, 8)} + "-"}, bytes_{stored.size()} {

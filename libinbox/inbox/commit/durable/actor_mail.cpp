@@ -1,6 +1,5 @@
 #include "inbox/commit/durable/actor_mail.hpp"
 
-#include "inbox/decisions/job_history.hpp"
 #include "inbox/delivery/cells/role_cell.hpp"
 #include "inbox/store/durable/replies.hpp"
 #include "inbox/store/mail/queued_mail.hpp"

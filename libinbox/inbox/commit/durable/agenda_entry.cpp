@@ -1,6 +1,9 @@
-#include "inbox/commit/durable/agenda_json.hpp"
+#include "inbox/commit/durable/agenda_entry.hpp"
 
 #include <stdexcept>
+#include <tuple>
+
+#include "inbox/commit/durable/actor_mail.hpp"
 
 namespace inbox {
 
@@ -142,6 +145,38 @@ private:
 };
 
 } // namespace
+
+std::string agenda_entry::save() const {
+  return write_agenda_entry(*this).dump();
+}
+
+std::optional<agenda_entry> agenda_entry::read(std::string_view saved) {
+  try {
+    std::optional<agenda_entry> found;
+    std::ignore = parse_agenda(
+      R"({"last":0,"entries":[)" + std::string{saved} + "]}",
+      [&found](agenda_entry& one) { found = std::move(one); });
+    return found;
+  } catch (const std::exception&) {
+    return std::nullopt;
+  }
+}
+
+std::string agenda_entry::message_name() const {
+  return message.is_object() && !message.empty() ? message.begin().key() : "";
+}
+
+nlohmann::json agenda_entry::with_result(nlohmann::json result) const {
+  result["message"] = message.front();
+  return {{message_name(), std::move(result)}};
+}
+
+nlohmann::json agenda_entry::due_message() const {
+  if (what != kind::call)
+    return message;
+  return with_result(error_result(
+    {errc::timed_out, "no reply has come in time; the request may still run"}));
+}
 
 nlohmann::json write_agenda_entry(const agenda_entry& entry) {
   nlohmann::json stored{{"kind", entry.what},
