@@ -13,6 +13,10 @@ namespace {
 constexpr std::string_view signatures_label = "; tried by";
 constexpr std::size_t longest_signatures = 200;
 
+/// An actor is due this soon if it waits for the default `wait_for_code`.
+constexpr duration near_range = 5min;
+constexpr duration near_search_interval = 55s;
+
 } // namespace
 
 outcome leave_to_other_code(const code_wait& wait, std::string_view last_error,
@@ -55,14 +59,16 @@ code_wait_searches::scope code_wait_searches::next(std::set<std::string> marks,
     needs_unsigned_ = needs_all_ = true;
   if ((needs_all_ || lacks_marks) && now >= wakes_all_at_)
     return scope::all_actors;
-  return needs_unsigned_ || lacks_marks || has_just_found
-           ? scope::unsigned_actors
-           : scope::none;
+  if (needs_unsigned_ || lacks_marks || has_just_found)
+    return scope::unsigned_actors;
+  return now - searched_at_ >= near_search_interval ? scope::near_actors
+                                                    : scope::none;
 }
 
 void code_wait_searches::on_searched(scope searched, bool has_found,
                                      time_point now) {
   needs_unsigned_ = false;
+  searched_at_ = now;
   if (searched == scope::all_actors) {
     needs_all_ = false;
     wakes_all_at_ = now + std::max<duration>(2 * (now - started_at_), 10s);
@@ -84,11 +90,12 @@ expected<bool> code_wait_waker::wake(const store::executor& tables,
   const auto scope = searches_.next(std::move(marks), now);
   if (scope == none)
     return false;
-  const auto waiting = scope == all_actors
-                         ? store::read_code_waits(tables, now)
-                         : store::read_code_waits(
-                           tables, now,
-                           {type_.fingerprint(), type_.instance()});
+  store::code_wait_filter filter;
+  if (scope != all_actors)
+    filter.signatures = {type_.fingerprint(), type_.instance()};
+  if (scope == near_actors)
+    filter.range = near_range;
+  const auto waiting = store::read_code_waits(tables, now, filter);
   if (!waiting)
     return tl::make_unexpected(waiting.error());
   std::vector<value> ids;

@@ -18,15 +18,22 @@ outcome leave_to_other_code(const code_wait& wait, std::string_view last_error,
 
 /// Decides when a process searches for the waiting actors of one queue: after
 /// its start, after a search that has found some, and when the mark of another
-/// process changes. No I/O.
+/// process changes. A process can fail to write its mark, so the few actors
+/// that are due soon are also searched each minute. No I/O.
 class code_wait_searches {
 public:
-  enum class scope : std::uint8_t { none, unsigned_actors, all_actors };
+  enum class scope : std::uint8_t {
+    none,
+    near_actors, ///< the unsigned ones that are due soon
+    unsigned_actors,
+    all_actors
+  };
 
   code_wait_searches(std::string instance, time_point now)
     : instance_{std::move(instance)},
       started_at_{now},
       wakes_all_at_{now},
+      searched_at_{now},
       found_at_{now} {}
 
   /// @param marks those of `store::read_code_wait_marks`; none after an error.
@@ -48,6 +55,7 @@ private:
   duration pause_ = 1s;
   time_point started_at_;
   time_point wakes_all_at_;
+  time_point searched_at_;
   time_point found_at_;
 };
 

@@ -221,14 +221,13 @@ expected<bool> restore_actor(const executor& tables, const value& id,
     .map([] { return true; });
 }
 
-/// The range also has each actor whose timer is due within two hours.
-expected<std::vector<row>>
-read_code_waits(const executor& tables, time_point from,
-                const std::vector<std::string>& signatures) {
+expected<std::vector<row>> read_code_waits(const executor& tables,
+                                           time_point from,
+                                           const code_wait_filter& filter) {
   if (!is_standard_table(*tables.of.jobs))
     return std::vector<row>{};
-  const sql::fragment is_unsigned = [&signatures](sql::writer& out) {
-    for (const auto& signature : signatures)
+  const sql::fragment is_unsigned = [&filter](sql::writer& out) {
+    for (const auto& signature : filter.signatures)
       out.text(" AND last_error NOT LIKE ").bind_value("%" + signature + "%");
   };
   return tables.rows(
@@ -236,9 +235,8 @@ read_code_waits(const executor& tables, time_point from,
     "{unfinished} AND priority = -1 AND run_at > ? AND run_at < ? AND "
     "last_error LIKE ?? ORDER BY {group}, priority, "
     "run_at, id",
-    {sql::of_group_for_range(*tables.of.jobs), from,
-     from + (2 * longest_code_wait), std::string{code_wait_prefix} + "%",
-     is_unsigned});
+    {sql::of_group_for_range(*tables.of.jobs), from, from + filter.range,
+     std::string{code_wait_prefix} + "%", is_unsigned});
 }
 
 expected<void> end_code_waits(const executor& tables,

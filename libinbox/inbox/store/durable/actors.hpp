@@ -52,12 +52,18 @@ using promised_keys = std::function<expected<std::vector<std::string>>(
 expected<bool> restore_actor(const executor& tables, const value& id,
                              bool dry_run, const promised_keys& promises_of);
 
+struct code_wait_filter {
+  /// Leaves out the actors whose error has one of these texts.
+  std::vector<std::string> signatures;
+  /// The search also reads each actor whose timer is due within this time.
+  duration range = 2 * longest_code_wait;
+};
+
 /// The id, run id, unique key and last error of the actors that wait for other
 /// code, and are due after `from`.
-/// @param signatures leaves out those whose error has one of these texts.
-expected<std::vector<row>>
-read_code_waits(const executor& tables, time_point from,
-                const std::vector<std::string>& signatures = {});
+expected<std::vector<row>> read_code_waits(const executor& tables,
+                                           time_point from,
+                                           const code_wait_filter& filter = {});
 
 /// Makes those of the actors due that still wait for other code. Skips locked
 /// rows. @param ids one part of `in_chunks`.

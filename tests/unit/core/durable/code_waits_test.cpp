@@ -8,7 +8,8 @@ using namespace inbox;
 namespace {
 
 struct watching_process {
-  /// "a" for each search for all actors in that time, and "u" for each other.
+  /// "a" for each search for all actors in that time, and "u" for each one for
+  /// the unsigned. The others are only counted.
   std::string run(duration time) {
     using enum code_wait_searches::scope;
     std::string searched;
@@ -16,7 +17,10 @@ struct watching_process {
       const auto scope = searches.next(marks, now);
       if (scope == none)
         continue;
-      searched += scope == all_actors ? 'a' : 'u';
+      if (scope == all_actors || scope == unsigned_actors)
+        searched += scope == all_actors ? 'a' : 'u';
+      else
+        ++near_searches;
       if (!std::exchange(fails, false))
         searches.on_searched(scope, std::exchange(finds, false), now);
     }
@@ -26,6 +30,7 @@ struct watching_process {
   time_point now{1000h};
   code_wait_searches searches{"@own", now};
   std::set<std::string> marks{"@own 0", "@other 0"};
+  int near_searches = 0;
   bool finds = false; ///< in its next search
   bool fails = false; ///< in its next search
 };
@@ -55,6 +60,12 @@ CAF_TEST(a search that fails or finds actors is repeated) {
   process.fails = true;
   process.finds = true;
   CAF_CHECK_EQUAL(process.run(1h), "aauuuuuu");
+}
+
+CAF_TEST(an actor that a process without a mark has left is found in a minute) {
+  watching_process process;
+  CAF_CHECK_EQUAL(process.run(1h), "a");
+  CAF_CHECK(process.near_searches >= 55 && process.near_searches <= 65);
 }
 
 CAF_TEST(a process keeps searching beside an older one or without heartbeats) {
