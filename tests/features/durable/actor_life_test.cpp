@@ -141,10 +141,14 @@ CAF_TEST(no actor starts beside a dead one after many have erased themselves) {
     add_ended("erased", 1100, "done", 3h);
     add_ended("late", 100, "done", 2h);
     add_ended("late", 1, "failed", 1h);
+    // The host that ended the job before the dead one has a fast clock.
+    add_ended("skewed", 100, "done", 2h);
+    add_ended("skewed", 1, "done", 1h - 2s);
+    add_ended("skewed", 1, "failed", 1h);
     add_ended("replaced", 1, "failed", 2h);
     add_ended("replaced", 3, "done", 1h);
     const auto check_starts = [&shop](auto& sender) {
-      for (const auto* key : {"early", "erased", "late", "replaced"})
+      for (const auto* key : {"early", "erased", "late", "skewed", "replaced"})
         unbox(machines_of(shop).send(sender, key, poke{"a"}));
       const auto started = shop.db->ask(
         "SELECT unique_key FROM inbox_jobs WHERE finished_at IS NULL");

@@ -194,7 +194,8 @@ const char* key_history_order(const dialect& sql) {
   return traits_of(sql).has_partial_indexes ? "id DESC" : "finished_at DESC";
 }
 
-/// No index has a key's last job, so it is sought among the last of the queue.
+/// No index has a key's last jobs, so they are sought among the last of the
+/// queue. Their times come from several clocks, so one job would not do.
 /// Postgres tests this once, before it reads the history.
 sql::fragment skip_long_history(const subscription& queue, sql::fragment key) {
   return [&queue, key = std::move(key)](sql::writer& out) {
@@ -205,12 +206,15 @@ sql::fragment skip_long_history(const subscription& queue, sql::fragment key) {
     out.text(" WHERE finished_at IS NOT NULL AND ");
     out.put(sql::by_unique_key(jobs, key));
     out.text(" LIMIT 1 OFFSET " + std::to_string(last_jobs_of_key));
-    out.text(") IS NULL OR (SELECT ").put(sql::has_dead_status(jobs));
-    out.text(" FROM (SELECT unique_key, status FROM ").name(jobs.name());
+    out.text(") IS NULL OR (SELECT bool_or(").put(sql::has_dead_status(jobs));
+    out.text(") FROM (SELECT status FROM (SELECT unique_key, status FROM ");
+    out.name(jobs.name());
     out.text(" WHERE finished_at IS NOT NULL AND queue = ");
     out.bind_value(queue.group()).put(sql::prefer_ordered_index(jobs));
     out.text(" ORDER BY finished_at DESC LIMIT 1000) AS last WHERE ");
-    out.text("unique_key = ").put(key).text(" LIMIT 1) IS NOT FALSE)");
+    out.text("unique_key = ").put(key);
+    out.text(" LIMIT " + std::to_string(last_jobs_of_key));
+    out.text(") AS last_of_key) IS NOT FALSE)");
   };
 }
 
