@@ -188,6 +188,26 @@ private:
   std::uint32_t tries_ = 1;
 };
 
+/// Whether the lease that the claim gave may have ended, by any host's clock.
+bool is_loaded_late(const delivery& job, time_point now) {
+  return is_guarded_by_token(job.of()) && job.held()
+         && job.held()->locked_until - now < job.of().settings.lease / 2;
+}
+
+/// A turn that has lost its lease cannot commit. But its handlers can have
+/// other effects, so they must not get the claim's state with later mail.
+expected<void> check_claimed_state(const store::executor& tables,
+                                   const delivery& job) {
+  const auto id = job.shared_id();
+  const auto found = store::read_payloads(tables, {&id, 1});
+  if (!found)
+    return tl::make_unexpected(found.error());
+  if (found->empty()
+      || store::text_at(found->begin()->second, 1) != job.payload())
+    return refuse(errc::interrupted, "the job has lost its lease");
+  return {};
+}
+
 } // namespace
 
 std::uint32_t stored_actor::version() const {
@@ -218,6 +238,12 @@ expected<stored_actor> load_actor(const workflow_environment& environment,
   auto done = reader.needs_database()
                 ? environment.with_connection(read, nullptr)
                 : expected<void>{};
+  const auto check = [&](connection& database) {
+    return check_claimed_state(
+      {database, environment.database->speaks(), job.of()}, job);
+  };
+  if (done && is_loaded_late(job, environment.clock()))
+    done = environment.with_connection(check, nullptr);
   return done.map([&reader] { return std::move(reader).take(); });
 }
 

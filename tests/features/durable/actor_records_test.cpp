@@ -3,6 +3,7 @@
 #include "inbox/test/script_fixture.hpp"
 
 #include "inbox/delivery/delivery.hpp"
+#include "inbox/durable/stored_actor.hpp"
 
 using namespace inbox;
 using namespace inbox::test;
@@ -179,6 +180,37 @@ CAF_TEST(the lease token alone stops a turn that another one has overtaken) {
                            + " WHERE id = " + id_text(out.job().id()));
       }};
     CAF_CHECK_EQUAL(scripted::ask(shop, "ada", "b"), "a;b;");
+  });
+}
+
+CAF_TEST(a turn that starts late does not see an old state with newer mail) {
+  on_each_database([](workflow_shop& shop) {
+    start_ada(shop);
+    send_to_ada(shop, "b");
+    const auto database = shop.database();
+    const auto link = database->connect();
+    unbox(link->open());
+    auto queue = shop.queue;
+    queue.holds_actors = true;
+    queue.lease_step = 1ms;
+    trip request;
+    request.statements = unbox(database->speaks().build(queue));
+    request.claim = claim_order{};
+    unbox(link->prepare(request.statements));
+    const auto claimed = unbox(*link->run(request, host_now()).claim);
+    const auto job = unbox(
+      delivery::from_row(request.statements, claimed, 0, 1));
+    const workflow_environment an_hour_later{
+      .function = [](const std::string&, steps&) -> workflow<> { co_return; },
+      .database = database,
+      .clock = [] { return host_now() + 1h; },
+      .with_connection = [&link](const auto& work,
+                                 const context*) { return work(*link); }};
+    CAF_REQUIRE(is_guarded_by_token(job.of()));
+    CAF_CHECK(load_actor(an_hour_later, job, std::nullopt).has_value());
+    // As after the turn of another process.
+    shop.db->run(R"(UPDATE inbox_jobs SET payload = '{"log":"a;b;"}')");
+    CAF_CHECK(!load_actor(an_hour_later, job, std::nullopt).has_value());
   });
 }
 
