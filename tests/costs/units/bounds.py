@@ -8,8 +8,8 @@ sizes of batches vary.
 
 BOUNDS = {
     # (statements, row writes) on   Postgres   MariaDB    SQLite
-    "enqueue in a transaction":    [(2, 1),    (2, 1),    (1, 1)],
-    "send in a transaction":       [(2, 3),    (2, 1),    (9, 5)],
+    "enqueue in a transaction":    [(1, 1),    (2, 1),    (1, 1)],
+    "send in a transaction":       [(3, 3),    (2, 1),    (5, 3)],
     "job, 500 at a time":          [(0.3, 3),  (0.4, 3),  (0.4, 3)],
     "job, one at a time":          [(3, 3),    (4, 3),    (4, 3)],
     "job with one attempt":        [(2.2, 3),  (3.2, 3),  (3.2, 3)],
@@ -20,10 +20,10 @@ BOUNDS = {
     "request":                     [(5, 2),    (10, 2),   (8, 2)],
     "request with a key":          [(7, 3),    (12, 3),   (10, 3)],
     "request with execute":        [(6, 3),    (11, 3),   (10, 3)],
-    "request with set_timer":      [(7, 6),    (11, 9),   (9, 6)],
+    "request with set_timer":      [(6, 3),    (11, 4),   (9, 3)],
     "request beside 1,000 timers": [(5, 2),    (10, 2),   (8, 2)],
-    "request with send":           [(17, 11),  (28, 15),  (25, 11)],
-    "request with ask":            [(34, 29),  (48, 41),  (45, 29)],
+    "request with send":           [(16, 9),   (26, 11),  (24, 9)],
+    "request with ask":            [(32, 22),  (44, 28),  (42, 22)],
     "request of two processes":    [(5, 2),    (10, 2),   (8, 2)],
-    "request by the database":     [(19, 10),  (26, 14),  (23, 10)],
+    "request by the database":     [(17, 8),   (23, 10),  (22, 8)],
 }

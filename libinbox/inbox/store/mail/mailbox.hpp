@@ -6,7 +6,7 @@
 // A run that has messages, or waits for one, also has a record of the kind
 // `mailbox` in inbox_steps. It counts the messages, and its result is
 // the topic that the workflow waits for. A message of that topic makes the job
-// due, and clears it unless `signal_receiver::keeps_topic`.
+// due, and clears it; but see `signal_receiver::is_resting`.
 
 #include <map>
 
