@@ -89,7 +89,7 @@ std::string statements_of(PGconn* handle, const auto& call) {
   PQtrace(handle, log.get());
   unbox(call());
   PQuntrace(handle);
-  std::rewind(log.get());
+  CAF_REQUIRE(std::fseek(log.get(), 0, SEEK_SET) == 0);
   std::string statements;
   for (std::array<char, 4096> line{};
        std::fgets(line.data(), line.size(), log.get());)

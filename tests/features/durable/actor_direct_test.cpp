@@ -293,14 +293,15 @@ CAF_TEST(a request waits for the direct turn of another process) {
                        }};
     // A slow machine sends either request to the mailbox.
     int tries = 0;
-    CAF_CHECK(eventually([&] {
+    const auto second_has_waited = [&] {
       stand.key = std::to_string(++tries);
       unbox(stand.ask("a"));
       CAF_REQUIRE_EQUAL(unbox(stand.ask("x")), "a;x;");
       if (second.valid())
         CAF_REQUIRE_EQUAL(unbox(second.get()), "a;x;y;");
       return has_waited.load();
-    }));
+    };
+    CAF_CHECK(eventually(second_has_waited));
   });
 }
 

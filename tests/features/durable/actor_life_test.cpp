@@ -126,11 +126,12 @@ CAF_TEST(no actor starts beside a dead one after many have erased themselves) {
   on_each_database([](workflow_shop& shop) {
     const auto add_ended = [&shop](const std::string& key, int count,
                                    const std::string& status, duration age) {
-      std::string rows;
-      for (int at = 0; at < count; ++at)
-        rows += std::string{at == 0 ? "" : ", "} + "('jobs', 'jobs/" + key
-                + "', '" + key + status + "', '" + status + "', "
-                + shop.db->instant(host_now() - age) + ")";
+      const auto row = "('jobs', 'jobs/" + key + "', '" + key + status + "', '"
+                       + status + "', " + shop.db->instant(host_now() - age)
+                       + ")";
+      auto rows = row;
+      for (int at = 1; at < count; ++at)
+        rows.append(", ").append(row);
       shop.db->run("INSERT INTO inbox_jobs (queue, unique_key, run_id, status, "
                    "finished_at) VALUES "
                    + rows);

@@ -118,7 +118,7 @@ CAF_TEST(mail counts no round and keeps the topic and the place of its actor) {
     CAF_CHECK(send_to_ada(shop, "b") == signal_result::delivered);
     const auto due = run_at_of(shop);
     CAF_CHECK(send_to_ada(shop, "c") == signal_result::stored);
-    CAF_CHECK_EQUAL(run_at_of(shop), due);
+    CAF_CHECK(run_at_of(shop) == due);
     CAF_CHECK_EQUAL(record_of(shop, "mailbox"), "call");
     const running service{shop, only_log};
     await_stored_log(shop, "a;b;c;");
@@ -150,7 +150,7 @@ CAF_TEST(mail does not end the pause after a failed message) {
     shop.restart();
     const auto due = run_at_of(shop);
     CAF_CHECK(send_to_ada(shop, "c") == signal_result::stored);
-    CAF_CHECK_EQUAL(run_at_of(shop), due);
+    CAF_CHECK(run_at_of(shop) == due);
 
     // A turn of 0.4.0, or one that times out, leaves the topic.
     shop.db->run(

@@ -58,7 +58,7 @@ CAF_TEST(all fields of an entry are read back and unknown ones are ignored) {
       "run",
       R"({"new": [{"last": 9}], "last": 4, "entries": [{"new": {"due": []},)"
         + saved.substr(1) + "]}"};
-    CAF_REQUIRE_EQUAL(agenda.damage(), "");
+    CAF_REQUIRE(agenda.damage().empty());
     CAF_CHECK_EQUAL(agenda.next_serial(), 5);
     CAF_CHECK_EQUAL(first_of(agenda)->save(), saved);
     CAF_CHECK_EQUAL(agenda_entry::read(saved).value_or(agenda_entry{}).save(),
