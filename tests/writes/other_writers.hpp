@@ -67,12 +67,7 @@ public:
     return failed;
   }
 
-private:
-  /// Literals that sort just before and just after the text.
-  static std::array<std::string, 2> beside(const std::string& text) {
-    return {"'" + text.substr(0, text.size() - 1) + "'", "'" + text + "x'"};
-  }
-
+  /// Rolls the statement back. @returns it with its error, if it fails.
   std::string attempt(const std::string& statement) {
     std::string failed;
     client_->run("BEGIN");
@@ -83,6 +78,12 @@ private:
     }
     client_->run("ROLLBACK");
     return failed;
+  }
+
+private:
+  /// Literals that sort just before and just after the text.
+  static std::array<std::string, 2> beside(const std::string& text) {
+    return {"'" + text.substr(0, text.size() - 1) + "'", "'" + text + "x'"};
   }
 
   std::unique_ptr<raw_database> client_;

@@ -121,6 +121,30 @@ CAF_TEST(an open transaction blocks no unrelated write) {
   });
 }
 
+CAF_TEST(a start locks only the last jobs of its key) {
+  on_mysql([](write_shop& shop) {
+    other_writers others{shop};
+    const auto row = write_named("start");
+    const auto input = prepare(shop, row);
+    shop.db->run(
+      "INSERT INTO inbox_jobs (queue, unique_key, status, finished_at) WITH "
+      "RECURSIVE ages (age) AS (SELECT 1 UNION ALL SELECT age + 1 FROM ages "
+      "WHERE age < 1000) SELECT 'jobs', '"
+      + input.key + "', 'done', NOW() - INTERVAL age SECOND FROM ages");
+    const auto prune = "DELETE FROM inbox_jobs WHERE id = "
+                       + std::to_string(
+                         shop.db->count("SELECT max(id) FROM inbox_jobs"));
+    mysql_caller(shop, "REPEATABLE READ")
+      .run(
+        [&](const writer& calls) {
+          CAF_CHECK_EQUAL(row.write(calls, input), row.answer);
+          CAF_CHECK_EQUAL(others.blocked(input.key, lock_reach::next_keys), "");
+          CAF_CHECK_EQUAL(others.attempt(prune), "");
+        },
+        true);
+  });
+}
+
 CAF_TEST(a write finds a job that is newer than its snapshot) {
   on_mysql([](write_shop& shop) {
     const auto target = mysql_caller(shop, "REPEATABLE READ");

@@ -57,6 +57,26 @@ expected<bool> has_reply(const signal_statements& tables,
 
 using found_job = expected<std::optional<value>>;
 
+/// Reads `column` of a key's last finished jobs. A locking read goes forward,
+/// because InnoDB would otherwise lock the job before them, of another key.
+expected<std::vector<value>> read_last_jobs(const signal_statements& tables,
+                                            const std::string& column,
+                                            const std::string& key) {
+  const std::string of_key
+    = " FROM {jobs} WHERE unique_key = ? AND finished_at ";
+  const auto last = of_key + "IS NOT NULL ORDER BY "
+                    + key_history_order(tables.sql()) + " LIMIT ";
+  const auto count = std::to_string(last_jobs_of_key);
+  if (!tables.locks || tables.transaction.locking_clause.empty())
+    return tables.cells("SELECT " + column + last + count, {key});
+  return tables.snapshot()
+    .first("SELECT CAST(finished_at AS CHAR)" + last + count + ", 1", {key})
+    .and_then([&](const std::optional<std::string>& earlier) {
+      return tables.cells("SELECT " + column + of_key + "> ?",
+                          {key, earlier.value_or("1000-01-01")});
+    });
+}
+
 /// Searches the finished jobs of the standard table.
 found_job find_dead_in_history(const signal_statements& tables,
                                const std::string& key) {
@@ -68,13 +88,8 @@ found_job find_dead_in_history(const signal_statements& tables,
         + "? AND ?, id DESC LIMIT 1",
       {skip_long_history(tables.queue, argument{key}.write),
        sql::by_unique_key(tables.queue.description, argument{key}.write)});
-  return tables
-    .cells("SELECT CASE WHEN " + is_dead
-             + " THEN id ELSE 0 END FROM {jobs} WHERE unique_key = ? AND "
-               "finished_at IS NOT NULL ORDER BY "
-             + key_history_order(tables.sql()) + " LIMIT "
-             + std::to_string(last_jobs_of_key),
-           {key})
+  return read_last_jobs(tables, "CASE WHEN " + is_dead + " THEN id ELSE 0 END",
+                        key)
     .map([](const std::vector<value>& ids) -> std::optional<value> {
       for (const auto& id : ids)
         if (id_text(id) != "0")
