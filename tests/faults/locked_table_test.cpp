@@ -96,6 +96,34 @@ CAF_TEST(a job outlasts a lock on SQLite that outcomes and claims wait for) {
   CAF_CHECK_EQUAL(stopped.load(), 0);
 }
 
+CAF_TEST(a service that has missed a lock on SQLite lets holders extend first) {
+  std::atomic<time_point> started{};
+  standard_stand place{cell::sqlite_lease};
+  place.add_backlog("", 1);
+  auto queue = place.standard({.lease = trouble_lease});
+  // By default, an idle queue only probes.
+  queue.settings.poll_interval = subscription_settings{}.poll_interval;
+  place.serve(queue, [&](const call&, context&) {
+    started = host_now();
+    return ack();
+  });
+  INBOX_UNTIL(place, place.jobs_where("status = 'done'") == 1);
+  // Another process has the job, and no probe finds it while the file is
+  // locked.
+  const auto lease_end = host_now() + trouble_lease;
+  const auto owner = place.client();
+  owner->run("UPDATE inbox_jobs SET status = 'running', finished_at = NULL, "
+             "locked_until = "
+             + owner->instant(lease_end));
+  owner->run("BEGIN IMMEDIATE");
+  std::this_thread::sleep_until(lease_end - 50ms);
+  const auto unlocked = host_now();
+  owner->run("COMMIT");
+  INBOX_UNTIL(place, place.seen.size() == 2);
+  // A blocked extension is repeated so often.
+  CAF_CHECK_GREATER(started.load() - unlocked, trouble_lease / 5);
+}
+
 CAF_TEST(doctor names a lock that keeps only writers out) {
   for (const auto where : {cell::postgres_lease, cell::mariadb_lease}) {
     if (!has_server(where))

@@ -102,11 +102,22 @@ row_set::builder in_order(row_set::builder rows, const table& t) {
   return sorted;
 }
 
+/// Whether the selected row's lease has ended within the last `grace`.
+bool is_in_grace(const prepared& row, const sql::bindings& values,
+                 duration grace) {
+  if (grace == duration::zero())
+    return false;
+  const auto lease = place_of(values.of.description, column_role::locked_until);
+  return lease
+         && read_time(row.at(static_cast<int>(*lease))) > values.now - grace;
+}
+
 /// Adds what `select` finds, until there are `limit` rows.
 /// @param keys null where rows have no keys to take.
 expected<void> read_selected(ready_statement& select,
                              const sql::bindings& values, std::size_t limit,
-                             session_keys* keys, row_set::builder& rows) {
+                             duration grace, session_keys* keys,
+                             row_set::builder& rows) {
   const auto& t = values.of.description;
   auto& from = select.text;
   auto done = select.bind(values);
@@ -114,6 +125,11 @@ expected<void> read_selected(ready_statement& select,
     const auto row = from.step();
     if (row == false)
       break;
+    if (row && is_in_grace(from, values, grace)) {
+      if (t.is_fifo())
+        break;
+      continue;
+    }
     // The id is the first column (C-001).
     done = (row && keys ? keys->take(from.at(0), key_of(from, t)) : row)
              .map([&](bool is_free) {
@@ -159,11 +175,13 @@ expected<selected_rows> select_rows(prepared_queue& with, sql::bindings values,
   auto* taken = has_keys ? &keys : nullptr;
   row_set::builder rows{names_of(t)};
   auto done = order.turns ? expected<void>{}
-                          : read_selected(select, values, limit, taken, rows);
+                          : read_selected(select, values, limit,
+                                          order.lease_grace, taken, rows);
   for (std::size_t i = 0; done && order.turns && i < order.turns->size(); ++i) {
     const auto bound = values_of_turn((*order.turns)[i]);
     values.turn = bound;
-    done = read_selected(select, values, order.limit, taken, rows);
+    done = read_selected(select, values, order.limit, order.lease_grace, taken,
+                         rows);
   }
   if (!done)
     return tl::make_unexpected(done.error());

@@ -84,6 +84,8 @@ struct claim_order {
   bool skips_keyless = false;
   /// The jobs to leave out; see `table::with_skip_condition`. May be null.
   std::shared_ptr<const std::string> skipped{};
+  /// On SQLite: leaves out jobs whose lease ended less than this long ago.
+  duration lease_grace{};
 
   friend bool operator==(const claim_order&, const claim_order&) = default;
 };

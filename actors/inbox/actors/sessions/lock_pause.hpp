@@ -26,13 +26,21 @@ public:
     return now < until_.load();
   }
 
+  /// A queue that has not written for a while may have missed a lock. Until the
+  /// holders have had their turn, it spares leases that ended this long ago or
+  /// later.
+  [[nodiscard]] duration lease_grace(instant now) const noexcept {
+    return now < spares_until_.load()
+             ? std::chrono::ceil<duration>(now - spares_from_.load())
+             : duration::zero();
+  }
+
   void on_locked() noexcept { is_locked_ = true; }
 
-  /// A blocked extension is repeated each fifth of a lease, or each second.
   void on_free(instant now) noexcept {
     if (!is_locked_.exchange(false) || !may_have_lapsed(now))
       return;
-    until_ = now + std::min<duration>(lease_ / 5, 1s) * 3 / 2;
+    until_ = now + time_to_extend();
     // The claim that follows must not pause again for a short lock.
     last_write_ = until_.load() + 1s;
   }
@@ -43,13 +51,25 @@ public:
     if (has_waited || ended - begun >= lease_ / 3)
       on_locked();
     on_free(ended);
-    last_write_ = std::max(last_write_.load(), ended);
+    const auto previous = last_write_.load();
+    if (previous != instant::min() && previous + lease_ / 3 <= ended) {
+      spares_from_ = previous + lease_ / 3;
+      spares_until_ = ended + time_to_extend();
+    }
+    last_write_ = std::max(previous, ended);
   }
 
 private:
+  /// A blocked extension is repeated each fifth of a lease, or each second.
+  [[nodiscard]] duration time_to_extend() const noexcept {
+    return std::min<duration>(lease_ / 5, 1s) * 3 / 2;
+  }
+
   duration lease_;
   std::atomic<instant> last_write_{instant::min()};
   std::atomic<instant> until_{instant::min()};
+  std::atomic<instant> spares_from_{};
+  std::atomic<instant> spares_until_{instant::min()};
   std::atomic<bool> is_locked_{false};
 };
 

@@ -258,6 +258,11 @@ trip_result watched_connection::run_with(queue_watches& watch,
   if (!changed && statements != request.statements)
     changed.emplace(request).statements = statements;
   const auto begun = instant::clock::now();
+  // Where rows have locks, a blocked holder reports its jobs instead.
+  if (const auto grace = watch.pause.lease_grace(begun);
+      request.claim && grace > duration::zero()
+      && !traits_of(watches_->sql()).has_row_locks())
+    (changed ? *changed : changed.emplace(request)).claim->lease_grace = grace;
   auto result = inner_->run(changed ? *changed : request, now);
   note_locks(watch, request, result, begun);
   return result;

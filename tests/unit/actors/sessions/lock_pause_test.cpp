@@ -40,3 +40,24 @@ CAF_TEST(a write that has waited for long counts as a lock) {
   pause.on_write(first_write + 1min, first_write + 70s, false);
   CAF_CHECK(pause.is_paused(first_write + 71s));
 }
+
+CAF_TEST(leases that ended while the queue did not write are spared once) {
+  lock_pause pause{30s};
+  pause.on_write(first_write, first_write, false);
+  CAF_CHECK(pause.lease_grace(first_write) == 0s);
+  pause.on_write(first_write + 9s, first_write + 9s, false);
+  CAF_CHECK(pause.lease_grace(first_write + 9s) == 0s);
+  const auto woken = first_write + 1min;
+  pause.on_write(woken, woken, false);
+  pause.on_write(woken + 1s, woken + 1s, false);
+  CAF_CHECK(!pause.is_paused(woken + 1s));
+  CAF_CHECK(pause.lease_grace(woken + 1s) == 42s);
+  CAF_CHECK(pause.lease_grace(woken + 2s) == 0s);
+}
+
+CAF_TEST(a queue that polls rarely takes a lease at the poll after its end) {
+  lock_pause pause{30s};
+  for (const auto poll : {0min, 1min, 2min})
+    pause.on_write(first_write + poll, first_write + poll, false);
+  CAF_CHECK(pause.lease_grace(first_write + 2min) == 50s);
+}
