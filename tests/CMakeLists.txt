@@ -14,8 +14,6 @@ target_include_directories(inbox_test_support INTERFACE
 add_library(inbox_test_main OBJECT support/main.cpp)
 target_link_libraries(inbox_test_main
   PRIVATE inbox::test_support inbox::actors CAF::core CAF::io inbox::warnings)
-target_compile_features(inbox_test_main PRIVATE cxx_std_20)
-set_target_properties(inbox_test_main PROPERTIES CXX_EXTENSIONS OFF)
 target_precompile_headers(inbox_test_main PRIVATE <inbox/test/precompiled.hpp>)
 if(INBOX_SANITIZE AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # As for the programs; here it is the framework's regular expressions.

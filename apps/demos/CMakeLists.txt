@@ -3,7 +3,6 @@
 # The demos that run a service share one precompiled header.
 file(CONFIGURE OUTPUT empty.cpp CONTENT "")
 add_library(demo_headers OBJECT "${CMAKE_CURRENT_BINARY_DIR}/empty.cpp")
-set_target_properties(demo_headers PROPERTIES CXX_EXTENSIONS OFF)
 target_link_libraries(demo_headers PRIVATE inbox::actors inbox::warnings)
 inbox_precompile(demo_headers <syncstream>)
 

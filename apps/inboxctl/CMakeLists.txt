@@ -3,7 +3,6 @@
 add_executable(inboxctl-launch program/launch.cpp)
 add_executable(inboxctl-guard program/guard_main.cpp)
 foreach(helper IN ITEMS inboxctl-launch inboxctl-guard)
-  target_compile_features(${helper} PRIVATE cxx_std_20)
   target_link_libraries(${helper} PRIVATE inbox::warnings)
   target_link_options(${helper} PRIVATE -Wl,--as-needed)
 endforeach()

@@ -35,7 +35,11 @@ find_package_handle_standard_args(CAF
 if(CAF_FOUND AND NOT TARGET CAF::core)
   find_package(Threads REQUIRED)
   add_library(CAF::core UNKNOWN IMPORTED)
+  # CAF 0.17 dereferences a null pointer in a `spawn` of a function without further
+  # arguments. That aborts under the assertions which libstdc++ turns on by itself
+  # in unoptimized builds.
   set_target_properties(CAF::core PROPERTIES
+    INTERFACE_COMPILE_DEFINITIONS _GLIBCXX_NO_ASSERTIONS
     IMPORTED_LOCATION "${CAF_CORE_LIBRARY}"
     INTERFACE_INCLUDE_DIRECTORIES "${CAF_INCLUDE_DIR}"
     INTERFACE_LINK_LIBRARIES Threads::Threads)

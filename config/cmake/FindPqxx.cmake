@@ -4,6 +4,13 @@ include("${CMAKE_CURRENT_LIST_DIR}/InboxFindLibrary.cmake")
 inbox_find_library(Pqxx PACKAGE libpqxx TARGETS libpqxx::pqxx
   HEADER pqxx/pqxx LIBRARY pqxx MODULE libpqxx)
 
+# Older versions include <ciso646>, which libstdc++ answers with a warning in each
+# source. The header declares nothing, so its include guard is set.
+set(Pqxx_DEFINITIONS "")
+if(Pqxx_VERSION VERSION_LESS 7.9)
+  set(Pqxx_DEFINITIONS _GLIBCXX_CISO646)
+endif()
+
 # libinbox also calls libpq directly. Its package lists what a static one needs.
 if(NOT PQ_LIBRARY)
   find_package(PostgreSQL QUIET)

@@ -88,6 +88,16 @@ function(inbox_note_needs component debian)
   endif()
 endfunction()
 
+# Gives pkg-config's users the macros that a Find module has set on a target.
+function(inbox_note_definitions component target)
+  if(TARGET ${target})
+    get_property(macros TARGET ${target} PROPERTY INTERFACE_COMPILE_DEFINITIONS)
+    list(FILTER macros INCLUDE REGEX "^_GLIBCXX_")
+    list(TRANSFORM macros PREPEND -D)
+    inbox_note_needs(${component} "" ${macros})
+  endif()
+endfunction()
+
 # CAF 1.x is installed in a place of its own, without a pkg-config file.
 function(inbox_note_caf_folders)
   get_target_property(type CAF::core TYPE)
@@ -108,6 +118,7 @@ macro(inbox_find_for_actors)
     inbox_note_caf_folders()
   endif()
   inbox_note_needs(actors libcaf-dev -lcaf_core)
+  inbox_note_definitions(actors CAF::core)
   foreach(option IN ITEMS INBOX_NODES INBOX_MONITOR INBOX_APPS INBOX_TESTS)
     inbox_require(${option} FATAL_ERROR "the component actors" INBOX_ACTORS)
   endforeach()
@@ -120,21 +131,10 @@ macro(inbox_find_for_actors)
   inbox_note_needs(monitor libcpp-httplib-dev ${Httplib_PKG_CONFIG})
 endmacro()
 
-function(inbox_check_std_format)
-  include(CheckIncludeFileCXX)
-  set(CMAKE_CXX_STANDARD 20)
-  check_include_file_cxx(format INBOX_HAS_STD_FORMAT)
-endfunction()
-
 macro(inbox_find_for_databases)
   inbox_require_package(INBOX_POSTGRES Pqxx 6.4 libpqxx-dev)
-  if(INBOX_POSTGRES AND Pqxx_VERSION VERSION_GREATER_EQUAL 8)
-    inbox_check_std_format()
-    inbox_require(INBOX_POSTGRES WARNING
-      "either libpqxx 7, or for libpqxx ${Pqxx_VERSION} a compiler with <format>, such as g++ 13"
-      INBOX_HAS_STD_FORMAT)
-  endif()
   inbox_note_needs(postgres libpqxx-dev libpqxx libpq)
+  inbox_note_definitions(postgres Pqxx::pqxx)
 
   inbox_require_package(INBOX_MYSQL MySQLConnector 1.1 libmysqlcppconn-dev)
   inbox_note_needs(mysql libmysqlcppconn-dev -lmysqlcppconn -ldl)

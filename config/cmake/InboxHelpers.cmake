@@ -15,20 +15,10 @@ if(INBOX_WERROR)
   target_compile_definitions(inbox_checked_errors INTERFACE INBOX_CHECKED_ERRORS)
 endif()
 
-# GCC 12 sees overlapping or endless copies in "text" + std::string where there
-# are none (its bug 105651).
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
-  target_compile_options(inbox_warnings INTERFACE
-    -Wno-restrict -Wno-stringop-overflow
-    "$<$<NOT:$<CONFIG:Debug>>:-Wno-array-bounds;-Wno-stringop-overread>")
-elseif(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  # Optimized builds of later versions warn falsely inside std::function and
-  # std::string.
+# Optimized builds of GCC warn falsely inside std::function and std::string.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(inbox_warnings INTERFACE
     "$<$<NOT:$<CONFIG:Debug>>:-Wno-maybe-uninitialized;-Wno-array-bounds>")
-elseif(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 19)
-  # It reports a deprecated call inside std::stable_sort of libstdc++ 12.
-  target_compile_options(inbox_warnings INTERFACE -Wno-deprecated-declarations)
 endif()
 
 # CAF binds a reference to nothing where it starts an actor from a function
@@ -66,8 +56,7 @@ endif()
 # An unoptimized build otherwise has a function for each type that is moved or
 # forwarded: one in twenty. clang-tidy, which reads the commands of debug builds,
 # does not know this option.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 12
-   AND CMAKE_CXX_FLAGS_RELEASE MATCHES "-O0")
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_FLAGS_RELEASE MATCHES "-O0")
   add_compile_options(-ffold-simple-inlines)
 endif()
 
@@ -84,8 +73,7 @@ function(inbox_library name)
   add_library(${target} STATIC ${ARG_SOURCES})
   add_library(inbox::${name} ALIAS ${target})
   target_compile_features(${target} PUBLIC cxx_std_20)
-  set_target_properties(${target} PROPERTIES
-    EXPORT_NAME ${name} POSITION_INDEPENDENT_CODE ON CXX_EXTENSIONS OFF)
+  set_target_properties(${target} PROPERTIES EXPORT_NAME ${name} POSITION_INDEPENDENT_CODE ON)
   target_sources(${target} PUBLIC FILE_SET HEADERS
     BASE_DIRS "${CMAKE_CURRENT_SOURCE_DIR}" FILES ${ARG_HEADERS})
   target_link_libraries(${target} PUBLIC ${ARG_PUBLIC}
@@ -130,8 +118,6 @@ endfunction()
 function(inbox_program name)
   cmake_parse_arguments(ARG "" "" "SOURCES;LINK" ${ARGN})
   add_executable(${name} ${ARG_SOURCES})
-  target_compile_features(${name} PRIVATE cxx_std_20)
-  set_target_properties(${name} PROPERTIES CXX_EXTENSIONS OFF)
   target_link_libraries(${name} PRIVATE ${ARG_LINK} inbox::warnings)
   if(INBOX_SANITIZE AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # A sanitizer hides from GCC's analysis what is initialized.

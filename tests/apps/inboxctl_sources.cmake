@@ -2,7 +2,7 @@
 # of the library, and holds no SQL. Neither does the page. Run with
 # -DSOURCE=<root of the sources> and -DHEADERS=<file that names each installed
 # header, a line each>.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 file(STRINGS "${HEADERS}" installed)
 file(GLOB_RECURSE tool "${SOURCE}/apps/inboxctl/*.?pp")

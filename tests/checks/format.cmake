@@ -1,7 +1,7 @@
 # Every source has the layout of .clang-format. Run with -DSOURCE=<root of the
 # sources> and -DCLANG_FORMAT=<the program>.
 
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 set(files "")
 foreach(folder IN ITEMS libinbox dialects actors apps tests)

@@ -1,6 +1,6 @@
 # What an installed header includes is installed too. Run with
 # -DHEADERS=<file that names each installed header, a line each>.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 file(STRINGS "${HEADERS}" headers)
 if(NOT headers)

@@ -2,7 +2,7 @@
 # does not allow: which of our segments and which foreign headers a folder may
 # use. Run with -DSOURCE=<root of the sources>.
 
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 set(std_header "^[a-z_0-9]+$")
 set(core_foreign "${std_header}|^nlohmann/json|^tl/expected|^boost/pfr")

@@ -48,7 +48,7 @@ configure() {
 git init -q .
 cp "$root/.clang-tidy" "$root/.gitignore" .
 cat >CMakeLists.txt <<'TEXT'
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(sample CXX)
 file(GLOB sources src/*.cpp)
 add_library(sample ${sources})

@@ -7,11 +7,11 @@ inbox_suites(compat_aliases SOURCES aliases_test.cpp LINK inbox::actors
 
 # The releases' programs use every component. A sanitized build would repeat
 # these tests without running any library code that the other suites do not.
-find_program(INBOX_CLANG NAMES clang++-19 DOC "Lists the names that headers declare")
+find_program(INBOX_CLANG NAMES clang++-22 DOC "Lists the names that headers declare")
 if(NOT (TARGET inboxctl AND INBOX_POSTGRES AND INBOX_MYSQL AND INBOX_SQLITE
         AND INBOX_NODES AND INBOX_MONITOR AND INBOX_CLANG) OR INBOX_SANITIZE)
   message(STATUS "inbox: without the compatibility tests, which need inboxctl, "
-    "all databases, nodes, monitor, clang++-19 and a build without sanitizers")
+    "all databases, nodes, monitor, clang++-22 and a build without sanitizers")
   return()
 endif()
 

@@ -15,7 +15,6 @@ if(TARGET inboxctl AND INBOX_POSTGRES AND INBOX_MYSQL AND INBOX_SQLITE AND INBOX
   inbox_program(history_workflows SOURCES history/workflows.cpp
     LINK inbox::actors inbox::any)
   add_library(history_sqlite_meter MODULE history/sqlite_meter.cpp)
-  target_compile_features(history_sqlite_meter PRIVATE cxx_std_20)
   target_link_libraries(history_sqlite_meter PRIVATE sqlite3 inbox::warnings)
   foreach(database IN ITEMS mysql pgbouncer postgres sqlite)
     add_test(NAME history_costs_${database}

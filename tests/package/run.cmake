@@ -1,6 +1,6 @@
 # Configures, builds and runs the project in USER_DIR against the package that is
 # installed in PREFIX, all below WORK_DIR. Both names have spaces.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 set(prefix "${PREFIX}")
 file(REMOVE_RECURSE "${WORK_DIR}")

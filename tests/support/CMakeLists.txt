@@ -10,8 +10,6 @@ add_library(inbox_stand STATIC
   inbox/test/stand.cpp
   inbox/test/stand_services.cpp)
 add_library(inbox::stand ALIAS inbox_stand)
-target_compile_features(inbox_stand PUBLIC cxx_std_20)
-set_target_properties(inbox_stand PROPERTIES CXX_EXTENSIONS OFF)
 target_compile_definitions(inbox_stand
   PRIVATE INBOX_OWN_SERVER="${CMAKE_CURRENT_SOURCE_DIR}/own_server.sh"
   PUBLIC

@@ -1,5 +1,5 @@
 # Today's benchmark programs, built against an installed release.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(inbox_bench_beside LANGUAGES CXX)
 
 find_package(inbox REQUIRED

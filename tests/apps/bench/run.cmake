@@ -1,5 +1,5 @@
 # Runs BENCH once with few rows on DATABASE and checks its JSON.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 set(rows 200)
 set(arguments --json --rows ${rows} --rounds 1)

@@ -21,12 +21,19 @@ def portable_flags(command):
                  if word.startswith(("-I", "-isystem", "-D", "-U", "-std=")))
 
 
+def standard_library_flag():
+    """Makes clang read the standard library of the g++ in PATH."""
+    libgcc = Path(output_of(["g++", "-print-libgcc-file-name"]).strip())
+    return f"--gcc-install-dir={libgcc.parent.resolve()}"
+
+
 class CompileFlags:
     def __init__(self, project):
         if not (project.build / "build.ninja").exists():
             raise LintError(f"{project.build} is not a configured build; run "
                             "cmake --preset debug, or name one with --build")
         self.by_source = {}
+        self.library = standard_library_flag()
         listing = output_of(["ninja", "-C", project.build, "-t", "compdb"])
         for entry in json.loads(listing):
             file = project.build / entry["file"]
@@ -43,7 +50,7 @@ class CompileFlags:
     def of(self, file):
         """A file that the build does not compile gets every include path."""
         if file in self.by_source:
-            return self.by_source[file]
+            return (self.library, *self.by_source[file])
         paths = {flag for flags in self.by_source.values() for flag in flags
                  if flag.startswith(("-I", "-isystem"))}
-        return ("-std=c++20", *sorted(paths))
+        return (self.library, "-std=c++23", *sorted(paths))

@@ -93,7 +93,7 @@ def walk(node, namespace, owners=(), in_template=False):
 
 def read(headers, names, flags):
     """Returns what `names` and their includes declare in namespace inbox."""
-    text = run(["clang++-19", "-std=c++20", "-fsyntax-only", "-w", "-xc++", "-",
+    text = run(["clang++-22", "-std=c++20", "-fsyntax-only", "-w", "-xc++", "-",
                 *(f"-I{folder}" for folder in headers.folders), *flags,
                 "-Xclang", "-ast-dump=json", "-Xclang",
                 "-ast-dump-filter=inbox"],

@@ -1,5 +1,5 @@
 # A project that fetches libinbox, as config/site/installing.md shows.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(my_service LANGUAGES CXX)
 add_executable(my_service main.cpp)
 

@@ -1,5 +1,5 @@
 # A project that knows of inbox only what is installed.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(user LANGUAGES CXX)
 
 set(COMPONENTS actors any sqlite CACHE STRING "Components that must be there")

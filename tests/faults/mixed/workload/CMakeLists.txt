@@ -1,5 +1,5 @@
 # The workload. As a project of its own, it builds against an installed release.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 set(sources main.cpp producer.cpp service.cpp)
 set(libraries inbox::actors inbox::any inbox::mysql inbox::nodes inbox::postgres
   inbox::sqlite inbox::transports MySQLConnector::MySQLConnector SQLiteCpp)
