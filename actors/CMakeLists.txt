@@ -198,7 +198,8 @@ if(INBOX_MONITOR)
       actions.js ask.js drawing.js job.js job_parts.js job_table.js outboxes.js
       keys.js matches.js page.js plots.js processes.js
       redraw.js route.js rows.js schedules.js search.js timeline.js
-      words.js zones.js)
+      words.js zones.js
+      find.js find_results.js overview.js queue_page.js queue_status.js)
     set(file "${CMAKE_CURRENT_SOURCE_DIR}/inbox/monitor/ui/page/${name}")
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${file}")
     file(READ "${file}" text)

@@ -9,7 +9,8 @@ import time
 FLAGS = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run",
          "--disable-background-networking", "--disable-component-update",
          "--disable-sync", "--remote-debugging-pipe"]
-KEY_CODES = {"Tab": 9, "Enter": 13, "Escape": 27, " ": 32, "ArrowLeft": 37}
+KEY_CODES = {"Tab": 9, "Enter": 13, "Escape": 27, " ": 32, "ArrowLeft": 37,
+             "/": 191}
 CLICK_POINT = """{
   if (index > 0)
     return null;
@@ -150,7 +151,7 @@ class Chromium:
         self.call("Input.insertText", text=text)
 
     def press(self, key):
-        text = {"Enter": "\r", " ": " "}.get(key, "")
+        text = {"Enter": "\r", " ": " ", "/": "/"}.get(key, "")
         for event in ("keyDown", "keyUp"):
             self.call("Input.dispatchKeyEvent", type=event, key=key,
                       text=text if event == "keyDown" else "",

@@ -91,6 +91,86 @@ class PageTest(unittest.TestCase):
         overflow = browser.each("html, dialog", "e.scrollWidth - e.clientWidth")
         self.assertEqual(set(overflow), {0})
 
+    def assert_on_first_screen(self, *selectors):
+        for selector in selectors:
+            self.assertEqual(browser.each(selector, "scrollY === 0 && "
+                             "e.getBoundingClientRect().bottom < innerHeight"),
+                             [True], selector)
+
+    def back(self, selector, text):
+        browser.evaluate("history.back()")
+        browser.see(selector, text)
+
+    def test_each_view_has_an_address_and_back_returns_to_it(self):
+        self.site.add(**DEAD)
+        self.open("")
+        views = [("#queues [data-key=mail] a", "#states", "All"),
+                 ("#job-rows a", "#job-name", "Job 1"),
+                 ("#job .title button", "body:not(:has(#job[open]))", "Jobs"),
+                 ("#failures-tab", "#dead-title", "Dead letters"),
+                 ("#charts-tab", "#charts", "Wait of the oldest")]
+        browser.see("#queues", "Not served")
+        addresses = []
+        for link, place, text in views:
+            browser.click(link)
+            browser.see(place, text)
+            addresses.append(browser.evaluate("location.href"))
+        for _, place, text in reversed(views[:-1]):
+            self.back(place, text)
+        self.back("#queues", "mail")
+        for address, (_, place, text) in zip(addresses[3:], views[3:]):
+            browser.open(address)
+            browser.see(place, text)
+        # The tab Queues of version 0.4 made such links.
+        browser.open(f"{self.url}&view=queues&queue=mail&state=dead")
+        browser.see("#states :has(:checked)", "Dead")
+        self.see_jobs(1)
+
+    def test_an_outage_leaves_trouble_and_search_on_the_first_screen(self):
+        keys = [f"k{number}" for number in range(8)]
+        for key in keys:
+            self.site.add_actor(key, '{"lookup":1}')
+        self.site.run("mail", "bank", "k0", "--by-key", "--set-aside", "1",
+                      "--reason", "down")
+        self.site.report_actors(rate=0, busiest={}, hanging=[{
+            "key": key, "job": str(job), "name": "lookup", "number": 1,
+            "request_key": "", "running_for": 90 * 10**6}
+            for job, key in enumerate(keys[1:], 2)])
+        self.open("")
+        browser.see("#queues [data-key=bank] .unread", "7")
+        browser.see("#queues [data-key=bank] .aside", "1")
+        browser.click("#queues [data-key=bank] a")
+        browser.see("#failure-rows", "down")
+        for width, height in (1366, 650), (390, 700):
+            browser.emulate(width, height=height)
+            self.assert_on_first_screen("#hanging > :first-child",
+                                        "#actor-prefix", "#tabs")
+            self.assert_fits()
+
+    def test_the_slash_key_finds_a_key_or_an_id_in_any_queue(self):
+        key = "<img src=x>/&"
+        self.site.add_actor(key)
+        self.site.add_actor(key + "2")
+        self.site.add(unique_key="order-7", payload=key, **DEAD)
+        self.open("view=processes")
+        browser.see("#process-list", "No process")
+        for text, name in ((key, f"Actor {key} of bank"),
+                           ("order-7", "Job 3 of mail"),
+                           ("2", f"Actor {key}2 of bank")):
+            browser.press("/")
+            browser.type(text)
+            browser.press("Enter")
+            browser.see("#job-name", name)
+        browser.press("/")
+        browser.type("<img")
+        browser.see("#found-summary", '2 results for "<img"')
+        self.assertEqual(browser.texts("#found a"), [key, key + "2"])
+        browser.click("#found a")
+        browser.see("#job-name", f"Actor {key} of bank")
+        self.back("#found-summary", '2 results for "<img"')
+        self.assertEqual(browser.each("#find-text", "e.value"), ["<img"])
+        self.assertEqual(browser.evaluate("document.images.length"), 0)
+
     def test_an_operator_finds_a_failed_job_and_runs_it_again(self):
         self.site.configure("[queue.mail]\nmax_attempts = 1\n")
         self.site.add(3, payload='{"to":"bob"}')
@@ -100,7 +180,13 @@ class PageTest(unittest.TestCase):
         eventually(lambda: self.statuses() == ["done"] * 3 + ["failed"],
                    self.statuses)
         self.open("")
+        browser.see("#queues", "Jobs failing")
+        browser.click("#queues a")
+        browser.see("#tabs [aria-current=page]", "Failures")
         self.see_jobs(4)
+        browser.click("#list-tab")
+        browser.click("#states [value=ready]")
+        browser.see("#summary", "No job is ready.")
         self.search(error="mailbox DOES not")
         browser.see("#states :has(:checked)", "All")
         self.see_jobs(4)
@@ -183,17 +269,19 @@ class PageTest(unittest.TestCase):
     def test_one_of_many_queues_is_found_and_brought_into_view(self):
         for number in range(10, 50):
             self.site.add(queue=f"tenant-{number}", **LATER)
-        self.open("queue=tenant-10")
+        self.open("")
         browser.click("#queue-filter")
         browser.type("ANT-17")
         browser.see("#queue-total", "1 of 4")
         self.assertEqual(browser.texts("#queues a"), ["tenant-17"])
         browser.each("#queue-filter", "e.select()")
         browser.type("tenant")
-        browser.click("#queues a")
+        browser.click("#queues [data-key=tenant-49] a")
+        browser.see("#name", "tenant-49")
         self.assertTrue(browser.has_focus("#name"))
-        self.assertLess(
-            browser.each("#name", "e.getBoundingClientRect().top")[0], 450)
+        self.assert_on_first_screen("#name")
+        self.back("#queue-total", "40 of 4")
+        self.assertGreater(browser.evaluate("scrollY"), 0)
 
     def test_a_reload_keeps_the_token_until_the_server_refuses_it(self):
         self.site.add()
@@ -222,7 +310,7 @@ class PageTest(unittest.TestCase):
         self.site.add()
         self.open("queue=mail")
         self.confirm("#pause", "Pause mail?")
-        browser.see("#queues", "Paused")
+        browser.see("#queue-status", "Paused")
         self.assertIn("(paused)", self.site.run("stats"))
         self.confirm("#pause", "Resume mail?")
         browser.see("#pause-said", "Resumed mail.")
@@ -329,15 +417,15 @@ class PageTest(unittest.TestCase):
         browser.tab_to("#confirm-yes")
         browser.press("Enter")
         browser.see("#said", "Returned 2 jobs to mail.")
-        browser.see("#states", "Finished")  # hidden until the first count
+        browser.see("#states", "Done")  # hidden until the first count
         browser.tab_to("#states :checked")
         browser.press("ArrowLeft")
-        browser.see("#states :has(:checked)", "Finished")
+        browser.see("#states :has(:checked)", "Done")
 
     def test_a_change_asks_for_a_missing_token(self):
         self.site.add()
         address, token = self.site.start_ui().split("#token=")
-        browser.open(address)
+        browser.open(f"{address}#queue=mail")
         self.confirm("#pause", "Pause mail?")
         browser.click("#ask input")
         self.assertNotIn("(paused)", self.site.run("stats"))
@@ -362,8 +450,8 @@ class PageTest(unittest.TestCase):
         browser.see("#job-rows", "Dead, shared")
         browser.see("#shared", "mixed with the dead letters of b")
         # The table does not say when it died, and that was before the start.
-        browser.see("#queues [aria-current] .dead", "1")
-        self.assertNotIn("Jobs failing", browser.texts("#queues")[0])
+        browser.see("#failure-total", "1")
+        self.assertNotIn("Jobs failing", browser.texts("#queue-status")[0])
         browser.click("#select-all")
         self.confirm("#redrive-selected", "shared with the dead letters of b")
         browser.see("#said", "Returned 1 job to a.")
@@ -382,7 +470,7 @@ class PageTest(unittest.TestCase):
                       "'-50 hours'), 'broker is down')")
         browser.emulate(390)
         self.open("")
-        browser.see("#name", "mail")  # The links move while the page loads.
+        browser.see("#queues", "mail")
         browser.click("#schedules-link")
         browser.see("#schedule-list", "0 7 * * * UTC")
         browser.see("#schedule-list [data-title=Next]", "in ")
@@ -429,7 +517,7 @@ class PageTest(unittest.TestCase):
         reply = browser.wait(lambda: browser.evaluate("window.reply"), "it")
         self.assertEqual(reply.get("actors_kept"), 1)
         browser.open(f"{self.url}&queue=mail&state=delayed&job=1")
-        browser.see("#states", "0 (idle actors: 1)")
+        browser.see("#states", "Idle or retrying 1")
         browser.click("#cancel-job")
         browser.see("#confirm", "removes the state of 1 durable actor")
         browser.click("#confirm-yes")
@@ -492,14 +580,15 @@ class PageTest(unittest.TestCase):
         browser.see("#hanging", '"lookup" of ada has been running for 1 min')
         self.assertEqual(browser.texts("button"),
                          ["Search", "Refresh", "Close"])
-        self.open("queue=bank")
-        browser.see("#queues", "Stalled")
+        self.open("queue=bank&tab=charts")
+        browser.see("#queue-status", "Stalled")
         browser.see("#busiest", "hot\t2,500")
         browser.see("figure:last-child", "Messages per second")
         browser.see("figure:last-child b", "42")
         self.confirm("#hanging button", 'the message "lookup" of ada aside?')
         browser.see("#hanging", "Restart the process on web, pid 7")
         self.assertEqual(browser.texts("#why"), [])
+        browser.click("#failures-tab")
         browser.click("#failure-rows a")
         browser.see("#actor-unread", "deposit")
         browser.see("#actor-aside", "lookup")
@@ -515,7 +604,7 @@ class PageTest(unittest.TestCase):
         self.site.report_actors(rate=0, busiest={}, hanging=[])
         browser.emulate(390)
         self.open("queue=bank")
-        browser.see("#queues", "Messages failing")
+        browser.see("#queue-status", "Messages failing")
         self.confirm("#failure-rows button", 'contains "<b>down"')
         browser.see("#mail-said", "Resent 2 messages.")
         self.assert_fits()
@@ -581,7 +670,7 @@ class PageTest(unittest.TestCase):
     def test_the_keys_with_the_largest_backlog_are_shown(self):
         self.site.add(2, partition_key="small")
         self.site.add(30, partition_key="<b>large")
-        self.open("queue=mail")
+        self.open("queue=mail&tab=charts")
         browser.see("#keys", "<b>large\t30")
         self.assertRegex(self.site.run("stats"), r"mail +<b>large +30 ")
 
@@ -590,14 +679,15 @@ class PageTest(unittest.TestCase):
         browser.see("#unknown", "no queue")
         self.site.add(queue="videos", **LATER)
         browser.see("#why", "No process")
-        browser.wait(lambda: "default" not in browser.texts("#queues")[0],
+        browser.click("#queues-link")
+        browser.wait(lambda: browser.texts("#queues a") == ["videos"],
                      "the placeholder to go")
         self.assertIn("serves the queue videos", self.site.run("doctor"))
         self.site.configure("max_attempts = 1\n")
         self.site.serve("videos", "false")
-        browser.see("#queues [aria-current]", "Healthy")
+        browser.see("#queues", "Healthy")
         self.site.add(queue="videos")
-        browser.see("#queues [aria-current]", "Jobs failing")
+        browser.see("#queues", "Jobs failing")
         browser.click("#processes-link")
         pid = self.site.processes[-1].pid
         browser.see("#process-list", f"pid {pid}")
@@ -630,8 +720,9 @@ class PageTest(unittest.TestCase):
         self.site.run("signal", "mail", "1", "aproved")
         self.site.run("enqueue", "parts", "--payload", "x", "--count", "2",
                       "--then", "mail")
-        self.open("queue=mail&state=delayed")
+        self.open("queue=mail")
         self.see_jobs(2, 1)
+        browser.see("#states", "Delayed or waiting 2")
         self.assertEqual(browser.texts("#job-rows .state"), ["Waiting"] * 2)
         self.assertEqual(browser.texts("#job-rows .time"),
                          ["for 2 children", 'for signal "approved"'])
@@ -658,9 +749,8 @@ class PageTest(unittest.TestCase):
     def test_a_narrow_window_shows_jobs_without_scrolling(self):
         self.site.add()
         self.open("queue=mail")
-        browser.see("#charts[open]", "Jobs finished")
+        browser.see("#search-fields[open]", "Error contains")
         browser.emulate(390)
-        browser.see("#charts:not([open])", "Charts")
         browser.see("#search-fields:not([open])", "Search")
         self.see_jobs(1)
         self.assertLess(
@@ -690,13 +780,13 @@ class PageTest(unittest.TestCase):
         for queue in "rate", "order":
             self.site.add(9, queue=queue, partition_key="<b>k",
                           run_at="2026-01-01 00:00:00")
-        self.open("queue=order")
+        self.open("")
         for queue in "rate", "order":
             browser.see("#queues", f"{queue}\t■ Stalled")
             self.site.serve(queue, "true")
         browser.see("#queues", "rate\t◆ At its limit")
         browser.see("#queues", "order\t◆ Waiting for a job")
-        browser.see("#why", '"<b>k" runs in order, and waits for job 1,')
+        browser.see("#queues", '"<b>k" runs in order, and waits for job 1,')
         metrics = self.site.run("metrics")
         self.assertIn('reason{queue="order",reason="blocked"} 1', metrics)
         self.assertIn('runnable_rows{queue="order"} 0', metrics)
@@ -707,7 +797,10 @@ class PageTest(unittest.TestCase):
         self.open("")
         browser.see("#queues tbody > :first-child", "still\t■ Stalled")
         browser.see("#queues", "busy\t● Healthy")
+        browser.click("#queues a")
         browser.see("#why", "Is a service running for this queue?")
+        browser.click("#charts-tab")
+        browser.see("#charts", "Jobs done per second")
         self.assertRegex(
             browser.each("figure > svg .ready", "e.getAttribute('d')")[0],
             r"^M\d+\.\d")

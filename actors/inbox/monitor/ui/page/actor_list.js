@@ -97,7 +97,7 @@ function turnTo(after) {
 byId("actor-search").addEventListener("submit", (event) => {
   event.preventDefault();
   const before = location.hash;
-  navigate({prefix: field.value.trim(), after: null});
+  location.hash = linkTo({queue: route().queue, state: "actors", prefix: field.value.trim()});
   if (location.hash === before)
     refreshActors();
 });

@@ -67,7 +67,7 @@ function checkbox(job) {
 }
 
 /** @param {Job} job */
-function contents(job) {
+export function contents(job) {
   const keys = job.actor ? "" : [job.unique_key, job.partition_key].filter(Boolean).join(", ");
   const payload = job.payload_is_binary ? `0x${job.payload}` : job.payload;
   return [

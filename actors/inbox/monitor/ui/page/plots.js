@@ -12,7 +12,7 @@ const plots = [
     {at: 3, name: "delayed", kind: "delayed"}]},
   {title: "Wait of the oldest ready job", of_actors: "Wait of the oldest ready actor", words: span, is_time: true,
    lines: [{at: 4, name: "", kind: "ready"}]},
-  {title: "Jobs finished per second", of_actors: "Messages per second", words: rate, least: 0.1,
+  {title: "Jobs done per second", of_actors: "Messages per second", words: rate, least: 0.1,
    lines: [{at: 5, name: "", kind: "work"}],
    without: "This table deletes finished jobs, so only its services can count "
      + "them: start the services with inboxctl serve --monitor 9188, and this page "
@@ -59,7 +59,7 @@ function show(which) {
   slider.max = Math.max(points.length - 1, 0);
   slider.value = index ?? slider.max;
   say(when, index === null ? "now" : `${clock(seen[0])} ${zoneAt(seen[0])}`);
-  say(document.querySelector("#charts summary"), `Charts (times in ${zoneAt(Date.now())})`);
+  say(document.querySelector("#back span"), `History (${zoneAt(Date.now())})`);
   for (const plot of plots) {
     const is_dumb = Boolean(plot.without) && !is_told;
     plot.note.hidden = !is_dumb;
@@ -88,10 +88,3 @@ export function showPlots(of, {now, actors}) {
 slider.addEventListener("input", () =>
   show(slider.value === slider.max ? null : Number(slider.value)));
 window.addEventListener("resize", () => show(index));
-
-// On a phone, three open charts would push the jobs far down the page.
-const charts = document.getElementById("charts");
-const narrow = matchMedia("(max-width: 48rem)");
-charts.open = !narrow.matches;
-narrow.addEventListener("change", () => { charts.open = !narrow.matches; });
-charts.addEventListener("toggle", () => show(index));

@@ -1,6 +1,6 @@
 // The URL's fragment holds what the page shows, so that every view has a link:
 // #queue=emails&state=dead&error=timeout, #queue=emails&job=17, #view=outboxes,
-// #queue=accounts&actor=ada.
+// #queue=accounts&actor=ada, #queue=accounts&tab=failures, #view=search&q=ada.
 
 /** @typedef {Record<string, string | null | undefined>} Parameters */
 

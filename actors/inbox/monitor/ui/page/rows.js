@@ -1,7 +1,7 @@
 // The jobs of a queue by state and search, one page at a time. A page stays as
 // it is until the user asks for another, so that a selection does not move.
 
-import {refreshActors, showActors} from "./actor_list.js";
+import {showActors} from "./actor_list.js";
 import {countJobs} from "./job_parts.js";
 import {showJobs} from "./job_table.js";
 import {hideMatches, showMatches, suspendMatches} from "./matches.js";
@@ -14,9 +14,9 @@ const states = [
   {name: "all", title: "All"},
   {name: "ready", title: "Ready", at: "ready"},
   {name: "in-work", title: "Running", at: "in_work"},
-  {name: "delayed", title: "Delayed", at: "delayed"},
-  {name: "processed", title: "Finished", at: "processed"},
-  {name: "dead", title: "Dead letters", at: "dead"},
+  {name: "delayed", title: "Delayed or waiting", ofActors: "Idle or retrying", at: "delayed"},
+  {name: "processed", title: "Done", at: "processed"},
+  {name: "dead", title: "Dead", at: "dead"},
 ];
 
 const summary = byId("summary");
@@ -31,7 +31,8 @@ for (const s of states) {
   s.figure = element("b");
   s.choice = element("input", {type: "radio", name: "state", value: s.name});
   s.choice.addEventListener("change", () => navigate({state: s.name, cursor: null}));
-  s.label = element("label", {}, s.choice, ` ${s.title} `, s.figure);
+  s.caption = element("span");
+  s.label = element("label", {}, s.choice, s.caption, " ", s.figure);
   byId("states").append(s.label);
 }
 
@@ -43,17 +44,19 @@ const isSearch = () => Object.keys(conditionsOf(query)).length > 0;
  */
 const idleIn = (state) => (state === "delayed" && queue.now?.idle_actors) || 0;
 
-/// The state to show when the link names none.
-export function firstState(of) {
-  if (of.actors && Object.keys(conditionsOf(route())).length === 0)
-    return "actors";
-  return of.now?.dead && ["runs", "fails", "unserved"].includes(of.is) ? "dead" : "ready";
+/// Ends the list's requests. The next list is read anew.
+export function hideRows() {
+  ++requests;
+  query = {};
+  hideMatches();
+  showActors(null);
+  byId("jobs").hidden = true;
+  byId("jobs").removeAttribute("aria-busy");
 }
 
 /// Shows how many jobs are in each state, and lists them if the route changed.
-export function showRows(of, isReadOnly) {
+export function showRows(of, state, isReadOnly) {
   const wanted = route();
-  const state = wanted.state ?? firstState(of);
   const before = query;
   queue = of;
   readOnly = isReadOnly;
@@ -61,7 +64,7 @@ export function showRows(of, isReadOnly) {
            ...conditionsOf(wanted), cursor: wanted.cursor ?? ""};
   if (of.actors && query.key && !query.key.startsWith(of.actors.key_prefix))
     query.key = of.actors.key_prefix + query.key;
-  say(document.querySelector("#states legend"), of.actors ? "Actors" : "Jobs");
+  byId("jobs").hidden = false;
   byId("job-list").hidden = state === "actors";
   showActors(state === "actors" ? of.name : null);
   for (const s of states) {
@@ -71,8 +74,8 @@ export function showRows(of, isReadOnly) {
     // The counts are those of the queue, and not of the search.
     const discarded = s.name === "processed" && of.now?.discarded
       ? ` (${count(of.now.discarded)} discarded)` : "";
-    const idle = idleIn(s.name) > 0 ? ` (idle actors: ${count(idleIn(s.name))})` : "";
-    say(s.figure, jobs === null || isSearch() ? "" : count(jobs) + discarded + idle);
+    say(s.caption, (of.actors && s.ofActors) || s.title);
+    say(s.figure, jobs === null || isSearch() ? "" : count(jobs + idleIn(s.name)) + discarded);
   }
   if (state === "actors" || JSON.stringify(before) === JSON.stringify(query))
     return;
@@ -98,7 +101,10 @@ function describe(page) {
   if (page.jobs.length > 0)
     return page.next || query.cursor ? `${found} on this page` : found;
   const noun = queue.actors ? "actor" : "job";
-  return query.cursor ? `No more ${noun}s.` : isSearch() ? `No ${noun} matches.` : `No ${noun}s.`;
+  if (query.cursor || isSearch())
+    return query.cursor ? `No more ${noun}s.` : `No ${noun} matches.`;
+  const state = states.find((s) => s.name === query.state);
+  return state ? `No ${noun} is ${state.caption.textContent.toLowerCase()}.` : `No ${noun}s.`;
 }
 
 function showPager(page) {
@@ -157,7 +163,12 @@ function turnTo(cursor) {
   summary.focus();
 }
 
-byId("refresh").addEventListener("click", () => query.state === "actors" ? refreshActors() : list());
+byId("refresh").addEventListener("click", () => {
+  if (queue?.actors)
+    byId("refresh-actors").click();
+  if (query.queue && query.state !== "actors")
+    list();
+});
 byId("previous").addEventListener("click", () => turnTo(earlier.get(query.cursor)));
 byId("next").addEventListener("click", () => {
   earlier.set(next, query.cursor);

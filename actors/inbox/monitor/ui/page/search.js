@@ -1,7 +1,7 @@
 // The search form, and the request for one page of jobs.
 
 import {ask} from "./ask.js";
-import {byId, navigate} from "./route.js";
+import {byId, navigate, route} from "./route.js";
 import {isoForm, lacksZone, localTime, withZone, zoneAt} from "./zones.js";
 
 /** @typedef {Record<string, string | undefined>} Route */
@@ -60,29 +60,29 @@ function conditionIn({name, value}) {
 
 /**
  * The search conditions that a route has.
- * @param {Route} route
+ * @param {Route} values
  */
-export function conditionsOf(route) {
+export function conditionsOf(values) {
   return Object.fromEntries(
-    conditions.filter((name) => route[name]).map((name) => [name, route[name]]));
+    conditions.filter((name) => values[name]).map((name) => [name, values[name]]));
 }
 
 /**
  * Fills in the form, and hides the fields that the table has no column for.
- * @param {Route} route
+ * @param {Route} values
  * @param {import("./job_parts.js").Queue} queue
  */
-export function showSearch(route, {features}) {
+export function showSearch(values, {features}) {
   /** @type {Record<string, boolean>} */
   const offered = {id: true, key: features.keys, error: features.errors,
                    from: features.times, until: features.times};
   for (const name of conditions) {
     const input = field(name);
-    const value = route[name] ?? "";
+    const value = values[name] ?? "";
     input.value = isTime(name) ? timeInForm(value) : value;
     /** @type {HTMLElement} */ (input.parentElement).hidden = !offered[name];
   }
-  byId("clear").hidden = Object.keys(conditionsOf(route)).length === 0;
+  byId("clear").hidden = Object.keys(conditionsOf(values)).length === 0;
   searchFields.open ||= !byId("clear").hidden;
 }
 
@@ -105,12 +105,13 @@ export async function readPage(query, showFirst) {
 }
 
 /**
- * Searches all states, because the user may not know where the job is.
+ * Searches all states, because the user may not know where the job is. The tab
+ * of failures keeps to its dead letters.
  * @param {Route} values
  */
 function search(values) {
   const before = location.hash;
-  navigate({...values, state: "all", cursor: null});
+  navigate({...values, state: route().tab ? null : "all", cursor: null});
   if (location.hash === before)
     byId("refresh").click();
 }
