@@ -352,7 +352,8 @@ inbox_library(any
   PUBLIC inbox::core inbox::sql)
 if(INBOX_POSTGRES)
   target_link_libraries(inbox_any PRIVATE inbox::postgres)
-  target_compile_definitions(inbox_any PRIVATE INBOX_WITH_POSTGRES)
+  target_compile_definitions(inbox_any PRIVATE INBOX_WITH_POSTGRES
+    PUBLIC ${Pqxx_DEFINITIONS})
 endif()
 if(INBOX_MYSQL)
   target_link_libraries(inbox_any PRIVATE inbox::mysql)

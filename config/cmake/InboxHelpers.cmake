@@ -19,6 +19,9 @@ endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(inbox_warnings INTERFACE
     "$<$<NOT:$<CONFIG:Debug>>:-Wno-maybe-uninitialized;-Wno-array-bounds>")
+else()
+  # CAF's macros for type ids use __COUNTER__.
+  target_compile_options(inbox_warnings INTERFACE -Wno-c2y-extensions)
 endif()
 
 # CAF binds a reference to nothing where it starts an actor from a function

@@ -22,7 +22,7 @@ struct text {
 };
 
 /// Where a letter stands first; npos for nowhere. What std::string_view::find
-/// does, which g++ 12 takes for no constant under -fsanitize=undefined, since
+/// does, which g++ takes for no constant under -fsanitize=undefined, since
 /// it compares a pointer with null.
 constexpr std::size_t place_of(std::string_view in, char letter) noexcept {
   for (std::size_t at = 0; at < in.size(); ++at)

@@ -154,10 +154,8 @@ expected<void> step_runner::call(detail::operation& step, step_record& record,
 expected<nlohmann::json> step_runner::try_once(detail::operation& step,
                                                lent_client* writes_by) {
   const auto subject = "step \"" + step.name + "\"";
-  // A pointer, because GCC 12 takes a copy of the optional for uninitialized.
-  const auto* timeout = step.policy && step.policy->timeout
-                          ? &*step.policy->timeout
-                          : nullptr;
+  const auto timeout = step.policy.and_then(
+    [](const auto& policy) { return policy.timeout; });
   const auto begun = environment_.clock();
   std::stop_source stop{std::nostopstate};
   if (timeout)

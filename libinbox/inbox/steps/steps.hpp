@@ -32,7 +32,6 @@ public:
   /// job's attempt, and the workflow cannot catch it; see `attempt`.
   template <class F>
   [[nodiscard]] auto step(std::string name, F&& function) {
-    check_captures<F>();
     return detail::step_operation<std::decay_t<F>>{*this, std::move(name),
                                                    std::forward<F>(function)};
   }
@@ -45,7 +44,6 @@ public:
   template <class F>
   [[nodiscard]] auto attempt(std::string name, const step_policy& policy,
                              F&& function) {
-    check_captures<F>();
     detail::step_operation<std::decay_t<F>, true> tried{
       *this, std::move(name), std::forward<F>(function)};
     tried.policy = policy;
@@ -293,16 +291,6 @@ private:
       co_return detail::read_result<Reply>(*result);
     co_return refuse(errc::timed_out,
                      "no reply has come in time; the request may still run");
-  }
-
-  template <class F>
-  static void check_captures() noexcept {
-#if defined(__GNUC__) && !defined(__clang__) && __GNUC__ < 13
-    static_assert(
-      std::is_lvalue_reference_v<F> || std::is_trivially_destructible_v<F>,
-      "inbox: GCC 12 destroys a lambda's captured copies twice in a co_await "
-      "expression; capture by reference, or put the lambda in a variable");
-#endif
   }
 
   workflow_run& run_;

@@ -5,8 +5,8 @@
 
 namespace inbox::actors {
 
-/// A `shared_ptr` that any thread may read or replace. GCC 12's atomic one
-/// spins, and the thread sanitizer reports races in it.
+/// A `shared_ptr` that any thread may read or replace. The atomic one of
+/// libstdc++ spins.
 template <class T>
 class shared_slot {
 public:

@@ -240,13 +240,11 @@ void review_markers(plan& proposed) {
     else if (!found.is_excluded && (found.always_ask || found.jobs > 0))
       proposed.questions.push_back(about_marker(proposed, found));
   // An answer about a marker can settle what becomes of finished jobs.
-  // NOLINTNEXTLINE(modernize-use-ranges): clang 14 builds the fuzzer
-  std::stable_partition(proposed.questions.begin(), proposed.questions.end(),
-                        [](const question& asked) {
-                          return asked.answers.empty()
-                                 || asked.answers.front().decision.what
-                                      != choice::kind::delete_finished;
-                        });
+  std::ranges::stable_partition(proposed.questions, [](const question& asked) {
+    return asked.answers.empty()
+           || asked.answers.front().decision.what
+                != choice::kind::delete_finished;
+  });
 }
 
 std::string excluded_status(const plan& proposed, const marker& excluded) {
