@@ -12,6 +12,7 @@
 #include "inbox/table/standard_table.hpp"
 
 #include "commands/migrate_queues.hpp"
+#include "undeclared_outboxes.hpp"
 #include "workspace.hpp"
 
 namespace inboxctl {
@@ -46,6 +47,20 @@ other_standard_tables(const inbox::configuration& config) {
         && jobs.name().schema() != config.standard->declared.schema)
       tables.insert(jobs.name().qualified());
   return tables;
+}
+
+/// The standard outbox beside the job table, unless a section names that table.
+/// C++ programs record there without a section.
+std::optional<std::string>
+undeclared_outbox_table(const inbox::configuration& config) {
+  if (!config.standard)
+    return std::nullopt;
+  const auto table = outbox_beside(
+    config.standard->queue.description.name().qualified());
+  for (const auto& outbox : config.outboxes)
+    if (outbox.records.queue.description.name().qualified() == table)
+      return std::nullopt;
+  return table;
 }
 
 void report_index(const added_index& index, json& report, std::string& lines) {
@@ -86,6 +101,18 @@ inbox::expected<exit_code> migrate_tables(const inbox::configuration& config,
       return tl::unexpected{created.error()};
     report["outbox_tables"].push_back(table);
     lines += outbox_table_line(table);
+  }
+  // The service may never use that outbox, or keep a table of its own there.
+  if (const auto table = undeclared_outbox_table(config)) {
+    if (const auto created = inbox::create_outbox(database, *table)) {
+      report["outbox_tables"].push_back(*table);
+      lines += outbox_table_line(*table);
+    } else {
+      with.tell.log(
+        {.level = inbox::log_level::warning,
+         .text = "the standard outbox was not created",
+         .fields = {{"table", *table}, {"error", created.error().message()}}});
+    }
   }
   const auto indexes = migrate_queues(config, **database.to, with.tell);
   if (!indexes)
@@ -141,7 +168,7 @@ json migration_json(const std::string& table,
 
 void add_migrate(CLI::App& to, action& chosen) {
   auto* command = to.add_subcommand(
-    "migrate", "Create the standard table or bring it up to date");
+    "migrate", "Create the standard tables or bring them up to date");
   command->footer(migrate_example);
   command->callback([&chosen] { chosen = migrate_standard_table; });
 }

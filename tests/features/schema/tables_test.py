@@ -41,6 +41,10 @@ class Tables:
         self.configure(STANDARD)
         self.check_complete()
 
+    def test_the_outbox_needs_no_section(self):
+        self.assertIn("inbox_outbox is ready", self.migrate(STANDARD))
+        self.assertEqual(self.sql("SELECT id FROM inbox_outbox"), [])
+
     def test_ddl_prints_the_shared_tables(self):
         self.configure(STANDARD, INGEST)
         self.sql(*self.start("ddl").finish().split(";\n")[:-1])
