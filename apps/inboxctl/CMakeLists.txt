@@ -42,6 +42,7 @@ add_library(inboxctl_parts STATIC
   commands/show.cpp
   commands/stats.cpp
   commands/top.cpp
+  command_groups.cpp
   completion.cpp
   duration_option.cpp
   json_text.cpp
@@ -86,7 +87,10 @@ add_library(inboxctl_parts STATIC
   commands/ingest.cpp
   program/http_handler.cpp
   commands/signal.cpp
+  commands/actor.cpp
   commands/actor_keys.cpp
+  commands/actor_list.cpp
+  commands/actor_send.cpp
   commands/actor_text.cpp
   commands/erase.cpp
   commands/mail.cpp
@@ -130,7 +134,7 @@ endif()
 
 # Only "commands" includes CLI11, which is slow to compile.
 inbox_in_batches(inboxctl_parts
-  commands "^(adopt/|commands/|command_line|completion|duration_option|manual|whole_number)")
+  commands "^(adopt/|commands/|command_groups|command_line|completion|duration_option|manual|whole_number)")
 
 inbox_program(inboxctl SOURCES main.cpp LINK inboxctl_parts)
 # They lie beside it, in the build as when installed.

@@ -35,6 +35,7 @@ using action = std::function<inbox::expected<exit_code>(const surroundings&)>;
 // Each declares one command with its options; when it is parsed, `chosen`
 // becomes its action.
 
+void add_actor(CLI::App& to, action& chosen);
 void add_asyncapi(CLI::App& to, action& chosen);
 void add_cancel(CLI::App& to, action& chosen);
 void add_check(CLI::App& to, action& chosen);

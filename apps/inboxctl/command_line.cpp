@@ -9,6 +9,7 @@
 #include "inbox/version.hpp"
 
 #include "command.hpp"
+#include "command_groups.hpp"
 #include "completion.hpp"
 #include "escaped_output.hpp"
 #include "manual.hpp"
@@ -17,7 +18,8 @@ namespace inboxctl {
 
 namespace {
 
-constexpr auto about = "Runs and manages job queues in your SQL database.";
+constexpr auto about
+  = "Runs and manages jobs, actors and workflows in your SQL database.";
 
 constexpr auto example
   = "Example:\n"
@@ -80,17 +82,26 @@ void parse_literally(CLI::App& app, std::vector<std::string> words) {
   app.parse(std::vector(words.rbegin(), words.rend()));
 }
 
+/// "actor ask": the names of the commands that were chosen so far.
+std::string chosen_names(const CLI::App& parsed) {
+  const auto chosen = parsed.get_subcommands();
+  if (chosen.empty())
+    return {};
+  const auto inner = chosen_names(*chosen.front());
+  return chosen.front()->get_name() + (inner.empty() ? "" : " " + inner);
+}
+
 /// What is wrong with a command line.
 int refuse_line(const CLI::App& app, const CLI::ParseError& wrong,
                 const reporter& tell) {
-  const auto chosen = app.get_subcommands();
+  const auto chosen = chosen_names(app);
   auto text = one_line(wrong.what());
   // CLI11 misses a command before it looks at the words that are none.
-  if (const auto words = app.remaining(); chosen.empty() && !words.empty())
+  if (const auto words = app.remaining(true);
+      !words.empty() && text.contains("subcommand"))
     text = "there is no command \""
            + one_line(without_word_guard(words.front())) + "\"";
-  tell.complain(text + "; see inboxctl "
-                + (chosen.empty() ? "" : chosen.front()->get_name() + " ")
+  tell.complain(text + "; see inboxctl " + (chosen.empty() ? "" : chosen + " ")
                 + "--help");
   return static_cast<int>(exit_code::refused);
 }
@@ -137,8 +148,9 @@ bool answer_tools(const CLI::App& app, const split_line& line) {
 
 bool is_command_in(const CLI::App& parsed,
                    std::initializer_list<std::string_view> names) {
-  return std::ranges::count(names, parsed.get_subcommands().front()->get_name())
-         > 0;
+  return std::ranges::contains(names,
+                               parsed.get_subcommands().front()->get_name())
+         || std::ranges::contains(names, chosen_names(parsed));
 }
 
 /// Whether standard output is SQL, a result or another format that a program
@@ -147,7 +159,8 @@ bool is_output_exact(const CLI::App& parsed, bool is_json) {
   return isatty(STDOUT_FILENO) != 1
          && (is_command_in(parsed, {"ddl", "statements", "metrics", "asyncapi"})
              || (!is_json
-                 && is_command_in(parsed, {"result", "enqueue", "message"})));
+                 && is_command_in(
+                   parsed, {"result", "enqueue", "message", "actor ask"})));
 }
 
 int carry_out(const action& chosen, const common_options& common,
@@ -209,6 +222,7 @@ int run_command_line(std::vector<std::string> words) {
   add_pause(app, chosen);
   add_resume(app, chosen);
   add_cancel(app, chosen);
+  add_actor(app, chosen);
   add_signal(app, chosen);
   add_mail(app, chosen);
   add_erase(app, chosen);
@@ -229,6 +243,9 @@ int run_command_line(std::vector<std::string> words) {
   // The common options may stand anywhere, also behind the command.
   for (auto* command : app.get_subcommands({}))
     command->fallthrough();
+  app.formatter_fn([](const CLI::App* program, const auto&, auto) {
+    return program_help(*program);
+  });
   if (answer_tools(app, line))
     return static_cast<int>(exit_code::success);
   try {
@@ -243,7 +260,7 @@ int run_command_line(std::vector<std::string> words) {
   common.expects_known_queues = is_command_in(
     app, {"pause", "resume", "stats", "top", "doctor", "list", "show", "cancel",
           "redrive", "release", "wake", "move", "prune", "mail", "result",
-          "signal", "message", "erase"});
+          "signal", "message", "erase", "actor"});
   std::optional<escaped_output> escaped;
   if (!is_output_exact(app, common.json))
     escaped.emplace(std::cout, common.json);

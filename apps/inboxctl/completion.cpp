@@ -6,6 +6,8 @@
 
 #include "inbox/settings.hpp"
 
+#include "command_groups.hpp"
+
 namespace inboxctl {
 
 namespace {
@@ -26,12 +28,6 @@ const CLI::Option* find(const CLI::App* command, const std::string& name) {
   return nullptr;
 }
 
-const CLI::App* find_below(const CLI::App& command, const std::string& name) {
-  const auto found = command.get_subcommands(
-    [&name](const CLI::App* below) { return below->get_name() == name; });
-  return found.empty() ? nullptr : found.front();
-}
-
 place walk(const CLI::App& program, const std::vector<std::string>& words) {
   place at{&program, nullptr,
            program.get_option("--config")->get_default_str()};
@@ -46,7 +42,7 @@ place walk(const CLI::App& program, const std::vector<std::string>& words) {
       const auto* option = find(at.command, word);
       if (option != nullptr && option->get_items_expected_max() > 0)
         at.value_of = option;
-    } else if (const auto* below = find_below(*at.command, word)) {
+    } else if (const auto* below = find_command(*at.command, word)) {
       at.command = below;
     }
   }

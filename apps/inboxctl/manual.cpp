@@ -7,6 +7,8 @@
 
 #include "inbox/version.hpp"
 
+#include "command_groups.hpp"
+
 namespace inboxctl {
 
 namespace {
@@ -108,9 +110,12 @@ std::string manual(const CLI::App& program) {
   out << ".SH OPTIONS\n"
          "Options may appear anywhere on the command line.\n";
   write_options(out, program);
-  out << ".SH COMMANDS\n";
-  for (const auto* command : program.get_subcommands({}))
-    write_command(out, *command, program.get_name());
+  for (const auto& [title, commands] : command_groups()) {
+    out << ".SH COMMANDS: " << title << '\n';
+    for (const auto& listed : commands)
+      if (const auto* command = find_command(program, listed.name))
+        write_command(out, *command, program.get_name());
+  }
   out << closing;
   return out.str();
 }

@@ -59,7 +59,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $value }} messages of {{ $labels.queue }} are not being handled ({{ $labels.reason }})"
-          description: "inboxctl doctor {{ $labels.queue }} shows why, and inboxctl mail lists those that were set aside."
+          description: "inboxctl doctor {{ $labels.queue }} shows why, and prints the command that lists them."
           runbook: "config/site/runbooks.md#inboxmessagesstuck"
       - alert: InboxActorHangs
         expr: inbox_actor_hanging_messages > 0

@@ -46,12 +46,12 @@ row() { reset && next "$@"; }
 at_terminal() { reset && check "${@:2:3}" script -qec "${inboxctl@Q} $5" /dev/null <<<"$1"; }
 
 row 0 '"delayed":1,.*"idle_actors":1' 1234 stats bank --json
-row 0 '^ *3 +bank +delayed' 1234 list bank --state delayed
+row 0 '^ *3 +bank +retrying' 1234 list bank --state delayed
 if grep -q '^ *1 ' output; then
   echo "FAILED: an idle actor is listed as delayed" >&2
   exit 1
 fi
-row 0 '^ *1 +bank +waiting' 1234 list bank --state waiting
+row 0 '^ *1 +bank +idle' 1234 list bank --state waiting
 
 row 0 'kept 1 durable actor' 1234 cancel bank --state delayed
 row 0 'kept 1 durable actor' 1234 cancel bank --state delayed --dry-run
@@ -115,7 +115,7 @@ next 0 '^bank +due +- +2 ' 1234 stats bank
 next 1 'no process reports a hanging message' 1234 mail bank due --by-key --set-aside-hanging
 next 0 'aside' 1234 mail bank due --by-key --set-aside 1 --reason 'Time out'
 next 0 'set_aside .* due .* Time out' 1234 mail bank --error 'time OUT'
-next 0 'inboxctl mail' 1234 list bank --error 'time out'
+next 0 'inboxctl actor mail' 1234 list bank --error 'time out'
 next 2 'requires --error' 1234 mail bank --resend-all
 next 0 'would send 1 message again' 1234 mail bank --error time --resend-all --dry-run
 sql "CREATE TRIGGER frozen BEFORE DELETE ON inbox_messages BEGIN
@@ -140,7 +140,7 @@ next 2 'job 1 is the actor "idle"' 1234 erase bank bank/idle --by-key
 row 0 . 1234 enqueue bank --payload '{"cents":5}' --unique bank/imported
 next 2 'erase it by that whole key' 1234 erase bank imported --by-key
 next 0 'jobs: 1' 1234 erase bank bank/imported --by-key
-row 0 'needs its whole key' 1234 message new ada call '{"deposit": 1}' --by-key --start '{}'
+row 0 'use inboxctl actor send' 1234 message new ada call '{"deposit": 1}' --by-key --start '{}'
 next 0 . 1234 message new new/ada call '{"deposit": 1}' --by-key --start '{}'
 next 0 'jobs: 2, unread messages: 2' 1234 erase new ada --by-key
 
@@ -156,3 +156,65 @@ row 0 . 1234 enqueue inbox.signals --payload '{"queue": "bank", "key": "bank/zoe
 sql "CREATE TRIGGER router AFTER DELETE ON inbox_jobs WHEN old.id = 5
   BEGIN UPDATE inbox_jobs SET unique_key = 'bank/zoe' WHERE id = 2; END"
 next 0 'erased the actor "zoe"' 134 erase bank zoe --by-key
+
+# The commands for actors take exactly the program's key.
+row 0 '^failing +retrying +1 ' 1234 actor list bank
+row 0 '"actors":\[\{"key":"idle","status":"idle".*"id":1' 1234 actor list bank --after failing --json
+row 0 'There may be more' 1234 actor list bank --limit 1
+row 0 'no actors' 1234 actor list bank --prefix z
+row 0 '^status +idle$' 1234 actor show bank idle
+row 1 'no actor with the key "bank/idle"' 1234 actor show bank bank/idle
+row 1 'no actor with the key "1"' 1234 actor show bank 1
+row 0 'mailbox of the actor "bank/idle"' 1234 actor send bank bank/idle deposit '{"n": 0.12345678901234567890}'
+next 0 '^ *5 +unread .*\{"deposit":\{"n": 0.12345678901234567890\}\}' 1234 actor mail bank bank/idle
+row 0 'mailbox of the actor "-x"' 1234 actor send --request-key k -- new -x list
+next 0 'not stored' 1234 actor send --request-key k -- new -x list
+row 1 'the request may still run' 1234 actor ask bank due balance --timeout 100ms
+row 2 'not valid JSON' 1234 actor send bank due deposit '{"cents": 5,}'
+row 2 'not valid JSON' 1234 actor send bank due deposit '1, "close": 2'
+row 2 'NAME must be' 1234 actor send bank due inbox.from '"caller"'
+row 2 'there is no command "tell"; see inboxctl actor --help' 1234 actor tell bank due
+row 2 'NAME is required; see inboxctl actor ask --help' 1234 actor ask bank due
+row 0 . 1234 enqueue mails --payload hello
+next 2 'no durable actors' 1234 actor send mails ada deposit
+
+row 2 'or --hanging' 1234 actor set-aside bank due
+row 1 'no process reports a hanging message' 1234 actor set-aside bank due --hanging
+row 2 'no message 7 .* inboxctl actor mail' 1234 actor set-aside bank due 7
+row 0 aside 1234 actor set-aside bank due 1 --reason 'Time out'
+aside() { "$inboxctl" actor mail bank | awk '/Time out/ { print $3 }'; }
+next 0 'inboxctl actor mail -- bank' 1234 doctor bank
+next 0 "set_aside +$(aside) +due .* Time out" 1234 actor mail bank --error time
+next 2 'or --error' 1234 actor resend bank due
+next 2 'the actor "idle" has no message' 1234 actor discard bank idle "$(aside)"
+next 0 'would send 1 message again' 1234 actor resend bank --error time --dry-run
+next 0 'sent the message again' 1234 actor resend bank due "$(aside)"
+next 0 'no messages' 1234 actor mail bank
+row 0 aside 1234 actor set-aside bank due 1 --reason 'Time out'
+sql 'DELETE FROM inbox_jobs WHERE id = 2' # The message outlives its job.
+next 0 discarded 134 actor discard bank due "$(aside)"
+row 0 'would erase the actor "idle"' 1234 actor erase bank idle --dry-run
+at_terminal n 1 'Erase the actor "idle" .* for good\?' 1234 'actor erase bank idle'
+row 0 'erased the actor "idle"' 234 actor erase bank idle
+
+# The commands for jobs store nothing that no actor would read.
+refused() {
+  row 2 "$1" 1234 "${@:2}"
+  next 0 '^inbox_table_unread_messages.queue="bank". 2$' 1234 metrics bank
+  [[ $(sql 'SELECT count(*) FROM inbox_jobs UNION ALL SELECT count(*) FROM inbox_messages') == $'4\n4' ]]
+}
+advice="inboxctl actor send -- bank idle deposit '\\{\"cents\": 5\\}'"
+refused "$advice" message bank idle deposit '{"cents": 5}' --by-key --start '{}'
+refused "$advice" message bank bank/idle deposit '{"cents": 5}' --by-key
+refused "$advice" message bank 1 deposit '{"cents": 5}'
+refused "$advice" signal bank idle deposit '{"cents": 5}' --by-key
+refused 'actor send -- bank new deposit' message bank new deposit --by-key --start '{}'
+refused 'holds durable actors' enqueue bank --payload '{"deposit": 1}'
+refused 'holds durable actors' enqueue bank --payload '{}' --unique idle --wait
+long=$(printf 'k%.0s' {1..251})
+refused 'not a valid key' message bank "$long" call '{"deposit": 1}' --by-key --start '{}'
+refused 'not a valid key' actor send bank "$long" deposit
+row 0 delivered 1234 actor send bank "${long:1}" deposit
+
+row 0 delivered 1234 actor send bank 1 deposit
+next 0 'warning this number is taken as a job.s id' 1234 cancel bank 1 --dry-run

@@ -60,4 +60,15 @@ expect "mails orders" inboxctl --json stats ""
 expect "--until-empty" inboxctl serve mails --un
 expect "debug error info warning" inboxctl --log-level ""
 expect "drop list resend show" inboxctl outbox ""
+expect "ask discard erase list mail resend send set-aside show" inboxctl actor ""
+expect "mails" inboxctl actor show ""
+expect "dead delayed discarded done dropped" inboxctl list mails --state d
+
+# The help lists each command, on one screen.
+inboxctl --help | sed -n '/^Set up:/,$p' >commands
+for command in $(inboxctl complete "" | cut -f 1); do
+  grep -q "  $command  *[a-z]" commands || { echo "the help lacks $command"; wrong=1; }
+done
+read -r lines columns < <(wc -lL <commands)
+((lines < 24 && columns <= 80)) || { echo "the commands take $lines by $columns"; wrong=1; }
 exit $wrong

@@ -14,3 +14,4 @@ cat "$work/complaints"
 [[ ! -s $work/complaints ]]
 lexgrog "$1"
 grep -q "inboxctl outbox resend .*OUTBOX" "$work/shown"
+grep -q "inboxctl actor ask .*QUEUE KEY NAME" "$work/shown"

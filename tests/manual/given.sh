@@ -50,8 +50,7 @@ esac
 case $1 in
   actor-mail)
     start_bank
-    inboxctl message accounts accounts/ada call '{"deposit": {"cents": 5}}' \
-      --by-key --start '{}' --message-key first --wait
+    inboxctl actor ask accounts ada deposit '{"cents": 5}' --request-key first
     stop_services
     # As if a workflow had received a message, and then failed.
     job carts 18 "$dead, run_id = 'cart'"
@@ -108,8 +107,7 @@ case $1 in
     } ;;
   erasing)
     start_bank
-    inboxctl message accounts accounts/zoe call '{"deposit": {"cents": 5}}' \
-      --by-key --start '{}' --message-key first --wait
+    inboxctl actor ask accounts zoe deposit '{"cents": 5}' --request-key first
     job mails 17 "$dead"
     after_blocks() { ! has_row inbox_jobs && ! has_row inbox_replies; } ;;
   failure) job mails 17 "$dead" ;;

@@ -7,6 +7,9 @@
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
 
+#include "inbox/steps/detail/typed_actor.hpp"
+#include "inbox/values/detail/shell_quote.hpp"
+
 #include "commands/actor_keys.hpp"
 #include "commands/job_status.hpp"
 #include "octets.hpp"
@@ -14,6 +17,24 @@
 namespace inboxctl {
 
 using inbox::expected;
+
+namespace {
+
+/// The key of the actor that the mail names, or would start among other actors.
+std::optional<std::string> receiving_actor(inbox::admin& admin,
+                                           const inbox::subscription& queue,
+                                           const inbox::job_signal& mail) {
+  if (!inbox::is_standard_table(queue.description))
+    return std::nullopt;
+  if (mail.key)
+    return has_actors(admin, queue) ? std::optional{bare_key(queue, *mail.key)}
+                                    : std::nullopt;
+  const auto found = read_actors(admin, queue, {&mail.job, 1});
+  return found.empty() ? std::nullopt
+                       : std::optional{found.begin()->second.key};
+}
+
+} // namespace
 
 void add_with_actors(CLI::App& command, actor_flags& flags) {
   command.add_flag("--with-actors", flags.with_actors,
@@ -71,6 +92,52 @@ expected<std::vector<inbox::value>> find_removable(const job_finder& finder,
     return ids;
   report_kept_actors(matches->actors.size() - idle, finder.output);
   return std::move(matches->jobs);
+}
+
+expected<void> check_mail_is_read(inbox::admin& admin,
+                                  const inbox::subscription& queue,
+                                  const inbox::job_signal& mail) {
+  using inbox::detail::shell_word;
+  if (has_actor_topic(mail)) {
+    if (!mail.start || !mail.key || !is_actor_key(queue, *mail.key)
+        || admin.actor_state(queue, *mail.key))
+      return {};
+    return inbox::detail::checked_actor_key(queue, bare_key(queue, *mail.key))
+      .map([](const auto&) {});
+  }
+  const auto key = receiving_actor(admin, queue, mail);
+  if (!key)
+    return {};
+  return inbox::refuse(
+    inbox::errc::invalid_setting,
+    fmt::format("a durable actor would never read this, so it was not stored; "
+                "send it with: inboxctl actor send -- {} {} {} {}",
+                shell_word(queue.name), shell_word(*key), shell_word(mail.name),
+                shell_word(mail.json)));
+}
+
+expected<void> check_job_is_read(inbox::admin& admin,
+                                 const inbox::subscription& queue,
+                                 const std::optional<std::string>& unique_key) {
+  // Unlike `has_actors`, this first asks for privileges that a producer lacks.
+  if (is_actor_key(queue, unique_key.value_or(""))
+      || !admin.actor_stats(queue).value_or(std::nullopt))
+    return {};
+  return inbox::refuse(inbox::errc::invalid_setting,
+                       printable(queue.name)
+                         + " holds durable actors, which read no jobs; send a "
+                           "message with inboxctl actor send");
+}
+
+void warn_of_keys_as_ids(const workspace& work, inbox::admin& admin,
+                         std::span<const inbox::value> ids) {
+  const auto& queue = work.queues.front().queue;
+  for (const auto& [id, actor] : read_actors(admin, queue, ids))
+    if (actor.key != id && find_typed_actor(admin, queue, id))
+      work.log({.level = inbox::log_level::warning,
+                .text = "this number is taken as a job's id, although another "
+                        "actor has it as its key; for a key, use --unique",
+                .fields = {{"id", id}, {"actor", actor.key}}});
 }
 
 bool would_ask(const actor_flags& flags) {

@@ -1,6 +1,7 @@
 #pragma once
 
-// Keeps commands that are made for jobs from removing typed actors by accident.
+// Keeps commands that are made for jobs from removing typed actors by accident,
+// and from storing what no actor reads.
 
 #include "commands/job_filter.hpp"
 
@@ -32,6 +33,21 @@ void report_kept_actors(std::uint64_t count, const reporter& output);
 inbox::expected<std::vector<inbox::value>>
 find_removable(const job_finder& finder, const job_filter& filter,
                const actor_flags& flags);
+
+/// Refuses a signal or message for a durable actor that no handler of it would
+/// get, or that would start an actor which no program can address.
+inbox::expected<void> check_mail_is_read(inbox::admin& admin,
+                                         const inbox::subscription& queue,
+                                         const inbox::job_signal& mail);
+
+/// Refuses a new job among durable actors, unless its key makes it one of them.
+inbox::expected<void>
+check_job_is_read(inbox::admin& admin, const inbox::subscription& queue,
+                  const std::optional<std::string>& unique_key);
+
+/// Warns of each id that is also the key of an actor with another id.
+void warn_of_keys_as_ids(const workspace& work, inbox::admin& admin,
+                         std::span<const inbox::value> ids);
 
 /// Whether `confirm` asks.
 bool would_ask(const actor_flags& flags);

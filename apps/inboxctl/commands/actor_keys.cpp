@@ -1,8 +1,26 @@
 #include "commands/actor_keys.hpp"
 
+#include "inbox/steps/detail/typed_actor.hpp"
+#include "inbox/table/served_queues.hpp"
+
 #include "workspace.hpp"
 
 namespace inboxctl {
+
+bool has_actor_topic(const inbox::job_signal& mail) {
+  return mail.is_message && mail.name == "call";
+}
+
+bool is_actor_key(const inbox::subscription& queue,
+                  std::string_view unique_key) {
+  return unique_key.starts_with(inbox::detail::actor_key(queue, ""));
+}
+
+std::string bare_key(const inbox::subscription& queue, std::string unique_key) {
+  if (is_actor_key(queue, unique_key))
+    unique_key.erase(0, inbox::detail::actor_key(queue, "").size());
+  return unique_key;
+}
 
 inbox::expected<inbox::value> find_actor(inbox::admin& admin,
                                          const inbox::subscription& queue,
@@ -11,8 +29,33 @@ inbox::expected<inbox::value> find_actor(inbox::admin& admin,
   if (found ? admin.actor_state(queue, key).has_value()
             : found.error().code() != inbox::errc::no_such_job)
     return found;
-  auto typed = admin.find_by_key(queue, queue.group() + "/" + key);
+  auto typed = admin.find_by_key(queue, inbox::detail::actor_key(queue, key));
   return typed ? typed : found;
+}
+
+inbox::expected<inbox::value> find_typed_actor(inbox::admin& admin,
+                                               const inbox::subscription& queue,
+                                               const std::string& key) {
+  return admin.show_actor(queue, key, {.limit = 1})
+    .map([](const inbox::actor_details& actor) { return actor.id; })
+    .map_error(explaining(queue));
+}
+
+bool has_actors(inbox::admin& admin, const inbox::subscription& queue) {
+  if (!inbox::is_standard_table(queue.description))
+    return false;
+  const auto first = admin.list_actors(queue, {.limit = 1});
+  if (!first || !first->empty())
+    return first.has_value();
+  const auto wanted = inbox::as_served(queue);
+  const auto processes = admin.processes(queue).value_or(std::nullopt);
+  for (const auto& process :
+       processes.value_or(inbox::process_list::value_type{}))
+    for (const auto& served : process.queues)
+      if (served.holds_actors && served.table == wanted.table
+          && served.group == wanted.group)
+        return true;
+  return false;
 }
 
 std::string to_unique_key(inbox::admin& admin, const inbox::subscription& queue,
@@ -20,14 +63,13 @@ std::string to_unique_key(inbox::admin& admin, const inbox::subscription& queue,
   if (key.empty() || !inbox::is_standard_table(queue.description)
       || admin.actor_state(queue, key))
     return key;
-  const auto prefix = queue.group() + "/";
+  const auto prefix = inbox::detail::actor_key(queue, "");
   if (const auto id = admin.find_by_key(queue, prefix + key);
       id && !read_actors(admin, queue, {&*id, 1}).empty())
     return prefix + key;
   if (key.starts_with(prefix) || admin.find_by_key(queue, key))
     return key;
-  const auto any = admin.list_actors(queue, {.limit = 1});
-  return any && !any->empty() ? prefix + key : key;
+  return has_actors(admin, queue) ? prefix + key : key;
 }
 
 inbox::failure with_key_hint(inbox::failure why, const std::string& id,
@@ -35,8 +77,9 @@ inbox::failure with_key_hint(inbox::failure why, const std::string& id,
   if (is_by_key || id.find_first_not_of("0123456789") == std::string::npos
       || why.message().find(id) == std::string::npos)
     return why;
-  return {why.code(),
-          why.message() + "; for an actor's key or a unique key, add --by-key"};
+  return {why.code(), why.message()
+                        + "; for a unique key, add --by-key; for a durable "
+                          "actor, see inboxctl actor"};
 }
 
 actors_by_id read_actors(inbox::admin& admin, const inbox::subscription& queue,

@@ -6,11 +6,30 @@
 
 namespace inboxctl {
 
+/// Whether it is a message with the only topic that durable actors read.
+bool has_actor_topic(const inbox::job_signal& mail);
+
+/// Whether a unique key has the form "QUEUE/KEY".
+bool is_actor_key(const inbox::subscription& queue,
+                  std::string_view unique_key);
+
+/// A unique key without its "QUEUE/".
+std::string bare_key(const inbox::subscription& queue, std::string unique_key);
+
 /// The id of the job with that unique key, or else of the typed actor with that
 /// key, whose unique key is "QUEUE/KEY".
 inbox::expected<inbox::value> find_actor(inbox::admin& admin,
                                          const inbox::subscription& queue,
                                          const std::string& key);
+
+/// The id of the durable actor with exactly that key.
+inbox::expected<inbox::value> find_typed_actor(inbox::admin& admin,
+                                               const inbox::subscription& queue,
+                                               const std::string& key);
+
+/// Whether the queue has a durable actor, or a running service serves it as one
+/// of actors. False also if the user cannot read that.
+bool has_actors(inbox::admin& admin, const inbox::subscription& queue);
 
 /// The unique key that the user means. In a queue of actors, that has the
 /// queue's name in front, which the user may leave out.

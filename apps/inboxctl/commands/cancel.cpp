@@ -177,6 +177,8 @@ cancel(const cancel_options& how, const workspace& work, const reporter& tell) {
                : admin->parse_ids(queue, ids_given(how.ids))
                    .map_error(explaining(queue));
   return ids.and_then([&](const std::vector<inbox::value>& selected) {
+    if (!how.ids.empty())
+      warn_of_keys_as_ids(work, *admin, selected);
     return cancel_selected(*admin, queue, selected, how, tell)
       .map_error(explaining(queue));
   });

@@ -5,6 +5,7 @@
 
 #include "inbox/values/json_limit.hpp"
 
+#include "commands/actor_guard.hpp"
 #include "commands/enqueued_jobs.hpp"
 #include "commands/new_row.hpp"
 #include "commands/waiting_enqueue.hpp"
@@ -131,6 +132,9 @@ expected<void> enqueue_payloads(const workspace& work,
   enqueued_jobs jobs{{.queue = how.queue,
                       .as_json = with.options.json,
                       .has_unique_key = how.row.unique.has_value()}};
+  if (auto valid = check_job_is_read(*admin, queue.queue, how.row.unique);
+      !valid)
+    return valid;
   return with_payload_type(*admin, queue)
     .map_error(explaining(queue.queue))
     .and_then([&](const inbox::subscription& typed) {

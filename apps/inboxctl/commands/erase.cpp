@@ -1,9 +1,10 @@
+#include "commands/erase.hpp"
+
 #include <iostream>
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
 
-#include "commands/actor_guard.hpp"
 #include "commands/actor_keys.hpp"
 #include "json_text.hpp"
 #include "octets.hpp"
@@ -14,21 +15,12 @@ namespace inboxctl {
 namespace {
 
 constexpr auto erase_example
-  = "Deletes the state or payload, steps, timers, mail and replies. This "
-    "cannot "
-    "be undone. An unfinished job is cancelled first. A later message starts a "
-    "new actor.\n"
+  = "Deletes the payload, steps, mail and replies. This cannot be undone.\n"
+    "An unfinished job is cancelled first.\n"
+    "For a durable actor, see inboxctl actor erase.\n"
     "Example:\n"
-    "  inboxctl erase accounts zoe --by-key --dry-run\n"
-    "  inboxctl erase emails 17";
-
-struct erase_arguments {
-  std::string queue;
-  std::string id;
-  bool is_by_key = false;
-  bool dry_run = false;
-  actor_flags flags;
-};
+    "  inboxctl erase emails 17\n"
+    "  inboxctl erase orders order-17 --by-key --dry-run";
 
 /// `the actor "zoe" of accounts (jobs: 1, replies: 2)`
 std::string erased_text(const erase_arguments& given,
@@ -65,6 +57,8 @@ void print_erased(const erase_arguments& given,
      {"routed", result.routed}});
 }
 
+} // namespace
+
 inbox::expected<exit_code> run_erase(const erase_arguments& given,
                                      const surroundings& with) {
   const auto work = open_workspace(with, {given.queue});
@@ -95,20 +89,21 @@ inbox::expected<exit_code> run_erase(const erase_arguments& given,
     });
 }
 
-} // namespace
+void add_erase_options(CLI::App& command, erase_arguments& given) {
+  command.add_flag("--dry-run", given.dry_run,
+                   "Count the rows, and change nothing");
+  command.add_flag("--yes", given.flags.assumes_yes,
+                   "Do not ask at a terminal");
+}
 
 void add_erase(CLI::App& to, action& chosen) {
   const auto given = std::make_shared<erase_arguments>();
-  auto* command = to.add_subcommand(
-    "erase", "Delete one actor or job from all tables, for good");
+  auto* command = to.add_subcommand("erase",
+                                    "Delete one job from all tables, for good");
   command->add_option("QUEUE", given->queue, "The queue")->required();
   command->add_option("ID", given->id, "The job's id")->required();
-  command->add_flag("--by-key", given->is_by_key,
-                    "ID is an actor's key, or a unique key");
-  command->add_flag("--dry-run", given->dry_run,
-                    "Count the rows, and change nothing");
-  command->add_flag("--yes", given->flags.assumes_yes,
-                    "Do not ask at a terminal");
+  command->add_flag("--by-key", given->is_by_key, "ID is a unique key");
+  add_erase_options(*command, *given);
   command->footer(erase_example);
   command->callback([given, &chosen] {
     chosen = [given](const surroundings& with) {

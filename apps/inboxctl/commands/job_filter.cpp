@@ -21,25 +21,30 @@ namespace {
 
 constexpr std::uint32_t matches_per_page = 1000;
 
-/// The names that commands print, and those of the status column.
+/// What the status column or JSON calls a state, and its printed name.
+const std::map<std::string, std::string>& other_spellings() {
+  static const std::map<std::string, std::string> names{{"pending", "ready"},
+                                                        {"in-work", "running"},
+                                                        {"processed", "done"},
+                                                        {"failed", "dead"}};
+  return names;
+}
+
+/// The names that commands print.
 const std::map<std::string, std::optional<job_state>>& states_by_name() {
   using enum job_state;
   static const std::map<std::string, std::optional<job_state>> states{
     {"ready", ready},
-    {"pending", ready},
     {"delayed", delayed},
     {"waiting", delayed},
     {"running", in_work},
-    {"in-work", in_work},
     {"unfinished", std::nullopt},
     {"done", processed},
-    {"processed", processed},
     {"discarded", processed},
     {"dropped", processed},
     {"cancelled", processed},
     {"expired", processed},
-    {"dead", dead},
-    {"failed", dead}};
+    {"dead", dead}};
   return states;
 }
 
@@ -49,7 +54,7 @@ bool is_substate(const std::string& name) {
          || name == "cancelled" || name == "expired";
 }
 
-/// Follows `stats` for "discarded", `result` for "dropped", and else `list`.
+/// A discarded job was cancelled or dropped, or has expired.
 bool is_in_substate(const std::string& name, const job_summary& job,
                     const inbox::workflow_status& status) {
   if (name == "discarded")
@@ -196,8 +201,18 @@ CLI::Option* add_state(CLI::App& command, job_filter& filter) {
     if (!filter.search.only_unfinished
         || (state != job_state::processed && state != job_state::dead))
       names.push_back(name);
+  return add_state(command, filter, std::move(names));
+}
+
+CLI::Option* add_state(CLI::App& command, job_filter& filter,
+                       std::vector<std::string> names) {
+  const auto printed_name = [](const std::string& name) {
+    const auto found = other_spellings().find(name);
+    return found == other_spellings().end() ? name : found->second;
+  };
   return command.add_option("--state", filter.state, "Only jobs in this state")
-    ->check(CLI::IsMember(names));
+    ->transform(printed_name)
+    ->check(CLI::IsMember(std::move(names)));
 }
 
 expected<std::vector<job_summary>> job_finder::first(const job_filter& filter,

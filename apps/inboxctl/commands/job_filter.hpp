@@ -29,6 +29,9 @@ void add_conditions(CLI::App& command, job_filter& filter);
 
 /// Declares --state, without the finished states if `filter` leaves those out.
 CLI::Option* add_state(CLI::App& command, job_filter& filter);
+/// Declares --state with these names, and their other spellings.
+CLI::Option* add_state(CLI::App& command, job_filter& filter,
+                       std::vector<std::string> names);
 
 /// Searches a queue, and shows the progress of a long search.
 struct job_finder {

@@ -53,7 +53,7 @@ std::string state_name(const inbox::job_summary& job,
       && id_text(job.last_error).starts_with("expired at "))
     return "expired";
   if (job.is_discarded && !status.is_cancelled)
-    return "discarded";
+    return "dropped";
   if (job.state == inbox::job_state::processed)
     return status.is_cancelled ? "cancelled" : "done";
   return job.state == inbox::job_state::in_work

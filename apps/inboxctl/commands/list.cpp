@@ -8,6 +8,7 @@
 #include "commands/actor_text.hpp"
 #include "commands/job_filter.hpp"
 #include "commands/job_status.hpp"
+#include "commands/mail_list.hpp"
 #include "json_text.hpp"
 #include "text_table.hpp"
 #include "whole_number.hpp"
@@ -62,8 +63,9 @@ void mention_failed_mail(inbox::admin& admin, const inbox::subscription& queue,
   const auto mail = admin.mail(queue, {}, {.limit = 1, .error = error});
   if (mail && !mail->messages.empty())
     output.log({.level = inbox::log_level::info,
-                .text = "messages were set aside with this error; inboxctl "
-                        "mail lists them with the same --error",
+                .text = "messages were set aside with this error; "
+                        + mail_command(*mail)
+                        + " lists them with the same --error",
                 .fields = {}});
 }
 
@@ -168,8 +170,7 @@ void show_as_actors(const actors_by_id& actors,
     const auto& actor = found->second;
     replace(*line, {actor.key, std::to_string(actor.unread),
                     time(actor.unread_since), time(actor.due)});
-    if (actor.hanging)
-      line->at(first - 1) = "hanging";
+    line->at(first - 1) = to_string(actor.status);
   }
 }
 

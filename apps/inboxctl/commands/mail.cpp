@@ -1,3 +1,5 @@
+#include "commands/mail.hpp"
+
 #include <algorithm>
 #include <iostream>
 
@@ -16,31 +18,15 @@ namespace inboxctl {
 namespace {
 
 constexpr auto mail_example
-  = "Without ID, lists the messages that were set aside in the whole queue. "
-    "They stay until they are sent again or discarded. A dead workflow stays "
-    "dead until it is redriven.\n"
+  = "Without ID, lists the messages that were set aside in the whole queue.\n"
+    "They stay until they are sent again or discarded. A dead workflow stays\n"
+    "dead until it is redriven. For durable actors, see inboxctl actor.\n"
     "Example:\n"
-    "  inboxctl mail accounts ada --by-key\n"
-    "  inboxctl mail accounts ada --by-key --set-aside-hanging\n"
-    "  inboxctl mail accounts --error timeout --resend-all\n"
-    "  inboxctl mail accounts 17 --set-aside 4 --reason 'unknown order'\n"
-    "  inboxctl mail accounts 17 --set-aside-received next\n"
-    "  inboxctl mail accounts 17 --resend 1767323045000000";
-
-struct mail_arguments {
-  std::string queue;
-  std::optional<std::string> id;
-  bool is_by_key = false;
-  inbox::mail_options listing;
-  inbox::set_aside_options aside;
-  std::optional<std::int64_t> resend;
-  std::optional<std::int64_t> discard;
-  std::string topic;
-  bool sets_hanging_aside = false;
-  bool resends_all = false;
-  bool with_told = false;
-  bool dry_run = false;
-};
+    "  inboxctl mail chats room-7 --by-key\n"
+    "  inboxctl mail chats --error timeout --resend-all\n"
+    "  inboxctl mail chats 17 --set-aside 4 --reason 'unknown member'\n"
+    "  inboxctl mail chats 17 --set-aside-received next\n"
+    "  inboxctl mail chats 17 --resend 1767323045000000";
 
 std::string fate_of(inbox::admin& admin, const inbox::subscription& queue,
                     const inbox::hanging_message& message) {
@@ -141,40 +127,32 @@ inbox::expected<std::string> apply_to_mail(const workspace& work,
     });
 }
 
-inbox::expected<exit_code> run_mail(const mail_arguments& given,
-                                    const surroundings& with) {
-  const auto work = open_workspace(with, {given.queue});
-  if (!work)
-    return tl::unexpected{work.error()};
-  const auto& queue = work->queues.front().queue;
-  auto admin = admin_of(*work);
-  if (given.resends_all)
-    return admin
-      .resend_messages(queue, given.listing.error,
-                       {.dry_run = given.dry_run, .with_told = given.with_told})
-      .map_error(explaining(queue))
-      .map([&](const inbox::change_result& result) {
-        return print_resent(result, given.dry_run, with);
-      });
-  inbox::expected<inbox::value> id;
-  if (given.id)
-    id = given.is_by_key ? find_actor(admin, queue, *given.id)
-                         : inbox::value{*given.id};
-  return id
-    .and_then([&](const inbox::value& job) {
-      return apply_to_mail(*work, admin, job, given, with.options.json)
-        .map_error([&](const inbox::failure& why) {
-          return with_key_hint(explain(why, queue), given.id.value_or(""),
-                               given.is_by_key);
-        });
-    })
-    .or_else([&](const inbox::failure& error) {
-      warn_of_unknown_queues(*work, admin, error);
-    })
-    .map([](const std::string& output) {
-      std::cout << output;
-      return exit_code::success;
-    });
+/// NULL stands for the whole queue. A message that was set aside outlives its
+/// actor's job, so it names that job itself.
+inbox::expected<inbox::value> find_mail_owner(inbox::admin& admin,
+                                              const inbox::subscription& queue,
+                                              const mail_arguments& given) {
+  if (!given.id)
+    return inbox::value{};
+  if (!given.is_actor)
+    return given.is_by_key ? find_actor(admin, queue, *given.id)
+                           : inbox::value{*given.id};
+  const auto number = given.resend ? given.resend : given.discard;
+  if (!number)
+    return find_typed_actor(admin, queue, *given.id);
+  const auto page = admin.mail(
+    queue, {},
+    {.limit = 1000, .after = std::max<std::int64_t>(*number, 1) - 1});
+  if (!page)
+    return tl::unexpected{explain(page.error(), queue)};
+  for (const auto& message : page->messages)
+    if (message.number == number && message.actor_key == given.id)
+      return inbox::value{message.job};
+  return inbox::refuse(
+    inbox::errc::invalid_setting,
+    fmt::format("the actor \"{}\" has no message {} that is set aside; "
+                "inboxctl actor mail lists its messages",
+                printable(*given.id), *number));
 }
 
 /// Each change needs a job, and excludes the others.
@@ -209,37 +187,75 @@ void add_mail_changes(CLI::App& command, mail_arguments& given) {
 
 } // namespace
 
+inbox::expected<exit_code> run_mail(const mail_arguments& given,
+                                    const surroundings& with) {
+  const auto work = open_workspace(with, {given.queue});
+  if (!work)
+    return tl::unexpected{work.error()};
+  const auto& queue = work->queues.front().queue;
+  auto admin = admin_of(*work);
+  if (given.resends_all)
+    return admin
+      .resend_messages(queue, given.listing.error,
+                       {.dry_run = given.dry_run, .with_told = given.with_told})
+      .map_error(explaining(queue))
+      .map([&](const inbox::change_result& result) {
+        return print_resent(result, given.dry_run, with);
+      });
+  return find_mail_owner(admin, queue, given)
+    .and_then([&](const inbox::value& job) {
+      return apply_to_mail(*work, admin, job, given, with.options.json)
+        .map_error([&](const inbox::failure& why) {
+          return with_key_hint(explain(why, queue), given.id.value_or(""),
+                               given.is_by_key);
+        });
+    })
+    .or_else([&](const inbox::failure& error) {
+      warn_of_unknown_queues(*work, admin, error);
+    })
+    .map([](const std::string& output) {
+      std::cout << output;
+      return exit_code::success;
+    });
+}
+
+void add_mail_filters(CLI::App& command, inbox::mail_options& listing) {
+  command
+    .add_option("--limit", listing.limit,
+                "The most messages of each state (50)")
+    ->transform(whole_number());
+  command
+    .add_option("--after", listing.after, "Only messages with a greater number")
+    ->type_name("NUMBER")
+    ->transform(decimal_number());
+  command.add_option("--error", listing.error,
+                     "Only messages that were set aside with this text");
+}
+
+void add_resend_options(CLI::App& command, mail_arguments& given,
+                        const std::string& resend_all) {
+  command.add_flag("--dry-run", given.dry_run, "Only count them")
+    ->needs(resend_all);
+  command
+    .add_flag("--with-told", given.with_told,
+              "Also those whose senders were told of the failure")
+    ->needs(resend_all);
+}
+
 void add_mail(CLI::App& to, action& chosen) {
   const auto given = std::make_shared<mail_arguments>();
   auto* command = to.add_subcommand(
-    "mail", "List, set aside or resend the messages of actors and workflows");
+    "mail", "List, set aside or resend the messages of workflows");
   command->add_option("QUEUE", given->queue, "The queue")->required();
   command->add_option("ID", given->id, "The job's id");
-  command
-    ->add_flag("--by-key", given->is_by_key,
-               "ID is an actor's key, or a unique key")
+  command->add_flag("--by-key", given->is_by_key, "ID is a unique key")
     ->needs("ID");
-  command
-    ->add_option("--limit", given->listing.limit,
-                 "The most messages of each state (50)")
-    ->transform(whole_number());
-  command
-    ->add_option("--after", given->listing.after,
-                 "Only messages with a greater number")
-    ->type_name("NUMBER")
-    ->transform(decimal_number());
-  command->add_option("--error", given->listing.error,
-                      "Only messages that were set aside with this text");
+  add_mail_filters(*command, given->listing);
   command
     ->add_flag("--resend-all", given->resends_all, "Send all of those again")
     ->needs("--error")
     ->excludes("ID", "--limit", "--after");
-  command->add_flag("--dry-run", given->dry_run, "Only count them")
-    ->needs("--resend-all");
-  command
-    ->add_flag("--with-told", given->with_told,
-               "Also those whose senders were told of the failure")
-    ->needs("--resend-all");
+  add_resend_options(*command, *given, "--resend-all");
   add_mail_changes(*command, *given);
   command->footer(mail_example);
   command->callback([given, &chosen] {

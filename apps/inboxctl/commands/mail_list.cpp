@@ -14,6 +14,12 @@ std::string mail_cell(const std::string& text, std::size_t longest = 60) {
   return text.empty() ? "-" : inbox::to_printable(text, longest);
 }
 
+bool is_actor_mail(const inbox::mail_page& page) {
+  return std::ranges::any_of(page.messages, [](const auto& message) {
+    return !message.actor_key.empty();
+  });
+}
+
 /// All messages of actors have the same topic.
 void show_actors_for_topics(const inbox::mail_page& page,
                             std::vector<std::vector<std::string>>& lines) {
@@ -44,6 +50,10 @@ json mail_item_json(const inbox::mail_item& message) {
 
 } // namespace
 
+std::string mail_command(const inbox::mail_page& page) {
+  return is_actor_mail(page) ? "inboxctl actor mail" : "inboxctl mail";
+}
+
 std::string mail_text(const inbox::mail_page& page) {
   if (page.messages.empty())
     return "no messages\n";
@@ -56,14 +66,12 @@ std::string mail_text(const inbox::mail_page& page) {
                        : std::to_string(message.number),
                      mail_cell(message.topic), mail_cell(message.json),
                      mail_cell(message.reason, 160)});
-  if (std::ranges::any_of(page.messages, [](const auto& message) {
-        return !message.actor_key.empty();
-      }))
+  if (is_actor_mail(page))
     show_actors_for_topics(page, lines);
   return aligned(lines)
-         + (page.has_more
-              ? "and more; inboxctl mail lists them with --limit or --after\n"
-              : "");
+         + (page.has_more ? "and more; " + mail_command(page)
+                              + " lists them with --limit or --after\n"
+                          : "");
 }
 
 json mail_json(const inbox::mail_page& page) {

@@ -6,6 +6,9 @@
 
 namespace inboxctl {
 
+/// The command that lists such messages: that of actors, or of workflows.
+std::string mail_command(const inbox::mail_page& page);
+
 /// A table of messages, with long values cut short.
 std::string mail_text(const inbox::mail_page& page);
 /// Has each value whole, as JSON text.

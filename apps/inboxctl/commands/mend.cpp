@@ -295,8 +295,7 @@ void add_move(CLI::App& to, action& chosen) {
       "--group", line->group,
       "Move the jobs of this group, which need not belong to a queue")
     ->type_name("GROUP");
-  command->add_option("--state", line->filter.state, "Only jobs in this state")
-    ->check(CLI::IsMember({"ready", "pending", "delayed", "waiting"}));
+  add_state(*command, line->filter, {"ready", "delayed", "waiting"});
   add_with_actors(*command, line->actors);
   add_yes(*command, line->actors);
   command->footer(move_example);

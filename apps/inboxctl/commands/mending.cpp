@@ -29,9 +29,10 @@ std::string mail_note(const row_change& how, const change_result& done) {
     text += fmt::format(", with {} unread message{}", count,
                         count == 1 ? "" : "s");
   if (const auto count = done.messages_set_aside; count > 0)
-    text += fmt::format("; {} {} {}set aside (see inboxctl mail)", count,
+    text += fmt::format("; {} {} {}set aside (see inboxctl {}mail)", count,
                         count == 1 ? "message is" : "messages are",
-                        how.deletes ? "still " : "");
+                        how.deletes ? "still " : "",
+                        done.actors > 0 ? "actor " : "");
   return text;
 }
 

@@ -83,9 +83,8 @@ void process_report::print_text() const {
     std::cout << "  ok       "
               << inbox::to_printable(process_line(process), 2000) << '\n';
   for (const auto& [kind, name] : unserved_)
-    std::cout << fmt::format(
-      "  warning  no process of version 0.2 or later serves the {} {}\n", kind,
-      name);
+    std::cout << fmt::format("  warning  no process serves the {} {}\n", kind,
+                             name);
 }
 
 void process_report::add_to(json& document) const {

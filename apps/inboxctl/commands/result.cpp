@@ -177,8 +177,9 @@ expected<exit_code> print_result(const workspace& work, inbox::admin& admin,
   auto text = describe_result(*job, id, wait);
   if (!job->has_ended())
     for (const auto& [same, actor] : read_actors(admin, queue, {&id, 1}))
-      text = printable("the actor \"" + actor.key
-                       + "\" has no result; inboxctl show prints its state");
+      text = printable(
+        "the actor \"" + actor.key
+        + "\" has no result; inboxctl actor show prints its state");
   with.tell.complain((has_timed_out ? "the wait timed out; " : "") + text);
   return exit_code::failed;
 }

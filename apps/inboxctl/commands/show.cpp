@@ -1,3 +1,5 @@
+#include "commands/show.hpp"
+
 #include <algorithm>
 #include <iostream>
 #include <sstream>
@@ -24,18 +26,12 @@ namespace {
 constexpr auto show_example
   = "Also finds dead letters. The history and the payload are printed last,\n"
     "and then the steps, waits, children and mail of a workflow.\n"
-    "For a durable actor it prints the state, timers and mail.\n"
+    "For a durable actor, see inboxctl actor show.\n"
     "Example:\n"
     "  inboxctl show emails 17\n"
-    "  inboxctl show accounts ada --by-key";
+    "  inboxctl show orders order-17 --by-key";
 
 constexpr std::uint32_t shown_messages = 10;
-
-struct row_shown {
-  std::string queue;
-  std::string id;
-  bool is_by_key = false;
-};
 
 struct found_job {
   inbox::row columns;
@@ -63,8 +59,9 @@ expected<found_job> read_row(row_shown which, const workspace& work) {
   auto admin = open_admin(work);
   if (!admin)
     return tl::unexpected{admin.error()};
-  if (which.is_by_key) {
-    const auto id = find_actor(*admin, of, which.id);
+  if (which.is_by_key || which.is_actor) {
+    const auto id = which.is_actor ? find_typed_actor(*admin, of, which.id)
+                                   : find_actor(*admin, of, which.id);
     if (!id)
       return tl::unexpected{id.error()};
     which.id = id_text(*id);
@@ -200,6 +197,8 @@ void print_json(const found_job& job, const inbox::table& of) {
   std::cout << line << '\n';
 }
 
+} // namespace
+
 expected<exit_code> show_row(const row_shown& which, const surroundings& with) {
   return open_workspace(with, {which.queue})
     .and_then([&](const workspace& work) {
@@ -211,15 +210,12 @@ expected<exit_code> show_row(const row_shown& which, const surroundings& with) {
     });
 }
 
-} // namespace
-
 void add_show(CLI::App& to, action& chosen) {
   auto which = std::make_shared<row_shown>();
   auto* command = to.add_subcommand("show", "Show all fields of a job");
   command->add_option("QUEUE", which->queue, "The queue")->required();
   command->add_option("ID", which->id, "The job's id")->required();
-  command->add_flag("--by-key", which->is_by_key,
-                    "ID is an actor's key, or a unique key");
+  command->add_flag("--by-key", which->is_by_key, "ID is a unique key");
   command->footer(show_example);
   command->callback([which, &chosen] {
     chosen = [which](const surroundings& with) {

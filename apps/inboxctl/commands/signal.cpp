@@ -1,7 +1,10 @@
+#include "commands/signal.hpp"
+
 #include <iostream>
 
 #include <CLI/CLI.hpp>
 
+#include "commands/actor_guard.hpp"
 #include "commands/actor_keys.hpp"
 #include "commands/job_status.hpp"
 #include "duration_option.hpp"
@@ -9,7 +12,6 @@
 #include "inbox/steps/detail/typed_actor.hpp"
 #include "json_text.hpp"
 #include "octets.hpp"
-#include "workspace.hpp"
 
 namespace inboxctl {
 
@@ -26,19 +28,10 @@ constexpr auto message_example
   = "A workflow receives the messages of a topic in order, each once.\n"
     "Exits with 1 if the job has finished, or if --wait gets an error or no\n"
     "reply. A timeout does not take the request back.\n"
+    "For a durable actor, see inboxctl actor.\n"
     "Example:\n"
-    "  inboxctl message carts cart-7 items '{\"sku\": 4}' --by-key --start "
-    "'{}'\n"
-    "  inboxctl message carts cart-7 total --by-key --wait --timeout 5s";
-
-struct signal_arguments {
-  std::string queue;
-  std::string id;
-  bool is_by_key = false;
-  inbox::job_signal signal;
-  bool waits = false;
-  std::optional<inbox::duration> timeout;
-};
+    "  inboxctl message chats room-7 posts '\"hello\"' --by-key --start '{}'\n"
+    "  inboxctl message chats room-7 count --by-key --wait --timeout 5s";
 
 std::string_view signal_sentence(inbox::signal_result result) {
   using enum inbox::signal_result;
@@ -119,14 +112,14 @@ exit_code print_reply(const inbox::expected<std::string>& reply,
 
 bool is_for_typed_actor(const inbox::subscription& queue,
                         const inbox::job_signal& message) {
-  return message.name == "call" && message.start.value_or("{}") == "{}"
-         && message.key.value_or("").starts_with(queue.group() + "/");
+  return has_actor_topic(message) && message.start.value_or("{}") == "{}"
+         && is_actor_key(queue, message.key.value_or(""));
 }
 
 std::optional<inbox::actor_summary>
 read_receiving_actor(inbox::admin& admin, const inbox::subscription& queue,
                      const inbox::job_signal& message) {
-  if (!message.is_message || !is_for_typed_actor(queue, message))
+  if (!is_for_typed_actor(queue, message))
     return std::nullopt;
   const auto id = admin.find_by_key(queue, message.key.value_or(""));
   const auto found = id ? read_actors(admin, queue, {&*id, 1}) : actors_by_id{};
@@ -135,54 +128,36 @@ read_receiving_actor(inbox::admin& admin, const inbox::subscription& queue,
 
 inbox::expected<exit_code> run_signal(signal_arguments given,
                                       const surroundings& with) {
-  using enum inbox::signal_result;
   const auto work = open_workspace(with, {given.queue});
   if (!work)
     return tl::unexpected{work.error()};
   const auto& queue = work->queues.front().queue;
   auto admin = admin_of(*work);
-  if (given.is_by_key && given.signal.is_message && given.signal.name == "call")
-    given.id = to_unique_key(admin, queue, given.id);
-  auto signal = given.signal;
-  if (given.is_by_key)
-    signal.key = given.id;
-  else
-    signal.job = given.id;
-  if (given.is_by_key)
-    warn_of_empty_key(*work, given.id);
-  const auto with_open_wait = [&](inbox::failure why) {
-    warn_of_unknown_queues(*work, admin, why);
-    if (why.code() == inbox::errc::timed_out)
-      if (const auto wait = read_receiver(*work, admin, given).wait)
-        why = {why.code(), why.message() + "; the job is " + wait_text(*wait)};
-    return why;
+  auto& signal = given.signal;
+  const bool is_call = has_actor_topic(signal);
+  const auto is_unused_bare_key = [&] {
+    return !is_actor_key(queue, given.id)
+           && !admin.actor_state(queue, given.id);
   };
-  if (signal.name == "call" && signal.start == "{}"
-      && !is_for_typed_actor(queue, signal)
-      && !admin.actor_state(queue, given.id))
-    work->log({.level = inbox::log_level::warning,
-               .text = "this starts a workflow; the first durable actor of a "
-                       "queue needs its whole key",
-               .fields = {{"key", queue.group() + "/" + given.id}}});
-  if (given.waits && is_for_typed_actor(queue, signal))
-    inbox::detail::make_awaited(signal, signal.message_key);
-  if (given.waits)
-    return print_reply(
-      inbox::ask(admin, queue, signal, given.timeout.value_or(inbox::max_delay))
-        .map_error(with_open_wait),
-      with);
-  const auto result = admin.signal(queue, signal);
-  if (!result) {
-    warn_of_unknown_queues(*work, admin, result.error());
-    return tl::unexpected{
-      with_key_hint(explain(result.error(), queue), given.id, given.is_by_key)};
+  if (given.is_by_key) {
+    given.id = to_unique_key(admin, queue, given.id);
+    // A finished job may have had the bare key.
+    if (is_call && signal.start && is_unused_bare_key()
+        && has_actors(admin, queue))
+      given.id = inbox::detail::actor_key(queue, given.id);
+    warn_of_empty_key(*work, given.id);
+    signal.key = given.id;
+  } else {
+    signal.job = given.id;
   }
-  auto receiver = *result == stored || *result == duplicate
-                    ? read_receiver(*work, admin, given)
-                    : signal_receiver{};
-  receiver.actor = read_receiving_actor(admin, queue, signal);
-  print_signal_result(*result, receiver, with.options.json);
-  return *result == too_late ? exit_code::failed : exit_code::success;
+  if (auto valid = check_mail_is_read(admin, queue, signal); !valid)
+    return tl::unexpected{std::move(valid).error()};
+  if (is_call && signal.start == "{}" && is_unused_bare_key())
+    work->log({.level = inbox::log_level::warning,
+               .text = "this starts a workflow; for a durable actor, use "
+                       "inboxctl actor send",
+               .fields = {{"key", given.id}}});
+  return send_and_print(*work, admin, std::move(given), with);
 }
 
 CLI::App* add_sender(CLI::App& to, action& chosen,
@@ -199,8 +174,7 @@ CLI::App* add_sender(CLI::App& to, action& chosen,
                  is_message ? "The message's topic" : "The signal's name")
     ->required();
   command->add_option("VALUE", given->signal.json, "Its value as JSON (null)");
-  command->add_flag("--by-key", given->is_by_key,
-                    "ID is an actor's key, or a unique key");
+  command->add_flag("--by-key", given->is_by_key, "ID is a unique key");
   command->footer(is_message ? message_example : signal_example);
   command->callback([given, &chosen] {
     chosen = [given](const surroundings& with) {
@@ -211,6 +185,41 @@ CLI::App* add_sender(CLI::App& to, action& chosen,
 }
 
 } // namespace
+
+inbox::expected<exit_code> send_and_print(const workspace& work,
+                                          inbox::admin& admin,
+                                          signal_arguments given,
+                                          const surroundings& with) {
+  using enum inbox::signal_result;
+  const auto& queue = work.queues.front().queue;
+  auto& signal = given.signal;
+  const auto with_open_wait = [&](inbox::failure why) {
+    warn_of_unknown_queues(work, admin, why);
+    if (why.code() == inbox::errc::timed_out)
+      if (const auto wait = read_receiver(work, admin, given).wait)
+        why = {why.code(), why.message() + "; the job is " + wait_text(*wait)};
+    return why;
+  };
+  if (given.waits && is_for_typed_actor(queue, signal))
+    inbox::detail::make_awaited(signal, signal.message_key);
+  if (given.waits)
+    return print_reply(
+      inbox::ask(admin, queue, signal, given.timeout.value_or(inbox::max_delay))
+        .map_error(with_open_wait),
+      with);
+  const auto result = admin.signal(queue, signal);
+  if (!result) {
+    warn_of_unknown_queues(work, admin, result.error());
+    return tl::unexpected{
+      with_key_hint(explain(result.error(), queue), given.id, given.is_by_key)};
+  }
+  auto receiver = *result == stored || *result == duplicate
+                    ? read_receiver(work, admin, given)
+                    : signal_receiver{};
+  receiver.actor = read_receiving_actor(admin, queue, signal);
+  print_signal_result(*result, receiver, with.options.json);
+  return *result == too_late ? exit_code::failed : exit_code::success;
+}
 
 void add_signal(CLI::App& to, action& chosen) {
   add_sender(to, chosen, std::make_shared<signal_arguments>());

@@ -6,6 +6,7 @@
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
 
+#include "commands/actor_guard.hpp"
 #include "commands/new_row.hpp"
 #include "json_text.hpp"
 #include "octets.hpp"
@@ -122,6 +123,10 @@ expected<exit_code> enqueue_waiting(const workspace& work,
   if (!awaited)
     return tl::unexpected{awaited.error()};
   const auto id = check_waiting(options, *awaited, jobs.count)
+                    .and_then([&] {
+                      return check_job_is_read(*admin, *queue,
+                                               jobs.row.unique_key);
+                    })
                     .and_then([&] { return read_given_jobs(jobs); })
                     .and_then([&](std::vector<inbox::new_row> rows) {
                       return add_given_jobs(

@@ -25,7 +25,8 @@ struct served_queue {
   std::string group{};              ///< empty in a table without groups
   std::vector<std::string> nodes{}; ///< the connected nodes that run its jobs
   std::optional<queue_capacity> capacity{}; ///< Older versions report none.
-  actor_activity actors{}; ///< empty unless durable actors are at work
+  actor_activity actors{};   ///< empty unless durable actors are at work
+  bool holds_actors = false; ///< Its handler is an `inbox::durable`.
 
   /// Its group, or else its table.
   [[nodiscard]] const std::string& name() const noexcept {

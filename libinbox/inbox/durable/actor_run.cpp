@@ -243,7 +243,7 @@ private:
 
   void report(const turn_result& result) const {
     for (const auto& message : result.mail.output.set_aside)
-      warn("setting a message aside; see inboxctl mail",
+      warn("setting a message aside; see inboxctl actor mail",
            {"error", message.reason});
     for (const auto& timer : result.failed_ticks)
       if (std::has_single_bit(timer.failures))

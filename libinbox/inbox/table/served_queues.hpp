@@ -12,7 +12,8 @@ inline served_queue as_served(const subscription& queue) {
   return {.table = queue.description.name().name(),
           .group = queue.description.has(column_role::group)
                      ? std::string{queue.group()}
-                     : ""};
+                     : "",
+          .holds_actors = queue.holds_actors};
 }
 
 /// False if the process reports that it has no worker node, no working handler

@@ -13,11 +13,24 @@ from . import (configuration, deployment, facts, http_handlers, http_routes,
 from .process import Failure, empty_folder
 
 
+def other_spellings(system, command, text):
+    """The states that a command takes, although its help does not list them."""
+    return {f"--state {state}"
+            for state in ("failed", "in-work", "pending", "processed")
+            if "\n  --state " in text and system.inboxctl(
+                *command, "--state", state, "--help", check=False).returncode == 0}
+
+
 def observe_help(system, command=()):
     text = system.inboxctl(*command, "--help").stdout
-    yield " ".join(["inboxctl", *command, "--help"]), facts.of_help(text)
-    section = re.search(r"^Subcommands:\n((?:  .*\n)+)", text, re.MULTILINE)
-    for name in re.findall(r"^  (\w+)", section[1] if section else "", re.M):
+    yield " ".join(["inboxctl", *command, "--help"]), (
+        facts.of_help(text) | other_spellings(system, command, text))
+    names = re.findall(r"^  ([\w-]+)", "".join(re.findall(
+        r"^Subcommands:\n((?:  .*\n)+)", text, re.MULTILINE)), re.MULTILINE)
+    if not names and not command:  # Today's help has them in columns.
+        names = re.findall(r"^(\w+)\t", system.inboxctl("complete", "").stdout,
+                           re.MULTILINE)
+    for name in names:
         yield from observe_help(system, (*command, name))
 
 

@@ -107,9 +107,8 @@ CAF_TEST(each kind of hanging message is named and set aside alone) {
                                 &hanging_message::is_abandoned)
              == 4;
     }));
-    CAF_CHECK(
-      bank::has(advice_of(shop),
-                "inboxctl mail --set-aside-hanging --by-key -- jobs timer"));
+    CAF_CHECK(bank::has(advice_of(shop),
+                        "inboxctl actor set-aside --hanging -- jobs timer"));
     for (const auto* key : {"mail", "direct", "timer", "tick"}) {
       unbox(shop.operators.set_hanging_aside(shop.queue, key));
       CAF_CHECK(!shop.operators.set_hanging_aside(shop.queue, key));

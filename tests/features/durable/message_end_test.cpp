@@ -462,7 +462,7 @@ CAF_TEST(after a crash the suspect is named with the command that ends it) {
     CAF_CHECK(eventually([&] {
       return bank::has(
         doctor_text(shop),
-        "message 2, \"poke\" inboxctl mail --set-aside 2 --by-key -- jobs ada");
+        "message 2, \"poke\" inboxctl actor set-aside -- jobs ada 2");
     }));
     const auto done = shop.operators.set_aside(
       shop.queue, bank::id_of(shop, "ada"), {.number = 2});

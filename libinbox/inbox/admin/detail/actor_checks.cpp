@@ -16,11 +16,10 @@ std::string the_actor(const std::string& key) {
                      : "the actor \"" + to_printable(key, 255) + "\"";
 }
 
-/// A key that looks like a whole unique key would name another actor.
 std::string actor_command(const std::string& command, const std::string& queue,
                           const std::string& key) {
-  return "inboxctl " + command + " --by-key -- " + shell_word(queue) + " "
-         + shell_word(key.starts_with(queue + "/") ? queue + "/" + key : key);
+  return "inboxctl actor " + command + " -- " + shell_word(queue) + " "
+         + shell_word(key);
 }
 
 finding hang_finding(const std::string& queue, const hanging_message& message) {
@@ -37,10 +36,9 @@ finding hang_finding(const std::string& queue, const hanging_message& message) {
           .how = finding::level::advice,
           .text = what + " has been running for "
                   + in_words(message.running_for) + " on " + where,
-          .fix = actor_command("mail --set-aside-hanging", queue, message.key)};
+          .fix = actor_command("set-aside --hanging", queue, message.key)};
 }
 
-/// A negative number would look like an option.
 finding crash_finding(const std::string& queue, const actor_summary& actor) {
   const auto suspect = actor.last_error.substr(store::crash_prefix.size());
   const auto number = std::strtoll(suspect.c_str(), nullptr, 10);
@@ -48,9 +46,8 @@ finding crash_finding(const std::string& queue, const actor_summary& actor) {
     .check = "crashing",
     .how = finding::level::advice,
     .text = the_actor(actor.key) + ": " + to_printable(actor.last_error, 300),
-    .fix = actor_command(std::string{"mail --set-aside"}
-                           + (number < 0 ? '=' : ' ') + std::to_string(number),
-                         queue, actor.key)};
+    .fix = actor_command("set-aside", queue, actor.key) + " "
+           + std::to_string(number)};
 }
 
 } // namespace

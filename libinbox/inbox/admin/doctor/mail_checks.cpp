@@ -3,6 +3,7 @@
 #include <map>
 
 #include "inbox/store/durable/actor_messages.hpp"
+#include "inbox/store/durable/actor_view.hpp"
 #include "inbox/store/durable/actors.hpp"
 #include "inbox/store/durable/mail_view.hpp"
 #include "inbox/values/detail/shell_quote.hpp"
@@ -48,8 +49,8 @@ void check_code_waits(const store::executor& tables, findings& into) {
                 ? "deploy code that can read the state; the actor keeps its "
                   "state and mail until then"
                 : "deploy code that knows the message; otherwise it is set "
-                  "aside, after 5 minutes by default, or now by inboxctl mail "
-                  "--set-aside"});
+                  "aside, after 5 minutes by default, or now by inboxctl actor "
+                  "set-aside"});
   }
 }
 
@@ -73,9 +74,12 @@ void check_mail(const store::executor& tables, findings& into) {
       "inboxctl list --state dead" + queue + " # then show and redrive them");
   check_code_waits(tables, into);
   if (counts->set_aside > 0)
-    warn(
-      messages_are(counts->set_aside) + " set aside",
-      "inboxctl mail" + queue + " # then --resend, --resend-all or --discard");
+    warn(messages_are(counts->set_aside) + " set aside",
+         store::has_any_actor(tables)
+           ? "inboxctl actor mail" + queue
+               + " # then actor resend or actor discard"
+           : "inboxctl mail" + queue
+               + " # then --resend, --resend-all or --discard");
 }
 
 } // namespace inbox

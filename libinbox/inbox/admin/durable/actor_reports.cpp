@@ -168,7 +168,8 @@ admin::actor_stats(const subscription& queue) {
   using result = expected<std::optional<actor_report>>;
   return run(queue, [](const detail::admin_call& call) -> result {
     const auto tables = call.tables();
-    if (!store::has_any_actor(tables) || !store::can_read_mail(tables))
+    if (!is_standard_table(call.queue.description)
+        || !store::can_read_mail(tables) || !store::has_any_actor(tables))
       return std::nullopt;
     return store::view_active_actors(tables, actor_report::sample_size)
       .and_then([&tables](const viewed_actors& active) {

@@ -113,8 +113,8 @@ expected<hanging_message> admin::set_hanging_aside(const subscription& queue,
       return refuse(errc::conflict,
                     "no process reports a hanging message of the actor \""
                       + to_printable(key, 255)
-                      + "\"; inboxctl show lists its mail, and inboxctl mail "
-                        "sets a message aside by its number");
+                      + "\"; inboxctl actor mail lists its messages, and "
+                        "actor set-aside takes one by its number");
     return has_taken.map([&](bool) {
       call.wake(queue);
       return hanging_message{message};

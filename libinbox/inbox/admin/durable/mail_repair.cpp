@@ -21,11 +21,13 @@ tl::unexpected<failure> refuse_mail_change(const value& id,
                 "job " + id.view().to_display() + " " + why);
 }
 
-tl::unexpected<failure> no_such_message(const value& id, const char* state,
+tl::unexpected<failure> no_such_message(const value& id, bool is_actor,
+                                        const char* state,
                                         std::int64_t number) {
-  return refuse_mail_change(id, "has no message " + std::to_string(number)
-                                  + " that is " + state
-                                  + "; inboxctl mail lists its messages");
+  return refuse_mail_change(
+    id, "has no message " + std::to_string(number) + " that is " + state
+          + (is_actor ? "; inboxctl actor" : "; inboxctl")
+          + " mail lists its messages");
 }
 
 expected<void> set_unread_aside(const store::executor& tables,
@@ -36,7 +38,7 @@ expected<void> set_unread_aside(const store::executor& tables,
                             {.limit = 1, .after = number - 1})
     .and_then([&](const std::vector<mail_item>& found) -> expected<void> {
       if (found.empty() || found.front().number != number)
-        return no_such_message(job.id, "unread", number);
+        return no_such_message(job.id, job.is_typed_actor, "unread", number);
       return closer.end(found.front(), why, end_cause::failure);
     });
 }
@@ -47,7 +49,7 @@ expected<void> set_entry_aside(const store::mail_owner& job,
   const auto entry = closer.agenda.first(
     [number](const agenda_entry& one) { return -one.serial == number; });
   if (!entry)
-    return no_such_message(job.id, "unread", number);
+    return no_such_message(job.id, job.is_typed_actor, "unread", number);
   if (!entry->repeats())
     return closer.end(entry, why, end_cause::failure);
   closer.agenda.postpone(*entry, why, host_now(), rest_of_repeating_timer);
@@ -175,7 +177,7 @@ expected<store::stored_aside> take_back(const store::executor& tables,
     return tl::make_unexpected(existed.error());
   auto& stored = *found;
   if (!*existed || !stored)
-    return no_such_message(id, "set aside", number);
+    return no_such_message(id, false, "set aside", number);
   return std::move(*stored);
 }
 

@@ -150,10 +150,11 @@ private:
   }
 
   [[nodiscard]] expected<void> refuse_actor() const {
-    return refuse(errc::invalid_setting,
-                  "job " + id_text(jobs_.front().id) + " is the actor \""
-                    + to_printable(actor_key(), 255)
-                    + "\"; erase it by exactly that key (--by-key)");
+    return refuse(
+      errc::invalid_setting,
+      "job " + id_text(jobs_.front().id) + " is the actor \""
+        + to_printable(actor_key(), 255)
+        + "\"; erase it by exactly that key, with inboxctl actor erase");
   }
 
   /// Keys of actors are often numbers, and one must never be taken for an id.

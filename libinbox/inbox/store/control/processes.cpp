@@ -73,12 +73,15 @@ actor_activity stored_activity(const nlohmann::json& queue) {
 std::string status_json(const process_status& process,
                         std::span<const std::string> marks) {
   auto queues = nlohmann::json::array();
-  for (const auto& [table, group, nodes, capacity, actors] : process.queues) {
+  for (const auto& [table, group, nodes, capacity, actors, holds_actors] :
+       process.queues) {
     queues.push_back({{"table", table}, {"group", group}, {"nodes", nodes}});
     if (capacity)
       queues.back()["capacity"] = capacity_json(*capacity);
     if (!actors.busiest.empty() || !actors.hanging.empty())
       queues.back()["actors"] = activity_json(actors);
+    if (holds_actors)
+      queues.back()["holds_actors"] = true;
     if (const auto at = queues.size() - 1;
         at < marks.size() && !marks[at].empty())
       queues.back()["code_waits"] = marks[at];
@@ -111,11 +114,13 @@ std::optional<process_status> read_status(const row& stored,
       .schedules = status.at("schedules")};
     for (const auto& queue : status.at("queues")) {
       marks.push_back(queue.value("code_waits", ""));
-      process.queues.push_back({.table = queue.at("table"),
-                                .group = queue.at("group"),
-                                .nodes = queue.at("nodes"),
-                                .capacity = stored_capacity(queue),
-                                .actors = stored_activity(queue)});
+      process.queues.push_back(
+        {.table = queue.at("table"),
+         .group = queue.at("group"),
+         .nodes = queue.at("nodes"),
+         .capacity = stored_capacity(queue),
+         .actors = stored_activity(queue),
+         .holds_actors = queue.value("holds_actors", false)});
     }
     return process;
   } catch (const nlohmann::json::exception&) {

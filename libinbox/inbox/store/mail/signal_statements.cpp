@@ -30,7 +30,8 @@ expected<void> check_signal(const table& jobs, const job_signal& signal) {
           && nlohmann::json::accept(signal.json))
         return {};
       return refuse(errc::wrong_type,
-                    "the value is not JSON; put text in double quotes");
+                    "the value is not JSON; check its commas and brackets, and "
+                    "put text in double quotes");
     });
 }
 
