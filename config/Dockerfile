@@ -6,10 +6,15 @@
 #
 # An image with programs of your own starts FROM this one.
 
-FROM debian:trixie AS build
+# This Debian has g++ 16. Its CMake is too old, so that comes from conda-forge.
+FROM debian:forky AS build
+COPY --from=mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
 WORKDIR /source
 COPY config/packages config/packages
-RUN config/packages/install build
+RUN config/packages/install build \
+  && apt-get install -y --no-install-recommends ca-certificates \
+  && micromamba create -y -p /opt/cmake --override-channels -c conda-forge 'cmake>=4.4' \
+  && ln -s /opt/cmake/bin/cmake /usr/local/bin/
 COPY CMakeLists.txt ./
 COPY actors actors
 COPY apps apps
@@ -20,22 +25,22 @@ RUN cmake -S . -B /build -G Ninja -DCMAKE_BUILD_TYPE=Release -DINBOX_TESTS=OFF \
   && cmake --build /build --target inboxctl \
   && DESTDIR=/made cmake --install /build --component inboxctl --strip
 
-FROM debian:trixie-slim
+FROM debian:forky-slim
 RUN apt-get update \
   && apt-get install -y --no-install-recommends \
     ca-certificates \
     libcaf-core0.17t64 \
     libcaf-io0.17t64 \
     libcaf-openssl0.17t64 \
-    libcpp-httplib0.18 \
+    libcpp-httplib0.41 \
     libcurl4t64 \
     libdate-tz3 \
-    libfmt10 \
+    libfmt11 \
     libhiredis1.1.0 \
     libmysqlcppconn7t64 \
-    libnats3.10 \
+    libnats3.14 \
     libpq5 \
-    libpqxx-7.10 \
+    libpqxx-8.0 \
     librabbitmq4 \
     librdkafka1 \
     libsqlite3-0 \

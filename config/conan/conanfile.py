@@ -1,6 +1,6 @@
 """libinbox for Conan 2, from the sources around this file:
 
-    conan create config/conan --build=missing -s compiler.cppstd=20
+    conan create config/conan --build=missing -s compiler.cppstd=23
 """
 import re
 from pathlib import Path
@@ -9,7 +9,6 @@ from conan import ConanFile
 from conan.tools.build import check_min_cppstd
 from conan.tools.cmake import CMake, CMakeDeps, CMakeToolchain, cmake_layout
 from conan.tools.files import copy, rm, rmdir
-from conan.tools.scm import Version
 
 OPENSSL = "openssl/[>=3 <4]"
 
@@ -88,12 +87,6 @@ class Inbox(ConanFile):
         if not self.options.actors:
             self.options.rm_safe("nodes")
 
-    @property
-    def has_std_format(self) -> bool:
-        compiler = self.settings.compiler
-        first = {"gcc": "13", "clang": "17"}.get(str(compiler), "0")
-        return bool(Version(compiler.version) >= first)
-
     def requirements(self):
         self.requires("date/[>=3 <4]", options={"tz_db": "system"})
         self.requires("nlohmann_json/[>=3.11 <4]", transitive_headers=True)
@@ -101,10 +94,11 @@ class Inbox(ConanFile):
         self.requires("tomlplusplus/[>=3.3 <4]")
         for library in dict.fromkeys(one for name in self.chosen for one in OPTIONAL[name]):
             package = library.split("/")[0]
-            if package == "libpqxx" and not self.has_std_format:
-                library = library.replace("<9", "<8")
             self.requires(library, transitive_headers=True, transitive_libs=True,
                           options=LIBRARY_OPTIONS.get(package))
+
+    def build_requirements(self) -> None:
+        self.tool_requires("cmake/[>=4.4]")
 
     def validate(self):
         check_min_cppstd(self, 20)

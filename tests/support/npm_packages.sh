@@ -2,9 +2,7 @@
 # npm_packages.sh DIRECTORY: installs the packages that its package-lock.json
 # lists, once, and prints their node_modules.
 set -euo pipefail
-# Not in config/packages/test, since npm may come with another Node.js.
-command -v npm >/dev/null \
-  || "$(dirname "$0")/../../config/packages/install" lint-javascript >&2
+"$(dirname "$0")/require_node"
 hash=$(sha256sum <"$1/package-lock.json")
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/inbox-test/npm-${hash:0:16}
 mkdir -p "$cache"

@@ -11,7 +11,7 @@ SCHEMA = f"producers_{os.getpid()}"
 MODULES = subprocess.check_output(
     [HERE.parent.parent / "support" / "npm_packages.sh", HERE / "producers"],
     text=True).strip()
-PG_BOSS = """const boss = new (require('pg-boss'))(
+PG_BOSS = """const boss = new (require('pg-boss').PgBoss)(
     {connectionString, schema, supervise: false, schedule: false});
   await boss.start();"""
 GRAPHILE = """const utils = await require('graphile-worker').makeWorkerUtils(

@@ -61,7 +61,7 @@ def mypy(project, files):
 
 def node_tools():
     """Returns a folder with the settings and the locked npm packages."""
-    require("npm", "lint-javascript")
+    output_of([SETTINGS / "../../tests/support/require_node"])
     lock = (SETTINGS / "package-lock.json").read_bytes()
     folder = cache_folder("npm-" + hashlib.sha256(lock).hexdigest()[:16])
     shutil.copytree(SETTINGS, folder, dirs_exist_ok=True)
@@ -80,11 +80,20 @@ def eslint(project, files):
 
 
 def tsc(project, files):
+    """Checks Node.js's modules apart, so that a page gets none of its types."""
+    modules = [file for file in files if str(file).endswith(".mjs")]
+    pages = [file for file in files if file not in modules]
+    return all([check_types(project, group) for group in (modules, pages)
+                if group])
+
+
+def check_types(project, files):
     command = [node_tools() / "node_modules/.bin/tsc", "--noEmit", "--allowJs",
-               "--checkJs", "--strict", "--target", "es2022", "--module",
+               "--checkJs", "--strict", "--target", "es2025", "--module",
                "es2022", "--moduleResolution", "bundler", "--pretty", "false"]
     if any(str(file).endswith(".mjs") for file in files):
-        command += ["--typeRoots", node_tools() / "node_modules/@types"]
+        command += ["--typeRoots", node_tools() / "node_modules/@types",
+                    "--types", "node"]
     result = run([*command, *files], cwd=project.root, capture_output=True)
     # tsc also checks imported files, which may be exempt.
     errors = re.findall(r"^\S.*\n(?:\s.*\n)*", result.stdout, re.MULTILINE)

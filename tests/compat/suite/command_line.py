@@ -15,10 +15,12 @@ from .process import Failure, empty_folder
 
 def other_spellings(system, command, text):
     """The states that a command takes, although its help does not list them."""
+    if "\n  --state " not in text:
+        return set()
     return {f"--state {state}"
             for state in ("failed", "in-work", "pending", "processed")
-            if "\n  --state " in text and system.inboxctl(
-                *command, "--state", state, "--help", check=False).returncode == 0}
+            if not system.inboxctl(*command, "--state", state, "--help",
+                                   check=False).returncode}
 
 
 def observe_help(system, command=()):
