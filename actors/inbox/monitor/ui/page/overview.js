@@ -39,7 +39,7 @@ function tableRow(queue, points) {
     element("td", {class: "verdict"}, statusBadge(queue), why && element("div", {class: "note"}, why)),
     cell("ready", now?.ready),
     cell("running", now?.in_work),
-    cell("delayed or waiting", now?.delayed),
+    cell(actors ? "idle or retrying" : "delayed or waiting", now && now.delayed + now.idle_actors),
     cell("oldest", now?.oldest_ready_seconds, "oldest", span(now?.oldest_ready_seconds ?? null)),
     cell("dead", now?.dead, "dead", failures(name, now?.dead)),
     cell("unread", actors?.unread, "mail unread", actors ? count(actors.unread) + (actors.sampled ? "+" : "") : "–"),

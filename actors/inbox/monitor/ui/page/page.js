@@ -70,7 +70,7 @@ function showFrame(view, chosen, queues) {
     byId(`${name}-link`).ariaCurrent = name === view ? "page" : String(name === "queues" && view === "queue");
   byId("unknown").hidden = !isUnknown;
   say(byId("unknown"), isUnknown ? `This page has no queue called "${route().queue}".` : "");
-  say(byId("source"), seen.database);
+  say(byId("source"), `Database: ${seen.database}`);
   byId("read-only").hidden = !seen.read_only;
   const stalled = queues.filter((queue) => queue.is === "stands").length;
   const title = view === "queue" ? route().queue : byId(`${view}-view`).querySelector("h1").textContent;

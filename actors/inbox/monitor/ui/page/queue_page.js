@@ -45,7 +45,7 @@ function showHeading(queue, readOnly) {
   say(byId("name"), name);
   redraw(byId("queue-status"), [statusBadge(queue)]);
   const age = now ? `, as of ${span((Date.now() - Date.parse(now.at)) / 1000)} ago` : "";
-  say(byId("place"), `${actors ? "Actors" : "Jobs"} in the table ${table}${age}`);
+  say(byId("place"), `Table ${table}${age}`);
   byId("pause").hidden = readOnly;
   say(byId("pause"), queue.paused ? "Resume" : "Pause");
   say(byId("why"), why);
