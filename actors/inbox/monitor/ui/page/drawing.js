@@ -18,11 +18,16 @@ function round(least, is_time) {
         return step * unit;
 }
 
+/// The shortest of 5, 15 and 60 minutes that holds the points.
+function period(points) {
+  const age = Date.now() - (points[0]?.[0] ?? Date.now());
+  return minute * ([5, 15].find((n) => n * minute >= age) ?? 60);
+}
+
 /// Where times and values lie in a drawing of that width.
 function scale({lines, is_time, least = 4}, points, width) {
   const to = Date.now();
-  const age = to - (points[0]?.[0] ?? to);
-  const long = minute * ([5, 15].find((n) => n * minute >= age) ?? 60);
+  const long = period(points);
   const most = Math.max(least, ...points.flatMap((p) => lines.map((l) => p[l.at] ?? 0)));
   const step = round(most / 4, is_time);
   const top = step * Math.ceil(most / step);
@@ -84,10 +89,11 @@ export function draw(plot, into, points, cursor) {
   return on.time;
 }
 
-/// The rows that were ready in the last hour, without axes.
+/// The jobs that were ready over time, without axes.
 export function sketch(points) {
   const most = Math.max(1, ...points.map((p) => p[1] ?? 0));
-  const from = Date.now() - 60 * minute;
-  return line(points, 1, (time) => 140 * (time - from) / (60 * minute),
+  const long = period(points);
+  const from = Date.now() - long;
+  return line(points, 1, (time) => 140 * (time - from) / long,
               (value) => 19 - 17 * value / most);
 }

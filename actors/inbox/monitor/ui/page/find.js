@@ -40,7 +40,7 @@ async function search(text) {
   redraw(byId("found"), resultTable(results));
   const total = results.flatMap(({matches}) => matches).length;
   say(summary, !text ? "Enter the start of an actor's key, the whole key of a job, or an id."
-    : total > 0 ? `${counted(total, "result")} for "${text}"`
+    : total > 0 || results.some(({error, more}) => error || more) ? `${counted(total, "result")} for "${text}"`
     : `Found no actor whose key begins with "${text}", and no job with that key or id.`);
   return results;
 }

@@ -5,7 +5,7 @@ import {ask} from "./ask.js";
 import {stateBadge} from "./job_parts.js";
 import {contents} from "./job_table.js";
 import {linkTo} from "./route.js";
-import {element} from "./words.js";
+import {counted, element} from "./words.js";
 
 /** @typedef {import("./queue_status.js").Queue} Queue */
 /** @typedef {import("./actor_parts.js").Actor} Actor */
@@ -95,12 +95,13 @@ export async function findInQueue(queue, text) {
 
 /** @param {Result[]} results */
 function notes(results) {
-  const failed = Map.groupBy(results.filter(({error}) => error), ({error}) => error);
+  const failed = results.filter(({error}) => error);
+  const others = failed.length > 1 ? ` and ${counted(failed.length - 1, "other queue")}` : "";
   return [
     ...results.filter(({more}) => more).map(({queue, more}) =>
       element("p", {}, element("a", {href: more}, `Search for more in ${queue}`))),
-    ...[...failed].map(([error, [{queue}, ...others]]) => element("p", {class: "alarm"},
-      `The search failed in ${queue}${others.length > 0 ? ` and ${others.length} more` : ""}: ${error}`))];
+    failed.length === 0 ? ""
+      : element("p", {class: "alarm"}, `The search failed in ${failed[0].queue}${others}: ${failed[0].error}`)];
 }
 
 /**

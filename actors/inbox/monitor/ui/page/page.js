@@ -58,7 +58,8 @@ let overviewScroll = 0;
 function enter(view, previous) {
   readers[view]?.();
   scrollTo(0, view === "queues" ? overviewScroll : 0);
-  if (previous && document.activeElement !== byId("find-text"))
+  const isTyping = view === "search" && document.activeElement === byId("find-text");
+  if (previous && !isTyping)
     byId(`${view}-view`).querySelector("h1").focus({preventScroll: true});
 }
 
