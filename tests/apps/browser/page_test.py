@@ -511,6 +511,7 @@ class PageTest(unittest.TestCase):
         self.open("queue=mail&state=all&error=luck")
         browser.see("#match-actions", "Wake: all 1")
         self.assertEqual(browser.texts("#cancel-matches"), [])
+        self.assertEqual(browser.texts("#cancel-selected"), ["Remove"])
         browser.evaluate("""import("./ask.js").then(async ({ask}) => {
           window.reply = await ask("cancel", {queue: "mail"},
                                    {ids: ["1"], in_bulk: true}); })""")

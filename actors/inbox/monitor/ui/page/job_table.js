@@ -44,7 +44,8 @@ function showSelection() {
     const amount = selectedJobs(action).length;
     button.hidden = !selectable.some(({job}) => action.states.includes(stateOf(job)));
     button.disabled = amount === 0;
-    say(button, amount > 0 ? `${action.label} (${amount})` : action.label);
+    const label = action.path === "cancel" && selectable.every(({job}) => job.is_actor) ? "Remove" : action.label;
+    say(button, amount > 0 ? `${label} (${amount})` : label);
   }
 }
 
