@@ -15,6 +15,7 @@ inbox_library(core
     inbox/admin/doctor/table_risks.cpp
     inbox/admin/doctor/trouble_checks.cpp
     inbox/admin/durable/actor_reports.cpp
+    inbox/admin/durable/failure_groups.cpp
     inbox/admin/durable/hanging_messages.cpp
     inbox/admin/durable/mail_failures.cpp
     inbox/admin/durable/mail_list.cpp

@@ -91,11 +91,16 @@ struct actor_report {
   std::vector<actor_summary> crashing{};
 };
 
-/// The messages of a queue that were set aside for one reason.
+/// The messages of a queue that were set aside for one reason, apart from the
+/// ids and numbers in it.
 struct message_failure {
-  std::string reason{};       ///< as in `mail_item`
-  std::uint64_t messages = 0; ///< how many there are
-  std::string key{};          ///< of one of their actors; may be empty
+  std::string reason{};         ///< of one of them, as in `mail_item`
+  std::uint64_t messages = 0;   ///< how many there are
+  std::string key{};            ///< of that message's actor; may be empty
+  std::string pattern{};        ///< the reason, with "#" for each id and number
+  bool is_mixed = false;        ///< whether their reasons differ
+  std::int64_t last_number = 0; ///< the greatest of their numbers
+  std::uint64_t out_of = 0;     ///< all set-aside messages of the queue
 };
 
 /// What `admin::erase` removes. Set `id` or `key`.

@@ -220,7 +220,7 @@ public:
                                  std::int64_t number);
 
   /// The 20 most frequent reasons among the first 10,000 messages that are set
-  /// aside.
+  /// aside. Reasons that differ only in ids and numbers count as one.
   [[nodiscard]] expected<std::vector<message_failure>>
   message_failures(const subscription& queue);
   /// Resends each message that was set aside with that text in its reason, in
@@ -229,6 +229,11 @@ public:
   [[nodiscard]] expected<change_result>
   resend_messages(const subscription& queue, const std::string& error,
                   const change_options& options = {});
+  /// Like `resend_messages`, for the messages that `message_failures` has
+  /// counted in that group. Reads only its `pattern` and `last_number`.
+  [[nodiscard]] expected<change_result>
+  resend_group(const subscription& queue, const message_failure& group,
+               const change_options& options = {});
 
   /// The mail, load and trouble of a queue's durable actors; nothing if it has
   /// none. Reads only actors that have work or a timer.
@@ -314,6 +319,10 @@ private:
   template <class Work>
   std::invoke_result_t<Work, const detail::admin_call&>
   run(const subscription& queue, Work work);
+  [[nodiscard]] expected<change_result>
+  resend_if(const subscription& queue,
+            const std::function<bool(const mail_item&)>& selects,
+            const change_options& options);
 
   pool pool_;
   admin_settings settings_;

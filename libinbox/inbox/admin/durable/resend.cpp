@@ -1,5 +1,6 @@
 // The calls of `admin` that send set-aside messages again.
 
+#include "inbox/admin/durable/failure_groups.hpp"
 #include "inbox/admin/durable/mail_repair.hpp"
 #include "inbox/commit/durable/message_closer.hpp"
 #include "inbox/store/bulk_change.hpp"
@@ -235,16 +236,15 @@ expected<std::string> why_kept(const store::executor& tables,
 }
 
 /// The list comes first, so that a message that fails again is not sent twice.
-expected<resend_plan> plan_resend(const store::executor& tables,
-                                  const std::string& error, bool with_told) {
-  if (error.empty())
-    return refuse(errc::invalid_setting,
-                  "the error text is empty; name a part of the reason");
+expected<resend_plan>
+plan_resend(const store::executor& tables,
+            const std::function<bool(const mail_item&)>& selects,
+            bool with_told) {
   resend_plan plan;
   expected<std::string> reason;
   const auto add = [&](const store::stored_aside& stored) {
     const auto& message = stored.message;
-    if (!store::has_reason(message, error))
+    if (!selects(message))
       return true;
     reason = why_kept(tables, stored, with_told);
     if (reason == "") {
@@ -279,12 +279,29 @@ expected<signal_result> admin::resend_message(const subscription& queue,
   });
 }
 
-/// A message that cannot be sent holds back the later ones of its actor.
 expected<change_result> admin::resend_messages(const subscription& queue,
                                                const std::string& error,
                                                const change_options& options) {
+  if (error.empty())
+    return refuse(errc::invalid_setting,
+                  "the error text is empty; name a part of the reason");
+  return resend_if(queue, std::bind_back(store::has_reason, error), options);
+}
+
+expected<change_result> admin::resend_group(const subscription& queue,
+                                            const message_failure& group,
+                                            const change_options& options) {
+  return resend_if(queue, failure_filter{.group = &group}, options);
+}
+
+/// A message that cannot be sent holds back the later ones of its actor.
+expected<change_result>
+admin::resend_if(const subscription& queue,
+                 const std::function<bool(const mail_item&)>& selects,
+                 const change_options& options) {
   auto plan = run(queue, [&](const detail::admin_call& call) {
-    return plan_resend(call.tables(), error, options.with_told);
+    // Each try gets a new copy, because a filter may count what it has seen.
+    return plan_resend(call.tables(), auto{selects}, options.with_told);
   });
   if (!plan)
     return tl::make_unexpected(plan.error());
