@@ -24,7 +24,6 @@ inbox_library(core
     inbox/admin/ids.cpp
     inbox/admin/job_counter.cpp
     inbox/admin/job_result.cpp
-    inbox/admin/job_steps.cpp
     inbox/admin/jobs/changes.cpp
     inbox/admin/jobs/control.cpp
     inbox/admin/jobs/erase.cpp
@@ -47,8 +46,10 @@ inbox_library(core
     inbox/admin/schema/schema_completion.cpp
     inbox/admin/search.cpp
     inbox/admin/workflow_status.cpp
+    inbox/admin/workflows/ask_steps.cpp
     inbox/admin/workflows/family_cancel.cpp
     inbox/admin/workflows/forgotten_steps.cpp
+    inbox/admin/workflows/step_calls.cpp
     inbox/admin/workflows/stuck_waits.cpp
     inbox/asyncapi.cpp
     inbox/checks/claim_index.cpp

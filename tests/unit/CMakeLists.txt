@@ -5,6 +5,7 @@
 inbox_suites(unit_core
   SOURCES
     core/admin/adopt_test.cpp
+    core/admin/ask_steps_test.cpp
     core/admin/failure_groups_test.cpp
     core/asyncapi_test.cpp
     core/checks/control_lines_test.cpp

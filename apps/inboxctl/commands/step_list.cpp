@@ -30,10 +30,7 @@ std::string child_counts_text(const inbox::step_summary& step) {
   return text.empty() ? "no children" : text;
 }
 
-std::string step_state_cell(const inbox::step_summary& step,
-                            bool is_cancelled) {
-  if (step.is_unread)
-    return "stored";
+std::string step_state_cell(const inbox::step_record& step, bool is_cancelled) {
   if (is_cancelled && step.state == inbox::step_state::waiting)
     return "cancelled";
   return std::string{to_string(step.state)};
@@ -42,7 +39,22 @@ std::string step_state_cell(const inbox::step_summary& step,
 std::string step_value_cell(const inbox::step_summary& step) {
   if (step.kind == inbox::step_kind::children)
     return child_counts_text(step);
-  return inbox::to_printable(step.result.value_or("-"), longest_step_value);
+  return inbox::to_printable(
+    (step.ask ? step.ask->result : step.result).value_or("-"),
+    longest_step_value);
+}
+
+std::vector<std::string> step_cells(const inbox::step_summary& step,
+                                    bool is_cancelled) {
+  const inbox::step_record& record = step;
+  const auto& shown = step.ask ? *step.ask : record;
+  return {step.name,
+          std::string{step.ask ? "ask" : to_string(step.kind)},
+          step.is_unread ? "stored" : step_state_cell(shown, is_cancelled),
+          cell(time_or_null(shown.started_at)),
+          cell(time_or_null(shown.due_at)),
+          cell(time_or_null(shown.ended_at)),
+          step_value_cell(step)};
 }
 
 std::string children_text(const inbox::step_summary& step) {
@@ -93,11 +105,8 @@ std::string steps_text(std::span<const inbox::step_summary> steps,
     {"NAME", "KIND", "STATE", "STARTED", "DUE", "ENDED", "VALUE"}};
   std::string children;
   for (const auto& step : steps) {
-    lines.push_back({step.name, std::string{to_string(step.kind)},
-                     step_state_cell(step, is_cancelled),
-                     cell(time_or_null(step.started_at)),
-                     cell(time_or_null(step.due_at)),
-                     cell(time_or_null(step.ended_at)), step_value_cell(step)});
+    if (!step.is_reply)
+      lines.push_back(step_cells(step, is_cancelled));
     if (!step.children.empty())
       children += children_text(step);
   }

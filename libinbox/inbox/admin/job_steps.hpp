@@ -23,6 +23,11 @@ struct step_summary : step_record {
   /// True for a signal that came early, if the records prove that the workflow
   /// has not read it. They can do so only while the workflow waits.
   bool is_unread = false;
+  /// For the request of `steps::ask`: the request and its reply as one step.
+  /// Its result is the reply, or the error if it has failed.
+  std::optional<step_record> ask{};
+  std::string asked_actor{}; ///< "QUEUE/KEY" of that request, up to 40 bytes
+  bool is_reply = false;     ///< whether another step's `ask` includes it
 };
 
 } // namespace inbox

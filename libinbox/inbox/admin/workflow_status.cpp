@@ -1,6 +1,7 @@
 #include "inbox/admin/workflow_status.hpp"
 
 #include "inbox/admin/call.hpp"
+#include "inbox/admin/workflows/ask_steps.hpp"
 #include "inbox/store/durable/actors.hpp"
 #include "inbox/store/jobs/jobs.hpp"
 #include "inbox/store/schema/workflow_tables.hpp"
@@ -112,6 +113,8 @@ std::string to_string(const job_wait& wait) {
   if (wait.kind == step_kind::children)
     return std::to_string(wait.unfinished_children)
            + (wait.unfinished_children == 1 ? " child" : " children");
+  if (const auto actor = asked_actor(wait.name); !actor.empty())
+    return "a reply from " + std::string{actor};
   const auto name = " \"" + wait.name + "\"";
   switch (wait.kind) {
     case step_kind::step: return "the next try of step" + name;

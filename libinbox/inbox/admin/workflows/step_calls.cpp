@@ -1,6 +1,9 @@
+// The calls of `admin` that list the steps of a workflow, and signal it.
+
 #include <nlohmann/json.hpp>
 
 #include "inbox/admin/call.hpp"
+#include "inbox/admin/workflows/ask_steps.hpp"
 #include "inbox/admin/workflows/forgotten_steps.hpp"
 #include "inbox/commit/durable/actor_agenda.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
@@ -134,6 +137,7 @@ summarize_run(const detail::admin_call& call, std::string_view run_id) {
   for (std::size_t at = 0; at < all.size(); ++at)
     static_cast<step_record&>(all[at]) = std::move((*records)[at]);
   mark_unread_signals(all);
+  join_asks(all);
   return store::read_children(call.tables(), run_id)
     .and_then([&](std::vector<store::stored_child> children) {
       std::ranges::stable_sort(children, {}, listing_rank);
