@@ -195,6 +195,7 @@ if(INBOX_MONITOR)
   set(page_files "")
   foreach(name IN ITEMS index.html page.css
       actor_list.js actor_mail.js actor_parts.js actor_report.js mail_actions.js
+      danger_zone.js dialogs.css erase.js failure_rows.js
       actions.js ask.js drawing.js job.js job_parts.js job_table.js outboxes.js
       keys.js matches.js page.js plots.js processes.js
       redraw.js route.js rows.js schedules.js search.js timeline.js

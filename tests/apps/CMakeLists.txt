@@ -57,6 +57,10 @@ if(TARGET inboxctl AND INBOX_SQLITE)
       COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/browser/page_test.py"
       "$<TARGET_FILE:inboxctl>")
     set_tests_properties(browser PROPERTIES LABELS apps TIMEOUT 900)
+    add_test(NAME browser_dialogs
+      COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/browser/dialog_test.py"
+      "$<TARGET_FILE:inboxctl>")
+    set_tests_properties(browser_dialogs PROPERTIES LABELS apps TIMEOUT 900)
   endif()
 endif()
 

@@ -262,7 +262,7 @@ CAF_TEST(every action needs the token and this origin and a writable page) {
   foreign.emplace("Origin", "http://other.example");
   const json one{{"ids", {"1"}}};
   for (const std::string action :
-       {"pause", "resume", "cancel", "retry", "redrive"}) {
+       {"pause", "resume", "cancel", "retry", "redrive", "erase"}) {
     const auto path = action + "?queue=emails";
     CAF_CHECK_EQUAL(writable.post(path, one, {})->status, 401);
     CAF_CHECK_EQUAL(writable.post(path, one, foreign)->status, 403);
@@ -275,6 +275,25 @@ CAF_TEST(every action needs the token and this origin and a writable page) {
     for (const auto& selection : {ids{}, ids(1001, "1")})
       CAF_CHECK(writable.change(path, selection).contains("error"));
   CAF_CHECK_EQUAL(read_only.search("emails&state=ready"), ids{"1"});
+}
+
+CAF_TEST(an erase deletes only the job that a valid request names) {
+  const auto at = sqlite_place(lease_queue(keeps_dead));
+  at->run({"enqueue", "emails", "--payload", "x", "--count", "2"});
+  const page seen{*at};
+  const auto erase = [&seen](const json& body) {
+    return seen.post("erase?queue=emails", body, seen.with_token());
+  };
+  for (const auto* body :
+       {"{}", "[]", R"({"id": 1})", R"({"key": ""})", R"({"key": "a\u0000"})",
+        R"({"id": "1", "key": "1"})", R"({"id": "1", "dry_run": "true"})"})
+    CAF_CHECK_EQUAL(erase(json::parse(body))->status, 400);
+  const auto counted = erase({{"id", "1"}, {"dry_run", true}});
+  CAF_CHECK_EQUAL(json::parse(counted->body)["jobs"], 1);
+  CAF_CHECK_EQUAL(seen.search("emails"), (ids{"1", "2"}));
+  CAF_CHECK_EQUAL(erase({{"id", "1"}})->body, counted->body);
+  CAF_CHECK_EQUAL(seen.search("emails"), ids{"2"});
+  CAF_CHECK_EQUAL(erase({{"id", "1"}})->status, 404);
 }
 
 CAF_TEST(a page whose name leads here reads nothing) {

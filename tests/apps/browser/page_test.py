@@ -606,7 +606,7 @@ class PageTest(unittest.TestCase):
         browser.emulate(390)
         self.open("queue=bank")
         browser.see("#queue-status", "Messages failing")
-        self.confirm("#failure-rows button", 'contains "<b>down"')
+        self.confirm("#failure-rows button", 'the error "<b>down"')
         browser.see("#mail-said", "Resent 2 messages.")
         self.assert_fits()
         browser.tab_to("#resend-error")
@@ -733,7 +733,7 @@ class PageTest(unittest.TestCase):
         browser.see("#job-state", 'Waiting for signal "approved"')
         browser.see(".timeline", "aproved\nsignal, stored")
         self.assertEqual(browser.texts("#job-actions button"),
-                         ["Send signal", "Wake", "Cancel"])
+                         ["Send signal", "Wake"])
         self.fill("#signal-job", name="other", value="[9007199254740993]")
         browser.see("#job-said", "Stored.")
         self.assertIn("[9007199254740993]",

@@ -1,4 +1,5 @@
-// The routes that show durable actors and repair their mail.
+// The routes that show durable actors, repair their mail, and erase an actor or
+// a job.
 
 #include "inbox/monitor/ui/actor_views.hpp"
 #include "inbox/monitor/ui/page_routes.hpp"
@@ -22,6 +23,17 @@ expected<std::string> required_text(const page_json& body, const char* name) {
   return field->get<std::string>();
 }
 
+bool is_set(const page_json& body, const char* name) {
+  return body.contains(name) && body.at(name) == true;
+}
+
+/// A value that is no object if the body is not valid JSON.
+page_json body_of(const page_request& request) {
+  return inbox::detail::is_json_too_deep(request.body)
+           ? page_json{}
+           : page_json::parse(request.body, nullptr, false);
+}
+
 /// A database would refuse other text with an error about its SQL.
 expected<void> check_key_parameters(const page_request& request) {
   for (const auto* name : {"key", "prefix", "after"})
@@ -33,18 +45,26 @@ expected<void> check_key_parameters(const page_request& request) {
   return {};
 }
 
-/// Calls `change` with the job and the number of the message that `body` names.
 /// The number is text, because JavaScript rounds large integers.
+expected<std::int64_t> required_number(const page_json& body,
+                                       const char* name) {
+  return required_text(body, name)
+    .and_then([name](const std::string& text) -> expected<std::int64_t> {
+      if (const auto number = parse_number<std::int64_t>(text))
+        return *number;
+      return refuse(
+        errc::invalid_setting,
+        "\"" + std::string{name} + "\" must be a message's number, in digits");
+    });
+}
+
+/// Calls `change` with the job and the number of the message that `body` names.
 template <class Change>
 expected<page_json> change_message(const page_json& body, Change change) {
   const auto id = required_text(body, "id");
-  const auto text = required_text(body, "number");
-  if (!id || !text)
-    return tl::make_unexpected((id ? text : id).error());
-  const auto number = parse_number<std::int64_t>(*text);
-  if (!number)
-    return refuse(errc::invalid_setting,
-                  "\"number\" must be a message's number, in digits");
+  const auto number = required_number(body, "number");
+  if (!id || !number)
+    return tl::make_unexpected(id ? number.error() : id.error());
   if (const auto done = change(*id, *number); !done)
     return tl::make_unexpected(done.error());
   return page_json{{"changed", true}};
@@ -81,29 +101,65 @@ expected<page_json> set_hang_aside(admin& api, const subscription& queue,
     });
 }
 
+/// `body` has a part of the error, or names a group of /api/failures.
+expected<change_result> resend_selected(admin& api, const subscription& queue,
+                                        const page_json& body,
+                                        const change_options& options) {
+  if (!body.contains("pattern"))
+    return required_text(body, "error").and_then([&](const std::string& error) {
+      return api.resend_messages(queue, error, options);
+    });
+  const auto pattern = required_text(body, "pattern");
+  const auto last = required_number(body, "last_number");
+  if (!pattern || !last)
+    return tl::make_unexpected(pattern ? last.error() : pattern.error());
+  return api.resend_group(queue, {.pattern = *pattern, .last_number = *last},
+                          options);
+}
+
 expected<page_json> resend_by_error(admin& api, const subscription& queue,
                                     const page_json& body) {
-  const auto error = required_text(body, "error");
-  if (!error)
-    return tl::make_unexpected(error.error());
   const auto deadline = std::chrono::steady_clock::now() + resend_time;
   bool timed_out = false;
   const auto has_time = [&](std::uint64_t) {
     timed_out = std::chrono::steady_clock::now() >= deadline;
     return !timed_out;
   };
-  const bool dry_run = body.value("dry_run", page_json{}) == true;
-  return api
-    .resend_messages(
-      queue, *error,
-      {.dry_run = dry_run,
-       .progress = has_time,
-       .with_told = body.value("with_told", page_json{}) == true})
+  return resend_selected(api, queue, body,
+                         {.dry_run = is_set(body, "dry_run"),
+                          .progress = has_time,
+                          .with_told = is_set(body, "with_told")})
     .map([&](const change_result& done) {
       return page_json{{"resent", done.rows},
                        {"kept", done.kept},
                        {"why", done.why ? done.why->message() : ""},
                        {"timed_out", timed_out}};
+    });
+}
+
+/// A mistyped `dry_run` is refused, so that it cannot delete anything.
+expected<page_json> erase_one(admin& api, const subscription& queue,
+                              const page_json& body) {
+  const bool has_key = body.contains("key");
+  const auto name = required_text(body, has_key ? "key" : "id");
+  if (!name)
+    return tl::make_unexpected(name.error());
+  if ((has_key && body.contains("id")) || name->contains('\0')
+      || !body.value("dry_run", page_json(false)).is_boolean())
+    return refuse(
+      errc::invalid_setting,
+      R"(send either "id" or "key", without a NUL character; "dry_run" must be true or false)");
+  return api
+    .erase(queue, {.id = has_key ? value{} : value{*name},
+                   .key = has_key ? std::optional{*name} : std::nullopt,
+                   .dry_run = is_set(body, "dry_run"),
+                   .wait = cancel_wait})
+    .map([](const erase_result& rows) {
+      return page_json{{"jobs", rows.jobs},
+                       {"unread", rows.unread},
+                       {"set_aside", rows.set_aside},
+                       {"replies", rows.replies},
+                       {"routed", rows.routed}};
     });
 }
 
@@ -142,11 +198,8 @@ void page_routes::add_mail_actions(page_server& server) {
   const auto post = [&](const char* path, auto* change) {
     const auto respond = [this, change](const subscription& queue,
                                         const page_request& request) {
-      const auto body = inbox::detail::is_json_too_deep(request.body)
-                          ? page_json{}
-                          : page_json::parse(request.body, nullptr, false);
       return questions_.change(
-        [&](admin& api) { return change(api, queue, body); });
+        [&](admin& api) { return change(api, queue, body_of(request)); });
     };
     server.post(path, for_queue(respond));
   };
@@ -155,6 +208,12 @@ void page_routes::add_mail_actions(page_server& server) {
   post("/api/resend", resend_one);
   post("/api/resend-all", resend_by_error);
   post("/api/discard", discard_one);
+  server.post("/api/erase", for_queue([this](const subscription& queue,
+                                             const page_request& request) {
+                return questions_.cancel(queue, [&](admin& api) {
+                  return erase_one(api, queue, body_of(request));
+                });
+              }));
 }
 
 } // namespace inbox::actors

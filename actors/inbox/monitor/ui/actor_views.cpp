@@ -49,8 +49,12 @@ page_json timer_json(const actor_timer& timer) {
 }
 
 page_json message_failure_json(const message_failure& alike) {
-  return {
-    {"reason", alike.reason}, {"messages", alike.messages}, {"key", alike.key}};
+  return {{"reason", alike.reason},
+          {"messages", alike.messages},
+          {"key", alike.key},
+          {"pattern", alike.pattern},
+          {"is_mixed", alike.is_mixed},
+          {"last_number", std::to_string(alike.last_number)}};
 }
 
 } // namespace
@@ -85,7 +89,8 @@ expected<page_json> actor_page_json(admin& api, const subscription& queue,
 expected<page_json> message_failures_json(admin& api,
                                           const subscription& queue) {
   return api.message_failures(queue).map([](const auto& found) {
-    return page_json{{"failures", array_json(found, message_failure_json)}};
+    return page_json{{"failures", array_json(found, message_failure_json)},
+                     {"set_aside", found.empty() ? 0 : found.front().out_of}};
   });
 }
 

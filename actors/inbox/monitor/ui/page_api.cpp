@@ -8,7 +8,6 @@ namespace {
 
 /// Stored with a pause and with a request to cancel.
 constexpr auto operator_name = "the web UI";
-constexpr auto cancel_wait = 10s;
 constexpr std::uint32_t records_shown = 10;
 
 const char* key_of(cancel_state state) {

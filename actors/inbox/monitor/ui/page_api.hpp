@@ -10,6 +10,9 @@ namespace inbox::actors {
 // The page's requests that translate into one or two calls of the admin API.
 // Each returns the JSON body of the response.
 
+/// How long a request waits for a cancelled handler to stop.
+inline constexpr std::chrono::seconds cancel_wait{10};
+
 /// The labels of the search form.
 inline constexpr inbox::detail::period_names period_fields{.from = "From",
                                                            .until = "Until"};

@@ -172,11 +172,13 @@ void page_routes::add_actions(page_server& server) {
   });
   post("/api/cancel", [this](const auto& queue, const page_request& request) {
     return read_selection(request.body).and_then([&](const auto& ids) {
-      return questions_.cancel(
-        queue, ids,
-        {.force = field_of(request.body, "force") == true,
-         .in_bulk = field_of(request.body, "in_bulk") == true,
-         .skips_running = field_of(request.body, "skips_running") == true});
+      return questions_.cancel(queue, [&](admin& api) {
+        return cancel_jobs(
+          api, queue, ids,
+          {.force = field_of(request.body, "force") == true,
+           .in_bulk = field_of(request.body, "in_bulk") == true,
+           .skips_running = field_of(request.body, "skips_running") == true});
+      });
     });
   });
   post("/api/retry", [this](const auto& queue, const page_request& request) {

@@ -249,16 +249,14 @@ expected<page_json> queue_questions::change(const question& calls) {
 }
 
 expected<page_json> queue_questions::cancel(const subscription& queue,
-                                            const std::vector<value>& ids,
-                                            const cancel_options& options) {
+                                            const question& calls) {
   // On SQLite, the connection keeps the file's advisory locks until it closes,
   // and no service can start in that time.
   const bool locks_file = queue.description.kind() == form::advisory
                           && (*over_.to)->has_one_writer();
-  return answer(
-    [&](admin& api) { return cancel_jobs(api, queue, ids, options); },
-    to_change,
-    locks_file ? connection_kind::temporary : connection_kind::pooled);
+  return answer(calls, to_change,
+                locks_file ? connection_kind::temporary
+                           : connection_kind::pooled);
 }
 
 expected<page_json> queue_questions::redrive(const subscription& queue,

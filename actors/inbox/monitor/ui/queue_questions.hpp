@@ -57,10 +57,8 @@ public:
   /// Runs calls that change something, with a longer deadline.
   expected<page_json> change(const question& calls);
 
-  /// Cancels jobs, and waits some seconds for those that are running.
-  expected<page_json> cancel(const subscription& queue,
-                             const std::vector<value>& ids,
-                             const cancel_options& options);
+  /// Like `change`, for calls that cancel jobs of that queue.
+  expected<page_json> cancel(const subscription& queue, const question& calls);
 
   /// Puts dead letters back into their queue.
   expected<page_json> redrive(const subscription& queue,

@@ -2,6 +2,7 @@
 
 #include "inbox/admin/workflow_status.hpp"
 #include "inbox/monitor/ui/page_api.hpp"
+#include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/workflows/steps.hpp"
 #include "inbox/table/detail/cells.hpp"
 #include "inbox/values/utf8.hpp"
@@ -22,10 +23,7 @@ page_json child_json(const child_status& child) {
                                   child_result_length)}};
 }
 
-page_json step_json(const step_summary& step) {
-  auto counts = page_json::array();
-  for (const auto& [state, count] : step.children_by_state)
-    counts.push_back({{"state", to_string(state)}, {"count", count}});
+page_json record_json(const step_record& step) {
   page_json result;
   if (step.result)
     result = to_printable(*step.result, step_result_length);
@@ -35,29 +33,46 @@ page_json step_json(const step_summary& step) {
     start = step.started_at;
   return {{"name", step.name},
           {"kind", to_string(step.kind)},
-          {"state", step.is_unread ? "stored" : to_string(step.state)},
+          {"state", to_string(step.state)},
           {"started_at", time_or_null(start)},
           {"due_at", time_or_null(step.due_at)},
           {"ended_at", time_or_null(step.ended_at)},
-          {"result", std::move(result)},
-          {"child_count", step.child_count},
-          {"unfinished_children", step.unfinished_children},
-          {"children_by_state", std::move(counts)},
-          {"children", array_json(step.children, child_json)}};
+          {"result", std::move(result)}};
+}
+
+page_json step_json(const step_summary& step) {
+  auto counts = page_json::array();
+  for (const auto& [state, count] : step.children_by_state)
+    counts.push_back({{"state", to_string(state)}, {"count", count}});
+  auto json = record_json(step);
+  json.update({{"child_count", step.child_count},
+               {"unfinished_children", step.unfinished_children},
+               {"children_by_state", std::move(counts)},
+               {"children", array_json(step.children, child_json)},
+               {"is_reply", step.is_reply}});
+  if (step.is_unread)
+    json["state"] = "stored";
+  if (step.ask)
+    json.update(
+      {{"ask", record_json(*step.ask)}, {"asked_actor", step.asked_actor}});
+  return json;
 }
 
 page_json mail_page_json(const mail_page& page) {
   auto all = page_json::array();
   for (const auto& message : page.messages)
-    all.push_back({{"state", to_string(message.state)},
-                   {"name", message.state == mail_state::received
-                              ? message.step
-                              : std::to_string(message.number)},
-                   {"topic", message.topic},
-                   {"value", to_printable(message.json, step_result_length)},
-                   {"reason", message.reason},
-                   {"at", time_or_null(message.at)},
-                   {"request_key", message.message_key.value_or("")}});
+    all.push_back(
+      {{"state", to_string(message.state)},
+       {"name", message.state == mail_state::received
+                  ? message.step
+                  : std::to_string(message.number)},
+       {"message_name", to_printable(store::actor_message{message.json}.name(),
+                                     max_step_name_size)},
+       {"topic", message.topic},
+       {"value", to_printable(message.json, step_result_length)},
+       {"reason", message.reason},
+       {"at", time_or_null(message.at)},
+       {"request_key", message.message_key.value_or("")}});
   return {{"messages", std::move(all)}, {"has_more", page.has_more}};
 }
 

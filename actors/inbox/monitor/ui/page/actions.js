@@ -24,7 +24,8 @@ import {count, counted, element, say} from "./words.js";
  * @property {string} path
  * @property {string} label
  * @property {string[]} states those in which a job accepts the action.
- * @property {(amount: string) => string} question
+ * @property {boolean} [isDangerous]
+ * @property {(amount: string, noun: string) => string} question
  * @property {(queue: Queue, selected: Target[]) => string} effect
  * @property {(selected: Target[]) => Field[]} [fields]
  * @property {(result: any, asked: number, queue: Queue, noun: string) => string} report
@@ -58,7 +59,33 @@ function namesOf(targets) {
 /** @param {number} actors */
 const removalWarning = (actors) =>
   `This removes the state of ${count(actors)} durable ${actors === 1 ? "actor" : "actors"}: `
-  + "the next message starts an empty one. Until then, and until the job is pruned, Redrive restores it.";
+  + "timers stop, waiting senders get an error, and the next message starts an empty one. Until then, and until the job is pruned, Redrive restores it.";
+
+/** @type {Action} */
+export const cancelAction = {
+  path: "cancel",
+  label: "Cancel",
+  states: ["ready", "delayed", "waiting", "in-work"],
+  isDangerous: true,
+  question: (amount, noun) => `${noun === "actor" ? "Remove" : "Cancel"} ${amount}?`,
+  effect: ({features}, selected) => actorsAmong(selected) === selected.length ? removalWarning(selected.length)
+    : `Each ${features.keeps_finished ? "ends" : "is deleted"} without another attempt. `
+    + "If one is running, its handler may be asked to stop. "
+    + (actorsAmong(selected) > 0 ? removalWarning(actorsAmong(selected)) : "This cannot be undone."),
+  fields: (selected) => selected.some((job) => job.handles_cancel)
+    ? [{name: "force", label: "Do not let the workflow clean up", type: "checkbox"}] : [],
+  report: ({cancelled, running, missing, cleaning_up: cleaningUp, requested, too_late: tooLate, rejected, why,
+            unread_messages: unread = 0, completed = 0, actors_kept: actorsKept = 0}, _asked, _queue, noun) =>
+    `${noun === "actor" ? "Removed" : "Cancelled"} ${counted(cancelled.length - completed, noun)}.`
+    + skipped(missing.length + completed, "finished or started meanwhile")
+    + skipped(actorsKept, "a search does not remove actors")
+    + (cleaningUp?.length > 0 ? ` Cleaning up first: ${someIds(cleaningUp)}.` : "")
+    + (requested ? ` Not received yet, so they may still finish: ${someIds(requested)}.` : "")
+    + (tooLate ? ` Ended without a clean-up: ${someIds(tooLate)}.` : "")
+    + (rejected ? ` Rejected by the database: ${someIds(rejected)} (${why}).` : "")
+    + (unread > 0 ? ` Unread messages that will not be handled: ${count(unread)}.` : "")
+    + (running.length > 0 ? ` Still running after 10 s: ${someIds(running)}.` : ""),
+};
 
 /** @type {Action[]} */
 export const jobActions = [{
@@ -102,28 +129,7 @@ export const jobActions = [{
   report: ({woken, kept = 0, why}, asked, _queue, noun) =>
     `Woke ${counted(woken, noun)}.` + skipped(kept, why)
     + skipped(asked - woken - kept, "no longer waiting, or waiting for children"),
-}, {
-  path: "cancel",
-  label: "Cancel",
-  states: ["ready", "delayed", "waiting", "in-work"],
-  question: (amount) => `Cancel ${amount}?`,
-  effect: ({features}, selected) =>
-    `Each ${features.keeps_finished ? "ends" : "is deleted"} without another attempt. `
-    + "If one is running, its handler may be asked to stop. "
-    + (actorsAmong(selected) > 0 ? removalWarning(actorsAmong(selected)) : "This cannot be undone."),
-  fields: (selected) => selected.some((job) => job.handles_cancel)
-    ? [{name: "force", label: "Do not let the workflow clean up", type: "checkbox"}] : [],
-  report: ({cancelled, running, missing, cleaning_up: cleaningUp, requested, too_late: tooLate, rejected, why,
-            unread_messages: unread = 0, completed = 0, actors_kept: actorsKept = 0}, _asked, _queue, noun) =>
-    `Cancelled ${counted(cancelled.length - completed, noun)}.` + skipped(missing.length + completed, "finished or started meanwhile")
-    + skipped(actorsKept, "a search does not remove actors")
-    + (cleaningUp?.length > 0 ? ` Cleaning up first: ${someIds(cleaningUp)}.` : "")
-    + (requested ? ` Not received yet, so they may still finish: ${someIds(requested)}.` : "")
-    + (tooLate ? ` Ended without a clean-up: ${someIds(tooLate)}.` : "")
-    + (rejected ? ` Rejected by the database: ${someIds(rejected)} (${why}).` : "")
-    + (unread > 0 ? ` Unread messages that will not be handled: ${count(unread)}.` : "")
-    + (running.length > 0 ? ` Still running after 10 s: ${someIds(running)}.` : ""),
-}];
+}, cancelAction];
 
 const dialog = /** @type {HTMLDialogElement} */ (byId("confirm"));
 
@@ -139,12 +145,28 @@ function fieldElement({name, label, type = "text", checked = false, choices = []
 }
 
 /**
- * @param {{question: string, effect: string, label: string, targets?: Target[], fields?: Field[],
- *   check?: (given: Record<string, any>) => string}} texts An error from `check` keeps the dialog open.
+ * @typedef {object} Confirmation
+ * @property {string} question
+ * @property {string} effect
+ * @property {string} label of the button that confirms.
+ * @property {boolean} [isDangerous]
+ * @property {string[]} [items] a list that continues `effect`.
+ * @property {string} [note] follows that list.
+ * @property {Target[]} [targets]
+ * @property {Field[]} [fields]
+ * @property {(given: Record<string, any>) => string} [check] An error keeps the dialog open.
+ */
+
+/**
+ * @param {Confirmation} texts
  * @returns {Promise<Record<string, any> | null>} the fields that were set; null if the user declined.
  */
-export function confirmed({question, effect, label, targets = [], fields = [], check = () => ""}) {
-  byId("confirm-fields").replaceChildren(...fields.map(fieldElement));
+export function confirmed({question, effect, label, isDangerous = false, items = [], note = "",
+                           targets = [], fields = [], check = () => ""}) {
+  byId("confirm-fields").replaceChildren(
+    items.length > 0 ? element("ul", {}, ...items.map((item) => element("li", {}, item))) : "",
+    note && element("p", {class: "note"}, note), ...fields.map(fieldElement));
+  byId("confirm-yes").className = isDangerous ? "danger" : "primary";
   const inputs = [...dialog.querySelectorAll("input")];
   const chosen = () => Object.fromEntries(inputs
     .map((input) => [input.name, input.type === "checkbox" ? input.checked : input.value])
@@ -170,6 +192,7 @@ export function confirmed({question, effect, label, targets = [], fields = [], c
  * Shows the result of `change`, or its error, and moves the focus there.
  * @param {HTMLElement} status
  * @param {() => Promise<string>} change
+ * @returns {Promise<boolean>} whether it succeeded.
  */
 export async function report(status, change) {
   status.className = "status";
@@ -177,9 +200,11 @@ export async function report(status, change) {
   status.focus();
   try {
     say(status, await change());
+    return true;
   } catch (error) {
     status.className = "alarm";
     say(status, /** @type {Error} */ (error).message);
+    return false;
   }
 }
 
@@ -218,9 +243,9 @@ export async function changeJobs(action, queue, selected, status, settings = {})
   const ids = selected.map((job) => job.id);
   const noun = actorsAmong(selected) === ids.length ? "actor" : "job";
   const amount = counted(ids.length, noun);
-  const question = action.question(amount);
+  const question = action.question(amount, noun);
   const isShared = settings.in_bulk && action.path === "redrive" && queue.features.shared_dead_letters;
-  const options = await confirmed({question, effect: action.effect(queue, selected),
+  const options = await confirmed({question, effect: action.effect(queue, selected), isDangerous: action.isDangerous,
                                    label: question.slice(0, -1), targets: selected, fields: action.fields?.(selected),
                                    ...(isShared ? sharingConsent : {})});
   if (!options)

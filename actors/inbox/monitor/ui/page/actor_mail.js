@@ -35,10 +35,10 @@ function timerItem({kind, name, message, due, period_seconds: period, failures, 
  * @param {Message} message
  * @param {HTMLElement[]} buttons
  */
-function messageItem({name, value, reason, at, request_key: requestKey}, buttons) {
+function messageItem({name, message_name: title, value, reason, at, request_key: requestKey}, buttons) {
   return element("li", {"data-key": name},
-    element("div", {}, element("b", {}, `Message ${name}`), at ? element("div", {class: "note"}, moment(at)) : "",
-            requestKey && note(`request key ${requestKey}`)),
+    element("div", {}, element("b", {}, title || "Unnamed message"), at ? element("div", {class: "note"}, moment(at)) : "",
+            note(`number ${name}`), requestKey && note(`request key ${requestKey}`)),
     element("div", {}, element("pre", {}, value), reason && element("div", {class: "error"}, reason),
             element("div", {class: "buttons"}, ...buttons)));
 }

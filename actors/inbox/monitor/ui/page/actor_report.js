@@ -3,12 +3,11 @@
 import {refreshActors} from "./actor_list.js";
 import {actorLink, cardTable} from "./actor_parts.js";
 import {ask} from "./ask.js";
+import {failureTable} from "./failure_rows.js";
 import {hangingNotice, resendAll} from "./mail_actions.js";
 import {redraw} from "./redraw.js";
 import {byId} from "./route.js";
-import {button, count, element, moment, rate, say, span} from "./words.js";
-
-/** @typedef {{reason: string, messages: number, key: string}} Failure */
+import {count, element, moment, rate, say, span} from "./words.js";
 
 /**
  * @typedef {object} Report
@@ -21,8 +20,6 @@ import {button, count, element, moment, rate, say, span} from "./words.js";
  * @property {import("./actor_parts.js").Hanging[]} hanging
  * @property {import("./actor_parts.js").Actor[]} retrying
  */
-
-const longestReason = 500;
 
 /** @type {import("./mail_actions.js").View} */
 let view = {queue: "", readOnly: true, status: byId("mail-said"), onChange: refreshAll};
@@ -45,22 +42,14 @@ function refreshAll() {
   setAside = null; // The messages may fail again before the next count.
 }
 
-/** @param {Failure} failure */
-function failureRow({reason, messages, key}) {
-  const error = [...reason].slice(0, longestReason).join("");
-  return {key: error, cells: [
-    element("span", {class: "error"}, error), count(messages), key && actorLink(view.queue, key),
-    view.readOnly ? "" : button({}, "Resend all", () => resendAll(view, error))]};
-}
-
 async function refreshFailures() {
   const {queue} = view;
-  /** @type {{failures: Failure[]} | Error} */
+  /** @type {import("./failure_rows.js").Failures | Error} */
   const found = await ask("failures", {queue}).catch((error) => error);
   if (queue !== view.queue)
     return;
   const part = found instanceof Error ? element("p", {class: "alarm"}, found.message)
-    : cardTable(["Error", "Messages", "Example", ""], found.failures.map(failureRow));
+    : failureTable(view, found);
   byId("failures").hidden = !part;
   redraw(byId("failure-rows"), [part]);
 }

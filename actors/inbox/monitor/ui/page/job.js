@@ -3,11 +3,12 @@
 import {changeJobs, jobActions, sendSignal} from "./actions.js";
 import {mailAndTimers} from "./actor_mail.js";
 import {ask} from "./ask.js";
+import {dangerZone} from "./danger_zone.js";
 import {indentJson, progressBar, stateBadge, stateOf, waitWords} from "./job_parts.js";
 import {hangingNotice} from "./mail_actions.js";
 import {redraw} from "./redraw.js";
 import {amendRoute, byId, linkTo, route} from "./route.js";
-import {mailList, timeline} from "./timeline.js";
+import {mailList, stepsAsWritten, timeline} from "./timeline.js";
 import {count, element, moment, say} from "./words.js";
 import {parseStored, withZone} from "./zones.js";
 
@@ -22,8 +23,12 @@ import {parseStored, withZone} from "./zones.js";
 
 const dialog = /** @type {HTMLDialogElement} */ (byId("job"));
 const body = byId("job-body");
+const danger = element("section", {id: "danger-zone"});
+body.after(danger);
 
-/** @type {{queue: Queue, id?: string, key?: string, dead: boolean, readOnly: boolean, queues: string[]} | null} */
+/** @typedef {{queue: Queue, id?: string, key?: string, dead: boolean, readOnly: boolean, queues: string[]}} Shown */
+
+/** @type {Shown | null} */
 let shown = null;
 /** @type {import("./job_parts.js").Job | null} */
 let shownJob = null;
@@ -35,7 +40,27 @@ function onChange() {
   load();
 }
 
-const buttons = jobActions.map((action) => {
+/** Takes the erased data off the screen, also if a request for it is still running. */
+function showErased() {
+  shown &&= {...shown};
+  shownJob = null;
+  offerActions(null);
+  redraw(body, []);
+  say(byId("job-error"), "");
+  redraw(byId("job-state"), [element("span", {class: "badge"}, "Erased")]);
+}
+
+/** @param {Shown} target */
+const viewOf = (target) => ({
+  queue: target.queue.name, readOnly: target.readOnly, status: byId("job-said"), onChange,
+  onErase() {
+    hasChanged = true;
+    if (target === shown)
+      showErased();
+  },
+});
+
+const buttons = jobActions.filter(({isDangerous}) => !isDangerous).map((action) => {
   const button = element("button", {id: `${action.path}-job`, hidden: true}, action.label);
   button.addEventListener("click", async () => {
     if (shown && shownJob && await changeJobs(action, shown.queue, [shownJob], byId("job-said")))
@@ -115,6 +140,7 @@ function sections({job, parent, columns, history, steps = [], steps_error: steps
   const hasSucceeded = job.status === "done" || Boolean(withRole("result")?.text);
   const end = job.state === "dead" ? "Became a dead letter" : job.is_cancelled ? "Cancelled" : "Finished";
   history = history.map((event) => event.what === "Finished" ? {...event, what: end} : event);
+  steps = stepsAsWritten(steps);
   if (job.is_cancelled)
     steps = steps.map((step) => step.state === "waiting" ? {...step, state: "cancelled"} : step);
   return [
@@ -161,7 +187,6 @@ function actorSections(actor, details, view) {
 function showName(queue, {id, key, dead}) {
   say(byId("job-name"), `${key ? `Actor ${key}` : `Job ${id}`} of ${queue}`);
   say(byId("job-link"), `Link to this ${key ? "actor" : "job"}`);
-  say(byId("cancel-job"), key ? "Remove" : "Cancel");
   say(signalButton, key ? "Send message" : "Send signal");
   byId("job-link").setAttribute("href", linkTo(id ? {queue, job: id, dead: dead ? "1" : null} : {queue, actor: key}));
 }
@@ -186,6 +211,8 @@ function offerActions(state) {
     button.hidden = shown?.readOnly || !action.states.includes(state ?? "");
   signalButton.hidden = shown?.readOnly || !shownJob?.has_steps || state === null
     || ["processed", "removed"].includes(state);
+  redraw(danger, shown && shownJob && !shown.readOnly && state !== null
+    ? dangerZone(viewOf(shown), shown.queue, shownJob) : []);
 }
 
 async function load() {
@@ -205,7 +232,8 @@ async function load() {
   }
   say(byId("job-error"), "");
   shownJob = {...details.job, is_child: Boolean(details.parent),
-    awaited_signals: details.awaited_signals,
+    awaited_signals: details.awaited_signals.filter((name) =>
+      !details.steps?.some((step) => step.is_reply && step.name === name)),
     has_received: details.mail?.messages.some(({state}) => state === "received"),
     has_steps: Boolean(details.steps?.length), handles_cancel: details.steps?.some(({kind}) => kind === "cancel")};
   offerActions(stateOf(shownJob));
@@ -213,8 +241,7 @@ async function load() {
   const {actor} = shownJob;
   if (actor) // The key of one that has ended may go to another.
     showName(queue, {key: actor.key, id: shownJob.processed_at ? actor.id : undefined});
-  const view = {queue, readOnly: wanted.readOnly, status: byId("job-said"), onChange};
-  redraw(body, actor ? actorSections(actor, details, view) : sections(details, wanted.queues));
+  redraw(body, actor ? actorSections(actor, details, viewOf(wanted)) : sections(details, wanted.queues));
 }
 
 /**

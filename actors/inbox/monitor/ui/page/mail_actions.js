@@ -17,7 +17,7 @@ import {button, counted, element, span} from "./words.js";
 
 /**
  * @param {View} view
- * @param {{question: string, effect: string, label: string}} texts
+ * @param {import("./actions.js").Confirmation} texts
  * @param {() => Promise<string>} change
  */
 async function changeMail({status, onChange}, texts, change) {
@@ -59,12 +59,13 @@ export function hangingNotice(view, message) {
 const keptNote = ({kept, why}) => kept > 0 ? ` ${counted(kept, "message")} cannot be resent: ${why}.` : "";
 
 /**
- * Counts first, because the text may be part of other errors too.
+ * Counts first, so that the confirmation has the number of messages.
  * @param {View} view
- * @param {string} error
+ * @param {{error: string} | {pattern: string, last_number: string}} selection
+ * @param {string} effect
  */
-export async function resendAll(view, error) {
-  const resend = (dryRun = false) => ask("resend-all", {queue: view.queue}, {error, dry_run: dryRun});
+async function resendSelected(view, selection, effect) {
+  const resend = (dryRun = false) => ask("resend-all", {queue: view.queue}, {...selection, dry_run: dryRun});
   let plan = {resent: 0, kept: 0, why: ""};
   await report(view.status, async () => {
     plan = await resend(true);
@@ -73,13 +74,30 @@ export async function resendAll(view, error) {
   if (plan.resent === 0)
     return;
   const label = `Resend ${counted(plan.resent, "message")}`;
-  const effect = `Each message whose error contains "${error}" returns to the end of its actor's mailbox.`;
   await changeMail(view, {question: `${label}?`, label, effect: effect + keptNote(plan)}, async () => {
     const done = await resend();
     return `Resent ${counted(done.resent, "message")}.${keptNote(done)}`
       + (done.timed_out ? " The action stopped at its time limit. Repeat it for the rest." : "");
   });
 }
+
+/**
+ * @param {View} view
+ * @param {string} error a part of it.
+ */
+export const resendAll = (view, error) => resendSelected(view, {error},
+  `Each message whose error contains "${error}" returns to the end of its actor's mailbox.`);
+
+/**
+ * Resends the messages that the group has counted, and none that failed later.
+ * @param {View} view
+ * @param {import("./failure_rows.js").Failure} group
+ * @param {string} title
+ */
+export const resendGroup = (view, {pattern, last_number: last, is_mixed: isMixed}, title) =>
+  resendSelected(view, {pattern, last_number: last},
+    `Each message with the error "${title}" returns to the end of its actor's mailbox.`
+    + (isMixed ? " # stands for any id or number." : ""));
 
 const messageActions = [{
   path: "set-aside", label: "Set aside", state: "unread", done: "Set the message aside.",
@@ -89,7 +107,8 @@ const messageActions = [{
   effect: "It returns to the end of the mailbox. If its sender was told of the failure, check that it has not undone its part.",
 }, {
   path: "discard", label: "Discard", state: "set_aside", done: "Discarded the message.",
-  effect: "It is deleted. This cannot be undone.",
+  effect: "This deletes the message and its error. The actor never handles it. This cannot be undone.",
+  isDangerous: true,
 }];
 
 /**
@@ -97,9 +116,11 @@ const messageActions = [{
  * @param {import("./actor_parts.js").Actor} actor
  * @param {import("./timeline.js").Message} message
  */
-export function messageButtons(view, {id, key}, {state, name: number}) {
+export function messageButtons(view, {id, key}, {state, name: number, message_name: name}) {
+  const title = name ? `"${name}"` : number;
   return messageActions.filter((action) => !view.readOnly && action.state === state)
-    .map(({path, label, effect, done}) => button({class: path}, label, () =>
-      changeMail(view, {question: `${label} message ${number} of ${key}?`, effect, label},
+    .map(({path, label, effect, done, isDangerous}) => button({class: isDangerous ? `${path} danger` : path}, label, () =>
+      changeMail(view, {question: `${label} message ${title} of ${key}?`, effect, label, isDangerous,
+                        note: name && `Number: ${number}`},
                  () => ask(path, {queue: view.queue}, {id, number}).then(() => done))));
 }

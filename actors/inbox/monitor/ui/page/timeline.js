@@ -20,7 +20,18 @@ import {count, element, moment, span} from "./words.js";
  * @property {number} child_count
  * @property {{state: string, count: number}[]} children_by_state
  * @property {Child[]} children some of them, failed ones first.
+ * @property {Partial<Step>} [ask] for a request to an actor: the request and its reply as one step.
+ * @property {string} [asked_actor]
+ * @property {boolean} is_reply whether another step's `ask` includes it.
  */
+
+/**
+ * One step for each `s.ask`, which is stored as two.
+ * @param {Step[]} steps
+ * @returns {Step[]}
+ */
+export const stepsAsWritten = (steps) => steps.filter((step) => !step.is_reply)
+  .map((step) => step.ask ? {...step, ...step.ask, kind: "ask"} : step);
 
 /** @param {number} milliseconds */
 function elapsed(milliseconds) {
@@ -52,8 +63,10 @@ function details(step, queues) {
   const {result, child_count: total, children_by_state: counts, children} = step;
   if (total === 0 && (result === null || result === "null"))
     return "";
+  if (step.ask && step.state === "failed")
+    return element("div", {class: "error"}, result ?? "");
   if (total === 0)
-    return element("details", {}, element("summary", {}, "Result"),
+    return element("details", {}, element("summary", {}, step.ask ? "Reply" : "Result"),
                    element("pre", {}, indentJson(result ?? "")));
   const more = total - children.length;
   return element("details", {},
@@ -75,7 +88,7 @@ export function timeline(steps, now, queues) {
   const first = Math.min(...starts);
   const length = Math.max(Math.max(...ends) - first, 1);
   return element("ol", {class: "timeline"}, ...steps.map((step, i) => {
-    const failed = hasFailedChildren(step) ? " failed" : "";
+    const failed = step.state === "failed" || hasFailedChildren(step) ? " failed" : "";
     const bar = element("span", {class: `bar step-${step.state} kind-${step.kind}${failed}`});
     // The policy of the page forbids style attributes, but not these properties.
     bar.style.marginLeft = `${99 * (starts[i] - first) / length}%`;
@@ -84,22 +97,24 @@ export function timeline(steps, now, queues) {
       ? [step.kind === "sleep" ? ", ends " : ", times out ", moment(step.due_at)] : [];
     const took = step.started_at && step.state !== "stored" ? `, ${elapsed(ends[i] - starts[i])}` : "";
     const track = element("div", {class: "track", "aria-hidden": "true"}, bar);
+    const kind = step.ask ? `ask ${step.asked_actor}` : step.kind;
     return element("li", {"data-key": `${step.kind} ${step.name}`},
       element("div", {}, element("b", {}, step.name), element("div", {class: "note"},
-        `${step.kind}, ${step.state.replace("_", " ")}${took}`, ...due)),
+        `${kind}, ${step.state.replace("_", " ")}${took}`, ...due)),
       element("div", {}, step.started_at ? track : "", details(step, queues)));
   }));
 }
 
 /** @typedef {{state: string, name: string, topic: string, value: string, reason: string,
- *   at: string | null, request_key: string}} Message */
+ *   at: string | null, request_key: string, message_name: string}} Message
+ * `name` is its number, or the step that has received it. */
 /** @typedef {{messages: Message[], has_more: boolean}} Mail */
 
 /** @param {Mail} mail */
 export function mailList({messages, has_more: hasMore}) {
   const items = messages.map(({state, name, topic, value, reason}) => element("li", {"data-key": name},
-    element("div", {}, element("b", {}, name),
-            element("div", {class: "note"}, state.replace("_", " "), topic ? `, topic ${topic}` : "")),
+    element("div", {}, element("b", {}, topic || name),
+            element("div", {class: "note"}, state.replace("_", " "), topic ? `, number ${name}` : "")),
     element("div", {}, element("pre", {}, value), reason ? element("div", {class: "error"}, reason) : "")));
   return [element("ol", {id: "job-mail", class: "timeline"}, ...items),
           hasMore ? element("div", {class: "note"}, "There are more. inboxctl mail lists them.") : ""];
