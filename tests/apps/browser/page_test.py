@@ -114,6 +114,9 @@ class PageTest(unittest.TestCase):
         for link, place, text in views:
             browser.click(link)
             browser.see(place, text)
+            # A dialog leaves the address one frame after it has closed.
+            browser.wait(lambda: browser.evaluate(
+                "job.open === location.hash.includes('job=')"), "the address")
             addresses.append(browser.evaluate("location.href"))
         for _, place, text in reversed(views[:-1]):
             self.back(place, text)
