@@ -64,8 +64,8 @@ expected<page_json> cancel_each(admin& api, const subscription& queue,
 
 } // namespace
 
-expected<page_json> set_paused(admin& api, const subscription& queue,
-                               bool paused) {
+expected<page_json> pause_or_resume(admin& api, const subscription& queue,
+                                    bool paused) {
   return (paused ? api.pause(queue, operator_name) : api.resume(queue))
     .and_then([&](bool changed) {
       return api.paused_since(queue).map([changed](const auto& since) {

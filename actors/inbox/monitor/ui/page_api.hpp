@@ -47,8 +47,8 @@ page_json queue_features(const subscription& queue,
                          std::span<const subscription> all);
 
 /// Pauses or resumes a queue. `paused` in the result is its new state.
-expected<page_json> set_paused(admin& api, const subscription& queue,
-                               bool paused);
+expected<page_json> pause_or_resume(admin& api, const subscription& queue,
+                                    bool paused);
 
 /// Waits some seconds for running handlers to stop. With `in_bulk`, the ids
 /// are the matches of a search, and typed actors among them are kept.

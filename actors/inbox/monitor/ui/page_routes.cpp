@@ -237,7 +237,7 @@ page_json page_routes::overview(std::int64_t after) const {
 expected<page_json> page_routes::change_pause(const subscription& queue,
                                               bool paused) {
   auto result = questions_.change(
-    [&](admin& api) { return set_paused(api, queue, paused); });
+    [&](admin& api) { return pause_or_resume(api, queue, paused); });
   if (result)
     history_.set_paused(queue.name, result->value("paused", ""));
   return result;
