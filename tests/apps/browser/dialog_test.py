@@ -106,6 +106,14 @@ class DialogTest(unittest.TestCase):
         self.assertEqual(self.site.sql(keys), ["bank/bob"])
         self.assertEqual(self.site.sql("SELECT body FROM inbox_messages"), [])
 
+    def test_a_handler_that_outlives_its_actor_is_named(self):
+        self.site.add_actor("bob")
+        self.site.report_actors(rate=0, busiest={}, hanging=[{
+            "key": "", "job": "7", "name": "lookup", "number": 1,
+            "request_key": "", "running_for": 90 * 10**6}])
+        self.open("queue=bank")
+        browser.see("#hanging", '"lookup" of an erased actor')
+
     def test_a_finished_job_can_be_erased_but_not_cancelled(self):
         self.site.add(2, status="done", finished_at="2099-01-01 00:00:00")
         self.open("queue=mail&job=2")

@@ -51,7 +51,7 @@ export function hangingNotice(view, message) {
   const trouble = isAbandoned ? `can no longer commit, but still blocks a worker. Restart the process on ${process}.`
     : `has been running for ${span(seconds)} on ${process}.`;
   return element("div", {class: `alarm title hanging${isAbandoned ? " lags" : ""}`, "data-key": key},
-    element("span", {}, `The message "${name}" of `, actorLink(view.queue, key), ` ${trouble}`),
+    element("span", {}, `The message "${name}" of `, key ? actorLink(view.queue, key) : "an erased actor", ` ${trouble}`),
     view.readOnly || isAbandoned ? "" : button({}, "Set aside", () => setHangingAside(view, message)));
 }
 
