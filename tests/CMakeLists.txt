@@ -4,6 +4,9 @@ include(InboxTests)
 # compiles the tests.
 set(INBOX_USER_COMPILER "${CMAKE_CXX_COMPILER}" CACHE STRING
   "The compiler of the tests that use the library as another project does")
+# A test's CMAKE_PREFIX_PATH could give a bare name another meaning.
+find_program(user_compiler "${INBOX_USER_COMPILER}" NO_CMAKE_PATH NO_CACHE REQUIRED)
+set(INBOX_USER_COMPILER "${user_compiler}")
 
 add_library(inbox_test_support INTERFACE)
 add_library(inbox::test_support ALIAS inbox_test_support)

@@ -218,3 +218,17 @@ row 0 delivered 1234 actor send bank "${long:1}" deposit
 
 row 0 delivered 1234 actor send bank 1 deposit
 next 0 'warning this number is taken as a job.s id' 1234 cancel bank 1 --dry-run
+
+# An imported state is no actor yet, and hides none.
+row 0 . 1234 enqueue bank --payload '{"cents":5}' --unique bank/0
+next 0 '"key":"due".*"has_more":true' 1234 actor list bank --limit 1 --json
+next 2 'never read' 1234 message bank idle deposit --by-key --start '{}'
+row 2 'not in range' 1234 actor list bank --limit 1001
+
+# A workflow can have such a key and topic, and takes other mail too.
+row 0 . 1234 message orders orders/1 call '{"x": 1}' --by-key --start '{}'
+next 0 'warning this queue may be for durable actors' 1234 signal orders orders/1 go --by-key
+next 0 delivered 1234 message orders cart-7 items 1 --by-key --start '{}'
+next 0 'enqueued 1 job' 1234 enqueue orders --payload hello --unique ada
+next 1 'but a job with that unique key' 1234 actor erase orders ada
+row 1 'the status of "failing" is retrying \(no luck\)' 1234 actor ask bank failing balance --timeout 1ms

@@ -55,7 +55,7 @@ if grep -o '[a-z]*_from_package' build/build.ninja; then
 fi
 
 export CMAKE_PREFIX_PATH=$work/prefix
-configure 0 -DCMAKE_FIND_PACKAGE_PREFER_CONFIG=ON -DINBOX_HAS_STD_FORMAT=ON
+configure 0 -DCMAKE_FIND_PACKAGE_PREFER_CONFIG=ON
 for library in httplib hiredis tls pqxx nats; do
   has build/build.ninja "-l${library}_from_package"
 done
@@ -64,7 +64,6 @@ has build/inbox-monitor.pc "Requires: inbox-actors Libs:"
 has output "Pqxx 8.0.1, "
 has output "kafka is left out, because it needs Rdkafka 1.9 or later, and 1.8.0 was found"
 
-configure 0 -DINBOX_HAS_STD_FORMAT=OFF -DINBOX_KAFKA=ON
-has output "postgres is left out, because it needs either libpqxx 7, or"
+configure 0 -DINBOX_KAFKA=ON
 has output "the component kafka needs Rdkafka 1.9 or later"
 has build/build.ninja -lrdkafka_from_package

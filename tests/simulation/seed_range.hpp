@@ -21,7 +21,7 @@ inline std::vector<std::uint64_t> seeds_to_run(std::uint64_t usual_count) {
     ((number_from("INBOX_TEST_SEEDS", 1000) * usual_count) + 999) / 1000);
   if (seeds.empty())
     throw std::invalid_argument{"no seed would run; raise INBOX_TEST_SEEDS"};
-  std::iota(seeds.begin(), seeds.end(), test::first_seed());
+  std::ranges::iota(seeds, test::first_seed());
   return seeds;
 }
 

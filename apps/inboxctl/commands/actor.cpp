@@ -76,10 +76,13 @@ void add_actor_list(const actor_commands& to) {
   command
     .add_option("--after", given.filter.after, "Only actors after this key")
     ->type_name("KEY");
-  command.add_option("--limit", given.filter.limit, "Maximum number of actors")
+  command
+    .add_option("--limit", given.filter.limit,
+                "Maximum number of actors, up to 1000")
     ->capture_default_str()
     ->type_name("N")
-    ->transform(whole_number());
+    ->transform(whole_number())
+    ->check(CLI::Range(1, 1000).description(""));
 }
 
 void add_actor_show(const actor_commands& to) {
@@ -159,6 +162,7 @@ void add_actor_resend(const actor_commands& to) {
     "Each goes to the end of its actor's mailbox. --error keeps a message "
     "aside\n"
     "if its sender was told of the failure, and may have repeated it.\n"
+    "If a message itself is wrong, send a correct one, and discard it.\n"
     "Example:\n"
     "  inboxctl actor resend accounts ada 1767323045000000\n"
     "  inboxctl actor resend accounts --error timeout --dry-run",
@@ -222,7 +226,7 @@ void add_actor_erase(const actor_commands& to) {
     "Example:\n"
     "  inboxctl actor erase accounts zoe --dry-run",
     run_erase);
-  given.is_by_key = true;
+  given.is_by_key = given.is_actor = true;
   add_actor_key(command, given.id)->required();
   add_erase_options(command, given);
 }

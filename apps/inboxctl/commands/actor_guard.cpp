@@ -20,18 +20,21 @@ using inbox::expected;
 
 namespace {
 
-/// The key of the actor that the mail names, or would start among other actors.
-std::optional<std::string> receiving_actor(inbox::admin& admin,
-                                           const inbox::subscription& queue,
-                                           const inbox::job_signal& mail) {
-  if (!inbox::is_standard_table(queue.description))
-    return std::nullopt;
-  if (mail.key)
-    return has_actors(admin, queue) ? std::optional{bare_key(queue, *mail.key)}
-                                    : std::nullopt;
-  const auto found = read_actors(admin, queue, {&mail.job, 1});
-  return found.empty() ? std::nullopt
-                       : std::optional{found.begin()->second.key};
+/// The command that sends the mail to the actor that it names.
+std::string actor_send_command(inbox::admin& admin,
+                               const inbox::subscription& queue,
+                               const inbox::job_signal& mail) {
+  using inbox::detail::shell_word;
+  auto key = bare_key(queue, mail.key.value_or(""));
+  if (!mail.key)
+    for (const auto& [id, actor] : read_actors(admin, queue, {&mail.job, 1}))
+      if (find_typed_actor(admin, queue, actor.key)
+          == actor.id) // not moved here
+        key = actor.key;
+  return fmt::format("inboxctl actor send -- {} {} {} {}",
+                     shell_word(queue.name),
+                     key.empty() ? "KEY" : shell_word(key),
+                     shell_word(mail.name), shell_word(mail.json));
 }
 
 } // namespace
@@ -94,34 +97,35 @@ expected<std::vector<inbox::value>> find_removable(const job_finder& finder,
   return std::move(matches->jobs);
 }
 
-expected<void> check_mail_is_read(inbox::admin& admin,
-                                  const inbox::subscription& queue,
+expected<void> check_mail_is_read(const workspace& work, inbox::admin& admin,
                                   const inbox::job_signal& mail) {
-  using inbox::detail::shell_word;
+  const auto& queue = work.queues.front().queue;
+  const auto key = mail.key.value_or("");
   if (has_actor_topic(mail)) {
-    if (!mail.start || !mail.key || !is_actor_key(queue, *mail.key)
-        || admin.actor_state(queue, *mail.key))
+    if (!mail.start || !is_actor_key(queue, key)
+        || admin.actor_state(queue, key))
       return {};
-    return inbox::detail::checked_actor_key(queue, bare_key(queue, *mail.key))
+    return inbox::detail::checked_actor_key(queue, bare_key(queue, key))
       .map([](const auto&) {});
   }
-  const auto key = receiving_actor(admin, queue, mail);
-  if (!key)
-    return {};
-  return inbox::refuse(
-    inbox::errc::invalid_setting,
-    fmt::format("a durable actor would never read this, so it was not stored; "
-                "send it with: inboxctl actor send -- {} {} {} {}",
-                shell_word(queue.name), shell_word(*key), shell_word(mail.name),
-                shell_word(mail.json)));
+  if (holds_actors(admin, queue))
+    return inbox::refuse(inbox::errc::invalid_setting,
+                         "a durable actor would never read this, so it was not "
+                         "stored; send it with: "
+                           + actor_send_command(admin, queue, mail));
+  if (may_hold_actors(admin, queue))
+    work.log({.level = inbox::log_level::warning,
+              .text = "this queue may be for durable actors, which never read "
+                      "this; see inboxctl actor send",
+              .fields = {{"queue", queue.name}}});
+  return {};
 }
 
 expected<void> check_job_is_read(inbox::admin& admin,
                                  const inbox::subscription& queue,
                                  const std::optional<std::string>& unique_key) {
-  // Unlike `has_actors`, this first asks for privileges that a producer lacks.
   if (is_actor_key(queue, unique_key.value_or(""))
-      || !admin.actor_stats(queue).value_or(std::nullopt))
+      || !holds_actors(admin, queue))
     return {};
   return inbox::refuse(inbox::errc::invalid_setting,
                        printable(queue.name)

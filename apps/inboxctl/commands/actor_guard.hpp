@@ -36,8 +36,8 @@ find_removable(const job_finder& finder, const job_filter& filter,
 
 /// Refuses a signal or message for a durable actor that no handler of it would
 /// get, or that would start an actor which no program can address.
-inbox::expected<void> check_mail_is_read(inbox::admin& admin,
-                                         const inbox::subscription& queue,
+inbox::expected<void> check_mail_is_read(const workspace& work,
+                                         inbox::admin& admin,
                                          const inbox::job_signal& mail);
 
 /// Refuses a new job among durable actors, unless its key makes it one of them.

@@ -1,7 +1,6 @@
 #include "commands/actor_keys.hpp"
 
 #include "inbox/steps/detail/typed_actor.hpp"
-#include "inbox/table/served_queues.hpp"
 
 #include "workspace.hpp"
 
@@ -41,21 +40,13 @@ inbox::expected<inbox::value> find_typed_actor(inbox::admin& admin,
     .map_error(explaining(queue));
 }
 
-bool has_actors(inbox::admin& admin, const inbox::subscription& queue) {
-  if (!inbox::is_standard_table(queue.description))
-    return false;
+bool holds_actors(inbox::admin& admin, const inbox::subscription& queue) {
+  return admin.holds_actors(queue).value_or(false);
+}
+
+bool may_hold_actors(inbox::admin& admin, const inbox::subscription& queue) {
   const auto first = admin.list_actors(queue, {.limit = 1});
-  if (!first || !first->empty())
-    return first.has_value();
-  const auto wanted = inbox::as_served(queue);
-  const auto processes = admin.processes(queue).value_or(std::nullopt);
-  for (const auto& process :
-       processes.value_or(inbox::process_list::value_type{}))
-    for (const auto& served : process.queues)
-      if (served.holds_actors && served.table == wanted.table
-          && served.group == wanted.group)
-        return true;
-  return false;
+  return (first && !first->empty()) || holds_actors(admin, queue);
 }
 
 std::string to_unique_key(inbox::admin& admin, const inbox::subscription& queue,
@@ -69,7 +60,7 @@ std::string to_unique_key(inbox::admin& admin, const inbox::subscription& queue,
     return prefix + key;
   if (key.starts_with(prefix) || admin.find_by_key(queue, key))
     return key;
-  return has_actors(admin, queue) ? prefix + key : key;
+  return may_hold_actors(admin, queue) ? prefix + key : key;
 }
 
 inbox::failure with_key_hint(inbox::failure why, const std::string& id,

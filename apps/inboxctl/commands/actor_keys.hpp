@@ -27,9 +27,12 @@ inbox::expected<inbox::value> find_typed_actor(inbox::admin& admin,
                                                const inbox::subscription& queue,
                                                const std::string& key);
 
-/// Whether the queue has a durable actor, or a running service serves it as one
-/// of actors. False also if the user cannot read that.
-bool has_actors(inbox::admin& admin, const inbox::subscription& queue);
+/// See `admin::holds_actors`; false after an error.
+bool holds_actors(inbox::admin& admin, const inbox::subscription& queue);
+
+/// Also true for an actor that has not run yet, which looks like a workflow
+/// with such a key and topic.
+bool may_hold_actors(inbox::admin& admin, const inbox::subscription& queue);
 
 /// The unique key that the user means. In a queue of actors, that has the
 /// queue's name in front, which the user may leave out.

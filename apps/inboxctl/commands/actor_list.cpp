@@ -29,7 +29,7 @@ std::string actor_list_text(const std::vector<inbox::actor_summary>& actors,
               : "");
 }
 
-json actor_list_json(const std::string& queue,
+json actor_list_json(const actor_list_arguments& given,
                      const std::vector<inbox::actor_summary>& actors) {
   auto all = json::array();
   for (const auto& actor : actors) {
@@ -37,7 +37,9 @@ json actor_list_json(const std::string& queue,
     all.back()["id"] = id_json(actor.id);
     all.back()["state_preview"] = actor.state;
   }
-  return {{"queue", queue}, {"actors", std::move(all)}};
+  return {{"queue", given.queue},
+          {"actors", std::move(all)},
+          {"has_more", actors.size() == given.filter.limit}};
 }
 
 } // namespace
@@ -53,7 +55,7 @@ inbox::expected<exit_code> list_actors(const actor_list_arguments& given,
   if (!actors)
     return tl::unexpected{explain(actors.error(), queue)};
   std::cout << (with.options.json
-                  ? document(actor_list_json(given.queue, *actors))
+                  ? document(actor_list_json(given, *actors))
                   : actor_list_text(*actors, given.filter.limit));
   return exit_code::success;
 }

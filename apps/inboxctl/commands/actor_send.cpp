@@ -18,7 +18,7 @@ inbox::expected<void> check_is_for_actors(inbox::admin& admin,
     return is_actor_key(queue, id_text(job.unique_key));
   };
   if (inbox::is_standard_table(queue.description)) {
-    if (has_actors(admin, queue))
+    if (may_hold_actors(admin, queue))
       return {};
     const auto some = admin.search(queue, {.limit = 10});
     if (!some || some->jobs.empty()

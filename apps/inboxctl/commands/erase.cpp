@@ -66,6 +66,13 @@ inbox::expected<exit_code> run_erase(const erase_arguments& given,
   if (!admin)
     return tl::unexpected{admin.error()};
   const auto& queue = work->queues.front().queue;
+  if (given.is_actor && !find_typed_actor(*admin, queue, given.id)
+      && admin->find_by_key(queue, given.id))
+    return inbox::refuse(
+      inbox::errc::no_such_job,
+      fmt::format("{} has no actor with the key \"{}\", but a job "
+                  "with that unique key; see inboxctl erase",
+                  printable(given.queue), printable(given.id)));
   const auto erase = [&](bool dry_run) {
     return admin
       ->erase(queue,

@@ -9,6 +9,7 @@ struct erase_arguments {
   std::string queue;
   std::string id;
   bool is_by_key = false;
+  bool is_actor = false; ///< Refuses the key of an ordinary job.
   bool dry_run = false;
   actor_flags flags;
 };

@@ -207,7 +207,7 @@ inbox::expected<exit_code> run_mail(const mail_arguments& given,
       return apply_to_mail(*work, admin, job, given, with.options.json)
         .map_error([&](const inbox::failure& why) {
           return with_key_hint(explain(why, queue), given.id.value_or(""),
-                               given.is_by_key);
+                               given.is_by_key || given.is_actor);
         });
     })
     .or_else([&](const inbox::failure& error) {

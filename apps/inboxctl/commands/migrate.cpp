@@ -55,7 +55,7 @@ std::optional<std::string>
 undeclared_outbox_table(const inbox::configuration& config) {
   if (!config.standard)
     return std::nullopt;
-  const auto table = outbox_beside(
+  auto table = outbox_beside(
     config.standard->queue.description.name().qualified());
   for (const auto& outbox : config.outboxes)
     if (outbox.records.queue.description.name().qualified() == table)

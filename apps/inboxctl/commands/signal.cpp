@@ -126,6 +126,20 @@ read_receiving_actor(inbox::admin& admin, const inbox::subscription& queue,
   return found.empty() ? std::nullopt : std::optional{found.begin()->second};
 }
 
+/// What the receiver of a request that has timed out is doing, if that is
+/// known.
+std::string explain_silence(const workspace& work, inbox::admin& admin,
+                            const signal_arguments& given) {
+  const auto& queue = work.queues.front().queue;
+  if (const auto actor = read_receiving_actor(admin, queue, given.signal))
+    return "; the status of \"" + actor->key + "\" is "
+           + std::string{to_string(actor->status)}
+           + (actor->last_error.empty() ? "" : " (" + actor->last_error + ")")
+           + ", and inboxctl actor show lists its mail";
+  const auto wait = read_receiver(work, admin, given).wait;
+  return wait ? "; the job is " + wait_text(*wait) : "";
+}
+
 inbox::expected<exit_code> run_signal(signal_arguments given,
                                       const surroundings& with) {
   const auto work = open_workspace(with, {given.queue});
@@ -140,17 +154,18 @@ inbox::expected<exit_code> run_signal(signal_arguments given,
            && !admin.actor_state(queue, given.id);
   };
   if (given.is_by_key) {
-    given.id = to_unique_key(admin, queue, given.id);
+    if (is_call)
+      given.id = to_unique_key(admin, queue, given.id);
     // A finished job may have had the bare key.
     if (is_call && signal.start && is_unused_bare_key()
-        && has_actors(admin, queue))
+        && holds_actors(admin, queue))
       given.id = inbox::detail::actor_key(queue, given.id);
     warn_of_empty_key(*work, given.id);
     signal.key = given.id;
   } else {
     signal.job = given.id;
   }
-  if (auto valid = check_mail_is_read(admin, queue, signal); !valid)
+  if (auto valid = check_mail_is_read(*work, admin, signal); !valid)
     return tl::unexpected{std::move(valid).error()};
   if (is_call && signal.start == "{}" && is_unused_bare_key())
     work->log({.level = inbox::log_level::warning,
@@ -196,8 +211,9 @@ inbox::expected<exit_code> send_and_print(const workspace& work,
   const auto with_open_wait = [&](inbox::failure why) {
     warn_of_unknown_queues(work, admin, why);
     if (why.code() == inbox::errc::timed_out)
-      if (const auto wait = read_receiver(work, admin, given).wait)
-        why = {why.code(), why.message() + "; the job is " + wait_text(*wait)};
+      why = inbox::failure{why.code(),
+                           why.message() + explain_silence(work, admin, given)}
+              .with_fate(why.fate());
     return why;
   };
   if (given.waits && is_for_typed_actor(queue, signal))

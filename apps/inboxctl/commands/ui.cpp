@@ -163,8 +163,8 @@ expected<exit_code> show(const ui_options& how, const surroundings& with) {
 
 void add_ui(CLI::App& to, action& chosen) {
   auto how = std::make_shared<ui_options>();
-  auto* command = to.add_subcommand("ui",
-                                    "Show queues and their jobs in a browser");
+  auto* command = to.add_subcommand(
+    "ui", "Show queues, jobs and actors in a browser");
   command->add_option("QUEUE", how->queues, "Queues (default: all)");
   command->add_option("--listen", how->listen, "Address and port to listen on")
     ->capture_default_str()

@@ -239,6 +239,9 @@ public:
   /// none. Reads only actors that have work or a timer.
   [[nodiscard]] expected<std::optional<actor_report>>
   actor_stats(const subscription& queue);
+  /// Whether a running service serves the queue as one of durable actors, or
+  /// one of them has run. False also if the user may read neither.
+  [[nodiscard]] expected<bool> holds_actors(const subscription& queue);
   /// One page of the actors that have not ended, in the order of their keys.
   [[nodiscard]] expected<std::vector<actor_summary>>
   list_actors(const subscription& queue, const actor_filter& filter = {});

@@ -66,7 +66,7 @@ std::vector<std::size_t> in_claim_order(const row_set& rows,
                                         const table& jobs) {
   const auto columns = position_columns::of_claim(jobs);
   std::vector<std::size_t> order(rows.size());
-  std::iota(order.begin(), order.end(), 0);
+  std::ranges::iota(order, 0);
   std::ranges::stable_sort(order, {}, [&](std::size_t row) {
     return position_at(rows, row, columns);
   });

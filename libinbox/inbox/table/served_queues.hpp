@@ -22,25 +22,21 @@ inline bool can_start_jobs(const served_queue& served) {
   return !served.capacity || served.capacity->jobs > 0;
 }
 
-/// Whether that process serves the queue.
+/// Whether that process serves the queue, in a way that passes the test.
 inline bool serves_queue(const process_status& process,
-                         const subscription& queue) {
+                         const subscription& queue,
+                         bool (*test)(const served_queue&) = nullptr) {
   const auto wanted = as_served(queue);
-  return std::ranges::any_of(
-    process.queues, [&wanted](const served_queue& served) {
-      return served.table == wanted.table && served.group == wanted.group;
-    });
+  return std::ranges::any_of(process.queues, [&](const served_queue& served) {
+    return served.table == wanted.table && served.group == wanted.group
+           && (test == nullptr || test(served));
+  });
 }
 
 /// Whether that process serves the queue, and can start its jobs.
 inline bool can_run_queue(const process_status& process,
                           const subscription& queue) {
-  const auto wanted = as_served(queue);
-  return std::ranges::any_of(
-    process.queues, [&wanted](const served_queue& served) {
-      return served.table == wanted.table && served.group == wanted.group
-             && can_start_jobs(served);
-    });
+  return serves_queue(process, queue, can_start_jobs);
 }
 
 /// A process as `doctor --json` and the web UI show it.

@@ -89,6 +89,17 @@ void spread_secret(machine& /*state*/, const std::string& text, effects& out) {
 
 } // namespace
 
+CAF_TEST(a service marks its queue as one of actors before the first has run) {
+  on_each_database([](workflow_shop& shop) {
+    const auto holds_actors = [&shop] {
+      return unbox(shop.operators.holds_actors(shop.queue));
+    };
+    CAF_CHECK(!holds_actors());
+    const hanging_service node{shop};
+    CAF_CHECK(eventually(holds_actors));
+  });
+}
+
 CAF_TEST(each kind of hanging message is named and set aside alone) {
   on_each_database([](workflow_shop& shop) {
     for (const auto* text : {"before", "hang", "after"})

@@ -51,7 +51,7 @@ private:
   /// So schedules that keep failing cannot starve the others.
   std::vector<std::size_t> by_last_failure() const {
     std::vector<std::size_t> order(retry_at_.size());
-    std::iota(order.begin(), order.end(), std::size_t{0});
+    std::ranges::iota(order, std::size_t{0});
     std::ranges::sort(order, {}, [this](std::size_t schedule) {
       return std::pair{retry_at_[schedule], schedule};
     });

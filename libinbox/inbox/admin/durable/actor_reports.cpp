@@ -5,11 +5,14 @@
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/durable/hanging_messages.hpp"
 #include "inbox/commit/durable/actor_agenda.hpp"
+#include "inbox/store/control/processes.hpp"
 #include "inbox/store/control/trouble_reports.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/durable/actor_view.hpp"
 #include "inbox/store/durable/actors.hpp"
 #include "inbox/store/durable/mail_view.hpp"
+#include "inbox/store/schema/privileges.hpp"
+#include "inbox/table/served_queues.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inbox {
@@ -168,8 +171,7 @@ admin::actor_stats(const subscription& queue) {
   using result = expected<std::optional<actor_report>>;
   return run(queue, [](const detail::admin_call& call) -> result {
     const auto tables = call.tables();
-    if (!is_standard_table(call.queue.description)
-        || !store::can_read_mail(tables) || !store::has_any_actor(tables))
+    if (!store::has_any_actor(tables) || !store::can_read_mail(tables))
       return std::nullopt;
     return store::view_active_actors(tables, actor_report::sample_size)
       .and_then([&tables](const viewed_actors& active) {
@@ -184,11 +186,50 @@ expected<std::vector<actor_summary>>
 admin::list_actors(const subscription& queue, const actor_filter& filter) {
   if (!is_standard_table(queue.description))
     return {};
-  const auto read_ids_of_page = [&filter](const detail::admin_call& call) {
-    return store::read_actor_ids(call.tables(), filter);
-  };
-  return run(queue, read_ids_of_page).and_then([&](const auto& ids) {
-    return describe_actors(queue, ids);
+  // Other jobs can have such keys too, so one range may not fill the page.
+  constexpr int most_ranges = 10;
+  const std::size_t wanted = std::min(filter.limit, 1000U);
+  std::vector<actor_summary> actors;
+  auto range = filter;
+  for (int read = 0; read < most_ranges && actors.size() < wanted; ++read) {
+    const auto jobs = run(queue, [&range](const detail::admin_call& call) {
+      return store::select_actor_range(call.tables(), "id", range);
+    });
+    if (!jobs)
+      return tl::make_unexpected(jobs.error());
+    std::vector<value> ids;
+    for (const auto& job : *jobs)
+      ids.push_back(value::copy_of(job.at(0)));
+    auto found = describe_actors(queue, ids);
+    if (!found)
+      return found;
+    std::ranges::move(*found, std::back_inserter(actors));
+    if (jobs->size() < std::min(range.limit, 1000U))
+      break;
+    range.after = store::bare_key(queue, store::text_at(jobs->back(), 1));
+    range.limit = std::max(range.limit, 100U);
+  }
+  actors.resize(std::min(actors.size(), wanted));
+  return actors;
+}
+
+expected<bool> admin::holds_actors(const subscription& queue) {
+  if (!is_standard_table(queue.description))
+    return false;
+  return run(queue, [](const detail::admin_call& call) -> expected<bool> {
+    const auto tables = call.tables();
+    if (store::can_read(tables, "inbox_steps") && store::holds_actors(tables))
+      return true;
+    if (!store::can_read(tables, "inbox_processes"))
+      return false;
+    const auto processes = store::read_processes(tables).value_or(std::nullopt);
+    return processes
+           && std::ranges::any_of(*processes, [&call](const auto& process) {
+                return serves_queue(process, call.queue,
+                                    [](const served_queue& served) {
+                                      return served.holds_actors;
+                                    });
+              });
   });
 }
 

@@ -92,23 +92,12 @@ with_unread(const executor& tables, std::vector<viewed_actor> actors) {
 bool has_any_actor(const executor& tables) {
   if (!is_standard_table(*tables.of.jobs))
     return false;
-  const auto first = read_actor_ids(tables, {.limit = 1});
+  const auto first = select_actor_range(tables, "id", {.limit = 1});
   if (!first || first->empty())
     return false;
-  const auto found = find_actors(tables, *first);
+  const auto id = value::copy_of(first->front().at(0));
+  const auto found = find_actors(tables, {&id, 1});
   return (found && !found->empty()) || holds_actors(tables);
-}
-
-expected<std::vector<value>> read_actor_ids(const executor& tables,
-                                            const actor_filter& filter) {
-  return select_actor_range(tables, "id", filter)
-    .map([](const std::vector<row>& found) {
-      std::vector<value> ids;
-      ids.reserve(found.size());
-      for (const auto& job : found)
-        ids.push_back(value::copy_of(job.at(0)));
-      return ids;
-    });
 }
 
 expected<std::vector<viewed_actor>> view_actors(const executor& tables,

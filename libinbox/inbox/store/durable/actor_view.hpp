@@ -15,10 +15,6 @@ struct viewed_actor : actor_summary {
 /// Like `holds_actors`, but also true if no actor has run yet.
 bool has_any_actor(const executor& tables);
 
-/// The jobs of one page of actors, in the order of their keys' bytes.
-expected<std::vector<value>> read_actor_ids(const executor& tables,
-                                            const actor_filter& filter);
-
 /// Those jobs, in that order, as actors. None has the status `hanging`.
 expected<std::vector<viewed_actor>> view_actors(const executor& tables,
                                                 std::span<const value> ids);

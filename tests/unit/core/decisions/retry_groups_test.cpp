@@ -11,7 +11,7 @@ CAF_TEST(halving writes all other items before any pause) {
   const instant now = instant{} + 1h;
   retry_groups<int> groups;
   std::vector<int> all(1000);
-  std::iota(all.begin(), all.end(), 0);
+  std::ranges::iota(all, 0);
   groups.isolate({.items = all}, lock_backoff, now);
   std::size_t written = 0;
   int tries = 0;
