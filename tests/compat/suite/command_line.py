@@ -10,7 +10,7 @@ import shlex
 
 from . import (configuration, deployment, facts, http_handlers, http_routes,
                stored_typed, workers)
-from .process import Failure, empty_folder
+from .process import Failure, empty_folder, run
 
 
 def other_spellings(system, command, text):
@@ -30,8 +30,8 @@ def observe_help(system, command=()):
     names = re.findall(r"^  ([\w-]+)", "".join(re.findall(
         r"^Subcommands:\n((?:  .*\n)+)", text, re.MULTILINE)), re.MULTILINE)
     if not names and not command:  # Today's help has them in columns.
-        names = re.findall(r"^(\w+)\t", system.inboxctl("complete", "").stdout,
-                           re.MULTILINE)
+        offered = run([system.command()[0], "complete", ""]).stdout
+        names = re.findall(r"^(\w+)\t", offered, re.MULTILINE)
     for name in names:
         yield from observe_help(system, (*command, name))
 
