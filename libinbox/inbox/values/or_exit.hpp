@@ -14,8 +14,7 @@ namespace inbox {
 template <class T>
 T or_exit(expected<T> result) {
   if (!result) {
-    // NOLINTNEXTLINE(modernize-use-std-print): this header must stay C++20
-    std::fprintf(stderr, "%s\n", result.error().to_string().c_str());
+    std::fputs((result.error().to_string() + '\n').c_str(), stderr);
     std::fflush(nullptr);
     // std::exit would destroy static objects that a service's threads use.
     std::_Exit(EXIT_FAILURE);
