@@ -1,5 +1,5 @@
 # inboxctl on Kubernetes with Postgres: a migration, workers that KEDA scales, a
-# relay and the web UI. site/kubernetes.md explains it.
+# relay and the web UI. site/production.md explains it.
 #
 # It needs a Secret "inbox" with the keys database-password and ui-token, and an
 # image that starts FROM the one of config/Dockerfile and adds your programs.

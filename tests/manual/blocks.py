@@ -12,7 +12,7 @@ import sys
 import tempfile
 from collections import namedtuple
 from contextlib import suppress
-from itertools import chain, groupby
+from itertools import chain
 from pathlib import Path
 from textwrap import dedent
 
@@ -23,28 +23,35 @@ BLOCK = re.compile(
     r"^(?: *<!-- (?P<mark>[^\n]*) -->\n)?"
     r" *(?P<fence>```+|~~~+)(?P<language>[^\n]*)\n(?P<text>.*?)^ *(?P=fence)$"
     r"|(?<=\n\n) {4}", re.M | re.S)
+START_OVER = re.compile(r"^<!-- start over: (\S+) -->$", re.M)
 PLACEHOLDERS = {"queue": "'mails'", "payload": "'hello'", "key": "'k'",
                 "headers": "'{}'", "request": "'{}'", "delay": "0",
                 "longest_wait": "60", "id": "1"}
 
-Block = namedtuple("Block", "place mark language text")
+Block = namedtuple("Block", "case place mark language text")
 
 
-def pages():
-    """Names and their files. The guide runs in order, as one page."""
+def cases():
+    """Names and their blocks. The guide runs in order, as one case."""
     files = [ROOT / "README.md", *sorted(
         ROOT.glob("config/site/*.md"),
         key=lambda file: re.sub(r"-(\d)-", r"-0\1-", file.name))]
-    return groupby(files, lambda file: re.sub("^guide-.*", "guide", file.stem))
+    found = {}
+    for block in chain.from_iterable(map(blocks_of, files)):
+        found.setdefault(block.case, []).append(block)
+    return found.items()
 
 
 def blocks_of(page):
     text = page.read_text()
     for found in BLOCK.finditer(text):
         line = text.count("\n", 0, found.start()) + 1
+        names = [re.sub("^guide-.*", "guide", page.stem),
+                 *START_OVER.findall(text, 0, found.start())]
         if found["language"] not in OTHER_LANGUAGES:
-            yield Block(f"{page.relative_to(ROOT)}:{line}", found["mark"],
-                        found["language"], dedent(found["text"] or ""))
+            yield Block(names[-1], f"{page.relative_to(ROOT)}:{line}",
+                        found["mark"], found["language"],
+                        dedent(found["text"] or ""))
 
 
 def sql_commands(text, database):
@@ -108,11 +115,11 @@ def main():
         sys.exit("use tests/manual/run, which isolates the blocks")
     selection = os.environ["INBOX_TEST_CASES"].split()
     count, failed = 0, []
-    for page, files in pages():
+    for page, all_blocks in cases():
         if selection and page not in selection:
             continue
         blocks = []
-        for block in chain.from_iterable(map(blocks_of, files)):
+        for block in all_blocks:
             if re.match(r"not run: \S", block.mark or ""):
                 print(f"{block.place}: {block.mark}", flush=True)
             else:

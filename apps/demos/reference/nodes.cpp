@@ -1,4 +1,4 @@
-// The examples of config/site/front-nodes.md.
+// The examples of config/site/nodes.md.
 
 #include <caf/all.hpp>
 

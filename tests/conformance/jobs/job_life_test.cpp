@@ -1,4 +1,4 @@
-// The table of config/site/job-life.md. A row is a job's life so far, a column
+// The table of config/site/failure.md. A row is a job's life so far, a column
 // is the event in it, and a cell is what the next worker makes of the job.
 #define CAF_SUITE conformance_job_life
 #include "job_life.hpp"
