@@ -10,7 +10,7 @@ source "$1/tests/support/free_port.sh"
 rules=$1/config/monitoring/inbox.rules.yml
 runbooks=config/site/runbooks.md
 alerts=$(sed -n 's/^ *- alert: *//p' "$rules")
-diff <(sort <<<"$alerts") <(sed -n 's/^## //p' "$1/$runbooks" | sort) \
+diff <(sort <<<"$alerts") <(sed -n '/^## Troubleshooting$/q; s/^## //p' "$1/$runbooks" | sort) \
   || { echo "<: an alert without a section in $runbooks; >: the reverse"; exit 1; }
 links=$(awk '$2 == "alert:" { alert = $3 } $1 == "runbook:" { print alert, $2 }' "$rules")
 for alert in $alerts; do
