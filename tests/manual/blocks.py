@@ -1,6 +1,6 @@
 """Turns the blocks of each page into one shell script, and runs it.
 
-CONTRIBUTING.md describes the marks. reader.sh has the script's functions.
+README.md describes the marks. reader.sh has the script's functions.
 """
 
 import os
@@ -78,7 +78,7 @@ def commands_of(block):
         case "sql", "run on", database:
             return sql_commands(block.text, database)
     sys.exit(f"{block.place}: unknown language or mark. Use a fenced block; "
-             'see "Blocks that run" in CONTRIBUTING.md.')
+             'see tests/manual/README.md.')
 
 
 def script_of(page, blocks):
