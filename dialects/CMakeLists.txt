@@ -362,6 +362,12 @@ endif()
 if(INBOX_SQLITE)
   target_link_libraries(inbox_any PRIVATE inbox::sqlite)
   target_compile_definitions(inbox_any PRIVATE INBOX_WITH_SQLITE)
+  # GCC uses a precompiled header only if nothing is included before it.
+  set(headers "$<TARGET_PROPERTY:PRECOMPILE_HEADERS>$<TARGET_PROPERTY:PRECOMPILE_HEADERS_REUSE_FROM>")
+  foreach(target IN ITEMS inbox_any inbox_sqlite)
+    target_compile_options(${target} INTERFACE
+      "$<$<AND:$<COMPILE_LANGUAGE:CXX>,$<NOT:$<BOOL:${headers}>>>:${inbox_sqlite_option}>")
+  endforeach()
 endif()
 
 get_property(components GLOBAL PROPERTY INBOX_COMPONENTS)

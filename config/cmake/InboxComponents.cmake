@@ -141,6 +141,12 @@ macro(inbox_find_for_databases)
 
   inbox_require_package(INBOX_SQLITE SQLiteCpp 0 libsqlitecpp-dev)
   inbox_note_needs(sqlite libsqlitecpp-dev -lSQLiteCpp sqlite3)
+  # Older versions use uint32_t without its header, which libstdc++ no longer brings.
+  set(inbox_sqlite_option "")
+  if(SQLiteCpp_VERSION VERSION_LESS 3.3.1)
+    set(inbox_sqlite_option -includestdint.h)
+    inbox_note_needs(sqlite "" ${inbox_sqlite_option})
+  endif()
 endmacro()
 
 macro(inbox_find_for_transports)

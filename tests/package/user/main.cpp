@@ -1,5 +1,9 @@
 // Serves one row of a SQLite table with nothing but the installed library.
 
+// It comes first, because older versions need a header that they do not
+// include.
+#include <SQLiteCpp/Database.h>
+
 #include <atomic>
 #include <cstdint>
 #include <fstream>
