@@ -26,7 +26,8 @@ endif()
 # Precompiled headers halve the build time. They would hide a header that no
 # longer includes another one; the api tests find that.
 # Sources must have the same definitions as the header.
-add_compile_definitions($<TARGET_PROPERTY:SQLiteCpp,INTERFACE_COMPILE_DEFINITIONS>)
+add_compile_definitions($<TARGET_PROPERTY:SQLiteCpp,INTERFACE_COMPILE_DEFINITIONS>
+  $<TARGET_PROPERTY:CAF::core,INTERFACE_COMPILE_DEFINITIONS>)
 file(STRINGS "${RELEASE}/apps/demos/CMakeLists.txt" release_precompiles
   REGEX "^inbox_precompile")
 if(NOT release_precompiles)
