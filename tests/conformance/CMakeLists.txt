@@ -59,6 +59,7 @@ if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
       claims/marks_test.cpp
       claims/new_work_test.cpp
       claims/ordered_by_key_test.cpp
+      claims/random_ids_test.cpp
       claims/wait_reason_test.cpp
       control/rate_table_test.cpp
       control/scopes_test.cpp

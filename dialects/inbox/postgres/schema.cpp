@@ -45,8 +45,10 @@ std::string definition(const table_column& c, place where) {
     case column_role::max_retries: return "integer";
     case column_role::priority:
       return declared_type(c, "integer") + " NOT NULL DEFAULT 0";
-    case column_role::retry_after:
-    case column_role::created_at: return "timestamptz NOT NULL DEFAULT now()";
+    case column_role::retry_after: return "timestamptz NOT NULL DEFAULT now()";
+    // It may order the jobs of a key, and now() is the transaction's start.
+    case column_role::created_at:
+      return "timestamptz NOT NULL DEFAULT clock_timestamp()";
     case column_role::attempt: return declared_type(c, "integer") + " NOT NULL";
     case column_role::status:
       return c.type == column_type::integer ? "smallint NOT NULL"

@@ -49,6 +49,24 @@ void put_ready_status(const table& of, std::size_t from, row_values& to) {
   to.values[from + at] = of.status_values().ready;
 }
 
+/// Unless ids are integers, created_at orders the jobs of a key. So each row of
+/// a call gets a later time than the one before.
+/// @param from where the last row's values begin.
+void put_creation_order(const table& of, std::size_t from, time_point now,
+                        std::size_t rows_before, row_values& to) {
+  if (of.id().type == column_type::integer
+      || !of.has(column_role::partition_key))
+    return;
+  const auto at = std::ranges::find(to.columns,
+                                    of.position(column_role::created_at));
+  if (at == to.columns.end())
+    return;
+  auto& created
+    = to.values[from + static_cast<std::size_t>(at - to.columns.begin())];
+  if (created.view().as_time() == now)
+    created = value{now + std::chrono::microseconds{rows_before}};
+}
+
 /// All rows or one of them, without their request keys.
 insertion part_of(const insertion& whole, std::size_t first,
                   std::size_t count) {
@@ -83,6 +101,7 @@ expected<void> insertions::add(const new_rows& rows) {
     const auto from = told_.values.size();
     auto added = rows.at(at, told_).and_then([&] {
       put_ready_status(to_, from, told_);
+      put_creation_order(to_, from, now_, at, told_);
       put_trace(to_, from, told_);
       return custom ? hand_over_custom(custom) : add_last(from);
     });

@@ -284,40 +284,6 @@ CONFORMANCE("K-5", "an outbox record waits for a late one and one in flight") {
   CAF_CHECK_EQUAL(hand.claim(), id_list{30});
 }
 
-CONFORMANCE("K-5", "jobs with random ids run in the order of created_at") {
-  stand s{where, {.partition_key = true, .created_at = true}};
-  const auto with_ids = [&](column_type type, bool has_created_at) {
-    return redescribed(
-      s.queue({.poll_interval = 1h, .ordered_by_key = true}),
-      [&](table_spec& spec) {
-        spec.name = "events";
-        spec.columns.front() = {
-          .name = "id", .role = column_role::id, .type = type};
-        std::erase_if(spec.columns, [&](const table_column& column) {
-          return !has_created_at && column.role == column_role::created_at;
-        });
-      });
-  };
-  s.create(with_ids(column_type::text, true));
-  auto created = host_now() - 1h;
-  for (const std::string id : {"m", "z", "a"})
-    s.db().run("INSERT INTO events (id, name, customer, created_at, payload) "
-               "VALUES ('"
-               + id + "', 'emails', 'k', " + s.db().instant(created += 1s)
-               + ", " + s.db().octets(id) + ")");
-  // A configuration file does not say of which type the id is.
-  const auto queue = with_ids(column_type::unknown, true);
-  CAF_CHECK(missing_key_indexes(s, queue).empty());
-  s.serve(queue, ack());
-  INBOX_UNTIL(s, s.count("events") == 0);
-  std::string order;
-  for (const auto& job : s.seen.all())
-    order += job.payload;
-  CAF_CHECK(order == "mza");
-  s.serve(with_ids(column_type::unknown, false), ack());
-  INBOX_UNTIL(s, s.logged("give it the role created_at") == 1);
-}
-
 CONFORMANCE("K-1", "the start and the doctor name each missing index") {
   stand s{where, {.partition_key = true}};
   s.lock_key = "{customer}";
