@@ -57,8 +57,7 @@ std::vector<route_settings> read_routes(settings::section& root,
   for (const auto name : in->keys()) {
     auto& route = routes.emplace_back(route_settings{std::string{name}, {}});
     in->read(name, route.queue);
-    (void)with.declare(route.queue); // what is not declared is refused below
-    if (!with.find(route.queue))
+    if (!with.declare(route.queue))
       in->refuse(name,
                  "\"" + route.name + "\" is routed to the queue \""
                    + route.queue
@@ -167,7 +166,6 @@ parse_configuration(std::string_view text, std::string file,
   made.outboxes = read_each(root, "outbox", settings::read_outbox);
   made.routes = read_routes(root, made);
   made.schedules = read_each(root, "schedule", [&made](settings::section& in) {
-    settings::declare_scheduled_queue(in, made);
     return settings::read_schedule(in, made);
   });
   // One by one, because each is compared with those before it.

@@ -63,7 +63,7 @@ void read_job_options(section& in, scheduled_rows& schedule) {
 
 } // namespace
 
-expected<scheduled_rows> read_schedule(section& in, const configuration& with) {
+expected<scheduled_rows> read_schedule(section& in, configuration& with) {
   scheduled_rows made;
   made.how.name = in.key();
   in.read("at", made.at);
@@ -74,7 +74,7 @@ expected<scheduled_rows> read_schedule(section& in, const configuration& with) {
   read_job_options(in, made);
   if (const auto when = cron_expression::parse(made.at); !when)
     in.refuse("at", "at: " + when.error().message());
-  if (!with.find(made.message.name))
+  if (!with.declare(made.message.name))
     in.refuse("queue",
               "queue is \"" + made.message.name
                 + "\", which the file does not describe; name the queue that "

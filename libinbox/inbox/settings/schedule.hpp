@@ -5,8 +5,9 @@
 
 namespace inbox::settings {
 
-/// Reads one section [schedule.NAME].
+/// Reads one section [schedule.NAME], and declares its queue if that is one of
+/// the standard table.
 /// @param with the queues of the file, of which one gets the rows.
-expected<scheduled_rows> read_schedule(section& in, const configuration& with);
+expected<scheduled_rows> read_schedule(section& in, configuration& with);
 
 } // namespace inbox::settings

@@ -50,10 +50,4 @@ std::optional<queue_settings> read_standard_table(section& root) {
   return std::nullopt;
 }
 
-void declare_scheduled_queue(section schedule, configuration& config) {
-  std::string queue;
-  schedule.read("queue", queue);
-  (void)config.declare(queue); // The schedule refuses an undeclared queue.
-}
-
 } // namespace inbox::settings

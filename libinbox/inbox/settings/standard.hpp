@@ -9,8 +9,4 @@ namespace inbox::settings {
 /// `root`.
 std::optional<queue_settings> read_standard_table(section& root);
 
-/// Declares the standard queue of a section [schedule.NAME], unless the queue
-/// has a section. `read_schedule` reports a queue that stays undeclared.
-void declare_scheduled_queue(section schedule, configuration& config);
-
 } // namespace inbox::settings
