@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <limits>
 
-#include "inbox/values/text/lists.hpp"
-
 namespace inbox::settings {
 
 namespace {
@@ -223,20 +221,6 @@ const node* section::find(std::string_view key) const {
 const node* section::ask(std::string_view key) {
   legal_.push_back(key);
   return find(key);
-}
-
-std::optional<std::size_t>
-section::word(std::string_view key, std::span<const std::string_view> legal) {
-  std::string text;
-  read(key, text);
-  if (!has(key) || fault_)
-    return std::nullopt;
-  const auto at = std::find(legal.begin(), legal.end(), text);
-  if (at != legal.end())
-    return static_cast<std::size_t>(at - legal.begin());
-  refuse(key, std::string{key} + " is \"" + text
-                + "\"; legal values: " + comma_list(legal));
-  return std::nullopt;
 }
 
 std::uint32_t section::line(std::string_view key) const {

@@ -1,10 +1,12 @@
 #pragma once
 
+#include <algorithm>
 #include <array>
-#include <span>
+#include <ranges>
 #include <utility>
 
 #include "inbox/settings/tree.hpp"
+#include "inbox/values/text/lists.hpp"
 #include "inbox/values/time.hpp"
 #include "inbox/values/value.hpp"
 
@@ -42,15 +44,20 @@ public:
       into = std::move(value);
   }
 
-  /// One word of a list, translated by position.
+  /// One word of a list, translated to the value beside it.
   template <class T, std::size_t N>
   void read(std::string_view key, T& into,
             const std::array<std::pair<std::string_view, T>, N>& words) {
-    std::array<std::string_view, N> legal;
-    for (std::size_t i = 0; i < N; ++i)
-      legal[i] = words[i].first;
-    if (const auto at = word(key, legal))
-      into = words[*at].second;
+    std::string text;
+    read(key, text);
+    if (!has(key) || fault_)
+      return;
+    const auto legal = std::views::keys(words);
+    if (const auto at = std::ranges::find(legal, text); at != legal.end())
+      into = at.base()->second;
+    else
+      refuse(key, std::string{key} + " is \"" + text
+                    + "\"; legal values: " + comma_list(legal));
   }
 
   /// Tables within this one, in the file's order: every member, under any
@@ -79,8 +86,6 @@ public:
 private:
   const node* find(std::string_view key) const;
   const node* ask(std::string_view key);
-  std::optional<std::size_t> word(std::string_view key,
-                                  std::span<const std::string_view> legal);
   std::uint32_t line(std::string_view key) const;
   std::string named(std::string why) const;
   expected<void> check_keys() const;
