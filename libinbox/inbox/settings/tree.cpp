@@ -14,6 +14,7 @@ inbox::settings::parse_tree(std::string_view /*text*/, const std::string& file,
 #else
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 // Header-only and without exceptions, whatever the package prefers: a user of
@@ -126,17 +127,14 @@ private:
   /// Back in the file's order: toml++ sorts by name.
   node::members copy_members(const toml::table& from) {
     node::members to;
-    std::vector<std::pair<toml::source_position, std::size_t>> order;
     for (const auto& [key, value] : from) {
-      order.emplace_back(key.source().begin, to.size());
       to.push_back({std::string{key.str()}, copy(value)});
       to.back().value.line = key.source().begin.line;
     }
-    std::stable_sort(order.begin(), order.end());
-    node::members sorted;
-    for (const auto& [where, at] : order)
-      sorted.push_back(std::move(to[at]));
-    return sorted;
+    std::ranges::stable_sort(to, std::less{}, [&from](const node::member& one) {
+      return from.find(one.key)->first.source().begin;
+    });
+    return to;
   }
 
   /// `text` with each ${NAME} replaced.
