@@ -181,13 +181,9 @@ parse_configuration(std::string_view text, std::string file,
 expected<subscription> list_columns(const queue_settings& queue,
                                     std::span<const table_column> found) {
   auto spec = queue.declared;
-  for (const auto& c : found) {
-    const auto same = [&c](const table_column& known) {
-      return known.name == c.name;
-    };
-    if (std::none_of(spec.columns.begin(), spec.columns.end(), same))
+  for (const auto& c : found)
+    if (!std::ranges::contains(spec.columns, c.name, &table_column::name))
       spec.columns.push_back({c.name, column_role::data, c.generated, c.type});
-  }
   auto described = table::make(std::move(spec));
   if (!described)
     return tl::make_unexpected(

@@ -30,10 +30,7 @@ failure unfit(const table_column& c, const value_view& seen) {
 
 bool is_one_of(value_kind kind,
                std::initializer_list<value_kind> allowed) noexcept {
-  for (const auto k : allowed)
-    if (k == kind)
-      return true;
-  return false;
+  return std::ranges::contains(allowed, kind);
 }
 
 /// Whether a value reads as the type its description declares (C-147).

@@ -102,11 +102,8 @@ std::string_view key_of(const failure& refused, const table_spec& spec,
     return "clock";
   if (!refused.statement().empty())
     return custom_key(in);
-  const auto is_id = [](const table_column& c) {
-    return c.role == column_role::id;
-  };
-  const auto has_id = std::any_of(spec.columns.begin(), spec.columns.end(),
-                                  is_id);
+  const bool has_id = std::ranges::contains(spec.columns, column_role::id,
+                                            &table_column::role);
   const bool is_of_values = refused.message().starts_with("status_values")
                             || refused.message().starts_with("attempts_from");
   return spec.lock_key && has_id && !is_of_values ? "lock_key" : "columns";

@@ -95,9 +95,7 @@ void read_opening(section& in, table_spec& spec) {
 }
 
 table_column* find_column(table_spec& spec, std::string_view name) {
-  const auto at = std::find_if(
-    spec.columns.begin(), spec.columns.end(),
-    [name](const table_column& c) { return c.name == name; });
+  const auto at = std::ranges::find(spec.columns, name, &table_column::name);
   return at == spec.columns.end() ? nullptr : &*at;
 }
 
@@ -233,11 +231,6 @@ void read_custom(section& in, table_spec& spec, const vocabulary& words) {
   in.take(custom->finish());
 }
 
-bool has_role(const table_spec& spec, column_role role) {
-  return std::any_of(spec.columns.begin(), spec.columns.end(),
-                     [role](const table_column& c) { return c.role == role; });
-}
-
 } // namespace
 
 table_spec read_table(section& in, bool& all_columns) {
@@ -252,7 +245,9 @@ table_spec read_table(section& in, bool& all_columns) {
     columns->read("fifo", spec.fifo);
     read_replaces(*columns, spec);
   }
-  all_columns = !in.has("data") && !has_role(spec, column_role::payload);
+  all_columns = !in.has("data")
+                && !std::ranges::contains(spec.columns, column_role::payload,
+                                          &table_column::role);
   read_data(in, "data", false, spec);
   read_data(in, "header_columns", true, spec);
   if (columns) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <compare>
 #include <limits>
 #include <optional>
 #include <string>
@@ -17,11 +18,8 @@ struct claim_position {
   std::optional<time_point> due{};
   std::int64_t id = lowest_id;
 
-  friend bool operator==(const claim_position&, const claim_position&)
+  friend auto operator<=>(const claim_position&, const claim_position&)
     = default;
-  friend bool operator<(const claim_position& a, const claim_position& b) {
-    return a.due != b.due ? a.due < b.due : a.id < b.id;
-  }
 };
 
 /// Claims skip the jobs of this priority that lie before the position.

@@ -9,9 +9,8 @@ std::span<const statement> statement_set::at(event e) const noexcept {
 }
 
 const sized_claim& statement_set::claim(std::uint32_t wanted) const noexcept {
-  const auto above = std::upper_bound(
-    claims_.begin(), claims_.end(), wanted,
-    [](std::uint32_t n, const sized_claim& c) { return n < c.limit; });
+  const auto above = std::ranges::upper_bound(claims_, wanted, {},
+                                              &sized_claim::limit);
   return above == claims_.begin() ? claims_.front() : *std::prev(above);
 }
 
@@ -60,9 +59,8 @@ void statement_set::follow_claim(event by) {
 }
 
 void statement_set::put_claim(sized_claim claim) {
-  const auto where = std::upper_bound(
-    claims_.begin(), claims_.end(), claim.limit,
-    [](std::uint32_t n, const sized_claim& c) { return n < c.limit; });
+  const auto where = std::ranges::upper_bound(claims_, claim.limit, {},
+                                              &sized_claim::limit);
   claims_.insert(where, std::move(claim));
 }
 

@@ -133,8 +133,7 @@ result check_one(const custom_event& custom, form in) {
 }
 
 bool has(const std::vector<custom_event>& all, event what) {
-  return std::ranges::any_of(
-    all, [what](const custom_event& custom) { return custom.what == what; });
+  return std::ranges::contains(all, what, &custom_event::what);
 }
 
 } // namespace

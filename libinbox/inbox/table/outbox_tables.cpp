@@ -4,16 +4,6 @@
 
 namespace inbox {
 
-namespace {
-
-bool has_column_named(const table& description, std::string_view name) {
-  return std::ranges::any_of(
-    description.columns(),
-    [name](const table_column& column) { return column.name == name; });
-}
-
-} // namespace
-
 table_spec standard_outbox_spec(const table_name& name) {
   using role = column_role;
   using type = column_type;
@@ -85,9 +75,10 @@ expected<table> debezium_outbox(std::string_view name,
 }
 
 bool is_debezium_outbox(const table& description) {
+  const auto columns = description.columns();
   return !description.has(column_role::group)
-         && has_column_named(description, "aggregatetype")
-         && has_column_named(description, "id");
+         && std::ranges::contains(columns, "aggregatetype", &table_column::name)
+         && std::ranges::contains(columns, "id", &table_column::name);
 }
 
 bool can_keep_order(const table& description) {

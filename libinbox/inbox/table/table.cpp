@@ -37,8 +37,7 @@ std::string words_for(const table_column& c) {
 }
 
 const table_column* find_in(const table_spec& spec, column_role role) {
-  const auto plays = [role](const table_column& c) { return c.role == role; };
-  const auto at = std::find_if(spec.columns.begin(), spec.columns.end(), plays);
+  const auto at = std::ranges::find(spec.columns, role, &table_column::role);
   return at == spec.columns.end() ? nullptr : &*at;
 }
 
@@ -58,13 +57,12 @@ result check_column_names(const table_spec& spec) {
 
 result check_roles(const table_spec& spec) {
   for (const auto role : named_roles) {
-    const auto plays = [role](const table_column& c) { return c.role == role; };
-    const auto first = std::find_if(spec.columns.begin(), spec.columns.end(),
-                                    plays);
+    const auto first = std::ranges::find(spec.columns, role,
+                                         &table_column::role);
     if (first == spec.columns.end())
       continue;
-    const auto second = std::find_if(std::next(first), spec.columns.end(),
-                                     plays);
+    const auto second = std::ranges::find(std::next(first), spec.columns.end(),
+                                          role, &table_column::role);
     if (second != spec.columns.end())
       return refuse_description(
         "the role " + std::string{to_string(role)} + " is given twice, to "
@@ -135,10 +133,7 @@ result check_key(const table_spec& spec, const std::vector<key_part>& parts) {
   for (const auto& part : parts) {
     if (part.kind == key_part::kind_type::literal)
       continue;
-    const auto named = [&part](const table_column& c) {
-      return c.name == part.text;
-    };
-    if (std::none_of(spec.columns.begin(), spec.columns.end(), named))
+    if (!std::ranges::contains(spec.columns, part.text, &table_column::name))
       return refuse_description("the lock_key " + in_quotes(*spec.lock_key)
                                 + " names {" + part.text
                                 + "}, which is not a column of this "
@@ -260,10 +255,7 @@ expected<table> table::make_described(table_spec spec) {
 
 void table::arrange() {
   // The roles' order is the columns' order (C-001); data keeps its own.
-  std::stable_sort(columns_.begin(), columns_.end(),
-                   [](const table_column& a, const table_column& b) {
-                     return a.role < b.role;
-                   });
+  std::ranges::stable_sort(columns_, {}, &table_column::role);
   positions_ = positions_in(columns_);
   choose_claimed();
 }
@@ -339,21 +331,17 @@ std::span<const key_part> table::lock_key() const noexcept {
 }
 
 std::span<const table_column> table::stored() const noexcept {
-  const auto elsewhere = [](const table_column& c) {
-    return c.role == column_role::fetched;
-  };
   const auto all = columns();
   if (!has_custom(event::fetch))
     return all;
   // The role's columns are the last ones (C-001).
-  const auto first = std::find_if(all.begin(), all.end(), elsewhere);
+  const auto first = std::ranges::find(all, column_role::fetched,
+                                       &table_column::role);
   return all.first(static_cast<std::size_t>(first - all.begin()));
 }
 
 bool table::has_custom(event what) const noexcept {
-  return std::any_of(
-    custom_.begin(), custom_.end(),
-    [what](const custom_event& custom) { return custom.what == what; });
+  return std::ranges::contains(custom_, what, &custom_event::what);
 }
 
 const table_column* table::find(column_role role) const noexcept {
