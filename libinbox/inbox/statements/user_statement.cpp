@@ -5,6 +5,7 @@
 #include <cctype>
 
 #include "inbox/statements/detail/dialect_traits.hpp"
+#include "inbox/table/custom_text.hpp"
 #include "inbox/values/text/letter_case.hpp"
 
 namespace inbox {
@@ -37,29 +38,19 @@ public:
   }
 
 private:
-  [[nodiscard]] std::size_t size_through(std::string_view end,
-                                         std::size_t from) const {
-    const auto at = rest_.find(end, from);
-    return at == std::string_view::npos ? rest_.size() : at + end.size();
-  }
-
   [[nodiscard]] std::size_t quoted_size() const {
-    const char quote = rest_.front();
     const bool has_escapes = traits_.has_backslash_escapes
-                               ? quote != '`'
+                               ? rest_.front() != '`'
                                : last_ == "E" || last_ == "e";
-    std::size_t at = 1;
-    while (at < rest_.size() && rest_[at] != quote)
-      at += has_escapes && rest_[at] == '\\' ? 2 : 1;
-    return at + 1;
+    return detail::past_quoted(rest_, 0, has_escapes);
   }
 
   [[nodiscard]] std::size_t next_size() const {
     const char first = rest_.front();
     if (rest_.starts_with("--") || (traits_.has_hash_comments && first == '#'))
-      return size_through("\n", 1);
+      return detail::past(rest_, 1, "\n");
     if (rest_.starts_with("/*"))
-      return size_through("*/", 2);
+      return detail::past(rest_, 2, "*/");
     if (first == '\'' || first == '"' || first == '`')
       return quoted_size();
     if (first != '?' && !is_sql_word_byte(first))
@@ -72,7 +63,7 @@ private:
     const auto tag = word.find('$', 1);
     if (traits_.has_dollar_quotes && first == '$'
         && tag != std::string_view::npos)
-      return size_through(word.substr(0, tag + 1), tag + 1);
+      return detail::past(rest_, tag + 1, word.substr(0, tag + 1));
     return word.size();
   }
 
