@@ -69,20 +69,13 @@ struct listed_index {
   bool is_on_table;
 };
 
-bool lists_name(const row_set& indexes, const std::string& name) {
-  for (std::size_t at = 0; at < indexes.size(); ++at)
-    if (listed_index{indexes, at}.name == name)
-      return true;
-  return false;
-}
-
 /// The spare names that are taken, and then a free one. A table uses one more
 /// each time that its description names another column.
-std::vector<std::string> spare_index_names(const row_set& indexes,
-                                           const needed_index& index,
-                                           const std::string& number) {
+std::vector<std::string>
+spare_index_names(const std::vector<listed_index>& indexes,
+                  const needed_index& index, const std::string& number) {
   std::vector<std::string> names{index.spare_name(number)};
-  while (lists_name(indexes, names.back()))
+  while (std::ranges::contains(indexes, names.back(), &listed_index::name))
     names.push_back(
       index.spare_name(number + '_' + std::to_string(names.size() + 1)));
   return names;
@@ -148,9 +141,11 @@ expected<index_state> read_index_state(connection& link,
   const auto suits = finds_suitable_index(link, index);
   if (!suits)
     return tl::make_unexpected(suits.error());
-  const auto spares = spare_index_names(*listed->rows, index, number);
-  for (std::size_t at = 0; at < listed->rows->size(); ++at) {
-    const listed_index one{*listed->rows, at};
+  std::vector<listed_index> indexes;
+  for (std::size_t at = 0; at < listed->rows->size(); ++at)
+    indexes.emplace_back(*listed->rows, at);
+  const auto spares = spare_index_names(indexes, index, number);
+  for (const auto& one : indexes) {
     const bool agrees = suits->value_or(one.is_valid) == one.is_valid;
     if (agrees && one.stands_for(index, spares))
       return index_state{.is = one.is_valid ? valid : invalid,
@@ -160,7 +155,8 @@ expected<index_state> read_index_state(connection& link,
   }
   if (suits->value_or(false))
     return index_state{.is = valid};
-  const bool is_name_taken = lists_name(*listed->rows, index.name);
+  const bool is_name_taken = std::ranges::contains(indexes, index.name,
+                                                   &listed_index::name);
   return index_state{.name = is_name_taken ? spares.back() : index.name};
 }
 
