@@ -22,10 +22,6 @@ public:
     const std::scoped_lock lock{mutex_};
     listeners_.erase(owner);
   }
-  [[nodiscard]] bool has_listeners() const {
-    const std::scoped_lock lock{mutex_};
-    return !listeners_.empty();
-  }
   void notify(const added_rows& rows) const {
     const std::scoped_lock lock{mutex_};
     for (const auto& [owner, on_added] : listeners_)

@@ -299,8 +299,6 @@ expected<std::vector<row_id>> insert_all(const dialect& speaks, const table& to,
   };
   insertions gathered{
     speaks, to, [&](const insertion& made) { return run(made, by).map(keep); }};
-  if (!expected_jobs().has_listeners())
-    return gathered.add(rows).map([&all] { return std::move(all); });
   written_groups groups{to};
   return gathered.add(groups.noting(rows)).map([&] {
     expected_jobs().notify({.to = to.name(), .groups = groups.all()});
