@@ -288,15 +288,11 @@ expected<duration> parse_duration(std::string_view text) {
 }
 
 std::string to_string(duration d) {
-  constexpr std::pair<std::int64_t, const char*> units[] = {
-    {86'400'000'000LL, "d"}, {3'600'000'000LL, "h"}, {60'000'000, "m"},
-    {1'000'000, "s"},        {1'000, "ms"},
-  };
   if (d.count() == 0)
     return "0s";
-  for (const auto& [micros, name] : units)
-    if (d.count() % micros == 0)
-      return std::to_string(d.count() / micros) + name;
+  for (const auto* name : {"d", "h", "m", "s", "ms"})
+    if (const auto unit = duration_unit(name); d % unit == 0us)
+      return std::to_string(d / unit) + name;
   return std::to_string(d.count()) + "us";
 }
 
