@@ -22,12 +22,6 @@ auto refuse_declaration(std::string why) {
   return refuse(errc::declaration, std::move(why));
 }
 
-result at_least_one(std::string_view name, std::uint32_t value) {
-  if (value == 0)
-    return refuse_setting(std::string{name} + " is 0; at least 1 is needed");
-  return {};
-}
-
 result check_counts(const subscription& s) {
   const std::pair<std::string_view, std::uint32_t> counts[] = {
     {"workers", s.settings.workers},
@@ -39,8 +33,8 @@ result check_counts(const subscription& s) {
     {"most_a_minute", s.settings.most_a_minute.value_or(1)},
   };
   for (const auto& [name, value] : counts)
-    if (auto checked = at_least_one(name, value); !checked)
-      return checked;
+    if (value == 0)
+      return refuse_setting(std::string{name} + " is 0; at least 1 is needed");
   return {};
 }
 
