@@ -5,7 +5,8 @@
 #include <fstream>
 #include <sstream>
 
-// Debian 12's standard library has no time zones yet.
+// Not std::chrono's time zones: conda-forge's libstdc++ ignores the system's
+// tzdata, and links such as "UTC" get another name, which schedules store.
 #include <date/tz.h>
 
 #include "inbox/schedule/zone_file.hpp"
