@@ -1,6 +1,7 @@
 #include "inbox/actors/lease/settler.hpp"
 
 #include <map>
+#include <ranges>
 
 #include "inbox/actors/random.hpp"
 #include "inbox/decisions/delayed_outcomes.hpp"
@@ -34,8 +35,6 @@ public:
     settings_ = std::move(settings);
     pool_ = std::move(pool);
     work_ = std::move(work);
-    batch_.emplace(settlement_batch::settings{
-      settings_.most, settings_.sessions * settings_.trips_on_session});
     return {
       [this](const want& w) { on_want(w); },
       [this](drain) { on_drain(); },
@@ -49,13 +48,6 @@ public:
   }
 
 private:
-  /// A settlement that waits to be tried again.
-  struct again {
-    settlement end;
-    bool read_back = false;
-    std::uint32_t tries = 1;
-  };
-
   /// A session in hand and the trips on it.
   struct loan {
     loan_number number = 0;
@@ -67,24 +59,21 @@ private:
 
   void on_want(const want& w) {
     claimer_ = w.asks;
-    batch_->add_claim(w.order);
+    batch_.claims.push_back(w.order);
     go_on_soon();
   }
 
   /// Claims that have not left yet come back empty.
   void on_drain() {
-    for (const auto& order : batch_->take_claims())
+    for (const auto& order : std::exchange(batch_.claims, {}))
       tell(self_, claimer_, claimed{order, order.limit, 0});
     tell(self_, pool_, withdraw{claim_ticket, borrower{self_}});
   }
 
   void on_settle(settle_now& s) {
     keeper_ = std::move(s.keeper);
-    if (s.are_unknown)
-      for (auto& end : s.ends)
-        batch_->add_read_back(std::move(end));
-    else
-      batch_->add(std::move(s.ends));
+    auto& waiting = s.are_unknown ? batch_.read_backs : batch_.ends;
+    waiting.append_range(std::views::as_rvalue(s.ends));
     go_on_soon();
   }
 
@@ -104,11 +93,20 @@ private:
   /// Sends what may leave on the sessions in hand, asks for one more where
   /// none is free, and returns those that have nothing to do.
   void go_on() {
-    while (auto* on = batch_->is_ready() ? free_loan() : nullptr)
+    while (auto* on = is_ready() ? free_loan() : nullptr)
       send(*on);
     end_idle_loans();
-    if (batch_->is_ready())
+    if (is_ready())
       ask();
+  }
+
+  /// Whether a trip waits, and may leave beside those in flight.
+  bool is_ready() const {
+    std::uint32_t in_flight = 0;
+    for (const auto& l : loans_)
+      in_flight += l.in_flight;
+    return in_flight < settings_.sessions * settings_.trips_on_session
+           && (batch_.has_settlements() || !batch_.claims.empty());
   }
 
   loan* free_loan() {
@@ -122,13 +120,13 @@ private:
   /// With one of the two it waits for the other, which mostly comes while the
   /// trip runs: together they cost one commit.
   std::uint32_t trips_allowed() const {
-    return batch_->has_settlements() && batch_->has_claims()
+    return batch_.has_settlements() && !batch_.claims.empty()
              ? settings_.trips_on_session
              : 1;
   }
 
   void send(loan& l) {
-    auto request = *batch_->next();
+    auto request = batch_.take(settings_.most);
     request.statements = settings_.statements;
     request.locks = lock_rule::brief;
     if (steady_now(self_) < short_waits_until_)
@@ -151,7 +149,7 @@ private:
 
   /// Borrows a session for what waits: to settle comes before to claim.
   void ask() {
-    const bool settles = batch_->has_settlements();
+    const bool settles = batch_.has_settlements();
     auto& asked = settles ? settle_asked_ : claim_asked_;
     if (asked || (!settles && settle_asked_)
         || loans_.size() >= settings_.sessions)
@@ -173,7 +171,7 @@ private:
   /// session can be had.
   void on_not_lent(const not_lent& n) {
     (n.ticket == settle_ticket ? settle_asked_ : claim_asked_) = false;
-    for (const auto& order : batch_->take_claims())
+    for (const auto& order : std::exchange(batch_.claims, {}))
       tell(self_, claimer_, claim_failed{order, n.why});
     if (n.ticket == settle_ticket)
       give_up(n.why);
@@ -181,15 +179,14 @@ private:
 
   void give_up(const failure& why) {
     settled_rows all;
-    for (auto& end : batch_->take_settlements()) {
+    all.ends = std::exchange(batch_.ends, {});
+    all.ends.append_range(std::exchange(batch_.read_backs, {}));
+    for (const auto& end : all.ends)
       all.results.push_back({end.delivery, settled::how::failed, why, {}});
-      all.ends.push_back(std::move(end));
-    }
     tell(self_, work_, std::move(all));
   }
 
   void on_done(trip_done& t) {
-    batch_->on_done();
     for (auto& l : loans_)
       if (l.number == t.loan) {
         --l.in_flight;
@@ -241,23 +238,22 @@ private:
   void sort_out(settlement& end, settled& result, bool read_back,
                 settled_rows& over) {
     using how = settled::how;
-    const auto number = end.delivery;
     const bool passing = result.went == how::failed && result.why
                          && result.why->is_retryable();
     if (result.went == how::unknown
         && is_told_by_token(end, settings_.statements->description()))
-      put_aside({std::move(end), true, ++tries_[number]});
+      put_aside(std::move(end), true);
     else if (result.went == how::held)
-      batch_->add(std::move(end));
-    else if (result.was_skipped && tries_[number] < most_skips
+      batch_.ends.push_back(std::move(end));
+    else if (result.was_skipped && tries_[end.delivery] < most_skips
              && has_new_lease(end))
-      put_aside({std::move(end), read_back, ++tries_[number]}, locked_wait);
+      put_aside(std::move(end), read_back, locked_wait);
     else if (keeper_ && !read_back
              && delayed_outcomes::takes(settings_.statements->of(), end,
                                         result))
       pass_on(end, result, delayed_);
     else if (passing && may_try_again(end))
-      put_aside({std::move(end), read_back, ++tries_[number]});
+      put_aside(std::move(end), read_back);
     else
       pass_on(end, result, over);
   }
@@ -283,9 +279,10 @@ private:
            && settings_.clock() + lease * 9 / 10 < end.held->locked_until;
   }
 
-  void put_aside(again a, const backoff& pause = retry_wait) {
-    const auto wait = pause.delay(a.tries, random_part());
-    aside_.push_back(std::move(a));
+  void put_aside(settlement end, bool read_back,
+                 const backoff& pause = retry_wait) {
+    const auto wait = pause.delay(++tries_[end.delivery], random_part());
+    (read_back ? aside_.read_backs : aside_.ends).push_back(std::move(end));
     if (!ticking_) {
       ticking_ = true;
       tell_after(self_, settler{self_}, wait, tick{});
@@ -294,11 +291,8 @@ private:
 
   void on_tick() {
     ticking_ = false;
-    for (auto& a : std::exchange(aside_, {}))
-      if (a.read_back)
-        batch_->add_read_back(std::move(a.end));
-      else
-        batch_->add(std::move(a.end));
+    batch_.ends.append_range(std::exchange(aside_.ends, {}));
+    batch_.read_backs.append_range(std::exchange(aside_.read_backs, {}));
     go_on();
   }
 
@@ -314,14 +308,14 @@ private:
   claimer claimer_;
   outcome_keeper keeper_;
   settled_rows delayed_; ///< for `keeper_`, of the round trip that has ended
-  std::optional<settlement_batch> batch_;
+  settlement_batch batch_;
   std::vector<loan> loans_;
   instant short_waits_until_{};
   bool settle_asked_ = false;
   bool claim_asked_ = false;
   bool ticking_ = false;
-  bool going_ = false; ///< a `leave` is under way
-  std::vector<again> aside_;
+  bool going_ = false;     ///< a `leave` is under way
+  settlement_batch aside_; ///< waits to be tried again
   std::map<delivery_number, std::uint32_t> tries_;
 };
 

@@ -124,6 +124,21 @@ CAF_TEST(settlements gather while trips are in flight) {
   CAF_CHECK_EQUAL(table->trips().size(), 3u);
 }
 
+CAF_TEST(a connection that comes late adds no trip beyond the limit) {
+  settles = keep(spawn_settler(
+    sys,
+    {.statements = of, .clock = wall(), .counters = counters, .sessions = 1},
+    pool.actor, work));
+  send(settles, want{{1, 5}, claims});
+  settle({held_row(1)});
+  CAF_REQUIRE_EQUAL(pool.borrows.size(), 2u);
+  lend();
+  settle({held_row(2)});
+  lend();
+  CAF_CHECK_EQUAL(on.waiting.size(), 1u);
+  CAF_CHECK_EQUAL(pool.returned.size(), 1u);
+}
+
 CAF_TEST(a claim joins the settlements that leave with it) {
   table->insert_ids(100, 110);
   settle({held_row(1)});
