@@ -1,7 +1,6 @@
 #include "inbox/actors/queue/supervisor.hpp"
 
 #include "inbox/actors/lease/lease_flow.hpp"
-#include "inbox/actors/queue/drain_stages.hpp"
 #include "inbox/actors/queue/wake_times.hpp"
 #include "inbox/store/pause.hpp"
 
@@ -57,7 +56,7 @@ private:
     on_down(self_, parts_.source, [this](const caf::error&) {
       tell(self_, supervisor{self_}, supervise{stage::source_ended});
     });
-    if (drain_.is_draining()) {
+    if (is_draining_) {
       give_up_outcomes(false);
       tell(self_, parts_.claimer, drain{});
     } else if (!parts_.line)
@@ -76,7 +75,7 @@ private:
   void advance() {
     if (rows_->has_begun())
       feed();
-    if (!drain_.is_over(rows_->held()))
+    if (!is_draining_ || !has_source_ended_ || rows_->held() > 0)
       return;
     settings_.on_end(stopped_by_);
     self_->quit();
@@ -92,7 +91,7 @@ private:
     watch_waits();
     if (rows_->is_over_ceiling() && !std::exchange(is_over_, true))
       arm(stage::ceiling, ceiling_time);
-    if (!drain_.is_draining())
+    if (!is_draining_)
       if (const auto more = rows_->take_credit())
         tell(self_, parts_.claimer, credit{more});
     auto& counters = *settings_.counters;
@@ -164,7 +163,7 @@ private:
   /// @returns true when the row is due at once. A delayed retry that is due
   ///          before the next poll gets a wake of its own.
   bool comes_back(const settlement& end) {
-    if (is_delayed(end.what) && !drain_.is_draining()
+    if (is_delayed(end.what) && !is_draining_
         && end.delay < of().settings.poll_interval)
       wakes_.add(now() + end.delay);
     return end.what == event::release
@@ -172,7 +171,7 @@ private:
   }
 
   void look_again(bool is_due) {
-    if (is_due && !drain_.is_draining())
+    if (is_due && !is_draining_)
       tell(self_, parts_.claimer, wake{});
   }
 
@@ -200,7 +199,7 @@ private:
         break;
       case stage::drain_timeout: return ask_to_end();
       case stage::grace: abandon(); break;
-      case stage::source_ended: drain_.on_source_end(); break;
+      case stage::source_ended: has_source_ended_ = true; break;
     }
     advance();
   }
@@ -241,7 +240,7 @@ private:
   // -- the end ----------------------------------------------------------------
 
   void on_drain(drain_work d) {
-    if (drain_.begin()) {
+    if (!std::exchange(is_draining_, true)) {
       rows_->on_drain();
       give_up_outcomes(false);
       tell(self_, parts_.claimer, drain{});
@@ -253,7 +252,7 @@ private:
   }
 
   void ask_to_end() {
-    if (!drain_.ask_to_end())
+    if (std::exchange(has_asked_to_end_, true))
       return;
     if (parts_.workers)
       parts_.workers->stop_all(stop_reason::draining);
@@ -293,7 +292,9 @@ private:
   std::optional<call_timeouts> timeouts_;
   std::optional<lease_flow> rows_; ///< stays empty where sessions keep the rows
   wake_times wakes_;
-  drain_stages drain_;
+  bool is_draining_ = false;
+  bool has_asked_to_end_ = false;   ///< the running handlers
+  bool has_source_ended_ = false;   ///< no rows come any more
   std::optional<instant> watching_; ///< the timer for `stage::waits` fires then
   bool helping_ = false; ///< the timer for `stage::gathered` is armed
   bool is_over_ = false; ///< the timer for `stage::ceiling` is armed
