@@ -191,6 +191,7 @@ if(INBOX_VIRTUAL_TIME)
       actors/notify/probe_plan_test.cpp
       actors/notify/reopening_test.cpp
       actors/notify/wake_list_test.cpp
+      actors/runtime/pending_timers_test.cpp
       actors/service/control_actor_test.cpp
       actors/service/drain_order_test.cpp
       actors/service/metrics_test.cpp

@@ -325,12 +325,11 @@ std::uint32_t lease_flow::take_credit() {
   return credit_.give(in_hand(), soon);
 }
 
-std::optional<instant> lease_flow::next_due() const {
-  const auto due = std::min(
-    {rows_.next_due(), locks_.next_due().value_or(instant::max()),
-     with_workers_ > 0 ? std::min(restraint_.next_check(), line_->next_check())
-                       : instant::max()});
-  return due == instant::max() ? std::nullopt : std::optional{due};
+instant lease_flow::next_due() const {
+  return std::min({rows_.next_due(), locks_.next_due().value_or(instant::max()),
+                   with_workers_ > 0
+                     ? std::min(restraint_.next_check(), line_->next_check())
+                     : instant::max()});
 }
 
 /// Jobs that wait behind stuck handlers go back, for other processes to take.

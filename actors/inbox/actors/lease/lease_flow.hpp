@@ -65,8 +65,9 @@ public:
   }
   void on_repaid() noexcept { credit_.on_repaid(); }
 
-  /// When rows may start although nothing is reported.
-  std::optional<instant> next_due() const;
+  /// When rows may start although nothing is reported; `instant::max()` if
+  /// none.
+  instant next_due() const;
   void on_time(instant now);
 
   std::size_t held() const noexcept { return rows_.size(); }

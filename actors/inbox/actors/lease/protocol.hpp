@@ -202,8 +202,7 @@ struct supervise {
     calls_begin,   ///< handlers run on sessions of their own
     timeouts,      ///< look for handlers that run too long
     gathered,      ///< take what ended, and help with what still waits
-    waits,         ///< rows that waited for their time may start
-    due,           ///< delayed retries are due
+    waits,         ///< rows may start, or delayed retries are due
     ceiling,       ///< release what is beyond the prefetch
     drain_timeout, ///< ask the handlers to end
     grace,         ///< abandon those that did not

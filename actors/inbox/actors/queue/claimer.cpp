@@ -3,6 +3,7 @@
 #include "inbox/actors/queue/claim_log.hpp"
 #include "inbox/actors/queue/later_looks.hpp"
 #include "inbox/actors/queue/wake_delay.hpp"
+#include "inbox/actors/runtime/pending_timers.hpp"
 
 namespace inbox::actors {
 
@@ -103,7 +104,7 @@ private:
       case poll::timer::announced: return look_for_announced();
       case poll::timer::below: looks_below_ = false; return follow();
       case poll::timer::turn: loop_->on_wake(); return follow();
-      case poll::timer::step: steps_armed_.pop_back(); return follow();
+      case poll::timer::step: step_timers_.on_fired(); return follow();
       case poll::timer::worker:
       case poll::timer::offers: return follow();
       case poll::timer::patience: return on_patience();
@@ -111,7 +112,7 @@ private:
   }
 
   void on_slept() {
-    armed_.pop_back();
+    sleep_timers_.on_fired();
     if (!sleeps_until_)
       return;
     if (steady_now(self_) < *sleeps_until_)
@@ -150,15 +151,11 @@ private:
     arm();
   }
 
-  /// Sends a message only when none is under way that comes in time: CAF holds
-  /// a delayed one until then, so a new one for each wake would pile up. One
-  /// that comes early is armed again for the rest.
+  /// A timer that comes early is armed again for the rest.
   void arm() {
-    if (!armed_.empty() && armed_.back() <= *sleeps_until_)
-      return;
-    armed_.push_back(*sleeps_until_);
-    tell_after(self_, claimer{self_}, *sleeps_until_ - steady_now(self_),
-               poll{poll::timer::sleep});
+    if (sleep_timers_.add(*sleeps_until_))
+      tell_after(self_, claimer{self_}, *sleeps_until_ - steady_now(self_),
+                 poll{poll::timer::sleep});
   }
 
   void on_drain() {
@@ -370,10 +367,8 @@ private:
       next = policy()->next(now);
     }
     const auto until = std::get<claims::wait>(next).until;
-    if (until >= steps_armed_.back())
-      return;
-    steps_armed_.push_back(until);
-    tell_after(self_, claimer{self_}, until - now, poll{poll::timer::step});
+    if (step_timers_.add(until))
+      tell_after(self_, claimer{self_}, until - now, poll{poll::timer::step});
   }
 
   bool step() {
@@ -404,8 +399,8 @@ private:
   instant found_at_{};       ///< when a claim last brought jobs
   bool looks_below_ = false; ///< the timer for it is armed
   std::optional<instant> sleeps_until_;
-  std::vector<instant> armed_; ///< when its timers fire, the next one last
-  std::vector<instant> steps_armed_{instant::max()}; ///< as `armed_`
+  pending_timers sleep_timers_;
+  pending_timers step_timers_;
   bool is_draining_ = false;
   bool is_line_open_ = false;
   instant next_tick_{};     ///< of the line

@@ -1,7 +1,9 @@
 #include "inbox/actors/queue/supervisor.hpp"
 
+#include <set>
+
 #include "inbox/actors/lease/lease_flow.hpp"
-#include "inbox/actors/queue/wake_times.hpp"
+#include "inbox/actors/runtime/pending_timers.hpp"
 #include "inbox/store/pause.hpp"
 
 namespace inbox::actors {
@@ -10,6 +12,8 @@ namespace {
 
 /// How long rows beyond the ceiling have to get below it.
 constexpr duration ceiling_time = 100ms;
+/// The due times of delayed retries are rounded up, so that many share a wake.
+constexpr duration wake_step = 10ms;
 
 class supervisor_state {
 public:
@@ -75,6 +79,7 @@ private:
   void advance() {
     if (rows_->has_begun())
       feed();
+    watch_waits();
     if (!is_draining_ || !has_source_ended_ || rows_->held() > 0)
       return;
     settings_.on_end(stopped_by_);
@@ -88,7 +93,6 @@ private:
       tell(self_, parts_.claimer, recall{creditor{supervisor{self_}}});
     if (auto ends = rows_->take_ends(); !ends.empty())
       tell(self_, parts_.leaseholder, finish{std::move(ends)});
-    watch_waits();
     if (rows_->is_over_ceiling() && !std::exchange(is_over_, true))
       arm(stage::ceiling, ceiling_time);
     if (!is_draining_)
@@ -142,7 +146,6 @@ private:
     due_again |= of().description.is_fifo() && rows_->held() == 0;
     // The next job of each settled key may run now.
     due_again |= of().settings.ordered_by_key && has_freed_key;
-    arm_wake();
     advance();
     look_again(due_again);
   }
@@ -156,7 +159,7 @@ private:
       timeouts_->on_end(d);
     if (s.stopped_by)
       stop_by(*s.stopped_by);
-    arm_wake();
+    watch_waits();
     look_again(due_again);
   }
 
@@ -164,8 +167,10 @@ private:
   ///          before the next poll gets a wake of its own.
   bool comes_back(const settlement& end) {
     if (is_delayed(end.what) && !is_draining_
-        && end.delay < of().settings.poll_interval)
-      wakes_.add(now() + end.delay);
+        && end.delay < of().settings.poll_interval) {
+      const auto due = now() + end.delay;
+      wakes_.insert(due - due.time_since_epoch() % wake_step + wake_step);
+    }
     return end.what == event::release
            || (end.what == event::retry && end.delay == duration::zero());
   }
@@ -175,9 +180,10 @@ private:
       tell(self_, parts_.claimer, wake{});
   }
 
-  void arm_wake() {
-    if (const auto next = wakes_.to_arm())
-      arm(stage::due, *next - now());
+  void wake_for_retries() {
+    const auto later = wakes_.upper_bound(now());
+    look_again(later != wakes_.begin());
+    wakes_.erase(wakes_.begin(), later);
   }
 
   // -- time -------------------------------------------------------------------
@@ -192,9 +198,9 @@ private:
         rows_->collect(now());
         rows_->release_excess();
         break;
-      case stage::due: look_again(wakes_.take_due(now())); return arm_wake();
       case stage::waits:
-        watching_.reset();
+        wait_timers_.on_fired();
+        wake_for_retries();
         rows_->on_time(now());
         break;
       case stage::drain_timeout: return ask_to_end();
@@ -223,13 +229,13 @@ private:
     watch_calls();
   }
 
-  /// Arms a timer for the next row whose time to start comes by itself.
+  /// Arms a timer for the next row whose time to start comes by itself,
+  /// here or in the table.
   void watch_waits() {
-    const auto next = rows_->next_due();
-    if (!next || (watching_ && *watching_ <= *next))
-      return;
-    watching_ = next;
-    arm(stage::waits, *next - now());
+    const auto next = std::min(
+      rows_->next_due(), wakes_.empty() ? instant::max() : *wakes_.begin());
+    if (wait_timers_.add(next))
+      arm(stage::waits, next - now());
   }
 
   void on_lost(const leases_lost& l) {
@@ -291,13 +297,13 @@ private:
   std::optional<delivery_log> log_;
   std::optional<call_timeouts> timeouts_;
   std::optional<lease_flow> rows_; ///< stays empty where sessions keep the rows
-  wake_times wakes_;
+  std::set<instant> wakes_;        ///< when delayed retries are due
   bool is_draining_ = false;
-  bool has_asked_to_end_ = false;   ///< the running handlers
-  bool has_source_ended_ = false;   ///< no rows come any more
-  std::optional<instant> watching_; ///< the timer for `stage::waits` fires then
-  bool helping_ = false; ///< the timer for `stage::gathered` is armed
-  bool is_over_ = false; ///< the timer for `stage::ceiling` is armed
+  bool has_asked_to_end_ = false; ///< the running handlers
+  bool has_source_ended_ = false; ///< no rows come any more
+  pending_timers wait_timers_;    ///< for `stage::waits`
+  bool helping_ = false;          ///< the timer for `stage::gathered` is armed
+  bool is_over_ = false;          ///< the timer for `stage::ceiling` is armed
   std::optional<failure> stopped_by_;
 };
 
