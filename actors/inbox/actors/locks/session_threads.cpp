@@ -11,38 +11,6 @@ instant now() {
   return std::chrono::steady_clock::now();
 }
 
-/// Lends the session to a handler that writes in its row's transaction, for one
-/// call.
-class client_loan {
-public:
-  explicit client_loan(const session_work& of) {
-    if (!of.is_lent())
-      return;
-    on_ = of.session().direct.lock();
-    if (on_)
-      client_ = on_->lend();
-  }
-
-  /// Null when its row's transaction is none of the handler's business.
-  lent_client* get() const noexcept { return client_.get(); }
-
-  /// The handler has returned. What it must not do with its transaction fails
-  /// its row.
-  void end(call_end& call) {
-    if (auto fault = client_ ? client_->let_go() : std::nullopt)
-      call.answer = tl::make_unexpected(std::move(*fault));
-  }
-
-  /// Rows that it has added to queues.
-  std::vector<added_rows> added() const {
-    return client_ ? client_->added() : std::vector<added_rows>{};
-  }
-
-private:
-  std::shared_ptr<connection> on_; ///< outlives a call that is left to itself
-  std::unique_ptr<lent_client> client_;
-};
-
 } // namespace
 
 void session_threads::report_to(news_sink news, session_sink over) {
@@ -135,8 +103,11 @@ bool session_threads::call_each(session_work& work, worker_place& at) {
 bool session_threads::call(session_work& work,
                            std::vector<shared_delivery> rows,
                            worker_place& at) {
-  client_loan loan{work};
-  at.client = loan.get();
+  // A handler that writes in its row's transaction has the session for one
+  // call. The connection outlives a call that is left to itself.
+  const auto database = work.is_lent() ? work.session().direct.lock() : nullptr;
+  const auto client = database ? database->lend() : nullptr;
+  at.client = client.get();
   {
     const std::lock_guard lock{mutex_};
     at.rows = std::move(rows);
@@ -148,14 +119,17 @@ bool session_threads::call(session_work& work,
   else
     call_handler(at);
   auto ends = std::exchange(at.ends, {});
-  loan.end(ends.front());
+  // What a handler must not do with its transaction fails its row.
+  if (auto fault = client ? client->let_go() : std::nullopt)
+    ends.front().answer = tl::make_unexpected(std::move(*fault));
   {
     const std::lock_guard lock{mutex_};
     at.rows.clear();
     if (std::exchange(at.abandoned, false))
       return false;
   }
-  work.note(loan.added());
+  if (client)
+    work.note(client->added());
   for (const auto& end : ends)
     work.answer(end);
   tell_news(work);
