@@ -41,12 +41,11 @@ std::optional<std::uint32_t> remote_calls::capacity() const {
 /// The mutex is never held during a call of the line, which may answer at once.
 handled remote_calls::call(const delivery& job, const context& about) {
   const auto number = job.number();
-  waiting_call mine;
   std::unique_lock lock{mutex_};
   const auto workers = line_;
   if (!workers)
     return refuse(errc::interrupted, "the service has stopped");
-  waiting_[number] = &mine;
+  auto answer = waiting_[number].get_future();
   lock.unlock();
   const auto* trace = trace_scope::here();
   workers->run(
@@ -54,23 +53,17 @@ handled remote_calls::call(const delivery& job, const context& about) {
   {
     const std::stop_callback forward{
       about.stopping(), [&] { workers->stop(number, about.why()); }};
-    lock.lock();
-    mine.answered.wait(lock, [&mine] { return mine.answer.has_value(); });
-    waiting_.erase(number);
-    lock.unlock();
+    answer.wait();
   }
   workers->on_end(number);
-  return std::move(*mine.answer);
+  return answer.get();
 }
 
 void remote_calls::on_answers(std::vector<call_end>& answers) {
   const std::lock_guard lock{mutex_};
   for (auto& end : answers)
-    if (const auto found = waiting_.find(end.delivery);
-        found != waiting_.end() && !found->second->answer) {
-      found->second->answer = std::move(end.answer);
-      found->second->answered.notify_one();
-    }
+    if (const auto call = waiting_.extract(end.delivery))
+      call.mapped().set_value(std::move(end.answer));
 }
 
 void remote_calls::close() {
@@ -78,11 +71,8 @@ void remote_calls::close() {
   std::shared_ptr<worker_line> closed; // destroyed after the lock is released
   const std::lock_guard lock{mutex_};
   std::swap(closed, line_);
-  for (const auto& [number, call] : waiting_) {
-    if (!call->answer)
-      call->answer = refuse(errc::interrupted, "the handler did not stop");
-    call->answered.notify_one();
-  }
+  for (auto& [number, call] : std::exchange(waiting_, {}))
+    call.set_value(refuse(errc::interrupted, "the handler did not stop"));
 }
 
 std::uint32_t remote_threads::taken() const {

@@ -4,7 +4,7 @@
 // them, an actor or a worker node is called through a function that waits for
 // its answer.
 
-#include <condition_variable>
+#include <future>
 #include <map>
 
 #include "inbox/actors/workers/thread_workers.hpp"
@@ -32,11 +32,6 @@ public:
   void close();
 
 private:
-  struct waiting_call {
-    std::condition_variable answered;
-    std::optional<handled> answer;
-  };
-
   handled call(const delivery& job, const context& about);
   void on_answers(std::vector<call_end>& answers);
   std::shared_ptr<worker_line> line() const;
@@ -44,7 +39,7 @@ private:
   mutable std::mutex mutex_;
   std::shared_ptr<worker_line> line_; ///< null once it is closed
   std::shared_ptr<call_ends> ends_;
-  std::map<delivery_number, waiting_call*> waiting_;
+  std::map<delivery_number, std::promise<handled>> waiting_;
 };
 
 /// Threads that call through `remote_calls`. They take no more jobs than the
