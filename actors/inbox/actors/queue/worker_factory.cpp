@@ -57,21 +57,8 @@ void worker_factory::take(const actor_handler& actor) {
                                    .log = settings_.log,
                                    .on_death = on_death_});
   take_remote([this](std::shared_ptr<call_ends> ends) {
-    auto line = std::make_shared<async_line>(actor_, queue_.workers,
-                                             std::move(ends));
-    if (uses_line())
-      line->queue_ahead([&system = system_] { return system.clock().now(); });
-    return line;
-  });
-}
-
-void worker_factory::take(const own_workers& workers) {
-  take_remote([this, make = workers.line](std::shared_ptr<call_ends> ends) {
-    auto line = make(std::move(ends));
-    if (auto* async = dynamic_cast<async_line*>(line.get());
-        async != nullptr && async->has_process() && uses_line())
-      async->queue_ahead([&system = system_] { return system.clock().now(); });
-    return line;
+    return std::make_shared<async_line>(actor_, queue_.workers,
+                                        std::move(ends));
   });
 }
 
@@ -80,6 +67,10 @@ void worker_factory::take_remote(line_factory line) {
   line_ = [this](std::shared_ptr<call_ends> ends) {
     auto workers = remote_line_(std::move(ends));
     workers->record_in(path_);
+    // Neither an actor nor a process replies from within `start`.
+    if (auto* async = dynamic_cast<async_line*>(workers.get());
+        async != nullptr && (actor_ || async->has_process()))
+      async->queue_ahead([&system = system_] { return system.clock().now(); });
     return workers;
   };
 }

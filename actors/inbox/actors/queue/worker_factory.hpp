@@ -31,7 +31,7 @@ private:
   void take(const batch_handler& function) { function_ = function; }
   void take(const workflow_handler& function);
   void take(const actor_handler& actor);
-  void take(const own_workers& workers);
+  void take(const own_workers& workers) { take_remote(workers.line); }
   void take_remote(line_factory line);
 
   bool uses_line() const { return line_ && !path_->needs_function(); }
