@@ -104,13 +104,6 @@ public:
     return static_cast<bool>(actor_);
   }
 
-  template <class Message>
-  void send_after(duration wait, Message message) const {
-    const std::shared_lock lock{mutex_};
-    if (actor_)
-      tell_anonymously_after(actor_, wait, std::move(message));
-  }
-
 private:
   mutable std::shared_mutex mutex_;
   Actor actor_;

@@ -11,8 +11,8 @@ public:
 
   void start(job_timer timer) {
     monitor_actor(timer, settings_.name, settings_.on_death);
-    timer_.reset(std::move(timer));
     const std::lock_guard lock{mutex_};
+    timer_ = std::move(timer);
     run_after(settings_.first_delay);
   }
 
@@ -40,8 +40,7 @@ public:
     if (in_use_)
       in_use_->interrupt();
     ended_.wait(lock, [this] { return !is_running_; });
-    stop_actor(timer_.get());
-    timer_.reset();
+    stop_actor(std::exchange(timer_, nullptr));
   }
 
 private:
@@ -63,7 +62,7 @@ private:
 
   void run_after(duration delay) {
     if (delay != never)
-      timer_.send_after(std::max(delay, duration::zero()), tick{});
+      tell_anonymously_after(timer_, std::max(delay, duration::zero()), tick{});
   }
 
   std::optional<duration> call_job(connection* database,
@@ -81,8 +80,8 @@ private:
   }
 
   const settings settings_;
-  guarded_handle<job_timer> timer_;
   std::mutex mutex_; ///< guards the members below
+  job_timer timer_;  ///< null once the last run has ended
   std::condition_variable ended_;
   connection* in_use_ = nullptr;
   bool is_running_ = false;
