@@ -117,7 +117,6 @@ trouble_book::entry& trouble_book::keep(const delivery& d,
   if (!e.refused) {
     e.refused = end;
     e.seen.emplace(d);
-    ++refused_;
   }
   return e;
 }
@@ -153,7 +152,7 @@ void trouble_book::on_written(const settlement& end) {
 }
 
 std::optional<settlement> trouble_book::end_again(const delivery& d) {
-  if (refused_ == 0)
+  if (rows_.empty())
     return std::nullopt;
   const auto at = rows_.find(d.shared_id());
   if (at == rows_.end() || !at->second.refused)
@@ -166,7 +165,6 @@ std::optional<settlement> trouble_book::end_again(const delivery& d) {
                        && (e.is_away || e.stays);
   if (replays || !e.seen->is_before(now)) {
     e.refused.reset();
-    --refused_;
     e.is_away = false;
     e.stays = e.stays || !replays;
     return std::nullopt;
@@ -197,8 +195,6 @@ void trouble_book::forget(const value_view& id) {
   const auto at = rows_.find(value::copy_of(id));
   if (at == rows_.end())
     return;
-  if (at->second.refused)
-    --refused_;
   std::erase(order_, at->first);
   rows_.erase(at);
 }

@@ -43,7 +43,7 @@ public:
 
   /// Whether the row's end was refused.
   bool is_refused(const delivery& d) const {
-    const auto at = refused_ == 0 ? rows_.end() : rows_.find(d.shared_id());
+    const auto at = rows_.empty() ? rows_.end() : rows_.find(d.shared_id());
     return at != rows_.end() && at->second.refused;
   }
 
@@ -78,7 +78,6 @@ private:
   void forget(const value_view& id);
 
   std::size_t most_;
-  std::size_t refused_ = 0; ///< entries with such an end
   std::unordered_map<value, entry, value_hash> rows_;
   std::deque<value> order_; ///< oldest first; some may be forgotten already
 };
