@@ -9,19 +9,10 @@ namespace {
 /// Time that a stopping service gives to what is due.
 constexpr duration patience = 5s;
 
-outcome::kind kind_of(event end) noexcept {
-  switch (end) {
-    case event::ack: return outcome::kind::ack;
-    case event::discard: return outcome::kind::drop;
-    default: return outcome::kind::retry;
-  }
-}
-
 /// However a row comes back, it ends as `retry`.
-bool is_same(outcome::kind left_for, outcome::kind ended) noexcept {
-  return left_for == ended
-         || (ended == outcome::kind::retry && left_for != outcome::kind::ack
-             && left_for != outcome::kind::drop);
+bool is_same(outcome::kind left_for, event end) noexcept {
+  return (left_for == outcome::kind::ack) == (end == event::ack)
+         && (left_for == outcome::kind::drop) == (end == event::discard);
 }
 
 } // namespace
@@ -44,7 +35,7 @@ void after_calls::on_settled(const settlement& end, const settled& went) {
   const auto [first, last] = kept_.equal_range(end.delivery);
   for (auto at = first; at != last; ++at)
     if (went.went == settled::how::done && end.what != event::release
-        && is_same(at->second.end, kind_of(end.what)))
+        && is_same(at->second.end, end.what))
       run(std::move(at->second.run));
   kept_.erase(first, last);
   count_ = kept_.size();
