@@ -1,38 +1,28 @@
 #include "inbox/http/client.hpp"
 
-#include <mutex>
-
 #include "inbox/http/parallel_post.hpp"
+#include "inbox/transport/detail/idle_connections.hpp"
 
 namespace inbox::http {
 
 /// A multi handle owns its open connections and serves one thread at a time, so
 /// each call borrows one.
 struct client::state {
-  using multi_handle = std::unique_ptr<CURLM, decltype(&curl_multi_cleanup)>;
-
-  multi_handle borrow() {
-    const std::scoped_lock lock{mutex};
-    if (idle.empty()) {
-      multi_handle fresh{curl_multi_init(), curl_multi_cleanup};
-      curl_multi_setopt(fresh.get(), CURLMOPT_MAXCONNECTS,
-                        static_cast<long>(target.settings.max_parallel));
-      return fresh;
+  struct multi_handle {
+    expected<void> open(std::size_t connections) {
+      curl_multi_setopt(handle.get(), CURLMOPT_MAXCONNECTS,
+                        static_cast<long>(connections));
+      return {};
     }
-    auto last = std::move(idle.back());
-    idle.pop_back();
-    return last;
-  }
 
-  void give_back(multi_handle multi) {
-    const std::scoped_lock lock{mutex};
-    if (multi)
-      idle.push_back(std::move(multi));
-  }
+    bool is_open() const { return handle != nullptr; }
+
+    std::unique_ptr<CURLM, decltype(&curl_multi_cleanup)> handle{
+      curl_multi_init(), curl_multi_cleanup};
+  };
 
   endpoint target;
-  std::mutex mutex;
-  std::vector<multi_handle> idle;
+  detail::idle_connections<multi_handle> idle;
 };
 
 expected<client> client::make(std::string_view url,
@@ -64,9 +54,10 @@ std::vector<response> client::post(std::span<const request> requests,
 void client::post_each(std::span<const request> requests,
                        const std::stop_token& stop,
                        const response_callback& on_response) const {
-  auto multi = state_->borrow();
-  parallel_post{state_->target, multi.get(), requests, on_response}.run(stop);
-  state_->give_back(std::move(multi));
+  auto& [target, idle] = *state_;
+  auto multi = *idle.borrow(target.settings.max_parallel); // cannot fail
+  parallel_post{target, multi->handle.get(), requests, on_response}.run(stop);
+  idle.put_back(std::move(multi));
 }
 
 expected<void> client::check() const {

@@ -19,7 +19,7 @@ public:
     if (batch.empty())
       return {};
     const auto deadline = instant::clock::now() + timeout_;
-    auto borrowed = borrow();
+    auto borrowed = idle_.borrow(cluster_, timeout_);
     if (!borrowed)
       return std::vector(batch.size(),
                          send_result{.status = send_status::unavailable,
@@ -39,15 +39,6 @@ public:
   std::string description() const override { return cluster_.description(); }
 
 private:
-  expected<std::unique_ptr<producer>> borrow() {
-    if (auto last = idle_.take())
-      return last;
-    auto fresh = std::make_unique<producer>();
-    return fresh->open(cluster_, timeout_).map([&] {
-      return std::move(fresh);
-    });
-  }
-
   configuration cluster_;
   duration timeout_;
   detail::idle_connections<producer> idle_;

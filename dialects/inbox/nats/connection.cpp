@@ -80,7 +80,9 @@ std::string_view payload_of(const natsMsg& message) {
           static_cast<std::size_t>(natsMsg_GetDataLength(&message))};
 }
 
-expected<connection> connection::open(const address& target, duration timeout) {
+expected<void> connection::open(const address& target, duration timeout) {
+  description_ = target.description;
+  timeout_ = timeout;
   natsOptions* created = nullptr;
   auto status = natsOptions_Create(&created);
   const handle<natsOptions> options{created};
@@ -89,10 +91,9 @@ expected<connection> connection::open(const address& target, duration timeout) {
   natsConnection* connected = nullptr;
   if (status == NATS_OK)
     status = natsConnection_Connect(&connected, options.get());
-  connection result{target.description, timeout};
-  result.handle_.reset(connected);
+  handle_.reset(connected);
   if (status == NATS_OK)
-    return result;
+    return {};
   if (status == NATS_CONNECTION_AUTH_FAILED)
     return refuse(errc::login_refused,
                   target.description

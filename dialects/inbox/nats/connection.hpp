@@ -38,9 +38,10 @@ std::string_view payload_of(const natsMsg& message);
 class connection {
 public:
   /// @returns `errc::connect`, `errc::login_refused`.
-  static expected<connection> open(const address& target, duration timeout);
+  expected<void> open(const address& target, duration timeout);
 
   natsConnection* get() const { return handle_.get(); }
+  duration timeout() const { return timeout_; }
   bool is_open() const;
 
   /// The name of the stream that stores a subject.
@@ -58,12 +59,9 @@ public:
   tl::unexpected<failure> error(natsStatus status) const;
 
 private:
-  connection(std::string description, duration timeout)
-    : description_{std::move(description)}, timeout_{timeout} {}
-
   handle<natsConnection> handle_;
   std::string description_;
-  duration timeout_;
+  duration timeout_{};
 };
 
 } // namespace inbox::nats

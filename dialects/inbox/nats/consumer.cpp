@@ -54,23 +54,16 @@ std::string first_header(natsMsg& message, const char* name) {
 
 } // namespace
 
-pull_consumer::pull_consumer(connection server, const source_settings& settings)
-  : server_{std::move(server)},
-    settings_{settings},
-    name_{consumer_name(settings)} {}
+pull_consumer::pull_consumer(const source_settings& settings)
+  : settings_{settings}, name_{consumer_name(settings)} {}
 
-expected<std::unique_ptr<pull_consumer>>
-pull_consumer::open(const address& target, const source_settings& settings) {
-  auto server = connection::open(target, settings.timeout);
-  if (!server)
-    return tl::make_unexpected(server.error());
-  auto self = std::make_unique<pull_consumer>(std::move(*server), settings);
-  return self->server_.find_stream(settings.topic)
-    .and_then([&](std::string stream) {
-      self->stream_ = std::move(stream);
-      return self->bind();
-    })
-    .map([&] { return std::move(self); });
+expected<void> pull_consumer::open(const address& target) {
+  return server_.open(target, settings_.timeout)
+    .and_then([this] { return server_.find_stream(settings_.topic); })
+    .and_then([this](std::string stream) {
+      stream_ = std::move(stream);
+      return bind();
+    });
 }
 
 expected<handle<jsConsumerInfo>> pull_consumer::find_or_create() {

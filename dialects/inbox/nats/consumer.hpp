@@ -20,11 +20,10 @@ namespace inbox::nats {
 /// past their buffer when the messages of an earlier request arrive late.
 class pull_consumer {
 public:
-  /// Connects, and creates the consumer if it does not exist.
-  static expected<std::unique_ptr<pull_consumer>>
-  open(const address& target, const source_settings& settings);
+  explicit pull_consumer(const source_settings& settings);
 
-  pull_consumer(connection server, const source_settings& settings);
+  /// Connects, and creates the consumer if it does not exist.
+  expected<void> open(const address& target);
 
   /// Waits at most `wait` for the oldest unacknowledged messages.
   expected<std::vector<outgoing>> next(std::size_t limit, duration wait);

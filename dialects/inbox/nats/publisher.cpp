@@ -75,13 +75,10 @@ struct batch_publisher::progress {
   }
 };
 
-expected<std::unique_ptr<batch_publisher>>
-batch_publisher::open(const address& target, duration timeout) {
-  auto server = connection::open(target, timeout);
-  if (!server)
-    return tl::make_unexpected(server.error());
-  auto self = std::make_unique<batch_publisher>(std::move(*server), timeout);
-  return self->replies_.subscribe().map([&] { return std::move(self); });
+expected<void> batch_publisher::open(const address& target, duration timeout) {
+  return server_.open(target, timeout).and_then([this] {
+    return replies_.subscribe();
+  });
 }
 
 std::vector<send_result>
@@ -90,7 +87,7 @@ batch_publisher::send(std::span<const outgoing> batch,
                       const streaming_sink::result_callback& on_result) {
   progress state{.messages = batch,
                  .on_result = on_result,
-                 .deadline = std::chrono::steady_clock::now() + timeout_};
+                 .deadline = instant::clock::now() + server_.timeout()};
   state.results.reserve(batch.size());
   for (const auto& message : batch) {
     state.results.push_back(publish(message, state.results.size()));

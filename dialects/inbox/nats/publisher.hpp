@@ -18,11 +18,7 @@ std::optional<send_result> read_acknowledgement(std::string_view reply);
 /// but its wait can neither be stopped nor notice a lost connection.
 class batch_publisher {
 public:
-  static expected<std::unique_ptr<batch_publisher>> open(const address& target,
-                                                         duration timeout);
-
-  batch_publisher(connection server, duration timeout)
-    : server_{std::move(server)}, timeout_{timeout} {}
+  expected<void> open(const address& target, duration timeout);
 
   std::vector<send_result>
   send(std::span<const outgoing> batch, const std::stop_token& stop,
@@ -40,7 +36,6 @@ private:
   void fail_denied_subject(progress& batch);
 
   connection server_;
-  duration timeout_;
   reply_inbox replies_{server_};
   bool missed_reply_ = false;
 };

@@ -17,7 +17,11 @@ public:
                                   const result_callback& on_result) override {
     if (batch.empty())
       return {};
-    auto publisher = find_publisher(stop);
+    if (stop.stop_requested())
+      return std::vector<send_result>(
+        batch.size(), {.status = send_status::unavailable,
+                       .reason = "stopped before the message was sent"});
+    auto publisher = idle_.borrow(target_, timeout_);
     if (!publisher)
       return std::vector<send_result>(
         batch.size(),
@@ -33,13 +37,13 @@ public:
   }
 
   expected<void> check(std::span<const std::string> topics) override {
-    const auto server = connection::open(target_, timeout_);
-    if (!server)
-      return tl::make_unexpected(server.error());
+    connection server;
+    if (auto opened = server.open(target_, timeout_); !opened)
+      return opened;
     for (const auto& topic : topics) {
       if (const auto valid = check_subject(topic, false); !valid)
         return refuse(errc::no_route, valid.error().message());
-      if (const auto stream = server->find_stream(topic); !stream)
+      if (const auto stream = server.find_stream(topic); !stream)
         return tl::make_unexpected(stream.error());
     }
     return {};
@@ -48,9 +52,9 @@ public:
   std::vector<std::string>
   find_risks(std::span<const std::string> topics) override {
     std::vector<std::string> risks;
-    if (const auto server = connection::open(target_, timeout_))
+    if (connection server; server.open(target_, timeout_))
       for (const auto& topic : topics)
-        std::ranges::move(server->find_risks(topic), std::back_inserter(risks));
+        std::ranges::move(server.find_risks(topic), std::back_inserter(risks));
     return risks;
   }
 
@@ -59,15 +63,6 @@ public:
   std::string description() const override { return target_.description; }
 
 private:
-  expected<std::unique_ptr<batch_publisher>>
-  find_publisher(const std::stop_token& stop) {
-    if (stop.stop_requested())
-      return refuse(errc::closed, "stopped before the message was sent");
-    if (auto publisher = idle_.take())
-      return publisher;
-    return batch_publisher::open(target_, timeout_);
-  }
-
   address target_;
   duration timeout_;
   detail::idle_connections<batch_publisher> idle_;

@@ -43,8 +43,9 @@ public:
   bool has_read() const override { return consumer_ && consumer_->has_read(); }
 
   expected<void> check() override {
-    return connection::open(target_, settings_.timeout)
-      .and_then([this](const connection& server) {
+    connection server;
+    return server.open(target_, settings_.timeout)
+      .and_then([&] {
         for (auto& risk : server.find_risks(settings_.topic))
           notices_.push_back({.level = log_level::warning,
                               .text = std::move(risk),
@@ -64,10 +65,8 @@ private:
   expected<void> connect() {
     if (consumer_)
       return {};
-    return pull_consumer::open(target_, settings_)
-      .map([this](std::unique_ptr<pull_consumer> opened) {
-        consumer_ = std::move(opened);
-      });
+    auto fresh = std::make_unique<pull_consumer>(settings_);
+    return fresh->open(target_).map([&] { consumer_ = std::move(fresh); });
   }
 
   address target_;

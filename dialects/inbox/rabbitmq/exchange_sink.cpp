@@ -60,13 +60,14 @@ public:
   std::string description() const override { return broker_.description(); }
 
 private:
-  using channel_ptr = std::unique_ptr<confirm_channel>;
-
   confirm_channel::progress
   publish(std::span<const outgoing> batch, std::span<send_result> results,
           const time_limit& limit,
           const pending_confirms::callback& on_confirm) {
-    auto channel = borrow(limit);
+    if (limit.is_over())
+      return {.outcome = refuse(errc::connect,
+                                "the batch was cancelled or timed out")};
+    auto channel = idle_.borrow(broker_, limit);
     if (!channel)
       return {.outcome = tl::unexpected{channel.error()}};
     auto done = (*channel)->publish(batch, results, limit, on_confirm);
@@ -75,15 +76,6 @@ private:
     else if (!done.has_culprit)
       idle_.clear();
     return done;
-  }
-
-  expected<channel_ptr> borrow(const time_limit& limit) {
-    if (limit.is_over())
-      return refuse(errc::connect, "the batch was cancelled or timed out");
-    if (auto channel = idle_.take())
-      return channel;
-    auto fresh = std::make_unique<confirm_channel>();
-    return fresh->open(broker_, limit).map([&] { return std::move(fresh); });
   }
 
   address broker_;

@@ -4,13 +4,24 @@
 #include <mutex>
 #include <vector>
 
+#include "inbox/values/error.hpp"
+
 namespace inbox::detail {
 
 /// The connections of a sink that no batch is using. Any thread.
-/// @tparam Connection has `bool is_open() const`.
+/// @tparam Connection has `expected<void> open(...)` and `bool is_open()`.
 template <class Connection>
 class idle_connections {
 public:
+  /// An idle connection, or else a new one that is opened with the arguments.
+  template <class... Arguments>
+  expected<std::unique_ptr<Connection>> borrow(const Arguments&... arguments) {
+    if (auto idle = take())
+      return idle;
+    auto fresh = std::make_unique<Connection>();
+    return fresh->open(arguments...).map([&] { return std::move(fresh); });
+  }
+
   /// @returns the most recently used connection that is still open, or null.
   std::unique_ptr<Connection> take() {
     const std::lock_guard lock{mutex_};
