@@ -238,7 +238,6 @@ if(INBOX_REDIS)
       inbox/redis/link.cpp
       inbox/redis/subscriber.cpp
       inbox/redis/tls.cpp
-      inbox/redis/stream_connection.cpp
       inbox/redis/stream_entry.cpp
       inbox/redis/stream_sink.cpp
       inbox/redis/stream_source.cpp

@@ -1,5 +1,7 @@
 #include "inbox/redis/broker.hpp"
 
+#include <utility>
+
 #include "inbox/memory/receivers.hpp"
 #include "inbox/memory/session.hpp"
 #include "inbox/redis/kept_links.hpp"
@@ -22,14 +24,7 @@ public:
                                 .clock = settings_.clock},
         [to = links_, log = settings_.log](const outgoing& message) {
           return return_letter(message, *to, log);
-        })} {
-    if (where_.database != 0 && settings_.log)
-      settings_.log(
-        {log_level::warning,
-         "the database number in the Redis URL has no effect on Pub/Sub; use "
-         "different message names to keep applications apart",
-         {{"database", where_.description}}});
-  }
+        })} {}
 
   const inbox::dialect& speaks() const noexcept override { return dialect_; }
   std::unique_ptr<connection> connect() const override {
@@ -86,6 +81,13 @@ private:
 
 broker::broker(std::string_view url, broker_settings settings)
   : to_{read_address(url).map([&settings](address where) -> shared_database {
+      if (std::exchange(where.database, 0) != 0 && settings.log)
+        settings.log(
+          {.level = log_level::warning,
+           .text = "the database number in the Redis URL has no effect on "
+                   "Pub/Sub; use "
+                   "different message names to keep applications apart",
+           .fields = {{"database", where.description}}});
       return std::make_shared<const bus>(std::move(where), std::move(settings));
     })} {}
 

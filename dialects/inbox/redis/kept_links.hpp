@@ -1,11 +1,10 @@
 #pragma once
 
-#include <condition_variable>
-#include <mutex>
-#include <vector>
+#include <semaphore>
 
 #include "inbox/redis/broker.hpp"
 #include "inbox/redis/link.hpp"
+#include "inbox/transport/detail/idle_connections.hpp"
 
 namespace inbox::redis {
 
@@ -26,18 +25,14 @@ public:
   expected<void> check();
 
 private:
-  bool begin(instant until);
-  expected<link> find(instant until);
-  void end(expected<link> used);
+  expected<std::size_t> send(const outgoing& message, std::string_view octets,
+                             instant until);
 
   const address to_;
-  const std::size_t most_;
   const duration timeout_;
   const std::size_t max_message_bytes_;
-  std::mutex mutex_;
-  std::condition_variable ended_;
-  std::vector<link> idle_;
-  std::size_t sending_ = 0; ///< threads, `most_` at most
+  std::counting_semaphore<> free_; ///< connections that no thread is using
+  inbox::detail::idle_connections<link> idle_;
 };
 
 } // namespace inbox::redis

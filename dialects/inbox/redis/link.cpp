@@ -23,6 +23,17 @@ int milliseconds_until(instant until) noexcept {
   return static_cast<int>(std::clamp<std::int64_t>(left.count(), 0, 60'000));
 }
 
+/// Polls one socket. A stop shuts the socket down, which ends the poll.
+/// @returns the number of ready sockets, or a negative `errno`.
+int poll_socket(int socket, short events, instant until,
+                const std::stop_token& stop) {
+  const std::stop_callback interrupt{
+    stop, [socket] { ::shutdown(socket, SHUT_RDWR); }};
+  pollfd watched{.fd = socket, .events = events, .revents = 0};
+  const int ready = ::poll(&watched, 1, milliseconds_until(until));
+  return ready < 0 ? -errno : ready;
+}
+
 /// Each word with its length, so that it may hold any octets.
 std::string command_of(const std::vector<std::string_view>& words) {
   std::string all = '*' + std::to_string(words.size()) + "\r\n";
@@ -51,13 +62,14 @@ tl::unexpected<failure> refusal_of(std::string_view said) {
 
 } // namespace
 
-expected<link> link::open(const address& to, instant until, int wake) {
-  link l{wake};
-  const auto in = l.connect(to, until).and_then(
-    [&] { return l.log_in(to, until); });
+expected<void> link::open(const address& to, instant until,
+                          const std::stop_token& stop) {
+  stop_on(stop);
+  const auto in = connect(to, until).and_then(
+    [&] { return log_in(to, until); });
   to.refusals->record(in, instant::clock::now());
   if (in)
-    return l;
+    return select_database(to, until);
   const auto& why = in.error();
   if (why.code() == errc::closed || why.code() == errc::login_refused)
     return tl::make_unexpected(why);
@@ -126,6 +138,19 @@ expected<void> link::log_in(const address& to, instant until) {
                                .with_native(why.native()));
 }
 
+expected<void> link::select_database(const address& to, instant until) {
+  if (to.database == 0)
+    return {};
+  const auto number = std::to_string(to.database);
+  const auto selected = ask({"SELECT", number}, until);
+  if (selected)
+    return {};
+  return refuse(selected.error().native() == "ERR" ? errc::login_refused
+                                                   : errc::connect,
+                to.description + " cannot select database " + number + ": "
+                  + selected.error().message());
+}
+
 expected<void> link::send(const std::vector<std::string_view>& words,
                           instant until) {
   return send_encoded(command_of(words), until);
@@ -183,14 +208,13 @@ expected<reply> link::receive(instant until, std::size_t max_bytes) {
 
 expected<void> link::wait(short events, instant until) {
   for (;;) {
-    pollfd watched[] = {{context_->fd, events, 0}, {wake_, POLLIN, 0}};
-    const int ready = ::poll(watched, 2, milliseconds_until(until));
-    if (ready > 0 && watched[1].revents != 0)
+    const int ready = poll_socket(context_->fd, events, until, stop_);
+    if (stop_.stop_requested())
       return lose(errc::closed, "the service has stopped");
     if (ready > 0)
       return {};
-    if (ready < 0 && errno != EINTR)
-      return lose(errc::connection_lost, text_of(errno));
+    if (ready < 0 && ready != -EINTR)
+      return lose(errc::connection_lost, text_of(-ready));
     if (std::chrono::steady_clock::now() >= until)
       return lose(errc::timed_out, "the server did not respond in time");
   }
@@ -202,11 +226,11 @@ tl::unexpected<failure> link::lose(errc code, std::string why) {
   return refuse(code, std::move(why));
 }
 
-bool link::has_ended() const noexcept {
+bool link::is_open() const noexcept {
   if (!context_)
-    return true;
+    return false;
   pollfd asked{context_->fd, POLLIN, 0};
-  return ::poll(&asked, 1, 0) != 0;
+  return ::poll(&asked, 1, 0) == 0;
 }
 
 } // namespace inbox::redis

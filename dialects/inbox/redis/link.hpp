@@ -1,6 +1,7 @@
 #pragma once
 
 #include <memory>
+#include <stop_token>
 #include <vector>
 
 #include <hiredis/hiredis.h>
@@ -22,17 +23,21 @@ inline std::string_view bytes_of(const redisReply& value) {
 }
 
 /// A connection to a server whose every wait ends: with the answer, at an
-/// instant, or by a file that can be read. One thread at a time.
+/// instant, or at a stop. One thread at a time.
 ///
 /// Invariant: a wait that has failed closes it. An answer that came late would
 /// be taken for that of the next command.
 class link {
 public:
-  /// Connects and logs in. `until` does not bound the resolver of host names.
-  /// @param wake ends every wait with `errc::closed` once it can be read; -1
-  ///        for none.
-  /// @returns `errc::connect`, `errc::login_refused`.
-  static expected<link> open(const address& to, instant until, int wake = -1);
+  /// Connects, logs in and selects the address's database. `until` does not
+  /// bound the resolver of host names. Discard the link after a failure.
+  /// @param stop as for `stop_on`.
+  /// @returns `errc::connect`, `errc::login_refused`, `errc::closed`.
+  expected<void> open(const address& to, instant until,
+                      const std::stop_token& stop = {});
+
+  /// From now on, a stop of this token ends every wait with `errc::closed`.
+  void stop_on(const std::stop_token& stop) { stop_ = stop; }
 
   /// Sends a command. After a failure the server has not got all of it, and
   /// does nothing.
@@ -56,18 +61,18 @@ public:
     return send(words, until).and_then([&] { return receive(until); });
   }
 
-  /// Whether the connection is of no more use: closed by either side, or with
+  /// False if the connection is of no more use: closed by either side, or with
   /// something in it that nobody asked for. Only between command and answer.
-  bool has_ended() const noexcept;
+  bool is_open() const noexcept;
 
 private:
   struct close {
     void operator()(redisContext* c) const noexcept { redisFree(c); }
   };
 
-  explicit link(int wake) : wake_{wake} {}
   expected<void> connect(const address& to, instant until);
   expected<void> log_in(const address& to, instant until);
+  expected<void> select_database(const address& to, instant until);
   expected<short> write(std::string_view& rest);
   expected<void> read();
   expected<void> wait(short events, instant until);
@@ -75,7 +80,7 @@ private:
 
   std::unique_ptr<redisContext, close> context_;
   std::unique_ptr<tls_channel> tls_; ///< null without TLS
-  int wake_;
+  std::stop_token stop_;
 };
 
 } // namespace inbox::redis

@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "inbox/redis/stream_connection.hpp"
+#include "inbox/redis/stream_check.hpp"
 #include "inbox/redis/stream_entry.hpp"
 #include "inbox/redis/transport.hpp"
 #include "inbox/transport/detail/idle_connections.hpp"
@@ -41,10 +41,16 @@ public:
                                 const std::stop_token& stop) override {
     if (batch.empty())
       return {};
-    auto connection = idle_.take();
-    if (!connection)
-      connection = std::make_unique<stream_connection>();
-    auto results = send_on(*connection, batch, stop);
+    auto borrowed = idle_.borrow(target_.server, deadline(), stop);
+    if (!borrowed)
+      return std::vector<send_result>(
+        batch.size(),
+        {.status = send_status::unavailable,
+         .reason = borrowed.error().message(),
+         .is_login_refused = borrowed.error().code() == errc::login_refused});
+    auto& connection = *borrowed;
+    connection->stop_on(stop);
+    auto results = send_on(*connection, batch);
     // A new connection may reach another server, such as the new primary.
     if (std::ranges::count(results, send_status::unavailable,
                            &send_result::status)
@@ -57,12 +63,12 @@ public:
   }
 
   expected<void> check(std::span<const std::string> topics) override {
-    stream_connection connection;
-    auto checked = connection.connect(target_.server, deadline());
+    link connection;
+    auto checked = connection.open(target_.server, deadline());
     for (const auto& topic : topics)
       if (checked)
-        checked = connection.check_stream(topic, target_.create_streams,
-                                          deadline());
+        checked = check_stream(connection, topic, target_.create_streams,
+                               deadline());
     return checked;
   }
 
@@ -77,25 +83,16 @@ private:
     return std::chrono::steady_clock::now() + timeout_;
   }
 
-  std::vector<send_result> send_on(stream_connection& connection,
-                                   std::span<const outgoing> batch,
-                                   const std::stop_token& stop) const {
-    const auto interruption = connection.interrupt_on(stop);
-    if (auto ready = connection.connect(target_.server, deadline()); !ready)
-      return std::vector<send_result>(
-        batch.size(),
-        {.status = send_status::unavailable,
-         .reason = ready.error().message(),
-         .is_login_refused = ready.error().code() == errc::login_refused});
+  std::vector<send_result> send_on(link& connection,
+                                   std::span<const outgoing> batch) const {
     std::vector<send_result> results(batch.size());
     const auto until = deadline();
-    auto intact = connection.wire().send_encoded(pipeline_of(batch, results),
-                                                 until);
+    auto intact = connection.send_encoded(pipeline_of(batch, results), until);
     for (auto& result : results) {
       if (result.status == send_status::rejected)
         continue;
       const auto answer = intact.and_then(
-        [&] { return connection.wire().receive(until); });
+        [&] { return connection.receive(until); });
       result = result_of_xadd(answer);
       if (result.status == send_status::unknown)
         intact = tl::make_unexpected(answer.error());
@@ -126,7 +123,7 @@ private:
 
   stream_url target_;
   duration timeout_;
-  inbox::detail::idle_connections<stream_connection> idle_;
+  inbox::detail::idle_connections<link> idle_;
 };
 
 } // namespace

@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "inbox/redis/stream_connection.hpp"
+#include "inbox/redis/stream_check.hpp"
 #include "inbox/redis/stream_entry.hpp"
 #include "inbox/redis/transport.hpp"
 #include "inbox/transport/detail/batch_bytes.hpp"
@@ -46,15 +46,10 @@ public:
     ids_.clear();
     if (limit == 0 || stop.stop_requested())
       return {};
-    const bool is_new = !connection_ || !connection_->is_open();
-    if (is_new)
-      connection_.emplace();
-    auto batch = [&] {
-      const auto interruption = connection_->interrupt_on(stop);
-      return (is_new ? join_group() : expected<void>{})
-        .and_then([this] { return adopt_pending(); })
-        .and_then([&] { return read_oldest(limit, wait); });
-    }();
+    connection_.stop_on(stop);
+    auto batch = (connection_.is_open() ? expected<void>{} : join_group(stop))
+                   .and_then([this] { return adopt_pending(); })
+                   .and_then([&] { return read_oldest(limit, wait); });
     if (batch)
       return batch;
     auto error = disconnect(batch.error());
@@ -69,20 +64,19 @@ public:
   expected<void> acknowledge() override {
     if (ids_.empty())
       return {};
-    // A stop that came after the batch has made the connection unusable.
-    if (!connection_->is_open())
-      connection_.emplace();
-    const auto answer = connection_->connect(target_.server, deadline())
+    // A stop that came after the batch must not end its acknowledgement.
+    connection_.stop_on({});
+    const auto answer = (connection_.is_open() ? expected<void>{}
+                                               : reconnect({}))
                           .and_then([&] { return send_xack(); });
     ids_.clear();
     return answer ? expected<void>{} : disconnect(answer.error());
   }
 
   expected<void> check() override {
-    stream_connection connection;
-    return connection.connect(target_.server, deadline()).and_then([&] {
-      return connection.check_stream(settings_.topic, target_.create_streams,
-                                     deadline());
+    link probe;
+    return probe.open(target_.server, deadline()).and_then([&] {
+      return check_topic(probe);
     });
   }
 
@@ -102,7 +96,7 @@ private:
   }
 
   tl::unexpected<failure> disconnect(const failure& why) {
-    connection_.reset();
+    connection_ = {};
     ids_.clear();
     if (why.code() == errc::login_refused || why.code() == errc::no_route
         || why.code() == errc::connect)
@@ -110,14 +104,22 @@ private:
     return refuse(errc::connect, description() + ": " + why.message());
   }
 
-  expected<void> join_group() {
-    auto ready = connection_->connect(target_.server, deadline()).and_then([&] {
-      return connection_->check_stream(settings_.topic, target_.create_streams,
-                                       deadline());
-    });
+  expected<void> reconnect(const std::stop_token& stop) {
+    connection_ = {};
+    return connection_.open(target_.server, deadline(), stop);
+  }
+
+  expected<void> check_topic(link& server) const {
+    return check_stream(server, settings_.topic, target_.create_streams,
+                        deadline());
+  }
+
+  expected<void> join_group(const std::stop_token& stop) {
+    auto ready = reconnect(stop).and_then(
+      [this] { return check_topic(connection_); });
     if (!ready)
       return ready;
-    const auto created = connection_->ask(
+    const auto created = connection_.ask(
       {"XGROUP", "CREATE", settings_.topic, settings_.group, "0", "MKSTREAM"},
       deadline());
     // If the server refuses, the group usually exists. Otherwise the next
@@ -134,7 +136,7 @@ private:
       return {};
     next_adoption_ = instant::clock::now() + 5s;
     for (std::string cursor = "0"; cursor != "0-0" && !cursor.empty();) {
-      const auto claimed = connection_->ask(
+      const auto claimed = connection_.ask(
         {"XAUTOCLAIM", settings_.topic, settings_.group, shared_consumer,
          "10000", cursor, "COUNT", "1000", "JUSTID"},
         deadline());
@@ -173,10 +175,10 @@ private:
     if (!batch || batch->empty())
       return batch;
     // Another process may have taken older entries in the meantime.
-    const auto pending = connection_->ask({"XPENDING", settings_.topic,
-                                           settings_.group, "-", "+", "1",
-                                           shared_consumer},
-                                          deadline());
+    const auto pending = connection_.ask({"XPENDING", settings_.topic,
+                                          settings_.group, "-", "+", "1",
+                                          shared_consumer},
+                                         deadline());
     if (!pending)
       return tl::make_unexpected(pending.error());
     if (id_of(element_of(pending->get(), 0)) == ids_.front())
@@ -199,7 +201,7 @@ private:
     std::vector<std::string_view> command{"XACK", settings_.topic,
                                           settings_.group};
     command.insert(command.end(), ids_.begin(), ids_.end());
-    return connection_->ask(command, deadline());
+    return connection_.ask(command, deadline());
   }
 
   /// @param from "0" for pending entries, or ">" for new ones.
@@ -217,9 +219,9 @@ private:
     if (block > 0ms) // BLOCK 0 would wait for ever.
       command.insert(command.end(), {"BLOCK", milliseconds});
     command.insert(command.end(), {"STREAMS", settings_.topic, from});
-    auto& wire = connection_->wire();
-    return wire.send(command, deadline())
-      .and_then([&] { return wire.receive(deadline() + block, max_bytes); })
+    return connection_.send(command, deadline())
+      .and_then(
+        [&] { return connection_.receive(deadline() + block, max_bytes); })
       .map([this](const reply& streams) {
         return take(elements_of(element_of(element_of(streams.get(), 0), 1)));
       });
@@ -255,7 +257,7 @@ private:
 
   stream_url target_;
   source_settings settings_;
-  std::optional<stream_connection> connection_;
+  link connection_;
   std::vector<std::string> ids_; ///< the entries of the last batch
   std::vector<log_entry> notices_;
   instant next_adoption_;

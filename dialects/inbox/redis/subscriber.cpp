@@ -1,10 +1,7 @@
 #include "inbox/redis/subscriber.hpp"
 
-#include <poll.h>
-#include <sys/eventfd.h>
-#include <unistd.h>
-
 #include "inbox/redis/envelope.hpp"
+#include "inbox/values/waits/pass_time.hpp"
 
 namespace inbox::redis {
 
@@ -31,25 +28,15 @@ subscriber::subscriber(address to, const broker_settings& settings,
     timeout_{settings.timeout},
     log_{settings.log},
     into_{std::move(into)},
-    joined_{memory::subscribe(into_, queues, wake)},
-    wake_{::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)} {
+    joined_{memory::subscribe(into_, queues, wake)} {
   for (const auto& q : queues)
     queues_.emplace(q->of().group(), q);
 }
 
-subscriber::~subscriber() {
-  ::eventfd_write(wake_, 1);
-  if (thread_.joinable())
-    thread_.join();
-  ::close(wake_);
-}
-
 expected<void> subscriber::start() {
-  if (wake_ < 0)
-    return refuse(errc::connect, "too many files are open");
   return subscribe().and_then([this](link by) -> expected<void> {
     try {
-      thread_ = std::thread{&subscriber::run, this, std::move(by)};
+      thread_ = std::jthread{&subscriber::run, this, std::move(by)};
     } catch (const std::system_error& e) {
       return refuse(
         errc::invalid_setting,
@@ -66,13 +53,13 @@ expected<link> subscriber::subscribe() const {
   std::vector<std::string_view> words{"SUBSCRIBE"};
   for (const auto& each : queues_)
     words.push_back(each.first);
-  auto by = link::open(to_, until, wake_);
-  if (!by)
-    return by;
-  if (auto sent = by->send(words, until); !sent)
+  link by;
+  if (auto opened = by.open(to_, until, stop_.get_token()); !opened)
+    return tl::make_unexpected(opened.error());
+  if (auto sent = by.send(words, until); !sent)
     return tl::make_unexpected(sent.error());
   for (std::size_t i = 0; i < queues_.size(); ++i)
-    if (auto confirmed = by->receive(until); !confirmed)
+    if (auto confirmed = by.receive(until); !confirmed)
       return tl::make_unexpected(confirmed.error());
   return by;
 }
@@ -106,7 +93,7 @@ failure subscriber::listen(link& by) {
 
 /// @returns nothing when nobody needs it any more.
 std::optional<link> subscriber::subscribe_again() const {
-  for (auto delay = first_delay; pause(delay);
+  for (auto delay = first_delay; pass_time(delay, stop_.get_token());
        delay = std::min(2 * delay, last_delay))
     if (auto by = subscribe())
       return std::move(*by);
@@ -131,15 +118,9 @@ bool subscriber::take(const redisReply& said) {
       tell(log_level::warning,
            "nothing more is read from Redis until a full queue has room",
            given.error().to_string());
-    if (!pause(crowded_delay))
+    if (!pass_time(crowded_delay, stop_.get_token()))
       return false;
   }
-}
-
-/// @returns false when nobody needs it any more.
-bool subscriber::pause(std::chrono::milliseconds span) const {
-  pollfd watched{wake_, POLLIN, 0};
-  return ::poll(&watched, 1, static_cast<int>(span.count())) <= 0;
 }
 
 void subscriber::tell(log_level level, std::string text,

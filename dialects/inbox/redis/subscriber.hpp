@@ -18,9 +18,7 @@ public:
              std::shared_ptr<memory::store> into,
              std::span<const shared_statements> queues,
              const memory::news& wake);
-  ~subscriber();
-  subscriber(const subscriber&) = delete;
-  subscriber& operator=(const subscriber&) = delete;
+  ~subscriber() { stop_.request_stop(); }
 
   /// Once it returns, the server sends whatever is published.
   /// @returns as `link::open`; `errc::statement` when the server refuses.
@@ -32,7 +30,6 @@ private:
   failure listen(link& by);
   std::optional<link> subscribe_again() const;
   bool take(const redisReply& said);
-  bool pause(std::chrono::milliseconds span) const;
   void tell(log_level level, std::string text, std::string why = {}) const;
 
   const address to_;
@@ -42,8 +39,8 @@ private:
   std::map<std::string, shared_statements, std::less<>> queues_; ///< by name
   std::shared_ptr<void> joined_; ///< the mailboxes are there as long as this
   burst full_;
-  int wake_; ///< an eventfd by which the end of this ends every wait
-  std::thread thread_;
+  std::stop_source stop_; ///< ends every wait of `thread_`
+  std::jthread thread_;
 };
 
 } // namespace inbox::redis

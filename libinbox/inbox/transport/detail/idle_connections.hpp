@@ -22,18 +22,6 @@ public:
     return fresh->open(arguments...).map([&] { return std::move(fresh); });
   }
 
-  /// @returns the most recently used connection that is still open, or null.
-  std::unique_ptr<Connection> take() {
-    const std::lock_guard lock{mutex_};
-    while (!idle_.empty()) {
-      auto last = std::move(idle_.back());
-      idle_.pop_back();
-      if (last->is_open())
-        return last;
-    }
-    return nullptr;
-  }
-
   /// @pre no reply is outstanding on it.
   void put_back(std::unique_ptr<Connection> connection) {
     const std::lock_guard lock{mutex_};
@@ -48,6 +36,18 @@ public:
   }
 
 private:
+  /// @returns the most recently used connection that is still open, or null.
+  std::unique_ptr<Connection> take() {
+    const std::lock_guard lock{mutex_};
+    while (!idle_.empty()) {
+      auto last = std::move(idle_.back());
+      idle_.pop_back();
+      if (last->is_open())
+        return last;
+    }
+    return nullptr;
+  }
+
   std::mutex mutex_;
   std::vector<std::unique_ptr<Connection>> idle_;
 };
