@@ -34,16 +34,6 @@ int poll_socket(int socket, short events, instant until,
   return ready < 0 ? -errno : ready;
 }
 
-/// Each word with its length, so that it may hold any octets.
-std::string command_of(const std::vector<std::string_view>& words) {
-  std::string all = '*' + std::to_string(words.size()) + "\r\n";
-  for (const auto word : words) {
-    all.append("$").append(std::to_string(word.size())).append("\r\n");
-    all.append(word).append("\r\n");
-  }
-  return all;
-}
-
 /// What a server says instead of an answer begins with a word for programs. It
 /// repeats a command that it does not know, and that may hold a payload.
 tl::unexpected<failure> refusal_of(std::string_view said) {
@@ -61,6 +51,16 @@ tl::unexpected<failure> refusal_of(std::string_view said) {
 }
 
 } // namespace
+
+/// Each word with its length, so that it may hold any octets.
+void append_command(std::string& all,
+                    const std::vector<std::string_view>& words) {
+  all.append("*").append(std::to_string(words.size())).append("\r\n");
+  for (const auto word : words) {
+    all.append("$").append(std::to_string(word.size())).append("\r\n");
+    all.append(word).append("\r\n");
+  }
+}
 
 expected<void> link::open(const address& to, instant until,
                           const std::stop_token& stop) {
@@ -153,7 +153,9 @@ expected<void> link::select_database(const address& to, instant until) {
 
 expected<void> link::send(const std::vector<std::string_view>& words,
                           instant until) {
-  return send_encoded(command_of(words), until);
+  std::string command;
+  append_command(command, words);
+  return send_encoded(command, until);
 }
 
 expected<void> link::send_encoded(std::string_view rest, instant until) {

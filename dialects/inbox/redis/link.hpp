@@ -22,6 +22,10 @@ inline std::string_view bytes_of(const redisReply& value) {
   return {value.str, value.str ? static_cast<std::size_t>(value.len) : 0};
 }
 
+/// Appends a command in the server's protocol.
+void append_command(std::string& all,
+                    const std::vector<std::string_view>& words);
+
 /// A connection to a server whose every wait ends: with the answer, at an
 /// instant, or at a stop. One thread at a time.
 ///

@@ -1,5 +1,8 @@
 #include "inbox/redis/stream_entry.hpp"
 
+#include <list>
+
+#include "inbox/redis/link.hpp"
 #include "inbox/transport/detail/message_ids.hpp"
 
 namespace inbox::redis {
@@ -8,37 +11,6 @@ namespace {
 
 constexpr std::string_view payload_field = "payload";
 constexpr std::string_view header_prefix = "header:";
-
-/// Calls `add(word, prefix)` for each word of the command.
-template <class Add>
-void for_each_word(const outgoing& message, std::string_view check,
-                   const stream_url& target, Add add) {
-  const auto add_all = [&add](std::initializer_list<std::string_view> words) {
-    for (const auto word : words)
-      add(word, "");
-  };
-  add_all({"XADD", message.name});
-  if (!target.create_streams)
-    add_all({"NOMKSTREAM"});
-  if (target.max_length > 0)
-    add_all({"MAXLEN", "~", std::to_string(target.max_length)});
-  add_all({"*", payload_field, message.payload});
-  const bool has_id = !message.message_id.empty();
-  if (has_id)
-    add_all(
-      {message_id_header, message.message_id, detail::id_check_header, check});
-  if (message.partition_key)
-    add_all({message_key_header, *message.partition_key});
-  for (const auto& [name, value] : message.headers) {
-    if ((has_id && detail::is_id_header(name))
-        || (message.partition_key && name == message_key_header))
-      continue;
-    const bool clashes = name == payload_field
-                         || name.starts_with(header_prefix);
-    add(name, clashes ? header_prefix : "");
-    add(value, "");
-  }
-}
 
 /// An entry's id is only a millisecond and a counter, and so recurs in streams
 /// of the same name on other servers.
@@ -58,16 +30,30 @@ std::string position_id(const address& server, const std::string& stream,
 void append_xadd(std::string& pipeline, const outgoing& message,
                  const stream_url& target) {
   const auto check = detail::id_check(message.message_id, message.payload);
-  std::size_t words = 0;
-  for_each_word(message, check, target,
-                [&words](std::string_view, std::string_view) { ++words; });
-  pipeline.append("*").append(std::to_string(words)).append("\r\n");
-  for_each_word(
-    message, check, target,
-    [&](std::string_view word, std::string_view prefix) {
-      pipeline.append("$").append(std::to_string(prefix.size() + word.size()));
-      pipeline.append("\r\n").append(prefix).append(word).append("\r\n");
-    });
+  const auto max_length = std::to_string(target.max_length);
+  std::vector<std::string_view> words{"XADD", message.name};
+  if (!target.create_streams)
+    words.push_back("NOMKSTREAM");
+  if (target.max_length > 0)
+    words.insert(words.end(), {"MAXLEN", "~", max_length});
+  words.insert(words.end(), {"*", payload_field, message.payload});
+  const bool has_id = !message.message_id.empty();
+  if (has_id)
+    words.insert(words.end(), {message_id_header, message.message_id,
+                               detail::id_check_header, check});
+  if (message.partition_key)
+    words.insert(words.end(), {message_key_header, *message.partition_key});
+  std::list<std::string> prefixed_names; // `words` points into them
+  for (const auto& [name, value] : message.headers) {
+    if ((has_id && detail::is_id_header(name))
+        || (message.partition_key && name == message_key_header))
+      continue;
+    words.push_back(name);
+    if (name == payload_field || name.starts_with(header_prefix))
+      words.back() = prefixed_names.emplace_back(header_prefix).append(name);
+    words.push_back(value);
+  }
+  append_command(pipeline, words);
 }
 
 outgoing read_entry(const address& server, const std::string& stream,
