@@ -62,27 +62,15 @@ expected<void> confirm_channel::publish_one(const outgoing& message,
   broken_ = !outcome;
   if (!outcome || !alone)
     return outcome;
-  return await_confirms(limit).map([&] { largest_confirmed_ = size; });
-}
-
-expected<void> confirm_channel::write(const outgoing& message,
-                                      const time_limit& limit) {
-  const auto size = message.payload.size();
-  if (size > connection::room_bytes)
-    return write_large(message, limit);
-  return reserve(header_frame_bytes(message) + size, limit).and_then([&] {
-    std::string check;
-    const auto properties = properties_of(message, check, header_entries_);
-    return connection_.outcome_of(amqp_basic_publish(
-      connection_.handle(), the_channel, bytes_of(exchange_),
-      bytes_of(message.name), /*mandatory=*/1,
-      /*immediate=*/0, &properties, bytes_of(message.payload)));
+  return await_confirms(limit).map([&] {
+    largest_confirmed_ = size;
+    connection_.cork(true);
   });
 }
 
 /// Writes frame by frame, because `amqp_basic_publish` could block for ever.
-expected<void> confirm_channel::write_large(const outgoing& message,
-                                            const time_limit& limit) {
+expected<void> confirm_channel::write(const outgoing& message,
+                                      const time_limit& limit) {
   auto* state = connection_.handle();
   const auto send = [&](amqp_frame_t frame, std::size_t bytes) {
     frame.channel = the_channel;
@@ -97,7 +85,7 @@ expected<void> confirm_channel::write_large(const outgoing& message,
   amqp_frame_t frame{};
   frame.frame_type = AMQP_FRAME_METHOD;
   frame.payload.method = {.id = AMQP_BASIC_PUBLISH_METHOD, .decoded = &method};
-  auto outcome = send(frame, 1024);
+  auto outcome = send(frame, 32 + exchange_.size() + message.name.size());
 
   std::string check;
   auto properties = properties_of(message, check, header_entries_);
@@ -116,7 +104,7 @@ expected<void> confirm_channel::write_large(const outgoing& message,
   frame.frame_type = AMQP_FRAME_BODY;
   for (std::size_t at = 0; outcome && at < body.size(); at += step) {
     frame.payload.body_fragment = bytes_of(body.substr(at, step));
-    outcome = send(frame, step);
+    outcome = send(frame, frame.payload.body_fragment.len);
   }
   return outcome;
 }

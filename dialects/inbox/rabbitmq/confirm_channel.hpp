@@ -34,7 +34,6 @@ private:
   expected<void> publish_one(const outgoing& message, send_result& result,
                              const time_limit& limit);
   expected<void> write(const outgoing& message, const time_limit& limit);
-  expected<void> write_large(const outgoing& message, const time_limit& limit);
   expected<void> reserve(std::size_t bytes, const time_limit& limit);
   expected<void> await_confirms(const time_limit& limit);
   void on_frame(const amqp_frame_t& frame);
