@@ -1,10 +1,9 @@
 #include "inbox/rabbitmq/consumer.hpp"
 
-#include <condition_variable>
-
 #include "inbox/rabbitmq/properties.hpp"
 #include "inbox/transport/detail/batch_bytes.hpp"
 #include "inbox/transport/detail/message_ids.hpp"
+#include "inbox/values/waits/pass_time.hpp"
 
 namespace inbox::rabbitmq {
 
@@ -165,11 +164,9 @@ bool consumer::completes_message(const amqp_frame_t& frame) {
 void consumer::send_heartbeats(const std::stop_token& stop, duration interval) {
   amqp_frame_t frame{};
   frame.frame_type = AMQP_FRAME_HEARTBEAT;
-  std::condition_variable_any never;
-  std::unique_lock lock{mutex_};
-  while (!never.wait_for(lock, stop, interval,
-                         [&] { return stop.stop_requested(); }))
-    if (connection_.wait_for_room(time_limit::after(0s)))
+  while (pass_time(interval, stop))
+    if (const std::lock_guard lock{mutex_};
+        connection_.wait_for_room(time_limit::after(0s)))
       amqp_send_frame(connection_.handle(), &frame);
 }
 
