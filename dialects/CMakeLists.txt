@@ -259,7 +259,6 @@ if(INBOX_NATS)
       inbox/nats/consumer.cpp
       inbox/nats/message.cpp
       inbox/nats/publisher.cpp
-      inbox/nats/reply_inbox.cpp
       inbox/nats/sink.cpp
       inbox/nats/source.cpp
     HEADERS

@@ -4,6 +4,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "inbox/values/text/numbers.hpp"
+
 namespace inbox::nats {
 
 namespace {
@@ -80,18 +82,22 @@ std::string_view payload_of(const natsMsg& message) {
           static_cast<std::size_t>(natsMsg_GetDataLength(&message))};
 }
 
+/// libnats 3.4 can crash if a message arrives for a subscription that is being
+/// destroyed. Closing ends the thread that receives messages.
+connection::~connection() {
+  if (subscription_)
+    natsConnection_Close(get());
+}
+
 expected<void> connection::open(const address& target, duration timeout) {
   description_ = target.description;
   timeout_ = timeout;
-  natsOptions* created = nullptr;
-  auto status = natsOptions_Create(&created);
-  const handle<natsOptions> options{created};
+  handle<natsOptions> options;
+  auto status = natsOptions_Create(std::out_ptr(options));
   if (status == NATS_OK)
     status = configure(options.get(), target, timeout);
-  natsConnection* connected = nullptr;
   if (status == NATS_OK)
-    status = natsConnection_Connect(&connected, options.get());
-  handle_.reset(connected);
+    status = natsConnection_Connect(std::out_ptr(handle_), options.get());
   if (status == NATS_OK)
     return {};
   if (status == NATS_CONNECTION_AUTH_FAILED)
@@ -106,16 +112,57 @@ bool connection::is_open() const {
   return natsConnection_Status(get()) == NATS_CONN_STATUS_CONNECTED;
 }
 
+connection::arrival connection::ask(const std::string& subject,
+                                    const std::string& body) const {
+  arrival reply;
+  reply.status = natsConnection_RequestString(
+    std::out_ptr(reply.message), get(), subject.c_str(), body.c_str(),
+    to_milliseconds(timeout_));
+  return reply;
+}
+
+expected<void> connection::subscribe() {
+  natsInbox* name = nullptr;
+  if (const auto status = natsInbox_Create(&name); status != NATS_OK)
+    return error(status);
+  prefix_ = std::string{name} + ".";
+  natsInbox_Destroy(name);
+  const auto status = natsConnection_SubscribeSync(
+    std::out_ptr(subscription_), get(), (prefix_ + "*").c_str());
+  if (status != NATS_OK)
+    return error(status);
+  // Beyond its default of 64 MB, libnats would drop part of a batch.
+  natsSubscription_SetPendingLimits(subscription_.get(), -1, -1);
+  return {};
+}
+
+std::optional<std::uint64_t>
+connection::request_of(const natsMsg& reply) const {
+  const std::string_view subject{natsMsg_GetSubject(&reply)};
+  if (!subject.starts_with(prefix_))
+    return std::nullopt;
+  return leading_number<std::uint64_t>(subject.substr(prefix_.size()));
+}
+
+bool connection::has_messages() const {
+  std::uint64_t count = 0;
+  natsSubscription_QueuedMsgs(subscription_.get(), &count);
+  return count > 0;
+}
+
+connection::arrival connection::next(duration wait) {
+  arrival received;
+  received.status = natsSubscription_NextMsg(
+    std::out_ptr(received.message), subscription_.get(), to_milliseconds(wait));
+  return received;
+}
+
 expected<std::string>
 connection::find_stream(const std::string& subject) const {
   using json = nlohmann::json;
   const auto request = json{{"subject", subject}}.dump(
     -1, ' ', false, json::error_handler_t::replace);
-  natsMsg* received = nullptr;
-  const auto status = natsConnection_RequestString(
-    &received, get(), "$JS.API.STREAM.NAMES", request.c_str(),
-    to_milliseconds(timeout_));
-  const handle<natsMsg> reply{received};
+  const auto [status, reply] = ask("$JS.API.STREAM.NAMES", request);
   if (status != NATS_OK && status != NATS_NO_RESPONDERS)
     return error(status);
   auto body = reply ? json::parse(payload_of(*reply), nullptr, false) : json{};
@@ -147,12 +194,8 @@ tl::unexpected<failure> connection::error(natsStatus status) const {
 std::vector<std::string>
 connection::find_risks(const std::string& subject) const {
   const auto stream = find_stream(subject);
-  natsMsg* received = nullptr;
-  if (stream)
-    natsConnection_RequestString(&received, get(),
-                                 ("$JS.API.STREAM.INFO." + *stream).c_str(), "",
-                                 to_milliseconds(timeout_));
-  const handle<natsMsg> reply{received};
+  const auto reply = stream ? ask("$JS.API.STREAM.INFO." + *stream, "").message
+                            : nullptr;
   auto info = nlohmann::json::parse(reply ? payload_of(*reply) : "", nullptr,
                                     false);
   std::vector<std::string> risks;

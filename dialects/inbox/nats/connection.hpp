@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -37,12 +38,39 @@ std::string_view payload_of(const natsMsg& message);
 /// meantime, and send them after their batch has been given up.
 class connection {
 public:
+  /// What a wait has brought.
+  struct arrival {
+    natsStatus status = NATS_OK;
+    handle<natsMsg> message{}; ///< null unless the status is `NATS_OK`
+  };
+
+  ~connection();
+
   /// @returns `errc::connect`, `errc::login_refused`.
   expected<void> open(const address& target, duration timeout);
 
   natsConnection* get() const { return handle_.get(); }
   duration timeout() const { return timeout_; }
   bool is_open() const;
+
+  /// Sends one request and waits for its reply.
+  arrival ask(const std::string& subject, const std::string& body) const;
+
+  /// Begins to receive the replies to numbered requests.
+  expected<void> subscribe();
+
+  /// The subject for the replies to a request.
+  std::string subject_for(std::uint64_t request) const {
+    return prefix_ + std::to_string(request);
+  }
+
+  /// Nothing for a message of a stream, which keeps its own subject.
+  std::optional<std::uint64_t> request_of(const natsMsg& reply) const;
+
+  /// Whether `next` would return at once.
+  bool has_messages() const;
+
+  arrival next(duration wait);
 
   /// The name of the stream that stores a subject.
   /// @returns `errc::no_route` if there is none, or more than one.
@@ -60,6 +88,8 @@ public:
 
 private:
   handle<natsConnection> handle_;
+  handle<natsSubscription> subscription_;
+  std::string prefix_; ///< of the subjects for replies
   std::string description_;
   duration timeout_{};
 };

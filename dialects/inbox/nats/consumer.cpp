@@ -67,9 +67,10 @@ expected<void> pull_consumer::open(const address& target) {
 }
 
 expected<handle<jsConsumerInfo>> pull_consumer::find_or_create() {
-  jsConsumerInfo* info = nullptr;
-  auto status = js_GetConsumerInfo(&info, context_.get(), stream_.c_str(),
-                                   name_.c_str(), nullptr, nullptr);
+  handle<jsConsumerInfo> info;
+  auto status = js_GetConsumerInfo(std::out_ptr(info), context_.get(),
+                                   stream_.c_str(), name_.c_str(), nullptr,
+                                   nullptr);
   if (status == NATS_NOT_FOUND) {
     jsConsumerConfig config;
     jsConsumerConfig_Init(&config);
@@ -78,10 +79,9 @@ expected<handle<jsConsumerInfo>> pull_consumer::find_or_create() {
     config.DeliverPolicy = js_DeliverAll;
     config.AckPolicy = js_AckExplicit;
     config.AckWait = ack_wait.count();
-    status = js_AddConsumer(&info, context_.get(), stream_.c_str(), &config,
-                            nullptr, nullptr);
+    status = js_AddConsumer(std::out_ptr(info), context_.get(), stream_.c_str(),
+                            &config, nullptr, nullptr);
   }
-  handle<jsConsumerInfo> result{info};
   if (status != NATS_OK)
     return server_.error(status);
   if (info->Config->AckPolicy != js_AckExplicit)
@@ -93,16 +93,15 @@ expected<handle<jsConsumerInfo>> pull_consumer::find_or_create() {
     return refuse(errc::invalid_setting, "the NATS consumer " + name_
                                            + " reads the subject " + filter
                                            + "; choose another group");
-  return result;
+  return info;
 }
 
 expected<void> pull_consumer::bind() {
   jsOptions options;
   jsOptions_Init(&options);
   options.Wait = to_milliseconds(settings_.timeout);
-  jsCtx* context = nullptr;
-  auto status = natsConnection_JetStream(&context, server_.get(), &options);
-  context_.reset(context);
+  const auto status = natsConnection_JetStream(std::out_ptr(context_),
+                                               server_.get(), &options);
   if (status != NATS_OK)
     return server_.error(status);
   const auto info = find_or_create();
@@ -120,7 +119,7 @@ expected<void> pull_consumer::bind() {
                 .due = due,
                 .deadline = due + delay + settings_.timeout};
   }
-  return inbox_.subscribe();
+  return server_.subscribe();
 }
 
 /// With both `no_wait` and `expires`, the server waits for the first message
@@ -142,7 +141,7 @@ expected<void> pull_consumer::request(std::size_t limit, duration wait) {
                     + R"(,"expires":)"
                     + std::to_string(nanoseconds{wait}.count()) + "}";
   const auto status = natsConnection_PublishRequestString(
-    server_.get(), subject.c_str(), inbox_.subject_for(++request_).c_str(),
+    server_.get(), subject.c_str(), server_.subject_for(++request_).c_str(),
     body.c_str());
   if (status != NATS_OK)
     return server_.error(status);
@@ -150,7 +149,7 @@ expected<void> pull_consumer::request(std::size_t limit, duration wait) {
 }
 
 expected<bool> pull_consumer::take(duration wait) {
-  auto [status, message] = inbox_.next(wait);
+  auto [status, message] = server_.next(wait);
   if (status == NATS_TIMEOUT)
     return false;
   if (!message)
@@ -161,7 +160,7 @@ expected<bool> pull_consumer::take(duration wait) {
     fetched_[sequence] = std::move(message);
     return true;
   }
-  if (inbox_.request_of(*message) != request_)
+  if (server_.request_of(*message) != request_)
     return true;
   const auto code = first_header(*message, "Status");
   const auto reason = first_header(*message, "Description");
@@ -181,7 +180,7 @@ expected<void> pull_consumer::fetch(std::size_t limit, duration wait) {
   wait = std::max<duration>(wait, 5ms);
   const auto before = fetched_.size();
   expected<bool> has_more = true;
-  while (has_more && inbox_.has_messages())
+  while (has_more && server_.has_messages())
     has_more = take({});
   if (has_more && fetched_.size() == before)
     has_more = request(limit, wait).map([] { return true; });
@@ -234,14 +233,9 @@ expected<std::vector<outgoing>> pull_consumer::next(std::size_t limit,
 expected<void> pull_consumer::acknowledge() {
   for (; returned_ > 0; --returned_) {
     const auto* subject = natsMsg_GetReply(fetched_.begin()->second.get());
-    natsMsg* received = nullptr;
-    const auto status = returned_ > 1
-                          ? natsConnection_PublishString(server_.get(), subject,
-                                                         "+ACK")
-                          : natsConnection_RequestString(
-                            &received, server_.get(), subject, "+ACK",
-                            to_milliseconds(settings_.timeout));
-    const handle<natsMsg> confirmation{received};
+    const auto status = returned_ > 1 ? natsConnection_PublishString(
+                          server_.get(), subject, "+ACK")
+                                      : server_.ask(subject, "+ACK").status;
     if (status != NATS_OK)
       return server_.error(status);
     fetched_.erase(fetched_.begin());

@@ -3,7 +3,7 @@
 #include <map>
 #include <optional>
 
-#include "inbox/nats/reply_inbox.hpp"
+#include "inbox/nats/connection.hpp"
 #include "inbox/transport/settings.hpp"
 #include "inbox/values/outgoing.hpp"
 
@@ -57,7 +57,6 @@ private:
   std::string name_;
   std::string stream_;
   handle<jsCtx> context_;
-  reply_inbox inbox_{server_};
   std::uint64_t request_ = 0;           ///< the number of the last pull request
   std::optional<instant> silent_since_; ///< the first unanswered request
   std::optional<backlog> backlog_;

@@ -77,7 +77,7 @@ struct batch_publisher::progress {
 
 expected<void> batch_publisher::open(const address& target, duration timeout) {
   return server_.open(target, timeout).and_then([this] {
-    return replies_.subscribe();
+    return server_.subscribe();
   });
 }
 
@@ -119,7 +119,7 @@ send_result batch_publisher::publish(const outgoing& message,
   const auto limit = natsConnection_GetMaxPayload(server_.get());
   auto status = NATS_MAX_PAYLOAD;
   if (std::ssize(message.payload) <= limit) {
-    const auto copy = to_nats(message, replies_.subject_for(position));
+    const auto copy = to_nats(message, server_.subject_for(position));
     status = copy ? natsConnection_PublishMsg(server_.get(), copy.get())
                   : NATS_NO_MEMORY;
   }
@@ -136,9 +136,9 @@ send_result batch_publisher::publish(const outgoing& message,
 std::string batch_publisher::collect(progress& batch,
                                      const std::stop_token& stop) {
   while (batch.outstanding > 0) {
-    const auto [status, reply] = replies_.next(wait_slice);
+    const auto [status, reply] = server_.next(wait_slice);
     if (reply) {
-      const auto position = replies_.request_of(*reply);
+      const auto position = server_.request_of(*reply);
       if (auto result = read_acknowledgement(payload_of(*reply));
           result && position)
         batch.record(*position, std::move(*result));

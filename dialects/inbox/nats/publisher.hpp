@@ -3,7 +3,7 @@
 #include <span>
 #include <stop_token>
 
-#include "inbox/nats/reply_inbox.hpp"
+#include "inbox/nats/connection.hpp"
 #include "inbox/transport/streaming_sink.hpp"
 
 namespace inbox::nats {
@@ -36,7 +36,6 @@ private:
   void fail_denied_subject(progress& batch);
 
   connection server_;
-  reply_inbox replies_{server_};
   bool missed_reply_ = false;
 };
 
