@@ -8,6 +8,7 @@
 #include "inbox/actors/outbox/message_id.hpp"
 #include "inbox/actors/outbox/record_message.hpp"
 #include "inbox/delivery/detail/event_calls.hpp"
+#include "inbox/statements/bindings.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/store/mend.hpp"
 #include "inbox/table/detail/cells.hpp"
@@ -78,24 +79,10 @@ std::optional<value> records::read_id(std::string_view header) const {
                 : std::nullopt;
 }
 
-std::vector<value> records::values_of(const statement& s,
-                                      const bound_values& with) const {
-  std::vector<value> values;
-  auto next = with.ids.begin();
-  for (const auto& p : s.params)
-    switch (p.what) {
-      case placeholder::meaning::now: values.emplace_back(with.now); break;
-      case placeholder::meaning::group: values.emplace_back(name()); break;
-      case placeholder::meaning::id: values.push_back(with.id); break;
-      case placeholder::meaning::ids: values.push_back(*next++); break;
-      default: values.emplace_back(); // an outbox says no reasons
-    }
-  return values;
-}
-
 expected<execution> records::run(connection& on, const statement& s,
-                                 const bound_values& with) const {
-  return on.execute(s.text, values_of(s, with)).map_error([this](failure why) {
+                                 std::span<const value> ids,
+                                 time_point now) const {
+  return execute(on, s, of_, ids, now).map_error([this](failure why) {
     return std::move(why).on_table(of_.description.name().qualified());
   });
 }
@@ -133,12 +120,12 @@ expected<records::state> records::look(connection& on, const value& id,
                                        std::string_view payload,
                                        time_point now) const {
   if (has_custom(event::fetch))
-    return read_custom(on, event::fetch, {now, id})
+    return read_custom(on, event::fetch, {&id, 1}, now)
       .map([](const shared_rows& found) {
         return found->size() > 0 ? state::waiting : state::processed;
       });
   const bool marks = of_.description.has(column_role::processed_at);
-  const auto found = run(on, by_.state, {now, id});
+  const auto found = run(on, by_.state, {&id, 1}, now);
   // The id comes from a message, and may be none of this table's.
   if (!found)
     return found.error().code() == errc::wrong_type
@@ -157,7 +144,7 @@ expected<void> records::mark(connection& on, std::span<const value> ids,
                              event how, time_point now) const {
   if (has_custom(how)) {
     for (const auto& id : ids)
-      if (auto done = run_custom(on, how, {now, id}); !done)
+      if (auto done = run_custom(on, how, id, now); !done)
         return done;
     return {};
   }
@@ -165,7 +152,7 @@ expected<void> records::mark(connection& on, std::span<const value> ids,
     return {}; // it waits as it is
   for (const auto& size : by_.mark)
     for (; ids.size() >= size.ids; ids = ids.subspan(size.ids))
-      if (auto done = run(on, size.text, {now, {}, ids.first(size.ids)}); !done)
+      if (auto done = run(on, size.text, ids.first(size.ids), now); !done)
         return tl::make_unexpected(std::move(done.error()));
   return {};
 }
@@ -176,26 +163,24 @@ const custom_event* records::custom(event what) const {
 }
 
 expected<shared_rows> records::read_custom(connection& on, event what,
-                                           const bound_values& with) const {
+                                           std::span<const value> ids,
+                                           time_point now) const {
   const auto* query = std::get_if<rows_query>(&custom(what)->query);
   if (!query)
-    return run(on, by_.custom.at(what).front(), with).map([](execution found) {
-      return std::move(found.rows);
-    });
-  event_request request{.group = name(), .now = with.now};
-  if (what == event::fetch)
-    request.ids = {&with.id, 1};
+    return run(on, by_.custom.at(what).front(), ids, now)
+      .map([](execution found) { return std::move(found.rows); });
+  event_request request{.group = name(), .now = now, .ids = ids};
   return inbox::detail::call_in_transaction(on, *query, request);
 }
 
-expected<void> records::run_custom(connection& on, event how,
-                                   const bound_values& with) const {
+expected<void> records::run_custom(connection& on, event how, const value& id,
+                                   time_point now) const {
   if (const auto& call = custom(how)->call)
     return inbox::detail::call_in_transaction(
-      on, call, settlement{.what = how, .id = with.id, .held = {}});
+      on, call, settlement{.what = how, .id = id, .held = {}});
   return store::transact(on, [&]() -> expected<void> {
     for (const auto& s : by_.custom.at(how))
-      if (auto done = run(on, s, with); !done)
+      if (auto done = run(on, s, {&id, 1}, now); !done)
         return tl::make_unexpected(std::move(done.error()));
     return {};
   });
@@ -241,7 +226,7 @@ std::string records::derive_id(const outgoing& message, const value& id) const {
 
 expected<record_page> records::read_one(connection& on, const value& id,
                                         time_point now) const {
-  const auto found = run(on, by_.read, {{}, id});
+  const auto found = run(on, by_.read, {&id, 1}, now);
   record_page page;
   if (found && found->rows->size() > 0)
     page.records.push_back({id, message_in({found->rows, 0}, id, now)});
@@ -262,9 +247,9 @@ expected<record_page> records::read_page(connection& on,
     return recover(on, now);
   const bool by_age = !of_.description.has(column_role::retry_after)
                       && of_.description.has(column_role::created_at);
-  const auto ids = run(
-    on, after ? by_.next : by_.first,
-    {by_age ? now - resend_after_ : now, after.value_or(value{})});
+  const auto due_by = by_age ? now - resend_after_ : now;
+  const auto ids = after ? run(on, by_.next, {&*after, 1}, due_by)
+                         : run(on, by_.first, {}, due_by);
   if (!ids)
     return tl::make_unexpected(ids.error());
   record_page page;
@@ -287,7 +272,7 @@ expected<record_page> records::read_page(connection& on,
 }
 
 expected<record_page> records::recover(connection& on, time_point now) const {
-  const auto found = read_custom(on, event::recover, {now});
+  const auto found = read_custom(on, event::recover, {}, now);
   if (!found)
     return tl::make_unexpected(found.error());
   const auto& t = of_.description;

@@ -91,22 +91,16 @@ private:
       resend_after_{resend_after},
       source_{std::move(source)} {}
 
-  struct bound_values {
-    time_point now{};
-    value id{};
-    std::span<const value> ids{};
-  };
-  std::vector<value> values_of(const statement& s,
-                               const bound_values& with) const;
   expected<execution> run(connection& on, const statement& s,
-                          const bound_values& with) const;
-  expected<void> run_custom(connection& on, event how,
-                            const bound_values& with) const;
+                          std::span<const value> ids, time_point now) const;
+  expected<void> run_custom(connection& on, event how, const value& id,
+                            time_point now) const;
   /// The custom event for this database; null for none.
   const custom_event* custom(event what) const;
   /// Runs a custom fetch or recover, as SQL or as a function.
   expected<shared_rows> read_custom(connection& on, event what,
-                                    const bound_values& with) const;
+                                    std::span<const value> ids,
+                                    time_point now) const;
   expected<record_page> recover(connection& on, time_point now) const;
   expected<outgoing> message_in(const row& record, const value_view& id,
                                 time_point now) const;
