@@ -5,6 +5,7 @@
 
 #include "inbox/statements/bindings.hpp"
 #include "inbox/statements/conditions.hpp"
+#include "inbox/statements/insertion.hpp"
 #include "inbox/statements/plan_hints.hpp"
 
 namespace inbox::store {
@@ -133,6 +134,28 @@ expected<std::vector<row>> executor::rows(std::string_view text,
     for (std::size_t at = 0; at < found.rows->size(); ++at)
       all.emplace_back(found.rows, at);
     return all;
+  });
+}
+
+expected<std::vector<value>> executor::column(std::string_view text,
+                                              arguments values) const {
+  return run(text, values).map([](const execution& found) {
+    return first_values(*found.rows);
+  });
+}
+
+expected<std::string> executor::first_text(std::string_view text,
+                                           arguments values) const {
+  return rows(text, values).map([](const std::vector<row>& found) {
+    return found.empty() ? "" : text_at(found.front(), 0);
+  });
+}
+
+expected<std::uint64_t> executor::count(std::string_view text,
+                                        arguments values) const {
+  return run(text, values).map([](const execution& found) {
+    return static_cast<std::uint64_t>(
+      found.rows->at(0, 0).as_integer().value_or(0));
   });
 }
 

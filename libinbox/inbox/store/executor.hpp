@@ -90,6 +90,14 @@ struct executor {
   expected<void> execute(std::string_view text, arguments values = {}) const;
   expected<std::vector<row>> rows(std::string_view text,
                                   arguments values = {}) const;
+  /// The first cell of each row.
+  expected<std::vector<value>> column(std::string_view text,
+                                      arguments values = {}) const;
+  /// The first cell as text; empty for NULL, and if there is no row.
+  expected<std::string> first_text(std::string_view text,
+                                   arguments values) const;
+  /// The result of a `SELECT count(*)`.
+  expected<std::uint64_t> count(std::string_view text, arguments values) const;
   /// In `transact_pipelined`, the rows may come only with the next statement
   /// that returns a result, or with the commit.
   expected<void> read(std::string_view text, arguments values,

@@ -143,13 +143,10 @@ expected<std::vector<viewed_actor>> view_active_actors(const executor& tables,
 
 expected<std::string> read_agenda(const executor& tables,
                                   std::string_view run_id) {
-  return tables
-    .rows("SELECT result FROM {inbox_steps} WHERE run_id = ? AND kind = "
-          "'signal' AND name = ?",
-          {run_id, agenda_record})
-    .map([](const std::vector<row>& found) {
-      return found.empty() ? std::string{} : text_at(found.front(), 0);
-    });
+  return tables.first_text(
+    "SELECT result FROM {inbox_steps} WHERE run_id = ? AND kind = "
+    "'signal' AND name = ?",
+    {run_id, agenda_record});
 }
 
 } // namespace inbox::store

@@ -5,7 +5,6 @@
 
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/exact_text.hpp"
-#include "inbox/statements/insertion.hpp"
 #include "inbox/statements/plan_hints.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/durable/mail_view.hpp"
@@ -165,14 +164,13 @@ void count_idle_actors(const executor& tables, queue_stats& stats) {
   auto& delayed = stats.counts[static_cast<std::size_t>(job_state::delayed)];
   if (delayed == 0 || !holds_actors(tables))
     return;
-  const auto idle = tables.rows(
+  const auto idle = tables.count(
     "SELECT count(*) FROM {jobs} WHERE ? AND {unfinished} AND priority = -1 "
     "AND run_at > ?",
     {sql::of_group_for_range(*tables.of.jobs), host_now() + (max_delay / 2)});
   if (!idle)
     return;
-  stats.idle_actors = static_cast<std::uint64_t>(
-    idle->front().at(0).as_integer().value_or(0));
+  stats.idle_actors = *idle;
   delayed -= std::min(delayed, stats.idle_actors);
 }
 
@@ -181,13 +179,11 @@ expected<std::uint64_t> count_cancelled_actors(const executor& tables,
   if (!is_standard_table(*tables.of.jobs))
     return 0;
   return tables
-    .run(
+    .column(
       "SELECT id FROM {jobs} WHERE {in_queue} AND finished_at <= ? AND "
       "status = 'discarded' AND run_id IS NOT NULL AND unique_key LIKE '%/%'",
       {before})
-    .and_then([&tables](const execution& found) {
-      return find_actors(tables, first_values(*found.rows));
-    })
+    .and_then(std::bind_front(find_actors, tables))
     .map([](const auto& actors) { return std::uint64_t{actors.size()}; });
 }
 
@@ -241,20 +237,19 @@ expected<std::vector<row>> read_code_waits(const executor& tables,
 
 expected<void> end_code_waits(const executor& tables,
                               std::span<const value> ids, time_point now) {
-  const auto wake = [&](const execution& locked) {
-    const auto waiting = first_values(*locked.rows);
+  const auto wake = [&](std::span<const value> waiting) {
     return waiting.empty()
              ? expected<void>{}
              : tables.execute("UPDATE {jobs}? SET run_at = ? WHERE id IN (?)",
-                              {by_primary_key(tables.sql), now,
-                               std::span<const value>{waiting}});
+                              {by_primary_key(tables.sql), now, waiting});
   };
   return transact(tables.database, [&] {
     return tables
-      .run("SELECT id FROM {jobs}? WHERE id IN (?) AND {filter:unfinished} AND "
-           "run_at > ? AND last_error LIKE ??",
-           {by_primary_key(tables.sql), ids, now,
-            std::string{code_wait_prefix} + "%", for_update(tables.sql, true)})
+      .column(
+        "SELECT id FROM {jobs}? WHERE id IN (?) AND {filter:unfinished} AND "
+        "run_at > ? AND last_error LIKE ??",
+        {by_primary_key(tables.sql), ids, now,
+         std::string{code_wait_prefix} + "%", for_update(tables.sql, true)})
       .and_then(wake);
   });
 }
@@ -352,22 +347,19 @@ expected<void> promote_new_actors(const executor& tables, time_point now) {
   const auto promote = [&](std::span<const value> ids, std::size_t) {
     return transact(tables.database, [&] {
       return tables
-        .run(
+        .column(
           std::string{"SELECT id FROM {jobs}? WHERE id IN (?)"} + has_no_worker
             + "?",
           {by_primary_key(tables.sql), ids, now, for_update(tables.sql, true)})
-        .and_then([&tables](const execution& locked) {
-          return raise_priority(tables, first_values(*locked.rows));
-        });
+        .and_then(std::bind_front(raise_priority, tables));
     });
   };
   return tables
-    .run("SELECT id FROM {jobs} WHERE ? AND {unfinished} AND priority = 0 AND "
-         "run_at < ? ORDER BY {group}, priority, run_at, id LIMIT 1024",
-         {sql::of_group_for_range(*tables.of.jobs), now - 500ms})
-    .and_then([&](const execution& found) {
-      return in_chunks(first_values(*found.rows), promote);
-    });
+    .column(
+      "SELECT id FROM {jobs} WHERE ? AND {unfinished} AND priority = 0 AND "
+      "run_at < ? ORDER BY {group}, priority, run_at, id LIMIT 1024",
+      {sql::of_group_for_range(*tables.of.jobs), now - 500ms})
+    .and_then([&](const auto& ids) { return in_chunks(ids, promote); });
 }
 
 /// A job that waits for a retry has used an attempt.

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "inbox/statements/conditions.hpp"
-#include "inbox/statements/insertion.hpp"
 #include "inbox/statements/plan_hints.hpp"
 #include "inbox/store/durable/actors.hpp"
 #include "inbox/store/durable/set_aside.hpp"
@@ -17,23 +16,24 @@ namespace inbox::store {
 
 namespace {
 
-expected<execution> read_dead_runs(const executor& tables) {
+expected<std::vector<value>> read_dead_runs(const executor& tables) {
   const auto& queue = *tables.of.queue;
   if (const auto other = queue.dead_letter_table())
-    return tables.run("SELECT {run_id} FROM ? WHERE {run_id} IS NOT NULL",
-                      {*other});
+    return tables.column("SELECT {run_id} FROM ? WHERE {run_id} IS NOT NULL",
+                         {*other});
   const auto group = queue.dead_letter_group();
   if (group && !queue.description.has(column_role::status))
-    return tables.run("SELECT {run_id} FROM {jobs} WHERE {group} = ? AND "
-                      "{unfinished} AND {run_id} IS NOT NULL",
-                      {*group});
+    return tables.column("SELECT {run_id} FROM {jobs} WHERE {group} = ? AND "
+                         "{unfinished} AND {run_id} IS NOT NULL",
+                         {*group});
   const auto* indexed
     = is_standard_table(queue.description)
         ? " AND finished_at IS NOT NULL AND last_error IS NOT NULL"
         : "";
-  return tables.run("SELECT {run_id} FROM {jobs} WHERE {in_queue} AND {dead} "
-                    "AND {run_id} IS NOT NULL?",
-                    {sql::literal(indexed)});
+  return tables.column(
+    "SELECT {run_id} FROM {jobs} WHERE {in_queue} AND {dead} "
+    "AND {run_id} IS NOT NULL?",
+    {sql::literal(indexed)});
 }
 
 expected<std::uint64_t> count_dead_mail(const executor& tables) {
@@ -41,9 +41,7 @@ expected<std::uint64_t> count_dead_mail(const executor& tables) {
   // A table of dead letters may be missing, or lack the column.
   if (!runs && runs.error().code() == errc::schema)
     return 0;
-  return runs.and_then([&tables](const execution& found) {
-    return count_unread_of(tables, first_values(*found.rows));
-  });
+  return runs.and_then(std::bind_front(count_unread_of, tables));
 }
 
 /// An actor that has just been woken is likely to wait again.
@@ -173,13 +171,11 @@ expected<std::vector<value>> read_delayed_runs(const executor& tables,
                                                time_point now) {
   const std::string delayed = "SELECT {id} FROM {jobs} WHERE {run_id} IS NOT "
                               "NULL AND {retry_after} > ? AND ";
-  return (among.empty()
-            ? tables.run(delayed + "{in_queue} AND {unfinished}", {now})
-            : tables.run(
-              delayed
-                + "{filter:in_queue} AND {filter:unfinished} AND {id} IN (?)",
-              {now, among}))
-    .map([](const execution& found) { return first_values(*found.rows); });
+  if (among.empty())
+    return tables.column(delayed + "{in_queue} AND {unfinished}", {now});
+  return tables.column(
+    delayed + "{filter:in_queue} AND {filter:unfinished} AND {id} IN (?)",
+    {now, among});
 }
 
 /// A column of whole seconds could round `now` into the future.

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "inbox/statements/insertion.hpp"
 #include "inbox/statements/requests/job_keys.hpp"
 #include "inbox/statements/value_size.hpp"
 #include "inbox/store/column_arrays.hpp"
@@ -72,14 +71,14 @@ stored_reply to_stored_reply(const row& found) {
 /// lasts. Such a reply gets the window of other keys.
 expected<void> keep_replies_of_unread_mail(const executor& tables,
                                            time_point now) {
-  const auto unread = tables.run(
+  const auto unread = tables.column(
     "SELECT message_key FROM {inbox_messages} WHERE message_key LIKE ? AND "
     "message_key < ? AND topic <> ''",
     {std::string{node_key_prefix} + "%",
      node_key(now - node_key_lifetime, "")});
   if (!unread)
     return tl::make_unexpected(unread.error());
-  return in_chunks(first_values(*unread->rows), [&](auto keys, std::size_t) {
+  return in_chunks(*unread, [&](auto keys, std::size_t) {
     return tables.execute(
       "UPDATE {inbox_replies} SET expires_at = ? WHERE "
       "request_key IN (?) AND expires_at <= ?",

@@ -225,13 +225,8 @@ expected<bool> delete_aside(const executor& tables, const value& job_id,
 }
 
 expected<std::uint64_t> count_aside(const executor& tables) {
-  return tables
-    .rows("SELECT count(*) FROM {inbox_messages} WHERE run_id = ?",
-          {aside_run_id(tables)})
-    .map([](const std::vector<row>& found) {
-      return static_cast<std::uint64_t>(
-        found.front().at(0).as_integer().value_or(0));
-    });
+  return tables.count("SELECT count(*) FROM {inbox_messages} WHERE run_id = ?",
+                      {aside_run_id(tables)});
 }
 
 } // namespace inbox::store

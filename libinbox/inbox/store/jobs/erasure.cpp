@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "inbox/statements/conditions.hpp"
-#include "inbox/statements/insertion.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/durable/mail_view.hpp"
 #include "inbox/store/durable/set_aside.hpp"
@@ -103,13 +102,12 @@ expected<std::vector<value>> read_ids_with_key(const executor& tables,
                                       "unique_key; address the job by its id");
   const std::string select = "SELECT {id} FROM ? WHERE {unique_key} = ?";
   const auto& own = *tables.of.name;
-  return tables
-    .run(is_standard_table(queue.description)
-           ? select + " AND finished_at IS NULL UNION " + select
-               + " AND finished_at IS NOT NULL"
-           : select + " UNION " + select,
-         {own, unique_key, queue.dead_letter_table().value_or(own), unique_key})
-    .map([](const execution& found) { return first_values(*found.rows); });
+  return tables.column(
+    is_standard_table(queue.description)
+      ? select + " AND finished_at IS NULL UNION " + select
+          + " AND finished_at IS NOT NULL"
+      : select + " UNION " + select,
+    {own, unique_key, queue.dead_letter_table().value_or(own), unique_key});
 }
 
 expected<void> erasure::search(std::span<const erased_job> jobs) {

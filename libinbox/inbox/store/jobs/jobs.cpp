@@ -3,7 +3,6 @@
 #include <map>
 
 #include "inbox/statements/conditions.hpp"
-#include "inbox/statements/insertion.hpp"
 #include "inbox/statements/plan_hints.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/lock_waits.hpp"
@@ -176,10 +175,7 @@ expected<void> set_headers(const executor& tables, const value& id,
 }
 
 expected<std::string> read_payload(const executor& tables, const value& id) {
-  return tables.rows("SELECT {payload} FROM {jobs} WHERE {id} = ?", {id})
-    .map([](const std::vector<row>& found) {
-      return found.empty() ? "" : text_at(found.front(), 0);
-    });
+  return tables.first_text("SELECT {payload} FROM {jobs} WHERE {id} = ?", {id});
 }
 
 expected<bool> lock_unfinished(const executor& tables, const value& id) {
@@ -248,15 +244,10 @@ expected<std::uint64_t> count_newest(const executor& tables,
                                      const std::string& key, std::size_t rows,
                                      const std::string& condition) {
   const auto order = key.empty() ? "" : "ORDER BY " + key + " DESC";
-  return tables
-    .rows(
-      "SELECT count(*) FROM (SELECT ? FROM {jobs} ? LIMIT ?) AS newest WHERE ?",
-      {sql::literal(column), sql::literal(order),
-       sql::literal(std::to_string(rows)), sql::literal(condition)})
-    .map([](const std::vector<row>& found) {
-      return static_cast<std::uint64_t>(
-        found.front().at(0).as_integer().value_or(0));
-    });
+  return tables.count(
+    "SELECT count(*) FROM (SELECT ? FROM {jobs} ? LIMIT ?) AS newest WHERE ?",
+    {sql::literal(column), sql::literal(order),
+     sql::literal(std::to_string(rows)), sql::literal(condition)});
 }
 
 expected<bool> delay_first_due(const executor& tables, time_point now,
@@ -278,16 +269,15 @@ expected<bool> delay_first_due(const executor& tables, time_point now,
 
 expected<std::size_t> delete_older(const executor& tables, time_point before) {
   return tables
-    .run("SELECT {id} FROM {jobs} WHERE {created_at} < ? LIMIT 1000", {before})
-    .and_then([&](const execution& found) {
+    .column("SELECT {id} FROM {jobs} WHERE {created_at} < ? LIMIT 1000",
+            {before})
+    .and_then([&](const std::vector<value>& ids) {
       const auto remove = [&](std::span<const value> some, std::size_t) {
         return tables.execute(
           "DELETE FROM {jobs} WHERE {id} IN (?) AND {created_at} < ?",
           {some, before});
       };
-      return in_chunks(first_values(*found.rows), remove).map([&found] {
-        return found.rows->size();
-      });
+      return in_chunks(ids, remove).map([&ids] { return ids.size(); });
     });
 }
 

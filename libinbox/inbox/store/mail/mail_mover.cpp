@@ -283,12 +283,8 @@ expected<std::optional<std::string>> mail_mover::payload_of(const row& job) {
     return text_at(job, mail_payload);
   if (++large_payloads_ > most_large_payloads)
     return std::nullopt;
-  return tables_
-    .rows("SELECT payload FROM {jobs} WHERE id = ?",
-          {value::copy_of(job.at(mail_id))})
-    .map([](const std::vector<row>& found) {
-      return std::optional{found.empty() ? "" : text_at(found.front(), 0)};
-    });
+  return tables_.first_text("SELECT payload FROM {jobs} WHERE id = ?",
+                            {value::copy_of(job.at(mail_id))});
 }
 
 /// A job that another transaction has locked or deleted blocks its line.

@@ -15,11 +15,10 @@ namespace {
 
 expected<std::vector<value>> runs_with_mailbox(const executor& tables,
                                                std::span<const value> run_ids) {
-  return tables
-    .run("SELECT run_id FROM {inbox_steps} WHERE kind = 'mailbox' AND run_id "
-         "IN (?)",
-         {run_ids})
-    .map([](const execution& found) { return first_values(*found.rows); });
+  return tables.column(
+    "SELECT run_id FROM {inbox_steps} WHERE kind = 'mailbox' AND run_id "
+    "IN (?)",
+    {run_ids});
 }
 
 /// @param job its id, run id, unique key and partition key.
@@ -178,14 +177,9 @@ expected<std::uint64_t> count_left_mail(const executor& tables,
   const auto boxes = runs_with_mailbox(tables, {&run, 1});
   if (!boxes || boxes->empty())
     return boxes.map([](const auto&) { return std::uint64_t{0}; });
-  return tables
-    .rows(
-      "SELECT count(*) FROM {inbox_messages} WHERE run_id = ? AND topic <> ''",
-      {run})
-    .map([](const std::vector<row>& found) {
-      return static_cast<std::uint64_t>(
-        found.front().at(0).as_integer().value_or(0));
-    });
+  return tables.count(
+    "SELECT count(*) FROM {inbox_messages} WHERE run_id = ? AND topic <> ''",
+    {run});
 }
 
 expected<void> delete_mailboxes(const executor& tables,

@@ -216,12 +216,9 @@ expected<void> mark_routed(const executor& tables, std::span<const value> ids,
 
 expected<std::string> lock_undelivered(const executor& tables,
                                        const value& id) {
-  return tables
-    .rows("SELECT payload FROM {jobs} WHERE id = ? AND result IS NULL?",
-          {id, for_update(tables.sql, false)})
-    .map([](const std::vector<row>& found) {
-      return found.empty() ? "" : text_at(found.front(), 0);
-    });
+  return tables.first_text(
+    "SELECT payload FROM {jobs} WHERE id = ? AND result IS NULL?",
+    {id, for_update(tables.sql, false)});
 }
 
 expected<void> blank_mail(const executor& tables, const value& id) {

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <map>
 
-#include "inbox/statements/insertion.hpp"
 #include "inbox/store/workflows/children.hpp"
 #include "inbox/store/workflows/parent_address.hpp"
 
@@ -144,12 +143,10 @@ expected<void> reopen_dead_children(const executor& tables,
 expected<void> delete_fan_out(const executor& tables, const value& run_id,
                               std::string_view name) {
   return tables
-    .run(
+    .column(
       "SELECT fan_out_key FROM {inbox_fan_outs} WHERE run_id = ? AND name = ?",
       {run_id, name})
-    .and_then([&](const execution& found) {
-      return delete_by_keys(tables, first_values(*found.rows));
-    });
+    .and_then(std::bind_front(delete_by_keys, tables));
 }
 
 expected<void> delete_fan_outs(const executor& tables,
