@@ -8,30 +8,17 @@
 
 namespace inbox::detail {
 
-namespace {
-
-template <class Query>
-auto read_through(const table_access& access, Query query) {
-  std::invoke_result_t<Query, const store::executor&> result;
-  return access([&](const store::executor& tables) {
-           result = query(tables);
-           return result.map([](const auto&) {});
-         })
-    .and_then([&result] { return std::move(result); });
-}
-
-} // namespace
-
 expected<stored_state> read_state(const table_access& access,
                                   const std::string& unique_key) {
-  return read_through(access, [&unique_key](const store::executor& tables) {
-    return store::read_actor_state(tables, unique_key)
-      .map([&unique_key](store::actor_row row) {
-        return stored_state{.key = unique_key,
-                            .json = std::move(row.state),
-                            .version = row.version};
-      });
-  });
+  return store::query_through(
+    access, [&unique_key](const store::executor& tables) {
+      return store::read_actor_state(tables, unique_key)
+        .map([&unique_key](store::actor_row row) {
+          return stored_state{.key = unique_key,
+                              .json = std::move(row.state),
+                              .version = row.version};
+        });
+    });
 }
 
 expected<std::vector<stored_state>> list_states(const table_access& access,
@@ -41,18 +28,19 @@ expected<std::vector<stored_state>> list_states(const table_access& access,
     return refuse(errc::invalid_setting,
                   "the limit of a list is from 1 to 1000; read further pages "
                   "with actor_page::after");
-  return read_through(access, [&options](const store::executor& tables) {
-    const auto prefix = actor_key(*tables.of.queue, "");
-    return store::read_actor_page(tables, options.after, options.limit)
-      .map([&prefix](std::vector<store::actor_row> rows) {
-        std::vector<stored_state> page;
-        page.reserve(rows.size());
-        for (auto& row : rows)
-          page.push_back({.key = row.unique_key.substr(prefix.size()),
-                          .json = std::move(row.state)});
-        return page;
-      });
-  });
+  return store::query_through(
+    access, [&options](const store::executor& tables) {
+      const auto prefix = actor_key(*tables.of.queue, "");
+      return store::read_actor_page(tables, options.after, options.limit)
+        .map([&prefix](std::vector<store::actor_row> rows) {
+          std::vector<stored_state> page;
+          page.reserve(rows.size());
+          for (auto& row : rows)
+            page.push_back({.key = row.unique_key.substr(prefix.size()),
+                            .json = std::move(row.state)});
+          return page;
+        });
+    });
 }
 
 /// An actor that has not started has the default state.

@@ -200,15 +200,9 @@ private:
         nlohmann::json::accept(actor.state)
         && (actor.state[first] == '{' || actor.state[first] == '['))
       return false;
-    expected<bool> has_taken = false;
-    const auto take = [&](connection& database) {
-      has_taken = store::take_next_start(
-        {database, environment_.database->speaks(), job_.job().of()},
-        job_.job().shared_id(), actor.state);
-      return has_taken.map([](bool) {});
-    };
-    return environment_.with_connection(take, nullptr).and_then([&] {
-      return has_taken;
+    const auto& job = job_.job();
+    return environment_.query(job.of(), [&](const store::executor& tables) {
+      return store::take_next_start(tables, job.shared_id(), actor.state);
     });
   }
 

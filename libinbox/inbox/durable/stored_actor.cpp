@@ -231,19 +231,15 @@ expected<stored_actor> load_actor(const workflow_environment& environment,
                                   const delivery& job,
                                   std::optional<loaded_run> preloaded) {
   actor_reader reader{job, std::move(preloaded)};
-  const auto read = [&](connection& database) {
-    return reader.read({database, environment.database->speaks(), job.of()},
-                       environment.clock());
+  const auto read = [&](const store::executor& tables) {
+    return reader.read(tables, environment.clock());
   };
-  auto done = reader.needs_database()
-                ? environment.with_connection(read, nullptr)
-                : expected<void>{};
-  const auto check = [&](connection& database) {
-    return check_claimed_state(
-      {database, environment.database->speaks(), job.of()}, job);
-  };
+  auto done = reader.needs_database() ? environment.query(job.of(), read)
+                                      : expected<void>{};
   if (done && is_loaded_late(job, environment.clock()))
-    done = environment.with_connection(check, nullptr);
+    done = environment.query(job.of(), [&job](const store::executor& tables) {
+      return check_claimed_state(tables, job);
+    });
   return done.map([&reader] { return std::move(reader).take(); });
 }
 

@@ -24,17 +24,15 @@ expected<void> run_journal::start_run() {
     return {};
   const auto id = job_.job().shared_id();
   const value proposed{store::new_run_id()};
-  return environment_.with_connection(
-    [&](connection& database) {
-      return store::start_runs(tables(database), {&id, 1}, {&proposed, 1})
-        .and_then([this](std::vector<std::string> actual) -> expected<void> {
-          run_id_ = std::move(actual.front());
-          if (run_id_.empty())
-            return refuse(errc::interrupted, "the job was deleted");
-          return {};
-        });
-    },
-    nullptr);
+  return read([&](const store::executor& stored) {
+    return store::start_runs(stored, {&id, 1}, {&proposed, 1})
+      .and_then([this](std::vector<std::string> actual) -> expected<void> {
+        run_id_ = std::move(actual.front());
+        if (run_id_.empty())
+          return refuse(errc::interrupted, "the job was deleted");
+        return {};
+      });
+  });
 }
 
 expected<std::vector<step_record>> run_journal::load() const {
@@ -87,17 +85,15 @@ expected<void> run_journal::read_page(const std::string& topic,
   if (!reader.next.empty() || !reader.has_more)
     return {};
   return read([&](const store::executor& stored) {
-           return store::read_messages(stored, run_id_, topic, reader.last,
-                                       page, max_bytes)
-             .and_then([&](std::vector<store::stored_message> loaded) {
-               reader.has_more = loaded.size() == page;
-               std::ranges::move(loaded, std::back_inserter(reader.next));
-               return find_earlier_replies(
-                 stored, {{unique_key_of(job_.job()), &reader}});
-             })
-             .map([] { return true; });
-         })
-    .map([](bool) {});
+    return store::read_messages(stored, run_id_, topic, reader.last, page,
+                                max_bytes)
+      .and_then([&](std::vector<store::stored_message> loaded) {
+        reader.has_more = loaded.size() == page;
+        std::ranges::move(loaded, std::back_inserter(reader.next));
+        return find_earlier_replies(stored,
+                                    {{unique_key_of(job_.job()), &reader}});
+      });
+  });
 }
 
 /// A page leaves out the JSON of long messages.
@@ -232,10 +228,6 @@ expected<void> run_journal::write_in(connection& database, step_record record) {
     on_committed(*write); // or else the attempt ends
     fault_point("step_written");
   });
-}
-
-store::executor run_journal::tables(connection& database) const {
-  return {database, environment_.database->speaks(), job_.job().of()};
 }
 
 } // namespace inbox

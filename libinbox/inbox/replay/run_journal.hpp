@@ -22,14 +22,7 @@ public:
   /// Runs a query of the store on a borrowed connection.
   template <class Query>
   auto read(Query query) const {
-    std::invoke_result_t<Query, const store::executor&> result;
-    const auto work = [&](connection& database) {
-      result = query(tables(database));
-      return result.map([](const auto&) {});
-    };
-    return environment_.with_connection(work, nullptr).and_then([&result] {
-      return std::move(result);
-    });
+    return environment_.query(job_.job().of(), std::move(query));
   }
 
   expected<std::vector<step_record>> load() const;
@@ -87,7 +80,6 @@ private:
   expected<void> complete(const std::string& topic,
                           store::stored_message& message) const;
   expected<void> read_page(const std::string& topic, bool takes_requests);
-  store::executor tables(connection& database) const;
 
   const workflow_environment& environment_;
   const context& job_;

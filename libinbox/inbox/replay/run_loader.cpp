@@ -309,16 +309,12 @@ loaded_runs load_actors(const workflow_environment& environment,
   std::vector<shared_delivery> stored;
   std::ranges::copy_if(jobs, std::back_inserter(stored),
                        [](const auto& job) { return !job->direct(); });
-  loaded_runs runs;
-  const auto load = [&](connection& database) {
-    const store::executor tables{database, environment.database->speaks(),
-                                 jobs.front()->of()};
-    return load_batch(tables, stored, environment.clock)
-      .map([&runs](loaded_runs found) { runs = std::move(found); });
+  if (stored.empty())
+    return {};
+  const auto load = [&](const store::executor& tables) {
+    return load_batch(tables, stored, environment.clock);
   };
-  if (!stored.empty())
-    (void)environment.with_connection(load, nullptr);
-  return runs;
+  return environment.query(jobs.front()->of(), load).value_or(loaded_runs{});
 }
 
 } // namespace inbox

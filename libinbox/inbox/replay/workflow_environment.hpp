@@ -3,6 +3,7 @@
 #include "inbox/commit/workflows/step_write.hpp"
 #include "inbox/delivery/delivery.hpp"
 #include "inbox/delivery/tracer.hpp"
+#include "inbox/store/executor.hpp"
 #include "inbox/store/workflows/steps.hpp"
 #include "inbox/values/log.hpp"
 #include "inbox/workflow/workflow_handler.hpp"
@@ -36,6 +37,19 @@ struct workflow_environment {
   bool raises_priority = false;
   log_sink log{};                               ///< may be empty
   std::shared_ptr<message_observer> observer{}; ///< may be null
+
+  /// Runs a query of the store for that queue, on a borrowed connection.
+  template <class Query>
+  auto query(const subscription& queue, Query run) const {
+    const auto lend = [&](const auto& reader) {
+      return with_connection(
+        [&](connection& link) {
+          return reader(store::executor{link, database->speaks(), queue});
+        },
+        nullptr);
+    };
+    return store::query_through(lend, std::move(run));
+  }
 };
 
 } // namespace inbox

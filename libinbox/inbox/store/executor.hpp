@@ -135,6 +135,20 @@ expected<void> in_row_chunks(
   std::span<const value> values, std::size_t width,
   const std::function<expected<void>(std::span<const value>)>& work);
 
+/// Returns the result of a query, from an executor that is only lent.
+/// @param lend calls its argument with the executor, and returns any error.
+template <class Lender, class Query>
+auto query_through(const Lender& lend, Query query) {
+  std::invoke_result_t<Query, const executor&> result;
+  const auto run = [&](const executor& tables) -> expected<void> {
+    result = query(tables);
+    if (!result)
+      return tl::make_unexpected(result.error());
+    return {};
+  };
+  return lend(run).and_then([&result] { return std::move(result); });
+}
+
 /// Commits the open transaction if `done` has a value, and rolls it back
 /// otherwise.
 template <class T>
