@@ -28,19 +28,19 @@ expected<std::vector<stored_state>> list_states(const table_access& access,
     return refuse(errc::invalid_setting,
                   "the limit of a list is from 1 to 1000; read further pages "
                   "with actor_page::after");
-  return store::query_through(
-    access, [&options](const store::executor& tables) {
-      const auto prefix = actor_key(*tables.of.queue, "");
-      return store::read_actor_page(tables, options.after, options.limit)
-        .map([&prefix](std::vector<store::actor_row> rows) {
-          std::vector<stored_state> page;
-          page.reserve(rows.size());
-          for (auto& row : rows)
-            page.push_back({.key = row.unique_key.substr(prefix.size()),
-                            .json = std::move(row.state)});
-          return page;
-        });
-    });
+  const actor_filter filter{.after = options.after,
+                            .limit = static_cast<std::uint32_t>(options.limit)};
+  return store::query_through(access, [&filter](const store::executor& tables) {
+    return store::select_actor_range(tables, "payload", filter)
+      .map([&queue = *tables.of.queue](const std::vector<row>& actors) {
+        std::vector<stored_state> page;
+        for (const auto& actor : actors)
+          page.push_back({.key = store::text_at(actor, 1).substr(
+                            actor_key(queue, "").size()),
+                          .json = store::text_at(actor, 0)});
+        return page;
+      });
+  });
 }
 
 /// An actor that has not started has the default state.

@@ -262,8 +262,7 @@ expected<actor_row> read_actor_state(const executor& tables,
         return refuse(errc::no_such_job, "the job with the unique key \""
                                            + to_printable(unique_key, 100)
                                            + "\" has ended");
-      return actor_row{.unique_key = unique_key,
-                       .state = std::move(job.payload),
+      return actor_row{.state = std::move(job.payload),
                        .version = state_version(
                          parse_headers(job.headers).value_or(header_map{}))};
     });
@@ -290,22 +289,6 @@ expected<std::vector<row>> select_actor_range(const executor& tables,
                     return !text_at(job, job.size() - 1).starts_with(start);
                   });
   return found;
-}
-
-expected<std::vector<actor_row>> read_actor_page(const executor& tables,
-                                                 std::string_view after,
-                                                 std::size_t limit) {
-  return select_actor_range(tables, "payload",
-                            {.after = std::string{after},
-                             .limit = static_cast<std::uint32_t>(limit)})
-    .map([](const std::vector<row>& found) {
-      std::vector<actor_row> page;
-      page.reserve(found.size());
-      for (const auto& actor : found)
-        page.push_back(
-          {.unique_key = text_at(actor, 1), .state = text_at(actor, 0)});
-      return page;
-    });
 }
 
 expected<void> write_agenda(const executor& tables, std::string_view run_id,

@@ -71,7 +71,6 @@ expected<void> end_code_waits(const executor& tables,
                               std::span<const value> ids, time_point now);
 
 struct actor_row {
-  std::string unique_key{};
   std::string state{};
   std::uint32_t version = 0;
 };
@@ -85,11 +84,6 @@ expected<actor_row> read_actor_state(const executor& tables,
 expected<std::vector<row>> select_actor_range(const executor& tables,
                                               const char* columns,
                                               const actor_filter& filter);
-
-/// The queue's typed actors whose keys follow `after`, in the order of bytes.
-expected<std::vector<actor_row>> read_actor_page(const executor& tables,
-                                                 std::string_view after,
-                                                 std::size_t limit);
 
 /// Replaces what an `actor_agenda` has saved. @pre the actor's job is locked.
 expected<void> write_agenda(const executor& tables, std::string_view run_id,
