@@ -93,28 +93,30 @@ expected<void> add_actors(const executor& tables, std::span<const value> ids,
 
 /// The cancel has failed these requests, and they run after all. One that 0.3.0
 /// was retrying has its key in a record.
-expected<void> reopen_requests(const executor& tables, const row& actor) {
+expected<void> reopen_requests(const executor& tables, const row& actor,
+                               const promised_keys& promises_of) {
   const auto run_id = text_at(actor, 0);
-  return tables
-    .rows("SELECT message_key, NULL FROM {inbox_messages} WHERE run_id = ? AND "
-          "topic <> '' AND message_key IS NOT NULL UNION ALL SELECT NULL, "
-          "result FROM {inbox_steps} WHERE run_id = ? AND kind = 'message' AND "
-          "name = ?",
-          {run_id, run_id, "next\tkey"})
-    .and_then([&](const std::vector<row>& unread) {
-      expected<void> done;
-      for (auto next = unread.begin(); done && next != unread.end(); ++next) {
-        const auto recorded = nlohmann::json::parse(text_at(*next, 1), nullptr,
-                                                    false);
-        done = delete_failed_reply(
-          tables,
-          {.actor_key = text_at(actor, 1),
-           .request_key = recorded.is_string() ? recorded.get<std::string>()
-                                               : text_at(*next, 0)},
-          errc::job_failed);
-      }
-      return done;
-    });
+  const auto unread = tables.rows(
+    "SELECT message_key, NULL FROM {inbox_messages} WHERE run_id = ? AND "
+    "topic <> '' AND message_key IS NOT NULL UNION ALL SELECT NULL, "
+    "result FROM {inbox_steps} WHERE run_id = ? AND kind = 'message' AND "
+    "name = ?",
+    {run_id, run_id, "next\tkey"});
+  auto keys = unread.and_then([&](const auto&) { return promises_of(run_id); });
+  if (!keys)
+    return tl::make_unexpected(keys.error());
+  for (const auto& request : *unread) {
+    const auto recorded = nlohmann::json::parse(text_at(request, 1), nullptr,
+                                                false);
+    keys->push_back(recorded.is_string() ? recorded.get<std::string>()
+                                         : text_at(request, 0));
+  }
+  expected<void> done;
+  for (auto key = keys->begin(); done && key != keys->end(); ++key)
+    done = delete_failed_reply(
+      tables, {.actor_key = text_at(actor, 1), .request_key = *key},
+      errc::job_failed);
+  return done;
 }
 
 expected<void> check_key_is_unused(const executor& tables, const value& id,
@@ -202,18 +204,8 @@ expected<bool> restore_actor(const executor& tables, const value& id,
     .execute("UPDATE {jobs} SET status = 'pending', finished_at = NULL, "
              "attempts = 0, last_error = NULL, run_at = ? WHERE id = ?",
              {host_now(), id})
-    .and_then([&] { return reopen_requests(tables, found->front()); })
-    .and_then([&] { return promises_of(text_at(found->front(), 0)); })
-    .and_then([&](const std::vector<std::string>& keys) {
-      for (const auto& key : keys)
-        done = done.and_then([&] {
-          return delete_failed_reply(
-            tables,
-            {.actor_key = text_at(found->front(), 1), .request_key = key},
-            errc::job_failed);
-        });
-      return done;
-    })
+    .and_then(
+      [&] { return reopen_requests(tables, found->front(), promises_of); })
     .map([] { return true; });
 }
 
