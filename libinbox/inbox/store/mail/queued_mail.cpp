@@ -1,5 +1,7 @@
 #include "inbox/store/mail/queued_mail.hpp"
 
+#include <format>
+
 #include "inbox/statements/plan_hints.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail/signal_request.hpp"
@@ -21,11 +23,6 @@ constexpr auto insert_mail_text
   = "INSERT INTO {jobs} (queue, partition_key, unique_key, payload, headers, "
     "run_at, created_at) VALUES ";
 
-std::string with_digits(std::int64_t number, std::size_t digits) {
-  const auto text = std::to_string(number);
-  return std::string(digits - std::min(digits, text.size()), '0') + text;
-}
-
 /// @param receiver as `receiver_in` returns it.
 std::string prefix_of(std::string_view receiver) {
   return std::string{mail_key_start} + stable_hash{}.add_bytes(receiver).hex();
@@ -34,9 +31,9 @@ std::string prefix_of(std::string_view receiver) {
 /// @param index orders the messages of one time.
 std::string new_mail_key(std::string_view partition_key, char mark,
                          time_point time, std::int64_t index = 0) {
-  return prefix_of(receiver_in(partition_key)) + mark
-         + with_digits(time.time_since_epoch().count(), time_digits)
-         + with_digits(index, 7) + new_run_id().substr(0, 12);
+  return std::format(
+    "{}{}{:0{}}{:07}{:.12}", prefix_of(receiver_in(partition_key)), mark,
+    time.time_since_epoch().count(), time_digits, index, new_run_id());
 }
 
 } // namespace
@@ -123,8 +120,8 @@ run_query mail_by_key(const dialect& sql, std::string columns,
 }
 
 std::string last_due_key(const std::string& prefix, time_point now) {
-  return prefix + ";"
-         + with_digits(now.time_since_epoch().count() + 1, time_digits);
+  return std::format("{};{:0{}}", prefix, now.time_since_epoch().count() + 1,
+                     time_digits);
 }
 
 run_query mail_by_partition(const dialect& sql, const table& jobs,
