@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "inbox/statements/conditions.hpp"
 #include "inbox/statements/value_size.hpp"
 #include "inbox/store/column_arrays.hpp"
 #include "inbox/store/key_match.hpp"
