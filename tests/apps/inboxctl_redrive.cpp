@@ -97,12 +97,14 @@ CAF_TEST(a cancel of many jobs ends only unclaimed ones of its queue at once) {
 }
 
 CAF_TEST(each state that is printed selects its jobs) {
-  with_jobs(4, [](const place& at) {
+  with_jobs(5, [](const place& at) {
     at.run({"cancel", "q", "1"});
     update(at, "status = 'discarded', finished_at = '2020-01-02 00:00:00', "
                "last_error = 'expired at noon' WHERE id = 2");
     update(at, "status = 'done', finished_at = run_at WHERE id = 3");
     update(at, "run_at = '2099-01-01 00:00:00' WHERE id = 4");
+    update(at, "status = 'discarded', finished_at = '2020-01-01 00:00:00', "
+               "last_error = 'the card has expired' WHERE id = 5");
     at.run({"enqueue", "parts", "--payload", "x", "--then", "q"});
     const auto parent = at.sql(
                             "SELECT max(id) FROM @inbox_jobs WHERE queue = 'q'")
@@ -110,8 +112,8 @@ CAF_TEST(each state that is printed selects its jobs) {
                           .to_display();
     CAF_CHECK_EQUAL(listed_ids(at, {"--state", "cancelled"}), "1");
     CAF_CHECK_EQUAL(listed_ids(at, {"--state", "expired"}), "2");
-    CAF_CHECK_EQUAL(listed_ids(at, {"--state", "dropped"}), "2");
-    CAF_CHECK_EQUAL(listed_ids(at, {"--state", "discarded"}), "1 2");
+    CAF_CHECK_EQUAL(listed_ids(at, {"--state", "dropped"}), "5");
+    CAF_CHECK_EQUAL(listed_ids(at, {"--state", "discarded"}), "1 2 5");
     CAF_CHECK_EQUAL(listed_ids(at, {"--state", "waiting"}), parent);
     CAF_CHECK_EQUAL(listed_ids(at, {"--state", "unfinished"}), parent + " 4");
     CAF_CHECK_EQUAL(

@@ -59,8 +59,6 @@ bool is_in_substate(const std::string& name, const job_summary& job,
                     const inbox::workflow_status& status) {
   if (name == "discarded")
     return job.is_discarded;
-  if (name == "dropped")
-    return job.is_discarded && !status.is_cancelled;
   return state_name(job, status) == name;
 }
 
