@@ -43,6 +43,9 @@ inline value to_time_value(const value_view& cell) {
   return time ? value{*time} : value::copy_of(cell);
 }
 
+/// Sums rows of state, attempt, count and greatest age, by their states.
+queue_stats sum_job_counts(const row_set& rows);
+
 /// The error for the exception that is being handled.
 failure callback_failure();
 

@@ -1,7 +1,5 @@
 #include "inbox/admin/job_counter.hpp"
 
-#include <algorithm>
-
 #include "inbox/admin/call.hpp"
 #include "inbox/statements/bindings.hpp"
 #include "inbox/store/durable/actors.hpp"
@@ -14,21 +12,6 @@ namespace {
 
 std::uint64_t& jobs_in_state(queue_stats& stats, job_state state) {
   return stats.counts[static_cast<std::size_t>(state)];
-}
-
-/// Sums rows of state, attempt, count and greatest age.
-queue_stats sum_unfinished(const row_set& rows) {
-  queue_stats stats;
-  for (std::size_t at = 0; at < rows.size(); ++at) {
-    const auto name = rows.at(at, 0).as_text().value_or("");
-    const auto state = parse_job_state(name).value_or(job_state::delayed);
-    jobs_in_state(stats, state) += to_count(rows.at(at, 2));
-    const auto age = rows.at(at, 3).as_real();
-    if (state == job_state::ready && age)
-      stats.oldest_ready_seconds = std::max(
-        stats.oldest_ready_seconds.value_or(0), *age);
-  }
-  return stats;
 }
 
 } // namespace
@@ -97,7 +80,7 @@ expected<queue_stats> job_counter::count(connection& link,
 
 queue_stats job_counter::read(count_scope scope, const row_set& result) {
   if (scope == count_scope::unfinished)
-    return sum_unfinished(result);
+    return sum_job_counts(result);
   queue_stats stats;
   if (result.size() == 0)
     return stats;

@@ -23,26 +23,20 @@ job_state state_in(const value_view& cell) {
     .value_or(job_state::delayed);
 }
 
-/// Sums rows of state, attempt, count and greatest age.
+/// Sums the rows of `sum_job_counts` by their attempts too.
 queue_stats stats_in(const row_set& rows, const table& of) {
-  queue_stats stats;
+  auto stats = sum_job_counts(rows);
   // Shorter texts come first, which sorts numbers by value.
   std::map<std::pair<std::size_t, std::string>, std::uint64_t> attempts;
   for (std::size_t at = 0; at < rows.size(); ++at) {
     const auto state = state_in(rows.at(at, 0));
     const auto count = to_count(rows.at(at, 2));
-    stats.counts[static_cast<std::size_t>(state)] += count;
-    stats.discarded += is_discarded_state(rows.at(at, 0)) ? count : 0;
     const auto attempt = rows.at(at, 1).to_display();
     if (state != job_state::processed && !rows.at(at, 1).is_null())
       attempts[{attempt.size(), attempt}] += count;
     if (const auto made = attempts_made(of, rows.at(at, 1), state);
         state != job_state::processed && !made.is_null())
       stats.attempts_made[to_count(made)] += count;
-    const auto age = rows.at(at, 3).as_real();
-    if (state == job_state::ready && age)
-      stats.oldest_ready_seconds = std::max(
-        stats.oldest_ready_seconds.value_or(0), *age);
   }
   for (const auto& [attempt, count] : attempts)
     stats.attempts.emplace_back(attempt.second, count);
@@ -123,6 +117,21 @@ expected<std::optional<row>> find_job(const admin_call& call,
 }
 
 } // namespace
+
+queue_stats sum_job_counts(const row_set& rows) {
+  queue_stats stats;
+  for (std::size_t at = 0; at < rows.size(); ++at) {
+    const auto state = state_in(rows.at(at, 0));
+    const auto count = to_count(rows.at(at, 2));
+    stats.counts[static_cast<std::size_t>(state)] += count;
+    stats.discarded += is_discarded_state(rows.at(at, 0)) ? count : 0;
+    const auto age = rows.at(at, 3).as_real();
+    if (state == job_state::ready && age)
+      stats.oldest_ready_seconds = std::max(
+        stats.oldest_ready_seconds.value_or(0), *age);
+  }
+  return stats;
+}
 
 job_summary detail::read_job_summary(const row& listed, const table& jobs) {
   return {
