@@ -6,7 +6,6 @@
 
 using namespace inbox;
 using namespace inbox::test;
-using state = row_cancel::state;
 
 namespace {
 
@@ -38,12 +37,12 @@ CONFORMANCE("O-3", "a row that nobody holds is finished at once although it is n
   const auto later = s.add({.due_in = 1h});
   const auto other = s.add({.group = "others"});
   const operator_beside ada{s};
-  CAF_CHECK(ada.cancel(s.queue(), later) == state::ended);
+  CAF_CHECK(ada.cancel(s.queue(), later) == cancel_state::cancelled);
   CAF_CHECK(s.find(later)->processed_at.has_value());
   CAF_CHECK_EQUAL(s.find(later)->last_error.value(), "cancelled");
   CAF_CHECK(!s.find(later)->locked_until);
   for (const auto id : {later, other, std::int64_t{4711}})
-    CAF_CHECK(ada.cancel(s.queue(), id) == state::unknown);
+    CAF_CHECK(ada.cancel(s.queue(), id) == cancel_state::not_found);
   CAF_CHECK(!s.find(other)->processed_at);
   CAF_CHECK_EQUAL(s.settlements(), 1);
   s.check_no_line_is_left(ada);
@@ -62,7 +61,7 @@ CONFORMANCE("O-3", "a handler is told that its row is cancelled and it does not 
                          });
   INBOX_UNTIL(s, s.seen.size() == 1);
   const operator_beside ada{s};
-  CAF_CHECK(ada.cancel(s.queue(), id) == state::ended);
+  CAF_CHECK(ada.cancel(s.queue(), id) == cancel_state::cancelled);
   CAF_CHECK(why == stop_reason::cancelled);
   CAF_CHECK_EQUAL(s.settlements(id), 1);
   INBOX_UNTIL(s, s.figures(served).dropped == 1);
@@ -77,7 +76,8 @@ CONFORMANCE("O-3", "a row that waits for a worker is finished while others run")
   const auto next = s.add();
   s.serve(s.queue({.workers = 1, .poll_interval = 20ms}), after(never, ack()));
   INBOX_UNTIL(s, s.seen.size() == 1);
-  CAF_CHECK(operator_beside{s}.cancel(s.queue(), next) == state::ended);
+  CAF_CHECK(operator_beside{s}.cancel(s.queue(), next)
+            == cancel_state::cancelled);
   CAF_CHECK_EQUAL(s.settlements(next), 1);
   CAF_CHECK(s.find(slow).has_value());
   never.open();
@@ -107,7 +107,7 @@ CONFORMANCE("O-3", "a row whose id begins like that of a cancelled one goes on")
           }));
   INBOX_UNTIL(s, calls == 2);
   const operator_beside ada{s};
-  CAF_CHECK(ada.cancel(queue, path + "b") == state::ended);
+  CAF_CHECK(ada.cancel(queue, path + "b") == cancel_state::cancelled);
   CAF_CHECK_EQUAL(s.db().count("SELECT count(*) FROM files WHERE id LIKE '%a'"),
                   1);
   never.open();
@@ -119,7 +119,8 @@ CONFORMANCE("O-3", "a handler that is done all the same acknowledges its row") {
   const auto id = s.add();
   auto& served = s.serve(s.queue(), after(never, ack()));
   INBOX_UNTIL(s, s.seen.size() == 1);
-  CAF_CHECK(operator_beside{s}.cancel(s.queue(), id) == state::ended);
+  CAF_CHECK(operator_beside{s}.cancel(s.queue(), id)
+            == cancel_state::cancelled);
   INBOX_UNTIL(s, s.figures(served).acked == 1);
 }
 
@@ -141,11 +142,11 @@ CONFORMANCE("O-3", "a row of a batch is cancelled and the others come back") {
   INBOX_UNTIL(s, calls == 1);
   const operator_beside ada{s};
   row_cancel one{ada.on(), ada.speaks(), s.queue(), ids[1], "ada@host"};
-  INBOX_UNTIL(s, unbox(one.look()) == state::in_work
+  INBOX_UNTIL(s, unbox(one.look()) == cancel_state::in_work
                    && s.logged("the job was cancelled") == 1);
   gate.open();
   INBOX_UNTIL(s, s.count() == 0);
-  CAF_CHECK(unbox(one.look()) == state::ended);
+  CAF_CHECK(unbox(one.look()) == cancel_state::cancelled);
   for (const auto id : ids)
     CAF_CHECK_EQUAL(s.settlements(id), 1);
 }
@@ -185,7 +186,8 @@ CONFORMANCE("O-3", "a command that waits renews its line") {
 CONFORMANCE("O-3", "a row whose holder died is finished when its lease ends") {
   attentive s{where};
   const auto id = s.add({.leased_for = 1s});
-  CAF_CHECK(operator_beside{s}.cancel(s.queue(), id) == state::ended);
+  CAF_CHECK(operator_beside{s}.cancel(s.queue(), id)
+            == cancel_state::cancelled);
   CAF_CHECK_EQUAL(s.settlements(id), 1);
 }
 

@@ -196,7 +196,7 @@ CAF_TEST(an actor is asked to stop a job that is cancelled or drained) {
         unbox(connected->open());
         row_cancel cancel{*connected, source->speaks(), s.queue(), value{id},
                           "a test"};
-        INBOX_UNTIL(s, cancel.look() != row_cancel::state::in_work);
+        INBOX_UNTIL(s, cancel.look() != cancel_state::in_work);
         CAF_CHECK_EQUAL(s.count(), 0);
       }
       CAF_CHECK(asked == why);

@@ -260,7 +260,7 @@ CAF_TEST(a node is told that its row is cancelled) {
   const auto on = to->connect();
   CAF_REQUIRE(on->open().has_value());
   row_cancel one{*on, to->speaks(), y.s.queue(), id, "ada@host"};
-  INBOX_UNTIL(y.s, one.look().value() == row_cancel::state::ended);
+  INBOX_UNTIL(y.s, one.look().value() == cancel_state::cancelled);
   CAF_CHECK(why == stop_reason::cancelled);
   INBOX_UNTIL(y.s, y.s.figures(served).dropped == 1);
 }

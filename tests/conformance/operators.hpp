@@ -28,10 +28,10 @@ public:
   }
 
   /// Until the row is not in work any more.
-  row_cancel::state cancel(const subscription& queue, const value& id) const {
+  cancel_state cancel(const subscription& queue, const value& id) const {
     row_cancel one{on(), speaks(), queue, id, "ada@host"};
-    auto now = row_cancel::state::in_work;
-    INBOX_UNTIL(of_, (now = unbox(one.look())) != row_cancel::state::in_work);
+    auto now = cancel_state::in_work;
+    INBOX_UNTIL(of_, (now = unbox(one.look())) != cancel_state::in_work);
     return now;
   }
 

@@ -47,7 +47,7 @@ row_cancel::~row_cancel() {
     (void)scope_->remove(on_, line_);
 }
 
-expected<row_cancel::state> row_cancel::end_unclaimed() {
+expected<cancel_state> row_cancel::end_unclaimed() {
   if (!control_table{speaks_, of_.description.name()}.is_possible())
     return refuse(errc::declaration,
                   std::string{speaks_.name()}
@@ -63,16 +63,16 @@ expected<row_cancel::state> row_cancel::end_unclaimed() {
   return is;
 }
 
-expected<row_cancel::state> row_cancel::look() {
+expected<cancel_state> row_cancel::look() {
   auto is = end_unclaimed();
-  if (is == state::unknown && is_told_)
-    return state::ended; // by who held it
-  if (is != state::in_work)
+  if (is == cancel_state::not_found && is_told_)
+    return cancel_state::cancelled; // by who held it
+  if (is != cancel_state::in_work)
     return is;
   // The clock again: the claim may have waited for longer than a line lasts.
   return on_.clock()
     .and_then([this](time_point then) { return tell(then); })
-    .map([] { return state::in_work; });
+    .map([] { return cancel_state::in_work; });
 }
 
 expected<void> row_cancel::stop_step() {
@@ -81,7 +81,7 @@ expected<void> row_cancel::stop_step() {
   return on_.clock().and_then([this](time_point now) { return tell(now); });
 }
 
-expected<row_cancel::state> row_cancel::end_if_free(time_point now) {
+expected<cancel_state> row_cancel::end_if_free(time_point now) {
   if (!statements_) {
     auto built = speaks_.build(of_);
     if (!built)
@@ -98,8 +98,8 @@ expected<row_cancel::state> row_cancel::end_if_free(time_point now) {
   return find();
 }
 
-expected<row_cancel::state> row_cancel::end(const claimed_rows& taken,
-                                            time_point now) {
+expected<cancel_state> row_cancel::end(const claimed_rows& taken,
+                                       time_point now) {
   const auto row = delivery::from_row(statements_, taken, 0, 1);
   if (!row)
     return tl::make_unexpected(row.error());
@@ -109,7 +109,7 @@ expected<row_cancel::state> row_cancel::end(const claimed_rows& taken,
   request.settlements.push_back(is_it ? cancel(*row).end : release(*row));
   const auto went = on_.run(request, now).settlements.front();
   if (went.went == settled::how::lost)
-    return state::in_work;
+    return cancel_state::in_work;
   // Otherwise no worker could take the job until this claim's lease ends.
   if (went.why && went.why->is_refusal()
       && of_.description.kind() == form::lease) {
@@ -121,13 +121,13 @@ expected<row_cancel::state> row_cancel::end(const claimed_rows& taken,
   if (!is_it)
     return refuse(errc::declaration,
                   "the database's dialect cannot claim a job by its id");
-  return state::ended;
+  return cancel_state::cancelled;
 }
 
 /// A row that is there and not finished, and could not be taken, is in work.
-expected<row_cancel::state> row_cancel::find() const {
+expected<cancel_state> row_cancel::find() const {
   return store::is_unfinished({on_, speaks_, of_}, id_).map([](bool is) {
-    return is ? state::in_work : state::unknown;
+    return is ? cancel_state::in_work : cancel_state::not_found;
   });
 }
 

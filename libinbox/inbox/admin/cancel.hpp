@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "inbox/admin/results.hpp"
 #include "inbox/statements/statement_set.hpp"
 #include "inbox/statements/trip.hpp"
 #include "inbox/store/control/control_scope.hpp"
@@ -22,13 +23,6 @@ namespace inbox {
 /// may have another row by then.
 class row_cancel {
 public:
-  /// What has become of the row.
-  enum class state : std::uint8_t {
-    ended,   ///< It is finished.
-    in_work, ///< Somebody holds it, and its handler is told.
-    unknown, ///< The queue has no such row, or it was finished before.
-  };
-
   /// @param on and `speaks` outlive this.
   /// @param id of the type that the table's id has.
   /// @param by who asks.
@@ -39,19 +33,20 @@ public:
   row_cancel& operator=(const row_cancel&) = delete;
 
   /// Ends the row if nobody holds it, and has its handler told otherwise.
-  expected<state> look();
+  /// @returns `cancelled`, `in_work` or `not_found`.
+  expected<cancel_state> look();
 
   /// In place of `look`: ends the row if nobody holds it, and stops no handler.
-  expected<state> end_unclaimed();
+  expected<cancel_state> end_unclaimed();
 
   /// In place of `look`: asks a workflow's step to stop for its clean-up.
   expected<void> stop_step();
 
 private:
   /// Takes the row as a claim does, and ends it.
-  expected<state> end_if_free(time_point now);
-  expected<state> end(const claimed_rows& taken, time_point now);
-  expected<state> find() const;
+  expected<cancel_state> end_if_free(time_point now);
+  expected<cancel_state> end(const claimed_rows& taken, time_point now);
+  expected<cancel_state> find() const;
   expected<void> tell(time_point now);
 
   connection& on_;

@@ -90,7 +90,7 @@ CAF_TEST(groups compare exactly under every collation) {
     CAF_CHECK_EQUAL(
       diagnose("plan").text.find("jobs_claim") != std::string::npos, true);
     row_cancel of_other_group{db(), speaks, statements->of(), value{2}, "test"};
-    CAF_CHECK(unbox(of_other_group.look()) == row_cancel::state::unknown);
+    CAF_CHECK(unbox(of_other_group.look()) == cancel_state::not_found);
     const auto claimed = claim(db(), 10);
     CAF_REQUIRE_EQUAL(claimed.rows->size(), 1U);
     CAF_CHECK(claimed.rows->at(0, 0).as_integer() == 4);

@@ -133,13 +133,12 @@ expected<void> family_cancel::cancel_parent() {
 
 /// A typed actor is taken from its worker. A request to stop could reach a
 /// hanging handler, and remove the state after this command has given up.
-expected<row_cancel::state> family_cancel::stop_parent() {
+expected<cancel_state> family_cancel::stop_parent() {
   const auto actors = run_id_.empty() ? store::actor_keys{}
                                       : store::find_actors(tables(), {&id_, 1});
   if (!actors || actors->empty())
     return actors.and_then([this](const auto&) { return parent_->look(); });
-  if (auto state = parent_->end_unclaimed();
-      state != row_cancel::state::in_work)
+  if (auto state = parent_->end_unclaimed(); state != cancel_state::in_work)
     return state;
   const auto evict = [this](const store::mail_owner& actor) {
     // No worker claims it again before this command does.
@@ -159,11 +158,11 @@ expected<row_cancel::state> family_cancel::stop_parent() {
 expected<void> family_cancel::end_parent() {
   const bool skips = skips_running_ && stage_ == store::cancel_stage::unhandled;
   const auto state = skips ? parent_->end_unclaimed() : stop_parent();
-  if (skips && state == row_cancel::state::in_work) {
+  if (skips && state == cancel_state::in_work) {
     parent_.reset();
     state_ = cancel_state::not_found;
   }
-  if (!state || *state == row_cancel::state::in_work)
+  if (!state || *state == cancel_state::in_work)
     return state.map([](auto) {});
   parent_.reset();
   // The job was released instead, if it has just begun to handle cancels.
@@ -174,9 +173,9 @@ expected<void> family_cancel::end_parent() {
   });
   if (goes_on != false)
     return goes_on.map([this](bool) { renew_parent(); });
-  const bool has_ended = *state == row_cancel::state::ended;
-  state_ = has_ended ? cancel_state::cancelled : cancel_state::not_found;
-  if (run_id_.empty() || (!has_ended && ending_ != ending::cancelled))
+  state_ = *state;
+  if (run_id_.empty()
+      || (state_ == cancel_state::not_found && ending_ != ending::cancelled))
     return {};
   return store::read_unfinished_children(tables(), run_id_)
     .and_then([this](std::vector<child_status> children) {

@@ -51,7 +51,7 @@ private:
   void renew_parent();
   expected<void> read_job();
   expected<void> cancel_parent();
-  expected<row_cancel::state> stop_parent();
+  expected<cancel_state> stop_parent();
   expected<void> end_parent();
   expected<void> ask_to_clean_up();
   expected<cancel_state> record_request();
