@@ -26,6 +26,10 @@ struct detail::admin_call {
   expected<shared_rows> read_page(admin_query what,
                                   const std::optional<value>& after) const;
   store::executor tables() const { return {link, sql, queue}; }
+  /// For the writes of one transaction on the queue's jobs.
+  write_batch batch(time_point now = host_now()) const {
+    return {.database = link, .sql = sql, .queue = queue, .now = now};
+  }
   /// Wakes services for the due jobs of `target`'s own group, or of
   /// `groups`. A failure is only logged: polling finds the jobs.
   void wake(const subscription& target,

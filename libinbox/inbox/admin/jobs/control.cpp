@@ -33,10 +33,7 @@ void cancel_plain_jobs(const admin_call& call, std::span<const value> ids,
   (void)store::in_chunks(ids, [&](std::span<const value> some, std::size_t at) {
     if (options.stop.stop_requested())
       return expected<void>{};
-    write_batch batch{.database = call.link,
-                      .sql = call.sql,
-                      .queue = call.queue,
-                      .now = call.link.clock().value_or(host_now())};
+    auto batch = call.batch(call.link.clock().value_or(host_now()));
     expected<std::vector<value>> locked;
     const auto cancel_locked = [&] {
       locked = store::lock_plain_jobs(call.tables(), some);
@@ -60,10 +57,6 @@ expected<std::vector<cancel_state>> cancel_jobs(const admin_call& call,
                                                 const std::vector<value>& ids,
                                                 const cancel_options& options) {
   std::vector states(ids.size(), cancel_state::not_tried);
-  const family_cancel::context shared{.database = call.link,
-                                      .sql = call.sql,
-                                      .queues = call.settings.queues,
-                                      .options = options};
   std::uint64_t ended = 0;
   const auto report = [&options](const cancel_report& job) {
     if (options.report)
@@ -84,7 +77,7 @@ expected<std::vector<cancel_state>> cancel_jobs(const admin_call& call,
       if (states[at] != cancel_state::not_tried && !open.contains(at))
         continue;
       auto& job = open
-                    .try_emplace(at, shared, call.queue, ids[at],
+                    .try_emplace(at, call, options, call.queue, ids[at],
                                  options.skips_running)
                     .first->second;
       const auto state = job.look();

@@ -246,10 +246,7 @@ expected<void> workflow_repair::repair_child(const child_status& child) {
   else if (!ended && ended.error().code() != errc::no_such_job
            && ended.error().code() != errc::missing_role)
     return tl::make_unexpected(ended.error());
-  write_batch batch{.database = call_.link,
-                    .sql = call_.sql,
-                    .queue = call_.queue,
-                    .now = host_now()};
+  auto batch = call_.batch();
   return store::transact(call_.link, [&] {
     return store::count_children(batch, {&end, 1});
   });

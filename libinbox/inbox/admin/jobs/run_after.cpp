@@ -58,10 +58,7 @@ expected<row_id> admin::enqueue_after(const subscription& queue, new_row job,
     const bool waits = std::ranges::any_of(
       children, [](const child_jobs& some) { return !some.jobs.empty(); });
     job.delay = waits ? max_delay : duration::zero();
-    write_batch batch{.database = call.link,
-                      .sql = call.sql,
-                      .queue = queue,
-                      .now = host_now()};
+    auto batch = call.batch();
     const auto add = [&] { return add_waiting_job(batch, job, children); };
     return store::transact(call.link, add).map([&](row_id id) {
       for (const auto& some : children)

@@ -22,8 +22,9 @@ namespace {
 /// in each transaction.
 /// @returns the children that have to be cancelled one by one.
 expected<std::vector<child_status>>
-cancel_in_bulk(const family_cancel::context& shared, const subscription& queue,
+cancel_in_bulk(write_batch batch, const std::stop_token& stop,
                const std::string& run_id, std::vector<child_status> children) {
+  const auto& queue = batch.queue;
   if (children.empty() || !is_standard_table(queue.description))
     return children;
   std::vector<value> ids;
@@ -36,16 +37,12 @@ cancel_in_bulk(const family_cancel::context& shared, const subscription& queue,
         && std::from_chars(child->id.data(), end, id).ptr == end)
       ids.emplace_back(id);
   }
-  write_batch batch{.database = shared.database,
-                    .sql = shared.sql,
-                    .queue = queue,
-                    .now = host_now()};
   // The children of a transaction that fails are cancelled one by one.
   (void)store::in_chunks(ids, [&](std::span<const value> some, std::size_t) {
-    if (shared.options.stop.stop_requested())
+    if (stop.stop_requested())
       return expected<void>{};
     auto done = store::transact(
-      shared.database, [&] { return store::cancel_unclaimed(batch, some); });
+      batch.database, [&] { return store::cancel_unclaimed(batch, some); });
     return done || store::concerns_rows(batch.tables(), done.error())
              ? expected<void>{}
              : done;
@@ -64,9 +61,12 @@ cancel_in_bulk(const family_cancel::context& shared, const subscription& queue,
 
 } // namespace
 
-family_cancel::family_cancel(const context& shared, const subscription& queue,
-                             value id, bool skips_running)
-  : context_{shared},
+family_cancel::family_cancel(const detail::admin_call& call,
+                             const cancel_options& options,
+                             const subscription& queue, value id,
+                             bool skips_running)
+  : call_{call},
+    options_{options},
     queue_{queue},
     id_{std::move(id)},
     skips_running_{skips_running} {
@@ -74,8 +74,7 @@ family_cancel::family_cancel(const context& shared, const subscription& queue,
 }
 
 void family_cancel::renew_parent() {
-  parent_.emplace(context_.database, context_.sql, queue_, id_,
-                  context_.options.by);
+  parent_.emplace(call_.link, call_.sql, queue_, id_, options_.by);
 }
 
 expected<cancel_state> family_cancel::look() {
@@ -103,7 +102,7 @@ cancel_report family_cancel::report(std::size_t index) const noexcept {
 expected<void> family_cancel::read_job() {
   ending_ = ending::unknown;
   const auto& jobs = queue_.description;
-  if (!jobs.has(column_role::run_id) && (parent_ || !context_.options.report))
+  if (!jobs.has(column_role::run_id) && (parent_ || !options_.report))
     return {};
   const auto found = store::read_job(tables(), id_);
   if (!found || found->empty())
@@ -114,7 +113,7 @@ expected<void> family_cancel::read_job() {
   else if (jobs.has(column_role::last_error)
            && !jobs.has_custom(event::discard))
     ending_ = ending::other;
-  if (context_.options.report && !run_id_.empty())
+  if (options_.report && !run_id_.empty())
     unread_ = store::count_left_mail(tables(), run_id_).value_or(unread_);
   return store::read_cancel_stage(tables(), run_id_)
     .map([this](store::cancel_stage stage) { stage_ = stage; });
@@ -124,7 +123,7 @@ expected<void> family_cancel::cancel_parent() {
   return read_job().and_then([this] {
     if (stage_ == store::cancel_stage::unhandled)
       return end_parent();
-    if (!context_.options.force)
+    if (!options_.force)
       return ask_to_clean_up();
     return store::set_cancel_forced(tables(), run_id_, true, host_now())
       .and_then([this] { return end_parent(); });
@@ -146,7 +145,7 @@ expected<cancel_state> family_cancel::stop_parent() {
       .map([](bool) {});
   };
   const auto taken = store::transact_without_waiting(
-    context_.database,
+    call_.link,
     [&] { return store::lock_mail_owner(tables(), id_).and_then(evict); },
     store::brief_lock_wait);
   if (!taken && !taken.error().is_retryable()
@@ -189,7 +188,7 @@ expected<void> family_cancel::end_parent() {
 /// not among them.
 expected<void> family_cancel::ask_to_clean_up() {
   expected<std::vector<child_status>> children;
-  const auto state = store::transact(context_.database, [&] {
+  const auto state = store::transact(call_.link, [&] {
     return record_request().and_then([&](cancel_state recorded) {
       if (stage_ != store::cancel_stage::delivered)
         children = store::read_unfinished_children(tables(), run_id_);
@@ -212,7 +211,7 @@ expected<void> family_cancel::ask_to_clean_up() {
 expected<cancel_state> family_cancel::record_request() {
   if (const auto locked = store::lock_unfinished(tables(), id_); locked != true)
     return locked.map([](bool) { return cancel_state::not_found; });
-  const auto now = context_.database.clock().value_or(host_now());
+  const auto now = call_.link.clock().value_or(host_now());
   return store::set_cancel_forced(tables(), run_id_, false, now)
     .and_then([&] { return store::read_cancel_stage(tables(), run_id_); })
     .and_then([&](store::cancel_stage stage) -> expected<bool> {
@@ -248,7 +247,11 @@ expected<void> family_cancel::follow_cleanup() {
 
 expected<void>
 family_cancel::take_children(std::vector<child_status> children) {
-  return cancel_in_bulk(context_, queue_, run_id_, std::move(children))
+  return cancel_in_bulk({.database = call_.link,
+                         .sql = call_.sql,
+                         .queue = queue_,
+                         .now = host_now()},
+                        options_.stop, run_id_, std::move(children))
     .map([this](const std::vector<child_status>& left) {
       untried_.assign(left.begin(), left.end());
     });
@@ -258,7 +261,7 @@ expected<void> family_cancel::cancel_children() {
   for (auto child = running_.begin(); child != running_.end();)
     if (auto done = look_at(child++); !done)
       return done;
-  for (; !untried_.empty() && !context_.options.stop.stop_requested();
+  for (; !untried_.empty() && !options_.stop.stop_requested();
        untried_.pop_front())
     if (auto started = start(untried_.front()); !started)
       return started;
@@ -269,12 +272,12 @@ expected<void> family_cancel::cancel_children() {
 
 expected<void> family_cancel::start(const child_status& child) {
   const value text{child.id};
-  return queue_of_child(child, queue_, context_.queues)
+  return queue_of_child(child, queue_, call_.settings.queues)
     .and_then([&](const subscription& queue) {
-      return read_ids({&text, 1}, context_.database, queue)
+      return read_ids({&text, 1}, call_.link, queue)
         .and_then([&](const std::vector<value>& ids) {
-          return look_at(
-            running_.emplace(running_.end(), context_, queue, ids.front()));
+          return look_at(running_.emplace(running_.end(), call_, options_,
+                                          queue, ids.front()));
         });
     });
 }

@@ -3,9 +3,8 @@
 #include <deque>
 #include <list>
 
+#include "inbox/admin/call.hpp"
 #include "inbox/admin/cancel.hpp"
-#include "inbox/admin/options.hpp"
-#include "inbox/admin/results.hpp"
 #include "inbox/store/workflows/cancel_record.hpp"
 #include "inbox/workflow/child.hpp"
 
@@ -19,15 +18,10 @@ namespace inbox {
 /// cleans up when its last child wakes it.
 class family_cancel {
 public:
-  /// What all jobs of one cancellation share. All of it outlives them.
-  struct context {
-    connection& database;
-    const dialect& sql;
-    std::span<const subscription> queues; ///< where children are looked up
-    const cancel_options& options;
-  };
-
-  family_cancel(const context& shared, const subscription& queue, value id,
+  /// @param call and `options` outlive this.
+  /// @param queue of the job. For a child it may differ from the call's.
+  family_cancel(const detail::admin_call& call, const cancel_options& options,
+                const subscription& queue, value id,
                 bool skips_running = false);
 
   /// Reports `in_work` while the job or one of its children is still running.
@@ -43,7 +37,7 @@ private:
   enum class ending : std::uint8_t { unknown, cancelled, other };
 
   [[nodiscard]] store::executor tables() const {
-    return {context_.database, context_.sql, queue_};
+    return {call_.link, call_.sql, queue_};
   }
   [[nodiscard]] bool has_open_children() const noexcept {
     return !untried_.empty() || !running_.empty();
@@ -61,7 +55,8 @@ private:
   expected<void> start(const child_status& child);
   expected<void> look_at(std::list<family_cancel>::iterator child);
 
-  context context_;
+  const detail::admin_call& call_;
+  const cancel_options& options_;
   subscription queue_;
   value id_;
   bool skips_running_;
