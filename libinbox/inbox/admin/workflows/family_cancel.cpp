@@ -1,7 +1,7 @@
 #include "inbox/admin/workflows/family_cancel.hpp"
 
 #include <algorithm>
-#include <charconv>
+#include <ranges>
 #include <set>
 
 #include "inbox/admin/ids.hpp"
@@ -13,6 +13,7 @@
 #include "inbox/store/mail/mailbox_end.hpp"
 #include "inbox/store/workflows/children.hpp"
 #include "inbox/table/standard_table.hpp"
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox {
 
@@ -29,14 +30,10 @@ cancel_in_bulk(write_batch batch, const std::stop_token& stop,
     return children;
   std::vector<value> ids;
   // Workers begin at the first child, and would lock the rows of every batch.
-  for (std::size_t left = children.size(); left > 0; --left) {
-    const auto* child = &children[left - 1];
-    std::int64_t id = 0;
-    const auto* end = child->id.data() + child->id.size();
-    if (child->table == queue.description.name().qualified()
-        && std::from_chars(child->id.data(), end, id).ptr == end)
-      ids.emplace_back(id);
-  }
+  for (const auto& child : std::views::reverse(children))
+    if (const auto id = parse_number<std::int64_t>(child.id);
+        id && child.table == queue.description.name().qualified())
+      ids.emplace_back(*id);
   // The children of a transaction that fails are cancelled one by one.
   (void)store::in_chunks(ids, [&](std::span<const value> some, std::size_t) {
     if (stop.stop_requested())
