@@ -4,10 +4,10 @@
 #include <map>
 #include <set>
 
+#include "inbox/admin/workflows/family_cancel.hpp"
 #include "inbox/store/jobs/jobs.hpp"
 #include "inbox/store/workflows/children.hpp"
 #include "inbox/store/workflows/steps.hpp"
-#include "inbox/table/standard_table.hpp"
 #include "inbox/values/detail/shell_quote.hpp"
 #include "inbox/values/escape.hpp"
 #include "inbox/values/in_words.hpp"
@@ -18,21 +18,6 @@ namespace {
 
 constexpr std::size_t max_reported_waits = 5;
 constexpr duration long_signal_wait = std::chrono::hours{24 * 7};
-
-/// A table without a description is read as a standard table. If it is none,
-/// the queries fail.
-expected<subscription> queue_in_table(const detail::admin_call& call,
-                                      const std::string& name) {
-  const auto has_table = [&name](const subscription& queue) {
-    return queue.description.name().qualified() == name;
-  };
-  if (has_table(call.queue))
-    return call.queue;
-  const auto known = std::ranges::find_if(call.settings.queues, has_table);
-  if (known != call.settings.queues.end())
-    return *known;
-  return standard_queue(call.queue.name, {}, name);
-}
 
 /// Those of the ids that name no unfinished job of the queue's table.
 expected<std::set<std::string>> find_ended_ids(const detail::admin_call& call,
@@ -121,7 +106,9 @@ private:
     return std::nullopt;
   }
 
-  /// The ids of the children whose rows are finished or deleted.
+  /// The ids of the children whose rows are finished or deleted. A table
+  /// without a description is read as a standard table. If it is none, the
+  /// queries fail.
   std::map<std::string, std::set<std::string>>
   ended_by_table(std::span<const child_status> children) const {
     std::map<std::string, std::vector<value>> ids;
@@ -129,7 +116,9 @@ private:
       ids[child.table].emplace_back(child.id);
     std::map<std::string, std::set<std::string>> ended;
     for (const auto& [name, texts] : ids)
-      if (const auto queue = queue_in_table(call_, name))
+      if (const auto queue = queue_of_child(
+            *std::ranges::find(children, name, &child_status::table),
+            call_.queue, call_.settings.queues))
         if (auto found = find_ended_ids(call_, *queue, texts);
             found && !found->empty())
           ended.emplace(name, std::move(*found));
