@@ -49,12 +49,14 @@ private:
     return fresh->open().map([&](const auto&) { link_ = std::move(fresh); });
   }
 
-  static expected<void> add_tables(const schema_completion& schema,
-                                   const migrated_queue& one) {
+  expected<void> add_tables(const schema_completion& schema,
+                            const migrated_queue& one) {
     if (one.is_outbox)
       return {};
     return schema.add_shared_tables().and_then([&] {
-      return one.has_ingest ? schema.add_ingest_table() : expected<void>{};
+      return one.has_ingest
+               ? ingested_ids{database_.speaks(), one.queue}.create(*link_)
+               : expected<void>{};
     });
   }
 

@@ -5,7 +5,6 @@
 #include "inbox/statements/key_turn.hpp"
 #include "inbox/store/control/control_migration.hpp"
 #include "inbox/store/control/control_scope.hpp"
-#include "inbox/store/control/ingested_ids.hpp"
 #include "inbox/store/control/rates.hpp"
 #include "inbox/store/schema/migrations.hpp"
 #include "inbox/store/schema/workflow_tables.hpp"
@@ -81,10 +80,6 @@ expected<void> schema_completion::add_rate_table() const {
     link, schema_source::of(target_)->lock_for_changes(), [&] {
       return store::execute_all(link, store::rates_ddl(home.sql, *jobs));
     });
-}
-
-expected<void> schema_completion::add_ingest_table() const {
-  return ingested_ids{tables_.sql, queue_}.create(tables_.database);
 }
 
 expected<std::vector<std::string>>

@@ -27,7 +27,6 @@ public:
   /// Adds `inbox_control`, any workflow table that was dropped, and
   /// `inbox_rates` for a rate limit.
   expected<void> add_shared_tables() const;
-  expected<void> add_ingest_table() const;
 
   /// @returns the names of those that this call built.
   expected<std::vector<std::string>>
