@@ -3,7 +3,6 @@
 
 #include "inbox/monitor/ui/actor_views.hpp"
 #include "inbox/monitor/ui/page_routes.hpp"
-#include "inbox/values/detail/json_depth.hpp"
 #include "inbox/values/text/numbers.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -21,17 +20,6 @@ expected<std::string> required_text(const page_json& body, const char* name) {
                   "the request's body must be a JSON object with the string \""
                     + std::string{name} + "\"");
   return field->get<std::string>();
-}
-
-bool is_set(const page_json& body, const char* name) {
-  return body.contains(name) && body.at(name) == true;
-}
-
-/// A value that is no object if the body is not valid JSON.
-page_json body_of(const page_request& request) {
-  return inbox::detail::is_json_too_deep(request.body)
-           ? page_json{}
-           : page_json::parse(request.body, nullptr, false);
 }
 
 /// A database would refuse other text with an error about its SQL.
@@ -199,7 +187,7 @@ void page_routes::add_mail_actions(page_server& server) {
     const auto respond = [this, change](const subscription& queue,
                                         const page_request& request) {
       return questions_.change(
-        [&](admin& api) { return change(api, queue, body_of(request)); });
+        [&](admin& api) { return change(api, queue, request.fields); });
     };
     server.post(path, for_queue(respond));
   };
@@ -211,7 +199,7 @@ void page_routes::add_mail_actions(page_server& server) {
   server.post("/api/erase", for_queue([this](const subscription& queue,
                                              const page_request& request) {
                 return questions_.cancel(queue, [&](admin& api) {
-                  return erase_one(api, queue, body_of(request));
+                  return erase_one(api, queue, request.fields);
                 });
               }));
 }

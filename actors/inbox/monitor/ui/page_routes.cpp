@@ -14,45 +14,35 @@ namespace {
 
 constexpr std::size_t largest_selection = 1000;
 
-expected<std::vector<std::string>> read_ids_of(std::string_view body) {
-  if (inbox::detail::is_json_too_deep(body))
+/// The ids of a request to change jobs.
+/// @param is_limited refuses more than `largest_selection` of them.
+expected<std::vector<value>> read_selection(const page_request& request,
+                                            bool is_limited = true) {
+  if (inbox::detail::is_json_too_deep(request.body))
     return refuse(errc::invalid_setting,
                   inbox::detail::too_deep_message("the request's body"));
-  const auto asked = page_json::parse(body, nullptr, false);
-  std::vector<std::string> ids;
-  if (asked.is_object() && asked.contains("ids") && asked["ids"].is_array())
+  const auto& asked = request.fields;
+  std::vector<value> ids;
+  if (asked.contains("ids") && asked["ids"].is_array())
     for (const auto& id : asked["ids"])
-      ids.push_back(id.is_string() ? id.get<std::string>() : id.dump());
-  if (ids.empty())
+      ids.emplace_back(id.is_string() ? id.get<std::string>() : id.dump());
+  if (ids.empty()) // The admin API would take that for all jobs.
     return refuse(errc::invalid_setting,
                   R"(name the jobs: {"ids": ["17", "23"]})");
+  if (is_limited && ids.size() > largest_selection)
+    return refuse(errc::invalid_setting,
+                  "select at most 1000 jobs in one request");
   return ids;
 }
 
-/// The ids of a request to cancel or retry jobs.
-expected<std::vector<value>> read_selection(std::string_view body) {
-  return read_ids_of(body).and_then(
-    [](const auto& ids) -> expected<std::vector<value>> {
-      if (ids.size() > largest_selection)
-        return refuse(errc::invalid_setting,
-                      "select at most 1000 jobs in one request");
-      return std::vector<value>(ids.begin(), ids.end());
-    });
-}
-
-/// A field of a body that `read_ids_of` has accepted; null without it.
-page_json field_of(std::string_view body, const char* name) {
-  return page_json::parse(body).value(name, page_json{});
-}
-
-redrive_options redrive_options_of(std::string_view body,
-                                   const std::vector<std::string>& ids) {
-  redrive_options which{.ids = {ids.begin(), ids.end()},
-                        .children = field_of(body, "children") == true};
-  if (const auto step = field_of(body, "from_step"); step.is_string())
+redrive_options redrive_options_of(const page_json& fields,
+                                   const std::vector<value>& ids) {
+  redrive_options which{.ids = ids, .children = is_set(fields, "children")};
+  if (const auto step = fields.value("from_step", page_json{});
+      step.is_string())
     which.from_step = step.get<std::string>();
-  which.skip_message = field_of(body, "skip_message") == true;
-  which.are_matches = field_of(body, "in_bulk") == true;
+  which.skip_message = is_set(fields, "skip_message");
+  which.are_matches = is_set(fields, "in_bulk");
   return which;
 }
 
@@ -171,31 +161,31 @@ void page_routes::add_actions(page_server& server) {
     return change_pause(queue, false);
   });
   post("/api/cancel", [this](const auto& queue, const page_request& request) {
-    return read_selection(request.body).and_then([&](const auto& ids) {
+    return read_selection(request).and_then([&](const auto& ids) {
       return questions_.cancel(queue, [&](admin& api) {
         return cancel_jobs(
           api, queue, ids,
-          {.force = field_of(request.body, "force") == true,
-           .in_bulk = field_of(request.body, "in_bulk") == true,
-           .skips_running = field_of(request.body, "skips_running") == true});
+          {.force = is_set(request.fields, "force"),
+           .in_bulk = is_set(request.fields, "in_bulk"),
+           .skips_running = is_set(request.fields, "skips_running")});
       });
     });
   });
   post("/api/retry", [this](const auto& queue, const page_request& request) {
-    return read_selection(request.body).and_then([&](const auto& ids) {
+    return read_selection(request).and_then([&](const auto& ids) {
       return questions_.change(
         [&](admin& api) { return retry_jobs(api, queue, ids); });
     });
   });
   post("/api/wake", [this](const auto& queue, const page_request& request) {
-    return read_selection(request.body).and_then([&](const auto& ids) {
+    return read_selection(request).and_then([&](const auto& ids) {
       return questions_.change(
         [&](admin& api) { return wake_jobs(api, queue, ids); });
     });
   });
   post("/api/redrive", [this](const auto& queue, const page_request& request) {
-    return read_ids_of(request.body).and_then([&](const auto& ids) {
-      return questions_.redrive(queue, redrive_options_of(request.body, ids));
+    return read_selection(request, false).and_then([&](const auto& ids) {
+      return questions_.redrive(queue, redrive_options_of(request.fields, ids));
     });
   });
   post("/api/signal", [this](const auto& queue, const page_request& request) {

@@ -1,6 +1,7 @@
 #include "inbox/monitor/ui/page_server.hpp"
 
 #include "inbox/monitor/ui/page.hpp"
+#include "inbox/values/detail/json_depth.hpp"
 
 namespace inbox::actors {
 
@@ -121,7 +122,12 @@ httplib::Server::Handler page_server::guarded(bool wants_change,
     const auto parameter = [&request](const char* name) {
       return request.get_param_value(name);
     };
-    const auto result = respond({.parameter = parameter, .body = request.body});
+    const auto result = respond(
+      {.parameter = parameter,
+       .body = request.body,
+       .fields = inbox::detail::is_json_too_deep(request.body)
+                   ? page_json{}
+                   : page_json::parse(request.body, nullptr, false)});
     if (!result)
       return send_json(response, status_of(result.error()),
                        {{"error", result.error().to_string()}});

@@ -11,7 +11,14 @@ namespace inbox::actors {
 struct page_request {
   query_parameter parameter;
   std::string_view body;
+  /// The parsed body; no object if it is not valid JSON.
+  page_json fields;
 };
+
+/// Whether the field is there and true.
+inline bool is_set(const page_json& fields, const char* name) {
+  return fields.contains(name) && fields.at(name) == true;
+}
 
 /// The HTTP side of the page. It serves the page's files, checks access to each
 /// route, and sends a route's result or failure as JSON.

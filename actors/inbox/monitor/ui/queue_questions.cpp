@@ -261,8 +261,6 @@ expected<page_json> queue_questions::cancel(const subscription& queue,
 
 expected<page_json> queue_questions::redrive(const subscription& queue,
                                              const redrive_options& which) {
-  if (which.ids.empty()) // none would mean all of them
-    return refuse(errc::invalid_setting, "name the dead letters in \"ids\"");
   const auto to_json = [](const change_result& done) {
     page_json result{{"redriven", done.rows},
                      {"kept", done.kept},

@@ -60,7 +60,7 @@ public:
   /// Like `change`, for calls that cancel jobs of that queue.
   expected<page_json> cancel(const subscription& queue, const question& calls);
 
-  /// Puts dead letters back into their queue.
+  /// Puts dead letters back into their queue. @pre `which` has ids.
   expected<page_json> redrive(const subscription& queue,
                               const redrive_options& which);
 
