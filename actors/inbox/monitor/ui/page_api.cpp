@@ -22,14 +22,11 @@ const char* key_of(cancel_state state) {
   }
 }
 
-page_json records_json(const record_page& page) {
-  auto records = page_json::array();
-  for (const auto& record : page.records)
-    records.push_back({{"id", id_text(record.id)},
-                       {"key", text_or_null(record.partition_key)},
-                       {"created_at", text_or_null(record.created_at)},
-                       {"last_error", text_or_null(record.last_error)}});
-  return records;
+page_json outbox_record_json(const record_summary& record) {
+  return {{"id", id_text(record.id)},
+          {"key", text_or_null(record.partition_key)},
+          {"created_at", text_or_null(record.created_at)},
+          {"last_error", text_or_null(record.last_error)}};
 }
 
 expected<page_json> cancel_each(admin& api, const subscription& queue,
@@ -91,10 +88,8 @@ expected<page_json> cancel_jobs(admin& api, const subscription& queue,
 expected<page_json> retry_jobs(admin& api, const subscription& queue,
                                const std::vector<value>& ids) {
   return api.retry_now(queue, ids).map([](const change_result& done) {
-    auto missing = page_json::array();
-    for (const auto& id : done.missing)
-      missing.push_back(id_text(id));
-    page_json result{{"retried", done.rows}, {"missing", std::move(missing)}};
+    page_json result{{"retried", done.rows},
+                     {"missing", array_json(done.missing, id_text)}};
     if (done.why)
       result.update({{"kept", done.kept}, {"why", done.why->to_string()}});
     return result;
@@ -120,14 +115,14 @@ expected<page_json> outbox_json(admin& api, const subscription& outbox) {
     return api.list_records(outbox, {.limit = records_shown})
       .map([&](const record_page& page) {
         const auto& lag = counts.oldest_seconds;
-        return page_json{{"name", outbox.name},
-                         {"table", outbox.description.name().qualified()},
-                         {"waiting", counts.waiting},
-                         {"processed", keeps_processed
-                                         ? page_json(counts.processed)
-                                         : page_json{}},
-                         {"lag_seconds", lag ? page_json(*lag) : page_json{}},
-                         {"records", records_json(page)}};
+        return page_json{
+          {"name", outbox.name},
+          {"table", outbox.description.name().qualified()},
+          {"waiting", counts.waiting},
+          {"processed",
+           keeps_processed ? page_json(counts.processed) : page_json{}},
+          {"lag_seconds", lag ? page_json(*lag) : page_json{}},
+          {"records", array_json(page.records, outbox_record_json)}};
       });
   });
 }

@@ -74,10 +74,9 @@ page_json features_of(const std::vector<job_counter>& shown,
                       std::vector<subscription> known) {
   for (const auto& counter : shown)
     known.push_back(counter.queue());
-  auto all = page_json::array();
-  for (const auto& counter : shown)
-    all.push_back(queue_features(counter.queue(), known));
-  return all;
+  return array_json(shown, [&known](const job_counter& counter) {
+    return queue_features(counter.queue(), known);
+  });
 }
 
 } // namespace
@@ -218,9 +217,8 @@ page_json page_routes::overview(std::int64_t after) const {
                                       ? features_[at]
                                       : queue_features(*queues[at], {});
   all["read_only"] = settings_.read_only;
-  all["outboxes"] = page_json::array();
-  for (const auto& one : settings_.outboxes)
-    all["outboxes"].push_back(one.name);
+  all["outboxes"] = array_json(settings_.outboxes,
+                               std::mem_fn(&subscription::name));
   return all;
 }
 
