@@ -38,13 +38,6 @@ bool is_inserted(column_role role) {
          || role == retry_after;
 }
 
-std::optional<column_role> role_named(std::string_view name) {
-  for (const auto role : named_roles)
-    if (to_string(role) == name)
-      return role;
-  return std::nullopt;
-}
-
 auto no_such_column(const table_survey& survey, std::string_view name) {
   const auto names = comma_list(survey.columns,
                                 [](const auto& c) { return shown(c.name()); });
@@ -52,7 +45,8 @@ auto no_such_column(const table_survey& survey, std::string_view name) {
                      shown(name), "; its columns are ", names});
 }
 
-expected<void> check_role_name(const choice& given) {
+/// The role that a choice names, if the choice can apply to it.
+expected<column_role> role_of(const choice& given) {
   const bool is_added = given.what == choice::kind::add;
   std::string names;
   for (const auto role : named_roles) {
@@ -61,7 +55,7 @@ expected<void> check_role_name(const choice& given) {
              == 0)
       continue;
     if (to_string(role) == given.name)
-      return {};
+      return role;
     append_item(names, to_string(role));
   }
   return bad_choice({shown(given.name), " is not a role",
@@ -124,8 +118,8 @@ expected<void> planner::check_choices() const {
   using enum choice::kind;
   for (const auto& given : choices_) {
     if (given.what == role || given.what == add)
-      if (auto named = check_role_name(given); !named)
-        return named;
+      if (const auto named = role_of(given); !named)
+        return tl::make_unexpected(named.error());
     const bool is_table = given.name == all_unique_indexes
                           || std::ranges::count(survey_.referring_tables,
                                                 given.name)
@@ -148,7 +142,7 @@ expected<void> planner::assign_chosen_roles() {
   for (const auto& given : choices_) {
     if (given.what != choice::kind::role || given.value.empty())
       continue;
-    const auto role = *role_named(given.name);
+    const auto role = *role_of(given);
     const auto* existing = column(given.value);
     if (!existing)
       return no_such_column(survey_, given.value);
