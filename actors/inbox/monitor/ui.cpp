@@ -12,26 +12,9 @@ constexpr std::uint32_t pool_size = 2;
 
 } // namespace
 
-class ui::body {
+class ui::body : public actors::page_routes {
 public:
-  body(const actors::connection_source& source, pool over,
-       std::vector<job_counter> queues, ui_settings how, bool shows_token,
-       const service* host)
-    : how_{std::move(how)},
-      routes_{source, std::move(over), std::move(queues), how_, host},
-      server_{how_, shows_token} {
-    routes_.add_to(server_);
-  }
-
-  ~body() { routes_.stop(); }
-
-  expected<void> listen() { return server_.listen(); }
-  std::string url() const { return server_.url(); }
-
-private:
-  const ui_settings how_;
-  actors::page_routes routes_;
-  actors::page_server server_; ///< Last: it uses the others.
+  using page_routes::page_routes;
 };
 
 expected<ui> ui::open(pool over, std::vector<subscription> queues,
@@ -93,7 +76,7 @@ expected<ui> ui::open_with(const actors::connection_source& source, pool over,
   }
   auto made = std::make_unique<body>(source, std::move(over), std::move(shown),
                                      std::move(how), !has_token, host);
-  return made->listen().map([&] { return ui{std::move(made)}; });
+  return made->server().listen().map([&] { return ui{std::move(made)}; });
 }
 
 ui::ui(std::unique_ptr<body> made) noexcept : body_{std::move(made)} {}
@@ -102,7 +85,7 @@ ui& ui::operator=(ui&&) noexcept = default;
 ui::~ui() = default;
 
 std::string ui::url() const {
-  return body_->url();
+  return body_->server().url();
 }
 
 } // namespace inbox

@@ -153,10 +153,10 @@ expected<page_json> erase_one(admin& api, const subscription& queue,
 
 } // namespace
 
-void page_routes::add_actor_views(page_server& server) {
+void page_routes::add_actor_views() {
   const auto get = [&](const char* path, queue_route respond) {
-    server.get(path, [route = for_queue(std::move(respond))](
-                       const page_request& request) {
+    server_.get(path, [route = for_queue(std::move(respond))](
+                        const page_request& request) {
       return check_key_parameters(request).and_then(
         [&] { return route(request); });
     });
@@ -182,26 +182,26 @@ void page_routes::add_actor_views(page_server& server) {
   });
 }
 
-void page_routes::add_mail_actions(page_server& server) {
+void page_routes::add_mail_actions() {
   const auto post = [&](const char* path, auto* change) {
     const auto respond = [this, change](const subscription& queue,
                                         const page_request& request) {
       return questions_.change(
         [&](admin& api) { return change(api, queue, request.fields); });
     };
-    server.post(path, for_queue(respond));
+    server_.post(path, for_queue(respond));
   };
   post("/api/set-aside", set_one_aside);
   post("/api/set-aside-hanging", set_hang_aside);
   post("/api/resend", resend_one);
   post("/api/resend-all", resend_by_error);
   post("/api/discard", discard_one);
-  server.post("/api/erase", for_queue([this](const subscription& queue,
-                                             const page_request& request) {
-                return questions_.cancel(queue, [&](admin& api) {
-                  return erase_one(api, queue, request.fields);
-                });
-              }));
+  server_.post("/api/erase", for_queue([this](const subscription& queue,
+                                              const page_request& request) {
+                 return questions_.cancel(queue, [&](admin& api) {
+                   return erase_one(api, queue, request.fields);
+                 });
+               }));
 }
 
 } // namespace inbox::actors

@@ -82,49 +82,48 @@ page_json features_of(const std::vector<job_counter>& shown,
 } // namespace
 
 page_routes::page_routes(const connection_source& source, pool database,
-                         std::vector<job_counter> queues,
-                         const ui_settings& settings, const service* host)
-  : settings_{settings},
+                         std::vector<job_counter> queues, ui_settings settings,
+                         bool is_token_generated, const service* host)
+  : settings_{std::move(settings)},
     host_{host},
-    features_(features_of(queues, settings.other_queues)),
-    history_{source, std::move(queues), settings.figures,
-             settings.standard_table},
-    questions_{std::move(database), history_.connections()} {}
-
-void page_routes::add_to(page_server& server) {
-  server.repeat(200ms, [this] { questions_.check_deadline(); });
+    features_(features_of(queues, settings_.other_queues)),
+    history_{source, std::move(queues), settings_.figures,
+             settings_.standard_table},
+    questions_{std::move(database), history_.connections()},
+    server_{settings_, is_token_generated} {
+  server_.repeat(200ms, [this] { questions_.check_deadline(); });
   if (settings_.figures)
-    server.repeat(2s, [this] { history_.ask_services(); });
-  add_overviews(server);
-  add_job_views(server);
-  add_actions(server);
-  add_actor_views(server);
-  add_mail_actions(server);
+    server_.repeat(2s, [this] { history_.ask_services(); });
+  add_overviews();
+  add_job_views();
+  add_actions();
+  add_actor_views();
+  add_mail_actions();
 }
 
-void page_routes::add_overviews(page_server& server) {
-  server.get("/api/queues", [this](const page_request& request) {
+void page_routes::add_overviews() {
+  server_.get("/api/queues", [this](const page_request& request) {
     return overview(
       std::strtoll(request.parameter("after").c_str(), nullptr, 10));
   });
-  server.get("/api/schedules", [this](const page_request&) {
+  server_.get("/api/schedules", [this](const page_request&) {
     return questions_.read([this](admin& api) { return schedules(api); });
   });
-  server.get("/api/processes", [this](const page_request&) {
+  server_.get("/api/processes", [this](const page_request&) {
     return questions_.read([this](admin& api) { return processes(api); });
   });
-  server.probe("/health/live", [this] {
+  server_.probe("/health/live", [this] {
     return questions_.logins_refused_for() <= settings_.refused_login_limit;
   });
-  server.probe("/health/ready", [this] { return history_.is_connected(); });
-  server.get("/api/outbox", [this](const page_request& request) {
+  server_.probe("/health/ready", [this] { return history_.is_connected(); });
+  server_.get("/api/outbox", [this](const page_request& request) {
     return outbox(request.parameter("name"));
   });
 }
 
-void page_routes::add_job_views(page_server& server) {
+void page_routes::add_job_views() {
   const auto get = [&](const char* path, queue_route respond) {
-    server.get(path, for_queue(std::move(respond)));
+    server_.get(path, for_queue(std::move(respond)));
   };
   get("/api/rows", [this](const auto& queue, const auto& request) {
     return questions_.rows(queue, request.parameter("state"));
@@ -149,9 +148,9 @@ void page_routes::add_job_views(page_server& server) {
   });
 }
 
-void page_routes::add_actions(page_server& server) {
+void page_routes::add_actions() {
   const auto post = [&](const char* path, queue_route respond) {
-    server.post(path, for_queue(std::move(respond)));
+    server_.post(path, for_queue(std::move(respond)));
   };
   post("/api/pause", [this](const auto& queue, const auto&) {
     return change_pause(queue, true);

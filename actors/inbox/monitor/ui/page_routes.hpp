@@ -6,30 +6,32 @@
 
 namespace inbox::actors {
 
-/// The routes under `/api/`, with the queues that they are about.
+/// The page's server and its routes under `/api/`, with the queues that they
+/// are about.
 class page_routes {
 public:
-  /// @param settings outlive this.
+  /// @param settings have a token.
+  /// @param is_token_generated the user did not choose the token.
   /// @param host null unless the page shows a service.
   page_routes(const connection_source& source, pool database,
-              std::vector<job_counter> queues, const ui_settings& settings,
-              const service* host);
-
-  /// Adds the routes and their timers. @param server ends before this does.
-  void add_to(page_server& server);
+              std::vector<job_counter> queues, ui_settings settings,
+              bool is_token_generated, const service* host);
 
   /// Interrupts the running request, and refuses later ones.
-  void stop() { questions_.stop(); }
+  ~page_routes() { questions_.stop(); }
+
+  /// Has all routes and their timers. The caller lets it listen.
+  page_server& server() noexcept { return server_; }
 
 private:
   using queue_route = std::function<expected<page_json>(const subscription&,
                                                         const page_request&)>;
 
-  void add_overviews(page_server& server);
-  void add_job_views(page_server& server);
-  void add_actions(page_server& server);
-  void add_actor_views(page_server& server);
-  void add_mail_actions(page_server& server);
+  void add_overviews();
+  void add_job_views();
+  void add_actions();
+  void add_actor_views();
+  void add_mail_actions();
   /// A route about the queue that the parameter `queue` names.
   page_server::route for_queue(queue_route respond) const;
   expected<const subscription*> find(const std::string& name) const;
@@ -40,11 +42,12 @@ private:
   expected<page_json> outbox(const std::string& name);
   expected<page_json> change_pause(const subscription& queue, bool paused);
 
-  const ui_settings& settings_;
+  const ui_settings settings_;
   const service* host_;
   const page_json features_; ///< of each queue that it was given
   queue_plots history_;
   queue_questions questions_;
+  page_server server_; ///< Last: it uses the others.
 };
 
 } // namespace inbox::actors
