@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <limits>
-#include <numeric>
 
 #include "inbox/sqlite/times.hpp"
 #include "inbox/statements/key_turn.hpp"
+#include "inbox/store/claims/claimed_cells.hpp"
 
 namespace inbox::sqlite {
 
@@ -21,13 +21,6 @@ bool holds_time(const table_column& c) {
     case column_role::created_at: return true;
     default: return c.type == column_type::time;
   }
-}
-
-std::vector<std::string> names_of(const table& t) {
-  std::vector<std::string> names;
-  for (const auto& c : t.claimed())
-    names.push_back(c.name);
-  return names;
 }
 
 /// The position of a role's column in the rows of a claim.
@@ -83,23 +76,13 @@ void add(const prepared& from, const table& t, row_set::builder& to) {
 
 /// Puts rows in the order of their due times. The index has times of other
 /// forms than SQLite's own up to a day away from their place.
-row_set::builder in_order(row_set::builder rows, const table& t) {
+void sort_by_due_time(row_set::builder& rows, const table& t) {
   const auto due = place_of(t, column_role::retry_after);
   if (!due || t.has(column_role::priority))
-    return rows;
-  const auto time_of = [&](std::size_t i) {
-    return rows.at(i, *due).as_time();
-  };
-  std::vector<std::size_t> order(rows.size());
-  std::iota(order.begin(), order.end(), 0);
-  if (std::ranges::is_sorted(order, {}, time_of))
-    return rows;
-  std::ranges::stable_sort(order, {}, time_of);
-  row_set::builder sorted{names_of(t)};
-  for (const auto i : order)
-    for (std::size_t c = 0; c < t.claimed().size(); ++c)
-      sorted.add(rows.at(i, c));
-  return sorted;
+    return;
+  rows.sort([&](std::size_t first, std::size_t second) {
+    return rows.at(first, *due).as_time() < rows.at(second, *due).as_time();
+  });
 }
 
 /// Whether the selected row's lease has ended within the last `grace`.
@@ -173,7 +156,7 @@ expected<selected_rows> select_rows(prepared_queue& with, sql::bindings values,
   const auto [limit, select] = with.claim(order);
   values.limit = has_keys ? all_rows : limit;
   auto* taken = has_keys ? &keys : nullptr;
-  row_set::builder rows{names_of(t)};
+  auto rows = store::claimed_builder(t);
   auto done = order.turns ? expected<void>{}
                           : read_selected(select, values, limit,
                                           order.lease_grace, taken, rows);
@@ -186,8 +169,9 @@ expected<selected_rows> select_rows(prepared_queue& with, sql::bindings values,
   if (!done)
     return tl::make_unexpected(done.error());
   // In the advisory form the rows have to stay in the order of their keys.
-  return selected_rows{
-    is_advisory ? std::move(rows) : in_order(std::move(rows), t), limit};
+  if (!is_advisory)
+    sort_by_due_time(rows, t);
+  return selected_rows{std::move(rows), limit};
 }
 
 } // namespace inbox::sqlite
