@@ -21,7 +21,7 @@ caller_transaction::caller_transaction(sqlite3* handle) : handle_{handle} {
 
 caller_transaction::~caller_transaction() {
   std::ignore = undo(); // Only an exception leaves it open, and reports itself.
-  sqlite3_finalize(empty_write_);
+  empty_write_.reset(); // while the mutex is held
   sqlite3_set_last_insert_rowid(handle_, last_rowid_);
   sqlite3_mutex_leave(sqlite3_db_mutex(handle_));
 }
@@ -64,17 +64,12 @@ void caller_transaction::prepare_empty_write(const table& target) {
   const dialect sql;
   const auto text = "INSERT INTO " + sql.quote_table(target.name()) + " ("
                     + sql.quote(target.id().name) + ") SELECT NULL WHERE 0";
-  sqlite3_prepare_v2(handle_, text.c_str(), -1, &empty_write_, nullptr);
+  if (auto made = prepared::make(handle_, text))
+    empty_write_ = std::move(*made);
 }
 
 expected<void> caller_transaction::run_empty_write() {
-  if (empty_write_ == nullptr)
-    return {};
-  expected<void> done;
-  if (const int code = sqlite3_step(empty_write_); code != SQLITE_DONE)
-    done = tl::make_unexpected(to_failure(code, handle_));
-  sqlite3_reset(empty_write_);
-  return done;
+  return empty_write_ ? empty_write_->each_row([] {}) : expected<void>{};
 }
 
 expected<void> caller_transaction::commit() {

@@ -4,6 +4,7 @@
 
 #include <sqlite3.h>
 
+#include "inbox/sqlite/prepared.hpp"
 #include "inbox/table/table.hpp"
 
 namespace inbox::sqlite {
@@ -36,7 +37,7 @@ private:
   [[nodiscard]] expected<void> run(const char* text);
 
   sqlite3* handle_;
-  sqlite3_stmt* empty_write_ = nullptr; ///< null if none is needed or possible
+  std::optional<prepared> empty_write_; ///< if one is needed and possible
   std::int64_t last_rowid_ = 0;         ///< of the caller's last INSERT
   bool is_outermost_ = false;           ///< The caller has no transaction.
   bool has_read_ = false; ///< It has a snapshot, and no write lock.

@@ -8,19 +8,14 @@
 #include "inbox/sqlite/c_api.hpp"
 #include "inbox/sqlite/caller_transaction.hpp"
 #include "inbox/sqlite/dialect.hpp"
-#include "inbox/sqlite/errors.hpp"
+#include "inbox/sqlite/prepared.hpp"
 #include "inbox/sqlite/signal.hpp"
-#include "inbox/sqlite/statement_values.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/store/mail/signals.hpp"
 
 namespace inbox::sqlite {
 
 namespace {
-
-struct finalize {
-  void operator()(sqlite3_stmt* s) const noexcept { sqlite3_finalize(s); }
-};
 
 /// Runs statements one after the other. One that comes again is prepared only
 /// once.
@@ -33,52 +28,26 @@ public:
     // A unique job is tried again after an error, and would commit on its own.
     if (commits_each(db_))
       return refuse(errc::conflict, "an error has ended the transaction");
-    if (auto ready = prepare(what); !ready)
-      return tl::make_unexpected(std::move(ready.error()));
-    if (const int code = bind_values(statement_.get(), values);
-        code != SQLITE_OK)
-      return refused(code);
-    return step();
+    if (what != prepared_) {
+      auto made = prepared::make(db_, what->text);
+      if (!made)
+        return tl::make_unexpected(std::move(made.error()));
+      statement_ = std::move(*made);
+      prepared_ = what;
+    }
+    std::vector<value> answer;
+    const auto copy_row = [&] {
+      for (int at = 0; at < statement_->column_count(); ++at)
+        answer.push_back(value::copy_of(statement_->at(at)));
+    };
+    return statement_->bind(values)
+      .and_then([&] { return statement_->each_row(copy_row); })
+      .map([&] { return std::move(answer); });
   }
 
 private:
-  expected<void> prepare(const std::shared_ptr<const statement>& what) {
-    if (what == prepared_)
-      return {};
-    const auto& text = what->text;
-    sqlite3_stmt* made = nullptr;
-    const int code = sqlite3_prepare_v2(
-      db_, text.c_str(), static_cast<int>(text.size()), &made, nullptr);
-    statement_.reset(made);
-    if (code != SQLITE_OK)
-      return refused(code);
-    prepared_ = what;
-    return {};
-  }
-
-  expected<std::vector<value>> step() {
-    auto* s = statement_.get();
-    std::vector<value> answer;
-    int code = sqlite3_step(s);
-    for (; code == SQLITE_ROW; code = sqlite3_step(s))
-      for (int at = 0; at < sqlite3_column_count(s); ++at)
-        answer.push_back(value::copy_of(value_of(sqlite3_column_value(s, at))));
-    if (code != SQLITE_DONE)
-      return refused(code);
-    sqlite3_reset(s);
-    return answer;
-  }
-
-  /// Reads the reason before the reset, without which the savepoint could not
-  /// end.
-  tl::unexpected<failure> refused(int code) {
-    auto why = to_failure(code, db_);
-    sqlite3_reset(statement_.get());
-    return tl::make_unexpected(std::move(why));
-  }
-
   sqlite3* db_;
-  std::unique_ptr<sqlite3_stmt, finalize> statement_;
+  std::optional<prepared> statement_;
   std::shared_ptr<const statement> prepared_;
 };
 

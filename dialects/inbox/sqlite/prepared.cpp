@@ -1,5 +1,6 @@
 #include "inbox/sqlite/prepared.hpp"
 
+#include "inbox/sqlite/errors.hpp"
 #include "inbox/sqlite/statement_values.hpp"
 
 namespace inbox::sqlite {
@@ -15,7 +16,20 @@ expected<prepared> prepared::make(open_file& in, std::string_view text,
     return tl::make_unexpected(in.fault(code));
   if (rest != nullptr)
     *rest = text.substr(static_cast<std::size_t>(tail - text.data()));
-  return prepared{in, made};
+  return prepared{in.raw(), &in, made};
+}
+
+expected<prepared> prepared::make(sqlite3* handle, std::string_view text) {
+  sqlite3_stmt* made = nullptr;
+  const int code = sqlite3_prepare_v2(
+    handle, text.data(), static_cast<int>(text.size()), &made, nullptr);
+  if (code != SQLITE_OK)
+    return tl::make_unexpected(to_failure(code, handle));
+  return prepared{handle, nullptr, made};
+}
+
+failure prepared::failure_of(int code) const {
+  return in_ ? in_->fault(code) : to_failure(code, handle_);
 }
 
 bool prepared::is_read_only() const noexcept {
@@ -26,9 +40,13 @@ int prepared::placeholders() const noexcept {
   return sqlite3_bind_parameter_count(statement_.get());
 }
 
+int prepared::column_count() const noexcept {
+  return sqlite3_column_count(statement_.get());
+}
+
 std::vector<std::string> prepared::columns() const {
   std::vector<std::string> names;
-  for (int c = 0; c < sqlite3_column_count(statement_.get()); ++c)
+  for (int c = 0; c < column_count(); ++c)
     names.emplace_back(sqlite3_column_name(statement_.get(), c));
   return names;
 }
@@ -36,14 +54,14 @@ std::vector<std::string> prepared::columns() const {
 expected<void> prepared::bind(int n, const value_view& v) {
   const int code = bind_value(statement_.get(), n, v);
   if (code != SQLITE_OK)
-    return tl::make_unexpected(in_->fault(code));
+    return tl::make_unexpected(failure_of(code));
   return {};
 }
 
 expected<void> prepared::bind(std::span<const value> values) {
   const int code = bind_values(statement_.get(), values);
   if (code != SQLITE_OK)
-    return tl::make_unexpected(in_->fault(code));
+    return tl::make_unexpected(failure_of(code));
   return {};
 }
 
@@ -53,14 +71,14 @@ expected<bool> prepared::step() {
     return true;
   if (code == SQLITE_DONE)
     return false;
-  auto why = in_->fault(code);
+  auto why = failure_of(code);
   reset();
   return tl::make_unexpected(std::move(why));
 }
 
 value_view prepared::at(int column) const noexcept {
   return value_of(sqlite3_column_value(statement_.get(), column),
-                  in_->stores());
+                  in_ ? in_->stores() : encoding::utf16);
 }
 
 value_view prepared::text_at(int column) const noexcept {
@@ -76,7 +94,7 @@ void prepared::reset() noexcept {
 
 expected<std::uint64_t> prepared::run() {
   return each_row([] {}).map(
-    [this] { return static_cast<std::uint64_t>(sqlite3_changes(in_->raw())); });
+    [this] { return static_cast<std::uint64_t>(sqlite3_changes(handle_)); });
 }
 
 ready_statement::ready_statement(prepared t, const statement& meaning)

@@ -23,9 +23,13 @@ public:
   static expected<prepared> make(open_file& in, std::string_view text,
                                  std::string_view* rest = nullptr);
 
+  /// Prepares a statement for one call on a connection of the caller.
+  static expected<prepared> make(sqlite3* handle, std::string_view text);
+
   bool is_empty() const noexcept { return statement_ == nullptr; }
   bool is_read_only() const noexcept;
   int placeholders() const noexcept;
+  int column_count() const noexcept;
   /// The names of the columns of its rows.
   std::vector<std::string> columns() const;
 
@@ -68,9 +72,13 @@ private:
     void operator()(sqlite3_stmt* s) const noexcept { sqlite3_finalize(s); }
   };
 
-  prepared(open_file& in, sqlite3_stmt* s) noexcept : in_{&in}, statement_{s} {}
+  prepared(sqlite3* handle, open_file* in, sqlite3_stmt* s) noexcept
+    : handle_{handle}, in_{in}, statement_{s} {}
 
-  open_file* in_;
+  failure failure_of(int code) const;
+
+  sqlite3* handle_;
+  open_file* in_; ///< null on a connection of the caller
   std::unique_ptr<sqlite3_stmt, finalizer> statement_;
 };
 

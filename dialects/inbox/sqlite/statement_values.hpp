@@ -24,7 +24,6 @@ encoding encoding_of(sqlite3* db) noexcept;
 
 /// Reads a value in place. Its octets live until the next step or reset, and no
 /// other thread may use the connection meanwhile.
-value_view value_of(sqlite3_value* v,
-                    encoding stored = encoding::utf16) noexcept;
+value_view value_of(sqlite3_value* v, encoding stored) noexcept;
 
 } // namespace inbox::sqlite
