@@ -164,7 +164,6 @@ endif()
 if(INBOX_SQLITE)
   inbox_library(sqlite
     SOURCES
-      inbox/sqlite/book_keys.cpp
       inbox/sqlite/caller_transaction.cpp
       inbox/sqlite/claim_rows.cpp
       inbox/sqlite/connection.cpp

@@ -2,7 +2,6 @@
 
 #include "inbox/sql/answers.hpp"
 #include "inbox/sql/writing_trip.hpp"
-#include "inbox/sqlite/book_keys.hpp"
 #include "inbox/sqlite/claim_rows.hpp"
 #include "inbox/sqlite/dialect.hpp"
 #include "inbox/sqlite/examine.hpp"
@@ -53,9 +52,14 @@ bool has_book(const statement_set& set) {
 /// The keys that a session holds for the rows of a queue.
 expected<std::unique_ptr<session_keys>>
 make_keys(open_file& in, prepared_queues& served, const shared_statements& of) {
-  const auto* path = sqlite3_db_filename(in.raw(), "main");
+  const auto in_book = [&in](key_book::sharing how) {
+    return key_book::of(sqlite3_db_filename(in.raw(), "main"), how)
+      .map([](std::shared_ptr<key_book> book) {
+        return std::make_unique<session_keys>(std::move(book));
+      });
+  };
   if (has_book(*of))
-    return book_keys::open(path, key_book::sharing::none);
+    return in_book(key_book::sharing::none);
   if (of->description().kind() == form::advisory)
     return served.of(in, of).map([&in](prepared_queue* with) {
       return std::unique_ptr<session_keys>{
@@ -64,7 +68,7 @@ make_keys(open_file& in, prepared_queues& served, const shared_statements& of) {
   // A transaction locks no row, and what it writes keeps its lease from being
   // extended. So this process knows the row by its id.
   if (of->of().transactional)
-    return book_keys::open(path, key_book::sharing::with_other_processes);
+    return in_book(key_book::sharing::with_other_processes);
   return std::make_unique<session_keys>();
 }
 

@@ -4,24 +4,26 @@
 #include <string>
 #include <vector>
 
-#include "inbox/values/error.hpp"
+#include "inbox/sqlite/key_book.hpp"
 #include "inbox/values/time.hpp"
 #include "inbox/values/value.hpp"
 
 namespace inbox::sqlite {
 
-/// The keys that one connection holds for the rows of one queue. The lease form
-/// has no keys, and uses this class as it is: each call does nothing. Used by
-/// one thread.
+/// The keys that one connection holds for the rows of one queue. This process
+/// keeps them in its book of the database file, unless `statement_keys` locks
+/// them. Used by one thread.
 ///
 /// A claim takes keys before it is known whether it will be committed. They are
 /// kept once it is.
 class session_keys {
 public:
-  session_keys() = default;
+  /// @param book null for a queue whose claims take no keys.
+  explicit session_keys(std::shared_ptr<key_book> book = nullptr)
+    : book_{std::move(book)} {}
   session_keys(const session_keys&) = delete;
   session_keys& operator=(const session_keys&) = delete;
-  virtual ~session_keys() = default;
+  virtual ~session_keys();
 
   /// A trip begins. No transaction is open.
   virtual void start(time_point /*now*/) {}
@@ -31,9 +33,7 @@ public:
 
   /// Takes the key of a row for the claim. @returns false when somebody holds
   /// it.
-  virtual expected<bool> take(const value_view& /*id*/, std::string /*key*/) {
-    return true;
-  }
+  virtual expected<bool> take(const value_view& id, std::string key);
   /// Gives back the key of a row that the claim did not get.
   expected<void> pass_over(const value_view& id);
   /// Gives back every key that the claim took.
@@ -45,7 +45,7 @@ public:
   virtual void written() {}
   /// Nothing of the transaction was written. Only with `errc::outcome_unknown`
   /// it may have been.
-  virtual void undone(const failure& /*why*/) {}
+  virtual void undone(const failure& why);
 
   // After the transaction.
 
@@ -54,7 +54,7 @@ public:
   std::vector<std::string> keep_claim();
 
   /// Gives back every key. The rows of a claim end together.
-  virtual void release() {}
+  virtual void release();
 
   /// Why the connection has to end: a key may still be locked. Each reason is
   /// told once.
@@ -64,7 +64,7 @@ public:
 
 protected:
   /// Gives a key back.
-  virtual expected<void> unlock(const std::string& /*key*/) { return {}; }
+  virtual expected<void> unlock(const std::string& key);
 
   struct keyed_row {
     value id;
@@ -74,6 +74,9 @@ protected:
 
   std::vector<keyed_row> held_;
   std::vector<keyed_row> claimed_; ///< rows of a claim that is not committed
+
+private:
+  std::shared_ptr<key_book> book_;
 };
 
 } // namespace inbox::sqlite
