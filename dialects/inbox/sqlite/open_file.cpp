@@ -151,7 +151,7 @@ expected<write_turn> open_file::enter_queue() {
   if (deadline_)
     until = std::min(until, *deadline_);
   if (writers_->enter(until, *stop_))
-    return write_turn{*writers_};
+    return write_turn{writers_.get()};
   if (stop_->is_broken())
     return tl::make_unexpected(fault(SQLITE_INTERRUPT));
   return refuse(errc::busy, "another transaction of this process has been "

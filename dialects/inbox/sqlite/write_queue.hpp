@@ -5,7 +5,6 @@
 #include <deque>
 #include <memory>
 #include <mutex>
-#include <utility>
 
 #include "inbox/sqlite/breaker.hpp"
 
@@ -36,24 +35,11 @@ private:
   std::uint64_t tickets_ = 0;
 };
 
-/// A turn in a write queue, which ends with this.
-class write_turn {
-public:
-  write_turn() = default;
-  explicit write_turn(write_queue& in) noexcept : in_{&in} {}
-  write_turn(write_turn&& other) noexcept
-    : in_{std::exchange(other.in_, nullptr)} {}
-  write_turn& operator=(write_turn&& other) noexcept {
-    std::swap(in_, other.in_);
-    return *this;
-  }
-  ~write_turn() {
-    if (in_ != nullptr)
-      in_->leave();
-  }
-
-private:
-  write_queue* in_ = nullptr;
+struct queue_leaver {
+  void operator()(write_queue* queue) const noexcept { queue->leave(); }
 };
+
+/// A turn in a write queue, which ends with this.
+using write_turn = std::unique_ptr<write_queue, queue_leaver>;
 
 } // namespace inbox::sqlite

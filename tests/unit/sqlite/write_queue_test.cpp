@@ -88,7 +88,7 @@ CAF_TEST(a turn that is handed on ends once) {
   {
     write_turn kept;
     {
-      write_turn first{queue};
+      write_turn first{&queue};
       kept = std::move(first);
     }
     CAF_CHECK(!queue.enter(never, stop));
