@@ -10,6 +10,7 @@
 #include "inbox/sql/unique_rows.hpp"
 #include "inbox/sqlite/due_times.hpp"
 #include "inbox/sqlite/key_claim.hpp"
+#include "inbox/sqlite/surveyor.hpp"
 #include "inbox/table/standard_table.hpp"
 
 namespace inbox::sqlite {
@@ -296,8 +297,7 @@ std::string dialect::table_lookup(const table_name& t) const {
     "1, 0 FROM (SELECT lower(");
   w.text(quoted_text(t.schema().empty() ? "main" : t.schema()))
     .text(") AS s), ");
-  if (!t.schema().empty())
-    w.name(t.schema()).text(".");
+  w.text(schema_prefix(*this, t));
   w.text("sqlite_schema WHERE type = 'table' AND name = ");
   return w.text(quoted_text(t.name())).text(" COLLATE NOCASE").finish().text;
 }

@@ -1,6 +1,7 @@
 #include "inbox/sqlite/index_checks.hpp"
 
 #include "inbox/sql/schema.hpp"
+#include "inbox/sqlite/surveyor.hpp"
 #include "inbox/statements/conditions.hpp"
 
 namespace inbox::sqlite {
@@ -70,17 +71,15 @@ std::optional<finding> check_usable_index(const sql::check_context& context) {
   for (const auto& index : indexes_on(context, first))
     if (can_search(context, index, first))
       return std::nullopt;
-  sql::writer drop{context.speaks};
-  drop.text("DROP INDEX IF EXISTS ");
-  if (!jobs.name().schema().empty())
-    drop.name(jobs.name().schema()).text(".");
-  drop.name(sql::index_name(jobs.name())).text("; ");
+  const auto drop = "DROP INDEX IF EXISTS "
+                    + schema_prefix(context.speaks, jobs.name())
+                    + context.speaks.quote(sql::index_name(jobs.name()));
   return finding{.check = "plan",
                  .how = finding::level::fault,
                  .text = "claims cannot use the index on " + wanted->columns
                          + ", because its WHERE clause leaves out waiting jobs "
                            "or its collation is not the column's",
-                 .fix = drop.finish().text + wanted->create};
+                 .fix = drop + "; " + wanted->create};
 }
 
 std::optional<finding> check_unique_index(const sql::check_context& context) {

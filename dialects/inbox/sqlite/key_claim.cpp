@@ -1,6 +1,7 @@
 #include "inbox/sqlite/key_claim.hpp"
 
 #include "inbox/sqlite/due_times.hpp"
+#include "inbox/sqlite/surveyor.hpp"
 #include "inbox/table/standard_table.hpp"
 
 namespace inbox::sqlite {
@@ -88,8 +89,7 @@ index_advice turn_index(const inbox::dialect& speaks, const table& jobs) {
   auto columns = key_and_due_order(jobs);
   columns.insert(columns.begin(), named(jobs.find(column_role::group)));
   const auto list = column_list(speaks, columns);
-  const auto& schema = jobs.name().schema();
-  const auto prefix = schema.empty() ? "" : speaks.quote(schema) + ".";
+  const auto prefix = schema_prefix(speaks, jobs.name());
   const auto name = turn_index_name(jobs);
   writer create{speaks};
   create.text("CREATE INDEX IF NOT EXISTS " + prefix).name(name).text(" ON ");

@@ -54,7 +54,15 @@ public:
 
   expected<std::string> schema_version(inbox::connection& on,
                                        const table_name& table) const override {
-    return read_schema_version(on, table);
+    const value name{table.name()};
+    return on
+      .execute("SELECT group_concat(sql, ';') FROM "
+                 + schema_prefix(dialect{}, table)
+                 + "sqlite_master WHERE tbl_name = ? COLLATE NOCASE",
+               {&name, 1})
+      .map([](const execution& found) {
+        return std::string{found.rows->at(0, 0).as_octets().value_or("")};
+      });
   }
 
 private:

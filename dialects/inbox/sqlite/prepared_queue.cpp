@@ -2,7 +2,6 @@
 
 #include "inbox/sql/lists.hpp"
 #include "inbox/sqlite/claim_rows.hpp"
-#include "inbox/sqlite/dialect.hpp"
 #include "inbox/statements/claim_variant.hpp"
 #include "inbox/statements/key_turn.hpp"
 
@@ -114,21 +113,6 @@ expected<prepared_queue*> prepared_queues::of(open_file& in,
   return prepared_queue::make(in, set, log_).map([&](prepared_queue made) {
     return &made_.emplace(set, std::move(made)).first->second;
   });
-}
-
-expected<std::string> read_schema_version(inbox::connection& on,
-                                          const table_name& table) {
-  const auto catalog = table.schema().empty()
-                         ? std::string{}
-                         : dialect{}.quote(table.schema()) + ".";
-  const value name{table.name()};
-  return on
-    .execute("SELECT group_concat(sql, ';') FROM " + catalog
-               + "sqlite_master WHERE tbl_name = ? COLLATE NOCASE",
-             {&name, 1})
-    .map([](const execution& found) {
-      return std::string{found.rows->at(0, 0).as_octets().value_or("")};
-    });
 }
 
 } // namespace inbox::sqlite

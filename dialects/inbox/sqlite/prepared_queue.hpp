@@ -105,8 +105,4 @@ private:
   std::map<shared_statements, prepared_queue> made_;
 };
 
-/// See `online_changes::schema_version`.
-expected<std::string> read_schema_version(inbox::connection& on,
-                                          const table_name& table);
-
 } // namespace inbox::sqlite

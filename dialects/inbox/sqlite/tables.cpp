@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "inbox/sql/tables.hpp"
+#include "inbox/sqlite/surveyor.hpp"
 #include "inbox/statements/conditions.hpp"
 #include "inbox/values/text/letter_case.hpp"
 
@@ -54,8 +55,7 @@ void set_affinity(stored_column& c) {
 expected<std::string> references(const check_context& p, const table_name& of) {
   writer w{p.speaks};
   w.text("SELECT group_concat(DISTINCT m.name) FROM ");
-  if (!of.schema().empty())
-    w.name(of.schema()).text(".");
+  w.text(schema_prefix(p.speaks, of));
   w.text("sqlite_schema AS m JOIN pragma_foreign_key_list(m.name, ?2) AS f"
          " WHERE m.type = 'table' AND f.\"table\" = ?1 COLLATE NOCASE"
          " AND f.on_delete NOT IN ('CASCADE', 'SET NULL')");
