@@ -65,16 +65,11 @@ void claim_policy::return_room(std::uint32_t jobs) noexcept {
   asks_for_room_ = queue_room_ == 0;
 }
 
-claim_policy::verdict claim_policy::on_answer(const survey_answer& surveyed,
-                                              instant now) {
+verdict claim_policy::on_answer(const survey_answer& surveyed, instant now) {
   if (const auto* marks = std::get_if<answer<marks_found>>(&surveyed))
     return {.may_claim = surveys_.on_surveyed(*marks, now)};
-  if (const auto* keys = std::get_if<answer<keys_found>>(&surveyed)) {
-    const auto end = turns_.on_scanned(*keys, now);
-    return {.may_claim = true,
-            .found_nothing = end == turn_plan::scan_end::found_nothing,
-            .lacks_index = end == turn_plan::scan_end::lacks_index};
-  }
+  if (const auto* keys = std::get_if<answer<keys_found>>(&surveyed))
+    return turns_.on_scanned(*keys, now);
   turns_.on_preview(std::get<answer<std::vector<key_jobs>>>(surveyed).found,
                     now);
   return {.may_claim = true};

@@ -18,13 +18,6 @@ public:
     std::optional<std::uint32_t> fewest_heads{};
   };
 
-  /// What an answer means for the owner.
-  struct verdict {
-    bool may_claim = false;
-    bool found_nothing = false; ///< as an empty claim would have
-    bool lacks_index = false;   ///< so keys stop taking turns for a minute
-  };
-
   explicit claim_policy(const settings& options);
 
   /// Completes an order, and may lower its limit. `on_claimed` or `on_failed`

@@ -85,6 +85,13 @@ struct answer {
 using survey_answer = std::variant<answer<marks_found>, answer<keys_found>,
                                    answer<std::vector<key_jobs>>>;
 
+/// What an answer means for the owner.
+struct verdict {
+  bool may_claim = false;
+  bool found_nothing = false; ///< as an empty claim would have
+  bool lacks_index = false;   ///< so keys stop taking turns for a minute
+};
+
 /// Report a `key_room` for each of these keys, as soon as it has any.
 struct permit_request {
   std::vector<std::string> keys{};

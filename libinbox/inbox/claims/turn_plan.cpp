@@ -174,12 +174,11 @@ void turn_plan::on_preview(const expected<std::vector<key_jobs>>& found,
   has_used_preview_ = false;
 }
 
-turn_plan::scan_end turn_plan::on_scanned(const answer<keys_found>& scanned,
-                                          instant now) {
+verdict turn_plan::on_scanned(const answer<keys_found>& scanned, instant now) {
   if (!scanned.found) {
     scans_.on_failure(now);
     awaited_steps_ = 0;
-    return scan_end::goes_on;
+    return {.may_claim = true};
   }
   const auto& found = *scanned.found;
   const bool had_turns = ring_.has_turns();
@@ -192,11 +191,11 @@ turn_plan::scan_end turn_plan::on_scanned(const answer<keys_found>& scanned,
       || found.unindexed_jobs * ring_.size() > key_scan::most_unindexed_reads) {
     plain_until_ = now + fallback_time;
     stop_passing_over(now);
-    return scan_end::lacks_index;
+    return {.may_claim = true, .lacks_index = true};
   }
   if (!scans_.is_in_round()) {
     awaited_steps_ = 0;
-    return ring_.has_turns() ? scan_end::goes_on : scan_end::found_nothing;
+    return {.may_claim = true, .found_nothing = !ring_.has_turns()};
   }
   // The rest of the round may have earlier jobs.
   if (!settings_.is_fair && !had_turns && new_keys > 0)
@@ -206,7 +205,7 @@ turn_plan::scan_end turn_plan::on_scanned(const answer<keys_found>& scanned,
     awaited_steps_ = 0;
   if (!settings_.is_fair && scans_.round_keys() > most_merged_keys)
     stop_passing_over(now);
-  return scan_end::goes_on;
+  return {.may_claim = true};
 }
 
 } // namespace inbox::claims

@@ -39,9 +39,7 @@ public:
   void on_refused(const refused_job& job, instant now);
   void on_room(const key_room& room) { ring_.on_room(room); }
   void on_preview(const expected<std::vector<key_jobs>>& found, instant now);
-
-  enum class scan_end : std::uint8_t { goes_on, found_nothing, lacks_index };
-  scan_end on_scanned(const answer<keys_found>& scanned, instant now);
+  verdict on_scanned(const answer<keys_found>& scanned, instant now);
 
 private:
   void end_if_done(instant now);
