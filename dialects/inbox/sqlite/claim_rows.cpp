@@ -23,15 +23,6 @@ bool holds_time(const table_column& c) {
   }
 }
 
-/// The position of a role's column in the rows of a claim.
-std::optional<std::size_t> place_of(const table& t, column_role role) {
-  const auto columns = t.claimed();
-  const auto c = std::ranges::find(columns, role, &table_column::role);
-  if (c == columns.end())
-    return std::nullopt;
-  return static_cast<std::size_t>(c - columns.begin());
-}
-
 /// Whether the column is read as text. SQLite keeps '42' as a number in a
 /// column that is declared JSON or STRING (F14).
 bool holds_text(const table_column& c) {
@@ -125,6 +116,14 @@ expected<void> read_selected(ready_statement& select,
 }
 
 } // namespace
+
+std::optional<std::size_t> place_of(const table& t, column_role role) {
+  const auto columns = t.claimed();
+  const auto c = std::ranges::find(columns, role, &table_column::role);
+  if (c == columns.end())
+    return std::nullopt;
+  return static_cast<std::size_t>(c - columns.begin());
+}
 
 value_view typed(const table_column& c, const prepared& from, int n) {
   auto stored = from.at(n);

@@ -11,6 +11,10 @@ struct selected_rows {
   std::uint32_t asked; ///< the limit of the claim
 };
 
+/// The position of a role's column in the rows of a claim. With a custom fetch,
+/// they have fewer columns than the table.
+std::optional<std::size_t> place_of(const table& t, column_role role);
+
 /// Selects rows in claim order.
 /// @param keys in the advisory form takes the key of each row. A row whose key
 ///        somebody holds is passed over.

@@ -269,7 +269,7 @@ expected<void> trip_run::acquire(const claim_order& order) {
     return keys_.drop_claim();
   }
   const auto asked = found->asked;
-  if (const auto due = with_.description().position(column_role::retry_after);
+  if (const auto due = place_of(with_.description(), column_role::retry_after);
       due && found->rows.size() == asked)
     with_.reach(found->rows.at(asked - 1, *due).as_time());
   return acquire(std::move(*found)).map([&](shared_rows rows) {
