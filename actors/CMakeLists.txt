@@ -86,7 +86,6 @@ inbox_library(actors
     inbox/actors/sessions/shared_session.cpp
     inbox/actors/sessions/trouble_watch.cpp
     inbox/actors/sessions/watched_connection.cpp
-    inbox/actors/sessions/watched_database.cpp
     inbox/actors/spawn_service.cpp
     inbox/actors/workers/actor_call_book.cpp
     inbox/actors/workers/actor_caller.cpp

@@ -2,7 +2,7 @@
 
 #include "inbox/actors/service/queue_set.hpp"
 #include "inbox/actors/service/startup.hpp"
-#include "inbox/actors/sessions/watched_database.hpp"
+#include "inbox/actors/sessions/watched_connection.hpp"
 #include "inbox/actors/workflow/workflow_calls.hpp"
 #include "inbox/store/control/limit_scope.hpp"
 #include "inbox/store/schema/migrations.hpp"
@@ -18,15 +18,17 @@ expected<void> queue_set::connect() {
   if (!prepared)
     return prepared;
   const auto& settings = context_.settings;
-  pools_->open(context_.system,
-               {.database = watch_schemas(*declared_.source().to, settings.log),
-                .book = {.size = declared_.pool_size()
-                                 - (declared_.spares_listener() ? 1 : 0),
-                         .one_writer = source().has_one_writer(),
-                         .needed = 1 + std::max(declared_.holders(), 1U)},
-                .clock = settings.clock,
-                .log = settings.log,
-                .on_death = context_.on_death});
+  pools_->open(
+    context_.system,
+    {.database = *declared_.source().to,
+     .book = {.size = declared_.pool_size()
+                      - (declared_.spares_listener() ? 1 : 0),
+              .one_writer = source().has_one_writer(),
+              .needed = 1 + std::max(declared_.holders(), 1U)},
+     .clock = settings.clock,
+     .log = settings.log,
+     .on_death = context_.on_death,
+     .connect = watch_schemas(*declared_.source().to, settings.log)});
   const auto check_tables = [&] {
     return pools_->split(source(), declared_.subscriptions()).and_then([&] {
       return pool().run(

@@ -351,4 +351,15 @@ trip_result watched_connection::check_before_claim(queue_watches& watch,
   return result;
 }
 
+connection_factory watch_schemas(const shared_database& source, log_sink log) {
+  const auto* versions = dynamic_cast<const online_changes*>(source.get());
+  if (!versions)
+    return {};
+  const auto watches = std::make_shared<schema_watches>(source, *versions,
+                                                        std::move(log));
+  return [source, watches] {
+    return std::make_shared<watched_connection>(source->connect(), watches);
+  };
+}
+
 } // namespace inbox::actors

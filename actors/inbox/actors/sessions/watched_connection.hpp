@@ -6,6 +6,7 @@
 
 #include "inbox/actors/sessions/lock_pause.hpp"
 #include "inbox/actors/sessions/schema_watch.hpp"
+#include "inbox/actors/sessions/session_pool.hpp"
 #include "inbox/actors/sessions/trouble_watch.hpp"
 
 namespace inbox::actors {
@@ -125,5 +126,9 @@ private:
   std::unique_ptr<connection> inner_;
   std::shared_ptr<schema_watches> watches_;
 };
+
+/// Makes connections that follow schema changes. Empty for a database without
+/// tables, such as a broker.
+connection_factory watch_schemas(const shared_database& source, log_sink log);
 
 } // namespace inbox::actors
