@@ -128,7 +128,7 @@ private:
     const auto is_held = hold(row);
     if (is_held && !*is_held)
       return on_.roll_back(), settled{row.delivery, how::lost, {}, {}};
-    auto done = is_held ? call(row).and_then([&] { return free(row); })
+    auto done = is_held ? settle_custom(on_, set_, steps_, row)
                         : expected<void>{tl::make_unexpected(is_held.error())};
     if (done)
       done = on_.commit();
@@ -152,19 +152,6 @@ private:
     auto held = row;
     held.what = event::held;
     return steps_.write(held);
-  }
-
-  expected<void> call(const settlement& row) {
-    return inbox::detail::call_event(on_.lend(), *set_.call_of(row.what), row);
-  }
-
-  /// Takes off the lease of a row that the function has left in the table.
-  expected<void> free(const settlement& row) {
-    if (kind_ != form::lease)
-      return {};
-    auto freed = row;
-    freed.what = event::clear_lease;
-    return steps_.write(freed).map([](bool) {});
   }
 
   connection& on_;

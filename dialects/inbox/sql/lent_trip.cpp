@@ -1,6 +1,7 @@
 #include "inbox/sql/lent_trip.hpp"
 
 #include "inbox/delivery/delivery.hpp"
+#include "inbox/delivery/detail/event_calls.hpp"
 #include "inbox/sql/answers.hpp"
 
 namespace inbox::sql {
@@ -71,13 +72,9 @@ private:
   }
 
   expected<bool> write(const settlement& row) {
-    auto is_hit = steps_.write(row);
-    // Statements of the service's own leave the lease where it is.
-    if (!is_hit || !is_leased_ || set_.checks_hold(row.what))
-      return is_hit;
-    auto freed = row;
-    freed.what = event::clear_lease;
-    return steps_.write(freed).map([](bool) { return true; });
+    if (!is_leased_ || set_.checks_hold(row.what))
+      return steps_.write(row);
+    return settle_custom(on_, set_, steps_, row).map([] { return true; });
   }
 
   settled refused(const settlement& row, const failure& why) const {
@@ -129,6 +126,17 @@ private:
 };
 
 } // namespace
+
+expected<void> settle_custom(connection& database, const statement_set& set,
+                             const lent_steps& steps, settlement job) {
+  const auto* call = set.call_of(job.what);
+  auto done = call ? inbox::detail::call_event(database.lend(), *call, job)
+                   : steps.write(job).map([](bool) {});
+  if (!done || set.description().kind() != form::lease)
+    return done;
+  job.what = event::clear_lease;
+  return steps.write(job).map([](bool) {});
+}
 
 trip_result run_lent(connection& on, const trip& request,
                      const lent_steps& how) {

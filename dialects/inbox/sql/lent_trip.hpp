@@ -46,6 +46,11 @@ struct lent_steps {
   std::function<expected<trip_result>(const trip&)> commit_and_claim{};
 };
 
+/// Runs a custom statement or function that ends a job, in the open
+/// transaction. Both leave the lease in the row, so it is cleared afterwards.
+expected<void> settle_custom(connection& database, const statement_set& set,
+                             const lent_steps& steps, settlement job);
+
 /// Runs a trip of the lease or the advisory form. The row is held by its claim,
 /// which is committed, and the handler has a transaction of its own beside it.
 ///

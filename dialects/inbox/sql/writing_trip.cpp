@@ -292,7 +292,7 @@ private:
     std::vector<settlement> built_in;
     for (auto& job : jobs) {
       if (set_.call_of(job.what) || !set_.checks_hold(job.what)) {
-        if (auto done = settle_custom(job); !done)
+        if (auto done = settle_custom(database_, set_, steps_, job); !done)
           return done;
       } else if (!set_.at(job.what).empty()) {
         built_in.push_back(std::move(job));
@@ -309,17 +309,6 @@ private:
                           "its follow-ups are not written");
         return {};
       });
-  }
-
-  /// A custom statement or function leaves the lease in the row.
-  expected<void> settle_custom(settlement job) const {
-    const auto* call = set_.call_of(job.what);
-    auto done = call ? inbox::detail::call_event(database_.lend(), *call, job)
-                     : steps_.write(job).map([](bool) {});
-    if (!done || kind_ != form::lease)
-      return done;
-    job.what = event::clear_lease;
-    return steps_.write(job).map([](bool) {});
   }
 
   expected<flags> write_all(std::span<const settlement> rows) const {
