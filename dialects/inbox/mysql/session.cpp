@@ -294,13 +294,8 @@ expected<claimed_rows> claim_rows(session& on, prepared_queue& with,
                  : select();
   if (!found)
     return tl::make_unexpected(sql::of_event(found.error(), set, event::claim));
-  claimed_rows claimed{.number = order.number,
-                       .asked = text.limit == 0 ? order.limit : text.limit,
-                       .rows = std::move(found->rows),
-                       .claimed_at = now,
-                       .locked_until = {}};
-  if (set.description().kind() == form::lease)
-    claimed.locked_until = values.lease_end;
+  auto claimed = sql::claim_result(set, order, text.limit,
+                                   std::move(found->rows), now);
   for (const auto next : set.after_claim()) {
     if (claimed.rows->size() == 0)
       break;

@@ -270,19 +270,12 @@ expected<segment> claim_steps(session& on, const trip& request, time_point now,
 
 expected<claimed_rows> read_claim(const trip& request, time_point now,
                                   const PGresult* result) {
-  auto rows = read_rows(result);
-  if (!rows)
-    return tl::make_unexpected(rows.error());
   const auto& set = *request.statements;
-  const auto limit = set.claim(request.claim->limit).limit;
-  claimed_rows claimed{.number = request.claim->number,
-                       .asked = limit == 0 ? request.claim->limit : limit,
-                       .rows = std::move(*rows),
-                       .claimed_at = now,
-                       .locked_until = {}};
-  if (set.description().kind() == form::lease)
-    claimed.locked_until = lease_end(now, set.of());
-  return claimed;
+  const auto& order = *request.claim;
+  return read_rows(result).map([&](shared_rows rows) {
+    return sql::claim_result(set, order, set.claim(order.limit).limit,
+                             std::move(rows), now);
+  });
 }
 
 } // namespace inbox::postgres

@@ -70,6 +70,18 @@ std::vector<settled> all_ended(const trip& request, how went,
   return all;
 }
 
+claimed_rows claim_result(const statement_set& set, const claim_order& order,
+                          std::uint32_t limit, shared_rows rows,
+                          time_point now) {
+  return {.number = order.number,
+          .asked = limit == 0 ? order.limit : limit,
+          .rows = std::move(rows),
+          .claimed_at = now,
+          .locked_until = set.description().kind() == form::lease
+                            ? std::optional{lease_end(now, set.of())}
+                            : std::nullopt};
+}
+
 void refuse_leases(const trip& request, trip_result& result) {
   if (request.extensions.empty() && request.read_backs.empty())
     return;

@@ -36,6 +36,12 @@ failure unknown_after(const failure& loss);
 std::vector<settled> all_ended(const trip& request, settled::how went,
                                const failure& why);
 
+/// The result of a claim that has taken these rows.
+/// @param limit of the statement that ran; 0 if it binds the order's limit.
+claimed_rows claim_result(const statement_set& set, const claim_order& order,
+                          std::uint32_t limit, shared_rows rows,
+                          time_point now);
+
 /// Refuses extensions and read-backs, which only the lease form has: a lock
 /// ends with the session that holds it.
 void refuse_leases(const trip& request, trip_result& result);

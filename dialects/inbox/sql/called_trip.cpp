@@ -102,7 +102,7 @@ private:
                     return inbox::detail::call_event(on_.lend(), query, values);
                   })
                   .and_then([&](const std::vector<value>& ids) {
-                    return steps_.fetch(claimed(order, values, ids));
+                    return steps_.fetch(claimed(order, ids));
                   });
     if (kind_ == form::lease || !rows || rows->rows->size() == 0)
       rows = store::end_transaction(on_, std::move(rows));
@@ -110,18 +110,13 @@ private:
       [this](const failure& why) { return of_event(why, set_, event::claim); });
   }
 
-  claimed_rows claimed(const claim_order& order, const event_request& values,
+  claimed_rows claimed(const claim_order& order,
                        const std::vector<value>& ids) const {
     row_set::builder rows{{set_.description().id().name}};
     for (const auto& id : ids)
       rows.add(id.view());
-    return {.number = order.number,
-            .asked = order.limit,
-            .rows = std::move(rows).finish(),
-            .claimed_at = values.now,
-            .locked_until = kind_ == form::lease
-                              ? std::optional{values.locked_until}
-                              : std::nullopt};
+    return claim_result(set_, order, order.limit, std::move(rows).finish(),
+                        steps_.now);
   }
 
   settled settle(const settlement& row) {

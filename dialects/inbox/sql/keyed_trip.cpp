@@ -117,11 +117,7 @@ private:
                            .skipped = request_.claim->skipped.get()});
     if (!found)
       return tl::make_unexpected(found.error());
-    claimed_rows all{.number = request_.claim->number,
-                     .asked = limit,
-                     .rows = {},
-                     .claimed_at = now_,
-                     .locked_until = {}};
+    auto all = claim_result(set_, *request_.claim, limit, {}, now_);
     std::optional<row_set::builder> taken;
     for (std::size_t at = 0;
          at < (*found)->size() && on_.keyed().size() < limit; ++at) {
