@@ -12,8 +12,6 @@ public:
   holder(session& on, prepared_queue& with, time_point now)
     : on_{on}, with_{with}, set_{with.set()}, now_{now}, retries_{on} {}
 
-  std::vector<sql::keyed_row>& keyed() noexcept override { return on_.keyed; }
-
   const sized_claim& claim(std::uint32_t wanted) const noexcept override {
     return with_.claim(wanted);
   }
@@ -35,9 +33,6 @@ public:
     return fetch_rows(on_, with_, now_, std::move(taken));
   }
 
-  inbox::connection* owner() noexcept override { return on_.owner; }
-
-  bool is_lost() const noexcept override { return on_.on.is_lost(); }
   void lose(const failure& why) override { on_.on.lose(why); }
 
 private:
@@ -107,7 +102,8 @@ trip_result run_advisory(session& on, const trip& request, time_point now) {
   if (!with)
     return all_failed(request, with.error());
   holder keys{on, **with, now};
-  return on.forget_if_changed(request, sql::run_keyed(keys, request, now));
+  return on.forget_if_changed(
+    request, sql::run_keyed(keys, *on.owner, on.keyed, request, now));
 }
 
 } // namespace inbox::mysql

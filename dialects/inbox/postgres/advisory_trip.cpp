@@ -12,8 +12,6 @@ public:
   holder(session& on, const statement_set& set, time_point now)
     : on_{on}, set_{set}, now_{now}, retries_{on} {}
 
-  std::vector<sql::keyed_row>& keyed() noexcept override { return on_.keyed; }
-
   const sized_claim& claim(std::uint32_t wanted) const noexcept override {
     return set_.claim(wanted);
   }
@@ -55,9 +53,6 @@ public:
     return fetch_rows(on_, set_, now_, std::move(taken));
   }
 
-  inbox::connection* owner() noexcept override { return on_.owner; }
-
-  bool is_lost() const noexcept override { return on_.on.is_lost(); }
   void lose(const failure& why) override { on_.on.lose(why); }
 
 private:
@@ -88,7 +83,7 @@ private:
 
 trip_result run_advisory(session& on, const trip& request, time_point now) {
   holder keys{on, *request.statements, now};
-  return sql::run_keyed(keys, request, now);
+  return sql::run_keyed(keys, *on.owner, on.keyed, request, now);
 }
 
 } // namespace inbox::postgres

@@ -18,8 +18,14 @@ constexpr int most_looks = 3;
 /// by itself (C-174).
 class keyed_trip {
 public:
-  keyed_trip(key_holder& on, const trip& request, time_point now)
-    : on_{on}, request_{request}, set_{*request.statements}, now_{now} {}
+  keyed_trip(key_holder& on, connection& database,
+             std::vector<keyed_row>& keyed, const trip& request, time_point now)
+    : on_{on},
+      database_{database},
+      keyed_{keyed},
+      request_{request},
+      set_{*request.statements},
+      now_{now} {}
 
   trip_result run() {
     refuse_leases(request_, result_);
@@ -28,7 +34,7 @@ public:
     // The rows of a claim end together. A row that could not be read is never
     // settled, and its key is given back here.
     if (request_.roll_back || !request_.settlements.empty())
-      release(std::exchange(on_.keyed(), {}));
+      release(std::exchange(keyed_, {}));
     if (request_.claim)
       result_.claim = claim();
     return std::move(result_);
@@ -36,14 +42,13 @@ public:
 
 private:
   void settle(const settlement& s) {
-    auto& keyed = on_.keyed();
-    const auto held = std::ranges::find(keyed, s.id, &keyed_row::id);
-    if (held == keyed.end())
+    const auto held = std::ranges::find(keyed_, s.id, &keyed_row::id);
+    if (held == keyed_.end())
       return end(s, refuse(errc::connection_lost,
                            "the connection does not hold the job's lock key; "
                            "the job is back in the queue"));
     const auto row = std::move(*held);
-    keyed.erase(held);
+    keyed_.erase(held);
     // Some events write nothing: unlocking the key returns the row (C-077).
     end(s, set_.at(s.what).empty() ? true : on_.write(s));
     release({row}); // also after a failure, which leaves the row as it was
@@ -61,7 +66,7 @@ private:
   /// and only the end of the session is sure to free it (C-177).
   void release(const std::vector<keyed_row>& rows) {
     for (const auto& r : rows) {
-      if (on_.is_lost())
+      if (database_.is_lost())
         return;
       const auto given = ask(event::unlock, r.key);
       if (!given || !*given)
@@ -71,7 +76,7 @@ private:
   }
 
   expected<claimed_rows> claim() {
-    if (!on_.keyed().empty())
+    if (!keyed_.empty())
       return refused({errc::statement, "the connection still holds claimed "
                                        "jobs; settle or release them first"});
     bool is_contended = true;
@@ -92,17 +97,17 @@ private:
   expected<claimed_rows> fetch(claimed_rows taken) {
     if (!set_.query_of<rows_query>(event::fetch))
       return on_.fetch(std::move(taken));
-    return on_.owner()->begin().and_then([&] {
-      return store::end_transaction(*on_.owner(), on_.fetch(std::move(taken)));
+    return database_.begin().and_then([&] {
+      return store::end_transaction(database_, on_.fetch(std::move(taken)));
     });
   }
 
   /// Nobody will settle rows that could not be read: they go back uncounted.
   /// If that fails too, they pay an attempt, as for a crash.
   void undo_claim() {
-    const auto rows = std::exchange(on_.keyed(), {});
+    const auto rows = std::exchange(keyed_, {});
     for (const auto& r : rows)
-      if (!set_.at(event::release).empty() && !on_.is_lost())
+      if (!set_.at(event::release).empty() && !database_.is_lost())
         (void)on_.read({event::release, set_.at(event::release), &r.id});
     release(rows);
   }
@@ -119,8 +124,8 @@ private:
       return tl::make_unexpected(found.error());
     auto all = claim_result(set_, *request_.claim, limit, {}, now_);
     std::optional<row_set::builder> taken;
-    for (std::size_t at = 0;
-         at < (*found)->size() && on_.keyed().size() < limit; ++at) {
+    for (std::size_t at = 0; at < (*found)->size() && keyed_.size() < limit;
+         ++at) {
       keyed_row row{value::copy_of((*found)->at(at, 0)),
                     std::string{(*found)->at(at, 1).as_octets().value_or("")}};
       auto got = lock(row);
@@ -132,7 +137,7 @@ private:
       if (auto done = take(std::move(row), taken); !done)
         return tl::make_unexpected(done.error());
     }
-    for (const auto& row : on_.keyed())
+    for (const auto& row : keyed_)
       all.keys.push_back(row.key);
     all.rows = taken ? std::move(*taken).finish()
                      : row_set::builder{{}}.finish();
@@ -143,7 +148,7 @@ private:
 
   /// Locks a row's key, unless another row of this claim has locked it.
   expected<locked> lock(const keyed_row& row) {
-    if (std::ranges::count(on_.keyed(), row.key, &keyed_row::key))
+    if (std::ranges::count(keyed_, row.key, &keyed_row::key))
       return locked::before;
     return ask(event::lock, row.key).map([](bool got) {
       return got ? locked::now : locked::by_others;
@@ -162,7 +167,7 @@ private:
       to.emplace((*found)->columns());
     for (std::size_t c = 0; c < (*found)->columns().size(); ++c)
       to->add((*found)->at(0, c));
-    on_.keyed().push_back(std::move(row));
+    keyed_.push_back(std::move(row));
     return {};
   }
 
@@ -183,7 +188,7 @@ private:
   expected<bool> call(event what, const bool_query& query,
                       std::string_view key) {
     auto answer = inbox::detail::call_in_transaction(
-      *on_.owner(), query,
+      database_, query,
       event_request{.group = set_.of().group(), .now = now_, .key = key});
     if (answer)
       return answer;
@@ -200,6 +205,8 @@ private:
   }
 
   key_holder& on_;
+  connection& database_;
+  std::vector<keyed_row>& keyed_;
   const trip& request_;
   const statement_set& set_;
   time_point now_;
@@ -208,8 +215,10 @@ private:
 
 } // namespace
 
-trip_result run_keyed(key_holder& on, const trip& request, time_point now) {
-  return keyed_trip{on, request, now}.run();
+trip_result run_keyed(key_holder& on, connection& database,
+                      std::vector<keyed_row>& keyed, const trip& request,
+                      time_point now) {
+  return keyed_trip{on, database, keyed, request, now}.run();
 }
 
 } // namespace inbox::sql

@@ -29,9 +29,6 @@ class key_holder {
 public:
   virtual ~key_holder() = default;
 
-  /// The rows whose keys the session has locked.
-  virtual std::vector<keyed_row>& keyed() noexcept = 0;
-
   /// The select that finds candidates for a claim: their ids and their keys.
   virtual const sized_claim& claim(std::uint32_t wanted) const noexcept = 0;
 
@@ -46,16 +43,16 @@ public:
   /// Reads the rows whose ids a claim took (C-185).
   virtual expected<claimed_rows> fetch(claimed_rows taken) = 0;
 
-  /// The connection that is lent to the table's functions.
-  virtual connection* owner() noexcept { return nullptr; }
-
-  virtual bool is_lost() const noexcept = 0;
   virtual void lose(const failure& why) = 0;
 };
 
 /// Runs a trip of the advisory form. It writes each settlement and then unlocks
 /// its row's key. A claim selects candidates, and locks and takes them one
 /// after the other (C-171).
-trip_result run_keyed(key_holder& on, const trip& request, time_point now);
+/// @param database the holder's connection; lent to the table's functions.
+/// @param keyed the rows whose keys that connection has locked.
+trip_result run_keyed(key_holder& on, connection& database,
+                      std::vector<keyed_row>& keyed, const trip& request,
+                      time_point now);
 
 } // namespace inbox::sql
