@@ -56,7 +56,9 @@ expected<segment> guarded_settlements::look(const commit_unit& rows) {
   steps.push_back({.text = "BEGIN"});
   on_.limit_lock_waits(steps);
   for (const auto& g : rows)
-    if (auto added = add(steps, event::held, g.lead(), ids_of(g)); !added)
+    if (auto added = add_event(steps, on_, set_, event::held, g.lead(),
+                               ids_of(g), now_);
+        !added)
       return tl::make_unexpected(added.error());
   return steps;
 }
@@ -65,23 +67,16 @@ expected<segment> guarded_settlements::end(const commit_unit& held) {
   segment steps;
   for (const auto& g : held) {
     for (const auto& r : g.rows)
-      if (auto added = add(steps, r.what, r, {&r.id, 1}); !added)
+      if (auto added = add_event(steps, on_, set_, r.what, r, {&r.id, 1}, now_);
+          !added)
         return tl::make_unexpected(added.error());
-    if (auto added = add(steps, event::clear_lease, g.lead(), ids_of(g));
+    if (auto added = add_event(steps, on_, set_, event::clear_lease, g.lead(),
+                               ids_of(g), now_);
         !added)
       return tl::make_unexpected(added.error());
   }
   steps.push_back({.text = "COMMIT"});
   return steps;
-}
-
-expected<void> guarded_settlements::add(segment& steps, event what,
-                                        const row_write& lead,
-                                        std::span<const value_view> ids) {
-  const auto with = bindings_for(
-    lead, ids,
-    {.of = set_.of(), .now = now_, .bounds = {due_step(on_, set_, lead.what)}});
-  return add_steps(steps, on_, set_.at(what), with);
 }
 
 } // namespace inbox::postgres

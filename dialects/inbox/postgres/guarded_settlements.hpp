@@ -40,8 +40,6 @@ public:
 private:
   expected<segment> look(const commit_unit& rows);
   expected<segment> end(const commit_unit& held);
-  expected<void> add(segment& steps, event what, const row_write& lead,
-                     std::span<const value_view> ids);
 
   session& on_;
   const statement_set& set_;

@@ -22,8 +22,7 @@ public:
       set_{*request.statements},
       now_{now},
       fetches_{set_.claims_by(event::fetch)},
-      lease_end_{inbox::lease_end(now, set_.of())},
-      answers_{set_, lease_end_},
+      answers_{set_, lease_end(now, set_.of())},
       retries_{on} {}
 
   trip_result run() {
@@ -175,25 +174,15 @@ private:
   }
 
   expected<segment> steps_of(const commit_unit& p) {
-    segment steps;
-    on_.limit_lock_waits(steps);
-    for (const auto& g : p) {
-      const auto& lead = g.lead();
-      const auto statements = set_.at(lead.what);
-      if (statements.empty())
+    for (const auto& g : p)
+      if (set_.at(g.lead().what).empty())
         return refuse(errc::missing_role,
                       "the table has no column for this event");
-      const auto ids = ids_of(g);
-      const auto with = bindings_for(
-        lead, ids,
-        {.of = set_.of(),
-         .now = now_,
-         .lease_end = lease_end_,
-         .bounds = {due_step(on_, set_, lead.what)}});
-      if (auto added = add_steps(steps, on_, statements, with); !added)
-        return tl::make_unexpected(added.error());
-    }
-    return steps;
+    segment steps;
+    on_.limit_lock_waits(steps);
+    return add_writes(steps, on_, set_, p, now_).map([&] {
+      return std::move(steps);
+    });
   }
 
   /// Rows whose statements cannot be prepared or bound fail here.
@@ -267,7 +256,6 @@ private:
   const statement_set& set_;
   time_point now_;
   bool fetches_; ///< A fetch follows the claim, in the same transaction.
-  time_point lease_end_;
   settled_answers answers_;
   conflict_retries retries_;
   trip_result result_;

@@ -105,10 +105,12 @@ private:
     const auto& first = request_.settlements.front();
     const value_view id[] = {first.id.view()};
     const auto added = request_.settlements.size() == 1
-                         ? add_writes(steps,
-                                      {first.what, id[0], nullptr, first.delay,
-                                       nullptr, first.error},
-                                      id)
+                         ? add_event(steps, on_, set_, first.what,
+                                     {.what = first.what,
+                                      .id = id[0],
+                                      .delay = first.delay,
+                                      .error = first.error},
+                                     id, now_)
                          : add_batches(steps);
     if (!added)
       return tl::make_unexpected(added.error());
@@ -128,20 +130,7 @@ private:
     batches_ = gather({rows.begin(), single.begin()});
     std::ranges::move(each_alone({single.begin(), single.end()}),
                       std::back_inserter(batches_));
-    for (const auto& g : batches_)
-      if (auto added = add_writes(steps, g.lead(), ids_of(g)); !added)
-        return added;
-    return {};
-  }
-
-  expected<void> add_writes(segment& steps, const row_write& like,
-                            std::span<const value_view> ids) {
-    const auto with = sql::bindings_for(
-      like, ids,
-      {.of = set_.of(),
-       .now = now_,
-       .bounds = {due_step(on_, set_, like.what)}});
-    return add_steps(steps, on_, set_.at(like.what), with);
+    return add_writes(steps, on_, set_, batches_, now_);
   }
 
   expected<segment> opened_claim() {

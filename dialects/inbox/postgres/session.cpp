@@ -118,6 +118,28 @@ expected<void> add_steps(segment& to, session& on,
   return {};
 }
 
+expected<void> add_event(segment& to, session& on, const statement_set& set,
+                         event what, const sql::row_write& lead,
+                         std::span<const value_view> ids, time_point now) {
+  auto with = sql::bindings_for(lead, ids, {.of = set.of(), .now = now});
+  with.bounds.due_step = due_step(on, set, lead.what);
+  if (what == event::extend)
+    with.lease_end = lease_end(now, set.of());
+  return add_steps(to, on, set.at(what), with);
+}
+
+expected<void> add_writes(segment& to, session& on, const statement_set& set,
+                          const sql::commit_unit& rows, time_point now) {
+  for (const auto& batch : rows) {
+    const auto& lead = batch.lead();
+    if (auto added = add_event(to, on, set, lead.what, lead, sql::ids_of(batch),
+                               now);
+        !added)
+      return added;
+  }
+  return {};
+}
+
 expected<void> commit_result(const segment_result& came) {
   if (came.is_done())
     return {};

@@ -6,6 +6,7 @@
 #include "inbox/sql/bindings.hpp"
 #include "inbox/sql/conflict_retries.hpp"
 #include "inbox/sql/keyed_trip.hpp"
+#include "inbox/sql/row_writes.hpp"
 #include "inbox/statements/driver.hpp"
 
 namespace inbox::postgres {
@@ -104,6 +105,15 @@ expected<void> add_step(segment& to, session& on, const statement& s,
 expected<void> add_steps(segment& to, session& on,
                          std::span<const statement> texts,
                          const sql::bindings& with);
+
+/// Adds the statements of an event for rows that have the values of `lead`.
+expected<void> add_event(segment& to, session& on, const statement_set& set,
+                         event what, const sql::row_write& lead,
+                         std::span<const value_view> ids, time_point now);
+
+/// Adds the statements that write these rows, batch by batch.
+expected<void> add_writes(segment& to, session& on, const statement_set& set,
+                          const sql::commit_unit& rows, time_point now);
 
 /// The result of a segment that commits: `errc::outcome_unknown` if it was sent
 /// and the server's reply did not arrive.

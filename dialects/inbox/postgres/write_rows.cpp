@@ -21,17 +21,8 @@ expected<std::vector<bool>> write_rows(session& on, const statement_set& set,
   if (!on.in_transaction() && on.deferred.empty())
     on.limit_lock_waits(steps);
   const auto first_result = steps.size();
-  for (const auto& batch : batches) {
-    const auto what = batch.lead().what;
-    const auto ids = ids_of(batch);
-    const auto values = bindings_for(
-      batch.lead(), ids,
-      {.of = set.of(),
-       .now = now,
-       .bounds = {.due_step = due_step(on, set, what)}});
-    if (auto added = add_steps(steps, on, set.at(what), values); !added)
-      return tl::make_unexpected(added.error());
-  }
+  if (auto added = add_writes(steps, on, set, batches, now); !added)
+    return tl::make_unexpected(added.error());
   const auto came = on.run(steps);
   if (came.why) {
     // A statement that a schema change has outdated is prepared again.
