@@ -191,7 +191,7 @@ private:
     if (steps)
       sent.push_back(std::move(*steps));
     else
-      answers_.fail(p, steps.error());
+      answers_.put(p, settled::how::failed, steps.error());
     return steps.has_value();
   }
 
@@ -292,7 +292,8 @@ run_leases_as_one(session& on, std::span<const trip* const> requests,
       return std::nullopt;
   auto came = run_as_one(on.on, sent, on.until());
   if (came.front().is_answered && came.front().why) {
-    forget_stale(on, sent, came);
+    if (std::ranges::any_of(came, &segment_result::is_stale))
+      on.statements.forget_outdated();
     return std::nullopt;
   }
   std::vector<trip_result> results;

@@ -32,16 +32,11 @@ public:
     return found->second;
   }
 
-  /// The queue's table has partitions or child tables.
-  /// @returns false when that was known.
-  bool add(const statement_set& queue) {
-    return tables_.insert(name_of(queue)).second;
-  }
-
   /// A claim has failed. @returns whether to run the other claim instead.
   bool on_failure(const statement_set& queue, const failure& why) {
     return why.native() == invalid_text_representation
-           && is_single_table_claim(queue.claims().front().text) && add(queue);
+           && is_single_table_claim(queue.claims().front().text)
+           && tables_.insert(name_of(queue)).second;
   }
 
 private:

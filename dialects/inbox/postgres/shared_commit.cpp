@@ -57,11 +57,4 @@ begin_shared_commit(session& on, std::span<const trip* const> requests) {
   return begins;
 }
 
-void forget_stale(session& on, std::span<const segment> sent,
-                  std::span<const segment_result> came) {
-  for (std::size_t i = 0; i < came.size(); ++i)
-    if (came[i].is_stale && !sent[i].empty())
-      on.statements.forget_outdated();
-}
-
 } // namespace inbox::postgres

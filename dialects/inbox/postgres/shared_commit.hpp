@@ -11,8 +11,4 @@ namespace inbox::postgres {
 std::optional<segment>
 begin_shared_commit(session& on, std::span<const trip* const> requests);
 
-/// Lets statements be prepared again that a refused commit found stale.
-void forget_stale(session& on, std::span<const segment> sent,
-                  std::span<const segment_result> came);
-
 } // namespace inbox::postgres

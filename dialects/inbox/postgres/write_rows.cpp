@@ -27,7 +27,7 @@ expected<std::vector<bool>> write_rows(session& on, const statement_set& set,
   if (came.why) {
     // A statement that a schema change has outdated is prepared again.
     if (came.is_stale)
-      conflict_retries{on}.allow(steps, came);
+      on.statements.forget_outdated();
     return tl::make_unexpected(*came.why);
   }
   settled_answers{set, {}}.read(batches, came, first_result);

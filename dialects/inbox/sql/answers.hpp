@@ -97,9 +97,6 @@ public:
   void put(const statement_batch& g, settled::how went,
            const failure& why) const;
   void put(const commit_unit& p, settled::how went, const failure& why) const;
-  void fail(const commit_unit& p, const failure& why) const {
-    put(p, settled::how::failed, why);
-  }
 
 protected:
   const statement_set& set_;
