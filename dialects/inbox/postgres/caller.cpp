@@ -64,22 +64,8 @@ expected<std::vector<value>> run_untyped(caller_connection& caller,
 
 } // namespace
 
-expected<text_result> caller_connection::run(const std::string& text,
-                                             const texts& values,
-                                             reuse prepared) {
-  if (keeps_utf8(encoding().value_or("UTF8")) || !needs_utf8(text, values))
-    return execute(text, values, prepared);
-  text_result result;
-  const auto body = [&] {
-    return execute(text, values, prepared).map([&](text_result found) {
-      result = std::move(found);
-    });
-  };
-  return with_utf8(body).map([&] { return std::move(result); });
-}
-
-expected<void>
-caller_connection::with_utf8(const std::function<expected<void>()>& body) {
+template <class Body>
+auto caller_connection::with_utf8(Body body) -> decltype(body()) {
   const auto previous = encoding().value_or("UTF8");
   if (keeps_utf8(previous))
     return body();
@@ -89,51 +75,40 @@ caller_connection::with_utf8(const std::function<expected<void>()>& body) {
       .map([](const auto&) {});
   };
   if (auto changed = set("UTF8"); !changed)
-    return changed;
+    return tl::make_unexpected(changed.error());
   auto done = body();
   auto restored = set(previous);
   // In a failed transaction, the rollback restores the encoding instead.
   if (restored || !commits_each())
-    return done ? restored : done;
+    return !done || restored ? std::move(done)
+                             : tl::make_unexpected(restored.error());
   restored = set(previous); // a cancel ends only one statement
   if (restored || !done)
     return done;
   return tl::make_unexpected(sql::maybe_stored(restored.error()));
 }
 
-expected<void>
-caller_connection::in_savepoint(const std::string& name,
-                                const std::function<expected<void>()>& body) {
-  if (auto opened = command("SAVEPOINT " + name); !opened)
-    return opened;
-  const auto release = [&] {
-    return deallocate_all().and_then(
-      [&] { return command("RELEASE " + name); });
-  };
-  auto done = body().and_then(release);
-  if (done)
-    return {};
-  auto undone = command("ROLLBACK TO " + name).and_then(release);
-  // If that has failed too, so has the transaction, and nothing can commit.
-  return undone || done.error().is_session_lost() ? done : undone;
+expected<text_result> caller_connection::run(const std::string& text,
+                                             const texts& values,
+                                             reuse prepared) {
+  if (keeps_utf8(encoding().value_or("UTF8")) || !needs_utf8(text, values))
+    return execute(text, values, prepared);
+  return with_utf8([&] { return execute(text, values, prepared); });
 }
 
 expected<text_result> caller_connection::describe(const std::string& text) {
-  text_result types;
   const auto read = [&] {
-    return command("PREPARE inbox_custom_insert AS " + text)
-      .and_then([this] {
-        has_described_ = true;
-        return run(placeholders_text);
-      })
-      .map([&types](text_result found) { types = std::move(found); });
+    return command("PREPARE inbox_custom_insert AS " + text).and_then([this] {
+      has_described_ = true;
+      return run(placeholders_text);
+    });
   };
   auto done = commits_each() ? read() : in_savepoint("inbox_describe", read);
   // A cancel ends only one statement, so a second try is likely to succeed.
   if (commits_each() && !deallocate_all())
     if (auto freed = deallocate_all(); !freed && done)
-      done = std::move(freed);
-  return done.map([&types] { return std::move(types); });
+      return tl::make_unexpected(freed.error());
+  return done;
 }
 
 expected<void> caller_connection::command(const std::string& text) {
@@ -164,12 +139,8 @@ expected<signal_result> insert_signal(caller_connection& caller,
   if (!is_utf8(signal.key.value_or("")) || !is_utf8(signal.start.value_or("")))
     return write_signal(transaction, queue, signal, now);
   // The queries return stored names, which must be UTF-8 too.
-  signal_result result{};
-  const auto body = [&] {
-    return write_signal(transaction, queue, signal, now)
-      .map([&](signal_result sent) { result = sent; });
-  };
-  return caller.with_utf8(body).map([&] { return result; });
+  return caller.with_utf8(
+    [&] { return write_signal(transaction, queue, signal, now); });
 }
 
 } // namespace inbox::postgres

@@ -29,14 +29,32 @@ public:
                             reuse prepared = reuse::no);
 
   /// Sets the connection's encoding to UTF-8 while `body` runs.
-  expected<void> with_utf8(const std::function<expected<void>()>& body);
+  template <class Body>
+  auto with_utf8(Body body) -> decltype(body());
 
   /// Keeps the writes of `body` only if it succeeds. Either way the transaction
   /// stays usable, and nothing that `body` has prepared remains.
   /// @param name differs from that of an enclosing call.
-  [[nodiscard]] expected<void>
-  in_savepoint(const std::string& name,
-               const std::function<expected<void>()>& body);
+  template <class Body>
+  [[nodiscard]] auto in_savepoint(const std::string& name, Body body)
+    -> decltype(body()) {
+    if (auto opened = command("SAVEPOINT " + name); !opened)
+      return tl::make_unexpected(opened.error());
+    const auto release = [&] {
+      return deallocate_all().and_then(
+        [&] { return command("RELEASE " + name); });
+    };
+    auto done = body().and_then([&](auto result) {
+      return release().map([&] { return std::move(result); });
+    });
+    if (done)
+      return done;
+    auto undone = command("ROLLBACK TO " + name).and_then(release);
+    // If that has failed too, so has the transaction, and nothing can commit.
+    if (undone || done.error().is_session_lost())
+      return done;
+    return tl::make_unexpected(undone.error());
+  }
 
   /// The OID of each placeholder of a statement, one in each row.
   [[nodiscard]] expected<text_result> describe(const std::string& text);

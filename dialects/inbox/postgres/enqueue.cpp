@@ -210,20 +210,6 @@ expected<std::vector<row_id>> write(caller_connection& in, const table& to,
   return ids;
 }
 
-expected<std::vector<row_id>> write_all(caller_connection& in, const table& to,
-                                        const new_rows& rows,
-                                        enqueue_options how) {
-  std::vector<row_id> ids;
-  const auto body = [&] {
-    return write(in, to, rows, how).map([&ids](std::vector<row_id> written) {
-      ids = std::move(written);
-    });
-  };
-  return in.in_savepoint("inbox_enqueue", body).map([&ids] {
-    return std::move(ids);
-  });
-}
-
 /// An insert outside of a transaction is committed by itself. When the session
 /// is lost meanwhile, nobody knows whether the row is there.
 failure lost_with(const caller_connection& in, failure why) {
@@ -268,7 +254,10 @@ expected<std::vector<row_id>> insert_rows(caller_connection& in,
   if (rows.count == 0)
     return std::vector<row_id>{};
   return check_announced(in, to, how)
-    .and_then([&] { return write_all(in, to, rows, how); })
+    .and_then([&] {
+      return in.in_savepoint("inbox_enqueue",
+                             [&] { return write(in, to, rows, how); });
+    })
     .map_error([&to](failure why) { return of_insert(std::move(why), to); });
 }
 
