@@ -117,18 +117,22 @@ std::vector<fragment> delivery_order(const table& t) {
 constexpr std::string_view partition_error = "'libinbox met a partition: '";
 
 /// An UPDATE gives rows back in no order, and so they are sorted in the end.
-statement update_and_return(writer& w, const table& t, const fragment& which) {
+statement update_and_return(writer& w, const table& t, const fragment& which,
+                            bool is_by_key = false) {
   w.text("claimed AS (UPDATE ").name(t.name());
   w.set({assign(t.find(column_role::locked_until),
                 bound(placeholder::meaning::token)),
          assign(t.find(column_role::attempt), next_attempt(w.speaks(), t)),
-         set_running(t)});
+         set_running(t),
+         is_by_key && is_standard_table(t)
+           ? literal("key_claimed = partition_key IS NOT NULL")
+           : fragment{}});
   w.text(" WHERE ")
     .put(which)
     .text(" RETURNING ")
     .list(postgres::before_claim(t));
   w.text(") SELECT ").names(t.claimed()).text(" FROM claimed");
-  return w.order_by(delivery_order(t)).finish();
+  return w.order_by(is_by_key ? due_order(t) : delivery_order(t)).finish();
 }
 
 } // namespace
@@ -218,10 +222,11 @@ statement lease_claim(const inbox::dialect& speaks, const table& t,
 }
 
 statement lease_claim_of(const inbox::dialect& speaks, const table& t,
-                         const fragment& locked) {
+                         const fragment& locked, bool is_by_key) {
   writer w{speaks};
   return update_and_return(w.text("WITH "), t,
-                           expression(&t.id(), "$ = ANY(ARRAY(?))", locked));
+                           expression(&t.id(), "$ = ANY(ARRAY(?))", locked),
+                           is_by_key);
 }
 
 bool is_single_table_claim(const statement& claim) {

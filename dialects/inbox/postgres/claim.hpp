@@ -42,8 +42,9 @@ statement lease_claim(const inbox::dialect& speaks, const table& t,
                       std::uint32_t limit, sql::from begin);
 
 /// A lease claim of the rows whose ids `locked` selects and locks.
+/// @param is_by_key for a queue with `ordered_by_key`; see `claimed_by_key`.
 statement lease_claim_of(const inbox::dialect& speaks, const table& t,
-                         const sql::fragment& locked);
+                         const sql::fragment& locked, bool is_by_key = false);
 
 /// Whether `lease_claim` wrote it, and not a custom statement.
 bool is_single_table_claim(const statement& claim);

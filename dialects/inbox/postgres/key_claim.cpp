@@ -216,32 +216,15 @@ void select_candidates(writer& out, const table& jobs,
   out.text(") AS inbox_job");
 }
 
-/// @param ids selects and locks the jobs.
-statement lease_by_key(const inbox::dialect& speaks, const table& jobs,
-                       const fragment& ids) {
-  writer out{speaks};
-  out.text("WITH claimed AS (UPDATE ").name(jobs.name());
-  out.set({assign(jobs.find(column_role::locked_until),
-                  bound(placeholder::meaning::token)),
-           assign(jobs.find(column_role::attempt), next_attempt(speaks, jobs)),
-           set_running(jobs),
-           is_standard_table(jobs)
-             ? literal("key_claimed = partition_key IS NOT NULL")
-             : fragment{}});
-  out.text(" WHERE ").name(jobs.id()).text(" = ANY(ARRAY(");
-  out.put(ids).text(")) RETURNING ");
-  out.list(before_claim(jobs)).text(") SELECT ").names(jobs.claimed());
-  return out.text(" FROM claimed").order_by(due_order(jobs)).finish();
-}
-
 statement lease_claim_by_key(const inbox::dialect& speaks,
                              const subscription& queue, std::uint32_t limit,
                              keyless others) {
-  return lease_by_key(speaks, queue.description, [&](writer& out) {
+  const fragment ids = [&](writer& out) {
     select_by_key(out, queue, {named(&queue.description.id())}, limit, others,
                   lock_job);
     out.text(" LIMIT " + std::to_string(limit));
-  });
+  };
+  return lease_claim_of(speaks, queue.description, ids, /*is_by_key=*/true);
 }
 
 /// The key stays locked until the job's transaction ends. OFFSET 0 makes the
@@ -282,9 +265,10 @@ statement lease_claim_of_heads(const inbox::dialect& speaks, const table& jobs,
                             put_floor_of_key));
     to.text(" OFFSET 0) AS inbox_candidates");
   };
-  return lease_by_key(speaks, jobs, [&](writer& out) {
+  const fragment ids = [&](writer& out) {
     select_candidates(out, jobs, candidates, {named(&jobs.id())}, lock_job);
-  });
+  };
+  return lease_claim_of(speaks, jobs, ids, /*is_by_key=*/true);
 }
 
 void put_key_claims(statement_set& set, const inbox::dialect& speaks) {
