@@ -441,9 +441,7 @@ expected<result_ptr> connection::send_prepared(std::string_view text,
   for (std::size_t i = 0; i < values.size(); ++i)
     if (auto ok = with.add(values[i], (*how)->parameters[i]); !ok)
       return tl::make_unexpected(ok.error());
-  const auto seen = with.seen();
-  if (!send_known(session_.on.raw(), text, **how, with.size(),
-                  seen.values.data(), seen.lengths.data(), seen.formats.data()))
+  if (!send_known(session_.on.raw(), text, **how, with))
     return session_.on.broken();
   return session_.on.last(session_.until()).map([&](result_ptr result) {
     compare_result_types(**how, result.get());

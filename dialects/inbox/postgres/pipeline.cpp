@@ -119,10 +119,8 @@ private:
       return PQsendQueryParams(link_.raw(), std::string{s.text}.c_str(), 0,
                                nullptr, nullptr, nullptr, nullptr, 1)
              == 1;
-    const auto with = s.with.seen(results_.get_allocator().resource());
-    return send_known(link_.raw(), s.text, *s.how, s.with.size(),
-                      with.values.data(), with.lengths.data(),
-                      with.formats.data());
+    return send_known(link_.raw(), s.text, *s.how, s.with,
+                      results_.get_allocator().resource());
   }
 
   expected<void> receive(std::size_t i) {

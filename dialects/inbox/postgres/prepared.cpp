@@ -197,16 +197,17 @@ void compare_result_types(const prepared& how, const PGresult* result) {
 }
 
 bool send_known(PGconn* on, std::string_view text, const prepared& how,
-                int count, const char* const* values, const int* lengths,
-                const int* formats) {
+                const arguments& with, std::pmr::memory_resource* room) {
+  const auto seen = with.seen(room);
   const int form = how.is_binary ? 1 : 0;
   if (!how.name.empty())
-    return PQsendQueryPrepared(on, how.name.c_str(), count, values, lengths,
-                               formats, form)
+    return PQsendQueryPrepared(on, how.name.c_str(), with.size(),
+                               seen.values.data(), seen.lengths.data(),
+                               seen.formats.data(), form)
            == 1;
-  return PQsendQueryParams(on, std::string{text}.c_str(), count,
-                           how.parameters.data(), values, lengths, formats,
-                           form)
+  return PQsendQueryParams(on, std::string{text}.c_str(), with.size(),
+                           how.parameters.data(), seen.values.data(),
+                           seen.lengths.data(), seen.formats.data(), form)
          == 1;
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "inbox/postgres/link.hpp"
+#include "inbox/postgres/wire.hpp"
 
 namespace inbox::postgres {
 
@@ -104,8 +105,8 @@ void compare_result_types(const prepared& how, const PGresult* result);
 
 /// Sends a statement with its values, by its name or else by its text.
 /// @returns whether libpq took it.
-bool send_known(PGconn* on, std::string_view text, const prepared& how,
-                int count, const char* const* values, const int* lengths,
-                const int* formats);
+bool send_known(
+  PGconn* on, std::string_view text, const prepared& how, const arguments& with,
+  std::pmr::memory_resource* room = std::pmr::get_default_resource());
 
 } // namespace inbox::postgres
