@@ -18,9 +18,9 @@ constexpr std::int64_t most_kept_blocks = 16;
 /// The lock table has at least `max_locks_per_transaction` entries for each
 /// connection. Allowances add up to a sixteenth, and blocks to three more.
 expected<void> bounded_locks::open() {
-  if (auto opened = locks_.open(); !opened)
+  if (auto opened = session_locks::open(); !opened)
     return opened;
-  const auto found = database_.execute(
+  const auto found = on_->execute(
     "SELECT current_setting('max_locks_per_transaction')::bigint, "
     "current_setting('max_connections')::bigint, "
     "(has_table_privilege('pg_locks', 'SELECT') AND "
@@ -40,20 +40,21 @@ expected<void> bounded_locks::open() {
 
 expected<std::optional<std::int64_t>>
 bounded_locks::lock_one(std::span<const std::int64_t> numbers) {
-  auto taken = make_room().and_then([&] { return locks_.lock_one(numbers); });
+  auto taken = make_room().and_then(
+    [&] { return session_locks::lock_one(numbers); });
   if (taken && *taken)
     ++held_;
   return taken;
 }
 
 expected<void> bounded_locks::unlock(std::int64_t number) {
-  if (auto unlocked = locks_.unlock(number); !unlocked)
+  if (auto unlocked = session_locks::unlock(number); !unlocked)
     return unlocked;
   --held_;
   const auto blocks = std::ssize(blocks_);
   if (blocks <= kept_blocks_ || held_ > room_in(blocks - 1))
     return {};
-  return locks_.unlock(blocks_.back()).map([this] {
+  return session_locks::unlock(blocks_.back()).map([this] {
     blocks_.pop_back();
     next_reservation_ = {};
   });
@@ -87,14 +88,14 @@ expected<bool> bounded_locks::reserve_block() {
   for (std::int64_t block = 0; block < server_blocks_; ++block)
     if (std::ranges::count(blocks_, first_reservation + block) == 0)
       others.push_back(first_reservation + block);
-  const auto block = locks_.lock_one(others);
+  const auto block = session_locks::lock_one(others);
   if (!block)
     return tl::make_unexpected(block.error());
   if (!*block)
     return false;
   const auto reserved = count_reserved(**block);
   if (!reserved || *reserved > server_blocks_) {
-    (void)locks_.unlock(**block); // A lost connection holds no lock.
+    (void)session_locks::unlock(**block); // A lost connection holds no lock.
     return reserved.map([](std::int64_t) { return false; });
   }
   blocks_.push_back(**block);
@@ -110,11 +111,11 @@ expected<bool> bounded_locks::reserve_block() {
 expected<std::int64_t> bounded_locks::count_reserved(std::int64_t newest) {
   if (!can_read_locks_)
     return newest - first_reservation + 1;
-  return database_
-    .execute("SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND "
-             "objsubid = 1 AND classid = "
-               + std::to_string(reservation_class),
-             {})
+  return on_
+    ->execute("SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND "
+              "objsubid = 1 AND classid = "
+                + std::to_string(reservation_class),
+              {})
     .map([](const execution& found) {
       return found.rows->at(0, 0).as_integer().value_or(0);
     });

@@ -11,20 +11,15 @@ namespace inbox::postgres {
 /// Each connection may hold a few locks without asking. For more, it reserves
 /// blocks, of which the server has a fixed number. A reservation is itself an
 /// advisory lock, so it ends with its connection.
-class bounded_locks final : public number_locks, public interruptible {
+class bounded_locks final : public sql::session_locks {
 public:
-  /// @param database a connection that is not open yet.
-  bounded_locks(std::unique_ptr<inbox::connection> database,
-                sql::lock_words words)
-    : database_{*database}, locks_{std::move(database), words} {}
+  using session_locks::session_locks;
 
   expected<void> open() override;
   /// @returns `errc::full` if the share is used up.
   expected<std::optional<std::int64_t>>
   lock_one(std::span<const std::int64_t> numbers) override;
   expected<void> unlock(std::int64_t number) override;
-  bool is_lost() const noexcept override { return locks_.is_lost(); }
-  void interrupt() noexcept override { locks_.interrupt(); }
 
 private:
   [[nodiscard]] std::int64_t room_in(std::int64_t blocks) const noexcept;
@@ -32,8 +27,6 @@ private:
   expected<bool> reserve_block();
   expected<std::int64_t> count_reserved(std::int64_t newest);
 
-  inbox::connection& database_; ///< owned by `locks_`
-  sql::session_locks locks_;
   std::int64_t allowance_ = 0;  ///< locks that need no block
   std::int64_t block_size_ = 0; ///< in locks, with the reservation
   std::int64_t server_blocks_ = 0;

@@ -18,7 +18,7 @@ struct lock_words {
 };
 
 /// Locks of a server's session, which has nothing else to do.
-class session_locks final : public number_locks, public interruptible {
+class session_locks : public number_locks, public interruptible {
 public:
   /// @param on a session that is not open yet.
   session_locks(std::unique_ptr<connection> on, lock_words words)
@@ -31,8 +31,10 @@ public:
   bool is_lost() const noexcept override { return on_->is_lost(); }
   void interrupt() noexcept override { on_->interrupt(); }
 
-private:
+protected:
   std::unique_ptr<connection> on_;
+
+private:
   lock_words words_;
 };
 
