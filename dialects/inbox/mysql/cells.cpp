@@ -81,52 +81,7 @@ void add_instant(row_set::builder& to, std::string_view text) {
   to.add(t ? value_view::of(*t) : value_view::text(text));
 }
 
-void add_octets(row_set::builder& to, ::sql::ResultSet& from, const column& c) {
-  const auto read = from.getString(c.at);
-  const std::string_view octets{read.c_str(), read.length()};
-  switch (c.type) {
-    case ::sql::DataType::TIMESTAMP: return add_instant(to, octets);
-    case ::sql::DataType::DECIMAL:
-    case ::sql::DataType::NUMERIC: return to.add(value_view::decimal(octets));
-    case ::sql::DataType::BINARY:
-    case ::sql::DataType::VARBINARY:
-    case ::sql::DataType::LONGVARBINARY:
-    case ::sql::DataType::GEOMETRY: return to.add(value_view::bytes(octets));
-    // The connector has no name for the JSON columns of a text result.
-    case ::sql::DataType::UNKNOWN:
-    case ::sql::DataType::JSON: return to.add(value_view::json(octets));
-    default: return to.add(value_view::text(octets));
-  }
-}
-
-void add_cell(row_set::builder& to, ::sql::ResultSet& from, const column& c) {
-  if (from.isNull(c.at))
-    return to.add({});
-  switch (c.type) {
-    case ::sql::DataType::BIT:
-    case ::sql::DataType::TINYINT:
-    case ::sql::DataType::SMALLINT:
-    case ::sql::DataType::MEDIUMINT:
-    case ::sql::DataType::INTEGER:
-    case ::sql::DataType::BIGINT:
-    case ::sql::DataType::YEAR: return add_integer(to, from, c);
-    case ::sql::DataType::REAL:
-    case ::sql::DataType::DOUBLE:
-      return to.add(value_view::of(static_cast<double>(from.getDouble(c.at))));
-    default: return add_octets(to, from, c);
-  }
-}
-
-void add_count(row_set::builder& to, ::sql::ResultSet& from, const column& c,
-               const count_column& counts) {
-  if (from.isNull(c.at))
-    return to.add(value_view::of(std::int64_t{1}));
-  const std::int64_t n = from.getInt64(c.at);
-  if (counts.most && n >= *counts.most)
-    return to.add(value_view::of(*counts.most - 1));
-  add_cell(to, from, c);
-}
-
+/// The connector has no name for the JSON columns of a text result.
 column_type type_of(int type) noexcept {
   switch (type) {
     case ::sql::DataType::BIT:
@@ -153,6 +108,41 @@ column_type type_of(int type) noexcept {
     case ::sql::DataType::SET: return column_type::text;
     default: return column_type::unknown;
   }
+}
+
+void add_octets(row_set::builder& to, ::sql::ResultSet& from, const column& c) {
+  const auto read = from.getString(c.at);
+  const std::string_view octets{read.c_str(), read.length()};
+  switch (type_of(c.type)) {
+    case column_type::time: return add_instant(to, octets);
+    case column_type::real: return to.add(value_view::decimal(octets));
+    case column_type::bytes: return to.add(value_view::bytes(octets));
+    case column_type::json: return to.add(value_view::json(octets));
+    default:
+      return to.add(c.type == ::sql::DataType::GEOMETRY
+                      ? value_view::bytes(octets)
+                      : value_view::text(octets));
+  }
+}
+
+void add_cell(row_set::builder& to, ::sql::ResultSet& from, const column& c) {
+  if (from.isNull(c.at))
+    return to.add({});
+  if (type_of(c.type) == column_type::integer)
+    return add_integer(to, from, c);
+  if (c.type == ::sql::DataType::REAL || c.type == ::sql::DataType::DOUBLE)
+    return to.add(value_view::of(static_cast<double>(from.getDouble(c.at))));
+  add_octets(to, from, c);
+}
+
+void add_count(row_set::builder& to, ::sql::ResultSet& from, const column& c,
+               const count_column& counts) {
+  if (from.isNull(c.at))
+    return to.add(value_view::of(std::int64_t{1}));
+  const std::int64_t n = from.getInt64(c.at);
+  if (counts.most && n >= *counts.most)
+    return to.add(value_view::of(*counts.most - 1));
+  add_cell(to, from, c);
 }
 
 /// The largest integer that the column holds, as far as ours go.
