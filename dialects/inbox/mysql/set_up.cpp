@@ -9,10 +9,6 @@ namespace inbox::mysql {
 
 namespace {
 
-std::string seconds_text(duration span) {
-  return std::to_string(whole_seconds(span));
-}
-
 /// Reads the second column of the row that has this name in the first one.
 std::string_view setting(const row_set& rows, std::string_view name) {
   for (std::size_t i = 0; i < rows.size(); ++i)
@@ -26,18 +22,14 @@ std::string_view setting(const row_set& rows, std::string_view name) {
 constexpr auto for_ever = "31536000";
 
 /// These settings count before those of the server.
-expected<void> choose_settings(link& on) {
-  const auto locks = seconds_text(on.bounds().busy_timeout);
-  const std::string texts[] = {
-    "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED",
-    "SET @inbox_time_zone = @@time_zone, @inbox_sql_mode = @@sql_mode, "
-      + library_settings()
-      + ", autocommit = 1, innodb_lock_wait_timeout = " + locks
-      + ", lock_wait_timeout = " + locks + ", wait_timeout = " + for_ever};
-  for (const auto& text : texts)
-    if (auto done = on.run(text); !done)
-      return tl::make_unexpected(done.error());
-  return {};
+std::vector<std::string> common_settings(const session_settings& bounds) {
+  const auto locks = std::to_string(whole_seconds(bounds.busy_timeout));
+  return {"SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED",
+          "SET @inbox_time_zone = @@time_zone, @inbox_sql_mode = @@sql_mode, "
+            + library_settings()
+            + ", autocommit = 1, innodb_lock_wait_timeout = " + locks
+            + ", lock_wait_timeout = " + locks
+            + ", wait_timeout = " + for_ever};
 }
 
 /// Some builds report wsrep_on although they have no Galera provider.
@@ -82,14 +74,13 @@ expected<server> find_out(link& on, const server_rules& rules) {
 /// to pass over it; the comment is read by those versions alone.
 /// A limit on idle transactions would roll back the claim of a slow handler,
 /// and its job would run again without using up an attempt.
-expected<void> choose_mariadb_settings(link& on) {
-  const std::chrono::duration<double> limit = on.bounds().statement_timeout;
-  auto done = on.run("SET max_statement_time = " + real_text(limit.count())
-                     + ", idle_transaction_timeout = 0"
-                       ", idle_readonly_transaction_timeout = 0"
-                       ", idle_write_transaction_timeout = 0"
-                       "/*M!110602 , innodb_snapshot_isolation = OFF*/");
-  return done ? expected<void>{} : tl::make_unexpected(done.error());
+std::string mariadb_settings(const session_settings& bounds) {
+  const std::chrono::duration<double> limit = bounds.statement_timeout;
+  return "SET max_statement_time = " + real_text(limit.count())
+         + ", idle_transaction_timeout = 0"
+           ", idle_readonly_transaction_timeout = 0"
+           ", idle_write_transaction_timeout = 0"
+           "/*M!110602 , innodb_snapshot_isolation = OFF*/";
 }
 
 /// The connector accepts a session that is not encrypted although it was asked
@@ -107,14 +98,13 @@ expected<void> check_encryption(link& on) {
 
 expected<void> apply_settings(link& on, product which,
                               const server_rules& rules) {
-  if (rules.set_up) {
-    for (const auto& text : *rules.set_up)
-      if (auto done = on.run(text); !done)
-        return tl::make_unexpected(done.error());
-    return {};
-  }
-  auto done = choose_settings(on);
-  return done && which == product::mariadb ? choose_mariadb_settings(on) : done;
+  auto texts = rules.set_up.value_or(common_settings(on.bounds()));
+  if (!rules.set_up && which == product::mariadb)
+    texts.push_back(mariadb_settings(on.bounds()));
+  for (const auto& text : texts)
+    if (auto done = on.run(text); !done)
+      return tl::make_unexpected(done.error());
+  return {};
 }
 
 /// A lease may be settled, or a reply read, on another node than the one that
