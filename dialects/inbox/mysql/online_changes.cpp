@@ -20,12 +20,6 @@ constexpr auto oldest_transactions
     "GROUP_CONCAT(id)) FROM (SELECT trx_mysql_thread_id AS id FROM "
     "information_schema.innodb_trx ORDER BY trx_started LIMIT 5) AS oldest";
 
-std::string from_catalog(const std::string& view, const table_name& table) {
-  return " FROM information_schema." + view
-         + " WHERE table_schema = " + schema_value(table)
-         + " AND table_name = " + surveyor{}.text_literal(table.name());
-}
-
 std::string list_indexes(const table_name& table) {
   return std::string{"SELECT index_name, CONCAT('(', GROUP_CONCAT(column_name "
                      "ORDER BY seq_in_index), ')'), MIN("}

@@ -4,6 +4,7 @@
 
 #include "inbox/mysql/dialect.hpp"
 #include "inbox/mysql/portable_sql.hpp"
+#include "inbox/mysql/surveyor.hpp"
 #include "inbox/sql/key_order.hpp"
 #include "inbox/table/standard_table.hpp"
 
@@ -167,17 +168,13 @@ std::vector<std::string> leads_of(const table& t) {
   return leads;
 }
 
-std::string schema_of(const table_name& t) {
-  return t.schema().empty() ? "DATABASE()" : sql::quoted_text(t.schema());
-}
-
 /// The end of a query of the table's indexes whose columns begin with `lead`.
 std::string from_indexes(const table& t, const std::string& lead) {
   return " FROM (SELECT index_name AS ix, GROUP_CONCAT(IFNULL(column_name, '') "
          "ORDER BY seq_in_index SEPARATOR ',') AS cols FROM information_schema"
          ".statistics WHERE table_schema = "
-         + schema_of(t.name()) + " AND " + is_visible_index
-         + " AND table_name = " + sql::quoted_text(t.name().name())
+         + schema_value(t.name()) + " AND " + is_visible_index
+         + " AND table_name = " + surveyor{}.text_literal(t.name().name())
          + " AND index_type = 'BTREE' GROUP BY index_name HAVING MAX(sub_part"
            " IS NOT NULL) = 0) AS k WHERE CONCAT(k.cols, ',') LIKE CONCAT("
          + sql::quoted_text(lead) + ", ',%')";
@@ -260,18 +257,14 @@ std::string dialect::find_times(const table& t) const {
   const auto* due = t.find(column_role::retry_after);
   return "SELECT column_name, extra LIKE '%on update%', IF(column_name = "
          + sql::quoted_text(due ? due->name : "")
-         + ", datetime_precision, NULL) FROM information_schema.columns WHERE "
-           "table_schema = "
-         + schema_of(t.name())
-         + " AND table_name = " + sql::quoted_text(t.name().name())
+         + ", datetime_precision, NULL)" + from_catalog("columns", t.name())
          + " AND column_name IN (" + names + ")";
 }
 
 std::string dialect::table_lookup(const table_name& t) const {
   return "SELECT table_schema, table_name, table_name, "
-         "SIGN(@@lower_case_table_names), 1 FROM information_schema.tables "
-         "WHERE table_schema = "
-         + schema_of(t) + " AND table_name = " + sql::quoted_text(t.name());
+         "SIGN(@@lower_case_table_names), 1"
+         + from_catalog("tables", t);
 }
 
 std::string dialect::find_claim_index(const table& t) const {

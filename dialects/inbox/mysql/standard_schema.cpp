@@ -74,12 +74,8 @@ migration_lock standard_schemas::lock_for_changes() const {
 
 standard_schema standard_schemas::schema_of(const inbox::dialect& speaks,
                                             const table_name& table) const {
-  const auto schema = schema_value(table);
   return {
-    .find_version = "SELECT table_comment FROM information_schema.tables "
-                    "WHERE table_schema = "
-                    + schema + " AND table_name = "
-                    + surveyor{}.text_literal(table.name()),
+    .find_version = "SELECT table_comment" + from_catalog("tables", table),
     .migrations = {{create_version_1(speaks, table)}},
     .list_queues = "SELECT DISTINCT queue FROM " + speaks.quote_table(table)};
 }

@@ -23,6 +23,12 @@ std::string schema_value(const table_name& table) {
                                 : surveyor{}.text_literal(table.schema());
 }
 
+std::string from_catalog(const std::string& view, const table_name& table) {
+  return " FROM information_schema." + view
+         + " WHERE table_schema = " + schema_value(table)
+         + " AND table_name = " + surveyor{}.text_literal(table.name());
+}
+
 adopt::catalog_queries surveyor::catalog(const inbox::dialect&,
                                          const table_name& table) const {
   const auto schema = schema_value(table);

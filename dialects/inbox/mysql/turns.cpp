@@ -18,16 +18,10 @@ index_advice turn_index(const inbox::dialect& speaks, const table& jobs) {
                   named(jobs.find(column_role::processed_at))});
   const auto list = column_list(speaks, columns);
   const auto name = turn_index_name(jobs);
-  const auto& schema = jobs.name().schema();
-  const surveyor texts;
   return {.columns = list,
-          .find = "SELECT 1 FROM information_schema.statistics WHERE "
-                  "table_schema = "
-                  + (schema.empty() ? "DATABASE()" : texts.text_literal(schema))
-                  + " AND table_name = "
-                  + texts.text_literal(jobs.name().name())
-                  + " AND index_name = " + texts.text_literal(name) + " AND "
-                  + is_visible_index,
+          .find = "SELECT 1" + from_catalog("statistics", jobs.name())
+                  + " AND index_name = " + surveyor{}.text_literal(name)
+                  + " AND " + is_visible_index,
           .create = "CREATE INDEX " + speaks.quote(name) + " ON "
                     + speaks.quote_table(jobs.name()) + " (" + list
                     + ") LOCK = NONE;"};
