@@ -119,23 +119,18 @@ void put_advisory(statement_set& to, const inbox::dialect& speaks,
   to.put(event::unlock, {on_key(speaks, t, key, "RELEASE_LOCK", "")});
 }
 
-std::vector<statement> guard(const inbox::dialect& speaks, const table& t) {
-  const fragment turn = [&t](writer& w) {
-    w.text("CONCAT(").text(quoted_literal(t.name().name() + ":")).text(", ");
-    w.bind(placeholder::meaning::group).text(")");
-  };
-  return {on_key(speaks, t, turn, "GET_LOCK", ", 0"),
-          on_key(speaks, t, turn, "RELEASE_LOCK", "")};
-}
-
-std::vector<statement> key_guard(const inbox::dialect& speaks, const table& t) {
-  const fragment turn = [&t](writer& w) {
-    w.text("CONCAT(").text(quoted_literal(t.name().name() + ":ordered:"));
+std::vector<statement> guard(const inbox::dialect& speaks,
+                             const subscription& queue) {
+  const auto& t = queue.description;
+  const bool is_by_key = is_ordered(queue);
+  const fragment turn = [&](writer& w) {
+    w.text("CONCAT(").text(
+      quoted_literal(t.name().name() + (is_by_key ? ":ordered:" : ":")));
     if (t.has(column_role::group))
       w.text(", ").bind(placeholder::meaning::group);
     w.text(")");
   };
-  return {on_key(speaks, t, turn, "GET_LOCK", ", 1"),
+  return {on_key(speaks, t, turn, "GET_LOCK", is_by_key ? ", 1" : ", 0"),
           on_key(speaks, t, turn, "RELEASE_LOCK", "")};
 }
 

@@ -179,13 +179,12 @@ void put_claims(statement_set& to, const inbox::dialect& speaks,
   if (takes_turns(to.of()))
     to.put_turns(std::make_shared<turn_statements>(
       turns_of(speaks, to.of(), {.id = indexes.id})));
+  if (t.is_fifo() || is_ordered(to.of()))
+    to.put(event::guard, guard(speaks, to.of()));
   if (is_ordered(to.of())) {
-    to.put(event::guard, key_guard(speaks, t));
     mysql::put_key_claims(to, speaks, index);
     return to.put_acquire(acquire(speaks, t));
   }
-  if (t.is_fifo())
-    to.put(event::guard, guard(speaks, t));
   sql::put_claims(to, [&](std::uint32_t limit, from begin) {
     return t.is_fifo()
              ? head_claim(speaks, t, index)

@@ -49,8 +49,10 @@ statement resumed_claim(const inbox::dialect& speaks, const table& t,
                         std::uint32_t limit, std::string_view index);
 
 /// Takes the turn of a FIFO group for the session, and gives it back. Each
-/// answers 1 when it did, and waits for nobody.
-std::vector<statement> guard(const inbox::dialect& speaks, const table& t);
+/// answers 1 when it did, and waits for nobody. With `ordered_by_key` the turn
+/// is that of the queue's claims, and the first waits for up to a second.
+std::vector<statement> guard(const inbox::dialect& speaks,
+                             const subscription& queue);
 
 /// Puts the claims, and the statements that take the rows they select.
 void put_claims(statement_set& to, const inbox::dialect& speaks,
@@ -60,10 +62,6 @@ void put_claims(statement_set& to, const inbox::dialect& speaks,
 /// key.
 void put_advisory(statement_set& to, const inbox::dialect& speaks,
                   std::string_view index);
-
-/// Waits for up to a second until no other claim of a queue with
-/// `ordered_by_key` runs, and lets the next one run. Returns as `guard` does.
-std::vector<statement> key_guard(const inbox::dialect& speaks, const table& t);
 
 /// What a claim in the advisory form selects of each candidate.
 std::vector<sql::fragment> id_and_lock_key(const table& t);
