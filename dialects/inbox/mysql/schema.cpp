@@ -98,26 +98,25 @@ std::string definition(const table_column& c, place where) {
   return "longtext";
 }
 
-std::vector<table_column> index_columns(const table& t) {
-  auto columns = sql::index_columns(t);
-  const auto* mark = t.find(column_role::processed_at);
-  if (columns.empty() || !mark)
-    return columns;
-  // MySQL has no index of some rows alone. With the mark behind the group, the
-  // finished rows are still not in the claims' way.
-  const auto at = columns.begin() + (t.has(column_role::group) ? 1 : 0);
-  columns.insert(at, *mark);
+/// MySQL has no index of some rows alone. With the mark behind the group, the
+/// finished rows are still not in the claims' way.
+std::vector<table_column> with_processed_at(const table& t,
+                                            std::vector<table_column> columns) {
+  if (const auto* mark = t.find(column_role::processed_at);
+      mark && !columns.empty())
+    columns.insert(columns.begin() + (t.has(column_role::group) ? 1 : 0),
+                   *mark);
   return columns;
+}
+
+std::vector<table_column> index_columns(const table& t) {
+  return with_processed_at(t, sql::index_columns(t));
 }
 
 /// The columns of the key index, with processed_at behind the group as in the
 /// index of the claims.
 std::vector<table_column> key_index_columns(const table& t) {
-  auto columns = sql::key_columns(t);
-  const auto at = columns.begin() + (t.has(column_role::group) ? 1 : 0);
-  if (const auto* mark = t.find(column_role::processed_at))
-    columns.insert(at, *mark);
-  return columns;
+  return with_processed_at(t, sql::key_columns(t));
 }
 
 /// The indexes as parts of CREATE TABLE.

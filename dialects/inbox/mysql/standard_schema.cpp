@@ -1,5 +1,6 @@
 #include "inbox/mysql/standard_schema.hpp"
 
+#include "inbox/mysql/portable_sql.hpp"
 #include "inbox/mysql/surveyor.hpp"
 #include "inbox/sql/schema.hpp"
 #include "inbox/sql/standard_schema.hpp"
@@ -7,11 +8,6 @@
 namespace inbox::mysql {
 
 namespace {
-
-/// Text in which case and trailing spaces count. Each product reads only its
-/// own comment.
-constexpr auto exact_name_type = "varchar(255) /*M! COLLATE utf8mb4_nopad_bin "
-                                 "*/ /*!80017 COLLATE utf8mb4_0900_bin */";
 
 /// There are no partial indexes. The claim index keeps finished jobs apart by
 /// its second column, and so it also serves pruning. `active_key` is NULL once
@@ -23,7 +19,7 @@ constexpr auto exact_name_type = "varchar(255) /*M! COLLATE utf8mb4_nopad_bin "
 /// the gap before the lowest key.
 std::string create_version_1(const inbox::dialect& speaks,
                              const table_name& table) {
-  const std::string name_type = exact_name_type;
+  const auto name_type = std::string{"varchar(255)"} + exact_collation;
   const auto key = [&](std::string_view ending) {
     return "KEY " + speaks.quote(sql::index_name(table, ending));
   };
