@@ -1,5 +1,6 @@
 #include "inbox/mysql/session.hpp"
 #include "inbox/sql/answers.hpp"
+#include "inbox/store/executor.hpp"
 
 namespace inbox::mysql {
 
@@ -76,13 +77,9 @@ private:
     const auto texts = set_.at(s.what);
     if (texts.size() == 1)
       return write_row(on_, with_, s, now_);
-    auto hit = on_.on.begin().and_then(
-      [&] { return write_row(on_, with_, s, now_); });
-    if (!hit) {
-      on_.on.roll_back();
-      return hit;
-    }
-    return on_.on.commit().map([&] { return *hit; });
+    return on_.on.begin().and_then([&] {
+      return store::end_transaction(*on_.owner, write_row(on_, with_, s, now_));
+    });
   }
 
   session& on_;
