@@ -22,10 +22,7 @@ namespace {
 /// The connector makes its only driver at the first call. That call must not
 /// come from two threads at once.
 ::sql::Driver& driver() {
-  static std::once_flag once;
-  static ::sql::Driver* made = nullptr;
-  std::call_once(once,
-                 [] { made = ::sql::mysql::get_mysql_driver_instance(); });
+  static auto* const made = ::sql::mysql::get_mysql_driver_instance();
   return *made;
 }
 

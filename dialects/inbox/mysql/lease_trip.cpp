@@ -6,11 +6,6 @@ namespace inbox::mysql {
 namespace {
 
 using sql::row_batch;
-using sql::row_write;
-
-void append(std::vector<row_write>& to, const std::vector<row_write>& from) {
-  to.insert(to.end(), from.begin(), from.end());
-}
 
 /// Settles, extends and claims in one transaction. A port of `write_batch`.
 class lease_trip {
@@ -26,8 +21,9 @@ public:
 
   trip_result run() {
     auto rows = sql::writes_of(request_.settlements, result_.settlements);
-    append(rows, sql::writes_of(request_.extensions, result_.extensions));
-    append(rows, sql::read_backs_of(request_.read_backs, result_.read_backs));
+    rows.append_range(sql::writes_of(request_.extensions, result_.extensions));
+    rows.append_range(
+      sql::read_backs_of(request_.read_backs, result_.read_backs));
     if (!rows.empty() || request_.claim)
       sql::write_batch(*this, row_batch{sql::gather(std::move(rows)),
                                         request_.claim.has_value()});

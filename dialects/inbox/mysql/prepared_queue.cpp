@@ -18,10 +18,6 @@ const dialect& speaks() {
   return either;
 }
 
-bool is_one_of(column_type type, std::initializer_list<column_type> allowed) {
-  return std::ranges::find(allowed, type) != allowed.end();
-}
-
 /// Whether a column of this type can play its role.
 bool fits(column_role role, column_type type) {
   using enum column_type;
@@ -31,12 +27,14 @@ bool fits(column_role role, column_type type) {
     case column_role::locked_until:
     case column_role::processed_at:
     case column_role::created_at: return type == time;
-    case column_role::headers: return is_one_of(type, {text, json});
-    case column_role::payload: return is_one_of(type, {text, json, bytes});
+    case column_role::headers: return type == text || type == json;
+    case column_role::payload:
+      return type == text || type == json || type == bytes;
     case column_role::group:
     case column_role::partition_key:
     case column_role::unique_key:
-      return is_one_of(type, {integer, real, text, bytes});
+      return std::ranges::contains(std::array{integer, real, text, bytes},
+                                   type);
     default: return true;
   }
 }

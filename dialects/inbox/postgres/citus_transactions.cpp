@@ -36,10 +36,6 @@ EXECUTE COALESCE((
   AND has_column_privilege(attrelid, attnum, 'UPDATE') LIMIT 1), 'SELECT');
 END)";
 
-bool mentions(std::string_view text, std::string_view words) {
-  return text.find(words) != std::string_view::npos;
-}
-
 /// The library quotes the name of every table.
 std::string_view first_table_in(std::string_view text) {
   const auto from = text.find(" FROM \"");
@@ -59,8 +55,8 @@ std::string_view first_table_in(std::string_view text) {
 
 std::string hold_shard_before(std::string_view text) {
   const auto table = first_table_in(text);
-  if (table.empty() || !mentions(text, " FOR NO KEY UPDATE")
-      || mentions(text, "UPDATE \"") || mentions(text, "DELETE FROM \""))
+  if (table.empty() || !text.contains(" FOR NO KEY UPDATE")
+      || text.contains("UPDATE \"") || text.contains("DELETE FROM \""))
     return {};
   return "DO "
          + sql::quoted_text("DECLARE target regclass := to_regclass("
@@ -73,7 +69,7 @@ std::string share_settings_after(std::string_view text) {
     return {};
   std::string names;
   for (const auto name : shared_settings)
-    if (begins || mentions(text, name))
+    if (begins || text.contains(name))
       names.append(names.empty() ? "" : ", ").append(name);
   if (names.empty())
     return {};
@@ -86,7 +82,7 @@ std::string share_settings_after(std::string_view text) {
 
 std::vector<std::string> split_schema_changes(std::string_view text) {
   // A text with a function body or its own transaction stays whole.
-  if (!mentions(text, ";") || mentions(text, "$") || has_word(text, "begin")
+  if (!text.contains(';') || text.contains('$') || has_word(text, "begin")
       || (!has_word(text, "create") && !has_word(text, "alter")
           && !has_word(text, "drop")))
     return {};

@@ -239,24 +239,22 @@ findings dialect::diagnose(inbox::connection& link,
                            const subscription& s) const {
   const check_context p{link, *this, s};
   auto all = check_claim(p);
-  const auto add = [&all](findings more) {
-    std::ranges::move(more, std::back_inserter(all));
-  };
-  add({check_default(p, "time zone", "TimeZone", utc,
-                     "the library's connections use UTC; other clients write "
-                     "times without a zone in this zone"),
-       check_default(
-         p, "isolation", "default_transaction_isolation", level_of_claims,
-         "the library's connections use read committed; other clients' writes "
-         "at this level may fail with serialization errors"),
-       check_fillfactor(p), check_settlements(p), look_at_announcements(p)});
-  add(check_times(p));
-  add(check_side_tables(p));
+  all.append_range(findings{
+    check_default(p, "time zone", "TimeZone", utc,
+                  "the library's connections use UTC; other clients write "
+                  "times without a zone in this zone"),
+    check_default(
+      p, "isolation", "default_transaction_isolation", level_of_claims,
+      "the library's connections use read committed; other clients' writes "
+      "at this level may fail with serialization errors"),
+    check_fillfactor(p), check_settlements(p), look_at_announcements(p)});
+  all.append_range(check_times(p));
+  all.append_range(check_side_tables(p));
   if (is_citus(*this))
-    add(check_citus_ids(p));
-  add(check_hazards(p, s.description.name()));
+    all.append_range(check_citus_ids(p));
+  all.append_range(check_hazards(p, s.description.name()));
   if (const auto dead = s.dead_letter_table())
-    add(check_hazards(p, *dead));
+    all.append_range(check_hazards(p, *dead));
   return all;
 }
 

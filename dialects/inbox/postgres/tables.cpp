@@ -156,8 +156,7 @@ public:
     if (how_.is_queue && !is(has_identity))
       found.push_back(no_identity());
     if (how_.deletes)
-      std::ranges::move(check_references(of_, text(references)),
-                        std::back_inserter(found));
+      found.append_range(check_references(of_, text(references)));
     return found;
   }
 
