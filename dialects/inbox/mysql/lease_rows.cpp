@@ -195,10 +195,9 @@ expected<std::vector<bool>> check_leases(session& on,
   const auto with = on.queue_of(statements);
   if (!with)
     return tl::make_unexpected(with.error());
-  const std::vector<settlement> all(rows.begin(), rows.end());
   std::vector<settled> answers;
   lease_rows checks{on, **with, now};
-  for (const auto& batch : sql::gather(sql::writes_of(all, answers)))
+  for (const auto& batch : sql::gather(sql::writes_of(rows, answers)))
     if (const auto done = checks.write_once(batch); !done)
       return tl::make_unexpected(done.error());
   std::vector<bool> found;

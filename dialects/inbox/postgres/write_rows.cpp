@@ -10,11 +10,11 @@ namespace inbox::postgres {
 expected<std::vector<bool>> write_rows(session& on, const statement_set& set,
                                        std::span<const settlement> rows,
                                        time_point now) {
-  const std::vector<settlement> all(rows.begin(), rows.end());
   std::vector<settled> answers;
-  auto writes = sql::writes_of(all, answers);
-  const bool takes_lists = std::ranges::all_of(
-    all, [&set](const auto& row) { return sql::takes_many(set.at(row.what)); });
+  auto writes = sql::writes_of(rows, answers);
+  const bool takes_lists = std::ranges::all_of(rows, [&set](const auto& row) {
+    return sql::takes_many(set.at(row.what));
+  });
   const auto batches = takes_lists ? gather(std::move(writes))
                                    : each_alone(std::move(writes));
   segment steps;
@@ -33,10 +33,10 @@ expected<std::vector<bool>> write_rows(session& on, const statement_set& set,
   settled_answers{set, {}}.read(batches, came, first_result);
   std::vector<bool> held;
   held.reserve(answers.size());
-  for (std::size_t at = 0; at < all.size(); ++at)
+  for (std::size_t at = 0; at < rows.size(); ++at)
     held.push_back(answers[at].went
-                   == (all[at].what == event::held ? settled::how::held
-                                                   : settled::how::done));
+                   == (rows[at].what == event::held ? settled::how::held
+                                                    : settled::how::done));
   return held;
 }
 

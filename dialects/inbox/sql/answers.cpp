@@ -97,7 +97,7 @@ void refuse_leases(const trip& request, trip_result& result) {
       {s.delivery, how::unknown, of_event(none, set, event::held), {}});
 }
 
-std::vector<row_write> writes_of(const std::vector<settlement>& rows,
+std::vector<row_write> writes_of(std::span<const settlement> rows,
                                  std::vector<settled>& to) {
   to.resize(rows.size());
   std::vector<row_write> items;

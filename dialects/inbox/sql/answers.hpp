@@ -69,7 +69,7 @@ trip_result run_by_form(Session& session, const trip& request, time_point now) {
 /// What a part of a trip writes into its rows.
 /// @param to receives the part's answers. It is made as long as the part, and
 ///        each row knows its own place in it.
-std::vector<row_write> writes_of(const std::vector<settlement>& rows,
+std::vector<row_write> writes_of(std::span<const settlement> rows,
                                  std::vector<settled>& to);
 std::vector<row_write> writes_of(const std::vector<extension>& rows,
                                  std::vector<settled>& to);
