@@ -1,6 +1,7 @@
 #include "inbox/mysql/key_checks.hpp"
 
 #include "inbox/mysql/portable_sql.hpp"
+#include "inbox/store/executor.hpp"
 
 namespace inbox::mysql {
 
@@ -25,10 +26,6 @@ expected<shared_rows> read_catalog(const sql::check_context& context,
     .map([](const execution& result) { return result.rows; });
 }
 
-std::string text_at(const row_set& rows, std::size_t row, std::size_t column) {
-  return std::string{rows.at(row, column).as_octets().value_or("")};
-}
-
 std::string alter_table(const sql::check_context& context) {
   return "ALTER TABLE "
          + context.speaks.quote_table(context.of.description.name());
@@ -42,15 +39,15 @@ std::string key_column(const sql::check_context& context) {
 
 /// @param column collation, type, "is nullable", "has more in its definition".
 std::string change_collation(const sql::check_context& context,
-                             const table_column& key, const row_set& column,
+                             const table_column& key, const row& column,
                              product server) {
   const std::string collation = server == product::mariadb ? "utf8mb4_nopad_bin"
                                                            : "utf8mb4_0900_bin";
-  if (column.at(0, 3).as_integer() != 0) // MODIFY would drop the rest
+  if (column.at(3).as_integer() != 0) // MODIFY would drop the rest
     return "give the column the collation " + collation;
   return alter_table(context) + " MODIFY " + context.speaks.quote(key.name)
-         + " " + text_at(column, 0, 1) + " CHARACTER SET utf8mb4 COLLATE "
-         + collation + (column.at(0, 2).as_integer() == 0 ? " NOT NULL;" : ";");
+         + " " + store::text_at(column, 1) + " CHARACTER SET utf8mb4 COLLATE "
+         + collation + (column.at(2).as_integer() == 0 ? " NOT NULL;" : ";");
 }
 
 findings check_key_collation(const sql::check_context& context,
@@ -65,7 +62,7 @@ findings check_key_collation(const sql::check_context& context,
     return {not_told(unique_key_check, column.error())};
   if ((*column)->size() == 0)
     return {};
-  const auto collation = text_at(**column, 0, 0);
+  const auto collation = store::text_at({*column, 0}, 0);
   const auto has = [&](const char* part) {
     return collation.find(part) != collation.npos;
   };
@@ -78,7 +75,7 @@ findings check_key_collation(const sql::check_context& context,
                    + ", so a job is not added if its key differs from another "
                      "only in "
                    + (folds ? "case or accents" : "trailing spaces"),
-           .fix = change_collation(context, key, **column, server)}};
+           .fix = change_collation(context, key, {*column, 0}, server)}};
 }
 
 findings check_key_indexes(const sql::check_context& context,
@@ -103,7 +100,7 @@ findings check_key_indexes(const sql::check_context& context,
                        + " covers only the first " + prefix.to_display()
                        + " characters, so keys that begin alike are refused",
                .fix = alter_table(context) + " DROP INDEX "
-                      + context.speaks.quote(text_at(rows, at, 0))
+                      + context.speaks.quote(store::text_at({*indexes, at}, 0))
                       + ", ADD UNIQUE" + column}};
     is_searchable = is_searchable || rows.at(at, 2).to_display() == "1";
   }
@@ -136,7 +133,7 @@ findings check_hidden_indexes(const sql::check_context& context,
     " AND NOT " + std::string{is_visible_index});
   findings found;
   for (std::size_t at = 0; hidden && at < (*hidden)->size(); ++at) {
-    const auto index = context.speaks.quote(text_at(**hidden, at, 0));
+    const auto index = context.speaks.quote(store::text_at({*hidden, at}, 0));
     const bool is_mariadb = server == product::mariadb;
     found.push_back(
       {.check = "hidden index",

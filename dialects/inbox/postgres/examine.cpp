@@ -24,9 +24,7 @@ using level = finding::level;
 /// The table's number, as an expression.
 std::string as_regclass(const check_context& p) {
   return "to_regclass("
-         + quoted_text(
-           writer{p.speaks}.name(p.of.description.name()).finish().text)
-         + ")";
+         + quoted_text(p.speaks.quote_table(p.of.description.name())) + ")";
 }
 
 /// Judges a setting by the value that sessions start with.
@@ -173,8 +171,7 @@ finding check_fillfactor(const check_context& p) {
   return {"fillfactor", level::advice,
           "100; 50 leaves room in each page for the lease, and is up to twice "
           "as fast",
-          "ALTER TABLE "
-            + writer{p.speaks}.name(p.of.description.name()).finish().text
+          "ALTER TABLE " + p.speaks.quote_table(p.of.description.name())
             + " SET (fillfactor = 50);"};
 }
 

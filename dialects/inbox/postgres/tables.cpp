@@ -246,7 +246,7 @@ private:
 findings check_side_tables(const check_context& p) {
   const auto& queue = p.of.description.name();
   const auto run = [&p](const char* query, const table_name& which) {
-    const value name{writer{p.speaks}.name(which).finish().text};
+    const value name{p.speaks.quote_table(which)};
     return p.on.execute(query, {&name, 1});
   };
   const auto tables = run(side_tables_query, queue);
@@ -268,7 +268,7 @@ findings check_side_tables(const check_context& p) {
 }
 
 expected<table_facts> look_at(const check_context& p, const table_name& which) {
-  const value name{writer{p.speaks}.name(which).finish().text};
+  const value name{p.speaks.quote_table(which)};
   const auto use = use_of(p.of, which);
   const value values[] = {name, value{use.is_queue}};
   const auto columns = p.on.execute(columns_query, values);

@@ -4,6 +4,7 @@
 #include "inbox/postgres/hazards.hpp"
 #include "inbox/sql/schema.hpp"
 #include "inbox/statements/conditions.hpp"
+#include "inbox/store/executor.hpp"
 
 namespace inbox::postgres {
 
@@ -31,20 +32,15 @@ using index_list = std::vector<stored_index>;
 
 index_list indexes_from(const execution& result) {
   index_list all;
-  for (std::size_t row = 0; row < result.rows->size(); ++row) {
-    const auto text = [&](std::size_t column) {
-      return std::string{result.rows->at(row, column).as_text().value_or("")};
-    };
-    const auto flag = [&](std::size_t column) {
-      return result.rows->at(row, column).as_boolean().value_or(false);
-    };
-    all.push_back({.sql_name = text(0),
-                   .name = text(1),
-                   .first_column = text(2),
-                   .predicate = text(3),
-                   .is_valid = flag(4),
-                   .is_unique_key = flag(5),
-                   .is_immediate = flag(6)});
+  for (std::size_t at = 0; at < result.rows->size(); ++at) {
+    const row index{result.rows, at};
+    all.push_back({.sql_name = store::text_at(index, 0),
+                   .name = store::text_at(index, 1),
+                   .first_column = store::text_at(index, 2),
+                   .predicate = store::text_at(index, 3),
+                   .is_valid = index.at(4).as_boolean() == true,
+                   .is_unique_key = index.at(5).as_boolean() == true,
+                   .is_immediate = index.at(6).as_boolean() == true});
   }
   return all;
 }
