@@ -9,32 +9,8 @@ namespace inbox::actors {
 
 namespace {
 
-/// Tells when a node's connection ends. One for each node, since an actor of
-/// CAF 0.17 watches one other.
-using doorkeeper = interface<caf::result<void>(tick)>;
-
-class doorkeeper_state {
-public:
-  using interface_type = doorkeeper;
-  static inline const char* name = "inbox.doorkeeper";
-
-  explicit doorkeeper_state(doorkeeper::pointer self)
-    : self_{self}, me_{self} {}
-
-  doorkeeper::behavior_type start(std::shared_ptr<node_hub> hub,
-                                  node_ticket ticket, node_link node) {
-    on_down(self_, node, [this, hub = std::move(hub), ticket](const auto&) {
-      hub->lose(ticket, "its connection closed");
-      self_->quit();
-    });
-    return {[](tick) {}};
-  }
-
-private:
-  doorkeeper::pointer self_;
-  doorkeeper me_; ///< an actor that nobody knows would end
-};
-
+/// A `tick` has the ticket of a node whose connection has closed, or zero when
+/// a second has passed.
 using gate = node_gate::extend_with<batch_gate, request_gate,
                                     interface<caf::result<void>(tick)>>;
 
@@ -58,7 +34,9 @@ public:
       },
       [this](retreat r) { settings_.hub->retreat(r.ticket); },
       [this](const answer_batch& b) { settings_.hub->on_batch(b); },
-      [this](tick) {
+      [this](tick due) {
+        if (due.timer != 0)
+          return settings_.hub->lose(due.timer, "its connection closed");
         settings_.hub->look(steady_now(self_) - settings_.lost_after);
         tell_anonymously(settings_.desk, tick{});
         check_handshakes();
@@ -136,10 +114,19 @@ private:
       ticket,
       {o.name, {o.queues.begin(), o.queues.end()}, o.slots, steady_now(self_)},
       node);
-    // Linked, so that it ends with the gate.
-    spawn_state<doorkeeper_state, caf::linked>(*self_, settings_.hub, ticket,
-                                               node);
+    watch(node, ticket);
     return {ticket, std::string{batches_offered}};
+  }
+
+  /// The loss passes through the mailbox, so it follows the node's last
+  /// answers. `on_down` would watch only one node with CAF 0.17.
+  void watch(const node_link& node, node_ticket ticket) {
+    if (node)
+      caf::actor_cast<caf::abstract_actor*>(node)->attach_functor(
+        [me = self_->address(), ticket] {
+          if (const auto running = caf::actor_cast<gate>(me))
+            tell_anonymously(running, tick{ticket});
+        });
   }
 
   gate::pointer self_;
@@ -165,9 +152,8 @@ private:
 
   bool accepts(caf::mailbox_element& mail) const override {
     const auto& content = mail.content();
-    if (content.match_elements<caf::exit_msg>()) // a doorkeeper's has no reason
-      return *settings_.is_closing
-             || content.get_as<caf::exit_msg>(0).reason == caf::none;
+    if (content.match_elements<caf::exit_msg>())
+      return *settings_.is_closing;
     if (content.match_elements<greeting>())
       return content.get_as<greeting>(0).nonce.size() <= longest_nonce;
     return content.match_elements<call_answer>()
