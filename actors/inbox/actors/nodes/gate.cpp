@@ -14,19 +14,23 @@ namespace {
 using gate = node_gate::extend_with<batch_gate, request_gate,
                                     interface<caf::result<void>(tick)>>;
 
-class gate_state {
+/// CAF delivers any message of any peer to a published actor, and ends the
+/// actor on an exit or an error. This one takes the gate's protocol only.
+class gate_actor final : public filtered_actor<gate> {
 public:
-  explicit gate_state(gate::pointer self) : self_{self} {}
+  gate_actor(caf::actor_config& config, gate_settings settings)
+    : filtered_actor{config}, settings_{std::move(settings)} {}
 
-  gate::behavior_type start(gate_settings settings) {
-    settings_ = std::move(settings);
+  const char* name() const override { return "inbox.gate"; }
+
+  behavior_type make_behavior() override {
     look_again();
     return {
       [this](const greeting& g) { return answer(g); },
       [this](const slot_offer& o) { return admit(o); },
       [this](const call_answer& a) { settings_.hub->on_answer(a); },
-      [this](alive a) {
-        settings_.hub->on_alive(a.ticket, steady_now(self_));
+      [this](actors::alive a) {
+        settings_.hub->on_alive(a.ticket, steady_now(this));
         tell_anonymously(settings_.desk, a);
       },
       [this](request_batch& b) {
@@ -37,7 +41,7 @@ public:
       [this](tick due) {
         if (due.timer != 0)
           return settings_.hub->lose(due.timer, "its connection closed");
-        settings_.hub->look(steady_now(self_) - settings_.lost_after);
+        settings_.hub->look(steady_now(this) - settings_.lost_after);
         tell_anonymously(settings_.desk, tick{});
         check_handshakes();
         look_again();
@@ -48,107 +52,13 @@ public:
 private:
   /// Nonces that were given and not used yet; older ones are forgotten.
   static constexpr std::size_t most_guests = 1000;
+  /// The gate stores a greeting's nonce before the peer has proved anything.
+  static constexpr std::size_t longest_nonce = 64;
 
   struct handshake {
     std::string node_nonce;
     instant deadline; ///< the maximum, once it has been reported
   };
-
-  /// A node with another secret sees that from the challenge, and sends no
-  /// offer.
-  void check_handshakes() {
-    for (auto& [nonce, guest] : guests_)
-      if (guest.deadline < steady_now(self_)) {
-        guest.deadline = instant::max();
-        warn_of_refusal();
-      }
-  }
-
-  /// At most once a minute, because a refused node keeps trying.
-  void warn_of_refusal() {
-    const auto now = steady_now(self_);
-    if (now < next_warning_)
-      return;
-    next_warning_ = now + std::chrono::minutes{1};
-    settings_.log(
-      {.level = log_level::warning,
-       .text = "a node was refused: it did not prove that it has "
-               "the service's secret; give both the same secret, unless "
-               "one of them was frozen while they connected",
-       .fields = {}});
-  }
-
-  void look_again() { tell_after(self_, gate{self_}, 1s, tick{}); }
-
-  challenge answer(const greeting& g) {
-    const auto ours = draw_nonce();
-    if (guests_.size() >= most_guests)
-      guests_.erase(guests_.begin());
-    guests_[ours] = {.node_nonce = g.nonce,
-                     .deadline = steady_now(self_) + settings_.lost_after};
-    return {ours, prove(settings_.secret, "port", g.nonce, ours)};
-  }
-
-  admission admit(const slot_offer& o) {
-    const auto guest = guests_.extract(o.nonce);
-    if (guest.empty()
-        || !is_same(o.proof, prove(settings_.secret, "node",
-                                   guest.mapped().node_nonce, o.nonce))) {
-      warn_of_refusal();
-      return {0, "the secret does not match the service's"};
-    }
-    const auto node = caf::actor_cast<node_link>(self_->current_sender());
-    node_ticket ticket = 0;
-    while (ticket == 0) {
-      const auto drawn = draw_nonce();
-      std::memcpy(&ticket, drawn.data(), sizeof(ticket));
-    }
-    if (o.slots == 0 && o.queues.empty()) {
-      tell_anonymously(settings_.desk,
-                       front_joined{.ticket = ticket,
-                                    .name = o.name,
-                                    .node = caf::actor_cast<reply_link>(node)});
-      return {ticket, std::string{requests_offered}};
-    }
-    settings_.hub->join(
-      ticket,
-      {o.name, {o.queues.begin(), o.queues.end()}, o.slots, steady_now(self_)},
-      node);
-    watch(node, ticket);
-    return {ticket, std::string{batches_offered}};
-  }
-
-  /// The loss passes through the mailbox, so it follows the node's last
-  /// answers. `on_down` would watch only one node with CAF 0.17.
-  void watch(const node_link& node, node_ticket ticket) {
-    if (node)
-      caf::actor_cast<caf::abstract_actor*>(node)->attach_functor(
-        [me = self_->address(), ticket] {
-          if (const auto running = caf::actor_cast<gate>(me))
-            tell_anonymously(running, tick{ticket});
-        });
-  }
-
-  gate::pointer self_;
-  gate_settings settings_;
-  std::map<std::string, handshake> guests_; ///< by our nonce
-  instant next_warning_{};
-};
-
-/// CAF delivers any message of any peer to a published actor, and ends the
-/// actor on an exit or an error. This one takes the gate's protocol only.
-class gate_actor final : public filtered_actor<gate> {
-public:
-  gate_actor(caf::actor_config& config, gate_settings settings)
-    : filtered_actor{config}, settings_{std::move(settings)} {}
-
-  const char* name() const override { return "inbox.gate"; }
-
-  behavior_type make_behavior() override { return state_.start(settings_); }
-
-private:
-  /// The gate stores a greeting's nonce before the peer has proved anything.
-  static constexpr std::size_t longest_nonce = 64;
 
   bool accepts(caf::mailbox_element& mail) const override {
     const auto& content = mail.content();
@@ -165,8 +75,84 @@ private:
            || content.match_elements<tick>();
   }
 
+  /// A node with another secret sees that from the challenge, and sends no
+  /// offer.
+  void check_handshakes() {
+    for (auto& [nonce, guest] : guests_)
+      if (guest.deadline < steady_now(this)) {
+        guest.deadline = instant::max();
+        warn_of_refusal();
+      }
+  }
+
+  /// At most once a minute, because a refused node keeps trying.
+  void warn_of_refusal() {
+    const auto now = steady_now(this);
+    if (now < next_warning_)
+      return;
+    next_warning_ = now + std::chrono::minutes{1};
+    settings_.log(
+      {.level = log_level::warning,
+       .text = "a node was refused: it did not prove that it has "
+               "the service's secret; give both the same secret, unless "
+               "one of them was frozen while they connected",
+       .fields = {}});
+  }
+
+  void look_again() { tell_after(this, gate{this}, 1s, tick{}); }
+
+  challenge answer(const greeting& g) {
+    const auto ours = draw_nonce();
+    if (guests_.size() >= most_guests)
+      guests_.erase(guests_.begin());
+    guests_[ours] = {.node_nonce = g.nonce,
+                     .deadline = steady_now(this) + settings_.lost_after};
+    return {ours, prove(settings_.secret, "port", g.nonce, ours)};
+  }
+
+  admission admit(const slot_offer& o) {
+    const auto guest = guests_.extract(o.nonce);
+    if (guest.empty()
+        || !is_same(o.proof, prove(settings_.secret, "node",
+                                   guest.mapped().node_nonce, o.nonce))) {
+      warn_of_refusal();
+      return {0, "the secret does not match the service's"};
+    }
+    const auto node = caf::actor_cast<node_link>(current_sender());
+    node_ticket ticket = 0;
+    while (ticket == 0) {
+      const auto drawn = draw_nonce();
+      std::memcpy(&ticket, drawn.data(), sizeof(ticket));
+    }
+    if (o.slots == 0 && o.queues.empty()) {
+      tell_anonymously(settings_.desk,
+                       front_joined{.ticket = ticket,
+                                    .name = o.name,
+                                    .node = caf::actor_cast<reply_link>(node)});
+      return {ticket, std::string{requests_offered}};
+    }
+    settings_.hub->join(
+      ticket,
+      {o.name, {o.queues.begin(), o.queues.end()}, o.slots, steady_now(this)},
+      node);
+    watch(node, ticket);
+    return {ticket, std::string{batches_offered}};
+  }
+
+  /// The loss passes through the mailbox, so it follows the node's last
+  /// answers. `on_down` would watch only one node with CAF 0.17.
+  void watch(const node_link& node, node_ticket ticket) {
+    if (node)
+      caf::actor_cast<caf::abstract_actor*>(node)->attach_functor(
+        [me = address(), ticket] {
+          if (const auto running = caf::actor_cast<gate>(me))
+            tell_anonymously(running, tick{ticket});
+        });
+  }
+
   const gate_settings settings_;
-  gate_state state_{this};
+  std::map<std::string, handshake> guests_; ///< by our nonce
+  instant next_warning_{};
 };
 
 } // namespace
