@@ -217,7 +217,7 @@ private:
   batch_gate batch_gate_; ///< null unless the service takes batches
   std::shared_ptr<pending_progress> progress_
     = std::make_shared<pending_progress>();
-  std::shared_ptr<worker_line> line_;
+  std::shared_ptr<node_workers> line_;
   std::shared_ptr<call_ends> ends_;
   std::string nonce_;
   node_ticket ticket_ = 0; ///< 0 until the service has let it in

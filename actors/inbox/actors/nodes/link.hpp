@@ -2,9 +2,8 @@
 
 #include <functional>
 
+#include "inbox/actors/nodes/node_workers.hpp"
 #include "inbox/actors/nodes/wire.hpp"
-#include "inbox/actors/workers/call_ends.hpp"
-#include "inbox/actors/workers/workers.hpp"
 #include "inbox/values/log.hpp"
 
 namespace inbox::actors {
@@ -27,7 +26,7 @@ struct link_settings {
 /// The node's workers, and the ends of their calls. A front node has none.
 struct begin_work {
   using local = void;
-  std::shared_ptr<worker_line> line{};
+  std::shared_ptr<node_workers> line{};
   std::shared_ptr<call_ends> ends{};
 };
 

@@ -1,7 +1,5 @@
 #include "inbox/actors/nodes/node_workers.hpp"
 
-#include <algorithm>
-#include <deque>
 #include <unordered_set>
 
 #include "inbox/actors/workers/actor_workers.hpp"
@@ -66,149 +64,116 @@ private:
   async_reply reply_;
 };
 
-/// Passes each job to the workers of its queue. A job of an `async_handler`
-/// waits here for a slot; a function's job waits on its thread.
-class node_workers final : public worker_line {
-public:
-  node_workers(const std::shared_ptr<node_work>& work,
-               const std::shared_ptr<call_ends>& ends)
-    : slots_{work->settings.slots}, shared_slots_{work->slots}, ends_{ends} {
-    for (const auto& [queue, async] : work->async_handlers)
-      async_[queue] = all_.emplace_back(std::make_shared<async_line>(
-        std::make_shared<slot_releaser>(async, shared_slots_), slots_, ends));
-    for (const auto& [queue, async] : work->async_handlers)
-      if (auto actor = std::dynamic_pointer_cast<actor_workers>(async))
-        offers_[queue].actor = std::move(actor);
-    if (work->handlers.empty())
-      return;
-    const handler call{[work](const delivery& job, context& about) {
-      return work->run(job, about);
-    }};
-    threads_ = all_.emplace_back(hire<thread_workers>(call, slots_, 1, ends));
-  }
-
-  void run(std::vector<shared_delivery> jobs) override {
-    std::unique_lock lock{mutex_};
-    for (auto& job : jobs)
-      if (async_.contains(job->of().name))
-        waiting_.push_back(std::move(job));
-      else if (threads_) // singly, so that each job wakes an idle thread
-        threads_->run({std::move(job)});
-    lock.unlock();
-    help();
-  }
-
-  /// Starts as many waiting jobs as the node has free slots.
-  void help() override {
-    std::map<worker_line*, std::vector<shared_delivery>> batches;
-    const std::lock_guard lock{mutex_};
-    std::erase_if(waiting_, [this, now = host_now()](const auto& job) {
-      if (!job->has_expired(now))
-        return false;
-      ends_->put({.delivery = job->number(),
-                  .answer = too_late_to_start(),
-                  .asked = stop_reason::none});
-      return true;
-    });
-    for (auto count = shared_slots_->try_take(waiting_.size(), ends_);
-         count > 0; --count) {
-      auto* line = async_.at(waiting_.front()->of().name).get();
-      batches[line].push_back(std::move(waiting_.front()));
-      waiting_.pop_front();
-    }
-    for (auto& [line, batch] : batches)
-      line->run(std::move(batch));
-  }
-
-  std::uint32_t room(std::uint32_t) const override {
-    return slots_ - std::min(slots_, running());
-  }
-
-  std::uint32_t running() const override {
-    const std::lock_guard lock{mutex_};
-    auto count = static_cast<std::uint32_t>(waiting_.size());
-    for (const auto& line : all_)
-      count += line->running();
-    return count;
-  }
-
-  bool runs(delivery_number call) const override {
-    const std::lock_guard lock{mutex_};
-    return std::ranges::count(waiting_, call, &delivery::number) > 0
-           || std::ranges::any_of(
-             all_, [call](const auto& line) { return line->runs(call); });
-  }
-
-  void on_end(delivery_number call) override {
-    for (const auto& line : all_)
-      line->on_end(call);
-  }
-
-  void stop(delivery_number call, stop_reason why) override {
-    return_waiting(why, call);
-    for (const auto& line : all_)
-      line->stop(call, why);
-  }
-
-  void stop_all(stop_reason why) override {
-    return_waiting(why);
-    for (const auto& line : all_)
-      line->stop_all(why);
-  }
-
-  std::vector<shared_delivery> abandon() override {
-    return_waiting(stop_reason::draining);
-    std::vector<shared_delivery> jobs;
-    for (const auto& line : all_)
-      std::ranges::move(line->abandon(), std::back_inserter(jobs));
-    return jobs;
-  }
-
-  std::map<std::string, bool> take_offer_changes() override {
-    std::map<std::string, bool> changes;
-    for (auto& [queue, offer] : offers_)
-      if (offer.is_open != offer.actor->problem().empty())
-        changes[queue] = offer.is_open = !offer.is_open;
-    return changes;
-  }
-
-private:
-  struct actor_offer {
-    std::shared_ptr<actor_workers> actor;
-    bool is_open = true; ///< as the service knows it
-  };
-
-  /// Answers one waiting job, or all of them, without running it.
-  void return_waiting(stop_reason why,
-                      std::optional<delivery_number> only = {}) {
-    const std::lock_guard lock{mutex_};
-    std::erase_if(waiting_, [&](const shared_delivery& job) {
-      if (only && job->number() != *only)
-        return false;
-      ends_->put({.delivery = job->number(),
-                  .answer = stopped_before_start(),
-                  .asked = why});
-      return true;
-    });
-  }
-
-  std::uint32_t slots_;
-  std::shared_ptr<node_slots> shared_slots_;
-  std::shared_ptr<call_ends> ends_;
-  mutable std::mutex mutex_; ///< guards `waiting_`
-  std::deque<shared_delivery> waiting_;
-  std::vector<std::shared_ptr<worker_line>> all_;
-  std::map<std::string, std::shared_ptr<worker_line>> async_; ///< by queue
-  std::map<std::string, actor_offer> offers_;                 ///< by queue
-  std::shared_ptr<worker_line> threads_; ///< null if the node has no function
-};
-
 } // namespace
 
-std::shared_ptr<worker_line>
-make_node_workers(const std::shared_ptr<node_work>& work,
-                  const std::shared_ptr<call_ends>& ends) {
-  return std::make_shared<node_workers>(work, ends);
+handled node_work::run(const delivery& d, context& about) {
+  if (!slots->take(about.stopping()))
+    return stopped_before_start();
+  const auto& out = settings.publishes;
+  handler_scope here{nullptr, nullptr, nullptr, out ? &*out : nullptr};
+  auto answer = d.has_expired(host_now()) ? handled{too_late_to_start()}
+                                          : handlers.at(d.of().name)(d, about);
+  slots->release(1);
+  if (!here.take_left().empty())
+    settings.log({log_level::warning,
+                  "a worker node is not told how jobs are settled, so "
+                  "callbacks given to context::after do not run",
+                  {{"queue", d.of().name}}});
+  return answer;
+}
+
+node_workers::node_workers(const std::shared_ptr<node_work>& work,
+                           const std::shared_ptr<call_ends>& ends)
+  : shared_slots_{work->slots}, ends_{ends} {
+  const auto slots = work->settings.slots;
+  for (const auto& [queue, async] : work->async_handlers)
+    async_[queue] = all_.emplace_back(std::make_shared<async_line>(
+      std::make_shared<slot_releaser>(async, shared_slots_), slots, ends));
+  for (const auto& [queue, async] : work->async_handlers)
+    if (auto actor = std::dynamic_pointer_cast<actor_workers>(async))
+      offers_[queue].actor = std::move(actor);
+  if (work->handlers.empty())
+    return;
+  const handler call{[work](const delivery& job, context& about) {
+    return work->run(job, about);
+  }};
+  threads_ = all_.emplace_back(hire<thread_workers>(call, slots, 1, ends));
+}
+
+void node_workers::run(std::vector<shared_delivery> jobs) {
+  std::unique_lock lock{mutex_};
+  for (auto& job : jobs)
+    if (async_.contains(job->of().name))
+      waiting_.push_back(std::move(job));
+    else if (threads_) // singly, so that each job wakes an idle thread
+      threads_->run({std::move(job)});
+  lock.unlock();
+  help();
+}
+
+void node_workers::help() {
+  std::map<worker_line*, std::vector<shared_delivery>> batches;
+  const std::lock_guard lock{mutex_};
+  std::erase_if(waiting_, [this, now = host_now()](const auto& job) {
+    if (!job->has_expired(now))
+      return false;
+    ends_->put({.delivery = job->number(),
+                .answer = too_late_to_start(),
+                .asked = stop_reason::none});
+    return true;
+  });
+  for (auto count = shared_slots_->try_take(waiting_.size(), ends_); count > 0;
+       --count) {
+    auto* line = async_.at(waiting_.front()->of().name).get();
+    batches[line].push_back(std::move(waiting_.front()));
+    waiting_.pop_front();
+  }
+  for (auto& [line, batch] : batches)
+    line->run(std::move(batch));
+}
+
+void node_workers::on_end(delivery_number call) {
+  for (const auto& line : all_)
+    line->on_end(call);
+}
+
+void node_workers::stop(delivery_number call, stop_reason why) {
+  return_waiting(why, call);
+  for (const auto& line : all_)
+    line->stop(call, why);
+}
+
+void node_workers::stop_all(stop_reason why) {
+  return_waiting(why);
+  for (const auto& line : all_)
+    line->stop_all(why);
+}
+
+void node_workers::abandon() {
+  return_waiting(stop_reason::draining);
+  for (const auto& line : all_)
+    line->abandon();
+}
+
+std::map<std::string, bool> node_workers::take_offer_changes() {
+  std::map<std::string, bool> changes;
+  for (auto& [queue, offer] : offers_)
+    if (offer.is_open != offer.actor->problem().empty())
+      changes[queue] = offer.is_open = !offer.is_open;
+  return changes;
+}
+
+void node_workers::return_waiting(stop_reason why,
+                                  std::optional<delivery_number> only) {
+  const std::lock_guard lock{mutex_};
+  std::erase_if(waiting_, [&](const shared_delivery& job) {
+    if (only && job->number() != *only)
+      return false;
+    ends_->put({.delivery = job->number(),
+                .answer = stopped_before_start(),
+                .asked = why});
+    return true;
+  });
 }
 
 } // namespace inbox::actors

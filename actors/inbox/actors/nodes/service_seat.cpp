@@ -3,11 +3,9 @@
 #include <caf/event_based_actor.hpp>
 
 #include "inbox/actors/nodes/network.hpp"
-#include "inbox/actors/nodes/node_workers.hpp"
 #include "inbox/actors/random.hpp"
 #include "inbox/actors/runtime/spawn_function.hpp"
 #include "inbox/actors/runtime/supervision.hpp"
-#include "inbox/decisions/expiry.hpp"
 #include "inbox/table/policy.hpp"
 
 namespace inbox::actors {
@@ -52,7 +50,7 @@ struct service_connection {
   node_gate gate;
   link actor;
   std::shared_ptr<call_ends> ends;
-  std::shared_ptr<worker_line> line;
+  std::shared_ptr<node_workers> line;
 };
 
 using seat
@@ -141,7 +139,8 @@ private:
       return tell_anonymously(actor, begin_work{});
     connection_->ends = std::make_shared<call_ends>(
       [actor] { tell_anonymously(actor, work_ended{}); });
-    connection_->line = make_node_workers(settings_.work, connection_->ends);
+    connection_->line = std::make_shared<node_workers>(settings_.work,
+                                                       connection_->ends);
     tell_anonymously(actor, begin_work{connection_->line, connection_->ends});
   }
 
@@ -238,22 +237,6 @@ private:
 };
 
 } // namespace
-
-handled node_work::run(const delivery& d, context& about) {
-  if (!slots->take(about.stopping()))
-    return stopped_before_start();
-  const auto& out = settings.publishes;
-  handler_scope here{nullptr, nullptr, nullptr, out ? &*out : nullptr};
-  auto answer = d.has_expired(host_now()) ? handled{too_late_to_start()}
-                                          : handlers.at(d.of().name)(d, about);
-  slots->release(1);
-  if (!here.take_left().empty())
-    settings.log({log_level::warning,
-                  "a worker node is not told how jobs are settled, so "
-                  "callbacks given to context::after do not run",
-                  {{"queue", d.of().name}}});
-  return answer;
-}
 
 service_seat::service_seat(caf::actor_system& system, service_address address,
                            seat_settings settings) {

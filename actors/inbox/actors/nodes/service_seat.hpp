@@ -3,28 +3,9 @@
 #include <future>
 
 #include "inbox/actors/nodes/link.hpp"
-#include "inbox/actors/nodes/node_slots.hpp"
 #include "inbox/actors/nodes/service_address.hpp"
-#include "inbox/actors/worker_node.hpp"
 
 namespace inbox::actors {
-
-/// What a node does, whatever service a row comes from.
-class node_work {
-public:
-  explicit node_work(worker_node_settings how)
-    : settings{std::move(how)},
-      slots{std::make_shared<node_slots>(settings.slots)} {}
-
-  /// Runs the handler of the row's queue, once a slot is free.
-  handled run(const delivery& d, context& about);
-
-  worker_node_settings settings;
-  std::map<std::string, handler, std::less<>> handlers; ///< by queue
-  std::map<std::string, std::shared_ptr<async_handler>, std::less<>>
-    async_handlers; ///< by queue
-  std::shared_ptr<node_slots> slots;
-};
 
 struct seat_settings {
   link_settings link; ///< The seat sets `service` and the callbacks.
