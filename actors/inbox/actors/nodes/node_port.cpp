@@ -36,48 +36,36 @@ void warn_of_exposure(const node_port_settings& how, const log_sink& log) {
 class node_port::body {
 public:
   explicit body(const node_port_settings& how)
-    : sink_{log_.wrap(how.log)},
-      hub_{std::make_shared<actors::node_hub>(sink_)},
-      in_{how.access.tls},
-      desk_{actors::spawn_front_desk(in_.system(), how.lost_after, sink_)},
-      gate_{actors::spawn_gate(
-        in_.system(),
-        {hub_, how.access.secret, how.lost_after, is_closing_, sink_, desk_})} {
-    const auto report = [log = sink_](const failure& why) {
-      log({log_level::error, why.to_string(), {}});
+    : sink{log.wrap(how.log)},
+      hub{std::make_shared<actors::node_hub>(sink)},
+      in{how.access.tls},
+      desk{actors::spawn_front_desk(in.system(), how.lost_after, sink)},
+      gate{actors::spawn_gate(
+        in.system(),
+        {hub, how.access.secret, how.lost_after, is_closing, sink, desk})} {
+    const auto report = [to = sink](const failure& why) {
+      to({log_level::error, why.to_string(), {}});
     };
-    actors::monitor_actor(gate_, "node port", report);
-    actors::monitor_actor(desk_, "front desk", report);
+    actors::monitor_actor(gate, "node port", report);
+    actors::monitor_actor(desk, "front desk", report);
   }
   ~body() {
-    *is_closing_ = true;
-    actors::stop_actor(gate_);
-    actors::stop_actor(desk_);
+    *is_closing = true;
+    actors::stop_actor(gate);
+    actors::stop_actor(desk);
   }
   body(const body&) = delete;
   body& operator=(const body&) = delete;
 
-  expected<void> open(const node_port_settings& how) {
-    return in_.publish(gate_, how.address, how.port)
-      .map([&](std::uint16_t port) {
-        port_ = port;
-        warn_of_exposure(how, sink_);
-      });
-  }
-  std::uint16_t port() const noexcept { return port_; }
-  const std::shared_ptr<actors::node_hub>& hub() const noexcept { return hub_; }
-  const caf::actor& desk() const noexcept { return desk_; }
-
-private:
-  actors::log_queue log_;
-  log_sink sink_;
-  std::shared_ptr<std::atomic<bool>> is_closing_
+  actors::log_queue log;
+  log_sink sink;
+  std::shared_ptr<std::atomic<bool>> is_closing
     = std::make_shared<std::atomic<bool>>(false);
-  std::shared_ptr<actors::node_hub> hub_;
-  actors::network in_;
-  caf::actor desk_;
-  actors::node_gate gate_;
-  std::uint16_t port_ = 0;
+  std::shared_ptr<actors::node_hub> hub;
+  actors::network in;
+  caf::actor desk;
+  actors::node_gate gate;
+  std::uint16_t port = 0;
 };
 
 expected<node_port> node_port::open(node_port_settings settings) {
@@ -90,11 +78,16 @@ expected<node_port> node_port::open(node_port_settings settings) {
     if (auto good = actors::check_files(*tls); !good)
       return tl::make_unexpected(good.error());
   auto made = std::make_shared<body>(settings);
-  return made->open(settings).map([&] { return node_port{made}; });
+  return made->in.publish(made->gate, settings.address, settings.port)
+    .map([&](std::uint16_t port) {
+      made->port = port;
+      warn_of_exposure(settings, made->sink);
+      return node_port{made};
+    });
 }
 
 std::uint16_t node_port::port() const noexcept {
-  return body_->port();
+  return body_->port;
 }
 
 expected<void>
@@ -107,7 +100,7 @@ node_port::add_offers(const pool& database,
       return tl::make_unexpected(offered.queue.error());
   for (auto& offered : queues)
     actors::tell_anonymously(
-      body_->desk(),
+      body_->desk,
       actors::add_offer{.database = std::make_shared<pool>(database),
                         .offered = std::make_shared<detail::offered_queue>(
                           std::move(offered))});
@@ -118,13 +111,13 @@ node_port::operator remote_workers() const {
   return {
     [at = body_](std::string queue, std::shared_ptr<actors::call_ends> ends) {
       // The port stays open for as long as somebody uses it.
-      auto line = at->hub()->open_line(std::move(queue), std::move(ends));
+      auto line = at->hub->open_line(std::move(queue), std::move(ends));
       return std::shared_ptr<actors::worker_line>{
         line.get(), [at, line](actors::worker_line*) mutable { line.reset(); }};
     },
     nullptr,
     [at = body_](std::string_view queue) {
-      return at->hub()->node_names(queue);
+      return at->hub->node_names(queue);
     }};
 }
 
