@@ -243,7 +243,6 @@ if(INBOX_NODES)
       inbox/actors/nodes/front_calls.cpp
       inbox/actors/nodes/front_client.cpp
       inbox/actors/nodes/front_desk.cpp
-      inbox/actors/nodes/front_handles.cpp
       inbox/actors/nodes/front_node.cpp
       inbox/actors/nodes/front_wire.cpp
       inbox/actors/nodes/gate.cpp
