@@ -131,10 +131,11 @@ private:
                                     .node = caf::actor_cast<reply_link>(node)});
       return {ticket, std::string{requests_offered}};
     }
-    settings_.hub->join(
-      ticket,
-      {o.name, {o.queues.begin(), o.queues.end()}, o.slots, steady_now(this)},
-      node);
+    settings_.hub->join(ticket, {.name = o.name,
+                                 .queues = {o.queues.begin(), o.queues.end()},
+                                 .offers = o.slots,
+                                 .heard = steady_now(this),
+                                 .link = node});
     watch(node, ticket);
     return {ticket, std::string{batches_offered}};
   }

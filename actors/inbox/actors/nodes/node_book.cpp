@@ -24,7 +24,7 @@ auto rank_of(const node_book::node& candidate, line_number line) {
 
 } // namespace
 
-const node_book::node* node_book::find(node_ticket ticket) const noexcept {
+node_book::node* node_book::find(node_ticket ticket) noexcept {
   const auto found = nodes_.find(ticket);
   return found == nodes_.end() ? nullptr : &found->second;
 }
@@ -131,14 +131,6 @@ std::vector<node_book::call> node_book::remove(node_ticket ticket) {
                 [ticket](const auto& c) { return c.second.by == ticket; });
   nodes_.erase(ticket);
   return had;
-}
-
-std::vector<node_ticket> node_book::silent_since(instant then) const {
-  std::vector<node_ticket> all;
-  for (const auto& [ticket, n] : nodes_)
-    if (n.heard < then)
-      all.push_back(ticket);
-  return all;
 }
 
 void node_book::close(line_number line) {

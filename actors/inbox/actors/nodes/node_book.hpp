@@ -23,6 +23,8 @@ public:
     std::set<std::string, std::less<>> queues;
     std::uint32_t offers = 0; ///< rows at once, over all its queues
     instant heard{};
+    node_link link{};
+    bool takes_batches = false;
     std::uint32_t slots = 0; ///< of those, what it takes now
     std::uint32_t busy = 0;
     bool is_ready = false;
@@ -41,7 +43,8 @@ public:
   /// ticket.
   void join(node_ticket ticket, node joined) { nodes_[ticket] = joined; }
   /// Null when it has not joined, or is lost.
-  const node* find(node_ticket ticket) const noexcept;
+  node* find(node_ticket ticket) noexcept;
+  const std::map<node_ticket, node>& nodes() const noexcept { return nodes_; }
   /// @returns true when the node begins to take rows.
   bool on_alive(node_ticket ticket, instant now);
 
@@ -81,9 +84,6 @@ public:
 
   /// Takes out a node. @returns the calls that it had.
   std::vector<call> remove(node_ticket ticket);
-
-  /// Nodes that said nothing since then.
-  std::vector<node_ticket> silent_since(instant then) const;
 
   /// Forgets the rows of a queue that is served no more.
   void close(line_number line);

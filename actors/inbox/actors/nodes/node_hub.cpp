@@ -60,6 +60,26 @@ call_order for_earlier_release(call_order order) {
   return order;
 }
 
+void send_orders(const node_book::node& node, std::vector<call_order> orders) {
+  order_batch batch;
+  std::size_t bytes = 0;
+  for (auto& order : orders) {
+    if (!node.takes_batches) {
+      tell_anonymously(node.link, for_earlier_release(std::move(order)));
+      continue;
+    }
+    for (const auto& column : order.row)
+      bytes += column.octets.size();
+    batch.orders.push_back(std::move(order));
+    if (bytes >= full_batch_size) {
+      tell_anonymously(node.link, std::exchange(batch, {}));
+      bytes = 0;
+    }
+  }
+  if (!batch.orders.empty())
+    tell_anonymously(node.link, std::move(batch));
+}
+
 } // namespace
 
 /// Sends one queue's jobs. The hub passes their answers to the queue itself.
@@ -123,9 +143,8 @@ node_hub::open_line(std::string queue, std::shared_ptr<call_ends> ends) {
     std::make_shared<node_calls>(shared_from_this(), last_), std::move(queue));
 }
 
-void node_hub::join(node_ticket ticket, node_book::node joined, node_link to) {
+void node_hub::join(node_ticket ticket, node_book::node joined) {
   const std::lock_guard lock{mutex_};
-  links_[ticket] = std::move(to);
   book_.join(ticket, std::move(joined));
 }
 
@@ -169,17 +188,18 @@ void node_hub::check_offers() {
       std::ranges::set_difference(node->queues, served,
                                   std::back_inserter(notice.unserved));
       if (!notice.unserved.empty())
-        warn_of_unserved(ticket, std::move(notice));
+        warn_of_unserved(*node, std::move(notice));
     }
 }
 
-void node_hub::warn_of_unserved(node_ticket ticket, order_batch notice) {
+void node_hub::warn_of_unserved(const node_book::node& node,
+                                order_batch notice) {
   log_({log_level::warning,
-        "worker node " + book_.find(ticket)->name
+        "worker node " + node.name
           + " offers queues that this service does not run on nodes",
         {{"queues", comma_list(notice.unserved)}}});
-  if (batching_.contains(ticket))
-    tell_anonymously(links_.at(ticket), std::move(notice));
+  if (node.takes_batches)
+    tell_anonymously(node.link, std::move(notice));
 }
 
 std::optional<node_book::call> node_hub::end_call(node_ticket ticket,
@@ -234,8 +254,8 @@ void node_hub::report_progress(const answer_batch& batch) {
 void node_hub::on_batch(const answer_batch& batch) {
   report_progress(batch);
   const std::lock_guard lock{mutex_};
-  if (book_.find(batch.ticket))
-    batching_.insert(batch.ticket);
+  if (auto* node = book_.find(batch.ticket))
+    node->takes_batches = true;
   pass_on(batch.ticket, batch.answers);
 }
 
@@ -273,8 +293,6 @@ void node_hub::lose(node_ticket ticket, const std::string& why) {
     return;
   const auto gone = *known;
   const auto had = book_.remove(ticket);
-  links_.erase(ticket);
-  batching_.erase(ticket);
   if (!had.empty() || gone.slots > 0)
     log_({log_level::warning,
           "worker node " + gone.name + " is lost: " + why,
@@ -293,9 +311,11 @@ void node_hub::look(instant silent_since) {
   std::vector<node_ticket> silent;
   {
     const std::lock_guard lock{mutex_};
-    silent = book_.silent_since(silent_since);
-    for (const auto& [ticket, to] : links_)
-      tell_anonymously(to, alive{ticket});
+    for (const auto& [ticket, node] : book_.nodes()) {
+      if (node.heard < silent_since)
+        silent.push_back(ticket);
+      tell_anonymously(node.link, alive{ticket});
+    }
     check_offers();
   }
   for (const auto ticket : silent)
@@ -320,35 +340,14 @@ void node_hub::run(line_number by, const std::vector<shared_delivery>& jobs) {
                       refuse(errc::not_started, "every worker node left"),
                       stop_reason::none});
   for (auto& [ticket, orders] : by_node)
-    send_orders(ticket, std::move(orders));
-}
-
-void node_hub::send_orders(node_ticket ticket, std::vector<call_order> orders) {
-  const auto& node = links_.at(ticket);
-  order_batch batch;
-  std::size_t bytes = 0;
-  for (auto& order : orders) {
-    if (!batching_.contains(ticket)) {
-      tell_anonymously(node, for_earlier_release(std::move(order)));
-      continue;
-    }
-    for (const auto& column : order.row)
-      bytes += column.octets.size();
-    batch.orders.push_back(std::move(order));
-    if (bytes >= full_batch_size) {
-      tell_anonymously(node, std::exchange(batch, {}));
-      bytes = 0;
-    }
-  }
-  if (!batch.orders.empty())
-    tell_anonymously(node, std::move(batch));
+    send_orders(*book_.find(ticket), std::move(orders));
 }
 
 void node_hub::stop(line_number by, delivery_number row, stop_reason why) {
   const std::lock_guard lock{mutex_};
   if (const auto at = book_.find(by, row))
     tell_anonymously(
-      links_.at(at->second),
+      book_.find(at->second)->link,
       stop_order{at->second, at->first, static_cast<std::uint8_t>(why)});
 }
 

@@ -24,15 +24,14 @@ public:
   std::vector<std::string> node_names(std::string_view queue) const {
     const std::lock_guard lock{mutex_};
     std::vector<std::string> names;
-    for (const auto& [ticket, link] : links_)
-      if (const auto* node = book_.find(ticket);
-          node && node->queues.contains(queue))
-        names.push_back(node->name);
+    for (const auto& [ticket, node] : book_.nodes())
+      if (node.queues.contains(queue))
+        names.push_back(node.name);
     return names;
   }
 
   // What the gate hears:
-  void join(node_ticket ticket, node_book::node joined, node_link to);
+  void join(node_ticket ticket, node_book::node joined);
   void on_alive(node_ticket ticket, instant now);
   void on_answer(const call_answer& a);
   /// From its first batch on, the node is sent batches too.
@@ -62,9 +61,8 @@ private:
 
   std::optional<node_book::call> end_call(node_ticket ticket,
                                           const call_answer& answer);
-  void send_orders(node_ticket ticket, std::vector<call_order> orders);
   void check_offers();
-  void warn_of_unserved(node_ticket ticket, order_batch notice);
+  void warn_of_unserved(const node_book::node& node, order_batch notice);
   void set_offer(node_ticket ticket, const std::string& queue, bool is_open);
   void report_progress(const answer_batch& batch);
   void pass_on(node_ticket ticket, std::span<const call_answer> answers);
@@ -73,8 +71,6 @@ private:
   log_sink log_;
   mutable std::mutex mutex_;
   node_book book_;
-  std::map<node_ticket, node_link> links_;
-  std::set<node_ticket> batching_; ///< nodes that take batches
   std::map<line_number, line> lines_;
   line_number last_ = 0;
   line_number last_at_check_ = 0;
