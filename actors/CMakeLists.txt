@@ -71,7 +71,7 @@ inbox_library(actors
     inbox/actors/service/pruner.cpp
     inbox/actors/service/queue_set.cpp
     inbox/actors/service/queue_set_connect.cpp
-    inbox/actors/service/queue_wakeups.cpp
+    inbox/actors/service/queue_shard.cpp
     inbox/actors/service/request_writer.cpp
     inbox/actors/service/router.cpp
     inbox/actors/service/scheduler_actor.cpp

@@ -92,15 +92,12 @@ expected<void> queue_set::start() {
   });
   expected<void> attached;
   for (auto& shard : shards_)
-    attached = attached.and_then([&shard] {
-      return shard.wakeups.attach(shard.queues, shard.pool->actor(),
-                                  shard.was_reachable);
-    });
+    attached = attached.and_then([&shard] { return shard.attach(); });
   return begin_claiming(attached).map([&] {
     for (auto& shard : shards_) {
-      shard.wakeups.start_lookouts(shard.queues, shard.pool->actor());
+      shard.start_lookouts();
       if (listens || declared_.spares_listener())
-        shard.wakeups.listen(shard.queues, *notifier_);
+        shard.listen(*notifier_);
     }
   });
 }
@@ -210,7 +207,7 @@ void queue_set::stop() {
   for (const auto& queue : running_)
     queue->finish_after();
   for (auto& shard : shards_)
-    shard.wakeups.stop();
+    shard.stop();
   writer_->finish_notifying();
   // First the pool: round trips that still run call into the queues.
   disconnect();
@@ -238,7 +235,7 @@ void queue_set::refresh_controls(const subscription& queue) const {
   if (shard == shards_.end())
     return;
   lock.unlock();
-  shard->wakeups.refresh_controls();
+  shard->refresh_controls();
 }
 
 void queue_set::wake(std::string_view queue) const {
@@ -264,8 +261,8 @@ service_snapshot queue_set::snapshot() const {
     now.queues.emplace_back(running_[i]->snapshot()).name
       = declared_.as_served()[i].name;
   now.clock_skew = clock_skew_;
-  now.listener_connected = std::ranges::any_of(
-    shards_, &queue_wakeups::is_listening, &queue_shard::wakeups);
+  now.listener_connected = std::ranges::any_of(shards_,
+                                               &queue_shard::is_listening);
   // A dead node affects every process, and must not take all out of service.
   now.is_ready = !is_draining
                  && std::ranges::any_of(shards_, &queue_shard::is_ready)

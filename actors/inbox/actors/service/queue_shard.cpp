@@ -1,4 +1,6 @@
-#include "inbox/actors/service/queue_wakeups.hpp"
+#include "inbox/actors/service/queue_shard.hpp"
+
+#include <ranges>
 
 #include "inbox/actors/notify/handle_signal.hpp"
 #include "inbox/commit/job_channel.hpp"
@@ -13,14 +15,6 @@ bool serves(const subscription& queue, const added_rows& rows) {
          && (!queue.description.has(column_role::group)
              || rows.groups.contains("")
              || rows.groups.contains(queue.group()));
-}
-
-std::vector<shared_statements>
-statements_of(const queue_wakeups::queues& running) {
-  std::vector<shared_statements> statements;
-  for (const auto* queue : running)
-    statements.push_back(queue->statements());
-  return statements;
 }
 
 expected<void> add_channel(wake_list& channels, const dialect& sql,
@@ -46,19 +40,17 @@ check_channels(const pool& source,
   return {};
 }
 
-expected<void> queue_wakeups::attach(const queues& running,
-                                     const session_pool& connections,
-                                     bool is_reachable) {
-  wake_on_added_jobs(running);
-  for (const auto& queue : running)
+expected<void> queue_shard::attach() {
+  wake_on_added_jobs();
+  for (const auto& queue : queues)
     serve_local_callers(*queue);
-  start_control(running, connections, is_reachable);
-  return subscribe_to_broker(running);
+  start_control();
+  return subscribe_to_broker();
 }
 
-void queue_wakeups::wake_on_added_jobs(const queues& running) {
+void queue_shard::wake_on_added_jobs() {
   std::vector<std::pair<shared_statements, waker>> wakers;
-  for (const auto& queue : running)
+  for (const auto& queue : queues)
     wakers.emplace_back(queue->statements(), queue->notified());
   const auto on_added = [wakers](const added_rows& rows) {
     for (const auto& [statements, wake] : wakers)
@@ -69,19 +61,19 @@ void queue_wakeups::wake_on_added_jobs(const queues& running) {
   added_by_handles()->add(this, on_added);
 }
 
-void queue_wakeups::serve_local_callers(const queue_runtime& running) {
+void queue_shard::serve_local_callers(const queue_runtime& running) {
   const auto& queue = running.of();
   if (!queue.runs_workflows || !queue.channel)
     return;
   served_workflows_.emplace_back(
-    queue.name, [line = running.requests(), source = pool_.to->get(),
+    queue.name, [line = running.requests(), source = source_.to->get(),
                  served = running.statements()](const local_offer& offer) {
       if (line && !offer.is_taken && offer.source == source
           && offer.queue.group() == served->of().group()
           && offer.queue.description.name() == served->description().name())
         offer.is_taken = line->offer(offer.requests);
     });
-  queue.channel->on_replies([source = pool_.to->get(), name = queue.name,
+  queue.channel->on_replies([source = source_.to->get(), name = queue.name,
                              jobs = queue.description.name()](
                               std::span<const store::stored_reply> replies) {
     local_replies::report(name,
@@ -89,43 +81,44 @@ void queue_wakeups::serve_local_callers(const queue_runtime& running) {
   });
 }
 
-void queue_wakeups::start_control(const queues& running,
-                                  const session_pool& connections,
-                                  bool is_reachable) {
+void queue_shard::start_control() {
   const auto& service = context_.settings;
-  control_settings settings{.database = *pool_.to,
+  control_settings settings{.database = *source_.to,
                             .queues = {},
-                            .pool = connections,
+                            .pool = pool->actor(),
                             .interval = service.control_interval,
                             .log = service.log,
-                            .starts_paused = !is_reachable
+                            .starts_paused = !was_reachable
                                              && service.control_interval > 0s};
-  for (const auto& queue : running)
+  for (const auto& queue : queues)
     settings.queues.push_back(queue->controlled());
   auto control = spawn_control(context_.system, std::move(settings));
   monitor_actor(control, "control", context_.on_death);
   control_.reset(std::move(control));
   if (service.control_interval == duration::zero())
     return;
-  if (is_reachable)
+  if (was_reachable)
     refresh_controls();
   else
     control_.send(read_controls{});
 }
 
 /// A read that fails changes nothing, and the next poll tries again.
-void queue_wakeups::refresh_controls() const {
+void queue_shard::refresh_controls() const {
   pending_reply<void> pending;
   control_.send(read_controls{pending.make_reply()});
   (void)pending.wait(30s);
 }
 
-expected<void> queue_wakeups::subscribe_to_broker(const queues& running) {
-  const auto& broker = **pool_.to;
+expected<void> queue_shard::subscribe_to_broker() {
+  const auto& broker = **source_.to;
   if (!broker.messages())
     return {};
+  const auto statements = queues
+                          | std::views::transform(&queue_runtime::statements)
+                          | std::ranges::to<std::vector>();
   return broker
-    .subscribe(statements_of(running),
+    .subscribe(statements,
                [added = context_.added,
                 table = broker.messages()->name()](const std::string& name) {
                  added->notify({.to = table, .groups = {name}});
@@ -136,34 +129,32 @@ expected<void> queue_wakeups::subscribe_to_broker(const queues& running) {
 
 /// A queue that is set to poll often keeps its own polls, because a probe
 /// would only delay its claims.
-void queue_wakeups::start_lookouts(const queues& running,
-                                   const session_pool& connections) {
+void queue_shard::start_lookouts() {
   std::map<std::string, std::vector<polled_queue>> tables;
-  for (const auto* queue : running) {
+  for (const auto* queue : queues) {
     auto polled = queue->polled();
     const auto& of = queue->of();
     if (!polled
-        || (!pool_.listen_notify && !of.polls_adaptively()
+        || (!source_.listen_notify && !of.polls_adaptively()
             && of.settings.poll_interval < context_.settings.control_interval))
       continue;
     auto& of_table = tables[of.description.name().qualified()];
     if (of_table.size() == store::shared_probe::max_queues)
-      start_lookout(std::exchange(of_table, {}), connections);
+      start_lookout(std::exchange(of_table, {}));
     of_table.push_back(std::move(*polled));
   }
   for (auto& [name, of_table] : tables)
-    start_lookout(std::move(of_table), connections);
+    start_lookout(std::move(of_table));
 }
 
-void queue_wakeups::start_lookout(std::vector<polled_queue> polled,
-                                  const session_pool& connections) {
+void queue_shard::start_lookout(std::vector<polled_queue> polled) {
   std::vector<shared_statements> adaptive;
   for (const auto& queue : polled)
     if (queue.statements->of().polls_adaptively())
       adaptive.push_back(queue.statements);
   const auto actor = spawn_lookout(context_.system,
-                                   {.database = *pool_.to,
-                                    .pool = connections,
+                                   {.database = *source_.to,
+                                    .pool = pool->actor(),
                                     .clock = context_.settings.clock});
   monitor_actor(actor, "lookout", context_.on_death);
   tell_anonymously(actor, share_polls{std::move(polled)});
@@ -185,17 +176,16 @@ void queue_wakeups::start_lookout(std::vector<polled_queue> polled,
     });
 }
 
-void queue_wakeups::listen(const queues& running,
-                           const store::notifier& sender) {
+void queue_shard::listen(const store::notifier& sender) {
   listener_settings settings;
-  settings.database = *pool_.to;
+  settings.database = *source_.to;
   settings.on_death = context_.on_death;
   settings.own = sender.own();
-  if (pool_.listen_notify)
+  if (source_.listen_notify)
     settings.log = context_.settings.log;
-  for (const auto* queue : running)
-    if ((pool_.listen_notify || queue->of().polls_adaptively())
-        && add_channel(settings.channels, (*pool_.to)->speaks(), queue->of()))
+  for (const auto* queue : queues)
+    if ((source_.listen_notify || queue->of().polls_adaptively())
+        && add_channel(settings.channels, (*source_.to)->speaks(), queue->of()))
       settings.queues.push_back(queue->notified());
   if (settings.queues.empty())
     return;
@@ -203,12 +193,12 @@ void queue_wakeups::listen(const queues& running,
   listener_ = std::make_unique<listener>(context_.system, std::move(settings));
 }
 
-bool queue_wakeups::is_listening() const {
+bool queue_shard::is_listening() const {
   const std::lock_guard lock{mutex_};
   return listener_ && listener_->is_connected();
 }
 
-void queue_wakeups::stop() {
+void queue_shard::stop() {
   subscription_ = nullptr;
   served_workflows_.clear();
   context_.added->remove(this);
