@@ -75,10 +75,7 @@ public:
         ended.waits->wake(ended.id);
         advance_soon();
       },
-      [this](call_later& order) {
-        later_calls_.emplace(order.due, std::move(order.call));
-        advance_soon();
-      },
+      [](const call_later& order) { order.call(); },
       [this](forget_waits order) { forget(order.owner); },
       [this](tick due) { on_tick(due.timer); },
     };
@@ -135,23 +132,17 @@ private:
       timer_due_ = instant::max();
     const auto now = instant::clock::now();
     // Timers cannot be cancelled, and distant ones would accumulate.
-    auto next = std::min(now + 1s, run_due_calls(now));
+    auto next = now + 1s;
     for (const auto& watched : queues_)
       next = std::min(next, poll(watched, now));
     queues_.remove_if(std::mem_fn(&watched_queue::is_idle));
-    if ((queues_.empty() && later_calls_.empty()) || next >= timer_due_)
+    if (queues_.empty() || next >= timer_due_)
       return;
     timer_due_ = next;
     tell_after(self_, watcher_actor{self_}, next - now, tick{++last_timer_});
   }
 
   // These functions return when they next have work.
-
-  instant run_due_calls(instant now) {
-    while (!later_calls_.empty() && later_calls_.begin()->first <= now)
-      later_calls_.extract(later_calls_.begin()).mapped()();
-    return later_calls_.empty() ? instant::max() : later_calls_.begin()->first;
-  }
 
   instant poll(const watched_queue& watched, instant now) {
     const auto read_results = std::bind_front(&result_lookup::read,
@@ -188,7 +179,6 @@ private:
   shared_database database_;
   duration pause_per_wait_{};
   std::list<watched_queue> queues_;
-  std::multimap<instant, std::function<void()>> later_calls_;
   bool is_reading_ = false; ///< a `mailbox_read` tick is under way
   std::uint64_t last_timer_ = mailbox_read;
   instant timer_due_ = instant::max();
@@ -248,7 +238,9 @@ void result_watcher::read_state(std::shared_ptr<const subscription> queue,
 }
 
 void result_watcher::call_at(instant due, std::function<void()> call) const {
-  parts_->actor.send(call_later{.due = due, .call = std::move(call)});
+  const auto wait = std::chrono::ceil<duration>(due - instant::clock::now());
+  tell_anonymously_after(parts_->actor.get(), std::max(wait, duration::zero()),
+                         call_later{std::move(call)});
 }
 
 void result_watcher::forget(const void* owner) const {

@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "inbox/actors/client/result_waits.hpp"
+#include "inbox/actors/runtime/call_later.hpp"
 
 namespace inbox::actors {
 
@@ -34,12 +35,6 @@ struct job_ended {
   using local = void;
   std::shared_ptr<result_waits> waits;
   value id;
-};
-
-struct call_later {
-  using local = void;
-  instant due;
-  std::function<void()> call;
 };
 
 struct forget_waits {
