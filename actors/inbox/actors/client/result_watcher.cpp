@@ -19,9 +19,6 @@ using watcher_actor
 struct watcher_link {
   guarded_handle<watcher_actor> actor;
   connection_pool connections;
-};
-
-struct result_watcher::parts : watcher_link {
   shared_database database;
 };
 
@@ -56,10 +53,8 @@ public:
   explicit watcher_state(watcher_actor::pointer self) : self_{self} {}
 
   watcher_actor::behavior_type start(std::shared_ptr<watcher_link> link,
-                                     shared_database database,
                                      duration pause_per_wait) {
     link_ = std::move(link);
-    database_ = std::move(database);
     pause_per_wait_ = pause_per_wait;
     return {
       [this](add_wait& order) { on_wait(order); },
@@ -104,7 +99,7 @@ private:
     };
     queues_.push_back(
       {.queue = queue,
-       .lookup = std::make_shared<result_lookup>(database_, queue),
+       .lookup = std::make_shared<result_lookup>(link_->database, queue),
        .results = waits,
        .replies = std::make_shared<reply_waits>(pause_per_wait_),
        .listener = std::make_unique<ended_jobs>(queue->name, on_end)});
@@ -147,7 +142,7 @@ private:
   instant poll(const watched_queue& watched, instant now) {
     const auto read_results = std::bind_front(&result_lookup::read,
                                               watched.lookup);
-    const auto read_replies = [source = database_, queue = watched.queue](
+    const auto read_replies = [source = link_->database, queue = watched.queue](
                                 connection& database, const auto& requests) {
       return store::read_statuses({database, source->speaks(), *queue},
                                   requests);
@@ -176,7 +171,6 @@ private:
 
   watcher_actor::pointer self_;
   std::shared_ptr<watcher_link> link_;
-  shared_database database_;
   duration pause_per_wait_{};
   std::list<watched_queue> queues_;
   bool is_reading_ = false; ///< a `mailbox_read` tick is under way
@@ -190,42 +184,40 @@ result_watcher::result_watcher(caf::actor_system& system,
                                shared_database database,
                                const failure_sink& on_death,
                                duration pause_per_wait)
-  : parts_{std::make_shared<parts>()} {
-  parts_->database = database;
-  parts_->connections.open(system, {.database = database,
-                                    .book = {.size = 1, .backoff_cap = 500ms},
-                                    .clock = host_now,
-                                    .log = {},
-                                    .on_death = on_death});
-  auto actor = spawn_state<watcher_state>(system,
-                                          std::shared_ptr<watcher_link>{parts_},
-                                          std::move(database), pause_per_wait);
+  : link_{std::make_shared<watcher_link>()} {
+  link_->database = database;
+  link_->connections.open(system, {.database = database,
+                                   .book = {.size = 1, .backoff_cap = 500ms},
+                                   .clock = host_now,
+                                   .log = {},
+                                   .on_death = on_death});
+  auto actor = spawn_state<watcher_state>(system, link_, pause_per_wait);
   monitor_actor(actor, "result watcher", on_death);
-  parts_->actor.reset(std::move(actor));
+  link_->actor.reset(std::move(actor));
 }
 
 result_watcher::~result_watcher() {
-  stop_actor(parts_->actor.get());
-  parts_->actor.reset();
-  parts_->connections.close();
+  stop_actor(link_->actor.get());
+  link_->actor.reset();
+  link_->connections.close();
 }
 
 void result_watcher::add(std::shared_ptr<const subscription> queue,
                          result_wait wait) const {
-  parts_->actor.send(
+  link_->actor.send(
     add_wait{.queue = std::move(queue), .wait = std::move(wait)});
 }
 
 void result_watcher::add(std::shared_ptr<const subscription> queue,
                          reply_wait wait) const {
-  parts_->actor.send(
+  link_->actor.send(
     add_wait{.queue = std::move(queue), .wait = std::move(wait)});
 }
 
 void result_watcher::read_state(std::shared_ptr<const subscription> queue,
                                 std::string unique_key,
                                 state_callback done) const {
-  auto job = [source = parts_->database, queue = std::move(queue),
+  auto job = [source = link_->database, queue = std::move(queue),
               key = std::move(unique_key), done = std::move(done)](
                connection* database, const failure* why) {
     const auto access = [&](const inbox::detail::table_reader& reader) {
@@ -234,17 +226,17 @@ void result_watcher::read_state(std::shared_ptr<const subscription> queue,
     };
     done(inbox::detail::read_state(access, key));
   };
-  parts_->connections.submit({.job = std::move(job)});
+  link_->connections.submit({.job = std::move(job)});
 }
 
 void result_watcher::call_at(instant due, std::function<void()> call) const {
   const auto wait = std::chrono::ceil<duration>(due - instant::clock::now());
-  tell_anonymously_after(parts_->actor.get(), std::max(wait, duration::zero()),
+  tell_anonymously_after(link_->actor.get(), std::max(wait, duration::zero()),
                          call_later{std::move(call)});
 }
 
 void result_watcher::forget(const void* owner) const {
-  parts_->actor.send(forget_waits{owner});
+  link_->actor.send(forget_waits{owner});
 }
 
 } // namespace inbox::actors

@@ -6,6 +6,8 @@
 
 namespace inbox::actors {
 
+struct watcher_link;
+
 /// Runs the actor that serves all waits for results and replies in one
 /// database, on one connection. A result always comes from the table, and so
 /// never before its commit. Thread-safe; only the destructor blocks.
@@ -35,8 +37,7 @@ public:
   void forget(const void* owner) const;
 
 private:
-  struct parts;
-  std::shared_ptr<parts> parts_;
+  std::shared_ptr<watcher_link> link_;
 };
 
 } // namespace inbox::actors
