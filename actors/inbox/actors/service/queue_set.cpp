@@ -35,16 +35,7 @@ queue_set::queue_set(service_context context, inbox::pool source)
 void queue_set::declare_signal_routers() {
   if (!context_.settings.routes_signals || !declared_.source().to)
     return;
-  signal_router router{
-    .database = *declared_.source().to,
-    .clock = context_.settings.clock,
-    .with_connection = {},
-    .wake = [writer = writer_, added = context_.added](
-              connection& database, const subscription& queue) {
-      writer->announce(database, queue, {queue.group()});
-      added->notify(
-        {.to = queue.description.name(), .groups = {queue.group()}});
-    }};
+  signal_router router{.writer = writer_};
   for (const auto& declared : declared_.all())
     router.served_groups.emplace(declared.queue.group());
   for (const auto& queue : declared_.subscriptions()) {

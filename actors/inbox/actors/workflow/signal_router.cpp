@@ -171,7 +171,7 @@ private:
                                 : store::lock_briefly(tables_, {&awaited, 1}))
         .and_then([&](bool) {
           return store::send_signals(tables_.database, tables_.sql, sent,
-                                     router_.clock());
+                                     router_.writer->now());
         })
         .and_then([&] { return store_results(requests, sent); });
     });
@@ -200,7 +200,7 @@ private:
       if (has_no_receiver && store::ends_with_receiver(*sent[at].signal)) {
         result = sent[at].was_routed
                    ? signal_result::too_late
-                   : end_late_mail(tables_, sent[at], router_.clock());
+                   : end_late_mail(tables_, sent[at], router_.writer->now());
         if (!result)
           return tl::make_unexpected(result.error());
       } else if (sent[at].signal->is_message
@@ -214,7 +214,7 @@ private:
     }
     for (const auto& [result, ids] : jobs)
       if (auto stored = store::mark_routed(tables_, ids, result,
-                                           router_.clock());
+                                           router_.writer->now());
           !stored)
         return stored;
     return {};
@@ -229,7 +229,7 @@ private:
       if (sent[at].is_skipped() && job->age() > 1s)
         long_locked_.emplace_back(&requests[at], sent[at].job);
       if (sent[at].wakes && woken.insert(target).second)
-        router_.wake(tables_.database, *target);
+        router_.writer->wake(tables_.database, *target, {target->group()});
     }
   }
 
@@ -293,7 +293,7 @@ std::vector<handled> signal_router::operator()(
   std::vector<handled> answers(jobs.size(), ack());
   const context first{*jobs.front(), stop};
   const auto route_all = [&](connection& link) -> expected<void> {
-    routing batch{*this, {link, database->speaks(), jobs.front()->of()}};
+    routing batch{*this, {link, writer->sql(), jobs.front()->of()}};
     for (std::size_t at = 0; at < jobs.size(); ++at)
       if (!was_routed(*jobs[at]))
         batch.add(*jobs[at], answers[at]);

@@ -3,6 +3,7 @@
 #include <set>
 
 #include "inbox/actors/workflow/workflow_calls.hpp"
+#include "inbox/actors/writer/job_writer.hpp"
 
 namespace inbox::actors {
 
@@ -19,11 +20,9 @@ struct signal_router {
   operator()(std::span<const std::shared_ptr<const delivery>> jobs,
              const std::shared_ptr<const stop_signal>& stop) const;
 
-  shared_database database;
-  clock_source clock;
-  connection_lender with_connection;
-  /// Called after the commit, for the queue of a workflow that is due now.
-  std::function<void(connection&, const subscription&)> wake;
+  /// After the commit, it wakes the queue of a workflow that is due now.
+  std::shared_ptr<const job_writer> writer;
+  connection_lender with_connection{};
   std::set<std::string> served_groups{}; ///< by this service
 };
 
