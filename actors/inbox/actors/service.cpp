@@ -130,7 +130,7 @@ expected<void> service::run() {
   const actors::signal_watch signals{[this](int count) { drain(count > 1); }};
   if (auto started = body_->start(); !started)
     return started;
-  body_->context.end->wait({}, true);
+  body_->context.end->wait({});
   return body_->stop();
 }
 
@@ -147,7 +147,7 @@ expected<void> service::stop() {
 }
 
 bool service::wait(duration at_most) {
-  return body_->context.end->wait(at_most, true);
+  return body_->context.end->wait(at_most);
 }
 
 expected<row_id> service::enqueue(std::string_view queue, const new_row& row) {

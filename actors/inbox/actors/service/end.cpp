@@ -130,11 +130,9 @@ bool service_end::wait_for_queues() {
                      : ended();
 }
 
-bool service_end::wait(std::optional<duration> at_most, bool or_draining) {
+bool service_end::wait(std::optional<duration> at_most) {
   std::unique_lock lock{mutex_};
-  const auto over = [&] {
-    return (or_draining && draining_) || have_queues_ended();
-  };
+  const auto over = [&] { return draining_ || have_queues_ended(); };
   if (at_most)
     return changed_.wait_for(lock, *at_most, over);
   changed_.wait(lock, over);

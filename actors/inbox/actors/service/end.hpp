@@ -45,9 +45,9 @@ public:
   /// @param notify receives the time that the queues have left.
   void when_aborted(std::function<void(duration)> notify);
 
-  /// Waits until every queue has ended; with `or_draining` no longer than
-  /// until somebody drains. @returns false when `at_most` passed first.
-  bool wait(std::optional<duration> at_most, bool or_draining);
+  /// Waits until the service drains, or every queue has ended.
+  /// @returns false when `at_most` passed first.
+  bool wait(std::optional<duration> at_most);
 
   /// Waits until every queue has drained.
   /// @returns false when one is well past its drain time-out.

@@ -28,7 +28,7 @@ struct service_context {
       auto result = step();
       if (result || !settings.wait_for_database
           || !is_outage(result.error().code())
-          || end->wait(std::chrono::milliseconds{500}, true))
+          || end->wait(std::chrono::milliseconds{500}))
         return result;
     }
   }
