@@ -3,6 +3,7 @@
 #include "inbox/actors/body.hpp"
 #include "inbox/actors/outbox.hpp"
 #include "inbox/actors/service/signal_watch.hpp"
+#include "inbox/actors/service/startup.hpp"
 #include "inbox/actors/workers/async_line.hpp"
 #include "inbox/asyncapi.hpp"
 #include "inbox/store/schema/workflow_tables.hpp"
@@ -66,12 +67,11 @@ service& service::serve(expected<subscription> queue,
     return *this;
   }
   if (queue && queue->description.kind() != form::lease)
-    queue = tl::make_unexpected(
-      failure{errc::unsupported_form,
-              "worker nodes need a table with a locked_until column: a lock "
-              "would hold one connection for each of their jobs"}
-        .in_subscription(queue->name)
-        .on_table(queue->description.name().qualified()));
+    queue = actors::in_queue(
+      {errc::unsupported_form,
+       "worker nodes need a table with a locked_until column: a lock "
+       "would hold one connection for each of their jobs"},
+      *queue);
   if (!queue) {
     body_->queues.declared().add(std::move(queue), handler{});
     return *this;
@@ -91,10 +91,7 @@ service& service::serve(expected<subscription> queue,
                         workflow_handler function) {
   if (const auto obstacle = queue ? find_workflow_obstacle(queue->description)
                                   : std::nullopt)
-    queue = tl::make_unexpected(
-      failure{errc::missing_role, *obstacle}
-        .in_subscription(queue->name)
-        .on_table(queue->description.name().qualified()));
+    queue = actors::in_queue({errc::missing_role, *obstacle}, *queue);
   body_->queues.declared().add(std::move(queue), std::move(function));
   return *this;
 }

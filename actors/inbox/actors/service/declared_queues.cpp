@@ -54,10 +54,7 @@ void declared_queues::add(expected<subscription> queue, handler_target target) {
   // Without a database, `check` reports that instead.
   if (queue && pool_.to)
     if (auto why = find_mismatch(*queue, target, (*pool_.to)->speaks().name()))
-      queue = tl::make_unexpected(
-        failure{errc::declaration, std::move(*why)}
-          .in_subscription(queue->name)
-          .on_table(queue->description.name().qualified()));
+      queue = in_queue({errc::declaration, std::move(*why)}, *queue);
   if (!queue) {
     if (!invalid_)
       invalid_ = std::move(queue).error();

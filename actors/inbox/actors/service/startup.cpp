@@ -13,12 +13,6 @@ namespace inbox::actors {
 
 namespace {
 
-tl::unexpected<failure> in_queue(failure why, const subscription& queue) {
-  return tl::make_unexpected(std::move(why)
-                               .in_subscription(queue.name)
-                               .on_table(queue.description.name().qualified()));
-}
-
 /// Lengthens the lease if the skew needs that, and the queue allows it.
 expected<void> fit_to_skew(connection& database, const dialect& sql,
                            shared_statements& statements, duration skew) {
@@ -98,6 +92,12 @@ expected<void> examine_and_prepare(connection& on, const dialect& speaks,
 }
 
 } // namespace
+
+tl::unexpected<failure> in_queue(failure why, const subscription& queue) {
+  return tl::make_unexpected(std::move(why)
+                               .in_subscription(queue.name)
+                               .on_table(queue.description.name().qualified()));
+}
 
 expected<shared_statements> build_statements(const dialect& speaks,
                                              const subscription& queue) {
