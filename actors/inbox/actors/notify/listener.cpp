@@ -24,6 +24,7 @@ public:
   explicit listener_state(listener_actor::pointer self) : self_{self} {}
 
   ~listener_state() {
+    on_cut_.reset();
     on_ = nullptr;
     if (line_)
       line_->live.remove();
@@ -53,7 +54,9 @@ private:
 
   expected<void> open() {
     on_ = settings_.database->listen();
-    if (!line_->use(on_))
+    on_cut_.emplace(line_->cut.get_token(),
+                    [open = on_] { open->interrupt(); });
+    if (line_->cut.stop_requested())
       return refuse(errc::closed, "the service has stopped");
     return on_->open(settings_.channels.channels()).map([this] {
       settings_.own->clear();
@@ -98,8 +101,9 @@ private:
   /// One line for each outage.
   void lose(const failure& why) {
     line_->connected = false;
+    on_cut_.reset();
     on_ = nullptr;
-    if (!line_->use(nullptr)) {
+    if (line_->cut.stop_requested()) {
       self_->quit();
       return;
     }
@@ -118,25 +122,13 @@ private:
   listener_settings settings_;
   std::shared_ptr<listener::line> line_;
   std::shared_ptr<inbox::listener> on_;
+  std::optional<std::stop_callback<std::function<void()>>> on_cut_;
   instant heard_{}; ///< when the server last said something
   reopening reopening_;
   bool is_told_ = false; ///< the log knows of the outage
 };
 
 } // namespace
-
-bool listener::line::use(std::shared_ptr<inbox::listener> on) {
-  const std::lock_guard lock{mutex_};
-  on_ = std::move(on);
-  return !is_cut_;
-}
-
-void listener::line::cut() {
-  const std::lock_guard lock{mutex_};
-  is_cut_ = true;
-  if (on_)
-    on_->interrupt();
-}
 
 listener::listener(caf::actor_system& sys, listener_settings settings)
   : log_{settings.log} {
@@ -149,7 +141,7 @@ listener::listener(caf::actor_system& sys, listener_settings settings)
 }
 
 listener::~listener() {
-  line_->cut();
+  line_->cut.request_stop();
   // It may be waiting to open a connection again.
   caf::anon_send_exit(actor_, caf::exit_reason::user_shutdown);
   actor_ = nullptr;

@@ -1,7 +1,7 @@
 #pragma once
 
 #include <atomic>
-#include <mutex>
+#include <stop_token>
 
 #include <caf/actor.hpp>
 
@@ -43,20 +43,11 @@ public:
   /// Any thread.
   bool is_connected() const noexcept { return line_->connected; }
 
-  /// The connection of the moment, for whoever ends it.
-  class line {
-  public:
-    /// @returns false when it has been cut: nothing may be opened any more.
-    bool use(std::shared_ptr<inbox::listener> on);
-    void cut();
-
+  /// What the actor shares with whoever ends it.
+  struct line {
+    std::stop_source cut; ///< After a request, nothing may be opened any more.
     std::atomic<bool> connected{false};
     live_count live;
-
-  private:
-    std::mutex mutex_;
-    std::shared_ptr<inbox::listener> on_;
-    bool is_cut_ = false;
   };
 
 private:
