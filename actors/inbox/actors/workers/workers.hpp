@@ -113,10 +113,6 @@ public:
   /// All workers are stuck. Ends the calls that are paused and wait for one.
   virtual void on_stall() {}
 
-  /// On a worker node: the queues that have lost their handler actor (false) or
-  /// have one again (true) since the last call.
-  virtual std::map<std::string, bool> take_offer_changes() { return {}; }
-
   bool is_busy() const override { return room(0) == 0; }
 };
 
