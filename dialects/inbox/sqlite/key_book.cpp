@@ -4,7 +4,6 @@
 #include <cerrno>
 #include <cstring>
 #include <map>
-#include <optional>
 
 #include <fcntl.h>
 #include <sys/file.h>
@@ -76,11 +75,13 @@ private:
 /// so that a new book can take it over from one that is just ending.
 struct shelf {
   struct place {
-    std::optional<lock_file> lock;
+    std::shared_ptr<lock_file> lock;
     std::weak_ptr<key_book> book;
   };
   std::mutex mutex;
   std::map<file_id, place> places;
+  /// By path: a database file shares the lock of one that it has replaced.
+  std::map<std::string, std::weak_ptr<lock_file>> locks;
 };
 
 /// Never destroyed, since a book may end after everything that is static.
@@ -99,10 +100,12 @@ expected<std::shared_ptr<key_book>> key_book::of(const char* path,
       errc::unsupported_form,
       "a lock_key, or a handler that writes in its job's transaction, needs a "
       "database file, not an in-memory database");
-  auto& [mutex, places] = books();
+  auto& [mutex, places, locks] = books();
   const std::lock_guard guard{mutex};
   auto& place = places[*file];
   auto book = place.book.lock();
+  if (how == sharing::none && !place.lock)
+    place.lock = locks[path].lock();
   if (how == sharing::none && !place.lock) {
     auto lock = lock_file::take(std::string{path} + ".inbox-lock");
     if (!lock) {
@@ -110,7 +113,7 @@ expected<std::shared_ptr<key_book>> key_book::of(const char* path,
         places.erase(*file);
       return tl::make_unexpected(lock.error());
     }
-    place.lock = std::move(*lock);
+    locks[path] = place.lock = std::make_shared<lock_file>(std::move(*lock));
   }
   if (!book)
     place.book = book = std::make_shared<key_book>(*file);
@@ -118,11 +121,12 @@ expected<std::shared_ptr<key_book>> key_book::of(const char* path,
 }
 
 key_book::~key_book() {
-  auto& [mutex, places] = books();
+  auto& [mutex, places, locks] = books();
   const std::lock_guard guard{mutex};
   const auto at = places.find(file_);
   if (at != places.end() && at->second.book.expired())
     places.erase(at);
+  std::erase_if(locks, [](const auto& lock) { return lock.second.expired(); });
 }
 
 bool key_book::lock(holder by, const std::string& key) {

@@ -7,6 +7,8 @@
 #include <fstream>
 #include <thread>
 
+#include <fcntl.h>
+#include <sys/file.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -95,6 +97,19 @@ CAF_TEST(B53 a second process is refused by name until the first has ended) {
   pid_t pid = 0;
   in >> pid;
   CAF_CHECK_EQUAL(pid, ::getpid());
+}
+
+CAF_TEST(a file that replaces another takes over the lock of this process) {
+  auto before = unbox(key_book::of(path.c_str()));
+  std::filesystem::rename(path, path + "-old");
+  std::filesystem::copy_file(path + "-old", path);
+  const auto after = key_book::of(path.c_str());
+  CAF_REQUIRE(after.has_value());
+  CAF_CHECK(*after != before);
+  before.reset();
+  const int other = ::open(lock_file().c_str(), O_RDONLY | O_CLOEXEC);
+  CAF_CHECK_EQUAL(::flock(other, LOCK_EX | LOCK_NB), -1);
+  ::close(other);
 }
 
 CAF_TEST(a book takes over from one that is just ending) {
