@@ -24,10 +24,17 @@ public:
 
   ~body() { stop(); }
 
-  void drain() {
-    for (const auto& s : seats)
-      s->leave();
+  void join(std::span<const actors::service_address> services) {
     const std::lock_guard lock{mutex_};
+    for (const auto& at : services)
+      seats_.push_back(
+        std::make_unique<actors::service_seat>(system->get(), at, joining()));
+  }
+
+  void drain() {
+    const std::lock_guard lock{mutex_};
+    for (const auto& s : seats_)
+      s->leave();
     draining_ = true;
     changed_.notify_all();
   }
@@ -39,7 +46,7 @@ public:
 
   void stop() {
     drain();
-    for (const auto& s : seats)
+    for (const auto& s : seats_)
       s->join();
     for (const auto& workers : std::exchange(handler_actors, {}))
       workers->close();
@@ -75,11 +82,11 @@ public:
   std::shared_ptr<actors::node_work> work;
   std::optional<failure> refused;               ///< the first
   std::optional<actors::private_system> system; ///< from the start on
-  std::vector<std::unique_ptr<actors::service_seat>> seats;
   std::vector<std::shared_ptr<actors::actor_workers>> handler_actors;
 
 private:
-  std::mutex mutex_;
+  std::mutex mutex_; ///< `drain` runs on any thread
+  std::vector<std::unique_ptr<actors::service_seat>> seats_;
   std::condition_variable changed_;
   bool draining_ = false;
 };
@@ -156,9 +163,7 @@ expected<void> worker_node::start() {
     for (const auto& workers : body_->handler_actors)
       workers->open(body_->system->get());
   }
-  for (const auto& at : *all)
-    body_->seats.push_back(std::make_unique<actors::service_seat>(
-      body_->system->get(), at, body_->joining()));
+  body_->join(*all);
   return {};
 }
 
