@@ -139,6 +139,7 @@ if(INBOX_SQLITE)
   inbox_suites(unit_sqlite_session
     SOURCES
       sqlite/bounds_test.cpp
+      sqlite/custom_fetch_test.cpp
       sqlite/custom_keys_test.cpp
       sqlite/enqueue_test.cpp
       sqlite/file_test.cpp
@@ -234,6 +235,7 @@ if(INBOX_NODES)
       actors/nodes/front_book_test.cpp
       actors/nodes/front_calls_test.cpp
       actors/nodes/node_options_test.cpp
+      actors/nodes/worker_node_test.cpp
     LINK inbox::nodes
     LABELS unit)
 endif()
