@@ -35,14 +35,16 @@ lease_flow::lease_flow(shared_statements of, delivery_log& log,
     credit_{of_->of().settings.workers * of_->of().settings.batch,
             of_->of().settings.prefetch},
     restraint_{of_->of().settings},
+    limits_{std::move(limits)},
     log_{log},
     timeouts_{timeouts} {
-  if (limits)
-    rows_.admit_by([&gate = gate_.emplace(std::move(limits))](const auto& job) {
+  if (limits_)
+    rows_.admit_by([this](const auto& job) {
       // An expired job needs no permit to be discarded.
       const auto expiry = expiry_of(job).value_or(std::nullopt);
-      return expiry && *expiry < job.claimed_at() ? in_work::admission::granted
-                                                  : gate.admit(job);
+      return expiry && *expiry < job.claimed_at()
+               ? in_work::admission::granted
+               : limits_->admit(job.number());
     });
 }
 
@@ -120,8 +122,8 @@ hold lease_flow::take(const arrived& claim) {
     held.rows.push_back({d->number(), d->shared_id(), d->held()});
     if (of_->of().holds_actors)
       supersede_turn(*d);
-    if (gate_)
-      gate_->on_arrived(*d);
+    if (limits_)
+      limits_->on_arrived(*d);
     fresh.push_back(std::move(*d));
   }
   for (auto& d : share(std::move(fresh)))
@@ -154,8 +156,8 @@ void lease_flow::collect(instant now) {
     line_->on_end(end.delivery);
     --with_workers_;
     timeouts_.on_end(end.delivery);
-    if (gate_)
-      gate_->on_end(end.delivery);
+    if (limits_)
+      limits_->on_end(end.delivery);
     endings_.on_call_end(end);
   }
 }
@@ -193,12 +195,12 @@ bool lease_flow::start_some(instant now, bool& began) {
       put_off(*d);
     else if (!endings_.end_unrun(*d))
       starting.push_back(std::move(d));
-    else if (gate_)
-      gate_->on_end(step.number);
+    else if (limits_)
+      limits_->on_end(step.number);
   }
-  if (gate_)
+  if (limits_)
     for (const auto& d : starting)
-      gate_->on_start(d->number());
+      limits_->on_start(d->number());
   if (!starting.empty()) {
     began = true;
     with_workers_ += starting.size();
@@ -208,7 +210,7 @@ bool lease_flow::start_some(instant now, bool& began) {
 }
 
 void lease_flow::put_off(const delivery& job) {
-  const auto answer = gate_->put_off(job);
+  const auto answer = limits_->put_off(job);
   credit_.on_discarded(answer ? 1 : 0); // postponed
   endings_.on_call_end({job.number(), answer, stop_reason::none});
   has_put_off_ = true;
@@ -216,9 +218,9 @@ void lease_flow::put_off(const delivery& job) {
 
 std::vector<settlement> lease_flow::take_ends() {
   auto ends = endings_.take();
-  if (gate_)
+  if (limits_)
     for (const auto& end : ends)
-      gate_->on_end(end.delivery);
+      limits_->on_end(end.delivery);
   return ends;
 }
 

@@ -2,9 +2,9 @@
 
 #include "inbox/actors/lease/claim_credit.hpp"
 #include "inbox/actors/lease/endings.hpp"
-#include "inbox/actors/lease/limit_gate.hpp"
 #include "inbox/actors/lease/protocol.hpp"
 #include "inbox/actors/workers/call_timeouts.hpp"
+#include "inbox/actors/workers/key_limits.hpp"
 #include "inbox/decisions/claim_restraint.hpp"
 
 namespace inbox::actors {
@@ -97,8 +97,8 @@ private:
   bool needs_recall_ = false;
   /// Nothing starts until the jobs that a crash would harm have gone back.
   bool is_returning_ = false;
-  std::optional<limit_gate> gate_; ///< of a queue with limits
-  bool has_put_off_ = false;       ///< since the last release was written
+  std::shared_ptr<key_limits> limits_; ///< null where there are none
+  bool has_put_off_ = false;           ///< since the last release was written
   delivery_log& log_;
   call_timeouts& timeouts_;
   std::shared_ptr<worker_line> line_;

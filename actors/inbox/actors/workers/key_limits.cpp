@@ -26,6 +26,13 @@ log_sink naming_queue(log_sink log, std::string queue) {
   };
 }
 
+/// Nothing for a job without a key, which no limit concerns.
+std::optional<std::string> limited_key_of(const delivery& job) {
+  if (!job.of().description.has(column_role::partition_key))
+    return "";
+  return claims::name_of_key(job.partition_key());
+}
+
 } // namespace
 
 key_limits::key_limits(const subscription& queue, limit_scope scope,
@@ -45,12 +52,6 @@ key_limits::key_limits(const subscription& queue, limit_scope scope,
                      ? std::optional{claims::rate_rule::in_locks(*per_minute_)}
                      : std::nullopt,
            .claims_ahead = !queue.keeps_session()}} {}
-
-std::optional<std::string> key_limits::key_of(const delivery& job) {
-  if (!job.of().description.has(column_role::partition_key))
-    return "";
-  return claims::name_of_key(job.partition_key());
-}
 
 expected<void> key_limits::open(caf::actor_system& system,
                                 const failure_sink& on_death) {
@@ -106,67 +107,83 @@ void key_limits::on_request(const claims::permit_request& request) {
 
 handled key_limits::pass(const delivery& d, context& about,
                          const handler& next) {
-  const auto key = key_of(d);
-  if (!key)
-    return next(d, about);
-  on_waiting(*key);
-  std::optional<claims::job_permit> permit;
+  on_arrived(d);
+  if (!await_permit(d.number())) {
+    on_end(d.number());
+    return put_off(d);
+  }
+  on_start(d.number());
+  auto answer = next(d, about);
+  on_end(d.number());
+  return answer;
+}
+
+bool key_limits::await_permit(delivery_number job) {
+  using enum in_work::admission;
   const auto deadline = queue_.keeps_session()
                           ? steady_clock::now() + longest_wait_in_session
                           : instant::max();
-  for (std::uint64_t seen = 0;
-       admit(*key, permit) != in_work::admission::refused && !permit;) {
+  for (std::uint64_t seen = 0;;) {
+    if (const auto admitted = admit(job);
+        admitted == granted || admitted == refused)
+      return admitted == granted;
     std::unique_lock lock{mutex_};
     changed_.wait_until(lock, deadline,
                         [&] { return is_stopped_ || changes_ != seen; });
     seen = changes_;
     if (is_stopped_ || steady_clock::now() >= deadline)
-      break;
+      return false;
   }
-  if (!permit) {
-    on_end(*key, std::nullopt);
-    return put_off(d);
-  }
-  on_start(*key, *permit);
-  auto answer = next(d, about);
-  on_end(*key, std::move(permit));
-  return answer;
 }
 
-void key_limits::on_waiting(const std::string& key) {
-  const std::lock_guard lock{mutex_};
-  book_.on_waiting(key);
+void key_limits::on_arrived(const delivery& job) {
+  if (auto key = limited_key_of(job)) {
+    const std::lock_guard lock{mutex_};
+    book_.on_waiting(*key);
+    jobs_.emplace(job.number(), limited_job{.key = std::move(*key)});
+  }
 }
 
-in_work::admission
-key_limits::admit(const std::string& key,
-                  std::optional<claims::job_permit>& permit) {
+in_work::admission key_limits::admit(delivery_number job) {
   std::unique_lock lock{mutex_};
+  const auto found = jobs_.find(job);
+  if (found == jobs_.end() || found->second.permit)
+    return in_work::admission::granted;
+  auto& [key, permit] = found->second;
   const auto admitted = book_.admit(key, permit, steady_clock::now());
   finish(lock);
+  if (admitted == in_work::admission::refused)
+    on_end(job);
   return admitted;
 }
 
-void key_limits::on_start(const std::string& key, claims::job_permit& permit) {
-  if (permit.start) {
-    std::unique_lock lock{mutex_};
-    book_.on_started(key, permit, steady_clock::now());
-    finish(lock);
-  }
-  for (const auto lock : std::exchange(permit.for_a_time, {}))
-    permits_->give_back_after(per_minute_->kept, lock);
+void key_limits::on_start(delivery_number job) {
+  std::unique_lock lock{mutex_};
+  const auto found = jobs_.find(job);
+  if (found == jobs_.end())
+    return;
+  auto& [key, permit] = found->second;
+  if (!permit)
+    return;
+  if (permit->start)
+    book_.on_started(key, *permit, steady_clock::now());
+  for (const auto held : std::exchange(permit->for_a_time, {}))
+    permits_->give_back_after(per_minute_->kept, held);
+  finish(lock);
 }
 
-void key_limits::on_end(const std::string& key,
-                        std::optional<claims::job_permit> permit) {
+void key_limits::on_end(delivery_number job) {
   std::unique_lock lock{mutex_};
-  book_.on_end(key, std::move(permit), steady_clock::now());
-  finish(lock);
+  if (auto ended = jobs_.extract(job)) {
+    auto& [key, permit] = ended.mapped();
+    book_.on_end(key, std::move(permit), steady_clock::now());
+    finish(lock);
+  }
 }
 
 handled key_limits::put_off(const delivery& job) {
   std::unique_lock lock{mutex_};
-  if (const auto wait = book_.put_off(key_of(job).value_or(""),
+  if (const auto wait = book_.put_off(limited_key_of(job).value_or(""),
                                       steady_clock::now())) {
     finish(lock);
     return snooze(*wait, std::string{held_back_reason});

@@ -2,6 +2,7 @@
 
 #include <condition_variable>
 #include <memory>
+#include <unordered_map>
 #include <vector>
 
 #include "inbox/actors/workers/permits.hpp"
@@ -24,9 +25,6 @@ public:
   static bool are_set(const subscription_settings& how) noexcept {
     return how.most_at_once || how.most_a_minute;
   }
-
-  /// Nothing for a job without a key, which no limit concerns.
-  static std::optional<std::string> key_of(const delivery& job);
 
   /// @returns why the limits cannot be kept.
   expected<void> open(caf::actor_system& system,
@@ -51,17 +49,26 @@ public:
 
   // The steps of `pass`, for a job that has no thread; see `permit_book`.
 
-  void on_waiting(const std::string& key);
-  in_work::admission admit(const std::string& key,
-                           std::optional<claims::job_permit>& permit);
-  void on_start(const std::string& key, claims::job_permit& permit);
-  void on_end(const std::string& key, std::optional<claims::job_permit> permit);
+  /// `on_end` follows. No limit concerns a job without a key.
+  void on_arrived(const delivery& job);
+  /// A job that is refused counts as ended.
+  in_work::admission admit(delivery_number job);
+  void on_start(delivery_number job);
+  /// Only the first call for a job counts.
+  void on_end(delivery_number job);
   /// The answer for a job that was refused and has ended.
   handled put_off(const delivery& job);
 
 private:
   using lock_list = std::vector<std::int64_t>;
 
+  struct limited_job {
+    std::string key;
+    std::optional<claims::job_permit> permit{};
+  };
+
+  /// Blocks. @returns whether the job may start.
+  bool await_permit(delivery_number job);
   /// Carries out the book's news, and unlocks it.
   void finish(std::unique_lock<std::mutex>& lock,
               std::optional<claims::refused_job> refused = {});
@@ -84,6 +91,7 @@ private:
   std::atomic<instant> next_table_check_{instant::max()};
   std::mutex mutex_; ///< guards the members below
   claims::permit_book book_;
+  std::unordered_map<delivery_number, limited_job> jobs_; ///< that have a key
   listeners listeners_;
   std::condition_variable changed_;
   std::uint64_t changes_ = 0;
