@@ -160,7 +160,7 @@ inline constexpr auto reference = R"(
 
 - `inboxctl statements` prints the statements of your queues, and `inboxctl ddl` their tables.
 - [`libinbox/inbox/store`](../libinbox/inbox/store) has the SQL of the library's other tables.
-- [`variant_of`](../libinbox/inbox/statements/claim_variant.hpp) chooses the variant of a claim.
+- [`variant_of`](../libinbox/inbox/statements/claim_variant.hpp) chooses which claim of a queue carries out an order.
 
 `tests/checks/statements_document.cpp` generates this page, and a test compares the two.
 )";

@@ -193,13 +193,6 @@ expected<claimed_rows> fetch_rows(session& on, prepared_queue& with,
 
 namespace {
 
-expected<answer> run_resumed_claim(session& on, const prepared_queue& with,
-                                   const value& after, sql::bindings values) {
-  const auto id = after.view();
-  values.ids = {&id, 1};
-  return on.run(with.resumed_claim(values.limit), values, with.counts());
-}
-
 expected<answer> run_turns(session& on, const prepared_queue& with,
                            std::span<const key_turn> turns,
                            sql::bindings values) {
@@ -226,26 +219,22 @@ expected<answer> run_turns(session& on, const prepared_queue& with,
 }
 
 expected<answer> select_jobs(session& on, const prepared_queue& with,
-                             const claim_order& order,
-                             const sql::bindings& values) {
+                             const claim_order& order, sql::bindings values) {
   using enum claim_variant;
-  const auto& sized = with.claim(order.limit);
+  const auto variant = variant_of(with.set(), order);
+  if (variant == turns)
+    return run_turns(on, with, *order.turns, values);
+  if (variant == after_id) {
+    const auto id = order.after->view();
+    values.ids = {&id, 1};
+    return on.run(with.resumed_claim(order.limit), values, with.counts());
+  }
   const auto counts = with.set().claims_counted() ? std::nullopt
                                                   : with.counts();
-  switch (variant_of(with.set(), order)) {
-    case turns:
-    case turns_of_heads: return run_turns(on, with, *order.turns, values);
-    case heads:
-      return run_key_claim(on, *with.claim_by_key(order.limit), values, counts,
-                           order.skips_keyless && sized.marked);
-    case after_id: return run_resumed_claim(on, with, *order.after, values);
-    case from_due_time: return on.run(sized.beginning(true), values, counts);
-    case plain:
-    case fifo_head:
-    case by_priority:
-    case outbox: break;
-  }
-  return on.run(sized.text, values, counts);
+  if (const auto* by_key = with.claim_by_key(order.limit))
+    return run_key_claim(on, *by_key, values, counts, variant == marked);
+  return on.run(with.claim(order.limit).beginning(variant == marked), values,
+                counts);
 }
 
 /// Waits briefly for one of the first due jobs, by its id. A claim that waited

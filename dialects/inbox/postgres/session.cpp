@@ -245,16 +245,10 @@ const statement& claim_text(session& on, const statement_set& set,
   using enum claim_variant;
   const auto& sized = set.claim(order.limit);
   switch (variant_of(set, order)) {
-    case turns:
-    case turns_of_heads: return set.turns()->claim;
-    case heads: return sized.beginning(order.skips_keyless);
+    case turns: return set.turns()->claim;
     case after_id: return resumed_text(on, set, sized);
-    case from_due_time:
-      return on.partitions.choose(set, sized, sql::from::mark);
-    case plain:
-    case fifo_head:
-    case by_priority:
-    case outbox: break;
+    case marked: return on.partitions.choose(set, sized, sql::from::mark);
+    case plain: break;
   }
   return on.partitions.choose(set, sized, sql::from::start);
 }

@@ -90,20 +90,10 @@ prepared_queue::sized prepared_queue::claim(const claim_order& order) {
   const auto& chosen = set_->claim(order.limit);
   const auto at = static_cast<std::size_t>(&chosen - set_->claims().data());
   const auto limit = chosen.limit == 0 ? order.limit : chosen.limit;
-  switch (variant_of(*set_, order)) {
-    case turns:
-    case turns_of_heads: return {limit, turn_claim_.front()};
-    case heads:
-      return {limit, order.skips_keyless && chosen.marked ? marked_claims_[at]
-                                                          : claims_[at]};
-    case from_due_time: return {limit, marked_claims_[at]};
-    case plain:
-    case after_id:
-    case fifo_head:
-    case by_priority:
-    case outbox: break;
-  }
-  return {limit, claims_[at]};
+  const auto variant = variant_of(*set_, order);
+  if (variant == turns)
+    return {limit, turn_claim_.front()};
+  return {limit, variant == marked ? marked_claims_[at] : claims_[at]};
 }
 
 expected<prepared_queue*> prepared_queues::of(open_file& in,
