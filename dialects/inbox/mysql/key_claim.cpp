@@ -32,26 +32,6 @@ fragment running_keys(const table& jobs) {
   };
 }
 
-key_terms terms_of(const table& jobs, const claim_indexes& indexes) {
-  return {.jobs = &jobs,
-          .key = jobs.find(column_role::partition_key),
-          .from_keys = from_index(jobs, indexes.key),
-          .from_due = from_index(jobs, indexes.claim),
-          .is_due = mysql::is_due(jobs),
-          .is_free = not_leased(jobs),
-          .running_keys = running_keys(jobs)};
-}
-
-fragment select_due(const key_terms& terms) {
-  return [&terms](writer& out) {
-    const auto& jobs = *terms.jobs;
-    out.text("SELECT ").list(id_and_key(jobs)).put(terms.from_due);
-    out.where({of_group(jobs), is_from_marks(jobs), terms.is_due,
-               not_processed(jobs), terms.is_free});
-    out.order_by(due_order(jobs));
-  };
-}
-
 /// The server skips from key to key only if the select names a whole prefix of
 /// the index, and no other column. From a GROUP BY, MariaDB would remove the
 /// constant columns of that prefix.
@@ -76,7 +56,7 @@ void put_join(writer& out, const table& jobs) {
 fragment from_heads(const key_terms& terms) {
   return [&terms](writer& out) {
     out.text(" FROM (SELECT (");
-    out.put(select_head(terms, {named(&terms.jobs->id())}, "$ = libinbox_key"));
+    out.put(select_head(terms, {named(&terms.jobs->id())}, terms.has_key));
     put_keys(out.text(") AS libinbox_id FROM ("), terms);
     out.text(") AS inbox_keys").text(no_limit).text(") AS inbox_heads");
     put_join(out, *terms.jobs);
@@ -116,12 +96,13 @@ statement take_from(const inbox::dialect& speaks, const key_terms& terms,
 key_claim make_key_claim(const inbox::dialect& speaks,
                          const subscription& queue, const key_terms& terms,
                          std::uint32_t limit) {
+  const auto& jobs = queue.description;
   const auto size = window_size(queue, limit);
-  const auto rows = queue.description.kind() == form::advisory
-                      ? limit + spare_rows
-                      : limit;
+  const auto rows = jobs.kind() == form::advisory ? limit + spare_rows : limit;
+  const auto due = select_free_jobs(terms, id_and_key(jobs),
+                                    is_from_marks(jobs), due_order(jobs));
   const fragment window = [&](writer& out) {
-    out.put(select_due(terms)).text(" LIMIT " + std::to_string(size));
+    out.put(due).text(" LIMIT " + std::to_string(size));
   };
   const auto from_all_keys = [&](keyless others) {
     return take_from(speaks, terms,
@@ -130,17 +111,24 @@ key_claim make_key_claim(const inbox::dialect& speaks,
                      {}, rows);
   };
   writer behind{speaks};
-  behind.put(select_due(terms)).text(" LIMIT 1 OFFSET " + std::to_string(size));
+  behind.put(due).text(" LIMIT 1 OFFSET " + std::to_string(size));
   return {.rows = rows,
           .window = take_from(speaks, terms, window,
-                              is_claimable_in_window(terms, "$ = libinbox_key"),
-                              rows),
+                              is_claimable_in_window(terms), rows),
           .is_full = behind.finish(),
           .keyed = from_all_keys(keyless::skipped),
           .all = from_all_keys(keyless::included)};
 }
 
 } // namespace
+
+key_terms terms_of(const table& jobs, const claim_indexes& indexes) {
+  return {.jobs = &jobs,
+          .from_keys = from_index(jobs, indexes.key),
+          .from_due = from_index(jobs, indexes.claim),
+          .is_due = mysql::is_due(jobs),
+          .running_keys = running_keys(jobs)};
+}
 
 std::map<std::uint32_t, key_claim> key_claims(const inbox::dialect& speaks,
                                               const subscription& queue,
@@ -161,12 +149,10 @@ void put_key_claims(statement_set& set, const inbox::dialect& speaks,
   });
 }
 
-statement claim_of_heads(const inbox::dialect& speaks, const table& jobs,
-                         const std::string& key_index, const fragment& due) {
-  const claim_indexes indexes{.key = key_index};
-  const auto terms = terms_of(jobs, indexes);
+statement claim_of_heads(const inbox::dialect& speaks, const key_terms& terms,
+                         const fragment& due) {
   const fragment heads = [&](writer& out) {
-    out.put(select_heads_for(terms, due, "$ = libinbox_key")).text(no_limit);
+    out.put(select_heads_for(terms, due)).text(no_limit);
   };
   return take_from(speaks, terms, heads, {}, UINT32_MAX);
 }

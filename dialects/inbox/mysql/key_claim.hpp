@@ -17,6 +17,9 @@ struct key_claim {
   statement all;          ///< Claims from those and the jobs without a key.
 };
 
+/// @param indexes outlives the result.
+sql::key_terms terms_of(const table& jobs, const claim_indexes& indexes);
+
 /// The claims of a queue with `ordered_by_key`, by their limit.
 std::map<std::uint32_t, key_claim> key_claims(const inbox::dialect& speaks,
                                               const subscription& queue,
@@ -27,9 +30,8 @@ void put_key_claims(statement_set& set, const inbox::dialect& speaks,
                     std::string_view claim_index);
 
 /// Takes the heads of the keys of `due`, which selects `id_and_key`.
-statement claim_of_heads(const inbox::dialect& speaks, const table& jobs,
-                         const std::string& key_index,
-                         const sql::fragment& due);
+statement claim_of_heads(const inbox::dialect& speaks,
+                         const sql::key_terms& terms, const sql::fragment& due);
 
 /// @returns `errc::unsupported_form` for order by key in the row lock form.
 expected<void> check_key_order(const subscription& queue);

@@ -44,8 +44,7 @@ statement claim_of_turn(const inbox::dialect& speaks, const subscription& queue,
   const auto& jobs = queue.description;
   if (is_ordered(queue))
     return claim_of_heads(
-      speaks, jobs, indexes.key,
-      select_jobs_of_turn(terms, id_and_key(jobs), same_key));
+      speaks, terms, select_jobs_of_turn(terms, id_and_key(jobs), same_key));
   return lock_free_jobs(
     speaks, jobs, indexes,
     {expression(terms.key, same_key, bound_turn(turn_part::key)), terms.is_due},
@@ -58,13 +57,7 @@ turn_statements turns_of(const inbox::dialect& speaks,
                          const subscription& queue,
                          const claim_indexes& indexes) {
   const auto& jobs = queue.description;
-  const key_terms terms{.jobs = &jobs,
-                        .key = jobs.find(column_role::partition_key),
-                        .from_keys = {},
-                        .from_due = from_index(jobs, indexes.claim),
-                        .is_due = mysql::is_due(jobs),
-                        .is_free = not_leased(jobs),
-                        .running_keys = {}};
+  const auto terms = terms_of(jobs, indexes);
   return {.claim = claim_of_turn(speaks, queue, terms, indexes),
           .scans = scans_by_job(speaks, terms),
           .index = turn_index(speaks, jobs),

@@ -36,17 +36,6 @@ fragment running_keys(const table& jobs) {
   };
 }
 
-key_terms terms_of(const table& jobs) {
-  return {.jobs = &jobs,
-          .key = jobs.find(column_role::partition_key),
-          .from_keys = from_table(jobs),
-          .from_due = from_table(jobs),
-          .is_due = postgres::is_due(jobs),
-          .is_free = not_leased(jobs),
-          .running_keys = running_keys(jobs),
-          .names_window = true};
-}
-
 fragment bound_old_keys() {
   return bound_mark(claim_start::part::old_keys, "::text[]");
 }
@@ -72,8 +61,15 @@ void put_floor_of_key(writer& out) {
   out.put(bound_floor()).text(")");
 }
 
-std::string_view same_key_in(const table& jobs) {
-  return has_claim_start(jobs) ? key_from_id : "$ >= libinbox_key";
+key_terms terms_of(const table& jobs) {
+  return {.jobs = &jobs,
+          .is_due = postgres::is_due(jobs),
+          .running_keys = running_keys(jobs),
+          .has_key = expression(jobs.find(column_role::partition_key),
+                                has_claim_start(jobs) ? key_from_id
+                                                      : "$ >= libinbox_key",
+                                put_floor_of_key),
+          .names_window = true};
 }
 
 std::vector<fragment> head_columns(const key_terms& terms) {
@@ -92,11 +88,13 @@ void put_heads(writer& out, const key_terms& terms) {
   const auto above_floor = has_claim_start(*terms.jobs) ? expression(
                              &terms.jobs->id(), " AND $ >= ?", bound_floor())
                                                         : fragment{};
-  out.text("inbox_heads AS ((");
-  out.put(select_head(terms, columns, "$ IS NOT NULL?", above_floor));
+  const auto next_head = [&](std::string_view of_keys) {
+    return select_head(terms, columns,
+                       expression(terms.key, of_keys, above_floor));
+  };
+  out.text("inbox_heads AS ((").put(next_head("$ IS NOT NULL?"));
   out.text(") UNION ALL SELECT inbox_next.* FROM inbox_heads, LATERAL (");
-  out.put(
-    select_head(terms, columns, "$ > inbox_heads.libinbox_key?", above_floor));
+  out.put(next_head("$ > inbox_heads.libinbox_key?"));
   out.text(") AS inbox_next)");
 }
 
@@ -113,13 +111,10 @@ void put_old_heads(writer& out, const key_terms& terms) {
   out.put(bound_old_heads())
     .text(") AS inbox_known (libinbox_key, libinbox_head), ");
   out.text("LATERAL (")
-    .put(select_head(terms, head_columns(terms), key_from_id,
-                     literal("libinbox_head")));
-  out.text(") AS inbox_next");
-  out.where({terms.is_due, terms.is_free,
-             terms.running_keys
-               ? expression(terms.key, "$ NOT IN (?)", terms.running_keys)
-               : fragment{}});
+    .put(select_head(
+      terms, head_columns(terms),
+      expression(terms.key, key_from_id, literal("libinbox_head"))));
+  out.text(") AS inbox_next").where(is_claimable_head(terms));
   out.order_by(order).text(")");
 }
 
@@ -158,8 +153,7 @@ void put_candidates(writer& out, const subscription& queue, std::uint32_t limit,
       " SELECT libinbox_id FROM inbox_old WHERE inbox_is_first UNION ALL");
   }
   out.text(" SELECT libinbox_id FROM inbox_window WHERE ");
-  out.put(
-    is_claimable_in_window(terms, same_key_in(*terms.jobs), put_floor_of_key));
+  out.put(is_claimable_in_window(terms));
   if (has_floor)
     out.text(" UNION ALL SELECT libinbox_id FROM inbox_old WHERE NOT "
              "inbox_is_first AND libinbox_id NOT IN (SELECT libinbox_id FROM "
@@ -261,8 +255,7 @@ statement lease_claim_of_heads(const inbox::dialect& speaks, const table& jobs,
                                const fragment& turns, const fragment& due) {
   const fragment candidates = [&](writer& to) {
     to.put(turns).text(", LATERAL (");
-    to.put(select_heads_for(terms_of(jobs), due, same_key_in(jobs),
-                            put_floor_of_key));
+    to.put(select_heads_for(terms_of(jobs), due));
     to.text(" OFFSET 0) AS inbox_candidates");
   };
   const fragment ids = [&](writer& out) {

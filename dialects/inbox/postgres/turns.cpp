@@ -68,14 +68,9 @@ std::vector<fragment> turn_order(const subscription& queue) {
 
 key_terms turn_terms(const table& jobs) {
   return {.jobs = &jobs,
-          .key = jobs.find(column_role::partition_key),
-          .from_keys = {},
-          .from_due = from_table(jobs),
           .is_due = is_standard_table(jobs)
                       ? has_come(jobs, now(jobs), from::start)
-                      : postgres::is_due(jobs),
-          .is_free = not_leased(jobs),
-          .running_keys = {}};
+                      : postgres::is_due(jobs)};
 }
 
 void put_turn_rows(const subscription& queue, writer& out) {

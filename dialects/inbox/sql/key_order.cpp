@@ -30,14 +30,16 @@ std::vector<fragment> sort_columns(const table& jobs) {
   return columns;
 }
 
+/// An `expression` whose `?` selects the running keys; empty without leases.
+fragment with_running_keys(const key_terms& terms, std::string_view form) {
+  return terms.running_keys ? expression(terms.key, form, terms.running_keys)
+                            : fragment{};
+}
+
 void put_free_heads(writer& out, const key_terms& terms,
                     const fragment& heads) {
-  const auto& jobs = *terms.jobs;
-  out.text("SELECT * FROM (SELECT ").list(sort_columns(jobs)).put(heads);
-  out.where({terms.is_due, terms.is_free,
-             terms.running_keys ? expression(key_column(jobs), "$ NOT IN (?)",
-                                             terms.running_keys)
-                                : fragment{}});
+  out.text("SELECT * FROM (SELECT ").list(sort_columns(*terms.jobs)).put(heads);
+  out.where(is_claimable_head(terms));
   out.text(" LIMIT " + std::to_string(most_heads) + ") AS inbox_keyed");
 }
 
@@ -118,15 +120,15 @@ fragment is_first_of_key(const table& jobs) {
     const fragment outer_key = [&](writer& to) {
       to.name(jobs.name().name()).text(".").name(*key);
     };
-    std::vector<fragment> order{named(key)};
-    for (const auto* column : age_columns(jobs))
-      order.push_back(named(column));
-    out.text("(").name(*key).text(" IS NULL OR ").name(jobs.id());
-    out.text(" = (SELECT ").name(jobs.id()).put(from_table(jobs));
-    out.text(" AS inbox_other");
-    out.where({of_group(jobs), expression(key, "$ = ?", outer_key),
-               not_processed(jobs)});
-    out.put(prefer_ordered_index(jobs)).order_by(order).text(" LIMIT 1))");
+    const fragment from_other = [&jobs](writer& to) {
+      to.put(from_table(jobs)).text(" AS inbox_other");
+    };
+    out.text("(").name(*key).text(" IS NULL OR ");
+    out.put(expression(&jobs.id(), "$ = (?)",
+                       select_head({.jobs = &jobs, .from_keys = from_other},
+                                   {named(&jobs.id())},
+                                   expression(key, "$ = ?", outer_key))));
+    out.text(")");
   };
 }
 
@@ -153,48 +155,54 @@ fragment select_running_keys(const table& jobs, fragment is_leased) {
   };
 }
 
+fragment select_free_jobs(const key_terms& terms, std::vector<fragment> columns,
+                          fragment of_keys, std::vector<fragment> order) {
+  return [terms, columns = std::move(columns), of_keys = std::move(of_keys),
+          order = std::move(order)](writer& out) {
+    out.text("SELECT ").list(columns).put(terms.from_due);
+    out.where({of_group(*terms.jobs), of_keys, terms.is_due,
+               not_processed(*terms.jobs), terms.is_free});
+    out.put(prefer_ordered_index(*terms.jobs)).order_by(order);
+  };
+}
+
 fragment select_head(const key_terms& terms, std::vector<fragment> columns,
-                     std::string_view condition, fragment operand) {
-  return [terms, columns = std::move(columns), condition,
-          operand = std::move(operand)](writer& out) {
+                     fragment of_keys) {
+  return [terms, columns = std::move(columns),
+          of_keys = std::move(of_keys)](writer& out) {
     const auto& jobs = *terms.jobs;
     out.text("SELECT ").list(columns).put(terms.from_keys);
-    out.where({of_group(jobs), expression(terms.key, condition, operand),
-               not_processed(jobs)});
+    out.where({of_group(jobs), of_keys, not_processed(jobs)});
     out.put(prefer_ordered_index(jobs));
     out.order_by(key_index_order(terms)).text(" LIMIT 1");
   };
 }
 
-fragment is_claimable_in_window(const key_terms& terms,
-                                std::string_view same_key, fragment operand) {
-  return [terms, same_key, operand = std::move(operand)](writer& out) {
+std::vector<fragment> is_claimable_head(const key_terms& terms) {
+  return {terms.is_due, terms.is_free,
+          with_running_keys(terms, "$ NOT IN (?)")};
+}
+
+fragment is_claimable_in_window(const key_terms& terms) {
+  return [terms](writer& out) {
     out.text("CASE WHEN libinbox_key IS NULL THEN TRUE ");
-    if (terms.running_keys)
-      out.text("WHEN libinbox_key IN (")
-        .put(terms.running_keys)
-        .text(") THEN FALSE ");
+    out.put(with_running_keys(terms, "WHEN libinbox_key IN (?) THEN FALSE "));
     // Looks up the head once for each key, and not for each of its jobs.
     if (terms.names_window && terms.jobs->id().type == column_type::integer)
       out.text("WHEN libinbox_id NOT IN (SELECT min(libinbox_id) FROM "
                "inbox_window GROUP BY libinbox_key) THEN FALSE ");
     out.text("ELSE libinbox_id = (");
-    out.put(select_head(terms, {named(&terms.jobs->id())}, same_key, operand));
+    out.put(select_head(terms, {named(&terms.jobs->id())}, terms.has_key));
     out.text(") END");
   };
 }
 
-fragment select_heads_for(const key_terms& terms, fragment jobs,
-                          std::string_view same_key, fragment operand) {
-  return [terms, jobs = std::move(jobs), same_key,
-          operand = std::move(operand)](writer& out) {
+fragment select_heads_for(const key_terms& terms, fragment jobs) {
+  return [terms, jobs = std::move(jobs)](writer& out) {
     out.text("SELECT CASE WHEN libinbox_key IS NULL THEN libinbox_id ");
-    if (terms.running_keys)
-      out.text("WHEN libinbox_key IN (")
-        .put(terms.running_keys)
-        .text(") THEN NULL ");
+    out.put(with_running_keys(terms, "WHEN libinbox_key IN (?) THEN NULL "));
     out.text("ELSE (");
-    out.put(select_head(terms, {named(&terms.jobs->id())}, same_key, operand));
+    out.put(select_head(terms, {named(&terms.jobs->id())}, terms.has_key));
     out.text(") END AS libinbox_id FROM (").put(jobs).text(") AS inbox_due");
   };
 }

@@ -52,20 +52,22 @@ void put_key_claims(statement_set& set, const key_claim_writer& write);
 /// under its own name.
 fragment is_first_of_key(const table& jobs);
 
+/// ` FROM` the table.
+fragment from_table(const table& jobs);
+
 /// The parts of a claim that differ between databases.
 struct key_terms {
   const table* jobs;
-  const table_column* key; ///< the key as the key index has it
-  fragment from_keys;      ///< ` FROM` the table, by the key index
-  fragment from_due;       ///< ` FROM` the table, by the claim index
-  fragment is_due;
-  fragment is_free;          ///< The job has no lease.
-  fragment running_keys;     ///< Selects the keys that have a lease.
+  const table_column* key = jobs->find(column_role::partition_key);
+  fragment from_keys = from_table(*jobs); ///< ` FROM`, by the key index
+  fragment from_due = from_table(*jobs);  ///< ` FROM`, by the claim index
+  fragment is_due{};
+  fragment is_free = not_leased(*jobs); ///< The job has no lease.
+  fragment running_keys{};              ///< Selects the keys that have a lease.
+  /// The job may be the head of `libinbox_key`.
+  fragment has_key = expression(key, "$ = libinbox_key");
   bool names_window = false; ///< The statement has it as `inbox_window`.
 };
-
-/// ` FROM` the table.
-fragment from_table(const table& jobs);
 
 /// The id as `libinbox_id` and the key as `libinbox_key`.
 std::vector<fragment> id_and_key(const table& jobs);
@@ -73,24 +75,26 @@ std::vector<fragment> id_and_key(const table& jobs);
 /// Selects the keys of unfinished jobs for which `is_leased` holds.
 fragment select_running_keys(const table& jobs, fragment is_leased);
 
-/// Selects `columns` of the first unfinished job, by key and age, whose key
-/// meets `condition`, in which `$` is the key and `?` is `operand`.
-/// @param condition a string literal; it is not copied.
+/// Selects `columns` of the due jobs without a lease that meet `of_keys`, in
+/// the given order. A LIMIT has to follow.
+fragment select_free_jobs(const key_terms& terms, std::vector<fragment> columns,
+                          fragment of_keys, std::vector<fragment> order);
+
+/// Selects `columns` of the first unfinished job, by key and age, that meets
+/// `of_keys`.
 fragment select_head(const key_terms& terms, std::vector<fragment> columns,
-                     std::string_view condition, fragment operand = {});
+                     fragment of_keys);
+
+/// The conditions under which a head may be claimed.
+std::vector<fragment> is_claimable_head(const key_terms& terms);
 
 /// A row of the window, with the columns of `id_and_key`, may be claimed.
-/// @param same_key compares `$` with `libinbox_key`, as for `select_head`.
-fragment is_claimable_in_window(const key_terms& terms,
-                                std::string_view same_key,
-                                fragment operand = {});
+fragment is_claimable_in_window(const key_terms& terms);
 
 /// Selects as `libinbox_id` what may run for each of `jobs`, which selects
 /// `id_and_key`: the head of its key, or NULL while the key runs. A job without
 /// a key stands for itself.
-/// @param same_key compares `$` with `libinbox_key`, as for `select_head`.
-fragment select_heads_for(const key_terms& terms, fragment jobs,
-                          std::string_view same_key, fragment operand = {});
+fragment select_heads_for(const key_terms& terms, fragment jobs);
 
 /// Selects `id_and_key` of the jobs that may be claimed, in claim order,
 /// wherever they are in the queue.

@@ -2,7 +2,6 @@
 
 #include "inbox/sql/schema.hpp"
 #include "inbox/statements/exact_text.hpp"
-#include "inbox/statements/plan_hints.hpp"
 
 namespace inbox::sql {
 
@@ -17,17 +16,6 @@ std::string turn_index_name(const table& jobs) {
 std::string column_list(const dialect& speaks,
                         const std::vector<fragment>& columns) {
   return writer{speaks}.list(columns).finish().text;
-}
-
-fragment select_free_jobs(const key_terms& terms, std::vector<fragment> columns,
-                          fragment of_keys, std::vector<fragment> order) {
-  return [terms, columns = std::move(columns), of_keys = std::move(of_keys),
-          order = std::move(order)](writer& out) {
-    out.text("SELECT ").list(columns).put(terms.from_due);
-    out.where({of_group(*terms.jobs), of_keys, terms.is_due,
-               not_processed(*terms.jobs), terms.is_free});
-    out.put(prefer_ordered_index(*terms.jobs)).order_by(order);
-  };
 }
 
 std::vector<fragment> key_and_due_order(const table& jobs) {

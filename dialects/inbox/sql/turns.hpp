@@ -17,11 +17,6 @@ std::string turn_index_name(const table& jobs);
 std::string column_list(const dialect& speaks,
                         const std::vector<fragment>& columns);
 
-/// Selects `columns` of the due jobs without a lease that meet `of_keys`, in
-/// the given order. A LIMIT has to follow.
-fragment select_free_jobs(const key_terms& terms, std::vector<fragment> columns,
-                          fragment of_keys, std::vector<fragment> order);
-
 /// The key and the claim order, as a scan selects and sorts them.
 std::vector<fragment> key_and_due_order(const table& jobs);
 

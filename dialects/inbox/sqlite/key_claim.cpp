@@ -15,9 +15,6 @@ namespace {
 key_terms terms_of(const table& jobs) {
   return {
     .jobs = &jobs,
-    .key = jobs.find(column_role::partition_key),
-    .from_keys = from_table(jobs),
-    .from_due = from_table(jobs),
     .is_due = jobs.has(column_role::retry_after) ? sqlite::is_due(jobs)
                                                  : fragment{},
     .is_free = is_free(jobs),
@@ -50,15 +47,16 @@ void put_window(writer& out, const key_terms& terms, std::uint32_t size) {
 /// Each step reads the head of the next key.
 void put_heads(writer& out, const key_terms& terms, const fragment& only_if) {
   const auto& jobs = *terms.jobs;
-  const std::vector id{named(&jobs.id())};
+  const auto is_next_head = [&](std::string_view of_keys) {
+    return expression(
+      &jobs.id(), "$ = (?)",
+      select_head(terms, {named(&jobs.id())}, expression(terms.key, of_keys)));
+  };
   out.text("inbox_heads AS (SELECT ").list(id_and_key(jobs));
-  out.put(from_table(jobs));
-  out.where({only_if, expression(&jobs.id(), "$ = (?)",
-                                 select_head(terms, id, "$ IS NOT NULL"))});
+  out.put(from_table(jobs)).where({only_if, is_next_head("$ IS NOT NULL")});
   out.text(" UNION ALL SELECT ").list(id_and_key(jobs));
   out.text(" FROM inbox_heads CROSS JOIN ").name(jobs.name()).text(" ON ");
-  out.put(expression(&jobs.id(), "$ = (?))",
-                     select_head(terms, id, "$ > inbox_heads.libinbox_key")));
+  out.put(is_next_head("$ > inbox_heads.libinbox_key")).text(")");
 }
 
 statement claim_by_key(const inbox::dialect& speaks, const subscription& queue,
@@ -77,7 +75,7 @@ statement claim_by_key(const inbox::dialect& speaks, const subscription& queue,
   put_heads(out.text(", "), terms, is_full);
   out.text(" SELECT ").list(columns).text(" FROM inbox_window");
   out.put(join_jobs(jobs));
-  out.where({is_claimable_in_window(terms, "$ = libinbox_key")});
+  out.where({is_claimable_in_window(terms)});
   out.text(" UNION ALL SELECT ").list(columns).text(" FROM (");
   out.put(select_all_claimable(terms, heads, window, others, is_full));
   out.text(")").put(join_jobs(jobs));
@@ -116,7 +114,7 @@ turn_statements turns_of(const inbox::dialect& speaks,
   writer claim{speaks};
   if (is_ordered(queue)) {
     claim.text("SELECT ").list(columns).text(" FROM (");
-    claim.put(select_heads_for(terms, due, "$ = libinbox_key")).text(")");
+    claim.put(select_heads_for(terms, due)).text(")");
     claim.put(join_jobs(jobs)).where({terms.is_due, terms.is_free});
   } else {
     claim.put(due);
