@@ -1,37 +1,64 @@
 #pragma once
 
+#include <atomic>
 #include <functional>
 #include <map>
+#include <memory>
 #include <mutex>
+#include <string>
 
 #include "inbox/statements/lent_client.hpp"
 
 namespace inbox {
 
-/// Tells the parts of this process of the jobs that it adds. Thread-safe.
-class added_signal {
+/// Passes events to the listeners of their topic. Thread-safe.
+template <class Event>
+class event_signal {
 public:
-  using listener = std::function<void(const added_rows&)>;
+  /// Called on any thread. It must not block.
+  using listener = std::function<void(const Event&)>;
 
-  /// @param owner identifies the listener for `remove`.
-  void add(const void* owner, listener on_added) {
-    const std::scoped_lock lock{mutex_};
-    listeners_[owner] = std::move(on_added);
+  /// The listener is called until the result is dropped, which this outlives.
+  [[nodiscard]] std::shared_ptr<void> listen(listener on_event,
+                                             std::string topic = {}) {
+    std::unique_lock lock{mutex_};
+    const auto entry = listeners_.emplace(std::move(topic),
+                                          std::move(on_event));
+    ++count_;
+    lock.unlock();
+    return {this, [this, entry](void*) { remove(entry); }};
   }
-  void remove(const void* owner) {
+
+  /// Without listeners, this costs one atomic load.
+  void notify(const Event& event, const std::string& topic = {}) const {
+    if (count_ == 0)
+      return;
     const std::scoped_lock lock{mutex_};
-    listeners_.erase(owner);
+    for (auto [at, end] = listeners_.equal_range(topic); at != end; ++at)
+      at->second(event);
   }
-  void notify(const added_rows& rows) const {
+
+  [[nodiscard]] bool has_listener(const std::string& topic) const {
     const std::scoped_lock lock{mutex_};
-    for (const auto& [owner, on_added] : listeners_)
-      on_added(rows);
+    return listeners_.contains(topic);
   }
 
 private:
+  using listeners = std::multimap<std::string, listener>;
+
+  void remove(listeners::iterator entry) {
+    const std::scoped_lock lock{mutex_};
+    listeners_.erase(entry);
+    --count_;
+  }
+
+  std::atomic<std::size_t> count_{0};
   mutable std::mutex mutex_;
-  std::map<const void*, listener> listeners_;
+  listeners listeners_;
 };
+
+/// Tells the parts of this process of the jobs that it adds.
+using added_signal = event_signal<added_rows>;
 
 /// Reports the jobs that this process writes outside its services, often in a
 /// transaction that has yet to commit. It does not name their database.

@@ -153,10 +153,10 @@ CONFORMANCE("W-1", "plain inserts wait for no poll, and idle queues do not claim
 CONFORMANCE("W-1", "a job that this process writes is expected by its services") {
   stand s{where};
   std::vector<added_rows> heard;
-  expected_jobs().add(&heard,
-                      [&](const added_rows& rows) { heard.push_back(rows); });
+  auto listening = expected_jobs().listen(
+    [&](const added_rows& rows) { heard.push_back(rows); });
   const auto added = enqueue(s.make_pool(), s.queue());
-  expected_jobs().remove(&heard);
+  listening = nullptr;
   unbox(added);
   CAF_REQUIRE_EQUAL(heard.size(), 1U);
   CAF_CHECK(heard[0].to == s.queue().description.name());

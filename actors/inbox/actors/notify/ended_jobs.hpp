@@ -2,11 +2,10 @@
 
 // What the services of this process report to those that wait for them.
 
-#include <functional>
-#include <map>
 #include <string>
 
 #include "inbox/durable/request_offer.hpp"
+#include "inbox/statements/added_signal.hpp"
 #include "inbox/store/durable/replies.hpp"
 
 namespace inbox::actors {
@@ -16,22 +15,25 @@ namespace inbox::actors {
 template <class Event>
 class queue_listener {
 public:
-  /// Called on any thread. It must not block.
-  using listener = std::function<void(const Event&)>;
-  using listeners = std::multimap<std::string, listener>;
+  queue_listener(std::string queue, event_signal<Event>::listener on_event)
+    : entry_{all().listen(std::move(on_event), std::move(queue))} {}
 
-  queue_listener(std::string queue, listener on_event);
-  ~queue_listener();
-  queue_listener(const queue_listener&) = delete;
-  queue_listener& operator=(const queue_listener&) = delete;
-
-  /// Without listeners, this costs one atomic load.
-  static void report(const std::string& queue, const Event& event);
+  static void report(const std::string& queue, const Event& event) {
+    all().notify(event, queue);
+  }
   /// Whether the queue has a listener.
-  static bool exists(const std::string& queue);
+  static bool exists(const std::string& queue) {
+    return all().has_listener(queue);
+  }
 
 private:
-  typename listeners::iterator entry_;
+  /// Never destroyed, because a service may be a global object.
+  static event_signal<Event>& all() {
+    static auto* const signal = new event_signal<Event>;
+    return *signal;
+  }
+
+  std::shared_ptr<void> entry_;
 };
 
 /// Receives the id of each job that a service of this process ends, after the

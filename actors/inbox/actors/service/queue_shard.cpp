@@ -57,22 +57,22 @@ void queue_shard::wake_on_added_jobs() {
       if (serves(statements->of(), rows))
         wake(duration::zero());
   };
-  context_.added->add(this, on_added);
-  added_by_handles()->add(this, on_added);
+  subscriptions_.push_back(context_.added->listen(on_added));
+  subscriptions_.push_back(added_by_handles()->listen(on_added));
 }
 
 void queue_shard::serve_local_callers(const queue_runtime& running) {
   const auto& queue = running.of();
   if (!queue.runs_workflows || !queue.channel)
     return;
-  served_workflows_.emplace_back(
+  subscriptions_.push_back(std::make_shared<local_server>(
     queue.name, [line = running.requests(), source = source_.to->get(),
                  served = running.statements()](const local_offer& offer) {
       if (line && !offer.is_taken && offer.source == source
           && offer.queue.group() == served->of().group()
           && offer.queue.description.name() == served->description().name())
         offer.is_taken = line->offer(offer.requests);
-    });
+    }));
   queue.channel->on_replies([source = source_.to->get(), name = queue.name,
                              jobs = queue.description.name()](
                               std::span<const store::stored_reply> replies) {
@@ -123,8 +123,9 @@ expected<void> queue_shard::subscribe_to_broker() {
                 table = broker.messages()->name()](const std::string& name) {
                  added->notify({.to = table, .groups = {name}});
                })
-    .map(
-      [this](std::shared_ptr<void> made) { subscription_ = std::move(made); });
+    .map([this](std::shared_ptr<void> made) {
+      subscriptions_.push_back(std::move(made));
+    });
 }
 
 /// A queue that is set to poll often keeps its own polls, because a probe
@@ -158,13 +159,12 @@ void queue_shard::start_lookout(std::vector<polled_queue> polled) {
                                     .clock = context_.settings.clock});
   monitor_actor(actor, "lookout", context_.on_death);
   tell_anonymously(actor, share_polls{std::move(polled)});
-  auto& kept = lookouts_.emplace_back();
-  kept.reset(actor);
+  lookouts_.push_back(actor);
   if (adaptive.empty())
     return;
   // The first probe comes a millisecond later in any case.
-  expected_jobs().add(
-    &kept, [actor, adaptive, last = instant{}](const added_rows& rows) mutable {
+  subscriptions_.push_back(expected_jobs().listen(
+    [actor, adaptive, last = instant{}](const added_rows& rows) mutable {
       const auto now = instant::clock::now();
       const auto is_for = [&rows](const shared_statements& queue) {
         return serves(queue->of(), rows);
@@ -173,7 +173,7 @@ void queue_shard::start_lookout(std::vector<polled_queue> polled) {
         return;
       last = now;
       tell_anonymously(actor, wake{});
-    });
+    }));
 }
 
 void queue_shard::listen(const store::notifier& sender) {
@@ -199,17 +199,11 @@ bool queue_shard::is_listening() const {
 }
 
 void queue_shard::stop() {
-  subscription_ = nullptr;
-  served_workflows_.clear();
-  context_.added->remove(this);
-  added_by_handles()->remove(this);
+  subscriptions_.clear();
   stop_actor(control_.get());
   control_.reset();
-  for (const auto& kept : lookouts_) {
-    expected_jobs().remove(&kept);
-    stop_actor(kept.get());
-  }
-  lookouts_.clear();
+  for (const auto& actor : std::exchange(lookouts_, {}))
+    stop_actor(actor);
   // Destroyed after the lock is released: it waits for its connection to close.
   std::unique_ptr<listener> stopped;
   const std::lock_guard lock{mutex_};

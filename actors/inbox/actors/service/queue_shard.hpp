@@ -1,7 +1,5 @@
 #pragma once
 
-#include <list>
-
 #include "inbox/actors/control/control_actor.hpp"
 #include "inbox/actors/notify/ended_jobs.hpp"
 #include "inbox/actors/queue/queue_runtime.hpp"
@@ -68,10 +66,10 @@ private:
   const service_context& context_;
   inbox::pool source_;
   guarded_handle<control_actor> control_;
-  std::list<guarded_handle<lookout>> lookouts_;
-  std::list<local_server> served_workflows_;
-  std::shared_ptr<void> subscription_; ///< to a broker
-  mutable std::mutex mutex_;           ///< guards the listener
+  std::vector<lookout> lookouts_;
+  /// To signals of this process, and to a broker.
+  std::vector<std::shared_ptr<void>> subscriptions_;
+  mutable std::mutex mutex_; ///< guards the listener
   std::unique_ptr<listener> listener_;
 };
 
