@@ -154,6 +154,7 @@ struct trip_done;
 struct waits_read;
 struct wake;
 struct want;
+struct watcher_call;
 struct withdraw;
 struct work;
 struct work_ended;
@@ -219,8 +220,8 @@ using service_messages = message_list<
   caf_errc, job_info, progress_report, job_options, enqueued_job,
   std::vector<enqueued_job>,
   // none of these leaves its process
-  limits_changed, surveyed, submit_write, write_ended, close_writer, add_wait,
-  waits_read, job_ended, call_later, forget_waits>;
+  limits_changed, surveyed, submit_write, write_ended, close_writer,
+  watcher_call, call_later>;
 
 /// A message that never leaves its process carries `using local = void;`.
 template <class T>

@@ -6,7 +6,7 @@
 // Whatever defines a message of services.
 #include "inbox/actors/actor_handler.hpp"
 #include "inbox/actors/caf_error.hpp"
-#include "inbox/actors/client/watcher_messages.hpp"
+#include "inbox/actors/client/result_watcher.hpp"
 #include "inbox/actors/control/control_actor.hpp"
 #include "inbox/actors/job_info.hpp"
 #include "inbox/actors/locks/lock_registry.hpp"
@@ -14,6 +14,7 @@
 #include "inbox/actors/outbox/protocol.hpp"
 #include "inbox/actors/queue_messages.hpp"
 #include "inbox/actors/result_reader.hpp"
+#include "inbox/actors/runtime/call_later.hpp"
 #include "inbox/actors/service/scheduler_actor.hpp"
 #include "inbox/actors/spawn_service.hpp"
 #include "inbox/actors/workers/actor_workers.hpp"

@@ -2,18 +2,19 @@
 
 #include <list>
 
-#include "inbox/actors/client/watcher_messages.hpp"
 #include "inbox/actors/notify/ended_jobs.hpp"
+#include "inbox/actors/runtime/call_later.hpp"
+#include "inbox/actors/runtime/pending_timers.hpp"
 #include "inbox/actors/sessions/connection_pool.hpp"
 
 namespace inbox::actors {
 
 using inbox::detail::result_lookup;
 
+using reply_waits = polled_waits<for_replies>;
 using watcher_actor
-  = interface<caf::result<void>(add_wait), caf::result<void>(waits_read),
-              caf::result<void>(job_ended), caf::result<void>(call_later),
-              caf::result<void>(forget_waits), caf::result<void>(tick)>;
+  = interface<caf::result<void>(watcher_call), caf::result<void>(call_later),
+              caf::result<void>(tick)>;
 
 /// What other threads use. It may outlive the actor and its system.
 struct watcher_link {
@@ -21,8 +22,6 @@ struct watcher_link {
   connection_pool connections;
   shared_database database;
 };
-
-namespace {
 
 /// A queue that has waits.
 struct watched_queue {
@@ -37,6 +36,8 @@ struct watched_queue {
   }
 };
 
+namespace {
+
 bool has_same_results(const subscription& a, const subscription& b) {
   return &a == &b
          || (a.name == b.name && a.group() == b.group()
@@ -44,6 +45,8 @@ bool has_same_results(const subscription& a, const subscription& b) {
              && a.settings.delete_when_done == b.settings.delete_when_done
              && a.description == b.description);
 }
+
+} // namespace
 
 class watcher_state {
 public:
@@ -57,36 +60,13 @@ public:
     link_ = std::move(link);
     pause_per_wait_ = pause_per_wait;
     return {
-      [this](add_wait& order) { on_wait(order); },
-      [this](const waits_read& ended) {
-        std::visit(
-          [](const auto& read) {
-            read.waits->end_read(read.found, instant::clock::now());
-          },
-          ended.read);
-        advance_soon();
-      },
-      [this](const job_ended& ended) {
-        ended.waits->wake(ended.id);
+      [this](const watcher_call& order) {
+        order.call(*this);
         advance_soon();
       },
       [](const call_later& order) { order.call(); },
-      [this](forget_waits order) { forget(order.owner); },
       [this](tick due) { on_tick(due.timer); },
     };
-  }
-
-private:
-  static constexpr std::uint64_t mailbox_read = 0;
-
-  void on_wait(add_wait& order) {
-    auto& watched = watch(order.queue);
-    const auto now = instant::clock::now();
-    if (auto* result = std::get_if<result_wait>(&order.wait))
-      watched.results->add(std::move(*result), now);
-    else
-      watched.replies->add(std::get<reply_wait>(std::move(order.wait)), now);
-    advance_soon();
   }
 
   watched_queue& watch(const std::shared_ptr<const subscription>& queue) {
@@ -95,7 +75,7 @@ private:
         return watched;
     const auto waits = std::make_shared<result_waits>(pause_per_wait_);
     const auto on_end = [link = link_, waits](const value& id) {
-      link->actor.send(job_ended{.waits = waits, .id = id});
+      link->actor.send(watcher_call{[waits, id](auto&) { waits->wake(id); }});
     };
     queues_.push_back(
       {.queue = queue,
@@ -111,8 +91,11 @@ private:
       watched.results->forget(owner);
       watched.replies->forget(owner);
     }
-    advance_soon();
   }
+
+private:
+  static constexpr std::uint64_t mailbox_read = 0;
+  static constexpr std::uint64_t next_poll = 1;
 
   /// Waits that are in the mailbox already share one read.
   void advance_soon() {
@@ -123,18 +106,16 @@ private:
   void on_tick(std::uint64_t timer) {
     if (timer == mailbox_read)
       is_reading_ = false;
-    else if (timer == last_timer_)
-      timer_due_ = instant::max();
+    else
+      timers_.on_fired();
     const auto now = instant::clock::now();
     // Timers cannot be cancelled, and distant ones would accumulate.
     auto next = now + 1s;
     for (const auto& watched : queues_)
       next = std::min(next, poll(watched, now));
     queues_.remove_if(std::mem_fn(&watched_queue::is_idle));
-    if (queues_.empty() || next >= timer_due_)
-      return;
-    timer_due_ = next;
-    tell_after(self_, watcher_actor{self_}, next - now, tick{++last_timer_});
+    if (!queues_.empty() && timers_.add(next))
+      tell_after(self_, watcher_actor{self_}, next - now, tick{next_poll});
   }
 
   // These functions return when they next have work.
@@ -161,9 +142,11 @@ private:
     auto job = [link = link_, read, waits, ids = std::move(ids)](
                  connection* database, const failure* why) {
       auto found = database ? read(*database, ids) : tl::make_unexpected(*why);
-      link->actor.send(waits_read{read_for<Waits>{
-        .waits = waits,
-        .found = std::move(found).map_error(inbox::detail::as_read_error)}});
+      link->actor.send(
+        watcher_call{[waits, found = std::move(found).map_error(
+                               inbox::detail::as_read_error)](auto&) {
+          waits->end_read(found, instant::clock::now());
+        }});
     };
     link_->connections.submit({.job = std::move(job)});
     return waits->next_due();
@@ -174,11 +157,8 @@ private:
   duration pause_per_wait_{};
   std::list<watched_queue> queues_;
   bool is_reading_ = false; ///< a `mailbox_read` tick is under way
-  std::uint64_t last_timer_ = mailbox_read;
-  instant timer_due_ = instant::max();
+  pending_timers timers_;
 };
-
-} // namespace
 
 result_watcher::result_watcher(caf::actor_system& system,
                                shared_database database,
@@ -204,14 +184,18 @@ result_watcher::~result_watcher() {
 
 void result_watcher::add(std::shared_ptr<const subscription> queue,
                          result_wait wait) const {
-  link_->actor.send(
-    add_wait{.queue = std::move(queue), .wait = std::move(wait)});
+  link_->actor.send(watcher_call{
+    [queue = std::move(queue), wait = std::move(wait)](auto& state) mutable {
+      state.watch(queue).results->add(std::move(wait), instant::clock::now());
+    }});
 }
 
 void result_watcher::add(std::shared_ptr<const subscription> queue,
                          reply_wait wait) const {
-  link_->actor.send(
-    add_wait{.queue = std::move(queue), .wait = std::move(wait)});
+  link_->actor.send(watcher_call{
+    [queue = std::move(queue), wait = std::move(wait)](auto& state) mutable {
+      state.watch(queue).replies->add(std::move(wait), instant::clock::now());
+    }});
 }
 
 void result_watcher::read_state(std::shared_ptr<const subscription> queue,
@@ -236,7 +220,8 @@ void result_watcher::call_at(instant due, std::function<void()> call) const {
 }
 
 void result_watcher::forget(const void* owner) const {
-  link_->actor.send(forget_waits{owner});
+  link_->actor.send(
+    watcher_call{[owner](auto& state) { state.forget(owner); }});
 }
 
 } // namespace inbox::actors

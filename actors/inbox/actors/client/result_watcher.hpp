@@ -7,6 +7,13 @@
 namespace inbox::actors {
 
 struct watcher_link;
+class watcher_state;
+
+/// Changes the watcher's waits, which only its actor may touch.
+struct watcher_call {
+  using local = void;
+  std::function<void(watcher_state&)> call;
+};
 
 /// Runs the actor that serves all waits for results and replies in one
 /// database, on one connection. A result always comes from the table, and so
