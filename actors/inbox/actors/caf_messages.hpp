@@ -214,14 +214,14 @@ using service_messages = message_list<
   worker_free, publish_message, publish_result, check_record, check_schedules,
   close_outbox, controls_read, mark_records, marks_written, prune_records,
   read_controls, record_checked, record_message, release_record, resend_later,
-  resend_step_ended, schedule_ran, set_paused, share_polls, shared_poll_ended,
+  resend_step_ended, schedule_ran, set_paused, watcher_call, shared_poll_ended,
   stop_work, await_result, result_reply, signal_workflow, signal_reply,
   // these cross nodes
   caf_errc, job_info, progress_report, job_options, enqueued_job,
   std::vector<enqueued_job>,
   // none of these leaves its process
   limits_changed, surveyed, submit_write, write_ended, close_writer,
-  watcher_call, call_later>;
+  call_later>;
 
 /// A message that never leaves its process carries `using local = void;`.
 template <class T>

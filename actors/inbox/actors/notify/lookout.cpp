@@ -1,6 +1,7 @@
 #include "inbox/actors/notify/lookout.hpp"
 
 #include "inbox/actors/notify/probe_plan.hpp"
+#include "inbox/actors/runtime/pending_timers.hpp"
 #include "inbox/store/claims/shared_probe.hpp"
 #include "inbox/store/cost_meter.hpp"
 
@@ -32,25 +33,24 @@ public:
 
   lookout::behavior_type start(lookout_settings settings) {
     settings_ = std::move(settings);
+    take_over_polls();
     return {
-      [this](share_polls& order) { on_share(std::move(order.queues)); },
       [this](const shared_poll_ended& ended) { on_probed(ended); },
       [this](wake) {
         plan_.expect_job(steady_now(self_));
         advance();
       },
       [this](tick) {
-        armed_.pop_back();
+        timers_.on_fired();
         advance();
       },
     };
   }
 
 private:
-  void on_share(std::vector<polled_queue> queues) {
-    queues_ = std::move(queues);
+  void take_over_polls() {
     std::vector<shared_statements> statements;
-    for (const auto& queue : queues_) {
+    for (const auto& queue : settings_.queues) {
       const auto& of = queue.statements->of();
       statements.push_back(queue.statements);
       plan_.add(of.settings.poll_interval, of.polls_adaptively());
@@ -74,26 +74,23 @@ private:
 
   void advance() {
     const auto now = steady_now(self_);
-    for (std::size_t at = 0; at < queues_.size(); ++at)
-      plan_.update(at, queues_[at].watch->is_quiet,
-                   queues_[at].watch->found_at);
+    for (std::size_t at = 0; at < settings_.queues.size(); ++at)
+      plan_.update(at, settings_.queues[at].watch->is_quiet,
+                   settings_.queues[at].watch->found_at);
     const auto step = plan_.next(now);
     wake_queues(step.wake);
     if (!step.ask.empty())
       probe(step.ask, plan_.is_active(now));
-    // A timer cannot be cancelled, so only an earlier one is added.
-    const auto due = plan_.next_due();
-    if (due >= armed_.back())
-      return;
-    armed_.push_back(due);
-    tell_after(self_, lookout{self_}, due - now, tick{});
+    if (const auto due = plan_.next_due(); timers_.add(due))
+      tell_after(self_, lookout{self_}, due - now, tick{});
   }
 
   void probe(const probe_plan::positions& queues, bool is_frequent) {
     std::vector<store::shared_probe::question> asked;
     asked.reserve(queues.size());
     for (const auto at : queues)
-      asked.push_back({.queue = at, .start = queues_[at].watch->start.load()});
+      asked.push_back(
+        {.queue = at, .start = settings_.queues[at].watch->start.load()});
     auto job = [me = lookout{self_}, probe = probe_, asked = std::move(asked),
                 clock = settings_.clock,
                 is_frequent](connection* database, const failure*) {
@@ -108,15 +105,14 @@ private:
   void wake_queues(const probe_plan::positions& queues) const {
     duration after{};
     for (const auto at : queues)
-      queues_[at].wake(std::exchange(after, after + stagger));
+      settings_.queues[at].wake(std::exchange(after, after + stagger));
   }
 
   lookout::pointer self_;
   lookout_settings settings_;
-  std::vector<polled_queue> queues_;
   probe_plan plan_;
   std::shared_ptr<metered_probe> probe_;
-  std::vector<instant> armed_{instant::max()}; ///< timers, the next one last
+  pending_timers timers_;
 };
 
 } // namespace

@@ -15,12 +15,6 @@ struct polled_queue {
   std::shared_ptr<queue_watch> watch;
 };
 
-/// Poll for these queues. It is the first message.
-struct share_polls {
-  using local = void;
-  std::vector<polled_queue> queues;
-};
-
 /// From a connection: the result of a probe.
 struct shared_poll_ended {
   using local = void;
@@ -30,14 +24,14 @@ struct shared_poll_ended {
 };
 
 /// `wake` says that this process has written a job for one of the queues.
-using lookout = interface<caf::result<void>(share_polls),
-                          caf::result<void>(shared_poll_ended),
+using lookout = interface<caf::result<void>(shared_poll_ended),
                           caf::result<void>(wake), caf::result<void>(tick)>;
 
 struct lookout_settings {
   shared_database database;
   session_pool pool;
   clock_source clock;
+  std::vector<polled_queue> queues;
 };
 
 lookout spawn_lookout(caf::actor_system& system, lookout_settings settings);

@@ -156,9 +156,9 @@ void queue_shard::start_lookout(std::vector<polled_queue> polled) {
   const auto actor = spawn_lookout(context_.system,
                                    {.database = *source_.to,
                                     .pool = pool->actor(),
-                                    .clock = context_.settings.clock});
+                                    .clock = context_.settings.clock,
+                                    .queues = std::move(polled)});
   monitor_actor(actor, "lookout", context_.on_death);
-  tell_anonymously(actor, share_polls{std::move(polled)});
   lookouts_.push_back(actor);
   if (adaptive.empty())
     return;
