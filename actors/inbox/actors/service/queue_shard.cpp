@@ -17,26 +17,16 @@ bool serves(const subscription& queue, const added_rows& rows) {
              || rows.groups.contains(queue.group()));
 }
 
-expected<void> add_channel(wake_list& channels, const dialect& sql,
-                           const subscription& queue) {
-  return sql.channel(queue.description).map([&](std::string channel) {
-    const bool has_groups = queue.description.has(column_role::group);
-    channels.add(std::move(channel),
-                 has_groups ? std::optional{queue.group()} : std::nullopt);
-  });
-}
-
 } // namespace
 
 expected<void>
 check_channels(const pool& source,
                const std::vector<shared_statements>& statements) {
-  wake_list channels;
   for (const auto& queue : statements)
-    if (auto added = add_channel(channels, (*source.to)->speaks(), queue->of());
-        !added && source.listen_notify)
+    if (auto channel = (*source.to)->speaks().channel(queue->description());
+        !channel && source.listen_notify)
       return tl::make_unexpected(
-        std::move(added.error()).in_subscription(queue->of().name));
+        std::move(channel.error()).in_subscription(queue->of().name));
   return {};
 }
 
@@ -183,10 +173,16 @@ void queue_shard::listen(const store::notifier& sender) {
   settings.own = sender.own();
   if (source_.listen_notify)
     settings.log = context_.settings.log;
-  for (const auto* queue : queues)
-    if ((source_.listen_notify || queue->of().polls_adaptively())
-        && add_channel(settings.channels, (*source_.to)->speaks(), queue->of()))
-      settings.queues.push_back(queue->notified());
+  for (const auto* queue : queues) {
+    const auto& of = queue->of();
+    const auto channel = (*source_.to)->speaks().channel(of.description);
+    if (!channel || (!source_.listen_notify && !of.polls_adaptively()))
+      continue;
+    const bool has_groups = of.description.has(column_role::group);
+    settings.channels.add(*channel, has_groups ? std::optional{of.group()}
+                                               : std::nullopt);
+    settings.queues.push_back(queue->notified());
+  }
   if (settings.queues.empty())
     return;
   const std::lock_guard lock{mutex_};
