@@ -1,4 +1,5 @@
 #define CAF_SUITE announcement
+#include "inbox/statements/added_signal.hpp"
 #include "inbox/statements/announcement.hpp"
 #include "inbox/test/unit.hpp"
 
@@ -60,4 +61,19 @@ CAF_TEST(very many groups are announced as any) {
   CAF_CHECK_EQUAL(announced(groups).size(), 16u);
   groups.push_back("16");
   CAF_CHECK(announced(groups) == names{""});
+}
+
+CAF_TEST(a listener gets the events of its topic until it is dropped) {
+  event_signal<int> signal;
+  std::vector<int> received;
+  auto listening = signal.listen([&](int event) { received.push_back(event); },
+                                 "emails");
+  signal.notify(1, "emails");
+  signal.notify(2, "letters");
+  CAF_CHECK(signal.has_listener("emails"));
+  CAF_CHECK(!signal.has_listener("letters"));
+  listening = nullptr;
+  signal.notify(3, "emails");
+  CAF_CHECK(!signal.has_listener("emails"));
+  CAF_CHECK(received == std::vector{1});
 }
