@@ -6,7 +6,6 @@
 #include "inbox/mysql/portable_sql.hpp"
 #include "inbox/mysql/surveyor.hpp"
 #include "inbox/sql/key_order.hpp"
-#include "inbox/table/standard_table.hpp"
 
 namespace inbox::mysql {
 
@@ -98,55 +97,6 @@ std::string definition(const table_column& c, place where) {
   return "longtext";
 }
 
-/// MySQL has no index of some rows alone. With the mark behind the group, the
-/// finished rows are still not in the claims' way.
-std::vector<table_column> with_processed_at(const table& t,
-                                            std::vector<table_column> columns) {
-  if (const auto* mark = t.find(column_role::processed_at);
-      mark && !columns.empty())
-    columns.insert(columns.begin() + (t.has(column_role::group) ? 1 : 0),
-                   *mark);
-  return columns;
-}
-
-std::vector<table_column> index_columns(const table& t) {
-  return with_processed_at(t, sql::index_columns(t));
-}
-
-/// The columns of the key index, with processed_at behind the group as in the
-/// index of the claims.
-std::vector<table_column> key_index_columns(const table& t) {
-  return with_processed_at(t, sql::key_columns(t));
-}
-
-/// The indexes as parts of CREATE TABLE.
-std::string keys(const inbox::dialect& speaks, const subscription& s) {
-  const auto& t = s.description;
-  const bool is_ordered = sql::is_ordered(s);
-  const auto key = [&t](std::string_view kind, std::string_view ending,
-                        std::vector<table_column> columns) -> sql::fragment {
-    if (columns.empty())
-      return {};
-    return [&t, kind, ending, of = std::move(columns)](sql::writer& w) {
-      w.text(kind).name(sql::index_name(t.name(), ending));
-      // Descending order keeps new NULLs out of the gaps that duplicates lock.
-      w.text(" (").names(of).text(ending == "_unique" ? " DESC)" : ")");
-    };
-  };
-  std::string all;
-  for (const auto& one :
-       {key("KEY ", "_claim", index_columns(t)),
-        key("KEY ", "_key",
-            is_ordered ? key_index_columns(t) : std::vector<table_column>{}),
-        key("KEY ", "_leased",
-            is_ordered ? sql::running_columns(t) : sql::lease_columns(t)),
-        key("UNIQUE KEY ", "_unique", sql::unique_columns(t))})
-    if (one)
-      all += (all.empty() ? "" : ",\n  ")
-             + sql::writer{speaks}.put(one).finish().text;
-  return all;
-}
-
 /// The names of an index's columns, with commas between them.
 std::string listed(const std::vector<table_column>& columns) {
   std::string names;
@@ -156,11 +106,10 @@ std::string listed(const std::vector<table_column>& columns) {
 }
 
 /// What an index that serves the claims begins with: the columns with the mark,
-/// or those without it.
+/// or those without it. Every index of InnoDB's ends with the id.
 std::vector<std::string> leads_of(const table& t) {
-  auto with = index_columns(t);
-  with.pop_back(); // the id, which every index of InnoDB's ends with
   const auto without = sql::lead_columns(t);
+  const auto with = sql::with_processed_at(t, without);
   std::vector<std::string> leads{listed(with)};
   if (with.size() != without.size())
     leads.push_back(listed(without));
@@ -196,45 +145,27 @@ expected<std::string> dialect::ddl(const subscription& s) const {
   return sql::ddl(s, {.speaks = *this,
                       .definition = definition,
                       .options = table_options,
-                      .dead_options = table_options,
-                      .index_within = keys(*this, s)});
+                      .dead_options = table_options});
 }
 
 std::optional<index_advice> dialect::claim_index(const table& t) const {
-  if (claim_index_name(t).empty())
-    return std::nullopt;
-  std::string find = "SELECT 0";
-  for (const auto& lead : leads_of(t))
-    find += " + (SELECT count(*)" + from_indexes(t, lead) + ")";
-  sql::writer create{*this};
-  create.text("CREATE INDEX ").name(claim_index_name(t)).text(" ON ");
-  create.name(t.name()).text(" (").names(index_columns(t)).text(");");
-  return index_advice{
-    sql::writer{*this}.names(sql::lead_columns(t)).finish().text, find,
-    create.finish().text};
+  return sql::claim_index(t, {.speaks = *this}, [&t](const auto&) {
+    std::string find = "SELECT 0";
+    for (const auto& lead : leads_of(t))
+      find += " + (SELECT count(*)" + from_indexes(t, lead) + ")";
+    return find;
+  });
 }
 
-/// The standard table has indexes of its own.
 std::vector<index_advice> dialect::key_indexes(const subscription& s) const {
-  const auto& t = s.description;
-  std::vector<index_advice> all;
-  if (is_standard_table(t))
-    return all;
-  for (auto& index : sql::key_indexes(s, {.speaks = *this})) {
-    if (index.ending == "_key")
-      index.columns = key_index_columns(t);
-    sql::writer create{*this};
-    create.text("CREATE INDEX ").name(sql::index_name(t.name(), index.ending));
-    create.text(" ON ").name(t.name()).text(" (").names(index.columns);
-    all.push_back({sql::writer{*this}.names(index.columns).finish().text,
-                   "SELECT count(*)" + from_indexes(t, index.columns),
-                   create.text(");").finish().text});
-  }
-  return all;
+  return sql::key_indexes(s, {.speaks = *this}, [&s](const auto& columns) {
+    return "SELECT count(*)" + from_indexes(s.description, columns);
+  });
 }
 
 std::string dialect::find_key_index(const table& t) const {
-  return "SELECT k.ix" + from_indexes(t, key_index_columns(t))
+  return "SELECT k.ix"
+         + from_indexes(t, sql::with_processed_at(t, sql::key_columns(t)))
          + " ORDER BY LENGTH(k.cols), k.ix LIMIT 1";
 }
 

@@ -3,7 +3,6 @@
 #include "inbox/postgres/dialect.hpp"
 #include "inbox/table/detail/status_values.hpp"
 #include "inbox/table/outbox_tables.hpp"
-#include "inbox/table/standard_table.hpp"
 
 namespace inbox::postgres {
 
@@ -109,20 +108,21 @@ std::string holds_all(const table& t) {
          + ")";
 }
 
-/// Counts the table's indexes that begin with these columns.
-std::string count_indexes(const inbox::dialect& speaks, const table& t,
-                          const std::vector<table_column>& columns,
-                          const std::string& condition) {
-  return "SELECT count(*) FROM pg_index AS i JOIN pg_class AS c"
-         " ON c.oid = i.indexrelid JOIN pg_am AS m ON m.oid = c.relam"
-         " WHERE i.indrelid = to_regclass("
-         + sql::quoted_text(speaks.quote_table(t.name()))
-         + ") AND i.indisvalid AND m.amname = 'btree'" + condition
-         + " AND (SELECT count(*) FROM unnest(i.indkey::int2[])"
-           " WITH ORDINALITY AS k (attnum, at) JOIN pg_attribute AS a"
-           " ON a.attrelid = i.indrelid AND a.attnum = k.attnum WHERE "
-         + sql::leads_index(columns, "k.at", 1, "a.attname")
-         + ") = " + std::to_string(columns.size());
+/// Counts only the valid indexes that meet `condition`.
+sql::index_counter count_indexes(const inbox::dialect& speaks, const table& t,
+                                 std::string condition) {
+  return [&speaks, &t, condition](const auto& columns) {
+    return "SELECT count(*) FROM pg_index AS i JOIN pg_class AS c"
+           " ON c.oid = i.indexrelid JOIN pg_am AS m ON m.oid = c.relam"
+           " WHERE i.indrelid = to_regclass("
+           + sql::quoted_text(speaks.quote_table(t.name()))
+           + ") AND i.indisvalid AND m.amname = 'btree'" + condition
+           + " AND (SELECT count(*) FROM unnest(i.indkey::int2[])"
+             " WITH ORDINALITY AS k (attnum, at) JOIN pg_attribute AS a"
+             " ON a.attrelid = i.indrelid AND a.attnum = k.attnum WHERE "
+           + sql::leads_index(columns, "k.at", 1, "a.attname")
+           + ") = " + std::to_string(columns.size());
+  };
 }
 
 } // namespace
@@ -175,27 +175,16 @@ std::string dialect::announcing_trigger(const table& t) const {
 }
 
 std::optional<index_advice> dialect::claim_index(const table& t) const {
-  const auto columns = sql::lead_columns(t);
-  if (columns.empty())
-    return std::nullopt;
-  sql::writer names{*this};
-  return index_advice{
-    names.names(columns).finish().text,
-    count_indexes(*this, t, columns, holds_all(t)),
-    sql::claim_index(t, {.speaks = *this, .index_for_claims = true})};
+  return sql::claim_index(t, {.speaks = *this, .index_for_claims = true},
+                          count_indexes(*this, t, holds_all(t)));
 }
 
-/// The standard tables have indexes of their own.
+/// The standard outbox has indexes of its own.
 std::vector<index_advice> dialect::key_indexes(const subscription& s) const {
-  std::vector<index_advice> all;
-  if (is_standard_table(s.description) || is_standard_outbox(s.description))
-    return all;
-  for (const auto& index :
-       sql::key_indexes(s, {.speaks = *this, .index_for_claims = true}))
-    all.push_back({sql::writer{*this}.names(index.columns).finish().text,
-                   count_indexes(*this, s.description, index.columns, ""),
-                   index.create});
-  return all;
+  if (is_standard_outbox(s.description))
+    return {};
+  return sql::key_indexes(s, {.speaks = *this, .index_for_claims = true},
+                          count_indexes(*this, s.description, ""));
 }
 
 } // namespace inbox::postgres

@@ -21,37 +21,32 @@ struct schema_style {
   /// Whether the index is to serve nothing but claims: a database could find
   /// single rows by it, and read all of it for each.
   bool index_for_claims = false;
-  /// The index as a part of CREATE TABLE, for a database that cannot create one
-  /// only if it is missing.
-  std::string index_within{};
 };
 
 /// Creates the queue's table, the index of its claims and the table of dead
 /// letters, each only if it is missing. Every statement ends with a semicolon.
 std::string ddl(const subscription& s, const schema_style& style);
 
-/// Creates the index of the claims if it is missing. Empty when the claim order
-/// is that of the ids.
-std::string claim_index(const table& t, const schema_style& style);
+/// Writes a query that counts the table's indexes that begin with `columns`.
+using index_counter
+  = std::function<std::string(const std::vector<table_column>& columns)>;
 
-/// The columns of a second index, by which the claims of a FIFO group in the
-/// lease form find the row in work. Empty for other tables.
-std::vector<table_column> lease_columns(const table& t);
-
-/// The column of the index that keeps unique keys apart. Empty without one.
-std::vector<table_column> unique_columns(const table& t);
-
-/// An index that a queue with `ordered_by_key` needs.
-struct key_index {
-  std::string_view ending; ///< of its name
-  std::vector<table_column> columns;
-  std::string create;
-};
+/// What `dialect::claim_index` returns.
+std::optional<index_advice> claim_index(const table& t,
+                                        const schema_style& style,
+                                        const index_counter& count);
 
 /// The key index and, in the lease form, the index of running jobs. Empty
-/// unless the queue is ordered by key.
-std::vector<key_index> key_indexes(const subscription& s,
-                                   const schema_style& style);
+/// unless the queue is ordered by key, and for the standard table, which has
+/// indexes of its own.
+std::vector<index_advice> key_indexes(const subscription& s,
+                                      const schema_style& style,
+                                      const index_counter& count);
+
+/// MySQL has no index of some rows alone. With processed_at behind the group,
+/// the finished rows are still not in the claims' way.
+std::vector<table_column> with_processed_at(const table& t,
+                                            std::vector<table_column> columns);
 
 /// A condition on one column of an index. The index begins with `columns` if
 /// that many of its columns meet it: `(at = 1 AND name = 'first') OR ...`.

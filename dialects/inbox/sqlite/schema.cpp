@@ -1,7 +1,6 @@
 #include "inbox/sql/schema.hpp"
 
 #include "inbox/sqlite/dialect.hpp"
-#include "inbox/table/standard_table.hpp"
 
 namespace inbox::sqlite {
 
@@ -68,20 +67,19 @@ std::string definition(const table_column& c, place where) {
   return "TEXT";
 }
 
-/// Counts the table's indexes that begin with these columns.
-std::string count_indexes(const table& t,
-                          const std::vector<table_column>& columns,
-                          bool may_be_partial) {
+sql::index_counter count_indexes(const table& t, bool may_be_partial) {
   const auto schema = t.name().schema().empty()
                         ? ""
                         : ", " + sql::quoted_text(t.name().schema());
-  return "SELECT count(*) FROM pragma_index_list("
-         + sql::quoted_text(t.name().name()) + schema + ") AS l WHERE "
-         + (may_be_partial ? "" : "l.partial = 0 AND ")
-         + "(SELECT count(*) FROM pragma_index_info(l.name" + schema
-         + ") AS k WHERE "
-         + sql::leads_index(columns, "k.seqno", 0, "k.name COLLATE NOCASE")
-         + ") = " + std::to_string(columns.size());
+  return [&t, schema, may_be_partial](const auto& columns) {
+    return "SELECT count(*) FROM pragma_index_list("
+           + sql::quoted_text(t.name().name()) + schema + ") AS l WHERE "
+           + (may_be_partial ? "" : "l.partial = 0 AND ")
+           + "(SELECT count(*) FROM pragma_index_info(l.name" + schema
+           + ") AS k WHERE "
+           + sql::leads_index(columns, "k.seqno", 0, "k.name COLLATE NOCASE")
+           + ") = " + std::to_string(columns.size());
+  };
 }
 
 } // namespace
@@ -96,29 +94,15 @@ expected<std::string> dialect::ddl(const subscription& s) const {
 /// An index of some rows alone serves the claims only if it holds all
 /// unfinished ones.
 std::optional<index_advice> dialect::claim_index(const table& t) const {
-  const auto columns = sql::lead_columns(t);
-  if (columns.empty())
-    return std::nullopt;
-  sql::writer names{*this};
   const bool may_be_partial = t.has(column_role::processed_at)
                               || t.has(column_role::status);
-  return index_advice{
-    names.names(columns).finish().text,
-    count_indexes(t, columns, may_be_partial),
-    sql::claim_index(t, {.speaks = *this, .index_in_schema = true})};
+  return sql::claim_index(t, {.speaks = *this, .index_in_schema = true},
+                          count_indexes(t, may_be_partial));
 }
 
-/// The standard table has indexes of its own.
 std::vector<index_advice> dialect::key_indexes(const subscription& s) const {
-  std::vector<index_advice> all;
-  if (is_standard_table(s.description))
-    return all;
-  for (const auto& index :
-       sql::key_indexes(s, {.speaks = *this, .index_in_schema = true}))
-    all.push_back({sql::writer{*this}.names(index.columns).finish().text,
-                   count_indexes(s.description, index.columns, true),
-                   index.create});
-  return all;
+  return sql::key_indexes(s, {.speaks = *this, .index_in_schema = true},
+                          count_indexes(s.description, true));
 }
 
 } // namespace inbox::sqlite
