@@ -78,27 +78,20 @@ bool surveyor::is_indexable(const stored_column& column) const {
          && !column.declared.ends_with("blob");
 }
 
-/// The default collations would count "Done" and "done" as one value.
-std::string surveyor::text_prefix(const std::string& column,
-                                  std::size_t characters) const {
-  return "CAST(CONVERT(LEFT(" + column + ", " + std::to_string(characters)
-         + ") USING utf8mb4) AS BINARY)";
-}
-
-std::string surveyor::now() const {
-  return "UTC_TIMESTAMP(6)";
+adopt::survey_syntax surveyor::syntax() const {
+  return {
+    .now = "UTC_TIMESTAMP(6)",
+    // The default collations would count "Done" and "done" as one value.
+    .text_prefix = "CAST(CONVERT(LEFT({0}, {1}) USING utf8mb4) AS BINARY)",
+    // MySQL refuses to add a column whose default is not deterministic
+    // while it writes a binary log.
+    .time_type = "datetime(6) NULL"};
 }
 
 /// In a plain literal, sql_mode decides what a backslash is.
 std::string surveyor::text_literal(std::string_view text) const {
   return text.find('\\') == text.npos ? sql::quoted_text(text)
                                       : literal_of(value_view::text(text));
-}
-
-/// A job without a due time is due. MySQL refuses to add a column whose default
-/// is not deterministic while it writes a binary log.
-std::string surveyor::time_definition(column_role) const {
-  return "datetime(6) NULL";
 }
 
 } // namespace inbox::mysql

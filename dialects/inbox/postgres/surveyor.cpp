@@ -45,14 +45,12 @@ SELECT min(name), definition FROM (
 GROUP BY definition ORDER BY 1)"};
 }
 
-std::string surveyor::text_prefix(const std::string& column,
-                                  std::size_t characters) const {
-  return "substr(" + column + "::text, 1, " + std::to_string(characters)
-         + ") COLLATE \"C\"";
-}
-
-std::string surveyor::now() const {
-  return "now()";
+adopt::survey_syntax surveyor::syntax() const {
+  return {.now = "now()",
+          .text_prefix = "substr({0}::text, 1, {1}) COLLATE \"C\"",
+          .time_type = "timestamptz",
+          // now() is stable, so adding the column does not rewrite the table.
+          .due_default = " NOT NULL DEFAULT now()"};
 }
 
 /// In a plain literal, standard_conforming_strings decides what a backslash is.
@@ -61,12 +59,6 @@ std::string surveyor::text_literal(std::string_view text) const {
   for (const char c : text)
     escaped.append(c == '\\' ? 2 : 1, c);
   return (escaped == text ? "" : "E") + sql::quoted_text(escaped);
-}
-
-/// now() is stable, so the server adds the column without rewriting the table.
-std::string surveyor::time_definition(column_role role) const {
-  return role == column_role::retry_after ? "timestamptz NOT NULL DEFAULT now()"
-                                          : "timestamptz";
 }
 
 } // namespace inbox::postgres

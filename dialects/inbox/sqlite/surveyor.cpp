@@ -52,35 +52,16 @@ column_type surveyor::intended_type(const stored_column& column) const {
   return declared == "uuid" ? column_type::text : column.type;
 }
 
-std::string surveyor::text_prefix(const std::string& column,
-                                  std::size_t characters) const {
-  return "substr(CAST(" + column + " AS TEXT), 1, " + std::to_string(characters)
-         + ") COLLATE BINARY";
-}
-
-std::string surveyor::now() const {
-  return "strftime('%Y-%m-%d %H:%M:%f', 'now')";
-}
-
-std::string surveyor::has_passed(const std::string& column) const {
-  return "julianday(" + column + ") <= julianday('now')";
+adopt::survey_syntax surveyor::syntax() const {
+  return {.now = "strftime('%Y-%m-%d %H:%M:%f', 'now')",
+          .text_prefix = "substr(CAST({0} AS TEXT), 1, {1}) COLLATE BINARY",
+          .has_passed = "julianday({0}) <= julianday('now')",
+          .time_type = "TEXT", // An added column's default must be constant.
+          .index_in_schema = true};
 }
 
 std::string surveyor::text_literal(std::string_view text) const {
   return sql::quoted_text(text);
-}
-
-/// A job without a due time is due. An added column's default must be constant.
-std::string surveyor::time_definition(column_role) const {
-  return "TEXT";
-}
-
-std::string surveyor::id_index(const inbox::dialect& sql,
-                               const table_name& table,
-                               const std::string& id) const {
-  return "CREATE INDEX " + schema_prefix(sql, table)
-         + sql.quote("inbox_id_" + table.name()) + " ON "
-         + sql.quote(table.name()) + " (" + id + ");";
 }
 
 } // namespace inbox::sqlite

@@ -13,15 +13,9 @@ class surveyor : public adopt::surveyor {
 public:
   adopt::catalog_queries catalog(const inbox::dialect& sql,
                                  const table_name& table) const override;
-  std::string text_prefix(const std::string& column,
-                          std::size_t characters) const override;
-  std::string now() const override;
+  adopt::survey_syntax syntax() const override;
   std::string text_literal(std::string_view text) const override;
-  std::string time_definition(column_role role) const override;
   column_type intended_type(const stored_column& column) const override;
-  std::string has_passed(const std::string& column) const override;
-  std::string id_index(const inbox::dialect& sql, const table_name& table,
-                       const std::string& id) const override;
 };
 
 } // namespace inbox::sqlite

@@ -165,14 +165,16 @@ plan_statements::count_with_status(const std::string& status) const {
 
 migration_step plan_statements::add_column(const planned_column& added) const {
   const auto role = added.described.role;
-  const auto definition = role == column_role::status
-                            ? "varchar(63) NOT NULL DEFAULT "
-                                + status_literal(plan_.statuses[ready_state])
-                          : role == column_role::attempt
-                            ? "integer NOT NULL DEFAULT 0"
-                          : role == column_role::last_error
-                            ? "text"
-                            : surveyor_.time_definition(role);
+  const auto syntax = surveyor_.syntax();
+  const auto definition
+    = role == column_role::status
+        ? "varchar(63) NOT NULL DEFAULT "
+            + status_literal(plan_.statuses[ready_state])
+      : role == column_role::attempt ? "integer NOT NULL DEFAULT 0"
+      : role == column_role::last_error
+        ? "text"
+        : concat({syntax.time_type,
+                  role == column_role::retry_after ? syntax.due_default : ""});
   return {.what = migration_step::kind::add_column,
           .reason = std::string{reason_for(role)},
           .sql = concat({"ALTER TABLE ", sql_.quote_table(plan_.table),
@@ -196,8 +198,8 @@ migration_step plan_statements::exclude(const marker& excluded) const {
     all.push_back(in_queues(plan_.queues));
     // A CHECK constraint may demand the time along with a final status.
     if (const auto time = existing(column_role::processed_at))
-      finish = concat(
-        {", ", *time, " = COALESCE(", *time, ", ", surveyor_.now(), ")"});
+      finish = concat({", ", *time, " = COALESCE(", *time, ", ",
+                       surveyor_.syntax().now, ")"});
   } else { // The new column has to be right for every queue.
     all.push_back(has_status({plan_.statuses[ready_state]}));
   }
@@ -222,7 +224,7 @@ migration_step plan_statements::fill_processed_at() const {
     .what = migration_step::kind::update_rows,
     .reason = "Claims skip old done and dead jobs, and pruning finds them.",
     .sql = concat({"UPDATE ", sql_.quote_table(plan_.table), " SET ", time,
-                   " = ", surveyor_.now(),
+                   " = ", surveyor_.syntax().now,
                    where_clause({has_status({plan_.statuses[done_state],
                                              plan_.statuses[dead_state]}),
                                  time + " IS NULL"}),
@@ -230,10 +232,17 @@ migration_step plan_statements::fill_processed_at() const {
 }
 
 migration_step plan_statements::add_id_index() const {
-  return {
-    .what = migration_step::kind::add_index,
-    .reason = "Workers find a job by its id.",
-    .sql = surveyor_.id_index(sql_, plan_.table, *existing(column_role::id))};
+  const auto& table = plan_.table;
+  const auto name = "inbox_id_" + table.name();
+  const auto target
+    = surveyor_.syntax().index_in_schema && !table.schema().empty()
+        ? concat({sql_.quote(table.schema()), ".", sql_.quote(name), " ON ",
+                  sql_.quote(table.name())})
+        : concat({sql_.quote(name), " ON ", sql_.quote_table(table)});
+  return {.what = migration_step::kind::add_index,
+          .reason = "Workers find a job by its id.",
+          .sql = concat(
+            {"CREATE INDEX ", target, " (", *existing(column_role::id), ");"})};
 }
 
 migration_step plan_statements::add_claim_index(std::string create) const {

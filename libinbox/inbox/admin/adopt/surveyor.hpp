@@ -1,5 +1,6 @@
 #pragma once
 
+#include <format>
 #include <string>
 #include <vector>
 
@@ -22,6 +23,19 @@ struct catalog_queries {
   std::string unique_indexes; ///< Has two columns: see `unique_index`.
 };
 
+/// One database's pieces of SQL. In the patterns, `{0}` is a quoted column.
+struct survey_syntax {
+  std::string_view now;         ///< as a time column stores it
+  std::string_view text_prefix; ///< `{1}` is the number of characters.
+  std::string_view has_passed = "{0} <= {1}"; ///< `{1}` is `now`.
+  /// The type of a time column that is added to a table with rows.
+  std::string_view time_type;
+  /// Follows that type for a due time. Without it, NULL counts as due.
+  std::string_view due_default{};
+  /// CREATE INDEX names the schema before the index, and not before the table.
+  bool index_in_schema = false;
+};
+
 /// The SQL that differs between databases when a table is adopted. A `database`
 /// that has tables derives from this class as well.
 class surveyor {
@@ -30,6 +44,8 @@ public:
 
   virtual catalog_queries catalog(const dialect& sql,
                                   const table_name& table) const = 0;
+
+  virtual survey_syntax syntax() const = 0;
 
   /// The type that the column's declaration suggests.
   virtual column_type intended_type(const stored_column& column) const {
@@ -41,30 +57,21 @@ public:
 
   /// An expression for the first characters of a value, as text that compares
   /// exactly. @param column is quoted.
-  virtual std::string text_prefix(const std::string& column,
-                                  std::size_t characters) const = 0;
-
-  /// An expression for the current time, as a time column stores it.
-  virtual std::string now() const = 0;
+  std::string text_prefix(const std::string& column,
+                          std::size_t characters) const {
+    return std::vformat(syntax().text_prefix,
+                        std::make_format_args(column, characters));
+  }
 
   /// A condition: the column's time is not in the future.
   /// @param column is quoted.
-  virtual std::string has_passed(const std::string& column) const {
-    return column + " <= " + now();
+  std::string has_passed(const std::string& column) const {
+    const auto sql = syntax();
+    return std::vformat(sql.has_passed, std::make_format_args(column, sql.now));
   }
 
   /// A literal that means `text` under every session setting.
   virtual std::string text_literal(std::string_view text) const = 0;
-
-  /// The type and default of a time column that is added to a table with rows.
-  virtual std::string time_definition(column_role role) const = 0;
-
-  /// Creates an index on a table's id column. @param id is quoted.
-  virtual std::string id_index(const dialect& sql, const table_name& table,
-                               const std::string& id) const {
-    return "CREATE INDEX " + sql.quote("inbox_id_" + table.name()) + " ON "
-           + sql.quote_table(table) + " (" + id + ");";
-  }
 };
 
 } // namespace inbox::adopt
