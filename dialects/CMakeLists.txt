@@ -123,7 +123,6 @@ if(INBOX_MYSQL)
       inbox/mysql/examine.cpp
       inbox/mysql/fifo.cpp
       inbox/mysql/inspect.cpp
-      inbox/mysql/lease_rows.cpp
       inbox/mysql/lease_trip.cpp
       inbox/mysql/lent_session.cpp
       inbox/mysql/link.cpp

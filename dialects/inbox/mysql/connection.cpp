@@ -4,7 +4,6 @@
 #include "inbox/mysql/dialect.hpp"
 #include "inbox/mysql/errors.hpp"
 #include "inbox/mysql/examine.hpp"
-#include "inbox/mysql/lease_rows.hpp"
 #include "inbox/mysql/set_up.hpp"
 #include "inbox/sql/answers.hpp"
 #include "inbox/sql/fetch.hpp"
@@ -138,7 +137,7 @@ trip_result connection::run(const trip& request, time_point now) {
     limit_lock_waits(150ms);
   return sql::with_skipped_rows(
     request, run_parts(request, now), [&](std::span<const settlement> rows) {
-      return check_leases(session_, request.statements, rows, now);
+      return check_leases(session_, request, rows, now);
     });
 }
 
@@ -189,7 +188,7 @@ trip_result connection::run_parts(const trip& request, time_point now) {
     *this, dialect{found_->get()}, request, steps,
     [&](std::span<const settlement> rows) {
       return std::ranges::all_of(rows, is_lease_check, &settlement::what)
-               ? check_leases(session_, request.statements, rows, now)
+               ? check_leases(session_, request, rows, now)
                : sql::write_singly(rows, steps.write);
     });
 }

@@ -73,6 +73,17 @@ expected<claimed_rows> fetch_rows(session& on, prepared_queue& with,
 /// Runs a trip of the lease form. @pre its statements are of that form.
 trip_result run_lease(session& on, const trip& request, time_point now);
 
+/// Whether the event only finds the rows that are held, and waits for no lock.
+inline bool is_lease_check(event what) noexcept {
+  return what == event::try_lock || what == event::peek;
+}
+
+/// Runs such events, with one statement for the rows of each token.
+/// @returns for each row whether it was found.
+expected<std::vector<bool>> check_leases(session& on, const trip& request,
+                                         std::span<const settlement> rows,
+                                         time_point now);
+
 /// Runs a trip of the row lock form.
 trip_result run_row_lock(session& on, const trip& request, time_point now);
 
