@@ -21,11 +21,6 @@ inline std::size_t parts_in(const row_batch& batch) {
   return rows_in(batch.rows) + (batch.claims ? 1 : 0);
 }
 
-inline std::size_t parts_in(const trip& batch) noexcept {
-  return batch.settlements.size() + batch.extensions.size()
-         + batch.read_backs.size() + (batch.claim ? 1 : 0);
-}
-
 /// Whether the sender of the trip splits a batch that has met this error. It
 /// can do so without holding a connection.
 inline bool is_left_to_sender(const trip& request, const failure& why) {

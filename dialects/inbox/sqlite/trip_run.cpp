@@ -1,11 +1,8 @@
 #include "inbox/sqlite/trip_run.hpp"
 
 #include <algorithm>
-#include <iterator>
 
 #include "inbox/sql/answers.hpp"
-#include "inbox/sql/batch_write.hpp"
-#include "inbox/sqlite/errors.hpp"
 
 namespace inbox::sqlite {
 
@@ -22,59 +19,6 @@ shared_rows rows_taken(row_set::builder rows, const std::vector<bool>& taken) {
       kept.add(all->at(i, c));
   return std::move(kept).finish();
 }
-
-void append(std::vector<settled>& to, std::vector<settled>& from) {
-  if (to.empty())
-    return to.swap(from);
-  std::ranges::move(from, std::back_inserter(to));
-}
-
-/// The port of `sql::write_batch`. SQLite has one writer, and so no conflicts.
-struct trip_port {
-  open_file& file;
-  prepared_queue& queue;
-  session_keys& keys;
-  time_point now;
-  trip_result all{};
-
-  expected<void> commit(const trip& batch) {
-    return trip_run{file, queue, keys, batch, now}.commit().map(
-      [this](trip_result one) { add(std::move(one)); });
-  }
-
-  static bool may_retry(const trip&, const failure&) { return false; }
-
-  static bool may_split(const trip&, const failure& why) {
-    return is_of_one_row(why);
-  }
-
-  static std::vector<trip> split(const trip& batch) {
-    std::vector<trip> parts;
-    for (const auto& s : batch.settlements)
-      parts.emplace_back().settlements = {s};
-    for (const auto& e : batch.extensions)
-      parts.emplace_back().extensions = {e};
-    for (const auto& s : batch.read_backs)
-      parts.emplace_back().read_backs = {s};
-    if (batch.claim)
-      parts.emplace_back().claim = batch.claim;
-    return parts;
-  }
-
-  void report(const trip& batch, settled::how, const failure& why) {
-    add(all_failed(batch, why));
-  }
-
-  void add(trip_result one) {
-    append(all.settlements, one.settlements);
-    append(all.extensions, one.extensions);
-    append(all.read_backs, one.read_backs);
-    if (one.claim)
-      all.claim = std::move(one.claim);
-    if (!all.session_lost)
-      all.session_lost = std::move(one.session_lost);
-  }
-};
 
 } // namespace
 
@@ -107,56 +51,83 @@ void trip_run::end_claim() {
   with_.on_sweep(read_time_, std::chrono::steady_clock::now());
 }
 
-trip_result trip_run::run() {
-  trip_port port{in_, with_, keys_, now_};
-  if (sql::parts_in(request_) > 0)
-    sql::write_batch(port, request_);
-  return std::move(port.all);
+sql::row_batch trip_run::whole() {
+  auto rows = sql::gather(
+    sql::writes_of(request_.settlements, result_.settlements));
+  rows.append_range(
+    sql::each_alone(sql::writes_of(request_.extensions, result_.extensions)));
+  rows.append_range(sql::each_alone(
+    sql::read_backs_of(request_.read_backs, result_.read_backs)));
+  return {.rows = std::move(rows), .claims = request_.claim.has_value()};
 }
 
-expected<trip_result> trip_run::commit() {
+trip_result trip_run::run() {
+  if (const auto all = whole(); parts_in(all) > 0)
+    sql::write_batch(*this, all);
+  return std::move(result_);
+}
+
+expected<void> trip_run::commit(const sql::row_batch& batch) {
   // A claim that only selects can find out that no row is due before it takes
   // the lock.
-  if (request_.claim && !request_.claim->turns && sql::parts_in(request_) == 1
+  if (batch.rows.empty() && !request_.claim->turns
       && set().claims_by(event::acquire)) {
     auto due = timed([this] { return probe(); });
     if (!due)
       return tl::make_unexpected(due.error());
     if (!*due) {
-      result_.claim = claimed_rows{request_.claim->number,
-                                   request_.claim->limit,
-                                   std::make_shared<row_set>(),
-                                   now_,
-                                   {}};
+      result_.claim = sql::claim_result(set(), *request_.claim, 0,
+                                        std::make_shared<row_set>(), now_);
       end_claim();
-      return std::move(result_);
+      return {};
     }
   }
-  auto done = in_transaction();
-  if (has_odd_row()) {
+  const bool was_row_by_row = has_odd_row();
+  auto done = in_transaction(batch);
+  if (has_odd_row() && !was_row_by_row) {
     undone({errc::conflict, "each row is written alone"});
-    done = in_transaction();
+    done = in_transaction(batch);
   }
   if (done)
-    return written();
-  undone(done.error());
-  return tl::make_unexpected(done.error());
+    committed();
+  else
+    undone(done.error());
+  return done;
+}
+
+void trip_run::report(const sql::row_batch& batch, settled::how went,
+                      const failure& why) {
+  for (const auto& alike : batch.rows)
+    for (const auto& r : alike.rows) {
+      // Another connection can repeat a read-back after a loss.
+      const bool is_open = r.what == event::held && why.is_session_lost();
+      *r.answer = {r.answer->delivery, is_open ? settled::how::unknown : went,
+                   why};
+    }
+  if (batch.claims)
+    result_.claim = tl::make_unexpected(why);
+  if (why.is_session_lost() && !result_.session_lost)
+    result_.session_lost = why;
+}
+
+void trip_run::committed() {
+  keys_.written();
+  end_claim();
 }
 
 trip_result trip_run::written() {
-  keys_.written();
-  end_claim();
+  committed();
   return std::move(result_);
 }
 
 void trip_run::undone(const failure& why) {
   keys_.undone(why);
   with_.reach(std::nullopt);
-  result_ = {};
+  result_.claim.reset();
 }
 
-expected<void> trip_run::in_transaction() {
-  auto done = in_.begin().and_then([&] { return write(); });
+expected<void> trip_run::in_transaction(const sql::row_batch& batch) {
+  auto done = in_.begin().and_then([&] { return write(batch); });
   if (done)
     return in_.commit();
   in_.roll_back();
@@ -175,26 +146,14 @@ expected<bool> trip_run::probe() {
   return found;
 }
 
-expected<void> trip_run::write() {
-  const auto write_each = [this](const auto& all) {
-    expected<void> done;
-    for (auto at = all.begin(); done && at != all.end(); ++at)
-      done = write(*at);
-    return done;
-  };
-  return write_each(sql::gather(sql::writes_of(request_.settlements,
-                                               result_.settlements)))
-    .and_then([&] {
-      return write_each(
-        sql::writes_of(request_.extensions, result_.extensions));
-    })
-    .and_then([&] {
-      return write_each(
-        sql::read_backs_of(request_.read_backs, result_.read_backs));
-    })
-    .and_then([&] {
-      return request_.claim ? claim(*request_.claim) : expected<void>{};
-    });
+expected<void> trip_run::write(const sql::row_batch& batch) {
+  for (const auto& alike : batch.rows) {
+    const auto& lead = alike.lead();
+    const bool settles = lead.what != event::extend && lead.what != event::held;
+    if (auto done = settles ? write(alike) : write(lead); !done)
+      return done;
+  }
+  return batch.claims ? claim(*request_.claim) : expected<void>{};
 }
 
 expected<void> trip_run::note(settled& into, failure why) {
@@ -275,13 +234,8 @@ expected<void> trip_run::acquire(const claim_order& order) {
   return acquire(std::move(*found)).map([&](shared_rows rows) {
     if (result_.claim)
       return; // every row was refused
-    result_.claim = claimed_rows{
-      .number = order.number,
-      .asked = asked,
-      .rows = std::move(rows),
-      .claimed_at = now_,
-      .locked_until = is_leased() ? std::optional{bound().lease_end}
-                                  : std::nullopt};
+    result_.claim = sql::claim_result(set(), order, asked, std::move(rows),
+                                      now_);
   });
 }
 

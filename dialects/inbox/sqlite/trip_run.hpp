@@ -1,7 +1,8 @@
 #pragma once
 
-#include "inbox/sql/row_writes.hpp"
+#include "inbox/sql/batch_write.hpp"
 #include "inbox/sqlite/claim_rows.hpp"
+#include "inbox/sqlite/errors.hpp"
 #include "inbox/sqlite/row_events.hpp"
 
 namespace inbox::sqlite {
@@ -30,13 +31,23 @@ public:
 
   trip_result run();
 
-  /// Runs the whole trip in one transaction, without falling back to its parts.
-  expected<trip_result> commit();
+  // The port of `sql::write_batch`. SQLite has one writer, and so no conflicts.
+
+  expected<void> commit(const sql::row_batch& batch);
+  static bool may_retry(const sql::row_batch&, const failure&) { return false; }
+  static bool may_split(const sql::row_batch&, const failure& why) {
+    return is_of_one_row(why);
+  }
+  static auto split(const sql::row_batch& batch) {
+    return sql::parts_of(batch);
+  }
+  void report(const sql::row_batch& batch, settled::how went,
+              const failure& why);
 
   // The steps of a run, for trips that share a transaction.
 
   /// Writes every part. @returns the failure that ended the transaction.
-  expected<void> write();
+  expected<void> write() { return write(whole()); }
 
   /// Whether the transaction must not be committed: see `row_events`.
   bool has_odd_row() const noexcept { return events_.has_odd_row(); }
@@ -48,6 +59,9 @@ public:
   void undone(const failure& why);
 
 private:
+  /// All parts of the trip. Its rows write their answers into `result_`.
+  sql::row_batch whole();
+
   /// Finds out whether a row is due, without taking a lock.
   expected<bool> probe();
 
@@ -56,7 +70,9 @@ private:
   auto timed(Select select);
   void end_claim();
 
-  expected<void> in_transaction();
+  expected<void> in_transaction(const sql::row_batch& batch);
+  void committed();
+  expected<void> write(const sql::row_batch& batch);
   expected<void> write(const sql::statement_batch& alike);
   expected<void> write(const sql::row_write& r);
   expected<void> claim(const claim_order& order);
