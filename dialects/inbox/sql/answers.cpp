@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "inbox/sql/batch_write.hpp"
 #include "inbox/values/text/letter_case.hpp"
 
 namespace inbox::sql {
@@ -68,6 +69,14 @@ std::vector<settled> all_ended(const trip& request, how went,
     all.push_back(
       {s.delivery, went, of_event(why, *request.statements, s.what), {}});
   return all;
+}
+
+settled result_of(delivery_number delivery, const expected<bool>& is_held,
+                  const statement_set& set, event what) {
+  if (is_held)
+    return {delivery, *is_held ? how::done : how::lost};
+  return {delivery, ended_by(is_held.error()),
+          of_event(is_held.error(), set, what)};
 }
 
 claimed_rows claim_result(const statement_set& set, const claim_order& order,

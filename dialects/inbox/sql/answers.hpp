@@ -36,6 +36,11 @@ failure unknown_after(const failure& loss);
 std::vector<settled> all_ended(const trip& request, settled::how went,
                                const failure& why);
 
+/// The result of writing one event of a job.
+/// @param is_held whether the job was still held, or the write's error.
+settled result_of(delivery_number delivery, const expected<bool>& is_held,
+                  const statement_set& set, event what);
+
 /// The result of a claim that has taken these rows.
 /// @param limit of the statement that ran; 0 if it binds the order's limit.
 claimed_rows claim_result(const statement_set& set, const claim_order& order,

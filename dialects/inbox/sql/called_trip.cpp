@@ -1,6 +1,5 @@
 #include "inbox/delivery/detail/event_calls.hpp"
 #include "inbox/sql/answers.hpp"
-#include "inbox/sql/batch_write.hpp"
 #include "inbox/sql/lent_trip.hpp"
 
 namespace inbox::sql {
@@ -81,15 +80,10 @@ private:
     values.held_until = row.held.locked_until;
     values.held_attempt = row.held.attempt;
     const auto is_held = inbox::detail::call_in_transaction(on_, query, values);
-    if (!is_held)
-      return {row.delivery, ended_by(is_held.error()),
-              of_event(is_held.error(), set_, event::extend)};
-    if (!*is_held)
-      return {row.delivery, how::lost};
-    return {row.delivery,
-            how::done,
-            {},
-            token{values.locked_until, row.held.attempt}};
+    auto result = result_of(row.delivery, is_held, set_, event::extend);
+    if (result.went == how::done)
+      result.now_held = token{values.locked_until, row.held.attempt};
+    return result;
   }
 
   /// In the row lock form the transaction stays open while it holds rows.
@@ -120,20 +114,14 @@ private:
   }
 
   settled settle(const settlement& row) {
-    const auto is_held = hold(row);
-    if (is_held && !*is_held)
-      return on_.roll_back(), settled{row.delivery, how::lost, {}, {}};
-    auto done = is_held ? settle_custom(on_, set_, steps_, row)
-                        : expected<void>{tl::make_unexpected(is_held.error())};
-    if (done)
-      done = on_.commit();
-    if (done)
-      return {row.delivery, how::done, {}, {}};
-    on_.roll_back();
-    return {row.delivery,
-            done.error().is_outcome_unknown() ? how::unknown : how::failed,
-            of_event(done.error(), set_, row.what),
-            {}};
+    auto is_held = hold(row);
+    if (is_held == true)
+      is_held = settle_custom(on_, set_, steps_, row)
+                  .and_then([this] { return on_.commit(); })
+                  .map([] { return true; });
+    if (is_held != true)
+      on_.roll_back();
+    return result_of(row.delivery, is_held, set_, row.what);
   }
 
   /// A row lock holds its row by the transaction that is open.

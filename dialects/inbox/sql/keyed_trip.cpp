@@ -4,7 +4,6 @@
 
 #include "inbox/delivery/detail/event_calls.hpp"
 #include "inbox/sql/answers.hpp"
-#include "inbox/sql/batch_write.hpp"
 
 namespace inbox::sql {
 
@@ -55,11 +54,7 @@ private:
   }
 
   void end(const settlement& s, const expected<bool>& is_hit) {
-    using how = settled::how;
-    result_.settlements.push_back(
-      is_hit ? settled{s.delivery, *is_hit ? how::done : how::lost}
-             : settled{s.delivery, ended_by(is_hit.error()),
-                       of_event(is_hit.error(), set_, s.what)});
+    result_.settlements.push_back(result_of(s.delivery, is_hit, set_, s.what));
   }
 
   /// Unlocks keys. One that the server does not confirm may still be locked,

@@ -53,14 +53,13 @@ private:
   }
 
   settled acknowledge(const settlement& row) {
-    const auto is_hit = write(row);
-    if (!is_hit)
-      return refused(row, is_hit.error());
-    if (!*is_hit)
-      return {row.delivery, how::lost, {}, {}};
-    if (const auto done = commit(); !done)
-      return refused(row, done.error());
-    return {row.delivery, how::done, {}, {}};
+    auto is_hit = write(row);
+    if (is_hit == true)
+      is_hit = commit().map([] { return true; });
+    auto result = result_of(row.delivery, is_hit, set_, row.what);
+    if (result.went == how::failed && !on_.is_lost())
+      result.went = how::held;
+    return result;
   }
 
   expected<void> commit() {
@@ -75,13 +74,6 @@ private:
     if (!is_leased_ || set_.checks_hold(row.what))
       return steps_.write(row);
     return settle_custom(on_, set_, steps_, row).map([] { return true; });
-  }
-
-  settled refused(const settlement& row, const failure& why) const {
-    const auto went = why.is_outcome_unknown() ? how::unknown
-                      : on_.is_lost()          ? how::failed
-                                               : how::held;
-    return {row.delivery, went, of_event(why, set_, row.what), {}};
   }
 
   /// Begins the transaction for the handler of the claimed row. When that fails
