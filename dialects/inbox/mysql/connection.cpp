@@ -66,7 +66,7 @@ private:
 
 std::vector<std::string> names_of(const prepared& s) {
   std::vector<std::string> names;
-  for (const auto& c : s.columns())
+  for (const auto& c : s.columns)
     names.push_back(c.name);
   return names;
 }

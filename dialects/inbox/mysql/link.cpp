@@ -1,6 +1,7 @@
 #include "inbox/mysql/link.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 #include <cppconn/parameter_metadata.h>
 
@@ -41,6 +42,11 @@ answer run_prepared(::sql::PreparedStatement& of, bool has_rows,
             .changed = changed_rows(*of.getConnection())};
   const result_ptr rows{of.executeQuery()};
   return {.rows = read_rows(*rows, counts)};
+}
+
+std::vector<std::string> literals_of(std::span<const value_view> values) {
+  return values | std::views::transform(literal_of)
+         | std::ranges::to<std::vector>();
 }
 
 } // namespace
@@ -218,30 +224,43 @@ expected<prepared*> link::prepare(std::string_view text) {
   return guarded([&]() -> expected<prepared*> {
     prepared_ptr made{
       client_->prepareStatement(::sql::SQLString{text.data(), text.size()})};
-    prepared p{*this, std::move(made), text};
-    return &prepared_.emplace(text, std::move(p)).first->second;
+    return &prepared_.emplace(text, prepared{std::move(made), text})
+              .first->second;
   });
+}
+
+expected<void> link::check_values(const prepared& how,
+                                  std::span<const value_view> values) const {
+  if (how.placeholders != values.size())
+    return refuse(errc::statement,
+                  "the statement has " + std::to_string(how.placeholders)
+                    + " placeholders and was given "
+                    + std::to_string(values.size()) + " values");
+  for (const auto& one : values)
+    if (auto fits = check_size(peer_, one); !fits)
+      return fits;
+  return usable();
 }
 
 expected<answer> link::run(std::string_view text,
                            std::span<const value_view> values,
                            const std::optional<count_column>& counts) {
   bool is_bound = false; // a statement keeps its values for another try
-  const auto bind_and_run = [&](prepared* by) -> expected<answer> {
-    if (std::exchange(is_bound, true))
-      return by->run(counts);
-    if (by->placeholders_ != values.size())
-      return refuse(errc::statement,
-                    "the statement has " + std::to_string(by->placeholders_)
-                      + " placeholders and was given "
-                      + std::to_string(values.size()) + " values");
-    for (unsigned n = 0; n < values.size(); ++n)
-      if (auto bound = by->bind(n + 1, values[n]); !bound)
-        return tl::make_unexpected(bound.error());
-    return by->run(counts);
+  const auto send = [&](prepared& how,
+                        std::string_view sent) -> expected<answer> {
+    if (how.is_sent_as_text)
+      return run_text(*plain_, fill_in(sent, literals_of(values)), counts);
+    if (!std::exchange(is_bound, true))
+      for (unsigned n = 0; n < values.size(); ++n)
+        bind_value(*how.handle, n + 1, values[n]);
+    return run_prepared(*how.handle, how.gives_rows, counts);
   };
   return within_lock_limit(text, [&](std::string_view sent) {
-    return prepare(sent).and_then(bind_and_run);
+    return prepare(sent).and_then([&](prepared* how) {
+      return check_values(*how, values).and_then([&] {
+        return guarded([&] { return send(*how, sent); });
+      });
+    });
   });
 }
 
@@ -280,43 +299,15 @@ void link::interrupt() noexcept {
     kill();
 }
 
-prepared::prepared(link& on, prepared_ptr statement, std::string_view text)
-  : on_{on},
-    text_{text},
-    statement_{std::move(statement)},
-    placeholders_{static_cast<unsigned>(
-      statement_->getParameterMetaData()->getParameterCount())},
-    columns_{facts_of(*statement_->getMetaData())},
-    gives_rows_{!columns_.empty() || has_word(text, "returning")
-                || has_word(text, "explain")},
-    is_sent_as_text_{
-      std::ranges::count(columns_, column_type::json, &column_facts::type)
-      > 0} {}
-
-expected<void> prepared::bind(unsigned n, const value_view& v) {
-  if (auto fits = check_size(on_.peer_, v); !fits)
-    return fits;
-  if (is_sent_as_text_) {
-    literals_.resize(placeholders_);
-    literals_[n - 1] = literal_of(v);
-    return {};
-  }
-  try {
-    bind_value(*statement_, n, v);
-    return {};
-  } catch (const std::exception& e) {
-    return tl::make_unexpected(on_.caught(e));
-  }
-}
-
-expected<answer> prepared::run(const std::optional<count_column>& counts) {
-  if (auto ready = on_.usable(); !ready)
-    return tl::make_unexpected(ready.error());
-  return on_.guarded([&]() -> expected<answer> {
-    if (is_sent_as_text_)
-      return run_text(*on_.plain_, fill_in(text_, literals_), counts);
-    return run_prepared(*statement_, gives_rows_, counts);
-  });
+prepared::prepared(prepared_ptr made, std::string_view text)
+  : handle{std::move(made)},
+    placeholders{static_cast<unsigned>(
+      handle->getParameterMetaData()->getParameterCount())},
+    columns{facts_of(*handle->getMetaData())},
+    gives_rows{!columns.empty() || has_word(text, "returning")
+               || has_word(text, "explain")},
+    is_sent_as_text{
+      std::ranges::count(columns, column_type::json, &column_facts::type) > 0} {
 }
 
 } // namespace inbox::mysql

@@ -23,35 +23,20 @@ struct answer {
   std::uint64_t changed = 0;  ///< rows to which an UPDATE gave other values
 };
 
-class link;
-
 /// A statement that the server has prepared. Its link outlives it.
-class prepared {
-public:
+struct prepared {
+  prepared(prepared_ptr made, std::string_view text);
+
+  prepared_ptr handle;
+  unsigned placeholders;
   /// The columns of its result; none for a statement without a result.
-  const std::vector<column_facts>& columns() const noexcept { return columns_; }
-
-private:
-  friend class link;
-  prepared(link& on, prepared_ptr statement, std::string_view text);
-
-  /// Gives the `n`-th placeholder, counted from 1, a copy of this value.
-  /// @returns `errc::too_large` for a value that would make the server end the
-  ///          session.
-  expected<void> bind(unsigned n, const value_view& v);
-  expected<answer> run(const std::optional<count_column>& counts);
-  link& on_;
-  std::string text_;
-  std::vector<std::string> literals_; ///< the values, if it is sent as text
-  prepared_ptr statement_;
-  unsigned placeholders_;
-  std::vector<column_facts> columns_;
+  std::vector<column_facts> columns;
   /// MariaDB does not tell the columns of RETURNING before there are rows, and
   /// MySQL not those of EXPLAIN. So this also goes by the words of the text.
-  bool gives_rows_;
+  bool gives_rows;
   /// The connector cannot read a JSON column in the result of a prepared
   /// statement. Such a statement is sent as text, with its values in it.
-  bool is_sent_as_text_;
+  bool is_sent_as_text;
 };
 
 /// One session with a server whose every call ends: with the answer, after the
@@ -78,6 +63,8 @@ public:
   /// Runs a text with these values, one for each placeholder. It is prepared
   /// now if it is not yet.
   /// @param counts the column of a claim's result that counts attempts.
+  /// @returns `errc::too_large` for a value that would make the server end the
+  ///          session.
   expected<answer> run(std::string_view text,
                        std::span<const value_view> values,
                        const std::optional<count_column>& counts = {});
@@ -135,11 +122,12 @@ public:
   const session_settings& bounds() const noexcept { return bounds_; }
 
 private:
-  friend class prepared;
   template <class F>
   auto guarded(F call) -> decltype(call());
   template <class F>
   expected<answer> within_lock_limit(std::string_view text, F run);
+  expected<void> check_values(const prepared& how,
+                              std::span<const value_view> values) const;
   failure caught(const std::exception& thrown);
   expected<void> end_transaction(std::string_view text);
   expected<void> take_back();

@@ -83,7 +83,7 @@ expected<void> prepared_queue::read_columns(link& on) {
   const auto how = on.prepare(text);
   if (!how)
     return tl::make_unexpected(how.error());
-  const auto& columns = (*how)->columns();
+  const auto& columns = (*how)->columns;
   for (std::size_t i = 0; i < t.claimed().size() && i < columns.size(); ++i) {
     const auto& c = t.claimed()[i];
     if (auto good = check_type(c, columns[i]); !good)
