@@ -195,8 +195,9 @@ expected<answer> link::within_lock_limit(std::string_view text, F run) {
   const auto changed = lock_limit_.without_waiting(text, peer_);
   const auto sent = changed ? std::string_view{*changed} : text;
   const auto begun = std::chrono::steady_clock::now();
+  bool is_bound = false; // a statement keeps its values for another try
   for (duration wait = 250us;; wait = std::min<duration>(wait * 2, 2ms)) {
-    auto done = run(sent);
+    auto done = run(sent, is_bound);
     if (!done && lock_limit_.forget_missing_index(text, done.error()))
       return within_lock_limit(text, run);
     if (done
@@ -208,7 +209,7 @@ expected<answer> link::within_lock_limit(std::string_view text, F run) {
 }
 
 expected<answer> link::run(std::string_view text) {
-  return within_lock_limit(text, [this](std::string_view sent) {
+  return within_lock_limit(text, [this](std::string_view sent, bool) {
     return guarded(
       [&]() -> expected<answer> { return run_text(*plain_, sent); });
   });
@@ -245,9 +246,8 @@ expected<void> link::check_values(const prepared& how,
 expected<answer> link::run(std::string_view text,
                            std::span<const value_view> values,
                            const std::optional<count_column>& counts) {
-  bool is_bound = false; // a statement keeps its values for another try
-  const auto send = [&](prepared& how,
-                        std::string_view sent) -> expected<answer> {
+  const auto send = [&](prepared& how, std::string_view sent,
+                        bool& is_bound) -> expected<answer> {
     if (how.is_sent_as_text)
       return run_text(*plain_, fill_in(sent, literals_of(values)), counts);
     if (!std::exchange(is_bound, true))
@@ -255,10 +255,10 @@ expected<answer> link::run(std::string_view text,
         bind_value(*how.handle, n + 1, values[n]);
     return run_prepared(*how.handle, how.gives_rows, counts);
   };
-  return within_lock_limit(text, [&](std::string_view sent) {
+  return within_lock_limit(text, [&](std::string_view sent, bool& is_bound) {
     return prepare(sent).and_then([&](prepared* how) {
       return check_values(*how, values).and_then([&] {
-        return guarded([&] { return send(*how, sent); });
+        return guarded([&] { return send(*how, sent, is_bound); });
       });
     });
   });

@@ -136,6 +136,17 @@ CAF_TEST(outcomes and extensions go on when the index on the id is renamed) {
   CAF_CHECK(result.extensions.at(0).went == how::done);
 }
 
+CAF_TEST(outcomes go on when that index is renamed after their first use) {
+  begin(products().front());
+  change_primary_key();
+  enqueue(4);
+  const auto first = brief_trip(ends(claim(db(), 2), event::ack));
+  const auto second = brief_trip(ends(claim(db(), 2), event::ack));
+  CAF_CHECK(hows(db().run(first, now())) == std::vector(2, how::done));
+  run("ALTER TABLE jobs RENAME INDEX `by id` TO renamed");
+  CAF_CHECK(hows(db().run(second, now())) == std::vector(2, how::done));
+}
+
 CAF_TEST(a claim reads no backlog if the server does not merge subqueries) {
   begin(products().front());
   enqueue(200);
