@@ -92,9 +92,8 @@ private:
   expected<claimed_rows> fetch(claimed_rows taken) {
     if (!set_.query_of<rows_query>(event::fetch))
       return on_.fetch(std::move(taken));
-    return database_.begin().and_then([&] {
-      return store::end_transaction(database_, on_.fetch(std::move(taken)));
-    });
+    return store::transact(database_,
+                           [&] { return on_.fetch(std::move(taken)); });
   }
 
   /// Nobody will settle rows that could not be read: they go back uncounted.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "inbox/sql/answers.hpp"
 #include "inbox/sql/fetch.hpp"
 #include "inbox/sqlite/handler_sessions.hpp"
 #include "inbox/statements/fetched_rows.hpp"
@@ -45,11 +46,7 @@ expected<claimed_rows> take_rows(prepared_queue& with, sql::bindings values,
   auto rows = run(with.claim(order).select, values, with.description());
   if (!rows)
     return at(event::claim, rows.error());
-  return claimed_rows{.number = order.number,
-                      .asked = order.limit,
-                      .rows = std::move(*rows),
-                      .claimed_at = values.now,
-                      .locked_until = values.lease_end};
+  return sql::claim_result(with.set(), order, 0, std::move(*rows), values.now);
 }
 
 expected<claimed_rows> fetch_rows(open_file& in, prepared_queue& with,
