@@ -13,7 +13,6 @@ struct surroundings {
   chance& any;
   std::uint32_t sessions = 4;
   bool one_writer = false;
-  bool threads = false; ///< keep their sessions, where rows do
 
   /// The true time of day.
   time_point wall() const {

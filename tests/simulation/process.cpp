@@ -40,10 +40,9 @@ own_workers process::workers() const {
   w.line = [&in = in_, h = handler_](std::shared_ptr<call_ends> out) {
     return std::make_shared<virtual_line>(in, h, std::move(out));
   };
-  if (in_.threads)
-    w.threads = [&in = in_, h = handler_, clock = clock()] {
-      return std::make_shared<virtual_threads>(in, h, clock);
-    };
+  w.threads = [&in = in_, h = handler_, clock = clock()] {
+    return std::make_shared<virtual_threads>(in, h, clock);
+  };
   return w;
 }
 

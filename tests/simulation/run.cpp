@@ -63,9 +63,10 @@ public:
     actors::random_source().seed(seed);
     in_.one_writer = kind != form::row_lock && any_.comes(25);
     in_.sessions = 3 + any_.below(4);
-    // An actor takes one row at a time.
+    // An unused draw. Without it, every seed would play another history.
     const auto& how = with_.of().of().settings;
-    in_.threads = how.batch > 1 || how.commit_every > 1 || any_.comes(70);
+    if (how.batch == 1 && how.commit_every == 1)
+      (void)any_.comes(70);
   }
 
   const referee& go() {

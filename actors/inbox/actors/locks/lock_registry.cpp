@@ -1,6 +1,5 @@
 #include "inbox/actors/locks/lock_registry.hpp"
 
-#include "inbox/actors/locks/asked_sessions.hpp"
 #include "inbox/actors/locks/waiting_sessions.hpp"
 
 namespace inbox::actors {
@@ -33,7 +32,6 @@ public:
       [this](const lent& l) { on_lent(l); },
       [this](const not_lent& n) { on_not_lent(n); },
       [this](trip_done& t) { on_done(t); },
-      [this](calls_ended) { on_calls_ended(); },
       [this](session_news& n) { pass_on(std::move(n)); },
       [this](session_over& o) { on_rest(std::move(o.work)); },
       [this](const set_paused& order) {
@@ -49,10 +47,6 @@ public:
 private:
   void on_begin(serve_by& by) {
     threads_ = std::move(by.threads);
-    if (!threads_) {
-      asked_.begin(std::move(by.asks), std::move(by.ends));
-      return on_calls_ended(); // The workers may have nudged already.
-    }
     const lock_registry me{self_};
     threads_->report_to(
       [me](session_news n) { tell_anonymously(me, std::move(n)); },
@@ -105,74 +99,7 @@ private:
     count_idle(-1);
     if (work->has_rows())
       tell(self_, supervisor_, supervise{supervise::stage::calls_begin});
-    if (threads_)
-      threads_->serve(std::move(work));
-    else if (work->has_rows())
-      ask(std::move(work));
-    else
-      run_trip(std::move(work));
-  }
-
-  // -- an actor is the handler: trips and calls of its sessions ---------------
-
-  void run_trip(shared_work work) {
-    const bool claims = work->is_fresh()
-                        || (!draining_ && work->may_claim(steady_now(self_)));
-    if (claims && work->claims_in_turn() && std::exchange(is_claiming_, true))
-      turns_.push_back(std::move(work));
-    else
-      send_trip(std::move(work), claims);
-  }
-
-  void send_trip(shared_work work, bool claims) {
-    const auto& on = work->session();
-    tell(self_, on.on,
-         actors::run_trip{on.loan, work->next_trip(claims, steady_now(self_)),
-                          borrower{self_}});
-    trips_[on.loan] = std::move(work);
-  }
-
-  void on_done(trip_done& t) {
-    const auto found = trips_.extract(t.loan);
-    if (found.empty())
-      return;
-    trip request;
-    request.settlements = std::move(t.ends);
-    request.claim = t.claim;
-    auto work = std::move(found.mapped());
-    const bool again = work->on_trip(request, std::move(t.result),
-                                     steady_now(self_));
-    if (t.claim)
-      end_turn();
-    pass_on(work->news());
-    again ? run_trip(std::move(work)) : on_rest(std::move(work));
-  }
-
-  /// The rows of a claim are known; the next one may begin. Sessions that claim
-  /// no more need no turn.
-  void end_turn() {
-    for (is_claiming_ = false; !is_claiming_ && !turns_.empty();) {
-      auto next = std::move(turns_.front());
-      turns_.pop_front();
-      run_trip(std::move(next));
-    }
-  }
-
-  void ask(shared_work work) {
-    if (!work->begin())
-      return wait(std::move(work));
-    if (work->calls().empty())
-      return run_trip(std::move(work));
-    tell(self_, supervisor_, supervise{supervise::stage::calls_begin});
-    asked_.add(std::move(work));
-  }
-
-  void on_calls_ended() {
-    asked_.take_answers([this](shared_work work, bool is_last) {
-      pass_on(work->news());
-      if (is_last)
-        run_trip(std::move(work));
-    });
+    threads_->serve(std::move(work));
   }
 
   // -- a session rests --------------------------------------------------------
@@ -182,12 +109,10 @@ private:
   void on_rest(shared_work work) {
     if (!work->has_rows())
       give_up(*work);
-    else if (draining_) {
+    else if (draining_)
       give_back(std::move(work));
-    } else if (threads_)
-      wait(std::move(work));
     else
-      ask(std::move(work));
+      wait(std::move(work));
   }
 
   void give_up(session_work& work) {
@@ -253,7 +178,29 @@ private:
   /// The rows return as they were, and then their session does.
   void give_back(shared_work work) {
     work->release();
-    send_trip(std::move(work), false);
+    send_trip(std::move(work));
+  }
+
+  /// The session's actor runs it, since every worker may be stuck in a handler.
+  void send_trip(shared_work work) {
+    const auto& on = work->session();
+    tell(self_, on.on,
+         run_trip{on.loan, work->next_trip(false, steady_now(self_)),
+                  borrower{self_}});
+    trips_[on.loan] = std::move(work);
+  }
+
+  void on_done(trip_done& t) {
+    const auto found = trips_.extract(t.loan);
+    if (found.empty())
+      return;
+    trip request;
+    request.settlements = std::move(t.ends);
+    auto work = std::move(found.mapped());
+    const bool again = work->on_trip(request, std::move(t.result),
+                                     steady_now(self_));
+    pass_on(work->news());
+    again ? send_trip(std::move(work)) : on_rest(std::move(work));
   }
 
   void arm() {
@@ -291,8 +238,6 @@ private:
       tell(self_, pool_, withdraw{number, borrower{self_}});
     if (threads_)
       threads_->drain();
-    for (auto& work : asked_.take_line())
-      give_back(std::move(work));
     take_up();
     end_if_done();
   }
@@ -307,16 +252,13 @@ private:
   session_pool pool_;
   supervisor supervisor_;
   claimer claimer_;
-  std::shared_ptr<session_threads> threads_; ///< or else an actor is asked
-  asked_sessions asked_;
+  std::shared_ptr<session_threads> threads_;
   pause_causes pauses_;
   std::map<std::uint64_t, claim_order> orders_; ///< without a session
   std::map<loan_number, shared_work> trips_;    ///< under way
   std::optional<waiting_sessions> waiting_;
-  std::deque<shared_work> turns_; ///< to claim, where claims come in turn
-  std::uint32_t out_ = 0;         ///< sessions in hand
-  bool is_claiming_ = false;      ///< somebody has the turn
-  instant claims_at_{};           ///< when `arm_claim` wakes the claimer
+  std::uint32_t out_ = 0; ///< sessions in hand
+  instant claims_at_{};   ///< when `arm_claim` wakes the claimer
   bool ticking_ = false;
   bool draining_ = false;
 };

@@ -10,13 +10,10 @@ struct session_over {
   std::shared_ptr<session_work> work;
 };
 
-/// Who runs the handlers of a queue's sessions: threads of ours, or an actor of
-/// the host's that workers ask one row after another.
+/// The threads that serve a queue's sessions.
 struct serve_by {
   using local = void;
   std::shared_ptr<session_threads> threads;
-  std::shared_ptr<worker_line> asks{};
-  std::shared_ptr<call_ends> ends{}; ///< of what they asked
 };
 
 /// Owns the sessions whose rows are in work, and the workers that serve them;
@@ -26,9 +23,8 @@ using lock_registry
   = interface<caf::result<void>(serve_by), caf::result<void>(want),
               caf::result<void>(drain), caf::result<void>(lent),
               caf::result<void>(not_lent), caf::result<void>(trip_done),
-              caf::result<void>(calls_ended), caf::result<void>(session_news),
-              caf::result<void>(session_over), caf::result<void>(set_paused),
-              caf::result<void>(tick)>;
+              caf::result<void>(session_news), caf::result<void>(session_over),
+              caf::result<void>(set_paused), caf::result<void>(tick)>;
 
 /// Starts it. It waits for `serve_by`, and ends once it is told to drain and
 /// every session is back.

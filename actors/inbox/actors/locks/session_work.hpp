@@ -61,7 +61,7 @@ struct session_news {
 /// The rows of one session, which stays theirs from the claim to the commit:
 /// each trip settles those that have ended and claims the next. It decides and
 /// does nothing itself. Its owner runs the trips and calls the handlers: a
-/// thread, or the lock registry where an actor is the handler. One owner at a
+/// thread, or the lock registry while the rows wait or go back. One owner at a
 /// time.
 class session_work {
 public:

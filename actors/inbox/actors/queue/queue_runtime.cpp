@@ -247,14 +247,9 @@ void queue_runtime::serve_by_sessions(caf::actor_system& sys,
   parts_.claimer = spawn_claimer(sys, std::move(claims),
                                  caf::actor_cast<claim_carrier>(locks));
   parts_.source = untyped(locks);
-  serve_by by{.threads = workers.make_threads()};
-  parts_.workers = by.threads;
-  if (!by.threads) {
-    by.ends = std::make_shared<call_ends>(
-      [locks] { tell_anonymously(locks, calls_ended{}); });
-    parts_.workers = by.asks = workers.make_line(by.ends);
-  }
-  tell_anonymously(locks, std::move(by));
+  const auto threads = workers.make_threads();
+  parts_.workers = threads;
+  tell_anonymously(locks, serve_by{threads});
   claimers_ = {adopt(locks, "lock registry"), adopt(parts_.claimer, "claimer")};
 }
 

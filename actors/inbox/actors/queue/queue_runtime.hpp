@@ -25,7 +25,7 @@ class worker_factory;
 /// Workers that somebody else makes: a simulation, whose time is its own.
 struct own_workers {
   line_factory line;
-  /// For rows that keep their sessions; without it the line is asked for them.
+  /// For rows that keep their sessions; without it, threads call the line.
   std::function<std::shared_ptr<session_threads>()> threads;
   /// See `remote_workers::nodes`.
   std::function<std::vector<std::string>(std::string_view)> nodes{};

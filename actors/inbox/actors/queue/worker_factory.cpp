@@ -11,6 +11,22 @@
 
 namespace inbox::actors {
 
+namespace {
+
+/// Threads that only wait for an actor or an `async_handler`, which enforces
+/// the queue's timeout itself.
+class forwarding_threads final : public session_threads {
+public:
+  using session_threads::session_threads;
+
+  std::vector<shared_delivery> stop_older(instant /*begun*/,
+                                          stop_reason /*why*/) override {
+    return {};
+  }
+};
+
+} // namespace
+
 worker_factory::worker_factory(caf::actor_system& system,
                                const queue_settings& settings,
                                shared_call_path path,
@@ -105,11 +121,14 @@ worker_factory::make_line(std::shared_ptr<call_ends> ends) {
 }
 
 std::shared_ptr<session_threads> worker_factory::make_threads() {
-  if (const auto* own = std::get_if<own_workers>(&settings_.target))
-    return own->threads ? own->threads() : nullptr;
-  if (uses_line())
-    return nullptr;
-  return hire<session_threads>(function([] {}), queue_.workers,
+  if (const auto* own = std::get_if<own_workers>(&settings_.target);
+      own != nullptr && own->threads)
+    return own->threads();
+  auto call = function([] {});
+  if (remote_ && !path_->needs_function())
+    return hire<forwarding_threads>(std::move(call), queue_.workers,
+                                    settings_.clock);
+  return hire<session_threads>(std::move(call), queue_.workers,
                                settings_.clock);
 }
 

@@ -16,7 +16,7 @@ public:
   /// Workers that report the end of each call.
   std::shared_ptr<worker_line> make_line(std::shared_ptr<call_ends> ends);
 
-  /// Workers that keep their connections; null if `make_line` is to be used.
+  /// Workers that keep their connections from the claim to the commit.
   std::shared_ptr<session_threads> make_threads();
 
   /// The calls that threads make to another actor or process; null if there are

@@ -64,6 +64,9 @@ struct fake_session : session_log {
     return rows;
   }
 
+  /// For a worker that runs trips itself.
+  [[nodiscard]] connection& database() const { return *on_; }
+
   actors::session actor;
   /// Called with a claim's rows before its sender hears of its end.
   std::function<void(const claimed_rows&)> before_done;

@@ -8,19 +8,43 @@ using namespace inbox::actors;
 
 namespace {
 
-/// Workers that do nothing until the test says how their calls end.
-struct asked_rows : worker_line {
-  std::uint32_t room(std::uint32_t) const override { return most - running(); }
-  void run(std::vector<shared_delivery> rows) override {
-    calls.insert(calls.end(), rows.begin(), rows.end());
+using shared_work = std::shared_ptr<session_work>;
+
+/// Threads that do nothing until the test ends a trip or a call of theirs.
+struct stepped_threads : session_threads {
+  stepped_threads() : session_threads{handler{}, 0, {}} {}
+
+  void report_to(news_sink news, session_sink over) override {
+    on_news = std::move(news);
+    on_over = std::move(over);
   }
-  std::uint32_t running() const override {
-    return static_cast<std::uint32_t>(calls.size());
+  void serve(shared_work work) override {
+    if (work->has_rows())
+      begin(std::move(work));
+    else
+      trips.push_back(std::move(work));
   }
-  bool runs(delivery_number) const override { return false; }
-  std::vector<shared_delivery> abandon() override { return calls; }
-  std::vector<shared_delivery> calls;
-  std::uint32_t most = 8;
+  void drain() override { is_draining = true; }
+
+  void begin(shared_work work) {
+    if (work->has_rows() && !is_draining && work->begin())
+      calls.push_back(std::move(work));
+    else
+      on_over(std::move(work));
+  }
+
+  static shared_work take_oldest(std::deque<shared_work>& all) {
+    CAF_REQUIRE(!all.empty());
+    auto work = std::move(all.front());
+    all.pop_front();
+    return work;
+  }
+
+  news_sink on_news;
+  session_sink on_over;
+  std::deque<shared_work> trips; ///< wait for their next trip
+  std::deque<shared_work> calls; ///< wait for their handler
+  bool is_draining = false;
 };
 
 struct fixture : test::supervisor_log, test::actor_fixture {
@@ -35,7 +59,7 @@ struct fixture : test::supervisor_log, test::actor_fixture {
     claims = keep(spawn_recorder(sys, claim_ends));
     locks = keep(spawn_lock_registry(sys, rows, pool.actor,
                                      keep(spawn_recorder(sys, *this))));
-    send(locks, serve_by{{}, workers, ends});
+    send(locks, serve_by{workers});
   }
 
   void ask(std::uint64_t claim) { send(locks, want{{claim, 1}, claims}); }
@@ -44,15 +68,31 @@ struct fixture : test::supervisor_log, test::actor_fixture {
   void claim(test::fake_session& on) {
     ask(1);
     on.lend(pool.take(), 10);
-    on.finish();
+    finish_trip(on);
+  }
+
+  /// The worker that has waited longest runs its trip on this session.
+  void finish_trip(const test::fake_session& on) {
+    auto work = stepped_threads::take_oldest(workers->trips);
+    const bool may_claim = work->is_fresh()
+                           || (!workers->is_draining
+                               && work->may_claim(steady()));
+    const auto request = work->next_trip(may_claim, steady());
+    const bool again = work->on_trip(
+      request, on.database().run(request, wall()()), steady());
+    workers->on_news(work->news());
+    if (again)
+      workers->trips.push_back(std::move(work));
+    else
+      workers->begin(std::move(work));
+    messages();
   }
 
   /// The oldest of the calls ends.
   void answer(handled with) {
-    CAF_REQUIRE(!workers->calls.empty());
-    ends->put({workers->calls.front()->number(), std::move(with)});
-    workers->calls.erase(workers->calls.begin());
-    send(locks, calls_ended{});
+    auto work = stepped_threads::take_oldest(workers->calls);
+    work->answer({work->calls().at(0)->number(), std::move(with)});
+    workers->trips.push_back(std::move(work));
   }
 
   shared_statements of;
@@ -60,8 +100,8 @@ struct fixture : test::supervisor_log, test::actor_fixture {
   test::fake_pool pool;
   std::shared_ptr<session_work::settings> rows
     = std::make_shared<session_work::settings>();
-  std::shared_ptr<asked_rows> workers = std::make_shared<asked_rows>();
-  std::shared_ptr<call_ends> ends = std::make_shared<call_ends>([] {});
+  std::shared_ptr<stepped_threads> workers
+    = std::make_shared<stepped_threads>();
   claimer claims;
   lock_registry locks;
   test::claimer_log claim_ends;
@@ -70,19 +110,6 @@ struct fixture : test::supervisor_log, test::actor_fixture {
 } // namespace
 
 CAF_TEST_FIXTURE_SCOPE(lock_registry_tests, fixture)
-
-CAF_TEST(a nudge before the start does not swallow the later ones) {
-  int nudges = 0;
-  const auto early = std::make_shared<call_ends>([&nudges] { ++nudges; });
-  const auto other = keep(spawn_lock_registry(
-    sys, rows, pool.actor, keep(spawn_recorder(sys, *this))));
-  std::vector<call_end> none;
-  early->put(none, 0);
-  send(other, calls_ended{});
-  send(other, serve_by{{}, workers, early});
-  early->put(none, 0);
-  CAF_CHECK_EQUAL(nudges, 2);
-}
 
 CAF_TEST(each claim has a session of its own that its rows settle on) {
   table->insert_ids(1, 2);
@@ -93,13 +120,13 @@ CAF_TEST(each claim has a session of its own that its rows settle on) {
   CAF_REQUIRE_EQUAL(pool.borrows.size(), 2u);
   a.lend(pool.take(), 10);
   b.lend(pool.take(), 11);
-  a.finish();
-  b.finish();
+  finish_trip(a);
+  finish_trip(b);
   CAF_REQUIRE_EQUAL(workers->calls.size(), 2u);
   CAF_CHECK_EQUAL(claim_ends.counts.size(), 2u);
   answer(ack());
-  CAF_CHECK(b.waiting.empty());
-  a.finish(); // settles, and finds no more
+  CAF_CHECK_EQUAL(workers->trips.size(), 1u);
+  finish_trip(a); // settles, and finds no more
   CAF_REQUIRE_EQUAL(pool.returned.size(), 1u);
   CAF_CHECK_EQUAL(pool.returned[0].loan, 10u);
   CAF_REQUIRE_EQUAL(claim_ends.freed.size(), 1u);
@@ -123,7 +150,7 @@ CAF_TEST(a session that comes when the queue is paused goes back unused) {
   ask(1);
   send(locks, set_paused{true});
   on.lend(pool.take(), 10);
-  CAF_CHECK(on.waiting.empty());
+  CAF_CHECK(workers->trips.empty());
   CAF_CHECK_EQUAL(pool.returned.size(), 1u);
   CAF_REQUIRE_EQUAL(claim_ends.counts.size(), 1u);
   CAF_CHECK_EQUAL(claim_ends.counts[0].rows, 0u);
@@ -135,7 +162,7 @@ CAF_TEST(a session that is lost is told of and replaced) {
   claim(on);
   table->lose_next_commit(false);
   answer(ack());
-  on.finish();
+  finish_trip(on);
   CAF_CHECK_EQUAL(log.count("could not save the job's outcome"), 1u);
   CAF_CHECK(!pool.returned.back().usable);
   CAF_CHECK(claim_ends.freed.back().why.has_value());
@@ -147,7 +174,7 @@ CAF_TEST(C-132 a row waits with its session and others go on meanwhile) {
   test::fake_session on{*this, table};
   claim(on);
   answer(ack());
-  on.finish(); // not settled, and claimed again at once
+  finish_trip(on); // not settled, and claimed again at once
   CAF_CHECK(workers->calls.empty());
   CAF_CHECK(pool.returned.empty());
   CAF_CHECK_EQUAL(claim_ends.freed.size(), 1u);
@@ -166,7 +193,7 @@ CAF_TEST(a drain withdraws the claims without a session and answers them) {
   send(locks, not_lent{1, {errc::closed, "withdrawn"}});
   test::fake_session on{*this, table};
   on.lend(pool.borrows[1], 10);
-  CAF_CHECK(on.waiting.empty());
+  CAF_CHECK(workers->trips.empty());
   CAF_CHECK_EQUAL(pool.returned.size(), 1u);
   CAF_REQUIRE_EQUAL(claim_ends.counts.size(), 2u);
   CAF_CHECK_EQUAL(claim_ends.counts[0].rows + claim_ends.counts[1].rows, 0u);
@@ -178,14 +205,13 @@ CAF_TEST(C-294 rows in work settle normally after a drain) {
   claim(on);
   send(locks, drain{});
   answer(ack());
-  on.finish();
+  finish_trip(on);
   CAF_CHECK_EQUAL(table->audit().size(), 1u);
   CAF_CHECK_EQUAL(table->size(), 1u);
   CAF_CHECK_EQUAL(pool.returned.size(), 1u);
 }
 
 CAF_TEST(a drain gives back the rows that nobody was asked for) {
-  workers->most = 1;
   table->insert_ids(1, 2);
   test::fake_session a{*this, table};
   test::fake_session b{*this, table};
@@ -193,15 +219,15 @@ CAF_TEST(a drain gives back the rows that nobody was asked for) {
   ask(2);
   a.lend(pool.take(), 10);
   b.lend(pool.take(), 11);
-  a.finish();
-  b.finish();
-  CAF_REQUIRE_EQUAL(workers->calls.size(), 1u);
+  finish_trip(a);
   send(locks, drain{});
+  finish_trip(b);
+  CAF_REQUIRE_EQUAL(workers->calls.size(), 1u);
   b.finish();
   CAF_CHECK_EQUAL(pool.returned.size(), 1u);
   answer(ack());
   CAF_CHECK(workers->calls.empty());
-  a.finish();
+  finish_trip(a);
   CAF_CHECK_EQUAL(pool.returned.size(), 2u);
   CAF_CHECK_EQUAL(table->size(), 1u);
 }
@@ -214,9 +240,9 @@ CAF_TEST(a row that waits gives its session back when others need it) {
   ask(1);
   const auto loan = pool.take();
   send(loan.asks, lent{loan.ticket, 10, on.actor, {}, others});
-  on.finish();
+  finish_trip(on);
   answer(ack());
-  on.finish(); // not settled, and claimed again at once
+  finish_trip(on); // not settled, and claimed again at once
   advance(100ms);
   CAF_CHECK(on.waiting.empty());
   *others = 1;

@@ -5,8 +5,10 @@
 
 #include "inbox/actors/message.hpp"
 #include "inbox/actors/queue/queue_runtime.hpp"
+#include "inbox/actors/runtime/call_later.hpp"
 #include "inbox/test/actors.hpp"
 #include "inbox/test/slow_session.hpp"
+#include "timed_threads.hpp"
 
 namespace inbox::test {
 
@@ -45,6 +47,9 @@ struct queue_fixture : actor_fixture {
     queue_settings q;
     q.statements = of;
     q.target = actor_handler{spawn_handler()};
+    if (of->of().keeps_session())
+      q.target = own_workers{.line = {},
+                             .threads = [this] { return make_threads(); }};
     q.on_death = [this](const failure& why) { deaths.push_back(why); };
     q.clock = wall();
     q.log = log.sink();
@@ -78,8 +83,35 @@ struct queue_fixture : actor_fixture {
           open->at(over.timer).deliver(answers.at(over.timer).second);
           open->erase(over.timer);
           answers.erase(over.timer);
-        }};
+        },
+        [](const actors::call_later& due) { due.call(); }};
     });
+  }
+
+  /// Session workers that answer as `handle` says. Their timers end with the
+  /// handler actor.
+  std::shared_ptr<timed_threads> make_threads() {
+    const auto after = [this](duration wait, std::function<void()> then) {
+      actors::tell_anonymously_after(handler, wait,
+                                     actors::call_later{std::move(then)});
+    };
+    const auto call = [this, after](const delivery& job,
+                                    const std::function<void(outcome)>& reply) {
+      const auto m = message::of(job);
+      ++calls;
+      CAF_REQUIRE(running.insert(m.id).second);
+      const auto answer = handle(m);
+      after(answer.after, [this, id = m.id, reply, what = answer.what] {
+        running.erase(id);
+        reply(what);
+      });
+    };
+    return std::make_shared<timed_threads>(
+      of->of().settings.workers,
+      timed_threads::environment{.wall = wall(),
+                                 .steady = [this] { return steady(); },
+                                 .after = after,
+                                 .call = call});
   }
 
   void drain(bool at_once = false) {

@@ -10,6 +10,7 @@
 #include <caf/behavior.hpp>
 #include <caf/event_based_actor.hpp>
 
+#include "inbox/actors/async_handler.hpp"
 #include "inbox/actors/message.hpp"
 #include "inbox/actors/service.hpp"
 #include "inbox/test/eventually.hpp"
@@ -75,6 +76,23 @@ handled acknowledge(const delivery&, context&) {
 caf::behavior acknowledging() {
   return {[](const message&) -> outcome { return ack(); }};
 }
+
+/// Keeps its one job until the test replies.
+struct silent_handler : async_handler {
+  void start(std::vector<shared_delivery> jobs, async_reply to) override {
+    job = jobs.at(0)->number();
+    reply = std::move(to);
+    has_job = true;
+  }
+  void stop(const shared_delivery& /*job*/, stop_reason /*why*/) override {
+    was_stopped = true;
+  }
+
+  delivery_number job = 0;
+  async_reply reply;
+  std::atomic<bool> has_job{false};
+  std::atomic<bool> was_stopped{false};
+};
 
 failure refused_start(service& s) {
   return test::refusal(s.start());
@@ -218,6 +236,21 @@ CAF_TEST(work on a session gives up when none comes free in time) {
   CAF_CHECK(why.code() == errc::no_session);
   release.set_value();
   CAF_CHECK(first.get().has_value());
+}
+
+CAF_TEST(an asynchronous handler enforces the timeout itself under a row lock) {
+  setup with{form::row_lock};
+  with.queue.settings.timeout = 20ms;
+  with.table->insert_ids(1, 1);
+  const auto silent = std::make_shared<silent_handler>();
+  service s{with.over(), with.settings};
+  s.serve(with.queue, async_workers(silent));
+  CAF_REQUIRE(s.start().has_value());
+  CAF_REQUIRE(setup::eventually(s, [&] { return silent->has_job.load(); }));
+  CAF_REQUIRE(!s.wait(100ms));
+  CAF_CHECK(!silent->was_stopped);
+  (*silent->reply)({{.job = silent->job, .answer = ack()}});
+  CAF_CHECK(setup::eventually(s, [&] { return with.table->size() == 0; }));
 }
 
 CAF_TEST(B71 a hundred services come and go beside an actor system) {
