@@ -4,12 +4,16 @@
 
 namespace inbox::simulation {
 
-std::uint32_t virtual_line::running() const {
-  return static_cast<std::uint32_t>(calls_.size());
+std::vector<shared_delivery> virtual_line::running_jobs() const {
+  std::vector<shared_delivery> all;
+  for (const auto& [d, c] : calls_)
+    all.push_back(c.row);
+  return all;
 }
 
 std::uint32_t virtual_line::room(std::uint32_t line) const {
-  const auto most = workers_ - std::min(workers_, running()) + line;
+  const auto busy = static_cast<std::uint32_t>(calls_.size());
+  const auto most = workers_ - std::min(workers_, busy) + line;
   return most - std::min(most, static_cast<std::uint32_t>(line_.size()));
 }
 

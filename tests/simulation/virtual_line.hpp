@@ -25,8 +25,7 @@ public:
   std::uint32_t pace(duration) const override { return workers_; }
   std::vector<delivery_number> take_back() override;
 
-  std::uint32_t running() const override;
-  bool runs(delivery_number d) const override { return calls_.contains(d); }
+  std::vector<shared_delivery> running_jobs() const override;
   void stop(delivery_number d, stop_reason why) override;
   void stop_all(stop_reason why) override;
   std::vector<shared_delivery> stop_older(instant begun,

@@ -6,7 +6,6 @@
 #include <unordered_map>
 
 #include "inbox/actors/workers/call_path.hpp"
-#include "inbox/values/short_id.hpp"
 
 namespace inbox::actors {
 
@@ -194,22 +193,12 @@ std::vector<delivery_number> async_line::take_back() {
   return numbers;
 }
 
-std::uint32_t async_line::running() const {
+std::vector<shared_delivery> async_line::running_jobs() const {
   const std::lock_guard lock{calls_->mutex};
-  return static_cast<std::uint32_t>(calls_->running.size());
-}
-
-bool async_line::runs(delivery_number number) const {
-  const std::lock_guard lock{calls_->mutex};
-  return calls_->running.contains(number);
-}
-
-delivery_number async_line::find(std::string_view id) const {
-  const std::lock_guard lock{calls_->mutex};
+  std::vector<shared_delivery> jobs;
   for (const auto& [number, call] : calls_->running)
-    if (short_id(call.job->id()) == id)
-      return number;
-  return 0;
+    jobs.push_back(call.job);
+  return jobs;
 }
 
 void async_line::stop(delivery_number number, stop_reason why) {

@@ -41,9 +41,7 @@ public:
   std::uint32_t pace(duration within) const override;
   bool gathers() const override;
   std::vector<delivery_number> take_back() override;
-  std::uint32_t running() const override;
-  bool runs(delivery_number number) const override;
-  delivery_number find(std::string_view id) const override;
+  std::vector<shared_delivery> running_jobs() const override;
   void stop(delivery_number number, stop_reason why) override;
   void stop_all(stop_reason why) override;
   std::vector<shared_delivery> abandon() override;

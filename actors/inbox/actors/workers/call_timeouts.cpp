@@ -13,7 +13,12 @@ std::optional<duration> call_timeouts::watch() {
 std::optional<duration> call_timeouts::look(workers& all, instant now) {
   watching_ = false;
   const auto before = overdue_.size();
-  std::erase_if(overdue_, [&](const auto& o) { return !all.runs(o.first); });
+  if (before > 0) {
+    const auto earlier = std::exchange(overdue_, {});
+    for (const auto& job : all.running_jobs())
+      if (earlier.contains(job->number()))
+        overdue_.emplace(job->number(), job);
+  }
   const bool ended = overdue_.size() < before;
   for (const auto& d : all.stop_older(now - limit_, stop_reason::timed_out))
     if (overdue_.emplace(d->number(), d).second)
@@ -21,7 +26,7 @@ std::optional<duration> call_timeouts::look(workers& all, instant now) {
   if (ended || !overdue_.empty())
     count();
   const bool all_stuck = !overdue_.empty() && all.is_busy()
-                         && overdue_.size() >= all.running();
+                         && overdue_.size() >= all.running_jobs().size();
   if (all_stuck != stands_still_ && (all_stuck || ended))
     log_.stands_still(stands_still_ = all_stuck);
   return all.is_idle() ? std::nullopt : watch();

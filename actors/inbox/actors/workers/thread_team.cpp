@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "inbox/values/short_id.hpp"
-
 namespace inbox::actors {
 
 void worker_place::begin(instant now) {
@@ -21,29 +19,12 @@ bool worker_place::stop(delivery_number d) {
   return ours && ++stopped >= rows.size();
 }
 
-std::uint32_t thread_team::running() const {
+std::vector<shared_delivery> thread_team::running_jobs() const {
   const std::lock_guard lock{mutex_};
-  std::size_t all = 0;
+  std::vector<shared_delivery> jobs;
   for (const auto& p : places_)
-    all += p.rows.size();
-  return static_cast<std::uint32_t>(all);
-}
-
-bool thread_team::runs(delivery_number d) const {
-  const std::lock_guard lock{mutex_};
-  return std::ranges::any_of(places_, [d](const worker_place& p) {
-    return std::ranges::any_of(p.rows,
-                               [d](const auto& r) { return r->number() == d; });
-  });
-}
-
-delivery_number thread_team::find(std::string_view id) const {
-  const std::lock_guard lock{mutex_};
-  for (const auto& p : places_)
-    for (const auto& d : p.rows)
-      if (short_id(d->id()) == id)
-        return d->number();
-  return 0;
+    jobs.insert(jobs.end(), p.rows.begin(), p.rows.end());
+  return jobs;
 }
 
 /// Asks the calls that `which` picks to end; their callbacks run without the

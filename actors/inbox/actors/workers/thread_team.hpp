@@ -45,9 +45,7 @@ public:
   void start(const std::shared_ptr<thread_team>& self);
 
   std::optional<failure> trouble() const override { return trouble_; }
-  std::uint32_t running() const override;
-  bool runs(delivery_number d) const override;
-  delivery_number find(std::string_view id) const override;
+  std::vector<shared_delivery> running_jobs() const override;
   void stop(delivery_number d, stop_reason why) override;
   void stop_all(stop_reason why) override;
   std::vector<shared_delivery> stop_older(instant begun,

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -7,6 +8,7 @@
 #include <vector>
 
 #include "inbox/delivery/handler.hpp"
+#include "inbox/values/short_id.hpp"
 
 namespace inbox::actors {
 
@@ -23,14 +25,20 @@ public:
   virtual std::optional<failure> trouble() const { return {}; }
 
   /// Deliveries whose call runs.
-  virtual std::uint32_t running() const = 0;
+  virtual std::vector<shared_delivery> running_jobs() const = 0;
 
   /// Whether this one's call runs.
-  virtual bool runs(delivery_number d) const = 0;
+  bool runs(delivery_number d) const {
+    const auto jobs = running_jobs();
+    return std::ranges::find(jobs, d, &delivery::number) != jobs.end();
+  }
 
   /// The delivery of that row whose call runs; zero when none does.
   /// @param id as `short_id` writes it.
-  virtual delivery_number find([[maybe_unused]] std::string_view id) const {
+  delivery_number find(std::string_view id) const {
+    for (const auto& job : running_jobs())
+      if (short_id(job->id()) == id)
+        return job->number();
     return 0;
   }
 
@@ -38,7 +46,7 @@ public:
   virtual bool is_busy() const = 0;
 
   /// Whether no call runs, nor will before somebody claims.
-  virtual bool is_idle() const { return running() == 0; }
+  virtual bool is_idle() const { return running_jobs().empty(); }
 
   /// Workers that take their next row by themselves take none from now on.
   virtual void drain() {}

@@ -1,7 +1,6 @@
 #include "inbox/actors/workflow/workflow_workers.hpp"
 
 #include "inbox/commit/job_channel.hpp"
-#include "inbox/values/short_id.hpp"
 
 namespace inbox::actors {
 
@@ -226,22 +225,12 @@ bool workflow_workers::is_busy() const {
   return busy_ == settings_.threads;
 }
 
-std::uint32_t workflow_workers::running() const {
+std::vector<shared_delivery> workflow_workers::running_jobs() const {
   const std::lock_guard lock{mutex_};
-  return static_cast<std::uint32_t>(running_.size());
-}
-
-bool workflow_workers::runs(delivery_number job) const {
-  const std::lock_guard lock{mutex_};
-  return running_.contains(job);
-}
-
-delivery_number workflow_workers::find(std::string_view id) const {
-  const std::lock_guard lock{mutex_};
+  std::vector<shared_delivery> jobs;
   for (const auto& [number, current] : running_)
-    if (short_id(current->job->id()) == id)
-      return number;
-  return 0;
+    jobs.push_back(current->job);
+  return jobs;
 }
 
 /// Stop callbacks run without the lock.

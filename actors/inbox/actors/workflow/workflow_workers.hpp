@@ -35,9 +35,7 @@ public:
   bool gathers() const override;
   void drain() override;
   bool is_busy() const override;
-  std::uint32_t running() const override;
-  bool runs(delivery_number job) const override;
-  delivery_number find(std::string_view id) const override;
+  std::vector<shared_delivery> running_jobs() const override;
   void stop(delivery_number job, stop_reason why) override;
   void stop_all(stop_reason why) override;
   std::vector<shared_delivery> stop_older(instant begun,

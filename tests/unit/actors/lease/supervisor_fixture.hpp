@@ -21,18 +21,11 @@ struct fake_workers : actors::worker_line {
     }
   }
   void on_end(delivery_number) override { ++free; }
-  std::uint32_t running() const override {
-    return static_cast<std::uint32_t>(calls.size());
-  }
-  bool runs(delivery_number d) const override {
-    return std::ranges::any_of(
-      calls, [d](const call& c) { return c.row->number() == d; });
-  }
-  delivery_number find(std::string_view id) const override {
+  std::vector<shared_delivery> running_jobs() const override {
+    std::vector<shared_delivery> all;
     for (const auto& c : calls)
-      if (c.row->id().to_display() == id)
-        return c.row->number();
-    return 0;
+      all.push_back(c.row);
+    return all;
   }
   std::vector<delivery_number> take_back() override {
     std::vector<delivery_number> all;

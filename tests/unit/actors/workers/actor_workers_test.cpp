@@ -235,7 +235,7 @@ CAF_TEST(without a time-out an actor may take as long as it likes) {
 CAF_TEST(B71 an actor that never answers is abandoned and not heard again) {
   serve_silently(1min);
   call(1);
-  CAF_CHECK_EQUAL(front->running(), 1u);
+  CAF_CHECK_EQUAL(front->running_jobs().size(), 1u);
   CAF_REQUIRE_EQUAL(front->abandon().size(), 1u);
   advance(2min);
   CAF_REQUIRE_EQUAL(ends.size(), 1u);

@@ -31,7 +31,7 @@ CAF_TEST(a batch is asked to end once none of its rows is held) {
   CAF_CHECK_EQUAL(workers->find("2"), 0u);
   workers->stop(1, stop_reason::lease_lost);
   CAF_CHECK(got.seen.empty());
-  CAF_CHECK_EQUAL(workers->running(), 2u);
+  CAF_CHECK_EQUAL(workers->running_jobs().size(), 2u);
   workers->stop(2, stop_reason::lease_lost);
   CAF_REQUIRE(got.wait_for(2));
   CAF_CHECK(got.seen[0].asked == stop_reason::lease_lost);

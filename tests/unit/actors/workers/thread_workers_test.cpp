@@ -42,7 +42,7 @@ CAF_TEST(a slow call keeps nobody but itself) {
     2, 1, got.out);
   workers->run(rows_of(1, 50));
   CAF_REQUIRE(got.wait_for(49));
-  CAF_CHECK_EQUAL(workers->running(), 1u);
+  CAF_CHECK_EQUAL(workers->running_jobs().size(), 1u);
   CAF_CHECK_EQUAL(workers->room(0), 1u);
   release.open();
   CAF_REQUIRE(got.wait_for(50));
