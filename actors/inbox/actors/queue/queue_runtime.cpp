@@ -7,9 +7,10 @@
 #include "inbox/actors/locks/lock_registry.hpp"
 #include "inbox/actors/queue/step_sender.hpp"
 #include "inbox/actors/queue/worker_factory.hpp"
+#include "inbox/actors/runtime/call_later.hpp"
+#include "inbox/actors/runtime/spawn_function.hpp"
 #include "inbox/actors/workers/actor_workers.hpp"
 #include "inbox/actors/workflow/message_meter.hpp"
-#include "inbox/actors/workflow/step_timer.hpp"
 #include "inbox/commit/job_channel.hpp"
 #include "inbox/replay/run_loader.hpp"
 #include "inbox/store/claims/record_runs.hpp"
@@ -52,6 +53,14 @@ std::shared_ptr<message_meter> install_meter(queue_settings& settings) {
       log(entry);
     };
   return settings.meter;
+}
+
+/// Tells steps that their time-out has passed.
+auto spawn_step_timer(caf::actor_system& system) {
+  using timer = interface<caf::result<void>(call_later)>;
+  return spawn_function(system, []() -> timer::behavior_type {
+    return {[](const call_later& due) { due.call(); }};
+  });
 }
 
 template <class Actor>
@@ -111,9 +120,12 @@ queue_runtime::queue_runtime(caf::actor_system& sys, queue_settings settings,
   if (const auto channel = of().channel)
     channel->wake_by(settings.on_added);
   if (of().runs_workflows) {
-    const step_timer timer{sys};
-    adopt(timer.actor(), "step timer");
-    settings.stop_after = std::bind_front(&step_timer::stop_after, timer);
+    const auto timer = adopt(spawn_step_timer(sys), "step timer");
+    settings.stop_after = [timer](duration timeout, std::stop_source step) {
+      tell_anonymously_after(
+        timer, std::min(timeout, max_delay),
+        call_later{[step]() mutable { step.request_stop(); }});
+    };
   }
   worker_factory workers{sys, settings,
                          std::make_shared<const call_path>(call_path::parts{

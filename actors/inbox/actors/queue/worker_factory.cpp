@@ -100,7 +100,7 @@ handler_call worker_factory::function(std::function<void()> on_capacity) {
 
 std::shared_ptr<worker_line>
 worker_factory::make_line(std::shared_ptr<call_ends> ends) {
-  if (uses_line())
+  if (line_ && !path_->needs_function())
     return line_(path_->before(std::move(ends), settings_.statements->of()));
   auto call = function([ends] {
     std::vector<call_end> none;

@@ -34,7 +34,6 @@ private:
   void take(const own_workers& workers) { take_remote(workers.line); }
   void take_remote(line_factory line);
 
-  bool uses_line() const { return line_ && !path_->needs_function(); }
   handler_call function(std::function<void()> on_capacity);
 
   caf::actor_system& system_;
