@@ -96,7 +96,6 @@ inbox_library(actors
     inbox/actors/workers/call_ends.cpp
     inbox/actors/workers/call_path.cpp
     inbox/actors/workers/call_timeouts.cpp
-    inbox/actors/workers/follow_up_layers.cpp
     inbox/actors/workers/handler_pool.cpp
     inbox/actors/workers/key_limits.cpp
     inbox/actors/workers/log_queue.cpp

@@ -2,11 +2,40 @@
 
 #include <algorithm>
 
-#include "inbox/actors/workers/follow_up_layers.hpp"
+#include "inbox/commit/job_channel.hpp"
+#include "inbox/commit/publish_layers.hpp"
 #include "inbox/decisions/job_history.hpp"
 #include "inbox/values/trace.hpp"
 
 namespace inbox::actors {
+
+namespace {
+
+// These pass the messages among an outcome's follow-ups through the service's
+// publish layers. Layers are user code, so this happens before the outcome
+// reaches an actor of the engine.
+
+/// Runs the layers on the handler's thread, and within its trace.
+handler with_publish_layers(handler inner) {
+  return [inner = std::move(inner)](const delivery& job, context& about) {
+    auto answer = inner(job, about);
+    pass_publish_layers(answer, job.of());
+    return answer;
+  };
+}
+
+/// Runs the layers on the batch handler's thread.
+batch_handler with_publish_layers(batch_handler inner) {
+  inner.call = [call = inner](auto jobs, const auto& signal) {
+    auto answers = call(jobs, signal);
+    for (auto& answer : answers)
+      pass_publish_layers(answer, jobs.front()->of());
+    return answers;
+  };
+  return inner;
+}
+
+} // namespace
 
 bool call_path::needs_function() const noexcept {
   return parts_.limits || parts_.trace || !parts_.layers.empty()
@@ -87,9 +116,26 @@ batch_handler call_path::around_batch(const batch_handler& inner) const {
     }};
 }
 
+/// These handlers have no thread, so the layers run on that of `after`.
 std::shared_ptr<call_ends> call_path::before(std::shared_ptr<call_ends> ends,
                                              const subscription& queue) const {
-  return with_publish_layers(std::move(ends), queue, parts_.after);
+  const auto routes = job_channel::routes_of(queue);
+  if (!routes || routes->layers.empty())
+    return ends;
+  return std::make_shared<call_ends>(
+    call_ends::forwarder{[ends = std::move(ends), layers = routes->layers,
+                          thread = parts_.after](std::vector<call_end>& ended) {
+      std::vector<call_end> plain;
+      for (auto& end : ended)
+        if (carries_follow_ups(end.answer))
+          thread->run([ends, layers, end = std::move(end)]() mutable {
+            pass_publish_layers(end.answer, layers);
+            ends->put(std::move(end));
+          });
+        else
+          plain.push_back(std::move(end));
+      ends->put(plain, 0);
+    }});
 }
 
 bool call_path::has_expired(const delivery& job) const {
