@@ -151,15 +151,11 @@ expected<bool> write_row(session& on, prepared_queue& with, const settlement& s,
                          time_point now) {
   const auto& set = with.set();
   bool is_hit = true;
-  const value_view id[] = {s.id.view()};
+  const auto row = sql::write_of(s);
+  const auto values = sql::bindings_for(
+    row, {&row.id, 1}, {.of = set.of(), .now = now, .bounds = with.bounds()});
   for (const auto& text : set.at(s.what)) {
-    const auto done = on.run(text, {.of = set.of(),
-                                    .now = now,
-                                    .ids = id,
-                                    .held = s.held ? &*s.held : nullptr,
-                                    .delay = s.delay,
-                                    .error = s.error,
-                                    .bounds = with.bounds()});
+    const auto done = on.run(text, values);
     if (!done)
       return tl::make_unexpected(done.error());
     // A statement of the service's own may change other rows than this one, or

@@ -102,15 +102,10 @@ private:
           return tl::make_unexpected(undone.error());
       steps.push_back(on_.command(sql::after_handler(what)));
     }
-    const auto& first = request_.settlements.front();
-    const value_view id[] = {first.id.view()};
+    const auto first = sql::write_of(request_.settlements.front());
     const auto added = request_.settlements.size() == 1
-                         ? add_event(steps, on_, set_, first.what,
-                                     {.what = first.what,
-                                      .id = id[0],
-                                      .delay = first.delay,
-                                      .error = first.error},
-                                     id, now_)
+                         ? add_event(steps, on_, set_, first.what, first,
+                                     {&first.id, 1}, now_)
                          : add_batches(steps);
     if (!added)
       return tl::make_unexpected(added.error());

@@ -151,19 +151,13 @@ expected<void> commit_result(const segment_result& came) {
 expected<bool> write_row(session& on, const statement_set& set,
                          const settlement& s, time_point now,
                          std::string_view opened_by) {
-  const value_view id[] = {s.id.view()};
+  const auto row = sql::write_of(s);
   segment steps;
   if (!opened_by.empty()
       || (!on.in_transaction() && on.deferred.empty()
           && !set.at(s.what).empty()))
     add_opening(steps, on, opened_by);
-  if (auto added = add_steps(steps, on, set.at(s.what),
-                             {.of = set.of(),
-                              .now = now,
-                              .ids = id,
-                              .held = s.held ? &*s.held : nullptr,
-                              .delay = s.delay,
-                              .error = s.error});
+  if (auto added = add_event(steps, on, set, s.what, row, {&row.id, 1}, now);
       !added)
     return tl::make_unexpected(added.error());
   if (steps.empty())

@@ -11,11 +11,6 @@ namespace {
 
 using how = settled::how;
 
-row_write write_of(const settlement& s, settled& answer) {
-  answer.delivery = s.delivery;
-  return {s.what, s.id, s.held ? &*s.held : nullptr, s.delay, &answer, s.error};
-}
-
 } // namespace
 
 failure of_event(failure why, const statement_set& set, event what) {
@@ -111,8 +106,10 @@ std::vector<row_write> writes_of(std::span<const settlement> rows,
   to.resize(rows.size());
   std::vector<row_write> items;
   items.reserve(rows.size());
-  for (std::size_t i = 0; i < rows.size(); ++i)
-    items.push_back(write_of(rows[i], to[i]));
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    to[i].delivery = rows[i].delivery;
+    items.push_back(write_of(rows[i], &to[i]));
+  }
   return items;
 }
 

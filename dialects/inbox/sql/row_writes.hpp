@@ -16,6 +16,11 @@ struct row_write {
   std::string_view error{}; ///< why the delivery failed
 };
 
+/// The write that a settlement asks for. It refers to the settlement.
+inline row_write write_of(const settlement& s, settled* answer = nullptr) {
+  return {s.what, s.id, s.held ? &*s.held : nullptr, s.delay, answer, s.error};
+}
+
 /// Rows that one run of a statement takes. They differ only in their ids.
 struct statement_batch {
   std::vector<row_write> rows;

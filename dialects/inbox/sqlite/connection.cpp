@@ -221,13 +221,10 @@ trip_result connection::run_parts(const trip& request, time_point now) {
       [&](const settlement& s) {
         return served_.of(*file_, request.statements)
           .and_then([&](prepared_queue* with) {
-            const value_view id[] = {s.id.view()};
-            const sql::bindings row{.of = set.of(),
-                                    .now = now_for(set.description(), now),
-                                    .ids = id,
-                                    .held = s.held ? &*s.held : nullptr,
-                                    .delay = s.delay,
-                                    .error = s.error};
+            const auto job = sql::write_of(s);
+            const auto row = sql::bindings_for(
+              job, {&job.id, 1},
+              {.of = set.of(), .now = now_for(set.description(), now)});
             row_events events{*file_, *with};
             return s.what == event::held ? events.is_held(row)
                                          : events.settle(s.what, row);
