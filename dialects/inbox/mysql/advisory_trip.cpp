@@ -40,11 +40,11 @@ private:
   /// Stops at a statement that finds no row, since the others would not find it
   /// either.
   expected<shared_rows> read_once(const keyed_call& call) {
-    sql::bindings with{.of = set_.of(),
-                       .now = now_,
-                       .key = call.key,
-                       .bounds = with_.bounds(),
-                       .skipped = call.skipped};
+    bindings with{.of = set_.of(),
+                  .now = now_,
+                  .key = call.key,
+                  .bounds = with_.bounds(),
+                  .skipped = call.skipped};
     const auto id = call.id ? call.id->view() : value_view{};
     if (call.id)
       with.ids = {&id, 1};

@@ -26,11 +26,11 @@ std::size_t list_size(std::size_t ids) noexcept {
   return ids;
 }
 
-std::vector<value_view> bind(const statement& s, const sql::bindings& with) {
+std::vector<value_view> bind(const statement& s, const bindings& with) {
   std::vector<value_view> values;
   for (const auto& p : s.params) {
     if (p.what != placeholder::meaning::ids) {
-      values.push_back(sql::value_of(p, with).value_or(value_view{}));
+      values.push_back(inbox::value_of(p, with).value_or(value_view{}));
       continue;
     }
     values.insert(values.end(), with.ids.begin(), with.ids.end());

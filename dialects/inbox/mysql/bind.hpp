@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "inbox/sql/bindings.hpp"
+#include "inbox/statements/bindings.hpp"
 
 namespace inbox::mysql {
 
@@ -14,7 +14,7 @@ std::size_t list_size(std::size_t ids) noexcept;
 
 /// The values of a statement in the order of its placeholders. The last id of a
 /// list is repeated until the list is long enough.
-std::vector<value_view> bind(const statement& s, const sql::bindings& what);
+std::vector<value_view> bind(const statement& s, const bindings& what);
 
 /// A value as an SQL literal, which means the same in every sql_mode.
 std::string literal_of(const value_view& v);

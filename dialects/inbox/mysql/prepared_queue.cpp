@@ -116,7 +116,7 @@ expected<void> prepared_queue::read_times(link& on) {
                         "with ALTER TABLE .. MODIFY "
                       + name);
     if (const auto digits = rows->at(i, 2).as_integer())
-      bounds_.due_step = sql::step_of(*digits);
+      bounds_.due_step = step_of(*digits);
   }
   return {};
 }

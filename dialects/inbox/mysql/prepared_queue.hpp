@@ -41,7 +41,7 @@ public:
 
   /// The column of a claim's result that counts attempts.
   const std::optional<count_column>& counts() const noexcept { return counts_; }
-  const sql::column_bounds& bounds() const noexcept { return bounds_; }
+  const column_bounds& bounds() const noexcept { return bounds_; }
   /// See `find_ack_of_many`.
   const std::optional<statement>& ack_of_many() const noexcept {
     return ack_of_many_;
@@ -61,7 +61,7 @@ private:
   std::map<std::uint32_t, key_claim> by_key_;
   statement turn_claim_;
   std::optional<count_column> counts_;
-  sql::column_bounds bounds_;
+  column_bounds bounds_;
   std::optional<statement> ack_of_many_;
 };
 

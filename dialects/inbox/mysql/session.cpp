@@ -32,8 +32,7 @@ shared_rows keep(const row_set& all, const std::vector<value_view>& ids,
 /// Writes the lease into rows that are locked. A trigger may take it out again.
 /// @returns the rows that have the lease.
 expected<claimed_rows> write_leases(session& on, prepared_queue& with,
-                                    claimed_rows claimed,
-                                    sql::bindings values) {
+                                    claimed_rows claimed, bindings values) {
   const auto texts = with.set().at(event::acquire);
   const auto ids = sql::column_of(*claimed.rows, 0); // they come first (C-001)
   values.ids = ids;
@@ -71,7 +70,7 @@ expected<bool> take_turn(session& on, const statement_set& set) {
 } // namespace
 
 expected<answer> run_key_claim(session& on, const key_claim& claim,
-                               const sql::bindings& values,
+                               const bindings& values,
                                const std::optional<count_column>& counts,
                                bool skips_keyless) {
   auto found = on.run(claim.window, values, counts);
@@ -115,7 +114,7 @@ session::queue_of(const shared_statements& statements) {
   return &queues.emplace(statements, std::move(*made)).first->second;
 }
 
-expected<answer> session::run(const statement& s, const sql::bindings& with,
+expected<answer> session::run(const statement& s, const bindings& with,
                               const std::optional<count_column>& counts) {
   auto text = sql::spread(s, list_size(with.ids.size()));
   if (previews_claim)
@@ -190,8 +189,7 @@ expected<claimed_rows> fetch_rows(session& on, prepared_queue& with,
 namespace {
 
 expected<answer> run_turns(session& on, const prepared_queue& with,
-                           std::span<const key_turn> turns,
-                           sql::bindings values) {
+                           std::span<const key_turn> turns, bindings values) {
   // Keys that the collation takes for one select the same jobs.
   std::set<std::string> ids;
   const auto id_column
@@ -215,7 +213,7 @@ expected<answer> run_turns(session& on, const prepared_queue& with,
 }
 
 expected<answer> select_jobs(session& on, const prepared_queue& with,
-                             const claim_order& order, sql::bindings values) {
+                             const claim_order& order, bindings values) {
   using enum claim_variant;
   const auto variant = variant_of(with.set(), order);
   if (variant == turns)
@@ -259,14 +257,14 @@ expected<claimed_rows> claim_rows(session& on, prepared_queue& with,
                                   const claim_order& order, time_point now) {
   const auto& set = with.set();
   const auto& text = with.claim(order.limit);
-  const sql::bindings values{.of = set.of(),
-                             .now = now,
-                             .lease_end = lease_end(now, set.of()),
-                             .limit = order.limit,
-                             .since = order.since,
-                             .bounds = with.bounds(),
-                             .start = order.start.get(),
-                             .skipped = order.skipped.get()};
+  const bindings values{.of = set.of(),
+                        .now = now,
+                        .lease_end = lease_end(now, set.of()),
+                        .limit = order.limit,
+                        .since = order.since,
+                        .bounds = with.bounds(),
+                        .start = order.start.get(),
+                        .skipped = order.skipped.get()};
   const auto has_turn = take_turn(on, set);
   if (!has_turn)
     return tl::make_unexpected(has_turn.error());

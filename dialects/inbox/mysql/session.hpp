@@ -32,7 +32,7 @@ struct session {
   /// Runs a statement with these values. It is prepared again when the server
   /// has forgotten it.
   /// @param counts the column of a claim's result that counts attempts.
-  expected<answer> run(const statement& s, const sql::bindings& with,
+  expected<answer> run(const statement& s, const bindings& with,
                        const std::optional<count_column>& counts = {});
 };
 
@@ -41,7 +41,7 @@ using conflict_retries = sql::conflict_retries<session>;
 /// Runs the statements of a claim by key that are needed.
 /// @returns the rows of the statement that found most.
 expected<answer> run_key_claim(session& on, const key_claim& claim,
-                               const sql::bindings& values,
+                               const bindings& values,
                                const std::optional<count_column>& counts,
                                bool skips_keyless = false);
 

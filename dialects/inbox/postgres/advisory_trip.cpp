@@ -58,8 +58,7 @@ public:
 private:
   /// Runs the statements of an event in one transaction. When the server gave
   /// it up for the sake of others, it is run again.
-  expected<segment_result> run(std::span<const statement> texts,
-                               sql::bindings with,
+  expected<segment_result> run(std::span<const statement> texts, bindings with,
                                const std::optional<value_view>& id) {
     if (id)
       with.ids = {&*id, 1};

@@ -65,7 +65,7 @@ expected<void> check_column(const table& of, column_role role, Oid type) {
 } // namespace
 
 expected<arguments> bind(const statement& s, const prepared& how,
-                         const sql::bindings& what,
+                         const bindings& what,
                          std::pmr::memory_resource* room) {
   if (s.params.size() != how.parameters.size())
     return refuse(errc::statement,
@@ -76,7 +76,8 @@ expected<arguments> bind(const statement& s, const prepared& how,
   for (std::size_t i = 0; i < s.params.size(); ++i) {
     const auto type = how.parameters[i];
     const bool is_list = s.params[i].what == meaning::ids;
-    const auto one = is_list ? std::nullopt : sql::value_of(s.params[i], what);
+    const auto one = is_list ? std::nullopt
+                             : inbox::value_of(s.params[i], what);
     if (!is_list && !one)
       return refuse(errc::statement,
                     "nothing to bind as \""

@@ -4,7 +4,7 @@
 
 #include "inbox/postgres/prepared.hpp"
 #include "inbox/postgres/wire.hpp"
-#include "inbox/sql/bindings.hpp"
+#include "inbox/statements/bindings.hpp"
 
 namespace inbox::postgres {
 
@@ -14,7 +14,7 @@ namespace inbox::postgres {
 ///          server wants, and `errc::statement` when there is no value for a
 ///          placeholder.
 expected<arguments>
-bind(const statement& s, const prepared& how, const sql::bindings& what,
+bind(const statement& s, const prepared& how, const bindings& what,
      std::pmr::memory_resource* room = std::pmr::get_default_resource());
 
 /// Checks that the server's types can hold what the placeholders and the

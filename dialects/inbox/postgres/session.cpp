@@ -16,7 +16,7 @@ namespace inbox::postgres {
 namespace {
 
 expected<void> bind_once(segment& to, session& on, const statement& s,
-                         const sql::bindings& with) {
+                         const bindings& with) {
   const auto how = on.known(s.text);
   if (!how)
     return tl::make_unexpected(how.error());
@@ -33,7 +33,7 @@ expected<void> bind_once(segment& to, session& on, const statement& s,
 
 /// A value that does not fit may belong to a column that has been widened.
 expected<void> bind_step(segment& to, session& on, const statement& s,
-                         const sql::bindings& with) {
+                         const bindings& with) {
   auto added = bind_once(to, on, s, with);
   if (added || added.error().code() != errc::wrong_type)
     return added;
@@ -75,7 +75,7 @@ duration due_step(session& on, const statement_set& set, event what) {
   const auto& columns = (*how)->columns;
   const auto at = std::ranges::find(columns, due->name) - columns.begin();
   return at < std::ssize(columns)
-           ? sql::step_of((*how)->modifiers[static_cast<std::size_t>(at)])
+           ? step_of((*how)->modifiers[static_cast<std::size_t>(at)])
            : duration{1};
 }
 
@@ -99,7 +99,7 @@ bool conflict_retries::forget(const segment& steps) {
 }
 
 expected<void> add_step(segment& to, session& on, const statement& s,
-                        const sql::bindings& with) {
+                        const bindings& with) {
   if (!with.error.empty() && !on.is_utf8) {
     const auto error = to_ascii(with.error);
     auto ascii = with;
@@ -111,7 +111,7 @@ expected<void> add_step(segment& to, session& on, const statement& s,
 
 expected<void> add_steps(segment& to, session& on,
                          std::span<const statement> texts,
-                         const sql::bindings& with) {
+                         const bindings& with) {
   for (const auto& text : texts)
     if (auto added = add_step(to, on, text, with); !added)
       return added;
@@ -262,15 +262,15 @@ expected<segment> claim_steps(session& on, const trip& request, time_point now,
   const auto after = order.after ? order.after->view() : value_view{};
   const auto arrays = order.turns ? arrays_of_turns(*order.turns)
                                   : std::vector<value>{};
-  const sql::bindings with{.of = set.of(),
-                           .now = now,
-                           .lease_end = lease_end(now, set.of()),
-                           .limit = order.limit,
-                           .since = order.since,
-                           .ids = {&after, order.after ? 1U : 0U},
-                           .start = order.start.get(),
-                           .turn = arrays,
-                           .skipped = order.skipped.get()};
+  const bindings with{.of = set.of(),
+                      .now = now,
+                      .lease_end = lease_end(now, set.of()),
+                      .limit = order.limit,
+                      .since = order.since,
+                      .ids = {&after, order.after ? 1U : 0U},
+                      .start = order.start.get(),
+                      .turn = arrays,
+                      .skipped = order.skipped.get()};
   if (auto added = add_steps(steps, on, set.at(event::guard), with); !added)
     return tl::make_unexpected(added.error());
   const auto& claim = maybe_waiting(on, set.of(), claim_text(on, set, order),

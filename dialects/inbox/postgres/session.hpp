@@ -3,10 +3,10 @@
 #include "inbox/postgres/deferred_steps.hpp"
 #include "inbox/postgres/partitioned_claims.hpp"
 #include "inbox/postgres/pipeline.hpp"
-#include "inbox/sql/bindings.hpp"
 #include "inbox/sql/conflict_retries.hpp"
 #include "inbox/sql/keyed_trip.hpp"
 #include "inbox/sql/row_writes.hpp"
+#include "inbox/statements/bindings.hpp"
 #include "inbox/statements/driver.hpp"
 
 namespace inbox::postgres {
@@ -101,10 +101,10 @@ private:
 /// Adds a statement with its values to a segment. They use the segment's
 /// memory.
 expected<void> add_step(segment& to, session& on, const statement& s,
-                        const sql::bindings& with);
+                        const bindings& with);
 expected<void> add_steps(segment& to, session& on,
                          std::span<const statement> texts,
-                         const sql::bindings& with);
+                         const bindings& with);
 
 /// Adds the statements of an event for rows that have the values of `lead`.
 expected<void> add_event(segment& to, session& on, const statement_set& set,

@@ -1,6 +1,6 @@
 #include "inbox/sql/examine.hpp"
 
-#include "inbox/sql/bindings.hpp"
+#include "inbox/statements/bindings.hpp"
 
 namespace inbox::sql {
 

@@ -2,7 +2,7 @@
 
 #include <vector>
 
-#include "inbox/sql/bindings.hpp"
+#include "inbox/statements/bindings.hpp"
 
 namespace inbox::sql {
 

@@ -77,8 +77,7 @@ void sort_by_due_time(row_set::builder& rows, const table& t) {
 }
 
 /// Whether the selected row's lease has ended within the last `grace`.
-bool is_in_grace(const prepared& row, const sql::bindings& values,
-                 duration grace) {
+bool is_in_grace(const prepared& row, const bindings& values, duration grace) {
   if (grace == duration::zero())
     return false;
   const auto lease = place_of(values.of.description, column_role::locked_until);
@@ -88,10 +87,9 @@ bool is_in_grace(const prepared& row, const sql::bindings& values,
 
 /// Adds what `select` finds, until there are `limit` rows.
 /// @param keys null where rows have no keys to take.
-expected<void> read_selected(ready_statement& select,
-                             const sql::bindings& values, std::size_t limit,
-                             duration grace, session_keys* keys,
-                             row_set::builder& rows) {
+expected<void> read_selected(ready_statement& select, const bindings& values,
+                             std::size_t limit, duration grace,
+                             session_keys* keys, row_set::builder& rows) {
   const auto& t = values.of.description;
   auto& from = select.text;
   auto done = select.bind(values);
@@ -142,7 +140,7 @@ value_view typed(const table_column& c, const prepared& from, int n) {
   return stored;
 }
 
-expected<selected_rows> select_rows(prepared_queue& with, sql::bindings values,
+expected<selected_rows> select_rows(prepared_queue& with, bindings values,
                                     const claim_order& order,
                                     session_keys& keys) {
   const auto& t = with.description();

@@ -18,18 +18,18 @@ std::optional<std::size_t> place_of(const table& t, column_role role);
 /// Selects rows in claim order.
 /// @param keys in the advisory form takes the key of each row. A row whose key
 ///        somebody holds is passed over.
-expected<selected_rows> select_rows(prepared_queue& with, sql::bindings values,
+expected<selected_rows> select_rows(prepared_queue& with, bindings values,
                                     const claim_order& order,
                                     session_keys& keys);
 
 /// Runs a claim of the service's own, which writes the lease itself.
 /// @returns what it gave back, with its own names for the columns.
-expected<claimed_rows> take_rows(prepared_queue& with, sql::bindings values,
+expected<claimed_rows> take_rows(prepared_queue& with, bindings values,
                                  const claim_order& order);
 
 /// Reads the rows whose ids a claim took, in the transaction that took them.
 expected<claimed_rows> fetch_rows(open_file& in, prepared_queue& with,
-                                  sql::bindings values, claimed_rows taken);
+                                  bindings values, claimed_rows taken);
 
 /// Checks that a claim and a fetch of the service's own give back what is
 /// needed.

@@ -20,7 +20,7 @@ value_view as_described(const table& t, std::string_view name,
   return c == columns.end() ? from.at(n) : typed(*c, from, n);
 }
 
-expected<shared_rows> run(ready_statement& s, const sql::bindings& values,
+expected<shared_rows> run(ready_statement& s, const bindings& values,
                           const table& t) {
   if (auto bound = s.bind(values); !bound)
     return tl::make_unexpected(bound.error());
@@ -40,7 +40,7 @@ tl::unexpected<failure> at(event what, const failure& why) {
 
 } // namespace
 
-expected<claimed_rows> take_rows(prepared_queue& with, sql::bindings values,
+expected<claimed_rows> take_rows(prepared_queue& with, bindings values,
                                  const claim_order& order) {
   values.limit = order.limit;
   auto rows = run(with.claim(order).select, values, with.description());
@@ -50,7 +50,7 @@ expected<claimed_rows> take_rows(prepared_queue& with, sql::bindings values,
 }
 
 expected<claimed_rows> fetch_rows(open_file& in, prepared_queue& with,
-                                  sql::bindings values, claimed_rows taken) {
+                                  bindings values, claimed_rows taken) {
   if (with.set().query_of<rows_query>(event::fetch))
     return sql::call_fetch(with.set(), std::move(taken), [&in] {
       return std::make_unique<database_client>(in);

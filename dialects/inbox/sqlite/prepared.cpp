@@ -100,7 +100,7 @@ expected<std::uint64_t> prepared::run() {
 ready_statement::ready_statement(prepared t, const statement& meaning)
   : text{std::move(t)}, meaning_{&meaning}, bound_(meaning.params.size()) {}
 
-expected<void> ready_statement::bind(const sql::bindings& with) {
+expected<void> ready_statement::bind(const bindings& with) {
   int n = 1;
   for (std::size_t at = 0; at < bound_.size(); ++at) {
     if (meaning_->params[at].what != placeholder::meaning::ids) {
@@ -118,14 +118,14 @@ expected<void> ready_statement::bind(const sql::bindings& with) {
 /// The names of a subscription never change, and lie at the same place for as
 /// long as this lives.
 expected<void> ready_statement::bind_one(std::size_t at, int n,
-                                         const sql::bindings& with) {
+                                         const bindings& with) {
   using enum placeholder::meaning;
   const auto what = meaning_->params[at].what;
   const bool is_name = what == group || what == destination;
   if (is_name && bound_[at])
     return {};
   const auto v
-    = sql::value_of(meaning_->params[at], with).value_or(value_view{});
+    = inbox::value_of(meaning_->params[at], with).value_or(value_view{});
   if (const auto t = v.as_time())
     return bind_time(at, n, *t);
   auto bound = text.bind(n, v);

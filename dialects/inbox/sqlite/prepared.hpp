@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "inbox/sql/bindings.hpp"
 #include "inbox/sqlite/open_file.hpp"
+#include "inbox/statements/bindings.hpp"
 
 namespace inbox::sqlite {
 
@@ -90,12 +90,12 @@ public:
   /// @param meaning outlives this.
   ready_statement(prepared text, const statement& meaning);
 
-  expected<void> bind(const sql::bindings& with);
+  expected<void> bind(const bindings& with);
 
   prepared text;
 
 private:
-  expected<void> bind_one(std::size_t at, int n, const sql::bindings& with);
+  expected<void> bind_one(std::size_t at, int n, const bindings& with);
   expected<void> bind_time(std::size_t at, int n, time_point t);
 
   const statement* meaning_;

@@ -21,7 +21,7 @@ auto row_events::all_or_none(Steps steps) -> decltype(steps()) {
   return done;
 }
 
-expected<std::uint64_t> row_events::run(event e, const sql::bindings& row) {
+expected<std::uint64_t> row_events::run(event e, const bindings& row) {
   const auto texts = with_.at(e);
   if (texts.empty())
     return refuse(errc::missing_role, "the table has no column for it");
@@ -30,13 +30,13 @@ expected<std::uint64_t> row_events::run(event e, const sql::bindings& row) {
   return all_or_none([&] { return run_each(e, row); });
 }
 
-expected<bool> row_events::settle(event e, const sql::bindings& row) {
+expected<bool> row_events::settle(event e, const bindings& row) {
   if (!with_.set().checks_hold(e))
     return settle_guarded(e, row);
   return run(e, row).map([](auto changed) { return changed > 0; });
 }
 
-expected<bool> row_events::settle_guarded(event e, const sql::bindings& row) {
+expected<bool> row_events::settle_guarded(event e, const bindings& row) {
   // A row that is held by its key has no lease to look at.
   auto held = with_.at(event::held).empty() ? true : is_held(row);
   if (!held || !*held)
@@ -48,7 +48,7 @@ expected<bool> row_events::settle_guarded(event e, const sql::bindings& row) {
   return done.map([](auto) { return true; });
 }
 
-expected<bool> row_events::is_held(const sql::bindings& row) {
+expected<bool> row_events::is_held(const bindings& row) {
   const auto texts = with_.at(event::held);
   if (texts.empty())
     return refuse(errc::missing_role, "the table has no lease to read back");
@@ -59,7 +59,7 @@ expected<bool> row_events::is_held(const sql::bindings& row) {
 }
 
 expected<std::size_t>
-row_events::run_at_once(event e, sql::bindings row, std::size_t rows,
+row_events::run_at_once(event e, bindings row, std::size_t rows,
                         const std::function<value_view(std::size_t)>& id_of) {
   std::array<value_view, most_at_once> ids;
   auto* many = has_odd_row_ ? nullptr : with_.at_once(e);
@@ -81,8 +81,7 @@ row_events::run_at_once(event e, sql::bindings row, std::size_t rows,
   return at;
 }
 
-expected<std::uint64_t> row_events::run_each(event e,
-                                             const sql::bindings& row) {
+expected<std::uint64_t> row_events::run_each(event e, const bindings& row) {
   std::uint64_t changed = 0;
   for (auto& s : with_.at(e)) {
     auto done = s.bind(row).and_then([&] { return s.text.run(); });

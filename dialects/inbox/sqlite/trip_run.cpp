@@ -22,7 +22,7 @@ shared_rows rows_taken(row_set::builder rows, const std::vector<bool>& taken) {
 
 } // namespace
 
-sql::bindings trip_run::bound() const {
+bindings trip_run::bound() const {
   const auto& s = set().of();
   return {.of = s,
           .now = now_,
@@ -270,7 +270,7 @@ expected<shared_rows> trip_run::acquire(selected_rows found) {
 }
 
 /// Nothing is written into a row that has no lease and counts no attempts.
-expected<std::uint64_t> trip_run::acquire_one(const sql::bindings& row) {
+expected<std::uint64_t> trip_run::acquire_one(const bindings& row) {
   if (with_.at(event::acquire).empty())
     return 1;
   return events_.run(event::acquire, row);

@@ -81,13 +81,13 @@ private:
   /// Takes the rows of a claim. Those that have changed meanwhile, or may not
   /// be changed, are left out.
   expected<shared_rows> acquire(selected_rows found);
-  expected<std::uint64_t> acquire_one(const sql::bindings& row);
+  expected<std::uint64_t> acquire_one(const bindings& row);
 
   /// Notes the failure of a row as its answer, unless the transaction has ended
   /// with it.
   expected<void> note(settled& into, failure why);
 
-  sql::bindings bound() const;
+  bindings bound() const;
   const statement_set& set() const { return with_.set(); }
   bool is_leased() const { return set().description().kind() == form::lease; }
 
