@@ -11,7 +11,6 @@
 #include "inbox/mysql/surveyor.hpp"
 #include "inbox/sql/detail/spoken_dialect.hpp"
 #include "inbox/sql/session_locks.hpp"
-#include "inbox/statements/schema_locks.hpp"
 
 namespace inbox::mysql {
 
@@ -61,7 +60,6 @@ std::string unlock(std::int64_t number) {
 class database final : public inbox::database,
                        public standard_schemas,
                        public online_changes,
-                       public schema_locks,
                        public surveyor {
 public:
   database(address where, session_settings settings,

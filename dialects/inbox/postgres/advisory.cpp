@@ -63,7 +63,7 @@ statement candidates(const inbox::dialect& speaks, const subscription& s,
   else
     due_rows(w, t, what, names, {.each = " OFFSET 0", .all = ""}, from::start);
   w.text(") AS found");
-  if (skips_locked && dialect::is_citus(speaks))
+  if (skips_locked && speaks.is_for_citus())
     w.text(" WHERE hashtextextended(" + speaks.quote(key_name)
            + ", 0) NOT IN (SELECT unnest(NULLIF(current_setting("
              "'inbox.held_keys', true), '')::bigint[]))");
@@ -104,7 +104,7 @@ void put_advisory(statement_set& to, const inbox::dialect& speaks) {
   sql::put_claims(to, [&](std::uint32_t limit, from) {
     return candidates(speaks, to.of(), limit, skips_locked);
   });
-  if (skips_locked && dialect::is_citus(speaks))
+  if (skips_locked && speaks.is_for_citus())
     to.put(event::guard, {note_held_keys()});
   to.put_acquire({take(speaks, t)});
   to.put(event::lock, {on_bound_key("pg_try_advisory_lock")});

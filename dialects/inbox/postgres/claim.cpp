@@ -182,7 +182,7 @@ fragment now(const table& t) {
 fragment next_attempt(const inbox::dialect& speaks, const table& t) {
   // Citus refuses pg_column_size here, so a column of unknown size stops at the
   // first maximum that it meets.
-  if (dialect::is_citus(speaks))
+  if (speaks.is_for_citus())
     return sql::next_attempt(
       t, expression(t.find(column_role::attempt),
                     is_standard_table(t)
@@ -200,7 +200,7 @@ fragment next_attempt(const inbox::dialect& speaks, const table& t) {
 statement lease_claim(const inbox::dialect& speaks, const table& t,
                       std::uint32_t limit, from begin) {
   // The rows of a shard have another tableoid than their table.
-  if (dialect::is_citus(speaks))
+  if (speaks.is_for_citus())
     return lease_claim_of(speaks, t, [&](writer& to) {
       due_rows(to, t, {named(&t.id())}, {named(&t.id())}, locking(limit),
                begin);

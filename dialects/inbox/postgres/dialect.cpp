@@ -76,7 +76,7 @@ constexpr history_style history_lines{
 
 /// In a write, Citus lets only immutable functions read a column.
 history_style history_of(const inbox::dialect& speaks) {
-  if (!dialect::is_citus(speaks))
+  if (!speaks.is_for_citus())
     return history_lines;
   return {.begin = "right((COALESCE(",
           .behind_old = ", '')",

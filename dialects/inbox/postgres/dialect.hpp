@@ -1,20 +1,20 @@
 #pragma once
 
 #include "inbox/sql/common_dialect.hpp"
-#include "inbox/statements/citus_option.hpp"
 
 namespace inbox::postgres {
 
 /// The statements of Postgres. In the lease form a settlement takes an array of
 /// ids that share a lease, and answers the ids of the rows that it changed. In
 /// the row lock form it takes one id, in the transaction of the claim.
-class dialect : public sql::common_dialect, public citus_option {
+class dialect : public sql::common_dialect {
 public:
   dialect() = default;
   /// @param for_citus avoids what Citus cannot run on a distributed schema. The
   ///        statements are also correct for other tables.
-  explicit dialect(bool for_citus) : citus_option{for_citus} {}
+  explicit dialect(bool for_citus) : is_for_citus_{for_citus} {}
 
+  bool is_for_citus() const noexcept override { return is_for_citus_; }
   std::string_view name() const noexcept override { return "postgres"; }
   std::string quote(std::string_view identifier) const override;
   std::string placeholder(std::size_t n) const override;
@@ -67,6 +67,8 @@ public:
 
 private:
   [[nodiscard]] sql::inspection inspect(const subscription& s) const override;
+
+  bool is_for_citus_ = false;
 };
 
 } // namespace inbox::postgres

@@ -112,7 +112,7 @@ expected<plan> explain(const check_context& p, const statement& claim) {
 }
 
 findings check_claim(const check_context& p) {
-  if (dialect::is_citus(p.speaks)) // the plan is made on the table's node
+  if (p.speaks.is_for_citus()) // the plan is made on the table's node
     return find_unusable_indexes(p, "");
   const auto seen
     = p.speaks.build(without_key_order(p.of)).and_then([&](const auto& set) {
@@ -247,7 +247,7 @@ findings dialect::diagnose(inbox::connection& link,
     check_fillfactor(p), check_settlements(p), look_at_announcements(p)});
   all.append_range(check_times(p));
   all.append_range(check_side_tables(p));
-  if (is_citus(*this))
+  if (is_for_citus())
     all.append_range(check_citus_ids(p));
   all.append_range(check_hazards(p, s.description.name()));
   if (const auto dead = s.dead_letter_table())

@@ -10,7 +10,6 @@
 #include "inbox/postgres/standard_schema.hpp"
 #include "inbox/postgres/surveyor.hpp"
 #include "inbox/sql/detail/spoken_dialect.hpp"
-#include "inbox/statements/sharded_schemas.hpp"
 
 namespace inbox::postgres {
 
@@ -32,8 +31,7 @@ std::string unlock(std::int64_t number) {
 class database final : public inbox::database,
                        public standard_schemas,
                        public online_changes,
-                       public surveyor,
-                       public sharded_schemas {
+                       public surveyor {
 public:
   database(address where, const pool_settings& how,
            const std::optional<dialect_words>& speaks)
@@ -49,8 +47,8 @@ public:
     return cluster_->is_found() ? *citus_dialect_ : *dialect_;
   }
 
-  bool is_distributed(const std::string& schema) const override {
-    return cluster_->is_distributed(schema);
+  std::string shard_of(const table_name& table) const override {
+    return cluster_->is_distributed(table.schema()) ? table.schema() : "";
   }
 
   std::unique_ptr<inbox::connection> connect() const override {

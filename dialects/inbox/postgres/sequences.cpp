@@ -128,7 +128,7 @@ expected<std::vector<sequence_lag>>
 online_changes::find_sequence_lags(inbox::connection& link,
                                    const inbox::dialect& speaks,
                                    const numbered_table& table) const {
-  if (dialect::is_citus(speaks)) // each node has its own range of ids
+  if (speaks.is_for_citus()) // each node has its own range of ids
     return {};
   const std::array names{
     value{speaks.quote_table(table.name)}, value{table.id_column},

@@ -286,7 +286,7 @@ expected<table_facts> look_at(const check_context& p, const table_name& which) {
     return tl::make_unexpected(hazards.error());
   table_facts facts{stored_columns_in(*columns->rows),
                     table_judge{*told->rows, which, use}.judge()};
-  if (use.is_queue && dialect::is_citus(p.speaks)) {
+  if (use.is_queue && p.speaks.is_for_citus()) {
     const auto placement = check_citus_placement(p);
     if (!placement)
       return tl::make_unexpected(placement.error());
@@ -296,7 +296,7 @@ expected<table_facts> look_at(const check_context& p, const table_name& which) {
   // On Citus no rows are read, because the table's node may be down.
   if (use.is_queue && is_healthy(facts.found))
     std::ranges::move(
-      check_first_attempt(p, facts.columns, !dialect::is_citus(p.speaks)),
+      check_first_attempt(p, facts.columns, !p.speaks.is_for_citus()),
       std::back_inserter(facts.found));
   // The service may not use those tables, so only the doctor reports errors.
   if (use.is_queue

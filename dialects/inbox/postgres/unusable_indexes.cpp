@@ -51,7 +51,7 @@ bool covers_unfinished_jobs(const sql::check_context& context,
                             const stored_index& index,
                             const table_column* not_null) {
   // Citus plans on another node, without the setting below.
-  if (index.predicate.empty() || dialect::is_citus(context.speaks))
+  if (index.predicate.empty() || context.speaks.is_for_citus())
     return true;
   const auto& queue_table = context.of.description;
   sql::writer query{context.speaks};

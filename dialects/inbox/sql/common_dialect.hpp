@@ -1,14 +1,13 @@
 #pragma once
 
 #include "inbox/sql/records.hpp"
-#include "inbox/statements/key_indexes.hpp"
 
 namespace inbox::sql {
 
 struct inspection;
 
 /// A base of dialects, with the statements that all databases write alike.
-class common_dialect : public dialect, public key_index_source {
+class common_dialect : public dialect {
 public:
   [[nodiscard]] expected<request_key_statements>
   request_keys(const table& jobs, std::size_t keys) const override;

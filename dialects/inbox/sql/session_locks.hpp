@@ -4,7 +4,6 @@
 #include <string>
 
 #include "inbox/statements/driver.hpp"
-#include "inbox/statements/interruptible.hpp"
 
 namespace inbox::sql {
 
@@ -18,7 +17,7 @@ struct lock_words {
 };
 
 /// Locks of a server's session, which has nothing else to do.
-class session_locks : public number_locks, public interruptible {
+class session_locks : public number_locks {
 public:
   /// @param on a session that is not open yet.
   session_locks(std::unique_ptr<connection> on, lock_words words)

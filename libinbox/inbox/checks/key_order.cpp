@@ -1,6 +1,5 @@
 #include "inbox/checks/key_order.hpp"
 
-#include "inbox/statements/key_indexes.hpp"
 #include "inbox/statements/key_turn.hpp"
 
 namespace inbox {
@@ -88,10 +87,7 @@ findings check_key_indexes(connection& link, const dialect& speaks,
   findings all;
   if (takes_turns(queue))
     check_turn_index(link, speaks, queue, all);
-  const auto* source = dynamic_cast<const key_index_source*>(&speaks);
-  if (source == nullptr)
-    return all;
-  for (const auto& index : source->key_indexes(queue)) {
+  for (const auto& index : speaks.key_indexes(queue)) {
     const auto found = link.execute(index.find, {});
     if (!found)
       all.push_back(

@@ -269,6 +269,16 @@ public:
   /// `?` the list. The list is one text with "|~|" around each id. Binary ids
   /// are "x" and lower-case hex. Empty if claims cannot leave out jobs.
   virtual std::string_view skip_condition() const noexcept { return {}; }
+
+  /// The indexes that the queue's claims need beside `claim_index`. Empty
+  /// unless the queue is ordered by key.
+  virtual std::vector<index_advice> key_indexes(const subscription&) const {
+    return {};
+  }
+
+  /// Whether statements must avoid what Citus cannot run on a distributed
+  /// schema.
+  virtual bool is_for_citus() const noexcept { return false; }
 };
 
 } // namespace inbox

@@ -209,6 +209,14 @@ public:
   /// How long every login has been refused; zero if logins are not being
   /// refused. An unreachable server does not count.
   virtual duration logins_refused_for() const { return {}; }
+
+  /// The same server, with `locks()` that belong to this schema. Null if its
+  /// locks do not depend on the schema that it connects to.
+  virtual shared_database connecting_to(const std::string&) const { return {}; }
+
+  /// The table's schema if that is on a node which can fail apart from the
+  /// others, as the newest connection saw it. Otherwise empty.
+  virtual std::string shard_of(const table_name&) const { return {}; }
 };
 
 } // namespace inbox

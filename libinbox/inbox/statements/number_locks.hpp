@@ -28,6 +28,9 @@ public:
 
   /// True once nothing is locked any more, since the session has ended.
   virtual bool is_lost() const noexcept { return false; }
+
+  /// Ends a call that waits for a server, and the connection. Any thread.
+  virtual void interrupt() noexcept {}
 };
 
 } // namespace inbox

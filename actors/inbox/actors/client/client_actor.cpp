@@ -5,7 +5,6 @@
 #include "inbox/actors/caf_error.hpp"
 #include "inbox/actors/runtime/caf_lifetime.hpp"
 #include "inbox/actors/runtime/spawn_function.hpp"
-#include "inbox/statements/sharded_schemas.hpp"
 
 namespace inbox::actors {
 
@@ -16,7 +15,7 @@ client_actor::for_queue(const pool& source, expected<subscription> queue) {
               pool{.to = tl::make_unexpected(queue.error())}),
             nullptr};
   const auto shard = source.to
-                       ? shard_of(**source.to, queue->description.name())
+                       ? (*source.to)->shard_of(queue->description.name())
                        : "";
   return {std::make_shared<client_actor>(source, shard),
           std::make_shared<const subscription>(std::move(*queue))};

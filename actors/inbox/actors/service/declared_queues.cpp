@@ -4,7 +4,6 @@
 
 #include "inbox/actors/service/startup.hpp"
 #include "inbox/commit/job_channel.hpp"
-#include "inbox/statements/sharded_schemas.hpp"
 
 namespace inbox::actors {
 
@@ -97,8 +96,8 @@ std::string declared_queues::served_name(const subscription& queue) const {
   const auto& served = (*first)->description.name();
   const bool is_elsewhere = served.schema().empty() || table.schema().empty()
                               ? pool_.to
-                                  && shard_of(**pool_.to, served)
-                                       != shard_of(**pool_.to, table)
+                                  && (*pool_.to)->shard_of(served)
+                                       != (*pool_.to)->shard_of(table)
                               : served.schema() != table.schema();
   const auto name = name_with_table(queue);
   return is_elsewhere || find(name) ? name : queue.name;

@@ -1,6 +1,5 @@
 #include "inbox/actors/sessions/shard_pools.hpp"
 
-#include "inbox/statements/sharded_schemas.hpp"
 #include "inbox/store/resolved_table.hpp"
 
 namespace inbox::actors {
@@ -41,7 +40,7 @@ expected<void> shard_pools::split(const database& source,
 void shard_pools::open_shards(const database& source,
                               const tables_by_schema& tables) {
   for (const auto& [schema, table] : tables)
-    if (!is_split_ && !shard_of(source, table).empty())
+    if (!is_split_ && !source.shard_of(table).empty())
       shards_.emplace(schema, std::make_shared<connection_pool>());
   is_split_ = !shards_.empty();
   for (const auto& [schema, pool] : shards_)

@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "inbox/actors/sessions/dedicated_connection.hpp"
-#include "inbox/statements/interruptible.hpp"
 
 namespace inbox::actors {
 
@@ -30,9 +29,8 @@ public:
   bool is_lost() const noexcept override { return locks().is_lost(); }
   void interrupt() noexcept override {
     is_interrupted_ = true;
-    if (auto* remote = locks_ ? dynamic_cast<interruptible*>(locks_->get())
-                              : nullptr)
-      remote->interrupt();
+    if (locks_)
+      locks().interrupt();
   }
   bool is_interrupted() const noexcept { return is_interrupted_; }
 

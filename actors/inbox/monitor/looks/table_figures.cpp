@@ -1,7 +1,6 @@
 #include "inbox/monitor/looks/table_figures.hpp"
 
 #include "inbox/admin/admin.hpp"
-#include "inbox/statements/sharded_schemas.hpp"
 #include "inbox/store/durable/mail_view.hpp"
 #include "inbox/values/utf8.hpp"
 
@@ -18,8 +17,7 @@ table_figures::table_figures(const std::vector<service_table>& tables,
   using place = std::pair<const database*, std::string>;
   std::map<place, std::vector<const service_table*>> places;
   for (const auto& t : tables)
-    places[{t.in.get(), shard_of(*t.in, t.of.description.name())}].push_back(
-      &t);
+    places[{t.in.get(), t.in->shard_of(t.of.description.name())}].push_back(&t);
   const std::lock_guard lock{mutex_}; // the first loops run during this one
   for (const auto& [where, together] : places) {
     std::vector<look_loop::look> all;
@@ -94,7 +92,7 @@ void table_figures::add_vacuum(const service_table& table,
 void table_figures::forget(const database* in, const std::string& shard,
                            const failure& why) {
   const auto is_in_shard = [&](const subscription& queue) {
-    return shard_of(*in, queue.description.name()) == shard;
+    return in->shard_of(queue.description.name()) == shard;
   };
   const std::lock_guard lock{mutex_};
   holders_.erase(in);

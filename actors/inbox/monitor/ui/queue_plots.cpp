@@ -5,7 +5,6 @@
 #include "inbox/admin/admin.hpp"
 #include "inbox/admin/doctor/recent_expiry.hpp"
 #include "inbox/monitor/ui/actor_views.hpp"
-#include "inbox/statements/sharded_schemas.hpp"
 #include "inbox/store/durable/mail_view.hpp"
 #include "inbox/store/jobs/jobs.hpp"
 #include "inbox/store/pause.hpp"
@@ -107,7 +106,7 @@ std::vector<look_loop::look>
 queue_plots::first_looks(std::vector<job_counter> queues) {
   std::vector<look_loop::look> all;
   for (auto& counter : queues) {
-    const auto shard = shard_of(*where_, counter.queue().description.name());
+    const auto shard = where_->shard_of(counter.queue().description.name());
     add(std::move(counter), shard.empty() ? all : shard_looks_[shard]);
   }
   const bool has_queues = !all.empty();

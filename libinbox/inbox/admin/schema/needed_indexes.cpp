@@ -1,6 +1,5 @@
 #include "inbox/admin/schema/needed_indexes.hpp"
 
-#include "inbox/statements/key_indexes.hpp"
 #include "inbox/statements/key_turn.hpp"
 #include "inbox/statements/online_changes.hpp"
 #include "inbox/store/schema/migrations.hpp"
@@ -65,8 +64,7 @@ std::vector<needed_index> needed_indexes(const database& target,
   const auto& sql = target.speaks();
   if (is_standard_table(jobs) || is_standard_outbox(jobs))
     return indexes_in_ddl(target, queue);
-  const auto* keys = dynamic_cast<const key_index_source*>(&sql);
-  auto advised = keys ? keys->key_indexes(queue) : std::vector<index_advice>{};
+  auto advised = sql.key_indexes(queue);
   if (auto claims = sql.claim_index(jobs))
     advised.insert(advised.begin(), std::move(*claims));
   std::vector<needed_index> all;

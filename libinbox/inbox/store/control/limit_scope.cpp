@@ -1,6 +1,5 @@
 #include "inbox/store/control/limit_scope.hpp"
 
-#include "inbox/statements/schema_locks.hpp"
 #include "inbox/store/resolved_table.hpp"
 
 namespace inbox {
@@ -18,9 +17,9 @@ expected<limit_scope> find_limit_scope(connection& link,
                             && table.lock_name != table.name.name();
   if (queue_table.qualified() != table.lock_name && !is_ambiguous)
     scope.table_names.push_back(queue_table.qualified());
-  const auto* by_schema = dynamic_cast<const schema_locks*>(source.get());
-  if (by_schema && !queue_table.schema().empty())
-    scope.database = by_schema->connecting_to(queue_table.schema());
+  if (!queue_table.schema().empty())
+    if (auto by_schema = source->connecting_to(queue_table.schema()))
+      scope.database = std::move(by_schema);
   return scope;
 }
 

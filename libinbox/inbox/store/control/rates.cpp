@@ -4,7 +4,6 @@
 #include <bit>
 #include <map>
 
-#include "inbox/statements/citus_option.hpp"
 #include "inbox/statements/conditions.hpp"
 #include "inbox/store/column_arrays.hpp"
 #include "inbox/store/key_match.hpp"
@@ -112,7 +111,7 @@ expected<std::vector<row>> swap_rates(const executor& tables,
                                       const sql::fragment& ending) {
   const std::string head = insert_rates;
   // Citus cannot bind a value in the ON CONFLICT of an INSERT ... SELECT.
-  if (tables.traits().has_arrays && !citus_option::is_citus(tables.sql))
+  if (tables.traits().has_arrays && !tables.sql.is_for_citus())
     return tables.rows(
       head + " SELECT * FROM unnest(?)? RETURNING id, stamp, free_at",
       {column_arrays("iiiiit", values), ending});
