@@ -4,7 +4,6 @@
 #include "inbox/mysql/portable_sql.hpp"
 #include "inbox/mysql/product.hpp"
 #include "inbox/sql/common_dialect.hpp"
-#include "inbox/statements/exact_text.hpp"
 
 namespace inbox::mysql {
 
@@ -19,7 +18,7 @@ std::string claim_index_name(const table& t);
 /// The statements of MySQL and MariaDB. In the lease form a settlement takes a
 /// list of ids that share a lease. In the row lock form it takes one id, in the
 /// transaction of the claim.
-class dialect : public sql::common_dialect, public sql::collated_text {
+class dialect : public sql::common_dialect {
 public:
   explicit dialect(product of) noexcept : of_{of} {}
 
@@ -27,9 +26,6 @@ public:
   std::string_view name() const noexcept override { return "mysql"; }
   std::string quote(std::string_view identifier) const override;
   std::string placeholder(std::size_t n) const override;
-  std::string_view exact_form() const noexcept override {
-    return "CAST(CONVERT($ USING utf8mb4) AS BINARY)";
-  }
 
   /// @returns `errc::unsupported_fifo`, `errc::unsupported_form`,
   ///          `errc::unsupported_opening`, `errc::identifier_too_long` or, for

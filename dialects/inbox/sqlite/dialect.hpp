@@ -3,21 +3,17 @@
 #include <optional>
 
 #include "inbox/sql/common_dialect.hpp"
-#include "inbox/statements/exact_text.hpp"
 
 namespace inbox::sqlite {
 
 /// The statements of SQLite, which serve the lease form and the advisory form.
 /// A claim is a SELECT and the `acquire` of its rows, in one BEGIN IMMEDIATE.
 /// The placeholder in a list of ids stands for one id or for many.
-class dialect : public sql::common_dialect, public sql::collated_text {
+class dialect : public sql::common_dialect {
 public:
   std::string_view name() const noexcept override { return "sqlite"; }
   std::string quote(std::string_view identifier) const override;
   std::string placeholder(std::size_t n) const override;
-  std::string_view exact_form() const noexcept override {
-    return "$ COLLATE BINARY";
-  }
 
   /// @returns `errc::unsupported_fifo`, `errc::unsupported_opening`, or
   ///          `errc::unsupported_form` for row locks, which SQLite does not

@@ -4,18 +4,10 @@
 
 namespace inbox::sql {
 
-namespace {
-
-const collated_text* collation_rules(const writer& out) {
-  return dynamic_cast<const collated_text*>(&out.speaks());
-}
-
-} // namespace
-
 fragment exact_text(const table_column* column, std::string_view prefix) {
   return [column, prefix](writer& out) {
-    if (const auto* rules = collation_rules(out))
-      out.text(prefix).put(expression(column, rules->exact_form()));
+    if (const auto form = out.traits().exact_text; !form.empty())
+      out.text(prefix).put(expression(column, form));
   };
 }
 
@@ -24,7 +16,7 @@ fragment equals_exactly(const table_column* column, placeholder::meaning text) {
     return {};
   return [column, text](writer& out) {
     out.name(*column).text(" = ").bind(text);
-    if (collation_rules(out))
+    if (!out.traits().exact_text.empty())
       out.put(exact_text(column, " AND ")).text(" = ").bind(text);
   };
 }

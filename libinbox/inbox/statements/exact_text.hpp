@@ -6,16 +6,6 @@
 
 namespace inbox::sql {
 
-/// A base of dialects in which `=` follows the column's collation, and so may
-/// ignore case, accents or trailing spaces.
-class collated_text {
-public:
-  virtual ~collated_text() = default;
-
-  /// An expression of the column `$` that compares byte by byte with UTF-8.
-  [[nodiscard]] virtual std::string_view exact_form() const noexcept = 0;
-};
-
 /// Writes `prefix` and the column's exact form, or nothing if the dialect needs
 /// none.
 /// @param prefix a string literal; it is not copied.

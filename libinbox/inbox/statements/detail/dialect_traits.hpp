@@ -22,6 +22,10 @@ struct dialect_traits {
   std::string_view real_cast{};
   /// What an UPDATE assigns to reset a column that has no declared default.
   std::string_view reset_value = "DEFAULT";
+  /// An expression of the column `$` that compares byte by byte with UTF-8,
+  /// where `=` follows a collation and so may ignore case, accents or trailing
+  /// spaces.
+  std::string_view exact_text{};
 
   // What statements can do.
 
