@@ -38,8 +38,6 @@ database_client::open_writer(const pool& source) {
     system_.get(),
     {.database = target,
      .book = {.size = target->has_one_writer() ? 1U : 3U, .backoff_cap = 500ms},
-     .clock = host_now,
-     .log = {},
      .on_death = death_sink()});
   auto jobs = std::make_shared<job_writer>(target, connections_, host_now,
                                            added_by_handles());

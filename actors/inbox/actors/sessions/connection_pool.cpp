@@ -23,25 +23,13 @@ expected<void> check_not_blocked(const database& target,
                   + std::string{advice});
 }
 
-void connection_pool::open(caf::actor_system& system, const settings& options) {
-  log_ = options.log;
-  parks_ = options.parks;
-  auto make_session = [&system, options](session_place place,
-                                         std::shared_ptr<connection> database) {
-    auto spawned = spawn_session(system, std::move(place), std::move(database),
-                                 options.clock);
-    monitor_actor(spawned, "connection", options.on_death);
-    return spawned;
-  };
-  auto spawned = spawn_session_pool(
-    system, {.database = options.database,
-             .book = options.book,
-             .make_session = std::move(make_session),
-             .log = options.log,
-             .counters = counters_,
-             .parking = options.parks ? parking_ : nullptr,
-             .connect = options.connect});
-  monitor_actor(spawned, "connection pool", options.on_death);
+void connection_pool::open(caf::actor_system& system,
+                           session_pool_settings settings) {
+  log_ = settings.log;
+  parks_ = settings.parks;
+  settings.counters = counters_;
+  auto spawned = spawn_session_pool(system, settings);
+  monitor_actor(spawned, "connection pool", settings.on_death);
   actor_.reset(std::move(spawned));
 }
 
@@ -89,7 +77,7 @@ connection_pool::take(duration at_most, loan_purpose purpose,
 }
 
 std::optional<connection_loan> connection_pool::take_parked() const {
-  while (const auto parked = parking_->take()) {
+  while (const auto parked = counters_->parking->take()) {
     auto database = parked->database.lock();
     if (database && !database->has_ended())
       return connection_loan{.number = parked->number,
@@ -104,7 +92,7 @@ void connection_pool::give_back(connection_loan loan, bool is_usable) const {
   const parked_connections::loan idle{.number = loan.number,
                                       .database = loan.database};
   loan.database.reset();
-  if (!is_usable || !parks_ || !parking_->park(idle))
+  if (!is_usable || !parks_ || !counters_->parking->park(idle))
     actor_.send(end_loan{.loan = idle.number, .usable = is_usable});
 }
 

@@ -3,8 +3,6 @@
 #include <stop_token>
 
 #include "inbox/actors/runtime/reply.hpp"
-#include "inbox/actors/runtime/supervision.hpp"
-#include "inbox/actors/sessions/parked_connections.hpp"
 #include "inbox/actors/sessions/session_pool.hpp"
 #include "inbox/delivery/argument.hpp"
 
@@ -45,18 +43,8 @@ expected<void> check_not_blocked(const database& target,
 /// thread-safe and refuses with `errc::closed` while the pool is not open.
 class connection_pool {
 public:
-  struct settings {
-    shared_database database;
-    session_book::settings book;
-    clock_source clock;
-    log_sink log;
-    failure_sink on_death; ///< of the pool actor or one of its connections
-    bool parks = false;    ///< keeps idle connections for `try_run` and `take`
-    connection_factory connect{}; ///< `database::connect` if empty
-  };
-
   /// Spawns the pool. It opens connections when they are first needed.
-  void open(caf::actor_system& system, const settings& options);
+  void open(caf::actor_system& system, session_pool_settings settings);
 
   /// Interrupts running work and waits a few seconds for the connections to
   /// close. Idempotent.
@@ -114,8 +102,6 @@ private:
   std::optional<connection_loan> take_parked() const;
 
   std::atomic<bool> parks_{false};
-  std::shared_ptr<parked_connections> parking_
-    = std::make_shared<parked_connections>();
   guarded_handle<session_pool> actor_;
   std::shared_ptr<pool_counters> counters_ = std::make_shared<pool_counters>();
   log_sink log_;

@@ -3,7 +3,6 @@
 #include <map>
 
 #include "inbox/actors/random.hpp"
-#include "inbox/actors/sessions/parked_connections.hpp"
 #include "inbox/store/notify/server_room.hpp"
 
 namespace inbox::actors {
@@ -107,6 +106,8 @@ private:
     return store::server_room::of(settings_.database->description());
   }
 
+  parked_connections& parking() const { return *settings_.counters->parking; }
+
   /// @returns why an optional pool has to do without connections.
   expected<void> check_shortage() const {
     return settings_.book.needed > 0
@@ -122,8 +123,8 @@ private:
   /// Does what the book says. Refuses afterwards, so that the request that
   /// comes once a backoff has passed opens a session instead.
   void follow() {
-    if (settings_.parking)
-      for (const auto loan : settings_.parking->recall(book_->waiting()))
+    if (settings_.parks)
+      for (const auto loan : parking().recall(book_->waiting()))
         take_back({loan, true});
     using kind = session_book::step::kind;
     const auto ended = [this](std::uint32_t at) {
@@ -140,8 +141,8 @@ private:
         loan, settings_.counters->outage().value_or(failure{
                 errc::connection_lost, "the database connections were lost"}));
     *waiting_ = book_->waiting();
-    if (settings_.parking)
-      settings_.parking->update(*waiting_ > 0, book_->busy() == slots_.size());
+    if (settings_.parks)
+      parking().update(*waiting_ > 0, book_->busy() == slots_.size());
     settings_.counters->busy = book_->busy();
     arm();
   }
@@ -169,10 +170,14 @@ private:
         session_opened{at, s.generation, tl::make_unexpected(spare.error())});
     s.on = settings_.connect ? settings_.connect()
                              : settings_.database->connect();
-    s.actor = settings_.make_session(
-      {at, s.generation, caf::actor_cast<session_owner>(self_),
-       settings_.counters->live, settings_.parking},
-      s.on);
+    const session_place place{
+      at, s.generation, caf::actor_cast<session_owner>(self_),
+      settings_.counters->live,
+      settings_.parks ? settings_.counters->parking : nullptr};
+    s.actor = settings_.make_session
+                ? settings_.make_session(place, s.on)
+                : spawn_session(self_->system(), place, s.on, settings_.clock);
+    monitor_actor(s.actor, "connection", settings_.on_death);
     tell(self_, s.actor, open_session{});
   }
 

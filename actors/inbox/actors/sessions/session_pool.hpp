@@ -5,18 +5,23 @@
 #include <string>
 #include <vector>
 
+#include "inbox/actors/runtime/supervision.hpp"
+#include "inbox/actors/sessions/parked_connections.hpp"
 #include "inbox/actors/sessions/session.hpp"
 #include "inbox/values/log.hpp"
 
 namespace inbox::actors {
 
-/// Figures a pool keeps for `service::snapshot`; read from any thread.
+/// What a pool shares with other threads, such as its metrics for
+/// `service::snapshot`. Thread-safe.
 class pool_counters {
 public:
   std::atomic<std::uint32_t> open{0};
   std::atomic<std::uint32_t> busy{0};
   std::atomic<std::uint64_t> lost{0};
   std::shared_ptr<live_count> live = std::make_shared<live_count>();
+  std::shared_ptr<parked_connections> parking
+    = std::make_shared<parked_connections>();
 
   /// What an operator should know of the database; see `server_facts`.
   void note(const std::vector<std::string>& notes) {
@@ -44,7 +49,7 @@ private:
   std::vector<std::string> notes_;
 };
 
-/// Starts one session for a place of the pool; `spawn_session` in a service.
+/// Starts one session for a place of the pool.
 using session_maker
   = std::function<session(session_place, std::shared_ptr<connection>)>;
 
@@ -54,12 +59,13 @@ using connection_factory = std::function<std::shared_ptr<connection>()>;
 struct session_pool_settings {
   shared_database database;
   session_book::settings book;
-  session_maker make_session;
-  log_sink log;
-  std::shared_ptr<pool_counters> counters = std::make_shared<pool_counters>();
-  /// Where connections wait after a job; null returns them to the pool.
-  std::shared_ptr<parked_connections> parking{};
+  clock_source clock = host_now;
+  log_sink log{};
+  failure_sink on_death{};      ///< of the pool actor or one of its connections
+  bool parks = false;           ///< whether connections are parked after a job
   connection_factory connect{}; ///< `database::connect` if empty
+  session_maker make_session{}; ///< `spawn_session` if empty
+  std::shared_ptr<pool_counters> counters = std::make_shared<pool_counters>();
 };
 
 /// Starts the pool; it opens sessions as they are asked for.

@@ -5,7 +5,7 @@
 namespace inbox::actors {
 
 void shard_pools::open(caf::actor_system& system,
-                       connection_pool::settings options) {
+                       session_pool_settings options) {
   system_ = &system;
   settings_ = std::move(options);
   main_->open(system, settings_);

@@ -15,7 +15,7 @@ class shard_pools {
 public:
   using shared_pool = std::shared_ptr<const connection_pool>;
 
-  void open(caf::actor_system& system, connection_pool::settings options);
+  void open(caf::actor_system& system, session_pool_settings options);
   void close();
 
   /// Gives the distributed schemas of these queues their pools, unless all
@@ -41,7 +41,7 @@ private:
   void find_unreachable(const dialect& sql, const tables_by_schema& tables);
 
   caf::actor_system* system_ = nullptr;
-  connection_pool::settings settings_;
+  session_pool_settings settings_;
   std::shared_ptr<connection_pool> main_ = std::make_shared<connection_pool>();
   /// By schema. It does not change once `is_split_` is set.
   std::map<std::string, std::shared_ptr<connection_pool>> shards_;

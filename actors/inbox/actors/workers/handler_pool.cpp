@@ -42,8 +42,6 @@ handler_pool::handler_pool(caf::actor_system& system,
   };
   pool_.open(system, {.database = database,
                       .book = {.size = size, .backoff_cap = 1s},
-                      .clock = host_now,
-                      .log = {},
                       .on_death = std::move(on_death),
                       .parks = true,
                       .connect = connect});

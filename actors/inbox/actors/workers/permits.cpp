@@ -62,8 +62,6 @@ expected<void> permits::open(caf::actor_system& system,
   };
   pool_->open(system, {.database = database_,
                        .book = {.size = 1, .backoff_cap = lock_check_interval},
-                       .clock = host_now,
-                       .log = {},
                        .on_death = on_death,
                        .parks = true,
                        .connect = connect});

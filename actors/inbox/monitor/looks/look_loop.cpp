@@ -43,8 +43,6 @@ void look_loop::open_own_pool(const connection_source& source) {
     system_.get(),
     {.database = source.database,
      .book = {.size = source.size, .backoff_cap = 1s, .needed = 0},
-     .clock = host_now,
-     .log = {},
      .on_death = on_gone_});
   pool_ = [pool = own_pool_] { return pool; };
 }
