@@ -79,13 +79,13 @@ inbox_library(actors
     inbox/actors/service/startup.cpp
     inbox/actors/sessions/connection_pool.cpp
     inbox/actors/sessions/periodic_job.cpp
+    inbox/actors/sessions/pool_watches.cpp
     inbox/actors/sessions/schema_watch.cpp
     inbox/actors/sessions/session.cpp
     inbox/actors/sessions/session_pool.cpp
     inbox/actors/sessions/shard_pools.cpp
     inbox/actors/sessions/shared_session.cpp
     inbox/actors/sessions/trouble_watch.cpp
-    inbox/actors/sessions/watched_connection.cpp
     inbox/actors/spawn_service.cpp
     inbox/actors/workers/actor_call_book.cpp
     inbox/actors/workers/actor_caller.cpp

@@ -78,7 +78,8 @@ void session_threads::run_trip(session_work& work) {
     const auto request = work.next_trip(may_claim(work), now());
     const auto on = work.session().direct.lock();
     // The pool may have closed the connection meanwhile.
-    auto result = on ? on->run(request, clock_())
+    auto result = on ? run_watched(work.session().watches.get(), *on, request,
+                                   clock_())
                      : all_failed(request, {errc::connection_lost,
                                             "the connection was closed"});
     again = work.on_trip(request, std::move(result), now());

@@ -61,7 +61,8 @@ public:
 
 private:
   const database& source() const { return **declared_.source().to; }
-  expected<void> examine(connection& database, const dialect& assumed);
+  expected<void> examine(connection& database, const dialect& assumed,
+                         pool_watches& watches);
   expected<void> open_limits();
   void log_notes() const;
   queue_shard& shard_for(const subscription& queue);

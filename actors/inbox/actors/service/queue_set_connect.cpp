@@ -2,7 +2,6 @@
 
 #include "inbox/actors/service/queue_set.hpp"
 #include "inbox/actors/service/startup.hpp"
-#include "inbox/actors/sessions/watched_connection.hpp"
 #include "inbox/actors/workflow/workflow_calls.hpp"
 #include "inbox/store/control/limit_scope.hpp"
 #include "inbox/store/schema/migrations.hpp"
@@ -18,21 +17,25 @@ expected<void> queue_set::connect() {
   if (!prepared)
     return prepared;
   const auto& settings = context_.settings;
-  pools_->open(
-    context_.system,
-    {.database = *declared_.source().to,
-     .book = {.size = declared_.pool_size()
-                      - (declared_.spares_listener() ? 1 : 0),
-              .one_writer = source().has_one_writer(),
-              .needed = 1 + std::max(declared_.holders(), 1U)},
-     .clock = settings.clock,
-     .log = settings.log,
-     .on_death = context_.on_death,
-     .connect = watch_schemas(*declared_.source().to, settings.log)});
+  const auto watches = std::make_shared<pool_watches>(*declared_.source().to,
+                                                      settings.log);
+  pools_->open(context_.system,
+               {.database = *declared_.source().to,
+                .book = {.size = declared_.pool_size()
+                                 - (declared_.spares_listener() ? 1 : 0),
+                         .one_writer = source().has_one_writer(),
+                         .needed = 1 + std::max(declared_.holders(), 1U)},
+                .clock = settings.clock,
+                .log = settings.log,
+                .on_death = context_.on_death,
+                .watches = watches});
   const auto check_tables = [&] {
     return pools_->split(source(), declared_.subscriptions()).and_then([&] {
       return pool().run(
-        [&](connection& database) { return examine(database, assumed); }, 60s);
+        [&](connection& database) {
+          return examine(database, assumed, *watches);
+        },
+        60s);
     });
   };
   return context_.when_reachable(check_tables)
@@ -50,8 +53,8 @@ void queue_set::disconnect() {
 
 /// @param assumed the dialect that the statements were built for. A server may
 ///        turn out to be another product of its family than the URL says.
-expected<void> queue_set::examine(connection& database,
-                                  const dialect& assumed) {
+expected<void> queue_set::examine(connection& database, const dialect& assumed,
+                                  pool_watches& watches) {
   const auto& actual = source().speaks();
   if (&actual != &assumed) {
     auto rebuilt = declared_.build();
@@ -72,7 +75,8 @@ expected<void> queue_set::examine(connection& database,
                                                declared.queue);
           !found)
         return found;
-  return check_on(database, actual, statements_, context_.settings.clock,
+  return check_on(database, actual, watches, statements_,
+                  context_.settings.clock,
                   std::bind_front(&queue_set::was_reachable, this))
     .map([this](start_report report) {
       notes_ = std::move(report.notes);

@@ -15,7 +15,8 @@ namespace {
 
 /// Lengthens the lease if the skew needs that, and the queue allows it.
 expected<void> fit_to_skew(connection& database, const dialect& sql,
-                           shared_statements& statements, duration skew) {
+                           pool_watches& watches, shared_statements& statements,
+                           duration skew) {
   auto queue = statements->of();
   const auto lease = lease_for_skew(queue, skew);
   if (!is_held_by_token(queue.description.kind())
@@ -25,7 +26,7 @@ expected<void> fit_to_skew(connection& database, const dialect& sql,
     queue.settings.lease = lease;
     return sql.build(queue).and_then([&](shared_statements built) {
       statements = std::move(built);
-      return database.prepare(statements);
+      return watches.prepare(database, statements);
     });
   }
   return refuse(
@@ -62,6 +63,7 @@ expected<void> judge(const findings& found, std::vector<std::string>& notes) {
 /// Builds the statements anew where a look at the tables says more than their
 /// description.
 expected<void> examine_and_prepare(connection& on, const dialect& speaks,
+                                   pool_watches& watches,
                                    shared_statements& queue, bool reads_rows,
                                    std::vector<std::string>& notes) {
   auto seen = examine(on, queue->of());
@@ -82,7 +84,7 @@ expected<void> examine_and_prepare(connection& on, const dialect& speaks,
       return tl::make_unexpected(again.error());
     queue = std::move(*again);
   }
-  if (auto prepared = on.prepare(queue); !prepared)
+  if (auto prepared = watches.prepare(on, queue); !prepared)
     return prepared;
   if (const auto index = check_index(on, speaks, queue->description()))
     note(notes, *index);
@@ -134,13 +136,13 @@ expected<void> check_unique(const std::vector<shared_statements>& earlier,
 }
 
 expected<start_report>
-check_on(connection& on, const dialect& speaks,
+check_on(connection& on, const dialect& speaks, pool_watches& watches,
          std::vector<shared_statements>& queues, const clock_source& clock,
          const std::function<bool(const subscription&)>& reads_rows) {
   start_report report;
   for (auto& q : queues)
-    if (auto served = examine_and_prepare(on, speaks, q, reads_rows(q->of()),
-                                          report.notes);
+    if (auto served = examine_and_prepare(on, speaks, watches, q,
+                                          reads_rows(q->of()), report.notes);
         !served)
       return in_queue(std::move(served.error()), q->of());
   const auto skew = measure_skew(on, clock);
@@ -148,7 +150,7 @@ check_on(connection& on, const dialect& speaks,
     return tl::make_unexpected(skew.error());
   report.clock_skew = *skew;
   for (auto& q : queues)
-    if (auto good = fit_to_skew(on, speaks, q, *skew); !good)
+    if (auto good = fit_to_skew(on, speaks, watches, q, *skew); !good)
       return in_queue(std::move(good.error()), q->of());
   return report;
 }

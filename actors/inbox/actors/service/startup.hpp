@@ -2,7 +2,7 @@
 
 #include <vector>
 
-#include "inbox/statements/driver.hpp"
+#include "inbox/actors/sessions/pool_watches.hpp"
 
 namespace inbox::actors {
 
@@ -34,7 +34,7 @@ struct start_report {
 ///          twice, or `errc::clock_skew` when the clocks differ by more than a
 ///          third of a lease.
 expected<start_report>
-check_on(connection& on, const dialect& speaks,
+check_on(connection& on, const dialect& speaks, pool_watches& watches,
          std::vector<shared_statements>& queues, const clock_source& clock,
          const std::function<bool(const subscription&)>& reads_rows);
 

@@ -59,9 +59,13 @@ private:
          session_opened{place_.slot, place_.generation, connection_->open()});
   }
 
+  trip_result result_of(const trip& request) {
+    return run_watched(place_.watches.get(), *connection_, request, clock_());
+  }
+
   void run(run_trip& r) {
     const auto since = steady_now(self_);
-    answer(r, connection_->run(r.request, clock_()), since);
+    answer(r, result_of(r.request), since);
   }
 
   void run(run_trips& r) {
@@ -78,7 +82,7 @@ private:
   }
 
   void run_alone(run_trip& r, trip_done& over) {
-    auto result = connection_->run(r.request, clock_());
+    auto result = result_of(r.request);
     over.is_well = !(result.claim && !*result.claim)
                    && std::ranges::none_of(result.settlements, [](auto& s) {
                         return s.went == settled::how::failed;
@@ -90,7 +94,8 @@ private:
     std::vector<const trip*> requests;
     for (const auto& t : r.trips)
       requests.push_back(&t.request);
-    auto results = connection_->run_as_one(requests, clock_());
+    auto results = run_watched_as_one(place_.watches.get(), *connection_,
+                                      requests, clock_());
     over.is_well = results.has_value();
     if (!results)
       over.refused = std::move(r.trips);

@@ -30,6 +30,7 @@ struct session_place {
   session_owner owner;
   std::shared_ptr<live_count> live;
   std::shared_ptr<parked_connections> parking{}; ///< may be null
+  std::shared_ptr<const pool_watches> watches{}; ///< may be null
 };
 
 /// Starts the actor that owns `on`, on a thread of its own. `on` is shared

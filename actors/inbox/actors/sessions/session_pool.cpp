@@ -153,7 +153,8 @@ private:
     auto work = std::exchange(r.work, {});
     if (!work.job)
       tell(self_, r.asks,
-           lent{r.ticket, loan, slots_[at].actor, slots_[at].on, waiting_});
+           lent{r.ticket, loan, slots_[at].actor, slots_[at].on, waiting_,
+                settings_.watches});
     else if (!work.lend_to)
       tell(self_, slots_[at].actor,
            run_job{loan, std::move(work.job), work.is_paced});
@@ -170,10 +171,13 @@ private:
         session_opened{at, s.generation, tl::make_unexpected(spare.error())});
     s.on = settings_.connect ? settings_.connect()
                              : settings_.database->connect();
-    const session_place place{
-      at, s.generation, caf::actor_cast<session_owner>(self_),
-      settings_.counters->live,
-      settings_.parks ? settings_.counters->parking : nullptr};
+    const session_place place{at,
+                              s.generation,
+                              caf::actor_cast<session_owner>(self_),
+                              settings_.counters->live,
+                              settings_.parks ? settings_.counters->parking
+                                              : nullptr,
+                              settings_.watches};
     s.actor = settings_.make_session
                 ? settings_.make_session(place, s.on)
                 : spawn_session(self_->system(), place, s.on, settings_.clock);

@@ -61,8 +61,10 @@ struct session_pool_settings {
   session_book::settings book;
   clock_source clock = host_now;
   log_sink log{};
-  failure_sink on_death{};      ///< of the pool actor or one of its connections
-  bool parks = false;           ///< whether connections are parked after a job
+  failure_sink on_death{}; ///< of the pool actor or one of its connections
+  bool parks = false;      ///< whether connections are parked after a job
+  /// Null if the pool serves no queues.
+  std::shared_ptr<const pool_watches> watches{};
   connection_factory connect{}; ///< `database::connect` if empty
   session_maker make_session{}; ///< `spawn_session` if empty
   std::shared_ptr<pool_counters> counters = std::make_shared<pool_counters>();

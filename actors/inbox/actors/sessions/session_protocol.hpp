@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "inbox/actors/caf.hpp"
+#include "inbox/actors/sessions/pool_watches.hpp"
 #include "inbox/decisions/session_book.hpp"
 #include "inbox/statements/driver.hpp"
 
@@ -129,6 +130,7 @@ struct lent {
   std::weak_ptr<connection> direct{};
   /// Requests that wait for a session.
   std::shared_ptr<const std::atomic<std::uint32_t>> waiting{};
+  std::shared_ptr<const pool_watches> watches{}; ///< for trips on `direct`
 };
 
 /// Asks for a session. `ticket` is the borrower's own number.
