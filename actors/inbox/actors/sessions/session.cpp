@@ -55,8 +55,7 @@ public:
 
 private:
   void open() {
-    tell(self_, place_.owner,
-         session_opened{place_.slot, place_.generation, connection_->open()});
+    tell(self_, place_.owner, session_opened{place_.slot, connection_->open()});
   }
 
   trip_result result_of(const trip& request) {

@@ -26,7 +26,6 @@ private:
 /// What one session needs to know of its pool.
 struct session_place {
   std::uint32_t slot = 0;
-  std::uint64_t generation = 0; ///< tells it from earlier ones of that slot
   session_owner owner;
   std::shared_ptr<live_count> live;
   std::shared_ptr<parked_connections> parking{}; ///< may be null

@@ -36,7 +36,6 @@ private:
   struct slot {
     session actor;
     std::shared_ptr<connection> on;
-    std::uint64_t generation = 0;
   };
 
   /// A request that waits for its session, or a loan under way.
@@ -84,8 +83,6 @@ private:
   }
 
   void on_opened(const session_opened& s) {
-    if (s.generation != slots_[s.slot].generation)
-      return;
     if (s.facts) {
       ++settings_.counters->open;
       tell_recovery();
@@ -164,20 +161,15 @@ private:
 
   void open(std::uint32_t at) {
     auto& s = slots_[at];
-    ++s.generation;
     if (const auto spare = check_shortage(); !spare)
-      return tell(
-        self_, session_pool{self_},
-        session_opened{at, s.generation, tl::make_unexpected(spare.error())});
+      return tell(self_, session_pool{self_},
+                  session_opened{at, tl::make_unexpected(spare.error())});
     s.on = settings_.connect ? settings_.connect()
                              : settings_.database->connect();
-    const session_place place{at,
-                              s.generation,
-                              caf::actor_cast<session_owner>(self_),
-                              settings_.counters->live,
-                              settings_.parks ? settings_.counters->parking
-                                              : nullptr,
-                              settings_.watches};
+    const session_place place{
+      at, caf::actor_cast<session_owner>(self_), settings_.counters->live,
+      settings_.parks ? settings_.counters->parking : nullptr,
+      settings_.watches};
     s.actor = settings_.make_session
                 ? settings_.make_session(place, s.on)
                 : spawn_session(self_->system(), place, s.on, settings_.clock);

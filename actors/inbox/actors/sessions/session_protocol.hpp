@@ -183,7 +183,6 @@ struct do_job {
 struct session_opened {
   using local = void;
   std::uint32_t slot = 0;
-  std::uint64_t generation = 0;
   expected<server_facts> facts;
 };
 
