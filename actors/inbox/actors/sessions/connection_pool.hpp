@@ -63,8 +63,7 @@ public:
   auto run(const Work& work, duration at_most = 30s) const {
     using result = std::invoke_result_t<const Work&, connection&>;
     pending_reply<typename result::value_type> pending;
-    if (!actor_.send(do_job{job_for(pending.make_reply(), std::cref(work))}))
-      return result{refuse(errc::closed, "the service is not running")};
+    submit({.job = job_for(pending.make_reply(), std::cref(work))});
     auto finished = pending.wait(at_most);
     return finished ? std::move(*finished)
                     : result{no_connection_within(at_most)};

@@ -234,16 +234,13 @@ private:
 
   void close() {
     const failure why{errc::closed, "the service has stopped"};
-    for (auto& [loan, r] : std::map{std::move(requests_)})
-      if (r.slot)
-        slots_[*r.slot].on->interrupt();
-      else if (r.work.job)
-        r.work.job(nullptr, &why);
-      else
-        tell(self_, r.asks, not_lent{r.ticket, why});
+    std::erase_if(requests_,
+                  [](const auto& r) { return r.second.slot.has_value(); });
+    while (!requests_.empty())
+      refuse_request(requests_.begin()->first, why);
     for (std::uint32_t at = 0; at < slots_.size(); ++at)
       if (slots_[at].actor) {
-        // An opening under way is cut short, too.
+        // Cuts short a loan or an opening that is under way.
         slots_[at].on->interrupt();
         drop(at);
       }
