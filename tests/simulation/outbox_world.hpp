@@ -161,11 +161,12 @@ public:
 
   expected<value> record(const std::string& payload) {
     actors::pending_reply<value> pending;
-    send(
-      actors::record_message{.table = table,
-                             .message = std::make_shared<const outgoing>(
-                               outgoing{.name = "orders", .payload = payload}),
-                             .id = pending.make_reply()});
+    const auto insert = [this, payload](connection& connected) {
+      return table->add(connected, {.name = "orders", .payload = payload},
+                        settings_.clock());
+    };
+    actors::tell_anonymously(
+      pool_, actors::do_job{.job = job_for(pending.make_reply(), insert)});
     return await(pending);
   }
 

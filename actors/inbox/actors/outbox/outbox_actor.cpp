@@ -28,7 +28,6 @@ public:
     if (settings_->outbox.keep)
       arm(prune_timer, prune_interval);
     return {
-      [this](const record_message& request) { record(request); },
       [this](const resend_later& request) { on_resend(request); },
       [this](const resend_step_ended& step) { on_step_ended(step.report); },
       [this](const check_record& request) { check(request); },
@@ -36,7 +35,6 @@ public:
       [this](const release_record& request) { on_released(request); },
       [this](const mark_records& request) { mark(request.marks); },
       [this](const marks_written& written) { on_written(written); },
-      [this](const prune_records& request) { prune(request); },
       [this](const close_outbox& request) { on_close(request); },
       [this](tick due) { on_timer(due.timer); },
     };
@@ -50,15 +48,6 @@ private:
   static constexpr duration prune_interval = 1min;
 
   // -- publishing -------------------------------------------------------------
-
-  void record(const record_message& request) {
-    auto insert = [table = request.table, message = request.message,
-                   settings = settings_](connection& database) {
-      return table->add(database, *message, settings->outbox.clock());
-    };
-    submit(job_for(request.id, std::move(insert)),
-           request.is_retry ? loan_purpose::settle : loan_purpose::other);
-  }
 
   void on_resend(const resend_later& request) {
     if (request.delay > duration::zero())
@@ -258,13 +247,6 @@ private:
     return !closing_ || why.is_retryable();
   }
 
-  void prune(const prune_records& request) {
-    submit(job_for(request.deleted, [settings = settings_,
-                                     before = request.before](auto& database) {
-      return settings->prune(database, before);
-    }));
-  }
-
   void prune_old_records() {
     submit([settings = settings_](connection* database, const failure*) {
       const auto& outbox = settings->outbox;
@@ -307,9 +289,8 @@ private:
     tell_after(self_, outbox_actor{self_}, wait, tick{timer});
   }
 
-  void submit(session_job job, loan_purpose purpose = loan_purpose::other) {
-    tell(self_, settings_->pool,
-         do_job{.job = std::move(job), .purpose = purpose});
+  void submit(session_job job) {
+    tell(self_, settings_->pool, do_job{.job = std::move(job)});
   }
 
   void warn(std::string text, const records& table, const failure& why) const {

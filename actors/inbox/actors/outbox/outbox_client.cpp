@@ -89,40 +89,27 @@ outbox_client::outbox_client(caf::actor_system& system, settings options)
       settings_.on_death, write_budget::unlimited());
 }
 
-template <class T, class MakeRequest>
-expected<T> outbox_client::request(duration at_most,
-                                   const MakeRequest& make) const {
-  pending_reply<T> pending;
-  actor_->send(make(pending.make_reply()));
-  auto result = pending.wait(at_most);
-  return result ? std::move(*result) : no_connection_within(at_most);
-}
-
 /// An insert on a connection that had been lost had no effect, so it is safe to
 /// repeat.
-expected<value>
-outbox_client::record(const shared_records& table,
-                      const std::shared_ptr<const outgoing>& message) const {
-  const auto insert = [&](bool is_retry, duration at_most) {
-    return request<value>(at_most, [&](reply<value> id) {
-      return record_message{.table = table,
-                            .message = message,
-                            .id = std::move(id),
-                            .is_retry = is_retry};
-    });
+expected<value> outbox_client::record(const records& table,
+                                      const outgoing& message) const {
+  const auto insert = [&](connection& database) {
+    return table.add(database, message, settings_.outbox.clock());
   };
   return check_not_blocked(
            *settings_.database,
            "record the message in that transaction with outbox::record")
     .and_then([&] {
-      auto id = pool_->try_run([&](connection& database) {
-        return table->add(database, *message, settings_.outbox.clock());
-      });
+      auto id = pool_->try_run(insert);
       if (!id)
-        id = insert(false, settings_.database->statement_timeout());
-      if (!*id && id->error().code() == errc::connection_lost)
-        return insert(true, 2s);
-      return std::move(*id);
+        id = pool_->run(insert, settings_.database->statement_timeout());
+      if (*id || id->error().code() != errc::connection_lost)
+        return std::move(*id);
+      // With this purpose, the job waits while the pool reconnects.
+      pending_reply<value> retried;
+      pool_->submit({.job = job_for(retried.make_reply(), insert),
+                     .purpose = loan_purpose::settle});
+      return retried.wait(2s).value_or(no_connection_within(2s));
     });
 }
 
@@ -149,7 +136,7 @@ expected<void> outbox_client::publish(const shared_records& table,
                                       const outgoing& message,
                                       const publisher& destination) const {
   const auto sent = prepare_for_record(*table, message);
-  auto id = check_recorded(record(table, sent));
+  auto id = check_recorded(record(*table, *sent));
   if (!id || settings_.outbox.sink) // the relay sends it, in its turn
     return id.map([](const value&) {});
   link_to_record(*table, *sent, *id);
@@ -325,10 +312,11 @@ void outbox_client::resend_in_background(resend_task task,
 }
 
 expected<std::uint64_t> outbox_client::prune(time_point before) const {
-  return request<std::uint64_t>(
-    settings_.database->statement_timeout(), [before](auto deleted) {
-      return prune_records{before, std::move(deleted)};
-    });
+  const auto prune_all = [&](connection& database) {
+    return prune_outbox(database, settings_.database->speaks(),
+                        settings_.names->tables(), before);
+  };
+  return pool_->run(prune_all, settings_.database->statement_timeout());
 }
 
 void outbox_client::close() {
@@ -337,8 +325,9 @@ void outbox_client::close() {
   if (writer_)
     writer_->close();
   // A record whose mark is not written is sent again by the next process.
-  (void)request<void>(close_limit,
-                      [](auto done) { return close_outbox{std::move(done)}; });
+  pending_reply<void> written;
+  actor_->send(close_outbox{written.make_reply()});
+  (void)written.wait(close_limit);
   stop_actor(actor_->get());
   actor_->reset();
   pool_->close();

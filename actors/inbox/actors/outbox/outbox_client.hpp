@@ -69,8 +69,7 @@ public:
   void close();
 
 private:
-  expected<value> record(const shared_records& table,
-                         const std::shared_ptr<const outgoing>& message) const;
+  expected<value> record(const records& table, const outgoing& message) const;
   std::string derived_id(const records& table, const outgoing& message,
                          const value& id) const;
   void link_to_record(const records& table, outgoing& message,
@@ -83,8 +82,6 @@ private:
                               const resend_report& report) const;
   void resend_in_background(resend_task task, std::optional<failure> cause,
                             duration delay = {}) const;
-  template <class T, class MakeRequest>
-  expected<T> request(duration at_most, const MakeRequest& make) const;
 
   settings settings_;
   std::shared_ptr<connection_pool> pool_ = std::make_shared<connection_pool>();

@@ -14,16 +14,6 @@ namespace inbox::actors {
 
 // -- 1. publishing ------------------------------------------------------------
 
-/// Insert the record of a message. The caller then sends the message itself. A
-/// caller that finds one of the actor's connections parked inserts on that.
-struct record_message {
-  using local = void;
-  shared_records table;
-  std::shared_ptr<const outgoing> message;
-  reply<value> id;
-  bool is_retry = false; ///< waits for a connection while the pool reconnects
-};
-
 /// The first attempt to send failed, or an earlier process left records: send
 /// them in the background.
 struct resend_later {
@@ -67,7 +57,7 @@ struct release_record {
   std::uint64_t ticket = 0;
 };
 
-// -- 3. marking and pruning ---------------------------------------------------
+// -- 3. marking ---------------------------------------------------------------
 
 /// Write these marks soon, together with others.
 struct mark_records {
@@ -82,25 +72,25 @@ struct marks_written {
   expected<void> result;
 };
 
-/// Delete records that were processed before that time.
-struct prune_records {
-  using local = void;
-  time_point before;
-  reply<std::uint64_t> deleted;
-};
-
 /// Resend nothing more. The reply comes once the pending marks are written.
 struct close_outbox {
   using local = void;
   reply<void> done;
 };
 
+/// Not sent. They keep the released type ids of later messages in place.
+struct record_message {
+  using local = void;
+};
+struct prune_records {
+  using local = void;
+};
+
 using outbox_actor = interface<
-  caf::result<void>(record_message), caf::result<void>(resend_later),
-  caf::result<void>(resend_step_ended), caf::result<void>(check_record),
-  caf::result<void>(record_checked), caf::result<void>(release_record),
-  caf::result<void>(mark_records), caf::result<void>(marks_written),
-  caf::result<void>(prune_records), caf::result<void>(close_outbox),
+  caf::result<void>(resend_later), caf::result<void>(resend_step_ended),
+  caf::result<void>(check_record), caf::result<void>(record_checked),
+  caf::result<void>(release_record), caf::result<void>(mark_records),
+  caf::result<void>(marks_written), caf::result<void>(close_outbox),
   caf::result<void>(tick)>;
 
 } // namespace inbox::actors
