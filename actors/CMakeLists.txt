@@ -213,11 +213,12 @@ if(INBOX_MONITOR)
       inbox/monitor/looks/table_figures.cpp
       inbox/monitor/monitor.cpp
       inbox/monitor/ui.cpp
+      inbox/monitor/ui/action_routes.cpp
       inbox/monitor/ui/actor_routes.cpp
       inbox/monitor/ui/actor_views.cpp
+      inbox/monitor/ui/job_routes.cpp
       inbox/monitor/ui/job_search.cpp
       inbox/monitor/ui/page_access.cpp
-      inbox/monitor/ui/page_api.cpp
       inbox/monitor/ui/queue_plots.cpp
       inbox/monitor/ui/queue_questions.cpp
       inbox/monitor/ui/row_history.cpp

@@ -169,11 +169,16 @@ void page_routes::add_actor_views() {
     });
   });
   get("/api/actor", [this](const auto& queue, const page_request& request) {
-    return questions_.actor(queue, request.parameter("key"));
+    return questions_.query(queue, [&](admin& api, const auto& tables) {
+      return api.show_actor(queue, request.parameter("key"), {.limit = 1})
+        .and_then([&](const actor_details& found) {
+          return job_json(api, tables, found.id, false);
+        });
+    });
   });
   get("/api/actor-report", [this](const auto& queue, const page_request&) {
-    return questions_.query([&](connection& database) {
-      return history_.read_actors(database, queue);
+    return questions_.query(queue, [&](admin&, const auto& tables) {
+      return history_.read_actors(tables.database, queue);
     });
   });
   get("/api/failures", [this](const auto& queue, const page_request&) {

@@ -4,11 +4,12 @@
 
 #include "inbox/admin/detail/search_guards.hpp"
 #include "inbox/monitor/looks/queue_look.hpp"
+#include "inbox/store/executor.hpp"
 
 namespace inbox::actors {
 
-// The page's requests that translate into one or two calls of the admin API.
-// Each returns the JSON body of the response.
+// What the page's routes share: parameters, and parts of the JSON bodies of
+// their responses. `tables` has the queue of the request.
 
 /// How long a request waits for a cancelled handler to stop.
 inline constexpr std::chrono::seconds cancel_wait{10};
@@ -29,46 +30,25 @@ page_json preview_json(const job_preview& job);
 
 /// Jobs as lists show them, with what they wait for and whether they are
 /// children. Those two are left out if they cannot be read.
-page_json previews_json(connection& database, const dialect& sql,
-                        const subscription& queue,
+page_json previews_json(const store::executor& tables,
                         std::span<const job_preview> jobs);
 
 /// A child's parent, or null if there is none or it cannot be read.
-page_json parent_json(connection& database, const dialect& sql,
-                      const subscription& queue, const row& child);
+page_json parent_json(const store::executor& tables, const row& child);
 
 /// The names of the signals that a job waits for; empty if they cannot be read.
-page_json awaited_signals(connection& database, const dialect& sql,
-                          const subscription& queue, const row& job);
+page_json awaited_signals(const store::executor& tables, const row& job);
 
 /// What the page can offer for a queue, given its columns and settings.
 /// @param all every known queue of the database.
 page_json queue_features(const subscription& queue,
                          std::span<const subscription> all);
 
-/// Pauses or resumes a queue. `paused` in the result is its new state.
-expected<page_json> pause_or_resume(admin& api, const subscription& queue,
-                                    bool paused);
-
-/// Waits some seconds for running handlers to stop. With `in_bulk`, the ids
-/// are the matches of a search, and typed actors among them are kept.
-expected<page_json> cancel_jobs(admin& api, const subscription& queue,
-                                const std::vector<value>& ids,
-                                const cancel_options& options);
-
-expected<page_json> retry_jobs(admin& api, const subscription& queue,
-                               const std::vector<value>& ids);
-
-/// Wakes waiting workflows.
-expected<page_json> wake_jobs(admin& api, const subscription& queue,
-                              const std::vector<value>& ids);
-
-/// The last and next time of a schedule, or the `error` of reading them.
-page_json schedule_json(admin& api, const subscription& queue,
-                        const std::string& name, const std::string& cron);
-
-/// An outbox's counts, lag and first waiting records.
-expected<page_json> outbox_json(admin& api, const subscription& outbox);
+/// A job in any state: as lists show it, with its columns, history and steps.
+/// @param prefers_dead picks the dead letter if a job has the same id.
+/// @returns `errc::no_such_job` when it is gone.
+expected<page_json> job_json(admin& api, const store::executor& tables,
+                             const value& id, bool prefers_dead);
 
 /// Adds `steps` and `mail` to a job's view, or `steps_error`.
 page_json with_steps(page_json view, admin& api, const subscription& queue,

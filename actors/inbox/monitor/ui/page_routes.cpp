@@ -3,70 +3,52 @@
 #include <map>
 
 #include "inbox/actors/service.hpp"
-#include "inbox/store/mail/signal_request.hpp"
 #include "inbox/table/served_queues.hpp"
-#include "inbox/values/detail/json_depth.hpp"
-#include "inbox/values/utf8.hpp"
 
 namespace inbox::actors {
 
 namespace {
 
-constexpr std::size_t largest_selection = 1000;
+constexpr std::uint32_t records_shown = 10;
 
-/// The ids of a request to change jobs.
-/// @param is_limited refuses more than `largest_selection` of them.
-expected<std::vector<value>> read_selection(const page_request& request,
-                                            bool is_limited = true) {
-  if (inbox::detail::is_json_too_deep(request.body))
-    return refuse(errc::invalid_setting,
-                  inbox::detail::too_deep_message("the request's body"));
-  const auto& asked = request.fields;
-  std::vector<value> ids;
-  if (asked.contains("ids") && asked["ids"].is_array())
-    for (const auto& id : asked["ids"])
-      ids.emplace_back(id.is_string() ? id.get<std::string>() : id.dump());
-  if (ids.empty()) // The admin API would take that for all jobs.
-    return refuse(errc::invalid_setting,
-                  R"(name the jobs: {"ids": ["17", "23"]})");
-  if (is_limited && ids.size() > largest_selection)
-    return refuse(errc::invalid_setting,
-                  "select at most 1000 jobs in one request");
-  return ids;
+/// The last and next time of a schedule, or the `error` of reading them.
+page_json schedule_json(admin& api, const subscription& queue,
+                        const std::string& name, const std::string& cron) {
+  page_json schedule{{"name", name}, {"queue", queue.name}, {"cron", cron}};
+  if (const auto times = api.schedule(queue, name, cron)) {
+    schedule["last"] = time_or_null(times->last);
+    schedule["next"] = to_rfc3339(times->next);
+  } else {
+    schedule["error"] = times.error().to_string();
+  }
+  return schedule;
 }
 
-redrive_options redrive_options_of(const page_json& fields,
-                                   const std::vector<value>& ids) {
-  redrive_options which{.ids = ids, .children = is_set(fields, "children")};
-  if (const auto step = fields.value("from_step", page_json{});
-      step.is_string())
-    which.from_step = step.get<std::string>();
-  which.skip_message = is_set(fields, "skip_message");
-  which.are_matches = is_set(fields, "in_bulk");
-  return which;
+page_json outbox_record_json(const record_summary& record) {
+  return {{"id", id_text(record.id)},
+          {"key", text_or_null(record.partition_key)},
+          {"created_at", text_or_null(record.created_at)},
+          {"last_error", text_or_null(record.last_error)}};
 }
 
-expected<page_json> send_from_page(admin& api, const subscription& queue,
-                                   std::string_view body) {
-  return parse_signal_request(body)
-    .map_error([](const failure& why) {
-      return failure{errc::invalid_setting, why.message()};
-    })
-    .and_then([&](const signal_request& request) {
-      return api.signal(queue, request.signal);
-    })
-    .map([](signal_result result) {
-      return page_json{{"result", to_string(result)}};
-    });
-}
-
-page_json top_keys_json(const key_report& report) {
-  auto keys = page_json::array();
-  for (const auto& [key, ready, waited] : report.keys)
-    keys.push_back({{"key", key ? page_json(*key) : page_json{}},
-                    {"ready", ready},
-                    {"oldest_ready_seconds", waited}});
-  return {{"keys", std::move(keys)}, {"sampled", report.is_sampled}};
+/// An outbox's counts, lag and first waiting records.
+expected<page_json> outbox_json(admin& api, const subscription& outbox) {
+  const bool keeps_processed = outbox.description.has(
+    column_role::processed_at);
+  return api.record_stats(outbox).and_then([&](const record_counts& counts) {
+    return api.list_records(outbox, {.limit = records_shown})
+      .map([&](const record_page& page) {
+        const auto& lag = counts.oldest_seconds;
+        return page_json{
+          {"name", outbox.name},
+          {"table", outbox.description.name().qualified()},
+          {"waiting", counts.waiting},
+          {"processed",
+           keeps_processed ? page_json(counts.processed) : page_json{}},
+          {"lag_seconds", lag ? page_json(*lag) : page_json{}},
+          {"records", array_json(page.records, outbox_record_json)}};
+      });
+  });
 }
 
 /// The `features` of each queue.
@@ -121,77 +103,6 @@ void page_routes::add_overviews() {
   });
 }
 
-void page_routes::add_job_views() {
-  const auto get = [&](const char* path, queue_route respond) {
-    server_.get(path, for_queue(std::move(respond)));
-  };
-  get("/api/rows", [this](const auto& queue, const auto& request) {
-    return questions_.rows(queue, request.parameter("state"));
-  });
-  get("/api/row", [this](const auto& queue, const auto& request) {
-    return questions_.row(queue, request.parameter("id"),
-                          request.parameter("state") == "dead");
-  });
-  get("/api/job", [this](const auto& queue, const auto& request) {
-    return questions_.job(queue, request.parameter("id"),
-                          request.parameter("state") == "dead");
-  });
-  get("/api/keys", [this](const auto& queue, const page_request&) {
-    return questions_.read(
-      [&](admin& api) { return api.top_keys(queue).map(top_keys_json); });
-  });
-  get("/api/jobs", [this](const auto& queue, const page_request& request) {
-    return read_search_options(request.parameter)
-      .and_then([&](const search_options& options) {
-        return questions_.search(queue, options);
-      });
-  });
-}
-
-void page_routes::add_actions() {
-  const auto post = [&](const char* path, queue_route respond) {
-    server_.post(path, for_queue(std::move(respond)));
-  };
-  post("/api/pause", [this](const auto& queue, const auto&) {
-    return change_pause(queue, true);
-  });
-  post("/api/resume", [this](const auto& queue, const auto&) {
-    return change_pause(queue, false);
-  });
-  post("/api/cancel", [this](const auto& queue, const page_request& request) {
-    return read_selection(request).and_then([&](const auto& ids) {
-      return questions_.cancel(queue, [&](admin& api) {
-        return cancel_jobs(
-          api, queue, ids,
-          {.force = is_set(request.fields, "force"),
-           .in_bulk = is_set(request.fields, "in_bulk"),
-           .skips_running = is_set(request.fields, "skips_running")});
-      });
-    });
-  });
-  post("/api/retry", [this](const auto& queue, const page_request& request) {
-    return read_selection(request).and_then([&](const auto& ids) {
-      return questions_.change(
-        [&](admin& api) { return retry_jobs(api, queue, ids); });
-    });
-  });
-  post("/api/wake", [this](const auto& queue, const page_request& request) {
-    return read_selection(request).and_then([&](const auto& ids) {
-      return questions_.change(
-        [&](admin& api) { return wake_jobs(api, queue, ids); });
-    });
-  });
-  post("/api/redrive", [this](const auto& queue, const page_request& request) {
-    return read_selection(request, false).and_then([&](const auto& ids) {
-      return questions_.redrive(queue, redrive_options_of(request.fields, ids));
-    });
-  });
-  post("/api/signal", [this](const auto& queue, const page_request& request) {
-    return questions_.change(
-      [&](admin& api) { return send_from_page(api, queue, request.body); });
-  });
-}
-
 page_server::route page_routes::for_queue(queue_route respond) const {
   return [this, respond = std::move(respond)](const page_request& request) {
     return find(request.parameter("queue"))
@@ -219,15 +130,6 @@ page_json page_routes::overview(std::int64_t after) const {
   all["outboxes"] = array_json(settings_.outboxes,
                                std::mem_fn(&subscription::name));
   return all;
-}
-
-expected<page_json> page_routes::change_pause(const subscription& queue,
-                                              bool paused) {
-  auto result = questions_.change(
-    [&](admin& api) { return pause_or_resume(api, queue, paused); });
-  if (result)
-    history_.set_paused(queue.name, result->value("paused", ""));
-  return result;
 }
 
 page_json page_routes::schedules(admin& api) const {

@@ -40,6 +40,7 @@ private:
   page_json schedules(admin& api) const;
   expected<page_json> processes(admin& api) const;
   expected<page_json> outbox(const std::string& name);
+  /// `paused` in the result is the queue's new state.
   expected<page_json> change_pause(const subscription& queue, bool paused);
 
   const ui_settings settings_;

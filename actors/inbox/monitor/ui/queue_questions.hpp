@@ -6,6 +6,7 @@
 #include "inbox/admin/admin.hpp"
 #include "inbox/monitor/looks/look_loop.hpp"
 #include "inbox/monitor/looks/queue_look.hpp"
+#include "inbox/store/executor.hpp"
 
 namespace inbox::actors {
 
@@ -22,47 +23,23 @@ public:
     return (*over_.to)->logins_refused_for();
   }
 
-  /// Up to a hundred rows of a state.
-  /// @param state "ready", "in-work", "delayed", "processed" or "dead"
-  /// @returns `errc::invalid_setting` for another one.
-  expected<page_json> rows(const subscription& queue, std::string_view state);
-
-  /// One row with the described columns and its history. Long ones are cut.
-  /// @returns `errc::invalid_setting` when it is gone.
-  expected<page_json> row(const subscription& queue, const std::string& id,
-                          bool is_dead);
-
-  /// Like `row`, for a job in any state, and with its `job` as lists show it.
-  /// @param prefers_dead picks the dead letter if a job has the same id.
-  /// @returns `errc::no_such_job` when it is gone.
-  expected<page_json> job(const subscription& queue, const std::string& id,
-                          bool prefers_dead);
-
-  /// Like `job`, for the durable actor with that key.
-  [[nodiscard]] expected<page_json> actor(const subscription& queue,
-                                          const std::string& key);
-
-  /// One page of the jobs that match.
-  expected<page_json> search(const subscription& queue,
-                             const search_options& options);
-
   using question = std::function<expected<page_json>(admin&)>;
   /// Runs calls that only read, with a short deadline.
   expected<page_json> read(const question& calls);
-  /// Like `read`, for statements that are no calls of `admin`.
-  [[nodiscard]] expected<page_json>
-  query(const std::function<expected<page_json>(connection&)>& statements) {
-    return read([&](admin&) { return statements(*link_); });
+  using table_question
+    = std::function<expected<page_json>(admin&, const store::executor&)>;
+  /// Like `read`, also for statements that are no calls of `admin`.
+  [[nodiscard]] expected<page_json> query(const subscription& queue,
+                                          const table_question& calls) {
+    return read([&](admin& api) {
+      return calls(api, {*link_, (*over_.to)->speaks(), queue});
+    });
   }
   /// Runs calls that change something, with a longer deadline.
   expected<page_json> change(const question& calls);
 
   /// Like `change`, for calls that cancel jobs of that queue.
   expected<page_json> cancel(const subscription& queue, const question& calls);
-
-  /// Puts dead letters back into their queue. @pre `which` has ids.
-  expected<page_json> redrive(const subscription& queue,
-                              const redrive_options& which);
 
   /// Breaks off what is under way, and refuses what comes.
   void stop();
@@ -79,10 +56,6 @@ private:
 
   expected<page_json> answer(const question& by, duration at_most,
                              connection_kind kind = connection_kind::pooled);
-  [[nodiscard]] expected<page_json> read_job(admin& api,
-                                             const subscription& queue,
-                                             const value& id,
-                                             bool prefers_dead);
   expected<void> connect();
   expected<void> connect_temporarily();
   expected<void> use(std::shared_ptr<connection> database);

@@ -88,18 +88,18 @@ void add_status(page_json& job, const workflow_status& status) {
 
 } // namespace
 
-page_json previews_json(connection& database, const dialect& sql,
-                        const subscription& queue,
+page_json previews_json(const store::executor& tables,
                         std::span<const job_preview> jobs) {
   // An id in a separate table of dead letters may be that of another job.
-  const auto is_in_table = [&queue](const job_preview& job) {
+  const auto is_in_table = [&queue = *tables.of.queue](const job_preview& job) {
     return job.summary.state != job_state::dead || !queue.dead_letter_table();
   };
   std::vector<value> ids;
   for (const auto& job : jobs)
     if (is_in_table(job))
       ids.push_back(job.summary.id);
-  auto statuses = read_workflow_statuses(database, sql, queue, ids)
+  auto statuses = read_workflow_statuses(tables.database, tables.sql,
+                                         *tables.of.queue, ids)
                     .value_or(workflow_statuses{});
   auto all = page_json::array();
   for (const auto& job : jobs) {
@@ -110,9 +110,9 @@ page_json previews_json(connection& database, const dialect& sql,
   return all;
 }
 
-page_json parent_json(connection& database, const dialect& sql,
-                      const subscription& queue, const row& child) {
-  const auto parent = read_parent(database, sql, queue.description, child)
+page_json parent_json(const store::executor& tables, const row& child) {
+  const auto parent = read_parent(tables.database, tables.sql, *tables.of.jobs,
+                                  child)
                         .value_or(std::nullopt);
   if (!parent)
     return nullptr;
@@ -121,13 +121,12 @@ page_json parent_json(connection& database, const dialect& sql,
           {"seen_as", to_string(parent->seen_as)}};
 }
 
-page_json awaited_signals(connection& database, const dialect& sql,
-                          const subscription& queue, const row& job) {
+page_json awaited_signals(const store::executor& tables, const row& job) {
   auto names = page_json::array();
-  const auto run_id = cell_of(job, queue.description, column_role::run_id);
+  const auto run_id = cell_of(job, *tables.of.jobs, column_role::run_id);
   if (run_id.is_null())
     return names;
-  if (const auto steps = store::read_steps({database, sql, queue},
+  if (const auto steps = store::read_steps(tables,
                                            run_id.as_octets().value_or("")))
     for (const auto& step : *steps)
       if (step.kind == step_kind::signal && step.state == step_state::waiting)
@@ -148,16 +147,6 @@ page_json with_steps(page_json view, admin& api, const subscription& queue,
   if (const auto mail = api.mail(queue, id); mail && !mail->messages.empty())
     view["mail"] = mail_page_json(*mail);
   return view;
-}
-
-expected<page_json> wake_jobs(admin& api, const subscription& queue,
-                              const std::vector<value>& ids) {
-  return api.wake(queue, ids).map([](const change_result& done) {
-    page_json result{{"woken", done.rows}};
-    if (done.why)
-      result.update({{"kept", done.kept}, {"why", done.why->to_string()}});
-    return result;
-  });
 }
 
 } // namespace inbox::actors
