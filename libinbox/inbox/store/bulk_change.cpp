@@ -31,6 +31,19 @@ expected<void> leave_row(const executor& tables, const value& id,
   return {};
 }
 
+void add_committed(const change_result& counted, change_result& result) {
+  result.rows += counted.rows;
+  result.kept += counted.kept;
+  if (!result.why)
+    result.why = counted.why;
+  result.missing.append_range(counted.missing);
+  result.may_fail_again.append_range(counted.may_fail_again);
+  result.unread_messages += counted.unread_messages;
+  result.messages_set_aside += counted.messages_set_aside;
+  result.actors += counted.actors;
+  result.actors_kept += counted.actors_kept;
+}
+
 expected<void>
 change_each(const executor& tables, std::span<const value> ids,
             const std::function<expected<void>(const value& id)>& change,
@@ -59,10 +72,7 @@ expected<change_result> change_together(const executor& tables,
       return done;
     };
     return transact(tables.database, change_all).map([&] {
-      result.rows += counted.rows;
-      result.kept += counted.kept;
-      result.missing.insert(result.missing.end(), counted.missing.begin(),
-                            counted.missing.end());
+      add_committed(counted, result);
     });
   };
   auto done = commit(ids);

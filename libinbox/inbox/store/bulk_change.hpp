@@ -18,6 +18,9 @@ namespace inbox::store {
                                        const failure& why,
                                        change_result& result);
 
+/// Adds what a committed transaction has counted to the command's result.
+void add_committed(const change_result& counted, change_result& result);
+
 /// Calls `change` for each id. It runs a transaction, and after the commit it
 /// counts the row in `result`.
 /// @returns the error of the only id, or one after which no row can be changed.

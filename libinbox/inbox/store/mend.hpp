@@ -21,9 +21,11 @@ struct mending_options {
   /// work by answering false.
   std::function<bool(std::uint64_t rows)> goes_on{};
   /// Runs in each transaction, after it has changed these rows. May be empty.
-  std::function<expected<void>(std::span<const value>)> before_commit{};
-  /// Runs after each transaction. May be empty.
-  std::function<void(bool is_committed)> after_transaction{};
+  /// What it adds to `counted` joins `so_far` if the transaction commits.
+  std::function<expected<void>(std::span<const value>,
+                               const change_result& so_far,
+                               change_result& counted)>
+    before_commit{};
   /// What becomes of typed actors among the rows.
   enum class for_actors : std::uint8_t { change, change_and_count, keep };
   for_actors actors = for_actors::change;

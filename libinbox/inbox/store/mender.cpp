@@ -14,20 +14,6 @@
 
 namespace inbox {
 
-namespace {
-
-/// Adds the unread messages that would be deleted with these jobs.
-expected<void> add_unread(leaving_jobs links, const mending& what,
-                          std::span<const value> ids, std::uint64_t& sum) {
-  if (what.which != mending::rows::dead || !what.deletes())
-    return {};
-  return links.read(ids)
-    .and_then([&links] { return links.count_unread(); })
-    .map([&sum](std::uint64_t unread) { sum += unread; });
-}
-
-} // namespace
-
 mender::mender(connection& on, const dialect& sql, const mending_statements& by,
                const mending& what, const mending_options& how)
   : on_{on},
@@ -108,11 +94,7 @@ expected<void> mender::change_page(const statement& find, ids by,
   if (how_.dry_run) { // locks nothing, so that a reader can count
     std::ranges::unique_copy(by, std::back_inserter(found));
     auto rows = found;
-    return sort_out_actors(rows).and_then([&](std::uint64_t actors) {
-      count_actors(actors);
-      sum_.rows += rows.size();
-      return add_unread({on_, sql_, what_}, what_, rows, sum_.unread_messages);
-    });
+    return count_rows(rows, sum_);
   }
   auto done = change_found(find, by, found);
   if (!done && done.error().code() == errc::busy && lock_wait_
@@ -186,80 +168,76 @@ expected<bool> mender::alone(const value& id) {
 
 expected<void> mender::change_found(const statement& find, ids by,
                                     std::vector<value>& found) {
-  store::redrive_check check;
-  std::uint64_t unread = 0;
-  std::uint64_t actors = 0;
-  std::size_t refused = 0;
+  std::vector<value> rows;
+  mended counted;
   const auto change = [&] {
     return run(find, by)
       .and_then([&](const execution& answer) {
-        found = first_values(*answer.rows);
-        return store::check_redriven({on_, sql_, what_.of}, what_, found,
-                                     how_.now, how_.are_named);
+        rows = found = first_values(*answer.rows);
+        return store::keep_redrivable({on_, sql_, what_.of}, what_, rows,
+                                      how_.now, how_.are_named);
       })
-      .and_then([&](store::redrive_check checked) {
-        check = std::move(checked);
-        refused = found.size() - check.allowed.size();
-        return sort_out_actors(check.allowed);
-      })
-      .and_then([&](std::uint64_t among_them) {
-        actors = among_them;
-        return add_unread({on_, sql_, what_}, what_, check.allowed, unread);
+      .and_then([&](std::optional<failure> why) {
+        counted.kept = found.size() - rows.size();
+        counted.why = std::move(why);
+        return count_rows(rows, counted);
       })
       .and_then([&] {
-        return how_.dry_run ? expected<std::uint64_t>{check.allowed.size()}
-                            : change_with_links(check.allowed);
+        return how_.dry_run ? expected<void>{}
+                            : change_with_links(rows, counted);
       });
   };
   const store::lock_wait_limit limit{on_, lock_wait_};
-  const auto changed = store::transact(on_, change);
-  if (how_.after_transaction)
-    how_.after_transaction(changed.has_value());
-  return changed.map([&](std::uint64_t rows) {
-    sum_.kept += refused;
-    count_actors(actors);
-    if (!sum_.why)
-      sum_.why = std::move(check.why);
-    sum_.rows += rows;
-    sum_.unread_messages += unread;
+  return store::transact(on_, change).map([&] {
+    store::add_committed(counted, sum_);
   });
 }
 
-expected<std::uint64_t>
-mender::sort_out_actors(std::vector<value>& rows) const {
+expected<void> mender::count_rows(std::vector<value>& rows,
+                                  mended& counted) const {
+  return sort_out_actors(rows, counted).and_then([&]() -> expected<void> {
+    counted.rows += rows.size();
+    if (what_.which != mending::rows::dead || !what_.deletes())
+      return {};
+    leaving_jobs links{on_, sql_, what_};
+    return links.read(rows)
+      .and_then([&links] { return links.count_unread(); })
+      .map([&](std::uint64_t unread) { counted.unread_messages += unread; });
+  });
+}
+
+expected<void> mender::sort_out_actors(std::vector<value>& rows,
+                                       mended& counted) const {
   using for_actors = mending_options::for_actors;
   if (how_.actors == for_actors::change)
-    return 0;
+    return {};
+  const bool are_kept = how_.actors == for_actors::keep;
   return store::find_actors({on_, sql_, what_.of}, rows)
     .map([&](store::actor_keys actors) {
       std::erase_if(actors, [this](const auto& actor) { // It returns home.
         return what_.to && !what_.changes_table()
                && store::is_actor_key(*what_.to, actor.second);
       });
-      if (how_.actors == for_actors::keep)
+      if (are_kept)
         std::erase_if(rows, [&actors](const value& id) {
           return actors.contains(id_text(id));
         });
-      return std::uint64_t{actors.size()};
+      (are_kept ? counted.actors_kept : counted.actors) += actors.size();
     });
 }
 
-void mender::count_actors(std::uint64_t actors) {
-  const bool are_kept = how_.actors == mending_options::for_actors::keep;
-  (are_kept ? sum_.actors_kept : sum_.actors) += actors;
-}
-
-expected<std::uint64_t> mender::change_with_links(ids rows) {
+expected<void> mender::change_with_links(ids rows, mended& counted) {
   leaving_jobs links{on_, sql_, what_};
   return links.read(rows)
     .and_then([&] { return change(rows); })
     .and_then([&](std::uint64_t changed) {
-      return links.finish()
-        .and_then([&] {
-          return how_.before_commit && !rows.empty() ? how_.before_commit(rows)
-                                                     : expected<void>{};
-        })
-        .map([changed] { return changed; });
+      counted.rows = changed;
+      return links.finish();
+    })
+    .and_then([&] {
+      return how_.before_commit && !rows.empty()
+               ? how_.before_commit(rows, sum_, counted)
+               : expected<void>{};
     });
 }
 

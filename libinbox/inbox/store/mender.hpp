@@ -38,12 +38,13 @@ private:
   /// is written.
   expected<void> change_found(const statement& find, ids by,
                               std::vector<value>& found);
-  /// Takes the actors that are to be kept out of `rows`.
-  /// @returns how many actors there were.
-  expected<std::uint64_t> sort_out_actors(std::vector<value>& rows) const;
-  void count_actors(std::uint64_t actors);
+  /// Takes the actors that are to be kept out of `rows`. Counts the actors, the
+  /// remaining rows, and the unread messages that would be deleted with them.
+  expected<void> count_rows(std::vector<value>& rows, mended& counted) const;
+  expected<void> sort_out_actors(std::vector<value>& rows,
+                                 mended& counted) const;
   /// Also tells the parents of these jobs, and deletes their runs.
-  expected<std::uint64_t> change_with_links(ids rows);
+  expected<void> change_with_links(ids rows, mended& counted);
   expected<std::uint64_t> change(ids rows);
   expected<std::uint64_t> write(const std::vector<statement>& texts, ids rows);
   expected<execution> run(const statement& what, ids rows);

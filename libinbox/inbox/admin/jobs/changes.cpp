@@ -90,8 +90,6 @@ expected<change_result> change_jobs(const admin_call& call, const mending& what,
           how.are_named = repair->are_ids_named() || options.with_told;
           how.before_commit = std::bind_front(&workflow_repair::on_redriven,
                                               repair);
-          how.after_transaction = std::bind_front(
-            &workflow_repair::after_transaction, repair);
         }
         return mend(call.link, call.sql, what, typed, how);
       });
@@ -185,8 +183,9 @@ expected<change_result> admin::redrive(const subscription& queue,
         return restore_actors(call, std::move(done), options.dry_run);
       })
       .map([&repair](change_result done) {
-        done.may_fail_again = repair.find_unrepaired();
-        done.messages_set_aside = repair.messages_set_aside();
+        std::erase_if(done.may_fail_again, [&repair](const value& id) {
+          return !repair.may_fail_again(id);
+        });
         return done;
       });
   });

@@ -252,7 +252,9 @@ expected<void> workflow_repair::repair_child(const child_status& child) {
   });
 }
 
-expected<void> workflow_repair::on_redriven(std::span<const value> ids) {
+expected<void> workflow_repair::on_redriven(std::span<const value> ids,
+                                            const change_result& so_far,
+                                            change_result& counted) {
   if (call_.queue.group()
       == signals_queue) // Without a grant, the router does it.
     return store::write_optional(
@@ -260,42 +262,34 @@ expected<void> workflow_repair::on_redriven(std::span<const value> ids) {
              [&] { return reopen_undelivered(call_.tables(), ids); })
       .map([](const auto&) {});
   if (!call_.queue.description.has(column_role::run_id)
-      || redriven_.size() >= most_checked_redrives + which_.ids.size())
+      || so_far.may_fail_again.size()
+           >= most_checked_redrives + which_.ids.size())
     return {};
-  return store::in_chunks(
-    ids, [this](std::span<const value> some, std::size_t) {
-      return store::read_states(call_.tables(), some)
-        .and_then([this](const std::vector<row>& jobs) {
-          expected<void> done;
-          for (const auto& job : jobs) {
-            const auto id = value::copy_of(job.at(0));
-            const auto run_id = store::text_at(job, 1);
-            if (run_id.empty())
-              continue;
-            redriven_.emplace_back(id, run_id);
-            if (done && (which_.from_step || which_.skip_message))
-              done = forget_steps(id, run_id);
-            if (done && which_.children)
-              done = wait_for_children(id, run_id);
-          }
-          return done;
-        });
-    });
-}
-
-void workflow_repair::after_transaction(bool is_committed) {
-  if (is_committed) {
-    committed_redrives_ = redriven_.size();
-    committed_set_aside_ = messages_set_aside_;
-    return;
-  }
-  redriven_.resize(committed_redrives_);
-  messages_set_aside_ = committed_set_aside_;
+  return store::in_chunks(ids, [&](std::span<const value> some, std::size_t) {
+    return store::read_states(call_.tables(), some)
+      .and_then([&](const std::vector<row>& jobs) {
+        expected<void> done;
+        for (const auto& job : jobs) {
+          const auto id = value::copy_of(job.at(0));
+          const auto run_id = store::text_at(job, 1);
+          if (run_id.empty())
+            continue;
+          run_ids_[id_text(id)] = run_id;
+          counted.may_fail_again.push_back(id);
+          if (done && (which_.from_step || which_.skip_message))
+            done = forget_steps(id, run_id, counted);
+          if (done && which_.children)
+            done = wait_for_children(id, run_id);
+        }
+        return done;
+      });
+  });
 }
 
 /// A rejected message is only deleted if the user may not use inbox_messages.
 expected<void> workflow_repair::forget_steps(const value& id,
-                                             const std::string& run_id) {
+                                             const std::string& run_id,
+                                             change_result& counted) {
   const auto tables = call_.tables();
   const auto records = store::read_steps(tables, run_id);
   if (!records)
@@ -314,7 +308,7 @@ expected<void> workflow_repair::forget_steps(const value& id,
     .and_then([&](const store::mail_owner& job) {
       return set_received_aside(tables, job, *records, *first, reason);
     })
-    .map([this] { ++messages_set_aside_; });
+    .map([&counted] { ++counted.messages_set_aside; });
 }
 
 /// A workflow waits again by its replay. Any other parent is put back to wait
@@ -334,12 +328,9 @@ expected<void> workflow_repair::wait_for_children(const value& id,
     });
 }
 
-std::vector<value> workflow_repair::find_unrepaired() const {
-  std::vector<value> ids;
-  for (const auto& [id, run_id] : redriven_)
-    if (store::has_recorded_failure(call_.tables(), run_id) == true)
-      ids.push_back(id);
-  return ids;
+bool workflow_repair::may_fail_again(const value& id) const {
+  return store::has_recorded_failure(call_.tables(), run_ids_.at(id_text(id)))
+         == true;
 }
 
 } // namespace inbox

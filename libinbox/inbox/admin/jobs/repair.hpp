@@ -15,18 +15,15 @@ public:
   /// Checks the options, and redrives the children.
   expected<void> prepare(bool dry_run);
 
-  /// For `mending_options::before_commit`.
-  expected<void> on_redriven(std::span<const value> ids);
-  /// Leaves what was rolled back out of the report.
-  void after_transaction(bool is_committed);
+  /// For `mending_options::before_commit`. Counts the messages that it sets
+  /// aside, and lists each job with a run in `may_fail_again`.
+  expected<void> on_redriven(std::span<const value> ids,
+                             const change_result& so_far,
+                             change_result& counted);
 
-  /// See `change_result::may_fail_again`. A job that cannot be read is left
-  /// out.
-  [[nodiscard]] std::vector<value> find_unrepaired() const;
-
-  [[nodiscard]] std::uint64_t messages_set_aside() const noexcept {
-    return messages_set_aside_;
-  }
+  /// Whether one of those jobs still has a recorded failure. False if that
+  /// cannot be read.
+  [[nodiscard]] bool may_fail_again(const value& id) const;
 
   /// Whether the user has given each id.
   [[nodiscard]] bool are_ids_named() const noexcept {
@@ -38,16 +35,14 @@ private:
   expected<void> repair_children(const std::string& run_id,
                                  const std::vector<std::string>& settled);
   expected<void> repair_child(const child_status& child);
-  expected<void> forget_steps(const value& id, const std::string& run_id);
+  expected<void> forget_steps(const value& id, const std::string& run_id,
+                              change_result& counted);
   expected<void> wait_for_children(const value& id, const value& run_id) const;
 
   admin& api_;
   const detail::admin_call& call_;
   const redrive_options& which_;
-  std::vector<std::pair<value, std::string>> redriven_; ///< ids and run ids
-  std::uint64_t messages_set_aside_ = 0;
-  std::size_t committed_redrives_ = 0;
-  std::uint64_t committed_set_aside_ = 0;
+  std::map<std::string, std::string> run_ids_; ///< by the `id_text` of jobs
 };
 
 } // namespace inbox

@@ -49,20 +49,19 @@ std::optional<failure> why_it_stays_dead(const row& job, time_point now,
 
 } // namespace
 
-expected<redrive_check> check_redriven(const executor& tables,
-                                       const mending& change,
-                                       std::span<const value> ids,
-                                       time_point now, bool are_named) {
-  redrive_check check{.allowed = {ids.begin(), ids.end()}};
+expected<std::optional<failure>>
+keep_redrivable(const executor& tables, const mending& change,
+                std::vector<value>& ids, time_point now, bool are_named) {
   const auto& jobs = change.of.description;
   if (change.which != mending::rows::dead || change.to == nullptr
       || (!jobs.has(column_role::headers) && !jobs.has(column_role::history)))
-    return check;
+    return std::nullopt;
+  std::optional<failure> first;
   const auto leave_out = [&](const std::vector<row>& found) {
     for (const auto& job : found)
       if (const auto why = why_it_stays_dead(job, now, are_named)) {
-        std::erase(check.allowed, value::copy_of(job.at(0)));
-        check.why = check.why.value_or(*why);
+        std::erase(ids, value::copy_of(job.at(0)));
+        first = first.value_or(*why);
       }
   };
   const auto read = [&](std::span<const value> some, std::size_t) {
@@ -74,7 +73,8 @@ expected<redrive_check> check_redriven(const executor& tables,
              some})
       .map(leave_out);
   };
-  return in_chunks(ids, read).map([&check] { return std::move(check); });
+  const auto all = ids; // `leave_out` changes `ids` between the chunks.
+  return in_chunks(all, read).map([&first] { return first; });
 }
 
 } // namespace inbox::store
