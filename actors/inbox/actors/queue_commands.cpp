@@ -18,17 +18,26 @@ expected<const subscription*> find_writable(const actors::queue_set& queues,
   });
 }
 
+/// Brings dead letters back: due now, at their first attempt, held by nobody. A
+/// group of dead letters may be that of several queues; all of its rows come
+/// into this one unless `options` names some.
 expected<mended> redrive_on(connection& database,
                             const actors::job_writer& writer,
                             const subscription& queue,
                             const redrive_options& options) {
-  auto done = redrive(database, writer.sql(), queue, options,
-                      {.now = writer.now()});
+  if (options.children || options.from_step || options.skip_message)
+    return refuse(errc::invalid_setting,
+                  "children, from_step and skip_message need admin::redrive");
+  auto to = queue;
+  if (options.to)
+    to.settings.group = options.to;
+  auto done = mend(database, writer.sql(),
+                   {.of = queue, .which = mending::rows::dead, .to = &to},
+                   options.ids, {.now = writer.now()});
   if (done && done->rows > 0)
-    writer.announce(database, queue,
-                    {queue.description.has(column_role::group)
-                       ? options.to.value_or(queue.group())
-                       : ""});
+    writer.announce(
+      database, queue,
+      {queue.description.has(column_role::group) ? to.group() : ""});
   return done;
 }
 

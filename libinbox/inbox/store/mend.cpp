@@ -88,17 +88,4 @@ expected<mended> mend(connection& on, const dialect& speaks, mending what,
     });
 }
 
-expected<mended> redrive(connection& on, const dialect& speaks,
-                         const subscription& queue,
-                         const redrive_options& which,
-                         const mending_options& how) {
-  if (which.children || which.from_step || which.skip_message)
-    return refuse(errc::invalid_setting,
-                  "children, from_step and skip_message need admin::redrive");
-  auto to = queue;
-  if (which.to)
-    to.settings.group = which.to;
-  return mend(on, speaks, {queue, mending::rows::dead, &to}, which.ids, how);
-}
-
 } // namespace inbox

@@ -3,7 +3,6 @@
 #include <functional>
 #include <span>
 
-#include "inbox/checks/redrive.hpp"
 #include "inbox/statements/mending.hpp"
 #include "inbox/store/bulk_change.hpp"
 
@@ -51,13 +50,5 @@ using mended = change_result;
 ///          and cannot.
 expected<mended> mend(connection& on, const dialect& speaks, mending what,
                       std::span<const value> ids, const mending_options& how);
-
-/// Brings dead letters back: due now, at their first attempt, held by nobody. A
-/// group of dead letters may be that of several queues; all of its rows come
-/// into this one unless `which` names some.
-expected<mended> redrive(connection& on, const dialect& speaks,
-                         const subscription& queue,
-                         const redrive_options& which,
-                         const mending_options& how = {});
 
 } // namespace inbox
