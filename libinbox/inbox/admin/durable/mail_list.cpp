@@ -1,6 +1,7 @@
 // The calls of `admin` that read a durable actor's state and mail.
 
 #include <algorithm>
+#include <ranges>
 
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/workflows/forgotten_steps.hpp"
@@ -15,56 +16,40 @@ namespace inbox {
 namespace {
 
 /// Reads one message more than the limit, to detect that there are more.
-class mail_reader {
-public:
-  mail_reader(const store::executor& tables, value id, mail_options options)
-    : tables_{tables}, id_{std::move(id)}, options_{std::move(options)} {
-    options_.limit = std::clamp(options_.limit, 1U, 1U << 30U) + 1;
-  }
-
-  expected<mail_page> read(const std::string& run_id) && {
-    return (run_id.empty() || !options_.error.empty() ? expected<void>{}
-                                                      : add_run(run_id))
-      .and_then([this] { return store::read_aside(tables_, id_, options_); })
-      .map([this](std::vector<store::stored_aside> found) {
-        if (exceeds_limit(found.size()))
-          found.pop_back();
-        for (auto& one : found)
-          page_.messages.push_back(std::move(one.message));
-        return std::move(page_);
-      });
-  }
-
-private:
-  expected<void> add_run(const std::string& run_id) {
-    auto& all = page_.messages;
-    return store::read_steps(tables_, run_id)
-      .and_then([&](const std::vector<step_record>& records) {
-        all = received_messages(records,
-                                options_.after > 0 ? 0 : options_.limit);
-        if (exceeds_limit(all.size()))
-          all.erase(all.begin());
-        return store::read_unread(tables_, run_id, options_);
-      })
-      .map([&](std::vector<mail_item> unread) {
-        if (exceeds_limit(unread.size()))
-          unread.pop_back();
-        std::ranges::move(unread, std::back_inserter(all));
-        for (auto& message : all)
-          message.job = id_text(id_);
-      });
-  }
-
-  bool exceeds_limit(std::size_t found) {
-    page_.has_more |= found == options_.limit;
-    return found == options_.limit;
-  }
-
-  store::executor tables_;
-  value id_;
-  mail_options options_;
-  mail_page page_;
-};
+expected<mail_page> read_mail_page(const store::executor& tables,
+                                   const value& id, const std::string& run_id,
+                                   mail_options options) {
+  options.limit = std::clamp(options.limit, 1U, 1U << 30U) + 1;
+  mail_page page;
+  const auto add = [&](std::vector<mail_item> found, bool keeps_newest) {
+    if (found.size() == options.limit) {
+      found.erase(keeps_newest ? found.begin() : found.end() - 1);
+      page.has_more = true;
+    }
+    std::ranges::move(found, std::back_inserter(page.messages));
+  };
+  expected<void> done;
+  if (!run_id.empty() && options.error.empty())
+    done = store::read_steps(tables, run_id)
+             .and_then([&](const std::vector<step_record>& records) {
+               add(received_messages(records,
+                                     options.after > 0 ? 0 : options.limit),
+                   true);
+               return store::read_unread(tables, run_id, options);
+             })
+             .map([&](std::vector<mail_item> unread) {
+               add(std::move(unread), false);
+             });
+  for (auto& message : page.messages)
+    message.job = id_text(id);
+  return done.and_then([&] { return store::read_aside(tables, id, options); })
+    .map([&](const std::vector<store::stored_aside>& aside) {
+      add(std::ranges::to<std::vector>(
+            std::views::transform(aside, &store::stored_aside::message)),
+          false);
+      return std::move(page);
+    });
+}
 
 void name_actor(const subscription& queue, const row& job, mail_page& page) {
   const auto at = job.find("unique_key");
@@ -101,8 +86,8 @@ expected<mail_page> admin::mail(const subscription& queue, const value& id,
     return tl::make_unexpected(job.error());
   const auto at = *job ? (*job)->find(column->name) : std::nullopt;
   return run(queue, [&](const detail::admin_call& call) -> expected<mail_page> {
-    auto page = mail_reader{call.tables(), id, options}.read(
-      at ? store::text_at(**job, *at) : "");
+    auto page = read_mail_page(call.tables(), id,
+                               at ? store::text_at(**job, *at) : "", options);
     if (!page && page.error().code() == errc::schema) // no inbox_messages yet
       page = mail_page{};
     if (page && page->messages.empty() && !*job && !id.is_null())
