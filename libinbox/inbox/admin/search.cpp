@@ -14,32 +14,7 @@ constexpr std::uint32_t largest_search_page = 1000;
 /// scan at a few milliseconds.
 constexpr std::uint32_t largest_scan = 4096;
 
-/// A job that a scan found.
-struct job_reference {
-  value id;
-  bool is_dead = false;
-};
-
-/// @returns one entry per job, in order; unset if the job no longer exists.
-expected<std::vector<std::optional<job_preview>>>
-preview_each(const detail::search_reader& reader,
-             const std::vector<job_reference>& jobs) {
-  std::vector<std::optional<job_preview>> previews(jobs.size());
-  for (const bool dead_letters : {false, true}) {
-    std::vector<value> ids;
-    for (const auto& job : jobs)
-      if (job.is_dead == dead_letters)
-        ids.push_back(job.id);
-    const auto found = reader.previews(ids, dead_letters);
-    if (!found)
-      return tl::make_unexpected(found.error());
-    for (std::size_t at = 0; at < jobs.size(); ++at)
-      if (const auto one = found->find(id_text(jobs[at].id));
-          one != found->end() && jobs[at].is_dead == dead_letters)
-        previews[at] = one->second;
-  }
-  return previews;
-}
+using detail::job_reference;
 
 /// Fills one page, scan by scan.
 class page_search {
@@ -96,7 +71,7 @@ private:
   }
 
   expected<void> add(const std::vector<job_reference>& matches) {
-    return preview_each(reader_, matches).map([this](auto previews) {
+    return reader_.previews(matches).map([this](auto previews) {
       for (auto& job : previews)
         if (job && (!options_.state || job->summary.state == options_.state))
           page_.jobs.push_back(std::move(*job));
@@ -180,7 +155,7 @@ admin::payload_previews(const subscription& queue,
   return run(queue, [&](const detail::admin_call& call) {
     return detail::search_reader::open(call, {})
       .and_then([&](const detail::search_reader& reader) {
-        return preview_each(reader, references);
+        return reader.previews(references);
       })
       .map([](const auto& previews) {
         std::vector<value> payloads;

@@ -1,5 +1,8 @@
 #include "inbox/admin/jobs/search_reader.hpp"
 
+#include <map>
+#include <ranges>
+
 #include "inbox/admin/schema/stored_columns.hpp"
 #include "inbox/statements/bindings.hpp"
 #include "inbox/values/utf8.hpp"
@@ -135,27 +138,34 @@ expected<shared_rows> search_reader::scan(const search_cursor& cursor,
   return rows;
 }
 
-expected<std::map<std::string, job_preview>>
-search_reader::previews(std::span<const value> ids, bool dead_letters) const {
-  std::map<std::string, job_preview> found;
-  const admin_query query{.what = admin_query::kind::preview_jobs,
-                          .state = dead_letters ? job_state::dead
-                                                : job_state::ready,
-                          .limit = ids_per_preview,
-                          .search = &query_};
-  while (!ids.empty()) {
-    const auto some = ids.first(
-      std::min<std::size_t>(ids.size(), ids_per_preview));
-    ids = ids.subspan(some.size());
-    const auto rows = call_->sql.administer(call_->queue, query)
-                        .and_then([&](const statement& text) {
-                          return read(text, some);
-                        });
-    if (!rows)
-      return tl::make_unexpected(rows.error());
-    for (std::size_t at = 0; at < (*rows)->size(); ++at)
-      found.emplace(id_text((*rows)->at(at, 0)),
-                    read_job_preview({*rows, at}, call_->queue.description));
+expected<std::vector<std::optional<job_preview>>>
+search_reader::previews(std::span<const job_reference> jobs) const {
+  std::vector<std::optional<job_preview>> found(jobs.size());
+  for (const bool is_dead : {false, true}) {
+    std::vector<value> ids;
+    std::multimap<std::string, std::size_t> places;
+    for (std::size_t at = 0; at < jobs.size(); ++at)
+      if (jobs[at].is_dead == is_dead)
+        places.emplace(id_text(ids.emplace_back(jobs[at].id)), at);
+    const admin_query query{.what = admin_query::kind::preview_jobs,
+                            .state = is_dead ? job_state::dead
+                                             : job_state::ready,
+                            .limit = ids_per_preview,
+                            .search = &query_};
+    for (std::size_t first = 0; first < ids.size(); first += ids_per_preview) {
+      const auto rows = call_->sql.administer(call_->queue, query)
+                          .and_then([&](const statement& text) {
+                            return read(text,
+                                        std::span{ids}.subspan(first)
+                                          | std::views::take(ids_per_preview));
+                          });
+      if (!rows)
+        return tl::make_unexpected(rows.error());
+      for (std::size_t at = 0; at < (*rows)->size(); ++at)
+        while (const auto place = places.extract(id_text((*rows)->at(at, 0))))
+          found[place.mapped()] = read_job_preview({*rows, at},
+                                                   call_->queue.description);
+    }
   }
   return found;
 }

@@ -1,7 +1,5 @@
 #pragma once
 
-#include <map>
-
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/jobs/search_cursor.hpp"
 #include "inbox/statements/search_query.hpp"
@@ -10,6 +8,12 @@ namespace inbox::detail {
 
 /// Reads a row of a list statement. jobs.cpp defines it.
 job_summary read_job_summary(const row& listed, const table& jobs);
+
+/// A job that a scan found.
+struct job_reference {
+  value id;
+  bool is_dead = false;
+};
 
 /// Runs the statements of one search.
 class search_reader {
@@ -23,9 +27,9 @@ public:
   /// @returns null after the last pass.
   expected<shared_rows> scan(const search_cursor& cursor, std::uint32_t limit);
 
-  /// The jobs or dead letters that still exist, by `id_text` of their ids.
-  expected<std::map<std::string, job_preview>>
-  previews(std::span<const value> ids, bool dead_letters) const;
+  /// @returns one entry per job, in order; unset if the job no longer exists.
+  expected<std::vector<std::optional<job_preview>>>
+  previews(std::span<const job_reference> jobs) const;
 
 private:
   explicit search_reader(const admin_call& call) : call_{&call} {}
