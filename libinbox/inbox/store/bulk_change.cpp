@@ -44,13 +44,16 @@ void add_committed(const change_result& counted, change_result& result) {
   result.actors_kept += counted.actors_kept;
 }
 
-expected<void>
-change_each(const executor& tables, std::span<const value> ids,
-            const std::function<expected<void>(const value& id)>& change,
-            change_result& result) {
+expected<void> change_all_or_each(
+  const executor& tables, std::span<const value> ids,
+  const std::function<expected<void>(std::span<const value>)>& change,
+  change_result& result) {
+  if (auto done = change(ids);
+      done || ids.size() <= 1 || !concerns_rows(tables, done.error()))
+    return done;
   for (const auto& id : ids) {
-    auto done = change(id);
-    if (!done && ids.size() > 1)
+    auto done = change({&id, 1});
+    if (!done)
       done = leave_row(tables, id, done.error(), result);
     if (!done)
       return done;
@@ -75,15 +78,9 @@ expected<change_result> change_together(const executor& tables,
       add_committed(counted, result);
     });
   };
-  auto done = commit(ids);
-  if (!done && ids.size() > 1 && concerns_rows(tables, done.error()))
-    done = change_each(
-      tables, ids,
-      [&commit](const value& id) {
-        return commit({&id, 1});
-      },
-      result);
-  return done.map([&result] { return std::move(result); });
+  return change_all_or_each(tables, ids, commit, result).map([&result] {
+    return std::move(result);
+  });
 }
 
 } // namespace inbox::store

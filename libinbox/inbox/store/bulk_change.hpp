@@ -21,13 +21,14 @@ namespace inbox::store {
 /// Adds what a committed transaction has counted to the command's result.
 void add_committed(const change_result& counted, change_result& result);
 
-/// Calls `change` for each id. It runs a transaction, and after the commit it
-/// counts the row in `result`.
+/// Calls `change` for all ids and, if some row is to blame for its error, again
+/// for each one. It runs a transaction, and after the commit it counts the rows
+/// in `result`.
 /// @returns the error of the only id, or one after which no row can be changed.
-[[nodiscard]] expected<void>
-change_each(const executor& tables, std::span<const value> ids,
-            const std::function<expected<void>(const value& id)>& change,
-            change_result& result);
+[[nodiscard]] expected<void> change_all_or_each(
+  const executor& tables, std::span<const value> ids,
+  const std::function<expected<void>(std::span<const value>)>& change,
+  change_result& result);
 
 /// Changes one row in the open transaction, and counts it.
 using row_change = std::function<expected<void>(const value&, change_result&)>;

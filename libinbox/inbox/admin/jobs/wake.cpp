@@ -56,16 +56,12 @@ expected<change_result> wake_in_pages(const detail::admin_call& call,
         result.missing.push_back(some.front());
     });
   };
-  const auto wake_one = [&wake](const value& id) { return wake({&id, 1}); };
   for (std::size_t at = 0; at < ids.size(); at += page) {
     if (at > 0 && options.progress && !options.progress(result.rows))
       break;
     const auto some = ids.subspan(at, std::min(page, ids.size() - at));
-    auto done = wake(some);
-    if (!done && some.size() > 1
-        && store::concerns_rows(call.tables(), done.error()))
-      done = store::change_each(call.tables(), some, wake_one, result);
-    else if (!done && ids.size() > 1)
+    auto done = store::change_all_or_each(call.tables(), some, wake, result);
+    if (!done && some.size() == 1 && ids.size() > 1)
       done = store::leave_row(call.tables(), some[0], done.error(), result);
     if (!done)
       return tl::make_unexpected(done.error());
