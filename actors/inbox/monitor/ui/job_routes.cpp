@@ -3,7 +3,6 @@
 #include "inbox/monitor/ui/actor_views.hpp"
 #include "inbox/monitor/ui/page_routes.hpp"
 #include "inbox/monitor/ui/row_history.hpp"
-#include "inbox/values/utf8.hpp"
 
 namespace inbox::actors {
 
@@ -12,16 +11,6 @@ namespace {
 /// What is shown of a column.
 constexpr std::size_t longest_text = 16'384;
 constexpr std::size_t longest_octets = 512;
-
-/// Whole characters, where the octets are text; each has up to four.
-std::string_view cut(std::string_view octets) {
-  if (octets.size() <= longest_text)
-    return octets;
-  auto end = longest_text;
-  while (end > longest_text - 3 && (octets[end] & 0xC0) == 0x80)
-    --end;
-  return octets.substr(0, end);
-}
 
 page_json summary_of(const job_summary& job) {
   return {{"id", id_text(job.id)},
@@ -43,13 +32,12 @@ page_json column_of(const table_column& c, const value_view& v) {
     column["text"] = v.is_null() ? page_json{} : page_json(id_text(v));
     return column;
   }
-  auto shown = cut(*octets);
-  if (is_utf8(shown)) {
+  const auto text = text_start(*octets, longest_text);
+  const auto shown = text.value_or(octets->substr(0, longest_octets));
+  if (text)
     column["text"] = shown;
-  } else {
-    shown = shown.substr(0, longest_octets);
+  else
     column["octets"] = id_text(value_view::bytes(shown));
-  }
   if (shown.size() < octets->size())
     column["size"] = octets->size();
   return column;
@@ -67,8 +55,9 @@ page_json columns_of(const table& t, const row& seen) {
   for (std::size_t at = 0; at < seen.size(); ++at) {
     const auto* described = find_named(t.columns(), seen.name(at));
     if (described || shows_all)
-      columns.push_back(column_of(
-        described ? *described : table_column{seen.name(at)}, seen.at(at)));
+      columns.push_back(
+        column_of(described ? *described : table_column{.name = seen.name(at)},
+                  seen.at(at)));
   }
   return columns;
 }

@@ -41,18 +41,6 @@ expected<void> read_parameter(const query_parameter& parameter,
   return {};
 }
 
-/// The start of a text, without a character that is cut in two. Unset if it is
-/// not UTF-8.
-std::optional<std::string_view> text_start(std::string_view bytes,
-                                           std::size_t length) {
-  const std::size_t spare = bytes.size() >= length ? 3 : 0;
-  bytes = bytes.substr(0, length);
-  for (std::size_t cut = 0; cut <= spare; ++cut)
-    if (is_utf8(bytes.substr(0, bytes.size() - cut)))
-      return bytes.substr(0, bytes.size() - cut);
-  return std::nullopt;
-}
-
 void add_payload(page_json& job, const value& payload) {
   const auto bytes = payload.view().as_octets();
   const auto text = text_start(bytes.value_or(""), job_preview::payload_length);
@@ -69,6 +57,16 @@ page_json error_preview(const value& error) {
 }
 
 } // namespace
+
+std::optional<std::string_view> text_start(std::string_view bytes,
+                                           std::size_t length) {
+  const std::size_t spare = bytes.size() >= length ? 3 : 0;
+  bytes = bytes.substr(0, length);
+  for (std::size_t cut = 0; cut <= spare; ++cut)
+    if (is_utf8(bytes.substr(0, bytes.size() - cut)))
+      return bytes.substr(0, bytes.size() - cut);
+  return std::nullopt;
+}
 
 expected<search_options> read_search_options(const query_parameter& parameter) {
   constexpr auto a_time

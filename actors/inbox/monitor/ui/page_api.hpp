@@ -25,6 +25,11 @@ using query_parameter = std::function<std::string(const char* name)>;
 /// deep. @returns `errc::invalid_setting` for a malformed one.
 expected<search_options> read_search_options(const query_parameter& parameter);
 
+/// The start of a text, without a character that is cut in two. Unset if it is
+/// not UTF-8.
+std::optional<std::string_view> text_start(std::string_view bytes,
+                                           std::size_t length);
+
 /// A job as lists show it.
 page_json preview_json(const job_preview& job);
 
