@@ -70,7 +70,7 @@ struct mending_statements {
   statement scan_next{};
   statement some{};
   /// Reads up to `scan_size` ids by any index. If it finds fewer, it has found
-  /// all, and no scan walks the primary key past the other rows. May be empty.
+  /// all, and no scan walks the primary key past the other rows.
   statement scan_any{};
   static constexpr std::size_t scan_size = 100'000;
 };

@@ -46,9 +46,7 @@ expected<mended> mender::count() {
 
 expected<mended> mender::all() {
   value last;
-  for (const auto* scan = by_.scan_any.text.empty() ? &by_.scan_first
-                                                    : &by_.scan_any;
-       ; scan = &by_.scan_next) {
+  for (const auto* scan = &by_.scan_any;; scan = &by_.scan_next) {
     auto read = run(*scan, {&last, 1});
     if (scan == &by_.scan_any && read
         && read->rows->size() == mending_statements::scan_size) {
