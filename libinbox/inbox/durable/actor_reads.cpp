@@ -4,6 +4,7 @@
 #include "inbox/steps/detail/typed_actor.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/durable/actors.hpp"
+#include "inbox/store/durable/mail_view.hpp"
 #include "inbox/store/durable/replies.hpp"
 
 namespace inbox::detail {
@@ -13,9 +14,9 @@ expected<stored_state> read_state(const table_access& access,
   return store::query_through(
     access, [&unique_key](const store::executor& tables) {
       return store::read_actor_state(tables, unique_key)
-        .map([&unique_key](store::actor_row row) {
+        .map([&unique_key](store::job_of_key row) {
           return stored_state{.key = unique_key,
-                              .json = std::move(row.state),
+                              .json = std::move(row.payload),
                               .version = row.version};
         });
     });

@@ -97,8 +97,7 @@ expected<actor_details> read_actor_details(const store::executor& tables,
     actor_details actor;
     static_cast<actor_summary&>(actor) = found->front();
     actor.state = std::move(job.payload);
-    actor.version = store::state_version(
-      parse_headers(job.headers).value_or(header_map{}));
+    actor.version = job.version;
     actor.timers = timers_in({run_id, saved});
     if (is_locked_out(tables, actor.id))
       actor.last_error = "its commit waits for the lock of another transaction";

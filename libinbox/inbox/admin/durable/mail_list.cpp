@@ -126,7 +126,7 @@ expected<std::string> admin::actor_state(const subscription& queue,
                                          const std::string& unique_key) {
   return run(queue, [&](const detail::admin_call& call) {
     return store::read_actor_state(call.tables(), unique_key)
-      .map([](store::actor_row actor) { return std::move(actor.state); });
+      .map([](store::job_of_key actor) { return std::move(actor.payload); });
   });
 }
 

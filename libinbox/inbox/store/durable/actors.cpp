@@ -13,7 +13,6 @@
 #include "inbox/store/mail/mailbox.hpp"
 #include "inbox/table/detail/cells.hpp"
 #include "inbox/table/standard_table.hpp"
-#include "inbox/values/utf8.hpp"
 
 namespace inbox::store {
 
@@ -244,20 +243,6 @@ expected<void> end_code_waits(const executor& tables,
          std::string{code_wait_prefix} + "%", for_update(tables.sql, true)})
       .and_then(wake);
   });
-}
-
-expected<actor_row> read_actor_state(const executor& tables,
-                                     const std::string& unique_key) {
-  return read_job_of_key(tables, unique_key)
-    .and_then([&unique_key](job_of_key job) -> expected<actor_row> {
-      if (job.has_ended)
-        return refuse(errc::no_such_job, "the job with the unique key \""
-                                           + to_printable(unique_key, 100)
-                                           + "\" has ended");
-      return actor_row{.state = std::move(job.payload),
-                       .version = state_version(
-                         parse_headers(job.headers).value_or(header_map{}))};
-    });
 }
 
 /// It reads a range of the unique index. "0" follows "/". COALESCE keeps SQLite

@@ -70,15 +70,6 @@ expected<std::vector<row>> read_code_waits(const executor& tables,
 expected<void> end_code_waits(const executor& tables,
                               std::span<const value> ids, time_point now);
 
-struct actor_row {
-  std::string state{};
-  std::uint32_t version = 0;
-};
-
-/// @returns `errc::no_such_job` unless an unfinished or dead job has the key.
-expected<actor_row> read_actor_state(const executor& tables,
-                                     const std::string& unique_key);
-
 /// Columns of the unfinished jobs whose keys are those of the queue's actors,
 /// in the order of bytes.
 expected<std::vector<row>> select_actor_range(const executor& tables,

@@ -4,6 +4,7 @@
 
 #include "inbox/statements/conditions.hpp"
 #include "inbox/statements/plan_hints.hpp"
+#include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/durable/actors.hpp"
 #include "inbox/store/durable/set_aside.hpp"
 #include "inbox/store/key_match.hpp"
@@ -94,8 +95,19 @@ expected<job_of_key> read_job_of_key(const executor& tables,
   const auto& job = found->front();
   return job_of_key{.id = value::copy_of(job.at(0)),
                     .payload = text_at(job, 1),
-                    .headers = text_at(job, 3),
+                    .version = state_version(
+                      parse_headers(text_at(job, 3)).value_or(header_map{})),
                     .has_ended = job.at(2).as_integer() == 1};
+}
+
+expected<job_of_key> read_actor_state(const executor& tables,
+                                      const std::string& key) {
+  auto job = read_job_of_key(tables, key);
+  if (job && job->has_ended)
+    return refuse(errc::no_such_job, "the job with the unique key \""
+                                       + to_printable(key, 100)
+                                       + "\" has ended");
+  return job;
 }
 
 expected<std::vector<mail_item>> read_unread(const executor& tables,

@@ -10,14 +10,18 @@ namespace inbox::store {
 struct job_of_key {
   value id{};
   std::string payload{};
-  std::string headers{};
-  bool has_ended = false; ///< It is neither unfinished nor dead.
+  std::uint32_t version = 0; ///< of a typed actor's state
+  bool has_ended = false;    ///< It is neither unfinished nor dead.
 };
 
 /// The queue's unfinished job with that unique key, or else its newest dead
 /// one, or else its newest. @returns `errc::no_such_job`.
 expected<job_of_key> read_job_of_key(const executor& tables,
                                      const std::string& key);
+
+/// @returns `errc::no_such_job` unless an unfinished or dead job has the key.
+expected<job_of_key> read_actor_state(const executor& tables,
+                                      const std::string& key);
 
 /// A run's unread messages of all topics, in order, without their `job`.
 expected<std::vector<mail_item>> read_unread(const executor& tables,
