@@ -1,7 +1,7 @@
 #include <deque>
+#include <map>
 
 #include "inbox/actors/client/client_actor.hpp"
-#include "inbox/actors/client/open_requests.hpp"
 #include "inbox/actors/client/request_lanes.hpp"
 #include "inbox/actors/durable_handle.hpp"
 #include "inbox/actors/notify/ended_jobs.hpp"
@@ -64,8 +64,17 @@ private:
     store::stored_reply stored;
     bool is_certain = false;
   };
-  using number = actors::open_requests<caller>::number;
+  using number = std::uint64_t;
   using lanes = actors::request_lanes<caller>;
+  using address_index = std::multimap<store::request_address, number>;
+
+  /// A request that goes by the mailbox, and has no reply yet.
+  struct open_request {
+    caller sender;
+    address_index::iterator indexed;
+    /// This process has written a reply that may be the request's.
+    bool may_have_reply = false;
+  };
 
   void read(job_signal request, const caller& sender, actor_query query) {
     ++open_queries_;
@@ -150,7 +159,10 @@ private:
   void send(lanes::request request) {
     if (queue_ && !listener_)
       listen();
-    const auto id = open_.add(std::move(request.address), request.caller);
+    const auto id = ++last_;
+    open_[id] = {
+      .sender = request.caller,
+      .indexed = by_address_.emplace(std::move(request.address), id)};
     actor_.send(
       request.caller.pending, queue_, std::move(request.message),
       std::bind_front(&handle_core::on_sent, this, id, request.may_have_run),
@@ -164,49 +176,51 @@ private:
                           may_have_run
                             ? store::unconfirmed_turn(sent.error().message())
                             : store::as_unsent(sent.error())));
-    if (!open_.address_of(id))
+    const auto found = open_.find(id);
+    if (found == open_.end())
       return;
-    if (const auto& on_stored = open_.caller_of(id).on_stored)
-      on_stored();
-    if (*sent == signal_result::too_late || open_.may_have_reply(id)
-        || open_.expects_remote_replies()
-        || !actors::local_server::exists(queue_->name))
+    const auto& open = found->second;
+    if (open.sender.on_stored)
+      open.sender.on_stored();
+    if (*sent == signal_result::too_late || open.may_have_reply
+        || remote_score_ > 0 || !actors::local_server::exists(queue_->name))
       return poll(id);
-    open_.poll_at(
-      id, instant::clock::now()
-            + std::min({settings_.poll_after, time_left(id), max_delay}));
+    unpolled_[id] = instant::clock::now()
+                    + std::min(
+                      {settings_.poll_after, time_left(id), max_delay});
     if (!has_timer_)
       start_due_polls();
   }
 
   void start_due_polls() {
     const auto now = instant::clock::now();
-    auto next = open_.next_unpolled();
-    for (; next && next->second <= now; next = open_.next_unpolled()) {
-      open_.take_unpolled(next->first);
-      poll(next->first);
-    }
-    has_timer_ = next.has_value();
-    if (next)
-      actor_.call_at(next->second, [this] { start_due_polls(); });
+    while (!unpolled_.empty() && unpolled_.begin()->second <= now)
+      poll(unpolled_.extract(unpolled_.begin()).key());
+    has_timer_ = !unpolled_.empty();
+    if (has_timer_)
+      actor_.call_at(unpolled_.begin()->second, [this] { start_due_polls(); });
   }
 
   /// Never zero, for which the watcher would return an unfinished request.
   [[nodiscard]] duration time_left(number id) const {
     const auto passed = std::chrono::floor<duration>(
-      instant::clock::now() - open_.caller_of(id).since);
+      instant::clock::now() - open_.at(id).sender.since);
     return std::max<duration>(settings_.timeout - passed, 1us);
+  }
+
+  [[nodiscard]] const store::request_address& address_of(number id) const {
+    return open_.at(id).indexed->first;
   }
 
   void poll(number id) {
     const auto done = [this, id](const expected<store::request_status>& last) {
-      if (const auto* address = open_.address_of(id)) {
-        open_.count_polled_reply();
-        finish(id, store::final_reply(last, *address, settings_.timeout));
+      if (open_.contains(id)) {
+        remote_score_ = std::min(remote_score_ + 10, 1000);
+        finish(id, store::final_reply(last, address_of(id), settings_.timeout));
       }
     };
     const auto left = time_left(id);
-    actor_.wait(queue_, {.id = *open_.address_of(id),
+    actor_.wait(queue_, {.id = address_of(id),
                          .timeout = left,
                          .done = done,
                          .waited = std::max(settings_.timeout - left, {})});
@@ -230,15 +244,16 @@ private:
       });
   }
 
+  /// A request and its repeats have one address.
   void on_local_reply(const local_reply& reply) {
-    for (const auto id : open_.find(reply.stored.to))
-      if (reply.is_certain) {
-        open_.count_local_reply();
-        finish(id, store::reply_for(*open_.address_of(id), reply.stored));
-      } else if (open_.take_unpolled(id)) {
+    for (auto [at, end] = by_address_.equal_range(reply.stored.to); at != end;)
+      if (const auto id = at++->second; reply.is_certain) {
+        remote_score_ = std::max(remote_score_ - 1, 0);
+        finish(id, store::reply_for(address_of(id), reply.stored));
+      } else if (unpolled_.erase(id) > 0) {
         poll(id);
       } else {
-        open_.note_reply(id);
+        open_.at(id).may_have_reply = true;
       }
   }
 
@@ -247,11 +262,13 @@ private:
   }
 
   void finish(number id, const expected<std::string>& json) {
-    if (const auto* address = open_.address_of(id))
-      lanes_.on_answered(address->actor_key);
-    if (const auto sender = open_.remove(id))
-      reply(*sender, json);
-    if (open_.size() == 0) // an idle actor would not run the posted calls
+    if (const auto ended = open_.extract(id)) {
+      lanes_.on_answered(ended.mapped().indexed->first.actor_key);
+      by_address_.erase(ended.mapped().indexed);
+      unpolled_.erase(id);
+      reply(ended.mapped().sender, json);
+    }
+    if (open_.empty()) // an idle actor would not run the posted calls
       listener_.reset();
   }
 
@@ -262,7 +279,12 @@ private:
   lanes lanes_;
   /// The offers, and when each is withdrawn.
   std::deque<std::pair<instant, std::weak_ptr<request_offer>>> offers_;
-  actors::open_requests<caller> open_; ///< those that go by the mailbox
+  std::map<number, open_request> open_;
+  address_index by_address_;
+  std::map<number, instant> unpolled_; ///< when the first poll of each is due
+  number last_ = 0;
+  /// Positive if other processes wrote more than a tenth of the recent replies.
+  int remote_score_ = 0;
   std::size_t open_queries_ = 0;
   bool has_timer_ = false;
   bool is_ending_ = false;
