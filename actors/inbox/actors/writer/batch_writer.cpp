@@ -92,7 +92,7 @@ batch_writer::add_and_wait(const subscription& queue, const table& target,
   };
   return jobs_->may_write()
     .map_error(naming)
-    .and_then([&] { return jobs_->prepare(target, rows); })
+    .and_then([&] { return jobs_->prepare(target, rows, jobs_->now()); })
     .and_then([&](prepared_rows prepared) {
       return write_and_wait(queue, {.queue = nullptr,
                                     .prepared = std::make_shared<prepared_rows>(

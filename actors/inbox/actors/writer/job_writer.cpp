@@ -7,7 +7,6 @@
 #include "inbox/actors/caf.hpp"
 #include "inbox/statements/announcement.hpp"
 #include "inbox/store/executor.hpp"
-#include "inbox/store/mail/signals.hpp"
 
 namespace inbox::actors {
 
@@ -103,20 +102,12 @@ void job_writer::wake(connection& database, const subscription& queue,
   added_->notify({.to = queue.description.name(), .groups = groups});
 }
 
-expected<signal_result> job_writer::signal_on(connection& database,
-                                              const subscription& queue,
-                                              const job_signal& signal,
-                                              duration lock_wait) const {
-  return commit_signal(
-    database, sql(), queue, signal, now(),
-    [&] { wake(database, queue, {queue.group()}); }, lock_wait);
-}
-
 expected<prepared_rows> job_writer::prepare(const table& target,
-                                            const new_rows& rows) const {
+                                            const new_rows& rows,
+                                            time_point now) const {
   written_groups groups{target};
   auto noted = groups.noting(rows);
-  noted.now = now();
+  noted.now = now;
   return insertions_of(sql(), target, noted)
     .map([&groups](std::vector<insertion> inserts) {
       return prepared_rows{.inserts = std::move(inserts),
@@ -140,9 +131,10 @@ job_writer::insert(connection& database, const subscription& queue,
 expected<std::vector<row_id>>
 job_writer::write_on(connection& database, const subscription& queue,
                      const new_rows& rows, const precondition& first) const {
-  return prepare(queue.description, rows).and_then([&](const auto& prepared) {
-    return insert(database, queue, prepared, first);
-  });
+  return prepare(queue.description, rows, now())
+    .and_then([&](const auto& prepared) {
+      return insert(database, queue, prepared, first);
+    });
 }
 
 } // namespace inbox::actors

@@ -6,7 +6,6 @@
 #include "inbox/statements/insertion.hpp"
 #include "inbox/store/notify/notifier.hpp"
 #include "inbox/table/new_rows.hpp"
-#include "inbox/workflow/job_signal.hpp"
 
 namespace inbox::actors {
 
@@ -65,8 +64,8 @@ public:
   expected<void> may_write() const;
 
   /// @param target describes the rows; it has the name of the queue's table.
-  [[nodiscard]] expected<prepared_rows> prepare(const table& target,
-                                                const new_rows& rows) const;
+  [[nodiscard]] expected<prepared_rows>
+  prepare(const table& target, const new_rows& rows, time_point now) const;
 
   /// Commits them on a connection that the caller has.
   [[nodiscard]] expected<std::vector<row_id>>
@@ -78,13 +77,6 @@ public:
                                          const subscription& queue,
                                          const new_rows& rows,
                                          const precondition& first) const;
-
-  /// Commits a signal, and wakes the queue if a workflow was waiting for it.
-  /// @param lock_wait how long it waits for each lock.
-  expected<signal_result> signal_on(connection& database,
-                                    const subscription& queue,
-                                    const job_signal& signal,
-                                    duration lock_wait) const;
 
   /// Announces committed jobs, and wakes their queues in this process.
   void wake(connection& database, const subscription& queue,

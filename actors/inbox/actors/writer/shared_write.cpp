@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "inbox/statements/announcement.hpp"
 #include "inbox/statements/insertion.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail/signal_batch.hpp"
+#include "inbox/store/mail/signals.hpp"
 
 namespace inbox::actors {
 
@@ -31,8 +31,8 @@ public:
     if (!done)
       return explain(std::move(done.error()));
     for (const auto& written : parts_)
-      if (!written.groups.empty())
-        jobs_.wake(database_, *written.first->queue, written.groups);
+      if (!written.prepared.groups.empty())
+        jobs_.wake(database_, *written.first->queue, written.prepared.groups);
     return std::nullopt;
   }
 
@@ -41,8 +41,7 @@ private:
   struct part {
     write_request* first = nullptr;
     std::vector<std::pair<write_request*, const new_row*>> rows{};
-    std::vector<insertion> inserts{};
-    store::notifier::groups groups{}; ///< those with new work
+    prepared_rows prepared{};
     std::vector<write_request*> requests{};
     bool has_keys = false; ///< It has signals, or rows with unique keys.
   };
@@ -95,14 +94,9 @@ private:
       suspect_ = next.rows[at].first;
       return put_values(*suspect_->queue, *next.rows[at].second, now_, values);
     };
-    const auto& target = next.first->queue->description;
-    written_groups groups{target};
-    const new_rows rows{.count = next.rows.size(), .at = put_row, .now = now_};
-    return insertions_of(jobs_.sql(), target, groups.noting(rows))
-      .map([&](std::vector<insertion> inserts) {
-        next.inserts = std::move(inserts);
-        next.groups = groups.all();
-      });
+    const new_rows rows{.count = next.rows.size(), .at = put_row};
+    return jobs_.prepare(next.first->queue->description, rows, now_)
+      .map([&next](prepared_rows made) { next.prepared = std::move(made); });
   }
 
   expected<void> write(part& next) {
@@ -111,13 +105,13 @@ private:
     if (skips_rest_) {
       for (auto* request : next.requests)
         request->is_skipped = true;
-      next.groups.clear();
+      next.prepared.groups.clear();
       return {};
     }
     if (next.first->signal)
       return store_signals(next);
     std::size_t at = 0;
-    for (const auto& insert : next.inserts) {
+    for (const auto& insert : next.prepared.inserts) {
       auto ids = inbox::run(database_, insert);
       if (!ids) {
         suspect_ = next.rows[at].first;
@@ -146,7 +140,7 @@ private:
         has_skipped_ |= request.is_skipped;
         request.signal->result = std::move(signals[at].result);
         if (signals[at].wakes)
-          next.groups.insert(request.queue->group());
+          next.prepared.groups.insert(request.queue->group());
       }
     });
   }
@@ -195,7 +189,9 @@ std::optional<write_failure> write_alone(connection& database,
   request.is_skipped = false;
   const auto send = [&] {
     const trace_scope trace{[&request] { return request.signal->trace; }};
-    return jobs.signal_on(database, queue, request.signal->signal, lock_wait)
+    const auto wake = [&] { jobs.wake(database, queue, {queue.group()}); };
+    return commit_signal(database, jobs.sql(), queue, request.signal->signal,
+                         jobs.now(), wake, lock_wait)
       .map([&](signal_result result) { request.signal->result = result; });
   };
   const auto insert = [&] {
