@@ -29,7 +29,7 @@ public:
       self_->quit(reason);
     };
     return trapping_exit<caf::behavior>(
-      self, on_exit, [this](const front_order& order) { return take(order); },
+      self, on_exit, [this](front_order& order) { return take(order); },
       [this](front_news& news) { on_news(news); },
       [this](tick due) { on_tick(static_cast<event>(due.timer)); },
       ignore_errors(self));
@@ -38,23 +38,35 @@ public:
 private:
   enum class event : std::uint8_t { flush, timer };
 
-  caf::response_promise take(const front_order& order) {
+  caf::response_promise take(front_order& order) {
     const auto& sender = self_->current_sender();
     auto name = sender ? std::to_string(sender->id()) : "";
     auto promise = self_->make_response_promise();
-    order.start(
-      [this](front_book::call next) {
-        book_.add(std::move(next), steady_now(self_));
-      },
-      std::move(name),
-      [promise](expected<caf::message> response) mutable {
-        if (response)
-          promise.deliver(std::move(*response));
-        else
-          promise.deliver(to_error(response.error()));
-      });
+    add(std::move(order), std::move(name), promise);
     schedule();
     return promise;
+  }
+
+  void add(front_order order, std::string sender,
+           caf::response_promise promise) {
+    auto done = [this, promise, decode = std::move(order.decode),
+                 next = std::move(order.next)](
+                  const expected<std::string>& result) mutable {
+      if (next)
+        add(next(result), {}, promise);
+      else if (auto response = decode(result))
+        promise.deliver(std::move(*response));
+      else
+        promise.deliver(to_error(response.error()));
+    };
+    if (!order.request)
+      return done(tl::make_unexpected(order.request.error()));
+    book_.add({.request = std::move(*order.request),
+               .sender = order.is_ordered ? std::optional{std::move(sender)}
+                                          : std::nullopt,
+               .timeout = order.timeout,
+               .done = std::move(done)},
+              steady_now(self_));
   }
 
   void on_news(front_news& news) {

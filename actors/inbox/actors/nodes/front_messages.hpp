@@ -10,12 +10,13 @@ namespace inbox::actors {
 /// A request that a handle passes on to the client, with its sender.
 struct front_order {
   using local = void;
-  using responder = std::function<void(expected<caf::message>)>;
-  /// Runs in the client. It adds the request to the book, or responds at once.
-  /// The string stands for the sender.
-  std::function<void(const std::function<void(front_book::call)>& add,
-                     std::string sender, responder respond)>
-    start;
+  expected<front_request> request{}; ///< An error is the result at once.
+  duration timeout{};
+  bool is_ordered = true; ///< among the requests of its sender
+  /// Makes the response of the result. It runs in the client.
+  std::function<expected<caf::message>(const expected<std::string>&)> decode{};
+  /// In place of `decode`, it makes the order that follows this one.
+  std::function<front_order(const expected<std::string>&)> next{};
 };
 
 /// What the client hears of one service.

@@ -18,8 +18,6 @@ namespace actors {
 namespace {
 
 using inbox::detail::queue_requests;
-using responder = front_order::responder;
-using call_adder = std::function<void(front_book::call)>;
 using text_result = expected<std::string>;
 
 /// What a handle of a front node is for.
@@ -49,60 +47,62 @@ public:
   caf::response_promise ask(expected<job_signal> message,
                             inbox::detail::reply_decoder decode,
                             const inbox::detail::actor_query& query) {
-    const auto then = [decode](const text_result& json, const call_adder&,
-                               const responder& respond) {
-      respond(json.and_then(decode));
-    };
-    return pass_on(std::move(message).and_then(check_key).map(ask_request),
-                   target_.timeout, then, !query.call);
+    return pass_on(
+      {.request = std::move(message).and_then(check_key).map(ask_request),
+       .timeout = target_.timeout,
+       .is_ordered = !query.call,
+       .decode = [decode](const text_result& json) {
+         return json.and_then(decode);
+       }});
   }
 
   caf::response_promise put(job_rows rows, reply_kind kind) override {
     const auto count = rows ? rows->size() : 0;
-    const auto then = [count, kind](const text_result& text, const call_adder&,
-                                    const responder& respond) {
-      respond(text.and_then(std::bind_front(to_job_ids, count))
-                .map(std::bind_front(inbox::detail::enqueue_reply, kind)));
+    const auto decode = [count, kind](const text_result& text) {
+      return text.and_then(std::bind_front(to_job_ids, count))
+        .map(std::bind_front(inbox::detail::enqueue_reply, kind));
     };
-    return pass_on(std::move(rows).and_then(to_put), target_.timeout, then);
+    return pass_on({.request = std::move(rows).and_then(to_put),
+                    .timeout = target_.timeout,
+                    .decode = decode});
   }
 
   caf::response_promise get(std::int64_t id, caf::timespan timeout) override {
-    const auto then = [decode = decode_](const text_result& text,
-                                         const call_adder&,
-                                         const responder& respond) {
-      respond(read_result(decode, text));
-    };
-    return pass_on(get_request(id, timeout), wait_limit(timeout), then);
+    return pass_on({.request = get_request(id, timeout),
+                    .timeout = wait_limit(timeout),
+                    .decode = std::bind_front(read_result, decode_)});
   }
 
   caf::response_promise put_and_get(job_rows rows,
                                     caf::timespan timeout) override {
-    const auto then = [timeout, queue = target_.queue, decode = decode_](
-                        const text_result& text, const call_adder& add,
-                        const responder& respond) {
+    const auto next = [timeout, queue = target_.queue, decode = decode_](
+                        const text_result& text) -> front_order {
       const auto ids = text.and_then(std::bind_front(to_job_ids, 1));
       if (!ids)
-        return respond(tl::make_unexpected(ids.error()));
+        return {.request = tl::make_unexpected(ids.error()),
+                .decode = std::bind_front(read_result, decode)};
       auto request = get_request(*ids->front().view().as_integer(), timeout);
       request.queue = *queue;
-      add({.request = std::move(request),
-           .timeout = wait_limit(timeout),
-           .done = [decode, respond](const text_result& result) {
-             respond(read_result(decode, result.map_error(as_added)));
-           }});
+      return {.request = std::move(request),
+              .timeout = wait_limit(timeout),
+              .is_ordered = false,
+              .decode = [decode](const text_result& result) {
+                return read_result(decode, result.map_error(as_added));
+              }};
     };
-    return pass_on(std::move(rows).and_then(to_put),
-                   std::min(target_.timeout, wait_limit(timeout)), then);
+    return pass_on({.request = std::move(rows).and_then(to_put),
+                    .timeout = std::min(target_.timeout, wait_limit(timeout)),
+                    .next = next});
   }
 
   caf::response_promise signal(job_signal sent) override {
-    const auto then = [](const text_result& text, const call_adder&,
-                         const responder& respond) {
-      respond(caf::make_message(signal_reply{
-        text.and_then(inbox::detail::decode_reply<signal_result>)}));
+    const auto decode = [](const text_result& text) {
+      return caf::make_message(signal_reply{
+        text.and_then(inbox::detail::decode_reply<signal_result>)});
     };
-    return pass_on(signal_request(std::move(sent)), target_.timeout, then);
+    return pass_on({.request = signal_request(std::move(sent)),
+                    .timeout = target_.timeout,
+                    .decode = decode});
   }
 
   caf::response_promise signal_named(const signal_workflow& order) {
@@ -165,31 +165,13 @@ private:
     return std::move(why).with_fate(request_fate::may_have_run);
   }
 
-  /// @param then runs in the client, with the result.
-  template <class Then>
-  caf::response_promise pass_on(expected<front_request> request,
-                                duration timeout, Then then,
-                                bool is_ordered = true) {
+  caf::response_promise pass_on(front_order order) {
     if (!target_.queue)
-      request = tl::make_unexpected(target_.queue.error());
-    if (request)
-      request->queue = *target_.queue;
-    auto start =
-      [shared = std::make_shared<expected<front_request>>(std::move(request)),
-       timeout, then, is_ordered](const call_adder& add, std::string sender,
-                                  const responder& respond) {
-        if (!*shared)
-          return then(tl::make_unexpected(shared->error()), add, respond);
-        add({.request = std::move(**shared),
-             .sender = is_ordered ? std::optional{std::move(sender)}
-                                  : std::nullopt,
-             .timeout = timeout,
-             .done = [then, add, respond](const text_result& result) {
-               then(result, add, respond);
-             }});
-      };
+      order.request = tl::make_unexpected(target_.queue.error());
+    if (order.request)
+      order.request->queue = *target_.queue;
     auto promise = self_->make_response_promise();
-    promise.delegate(target_.client, front_order{std::move(start)});
+    promise.delegate(target_.client, std::move(order));
     return promise;
   }
 
