@@ -41,16 +41,11 @@ private:
   local_replies listener_; ///< Last: it uses the others.
 };
 
-/// What has become of a request that was offered for a direct turn.
-struct direct_answer {
-  std::optional<expected<std::string>>
-    reply{}; ///< Otherwise it has to be sent.
-  bool may_have_run = false;
-};
-
 /// @param request gets the key under which it has to be sent.
-direct_answer ask_directly(const database& source, const subscription& queue,
-                           job_signal& request, duration timeout) {
+/// @returns no reply if it has to be sent.
+request_offer::result ask_directly(const database& source,
+                                   const subscription& queue,
+                                   job_signal& request, duration timeout) {
   if (!may_be_direct(queue, request))
     return {};
   const auto result = std::make_shared<std::promise<request_offer::result>>();
@@ -75,11 +70,9 @@ direct_answer ask_directly(const database& source, const subscription& queue,
       case request_offer::withdrawal::too_late: break;
     }
   if (!has_ended(std::clamp<duration>(timeout, 2s, max_delay) - patience))
-    return {.reply = tl::make_unexpected(
-              store::unconfirmed_turn("its commit is overdue"))};
-  auto outcome = finished.get();
-  return {.reply = std::move(outcome.replies.front()),
-          .may_have_run = outcome.may_have_run};
+    return {.replies = {tl::make_unexpected(
+              store::unconfirmed_turn("its commit is overdue"))}};
+  return finished.get();
 }
 
 /// A reply that this process commits ends the pause, so polls can be rare.
@@ -105,8 +98,8 @@ expected<std::string> blocking_request::run(service& server,
   const auto begun = instant::clock::now();
   auto address = store::make_request(request);
   auto direct = ask_directly(**source, queue, request, timeout);
-  if (direct.reply)
-    return std::move(*direct.reply).map_error(naming(queue));
+  if (!direct.replies.empty() && direct.replies.front())
+    return std::move(*direct.replies.front()).map_error(naming(queue));
   if (direct.may_have_run)
     address = store::make_request(request);
   const awaited_reply local{**source, queue, address};
