@@ -94,15 +94,15 @@ private:
     const auto begun = environment_.clock();
     type_.note_turn();
     const detail::ask_observer observer{[this] { type_.note_blocking_ask(); }};
-    auto result = turn.run({environment_, job_.job()}, [&] {
+    auto write = new_write(actor);
+    auto& result = write->result;
+    result = turn.run({environment_, job_.job()}, [&] {
       return !is_stopping() && environment_.clock() - begun < longest_turn;
     });
     report(result);
-    auto write = new_write(actor);
     if (!result.ended.empty()) {
       write->observer = environment_.observer;
       write->actor_key = actor_key();
-      write->ended = std::move(result.ended);
     }
     if (actor.is_direct) {
       write->direct = job_.job().direct();
@@ -119,10 +119,6 @@ private:
                                      max_delay);
     if (result.state)
       write->headers = versioned_headers(actor);
-    write->state = std::move(result.state);
-    write->agenda = std::move(result.agenda);
-    write->mail = std::move(result.mail);
-    write->handled = std::move(result.handled);
     if (result.erases) {
       write->erasure = end_writes();
       result.progress.is_unstarted = true; // for a successor
@@ -131,7 +127,7 @@ private:
     write->counts_round = round_ == 0 || has_stored_try
                           || !is_guarded_by_token(job_.job().of());
     if (write->counts_round || result.progress.save() != actor.saved_progress)
-      write->progress = std::move(result.progress);
+      write->progress = result.progress;
     write->raises_priority = has_default_priority();
     return {.write = std::move(write), .answer = std::move(answer)};
   }

@@ -44,7 +44,7 @@ public:
 private:
   expected<void> add(const pending_write& job, const turn_write& turn) {
     mail_.push_back(
-      {.write = &turn.mail, .job_id = job.id, .run_id = turn.run_id});
+      {.write = &turn.result.mail, .job_id = job.id, .run_id = turn.run_id});
     add_records(turn);
     if (job.end == nullptr)
       return convert_old_records(turn);
@@ -74,17 +74,17 @@ private:
     if (is_snoozed(job)) {
       const auto& error = job.end->error;
       if (stays_idle(job))
-        snoozed_.add_idle(*job.id, turn.state);
+        snoozed_.add_idle(*job.id, turn.result.state);
       else
-        snoozed_.add(*job.id, turn.state,
+        snoozed_.add(*job.id, turn.result.state,
                      after_delay(batch_.now, job.end->delay),
                      batch_.is_last_try ? to_ascii(error) : error);
       batch_.settled_jobs.push_back(job.end->delivery);
       return done;
     }
-    if (turn.state) {
+    if (turn.result.state) {
       changed_.push_back(*job.id);
-      states_.emplace_back(*turn.state);
+      states_.emplace_back(*turn.result.state);
     }
     if (const value error{turn.last_error.value_or("")};
         done && turn.last_error)
@@ -116,7 +116,7 @@ private:
         turn.direct->on_written();
       batch_.on_end.emplace_back([&turn](const expected<void>& committed) {
         if (committed && turn.observer)
-          turn.observer->on_commit(turn.actor_key, turn.ended);
+          turn.observer->on_commit(turn.actor_key, turn.result.ended);
         if (turn.direct)
           turn.direct->on_committed(committed, turn.direct_replies);
       });
@@ -143,10 +143,10 @@ private:
               .state = step_state::waiting,
               .result = turn.progress->save(),
               .position = 1});
-    if (turn.agenda)
+    if (turn.result.agenda)
       append({.name = store::agenda_record,
               .kind = step_kind::signal,
-              .result = turn.agenda});
+              .result = turn.result.agenda});
   }
 
   /// A successor has the run, which the end of the old job must not delete.
@@ -205,7 +205,7 @@ expected<void> store_rejection(write_batch& batch, pending_write job,
     note.idle_delay = job.end->delay;
   } else {
     const auto pause = note.progress.emplace(turn.stored_progress)
-                         .on_rejected(turn.handled, why);
+                         .on_rejected(turn.result.handled, why);
     if (is_snoozed(job)) {
       job.end->delay = pause;
       job.end->error = error_text(why.message());

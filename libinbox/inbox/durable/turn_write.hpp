@@ -14,7 +14,7 @@ public:
     return write_stage::steps;
   }
   [[nodiscard]] bool can_store_rejection() const noexcept override {
-    return !handled.empty();
+    return !result.handled.empty();
   }
   expected<void> apply(write_batch& batch,
                        std::span<const pending_write> writes) const override;
@@ -29,12 +29,10 @@ public:
   bool deletes_old_records = false;
   std::optional<store::stored_message> put_back; ///< into the mailbox
 
-  std::optional<std::string> state;
-  std::optional<std::string> headers; ///< only with a state
-  std::optional<std::string> agenda;
+  /// Its state, agenda and mail are stored. Empty if no turn has run.
+  turn_result result;
+  std::optional<std::string> headers;    ///< only with a state
   std::optional<std::string> last_error; ///< while the job goes on running
-  mail_write mail;
-  std::vector<std::int64_t> handled;     ///< see `turn_result`
   std::optional<mail_progress> progress; ///< nothing if it is unchanged
 
   // These apply if the job is settled with a snooze.
@@ -46,10 +44,9 @@ public:
 
   bool raises_priority = false; ///< Any snooze but an idle one does so too.
 
-  /// Is told of `ended` after the commit; may be null.
+  /// Is told of `result.ended` after the commit; may be null.
   std::shared_ptr<message_observer> observer;
   std::string actor_key;
-  std::vector<ended_message> ended;
 
   shared_turn direct; ///< null unless it has handled requests directly
   direct_turn::replies direct_replies;
