@@ -4,6 +4,7 @@
 
 #include "inbox/actors/body.hpp"
 #include "inbox/actors/notify/ended_jobs.hpp"
+#include "inbox/durable/message_scope.hpp"
 #include "inbox/store/durable/actors.hpp"
 
 namespace inbox {
@@ -56,7 +57,7 @@ request_offer::result ask_directly(const database& source,
   offer->add(request);
   if (!offer_locally(&source, queue, offer))
     return {};
-  inbox::detail::note_blocking_ask();
+  note_blocking_ask();
   const auto has_ended = [&finished](duration wait) {
     return finished.wait_for(wait) == std::future_status::ready;
   };

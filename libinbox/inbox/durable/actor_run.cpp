@@ -5,7 +5,6 @@
 #include "inbox/commit/job_end.hpp"
 #include "inbox/decisions/job_history.hpp"
 #include "inbox/delivery/cells/role_cell.hpp"
-#include "inbox/durable/blocking_ask.hpp"
 #include "inbox/durable/code_waits.hpp"
 #include "inbox/durable/turn_write.hpp"
 #include "inbox/replay/workflow_run.hpp"
@@ -93,7 +92,6 @@ private:
     const auto& actor = turn.actor();
     const auto begun = environment_.clock();
     type_.note_turn();
-    const detail::ask_observer observer{[this] { type_.note_blocking_ask(); }};
     auto write = new_write(actor);
     auto& result = write->result;
     result = turn.run({environment_, job_.job()}, [&] {

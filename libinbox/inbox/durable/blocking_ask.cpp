@@ -3,6 +3,7 @@
 #include <thread>
 
 #include "inbox/admin/call.hpp"
+#include "inbox/durable/message_scope.hpp"
 #include "inbox/steps/ask.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail/signals.hpp"
@@ -10,24 +11,6 @@
 namespace inbox {
 
 namespace detail {
-
-namespace {
-
-thread_local const std::function<void()>* on_ask_here = nullptr;
-
-} // namespace
-
-ask_observer::ask_observer(std::function<void()> on_ask)
-  : on_ask_{std::move(on_ask)}, outer_{std::exchange(on_ask_here, &on_ask_)} {}
-
-ask_observer::~ask_observer() {
-  on_ask_here = outer_;
-}
-
-void note_blocking_ask() {
-  if (on_ask_here != nullptr)
-    (*on_ask_here)();
-}
 
 expected<std::string> ask_and_wait(const subscription& queue,
                                    const job_signal& request,

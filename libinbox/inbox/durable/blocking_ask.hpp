@@ -6,22 +6,6 @@
 
 namespace inbox::detail {
 
-/// While it exists, it learns of each `ask_and_wait` on its thread.
-class ask_observer {
-public:
-  explicit ask_observer(std::function<void()> on_ask);
-  ~ask_observer();
-  ask_observer(const ask_observer&) = delete;
-  ask_observer& operator=(const ask_observer&) = delete;
-
-private:
-  std::function<void()> on_ask_;
-  const std::function<void()>* outer_;
-};
-
-/// Tells this thread's `ask_observer`, if it has one.
-void note_blocking_ask();
-
 /// How a blocking request reaches the database, and how it waits.
 struct ask_steps {
   /// Stores the request within that time.

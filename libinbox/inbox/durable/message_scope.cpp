@@ -6,14 +6,19 @@ namespace inbox {
 
 namespace {
 
+thread_local const detail::actor_type* running_actor_type = nullptr;
+
 class observed_call {
 public:
-  observed_call(message_observer* observer, const running_message& message)
-    : observer_{observer}, message_{message} {
+  observed_call(const workflow_environment& environment,
+                const running_message& message)
+    : observer_{environment.observer.get()}, message_{message} {
     if (observer_ != nullptr)
       observer_->on_call(message_);
+    running_actor_type = environment.function.actor_type();
   }
   ~observed_call() {
+    running_actor_type = outer_;
     if (observer_ != nullptr)
       observer_->on_return(message_);
   }
@@ -23,16 +28,22 @@ public:
 private:
   message_observer* observer_;
   running_message message_;
+  const detail::actor_type* outer_ = running_actor_type;
 };
 
 } // namespace
+
+void note_blocking_ask() {
+  if (running_actor_type != nullptr)
+    running_actor_type->note_blocking_ask();
+}
 
 /// A continuation belongs to the trace that has asked, whichever one replies.
 void message_scope::run(const turn_order::item& item, const std::string& name,
                         bool is_direct,
                         const std::function<expected<void>()>& handle) const {
   const observed_call call{
-    environment_.observer.get(),
+    environment_,
     {.key = detail::actor_key_of(job_),
      .job = job_.id().as_integer().value_or(0),
      .name = name,

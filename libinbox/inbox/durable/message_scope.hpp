@@ -6,7 +6,7 @@
 namespace inbox {
 
 /// What surrounds each message of a turn: its trace, its span, and the watch
-/// for a handler that hangs.
+/// for a handler that hangs, or waits for another actor.
 class message_scope {
 public:
   /// The arguments outlive this.
@@ -23,5 +23,8 @@ private:
   const workflow_environment& environment_;
   const delivery& job_;
 };
+
+/// Tells the type of the actor whose handler this thread runs, if it runs one.
+void note_blocking_ask();
 
 } // namespace inbox
