@@ -187,7 +187,8 @@ private:
     store::batched_signal mail{.queue = tables_.of.queue,
                                .signal = &again_,
                                .trace = trace_scope::copy()};
-    auto sent = store::send_waiting(tables_.database, tables_.sql, mail, now_)
+    auto sent = store::send_signals(tables_.database, tables_.sql, {&mail, 1},
+                                    now_, /*waits=*/true)
                   .and_then([&mail] { return mail.result; });
     if (sent == signal_result::too_late)
       return refuse(errc::invalid_setting,

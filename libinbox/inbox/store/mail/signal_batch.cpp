@@ -194,7 +194,8 @@ void move_for(const executor& tables, std::span<batched_signal* const> moves,
 } // namespace
 
 expected<void> send_signals(connection& database, const dialect& sql,
-                            std::span<batched_signal> signals, time_point now) {
+                            std::span<batched_signal> signals, time_point now,
+                            bool waits) {
   std::vector<batched_signal*> valid;
   for (auto& next : signals)
     if (reset_and_check(next))
@@ -208,18 +209,10 @@ expected<void> send_signals(connection& database, const dialect& sql,
                || (next->queue->group() == queue.group()
                    && next->queue->description == queue.description);
       });
-    done = queue_sender{{database, sql, queue}, now, false}.send({first, last});
+    done = queue_sender{{database, sql, queue}, now, waits}.send({first, last});
     first = last;
   }
   return done;
-}
-
-expected<void> send_waiting(connection& database, const dialect& sql,
-                            batched_signal& signal, time_point now) {
-  if (!reset_and_check(signal))
-    return {};
-  return queue_sender{{database, sql, *signal.queue}, now, true}.send(
-    std::array{&signal});
 }
 
 expected<std::vector<std::optional<time_point>>>

@@ -7,14 +7,12 @@ namespace inbox::store {
 
 /// Sends in order, and skips locked jobs. Messages for a queue of the standard
 /// table share their statements, and so do the workflows that they start.
-/// @pre it runs within `transact_without_waiting`.
+/// @param waits for the lock of the job instead; only for a single signal.
+/// @pre a transaction is open; unless it waits, of `transact_without_waiting`.
 /// @returns the error of a shared statement; the caller has to roll back.
 expected<void> send_signals(connection& database, const dialect& sql,
-                            std::span<batched_signal> signals, time_point now);
-
-/// Sends one signal in the open transaction, and waits for its job's lock.
-expected<void> send_waiting(connection& database, const dialect& sql,
-                            batched_signal& signal, time_point now);
+                            std::span<batched_signal> signals, time_point now,
+                            bool waits = false);
 
 /// Moves the mail that waits in `inbox.signals` for these receivers. If none
 /// has any, this is one indexed check. @pre no transaction is open.

@@ -69,7 +69,7 @@ expected<signal_result> commit_signal(connection& database, const dialect& sql,
   store::batched_signal sent{
     .queue = &queue, .signal = &signal, .trace = trace_scope::copy()};
   const auto send = [&] {
-    return store::send_waiting(database, sql, sent, now);
+    return store::send_signals(database, sql, {&sent, 1}, now, /*waits=*/true);
   };
   const auto commit = [&] {
     if (timeout > 24h)
