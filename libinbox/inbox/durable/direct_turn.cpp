@@ -4,6 +4,7 @@
 #include <set>
 
 #include "inbox/decisions/job_history.hpp"
+#include "inbox/values/text/numbers.hpp"
 
 namespace inbox {
 
@@ -32,14 +33,23 @@ void direct_turn::defer() {
 
 /// A repeat, and what follows it, is left to the mailbox.
 std::optional<stored_actor> direct_turn::load(const delivery& job) {
-  auto actor = to_stored_actor(job, records_);
+  const auto run_id = role_text(job, column_role::run_id);
+  stored_actor actor{
+    .run_id = std::string{run_id},
+    .round = leading_number<std::int64_t>(records_.round).value_or(0),
+    .state = std::string{job.payload()},
+    .headers = job.headers().value_or(header_map{}),
+    .progress = mail_progress::read(records_.progress),
+    .saved_progress = records_.progress,
+    .agenda = {run_id, records_.agenda},
+    .last_ordinal = records_.last_ordinal,
+    .is_direct = true};
   if (records_.has_old_records || actor.round == 0 || !actor.progress.is_plain()
       || actor.progress.last != actor.last_ordinal
       || actor.agenda.has_due(job.claimed_at())) {
     end();
     return std::nullopt;
   }
-  actor.is_direct = true;
   if (records_.has_queued_mail) {
     end();
     return actor;

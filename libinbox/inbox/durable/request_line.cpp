@@ -36,7 +36,7 @@ void request_line::close() {
     lines_.erase(key);
   lock.unlock();
   for (const auto& requests : waiting)
-    requests->give_back();
+    requests->finish({});
 }
 
 /// A promise is kept later, so its request has to be stored.

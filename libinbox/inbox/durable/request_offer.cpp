@@ -48,10 +48,6 @@ void request_offer::finish(result outcome) {
     done(std::move(outcome));
 }
 
-void request_offer::give_back() {
-  finish({});
-}
-
 void make_late(job_signal& request) {
   request.message_key = store::late_key(request.message_key.value_or(""));
   store::mark_awaited(request);

@@ -52,10 +52,9 @@ public:
   /// Ends the time in which it can be withdrawn.
   /// @returns whether that has happened since the start.
   bool seal();
-  /// Does nothing after a withdrawal.
+  /// Does nothing after a withdrawal. An empty result sends all requests to the
+  /// mailbox.
   void finish(result outcome);
-  /// Sends all requests to the mailbox.
-  void give_back();
 
 private:
   std::string actor_key_;

@@ -214,19 +214,6 @@ std::uint32_t stored_actor::version() const {
   return store::state_version(headers);
 }
 
-stored_actor to_stored_actor(const delivery& job,
-                             const store::actor_records& records) {
-  const auto run_id = role_text(job, column_role::run_id);
-  return {.run_id = std::string{run_id},
-          .round = leading_number<std::int64_t>(records.round).value_or(0),
-          .state = std::string{job.payload()},
-          .headers = job.headers().value_or(header_map{}),
-          .progress = mail_progress::read(records.progress),
-          .saved_progress = records.progress,
-          .agenda = {run_id, records.agenda},
-          .last_ordinal = records.last_ordinal};
-}
-
 expected<stored_actor> load_actor(const workflow_environment& environment,
                                   const delivery& job,
                                   std::optional<loaded_run> preloaded) {

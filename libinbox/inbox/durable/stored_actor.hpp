@@ -3,7 +3,6 @@
 #include "inbox/commit/durable/actor_agenda.hpp"
 #include "inbox/durable/mail_progress.hpp"
 #include "inbox/replay/run_loader.hpp"
-#include "inbox/store/durable/idle_actors.hpp"
 
 namespace inbox {
 
@@ -30,10 +29,6 @@ struct stored_actor {
   /// Zero if the code that wrote the state has declared none.
   [[nodiscard]] std::uint32_t version() const;
 };
-
-/// An actor that was leased while it was idle. It has no messages yet.
-stored_actor to_stored_actor(const delivery& job,
-                             const store::actor_records& records);
 
 /// Reads whatever `preloaded` lacks.
 expected<stored_actor> load_actor(const workflow_environment& environment,
