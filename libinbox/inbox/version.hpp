@@ -3,7 +3,7 @@
 // The version of inbox, for code that has to work with several. It is said here
 // alone: CMakeLists.txt and all packages take it from these three lines.
 #define INBOX_VERSION_MAJOR 0
-#define INBOX_VERSION_MINOR 4
+#define INBOX_VERSION_MINOR 5
 #define INBOX_VERSION_PATCH 0
 
 /// Grows with each version: 10203 is 1.2.3.

@@ -98,10 +98,10 @@ must_refuse("a component whose library is not found is refused" no_caf
   "-DCMAKE_DISABLE_FIND_PACKAGE_CAF=ON"
   "inbox's component \"actors\" needs CAF, which was not found"
   "libcaf-dev" "inbox was built with version")
-foreach(version IN ITEMS 0.1 0.2 0.3 0.4)
+foreach(version IN ITEMS 0.1 0.2 0.3 0.4 0.5)
   must("asking for version ${version}" ${configure} -DWANTED=${version})
 endforeach()
 must_refuse("a later version is refused" version
-  -DWANTED=0.5 "compatible with requested version \"0.5\"")
+  -DWANTED=0.6 "compatible with requested version \"0.6\"")
 
 file(REMOVE_RECURSE "${WORK_DIR}")
