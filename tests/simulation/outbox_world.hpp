@@ -110,7 +110,7 @@ public:
     actors::session_pool_settings pool;
     pool.database = database;
     pool.book = {.size = 2, .backoff_cap = 500ms};
-    pool.parking = std::make_shared<actors::parked_connections>();
+    pool.parks = true;
     pool.make_session = [this](actors::session_place place,
                                std::shared_ptr<connection> made) {
       return spawn_cooperative_session(time.actors(), std::move(place),
