@@ -80,8 +80,20 @@ struct shelf {
   };
   std::mutex mutex;
   std::map<file_id, place> places;
-  /// By path: a database file shares the lock of one that it has replaced.
-  std::map<std::string, std::weak_ptr<lock_file>> locks;
+  /// By lock file: a database shares the lock of one that it has replaced.
+  std::map<file_id, std::weak_ptr<lock_file>> locks;
+
+  expected<std::shared_ptr<lock_file>> lock(const std::string& path) {
+    if (const auto file = find_file(path.c_str()))
+      if (auto held = locks[*file].lock())
+        return held;
+    return lock_file::take(path).map([&](lock_file taken) {
+      auto held = std::make_shared<lock_file>(std::move(taken));
+      if (const auto file = find_file(path.c_str()))
+        locks[*file] = held;
+      return held;
+    });
+  }
 };
 
 /// Never destroyed, since a book may end after everything that is static.
@@ -104,16 +116,14 @@ expected<std::shared_ptr<key_book>> key_book::of(const char* path,
   const std::lock_guard guard{mutex};
   auto& place = places[*file];
   auto book = place.book.lock();
-  if (how == sharing::none && !place.lock)
-    place.lock = locks[path].lock();
   if (how == sharing::none && !place.lock) {
-    auto lock = lock_file::take(std::string{path} + ".inbox-lock");
+    auto lock = books().lock(std::string{path} + ".inbox-lock");
     if (!lock) {
       if (!book)
         places.erase(*file);
       return tl::make_unexpected(lock.error());
     }
-    locks[path] = place.lock = std::make_shared<lock_file>(std::move(*lock));
+    place.lock = std::move(*lock);
   }
   if (!book)
     place.book = book = std::make_shared<key_book>(*file);

@@ -99,17 +99,20 @@ CAF_TEST(B53 a second process is refused by name until the first has ended) {
   CAF_CHECK_EQUAL(pid, ::getpid());
 }
 
-CAF_TEST(a file that replaces another takes over the lock of this process) {
-  auto before = unbox(key_book::of(path.c_str()));
-  std::filesystem::rename(path, path + "-old");
-  std::filesystem::copy_file(path + "-old", path);
-  const auto after = key_book::of(path.c_str());
-  CAF_REQUIRE(after.has_value());
-  CAF_CHECK(*after != before);
-  before.reset();
-  const int other = ::open(lock_file().c_str(), O_RDONLY | O_CLOEXEC);
-  CAF_CHECK_EQUAL(::flock(other, LOCK_EX | LOCK_NB), -1);
-  ::close(other);
+CAF_TEST(a file that replaces another is locked with or without its lock file) {
+  for (const bool keeps_lock_file : {true, false}) {
+    auto before = unbox(key_book::of(path.c_str()));
+    std::filesystem::rename(path, path + "-old");
+    std::filesystem::copy_file(path + "-old", path);
+    if (!keeps_lock_file)
+      std::filesystem::remove(lock_file());
+    const auto after = unbox(key_book::of(path.c_str()));
+    CAF_CHECK(after != before);
+    before.reset();
+    const int other = ::open(lock_file().c_str(), O_RDWR | O_CREAT, 0644);
+    CAF_CHECK_EQUAL(::flock(other, LOCK_EX | LOCK_NB), -1);
+    ::close(other);
+  }
 }
 
 CAF_TEST(a book takes over from one that is just ending) {
