@@ -20,11 +20,14 @@ void session_threads::report_to(news_sink news, session_sink over) {
 }
 
 void session_threads::serve(std::shared_ptr<session_work> work) {
-  {
-    const std::lock_guard lock{mutex_};
-    line_.push_back(std::move(work));
-    waiting_ = line_.size();
-  }
+  guard lock{mutex_};
+  line_.push_back(std::move(work));
+  waiting_ = line_.size();
+  const auto idle = std::ranges::count(served_, nullptr);
+  const auto needed = waiting_ + served_.size()
+                      - static_cast<std::size_t>(idle);
+  lock.unlock();
+  grow_to(needed);
   changed_.notify_one();
 }
 

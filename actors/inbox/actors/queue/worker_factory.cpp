@@ -14,7 +14,7 @@ namespace inbox::actors {
 namespace {
 
 /// Threads that only wait for an actor or an `async_handler`, which enforces
-/// the queue's timeout itself.
+/// the queue's timeout itself. They start as they are needed.
 class forwarding_threads final : public session_threads {
 public:
   using session_threads::session_threads;
@@ -23,6 +23,9 @@ public:
                                           stop_reason /*why*/) override {
     return {};
   }
+
+private:
+  std::size_t threads_at_start() const override { return 1; }
 };
 
 } // namespace

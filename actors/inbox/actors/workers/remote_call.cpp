@@ -2,6 +2,7 @@
 
 #include <stop_token>
 
+#include "inbox/delivery/argument.hpp"
 #include "inbox/values/trace.hpp"
 
 namespace inbox::actors {
@@ -48,11 +49,24 @@ handled remote_calls::call(const delivery& job, const context& about) {
   auto answer = waiting_[number].get_future();
   lock.unlock();
   const auto* trace = trace_scope::here();
-  workers->run(
-    {std::make_shared<const delivery>(trace ? job.with_trace(*trace) : job)});
+  // An `async_handler` is the user's code.
+  const auto fail_if_thrown = [&](const auto& call_line) {
+    try {
+      call_line();
+    } catch (...) {
+      std::vector<call_end> failed{
+        {.delivery = number, .answer = inbox::detail::handler_threw()}};
+      on_answers(failed);
+    }
+  };
+  fail_if_thrown([&] {
+    workers->run(
+      {std::make_shared<const delivery>(trace ? job.with_trace(*trace) : job)});
+  });
   {
     const std::stop_callback forward{
-      about.stopping(), [&] { workers->stop(number, about.why()); }};
+      about.stopping(),
+      [&] { fail_if_thrown([&] { workers->stop(number, about.why()); }); }};
     answer.wait();
   }
   workers->on_end(number);

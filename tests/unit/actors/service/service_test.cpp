@@ -2,6 +2,7 @@
 #include "inbox/test/unit.hpp"
 
 #include <atomic>
+#include <filesystem>
 #include <future>
 
 #include <caf/actor_registry.hpp>
@@ -93,6 +94,23 @@ struct silent_handler : async_handler {
   std::atomic<bool> has_job{false};
   std::atomic<bool> was_stopped{false};
 };
+
+/// Throws at its first job, and acknowledges the others.
+struct throwing_handler : async_handler {
+  void start(std::vector<shared_delivery> jobs, async_reply reply) override {
+    if (calls++ == 0)
+      throw std::runtime_error{"no parser"};
+    (*reply)({{.job = jobs.at(0)->number(), .answer = ack()}});
+  }
+  void stop(const shared_delivery& /*job*/, stop_reason /*why*/) override {}
+
+  std::atomic<int> calls{0};
+};
+
+std::ptrdiff_t count_threads() {
+  return std::distance(std::filesystem::directory_iterator{"/proc/self/task"},
+                       {});
+}
 
 failure refused_start(service& s) {
   return test::refusal(s.start());
@@ -251,6 +269,31 @@ CAF_TEST(an asynchronous handler enforces the timeout itself under a row lock) {
   CAF_CHECK(!silent->was_stopped);
   (*silent->reply)({{.job = silent->job, .answer = ack()}});
   CAF_CHECK(setup::eventually(s, [&] { return with.table->size() == 0; }));
+}
+
+CAF_TEST(an asynchronous handler that throws under a row lock fails one job) {
+  setup with{form::row_lock};
+  with.queue.settings.workers = 1;
+  with.table->insert_ids(1, 2);
+  const auto throwing = std::make_shared<throwing_handler>();
+  service s{with.over(), with.settings};
+  s.serve(with.queue, async_workers(throwing));
+  CAF_REQUIRE(s.start().has_value());
+  CAF_CHECK(setup::eventually(s, [&] { return with.table->size() < 2; }));
+  CAF_CHECK_GREATER(throwing->calls.load(), 1);
+}
+
+CAF_TEST(an asynchronous handler has no thread for a worker without a job) {
+  setup with{form::row_lock};
+  with.queue.settings.workers = 500;
+  with.table->insert_ids(1, 1);
+  const auto silent = std::make_shared<silent_handler>();
+  service s{with.over(), with.settings};
+  s.serve(with.queue, async_workers(silent));
+  CAF_REQUIRE(s.start().has_value());
+  CAF_REQUIRE(setup::eventually(s, [&] { return silent->has_job.load(); }));
+  CAF_CHECK_LESS(count_threads(), 500);
+  (*silent->reply)({{.job = silent->job, .answer = ack()}});
 }
 
 CAF_TEST(B71 a hundred services come and go beside an actor system) {
