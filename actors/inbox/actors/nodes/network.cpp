@@ -33,17 +33,43 @@ caf::actor_system_config& prepare(caf::actor_system_config& config,
   return config;
 }
 
+/// Calls a function with CAF's broker of connections, on its thread.
+template <class Change>
+void with_broker(caf::io::middleman& middleman, Change change) {
+  const auto broker = middleman.named_broker<caf::io::basp_broker>(
+    basp_broker_name());
+  middleman.run_later([broker, change] {
+    change(caf::actor_cast<caf::io::basp_broker*>(broker));
+  });
+}
+
+/// CAF forgets a closed connection some time later, by its socket's number. If
+/// a new connection has that number by then, it forgets that one, whose node
+/// then gets no answers. So the old one is forgotten when the new one comes.
+void protect_new_connections(caf::io::basp_broker* broker) {
+  const auto usual = broker->current_behavior();
+  const auto handle = [usual](const auto&... content) {
+    auto message = caf::make_message(content...);
+    caf::behavior{usual}(message);
+  };
+  const caf::message_handler ours{
+    [handle](const caf::io::new_connection_msg& opened) {
+      handle(caf::delete_atom_v, opened.handle);
+      handle(opened);
+    },
+    [handle, broker](caf::delete_atom, caf::io::connection_handle closed) {
+      if (!broker->valid(closed))
+        handle(caf::delete_atom_v, closed);
+    }};
+  broker->become(ours.or_else(usual));
+}
+
 /// Makes each connection read an end of file. A middleman does not stop while
 /// its output waits for a TLS handshake. Closing the sending side too would
 /// raise SIGPIPE in OpenSSL.
-void stop_reading(caf::io::middleman& middleman) {
-  const auto broker = middleman.named_broker<caf::io::basp_broker>(
-    basp_broker_name());
-  middleman.run_later([broker] {
-    for (const auto& socket :
-         caf::actor_cast<caf::io::basp_broker*>(broker)->connections())
-      ::shutdown(static_cast<int>(socket.id()), SHUT_RD);
-  });
+void stop_reading(caf::io::basp_broker* broker) {
+  for (const auto& socket : broker->connections())
+    ::shutdown(static_cast<int>(socket.id()), SHUT_RD);
 }
 
 } // namespace
@@ -58,11 +84,13 @@ expected<std::uint16_t> network::publish(const node_gate& gate,
                  ? caf::openssl::publish(gate, port, address.c_str(), true)
                  : system_.middleman().publish(gate, port, address.c_str(),
                                                true);
-  if (bound)
-    return *bound;
-  return refuse(errc::connect, "worker nodes cannot join at " + address + ":"
-                                 + std::to_string(port) + ": "
-                                 + render(system_, bound.error()));
+  if (!bound)
+    return refuse(errc::connect, "nodes cannot join at " + address + ":"
+                                   + std::to_string(port) + ": "
+                                   + render(system_, bound.error())
+                                   + "; check that the port is free");
+  with_broker(system_.middleman(), protect_new_connections);
+  return *bound;
 }
 
 /// Does what CAF's `remote_actor` does, which has no timeout.
@@ -99,7 +127,7 @@ expected<node_gate> network::find(const std::string& host, std::uint16_t port,
   auto found = handshake(host, port, timeout);
   if (found)
     return std::move(*found);
-  stop_reading(system_.middleman());
+  with_broker(system_.middleman(), stop_reading);
   if (found.error() == caf::sec::request_timeout)
     return refuse(errc::connect,
                   "the handshake did not finish within " + in_words(timeout)
@@ -109,7 +137,8 @@ expected<node_gate> network::find(const std::string& host, std::uint16_t port,
                 "the process listening at " + host + ":" + std::to_string(port)
                   + " does not accept worker nodes: "
                   + render(system_, found.error())
-                  + "; check that both sides use TLS, and the same version");
+                  + "; unless it was stopping, check that both sides use TLS, "
+                    "and the same version");
 }
 
 } // namespace inbox::actors
