@@ -37,6 +37,10 @@ caf::actor client_actor::spawn(caf::actor_system& host,
     return handlers.or_else(trapping_exit<caf::message_handler>(
       self, on_exit, [this](tick) { calls_->run(); }, ignore_errors(self)));
   };
+  if (client_)
+    death_listener_ = (*client_)->deaths().listen([this](const failure& why) {
+      calls_->post([this, why] { self_->quit(to_error(why)); });
+    });
   // A published actor is never unreachable, so the host must not wait for it.
   const auto sentinel = shutdown_sentinel(host);
   auto actor = has_thread ? spawn_function<caf::detached>(host, start)
@@ -46,10 +50,6 @@ caf::actor client_actor::spawn(caf::actor_system& host,
     [state = shared_from_this(), &host] { state->on_end(host); });
   if (sentinel && !has_thread)
     end_with(sentinel, actor);
-  if (client_)
-    (*client_)->join(this, [this](const failure& why) {
-      calls_->post([this, why] { self_->quit(to_error(why)); });
-    });
   return actor;
 }
 
@@ -153,7 +153,8 @@ void client_actor::on_end(caf::actor_system& host) {
   fail_requests();
   if (!client_)
     return;
-  (*client_)->leave(this);
+  (*client_)->results().forget(this);
+  death_listener_.reset();
   // Releasing the last reference blocks until the connections have closed. CAF
   // copies the function, so the reference is kept in one shared place.
   const auto last = std::make_shared<std::shared_ptr<database_client>>(

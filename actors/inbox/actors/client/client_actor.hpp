@@ -76,6 +76,7 @@ private:
 
   expected<std::shared_ptr<database_client>> client_;
   const std::shared_ptr<posted_calls> calls_ = std::make_shared<posted_calls>();
+  std::shared_ptr<void> death_listener_;
   caf::event_based_actor* self_ = nullptr;
   std::list<open_request> requests_;
   caf::actor_addr address_;

@@ -48,21 +48,8 @@ database_client::open_writer(const pool& source) {
 failure_sink database_client::death_sink() {
   return [this](const failure& why) {
     is_broken_ = true;
-    const std::lock_guard lock{mutex_};
-    for (const auto& [user, on_death] : users_)
-      on_death(why);
+    deaths_.notify(why);
   };
-}
-
-void database_client::join(const void* user, failure_sink on_death) {
-  const std::lock_guard lock{mutex_};
-  users_[user] = std::move(on_death);
-}
-
-void database_client::leave(const void* user) {
-  results_.forget(user);
-  const std::lock_guard lock{mutex_};
-  users_.erase(user);
 }
 
 } // namespace inbox::actors

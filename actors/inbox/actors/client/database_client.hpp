@@ -2,6 +2,7 @@
 
 #include "inbox/actors/client/result_watcher.hpp"
 #include "inbox/actors/writer/batch_writer.hpp"
+#include "inbox/statements/added_signal.hpp"
 
 namespace inbox::actors {
 
@@ -21,18 +22,14 @@ public:
 
   const batch_writer& writer() const noexcept { return writer_; }
   const result_watcher& results() const noexcept { return results_; }
-
-  /// `on_death` is called if one of the client's own actors dies.
-  void join(const void* user, failure_sink on_death);
-  /// Also drops the user's waits.
-  void leave(const void* user);
+  /// Reports the death of one of the client's own actors.
+  event_signal<failure>& deaths() noexcept { return deaths_; }
 
 private:
   std::shared_ptr<const job_writer> open_writer(const pool& source);
   failure_sink death_sink();
 
-  std::mutex mutex_; ///< guards `users_`
-  std::map<const void*, failure_sink> users_;
+  event_signal<failure> deaths_;
   std::atomic<bool> is_broken_{false};
   private_system system_;
   std::shared_ptr<connection_pool> connections_
