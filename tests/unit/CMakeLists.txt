@@ -234,6 +234,7 @@ if(INBOX_NODES)
     SOURCES
       actors/nodes/front_book_test.cpp
       actors/nodes/front_calls_test.cpp
+      actors/nodes/network_test.cpp
       actors/nodes/node_options_test.cpp
       actors/nodes/worker_node_test.cpp
     LINK inbox::nodes
