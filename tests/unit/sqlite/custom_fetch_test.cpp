@@ -15,7 +15,9 @@ CAF_TEST(a full claim reads no column behind its last one) {
   std::erase_if(spec.columns, [](const table_column& column) {
     return column.role == column_role::attempt;
   });
-  spec.custom = {{event::fetch, {}, {"SELECT * FROM jobs WHERE id = :id"}}};
+  spec.custom = {{.what = event::fetch,
+                  .database = {},
+                  .texts = {"SELECT * FROM jobs WHERE id = :id"}}};
   with = statements(std::move(spec));
   for (const std::int64_t id : {1, 2, 3, 4})
     add(*on, id);

@@ -75,10 +75,10 @@ handled node_work::run(const delivery& d, context& about) {
                                           : handlers.at(d.of().name)(d, about);
   slots->release(1);
   if (!here.take_left().empty())
-    settings.log({log_level::warning,
-                  "a worker node is not told how jobs are settled, so "
-                  "callbacks given to context::after do not run",
-                  {{"queue", d.of().name}}});
+    settings.log({.level = log_level::warning,
+                  .text = "a worker node is not told how jobs are settled, so "
+                          "callbacks given to context::after do not run",
+                  .fields = {{"queue", d.of().name}}});
   return answer;
 }
 

@@ -3,6 +3,7 @@
 #include "inbox/admin/call.hpp"
 #include "inbox/delivery/detail/event_calls.hpp"
 #include "inbox/statements/bindings.hpp"
+#include "inbox/statements/mending.hpp"
 #include "inbox/store/bulk_change.hpp"
 
 namespace inbox {

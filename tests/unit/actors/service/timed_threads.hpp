@@ -78,7 +78,8 @@ private:
       const auto call = self->calls_.extract(work);
       if (!call)
         return; // abandoned
-      work->answer({call.mapped()->number(), std::move(what)});
+      work->answer(
+        {.delivery = call.mapped()->number(), .answer = std::move(what)});
       self->report(*work);
       self->call_next(work);
     });
