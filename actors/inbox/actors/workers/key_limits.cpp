@@ -120,9 +120,7 @@ handled key_limits::pass(const delivery& d, context& about,
 
 bool key_limits::await_permit(delivery_number job) {
   using enum in_work::admission;
-  const auto deadline = queue_.keeps_session()
-                          ? steady_clock::now() + longest_wait_in_session
-                          : instant::max();
+  const auto deadline = steady_clock::now() + longest_wait_in_session;
   for (std::uint64_t seen = 0;;) {
     if (const auto admitted = admit(job);
         admitted == granted || admitted == refused)
