@@ -219,6 +219,23 @@ CAF_TEST(the rows of a node that leaves go to others) {
   CAF_CHECK_EQUAL(y.s.settlements(), 4);
 }
 
+CAF_TEST(the longest drain of a node lets its handlers finish) {
+  yard y;
+  door gate;
+  const auto id = y.s.add();
+  y.serve({.poll_interval = 50ms, .lease = 1s});
+  auto& leaving = y.join(y.s.seen.answering(after(gate, ack())),
+                         {.drain_timeout = duration::max()});
+  INBOX_UNTIL(y.s, y.s.seen.size() == 1);
+  leaving.drain();
+  const auto begun = host_now();
+  INBOX_UNTIL(y.s,
+              y.s.seen.ended() == 1 || y.s.find(id)->locked_until > begun + 2s);
+  CAF_CHECK_EQUAL(y.s.seen.ended(), 0u);
+  gate.open();
+  INBOX_UNTIL(y.s, y.s.count() == 0);
+}
+
 CAF_TEST(a node that hears nothing leaves its rows to others) {
   yard y;
   proxy between{y.port->port()};

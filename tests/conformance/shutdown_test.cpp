@@ -144,3 +144,34 @@ CONFORMANCE("B71", "a stuck handler is left behind and its row released") {
   INBOX_UNTIL(s, s.count() == 0);
   CAF_CHECK_EQUAL(s.settlements(id), 1);
 }
+
+CAF_TEST(the longest grace lets a handler finish) {
+  door gate;
+  stand s{cell::sqlite_lease};
+  const auto id = s.add();
+  s.how_served.drain_grace = duration::max();
+  auto& served = s.serve(s.queue({.lease = 1s, .drain_timeout = 0s}),
+                         [&](const call&, context&) {
+                           gate.wait();
+                           return ack();
+                         });
+  INBOX_UNTIL(s, s.seen.size() == 1);
+  const auto leased_until = s.find(id)->locked_until;
+  served.drain();
+  INBOX_UNTIL(s, s.find(id)->locked_until > leased_until);
+  gate.open();
+  CAF_CHECK(served.stop().has_value());
+  CAF_CHECK_EQUAL(s.settlements(id), 1);
+}
+
+CAF_TEST(the longest wait lasts until the drain) {
+  stand s{cell::sqlite_lease};
+  auto& served = s.make_service();
+  served.serve(s.queue({.poll_interval = 100ms}), adapt([&](std::string_view) {
+                 served.drain();
+                 return ack();
+               }));
+  unbox(served.start());
+  s.add();
+  CAF_CHECK(served.wait(duration::max()));
+}

@@ -144,7 +144,7 @@ expected<void> service::stop() {
 }
 
 bool service::wait(duration at_most) {
-  return body_->context.end->wait(at_most);
+  return body_->context.end->wait(std::min(at_most, max_delay));
 }
 
 expected<row_id> service::enqueue(std::string_view queue, const new_row& row) {
