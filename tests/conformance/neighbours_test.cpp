@@ -207,3 +207,26 @@ CONFORMANCE("C-133", "more queues than connections settle each job once") {
   CAF_CHECK_EQUAL(s.settlements(), queues * 15);
   CAF_CHECK_EQUAL(s.seen.size(), queues * (15u + 3));
 }
+
+CONFORMANCE("N-2", "queues that never run dry let an idle queue claim") {
+  std::atomic<int> runs{0};
+  stand s{where};
+  auto& served = s.make_service();
+  for (int n = 0; n < 8; ++n) {
+    const auto name = "busy" + std::to_string(n);
+    for (int job = 0; job < 8; ++job)
+      s.add({.group = name});
+    served.serve(s.queue({.workers = 2}, name),
+                 adapt([&runs](std::string_view) {
+                   ++runs;
+                   return retry();
+                 }));
+  }
+  served.serve(s.queue({.poll_interval = 20ms}), s.seen.answering(ack()));
+  unbox(served.start());
+  INBOX_UNTIL(s, runs > 100);
+  for (std::size_t added = 1; added <= 3; ++added) {
+    unbox(served.enqueue("emails", new_row{}));
+    INBOX_UNTIL(s, s.seen.size() == added);
+  }
+}

@@ -235,10 +235,6 @@ bool session_book::can_lend(loan_purpose p) const noexcept {
 }
 
 bool session_book::can_lend_overdue(loan_purpose p) const noexcept {
-  // The only writer keeps the strict order: each of its loans may wait for the
-  // file's lock, while the leases of unsettled jobs run out.
-  if (settings_.one_writer && p < loan_purpose::hold)
-    return false;
   const auto in = range_of(p);
   if (overtakes_[in.first] < max_overtakes || count(in, state::free) == 0
       || is_held_back(p))

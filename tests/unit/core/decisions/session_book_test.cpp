@@ -110,7 +110,7 @@ CAF_TEST(loans go out by purpose and then by age) {
   CAF_CHECK(lent == (std::vector{last_extend, claim, other}));
 }
 
-CAF_TEST(a busy pool serves every request except claims of the only writer) {
+CAF_TEST(no request waits for ever in a busy pool) {
   for (const bool one_writer : {false, true})
     for (const auto busy :
          {purpose::settle, purpose::quick_claim, purpose::other})
@@ -125,9 +125,7 @@ CAF_TEST(a busy pool serves every request except claims of the only writer) {
           book.ask(busy);
           std::ranges::copy(serve(book), std::back_inserter(lent));
         }
-        const bool waits_for_writer = one_writer && late == purpose::claim
-                                      && busy != purpose::other;
-        CAF_CHECK_EQUAL(book.withdraw(waiting), waits_for_writer);
+        CAF_CHECK(!book.withdraw(waiting));
       }
 }
 
