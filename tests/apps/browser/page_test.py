@@ -99,6 +99,9 @@ class PageTest(unittest.TestCase):
 
     def back(self, selector, text):
         browser.evaluate("history.back()")
+        # A hidden view keeps its text.
+        browser.wait(lambda: any(browser.each(selector, "e.checkVisibility()")),
+                     f"a visible {selector}")
         browser.see(selector, text)
 
     def test_each_view_has_an_address_and_back_returns_to_it(self):
