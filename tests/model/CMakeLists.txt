@@ -11,6 +11,10 @@ function(model_test name)
     $<TARGET_FILE:model_driver> ${ARGN})
   set_tests_properties(model_${name} PROPERTIES LABELS model TIMEOUT 900
     ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+  # Beside other sanitized tests, a crowd needs 30 seconds for its ticks.
+  if(INBOX_SANITIZE)
+    set_property(TEST model_${name} APPEND PROPERTY ENVIRONMENT MODEL_PATIENCE=120)
+  endif()
 endfunction()
 
 model_test(sqlite sqlite --seeds 60)

@@ -1,13 +1,15 @@
 """Runs a scenario on the real library, and records what its users saw."""
 
 import json
+import os
 import subprocess
 import time
 from dataclasses import dataclass, field
 
 HOUR = 3_600_000
 CROWD = 300
-PATIENCE = 20  # seconds, after which work counts as stalled
+# Seconds, after which work counts as stalled.
+PATIENCE = int(os.environ.get("MODEL_PATIENCE", "20"))
 RECONNECT = 1  # seconds, for which a pool may refuse after a lost connection
 
 
