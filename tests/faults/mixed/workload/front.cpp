@@ -133,6 +133,7 @@ struct customer {
   void send_burst() {
     if (std::filesystem::exists("enough"))
       return self->quit();
+    key = changes_key ? name + std::to_string(last) : name;
     for (int sent = 0; sent < burst; ++sent) {
       const auto number = ++last;
       record("front_request",
@@ -175,7 +176,10 @@ struct customer {
 
   inbox::durable_handle<decltype(halls<Version>())> seats;
   inbox::queue_actor<std::string> mails;
-  std::string key;
+  std::string name;
+  /// A few fixed keys may all be routed to the same service.
+  bool changes_key = false;
+  std::string key{}; ///< of the current burst
   caf::event_based_actor* self = nullptr;
   std::int64_t last = 0;
   int open = 0;
@@ -197,11 +201,12 @@ void ask_for_seats() {
     settings.services.push_back(address);
   const auto front = or_exit(inbox::front_node::open(system, settings));
   std::vector<caf::actor> customers;
-  for (const auto* name : {"-a", "-b", "-c", "-d"}) {
+  for (const std::string name : {"-a", "-b", "-c", "-d"}) {
     const auto state = std::make_shared<customer<Version>>(
       customer<Version>{.seats = front.handle(halls<Version>()),
                         .mails = front.handle(letters()),
-                        .key = variable("FAULT_SEED") + name});
+                        .name = variable("FAULT_SEED") + name,
+                        .changes_key = name == "-d"});
     customers.push_back(system.spawn(
       [](caf::event_based_actor* self,
          const std::shared_ptr<customer<Version>>& own) {
