@@ -143,12 +143,14 @@ def finish(database, running):
     Path("enough").touch()
     for name in [*processes.PRODUCERS, front.FRONT]:
         running[name].watcher.join(SECONDS_WITHOUT_PROGRESS)
-    fewest, deadline = float("inf"), 0
+    fewest, booked, deadline = float("inf"), 0, 0
     while not is_complete(tables := read_tables(database)):
         record("backlog", queues=collections.Counter(
             queue for _, _, queue, _ in tables.unfinished))
-        if len(tables.unfinished) < fewest:
-            fewest = len(tables.unfinished)
+        # A cart stays one unfinished job while it works through its mail.
+        if len(tables.unfinished) < fewest or len(tables.stock) > booked:
+            fewest = min(fewest, len(tables.unfinished))
+            booked = len(tables.stock)
             deadline = time.monotonic() + SECONDS_WITHOUT_PROGRESS
         if time.monotonic() > deadline:
             break
@@ -266,6 +268,9 @@ def main():
     try:
         running = cause_faults(options, database, builds)
         history, tables = finish(database, running)
+    except Failure:
+        save_server_files()
+        raise
     finally:
         save_server_logs()
     Path("tables").write_text(repr(tables), encoding="utf-8")

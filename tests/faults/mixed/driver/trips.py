@@ -22,6 +22,7 @@ def begin_trips(inboxctl: Callable[..., dict],
                 "message", "trips", f"trips/{name}", "call", '{"begin": {}}',
                 "--by-key", "--start", "{}", "--message-key", name, "--wait",
                 "--timeout", "3s")).get("reply"):
+            record("trip_unanswered", name=name, result=result)
             pause(0.2)
         record("trip", name=name, reply=result["reply"])
         if is_ending.wait(0.5):
