@@ -17,8 +17,8 @@ session_book::session_book(settings s)
   : settings_{s}, sessions_(std::max(s.size, 1u)) {}
 
 loan_number session_book::ask(loan_purpose purpose) {
-  // The only writer lets nothing overtake, so busy settlers would starve the
-  // other writes on which a lease depends.
+  // The only writer has no neighbour to take the other writes on which a lease
+  // depends, so busy settlers must not go before them.
   const auto rank = settings_.one_writer
                       ? std::max(purpose, loan_purpose::retry)
                       : purpose;
