@@ -47,7 +47,7 @@ void with_broker(caf::io::middleman& middleman, Change change) {
 /// a new connection has that number by then, it forgets that one, whose node
 /// then gets no answers. So the old one is forgotten when the new one comes.
 void protect_new_connections(caf::io::basp_broker* broker) {
-  const auto usual = broker->current_behavior();
+  const auto usual = broker->bhvr_stack().back();
   const auto handle = [usual](const auto&... content) {
     auto message = caf::make_message(content...);
     caf::behavior{usual}(message);
