@@ -89,8 +89,10 @@ endif()
 # Handlers that are actors of a host, or run in other processes.
 if(INBOX_NODES AND INBOX_MONITOR AND INBOX_POSTGRES AND INBOX_SQLITE)
   inbox_suites(conformance_nodes
-    SOURCES hosted_test.cpp nodes_test.cpp service_actor_test.cpp supervised_actors_test.cpp
-    LINK inbox::stand inbox::any inbox::nodes inbox::monitor inbox::testing Httplib::httplib
+    SOURCES hosted_test.cpp longest_durations_test.cpp node_access_test.cpp nodes_test.cpp
+      service_actor_test.cpp supervised_actors_test.cpp
+    LINK inbox::stand inbox::any inbox::memory inbox::nodes inbox::monitor inbox::testing
+      Httplib::httplib
     LABELS conformance
     TIMEOUT 300)
 endif()

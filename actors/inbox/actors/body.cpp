@@ -16,6 +16,7 @@ actors::service_context make_context(caf::actor_system& system,
   if (!settings.clock)
     settings.clock = host_now;
   settings.drain_grace = std::min(settings.drain_grace, max_delay);
+  settings.control_interval = std::min(settings.control_interval, max_delay);
   auto end = std::make_shared<service_end>(settings.drain_grace);
   auto on_death = [end, log = settings.log](const failure& why) {
     log({log_level::error, why.to_string(), {}});

@@ -77,6 +77,7 @@ expected<node_port> node_port::open(node_port_settings settings) {
   if (const auto& tls = settings.access.tls)
     if (auto good = actors::check_files(*tls); !good)
       return tl::make_unexpected(good.error());
+  settings.lost_after = std::min(settings.lost_after, max_delay);
   auto made = std::make_shared<body>(settings);
   return made->in.publish(made->gate, settings.address, settings.port)
     .map([&](std::uint16_t port) {

@@ -18,6 +18,7 @@ public:
       how.name = actors::own_node_name();
     how.slots = std::max(how.slots, 1U);
     how.drain_timeout = std::min(how.drain_timeout, max_delay);
+    how.lost_after = std::min(how.lost_after, max_delay);
     if (how.publishes)
       how.publishes = traced(*how.publishes);
     work = std::make_shared<actors::node_work>(std::move(how));

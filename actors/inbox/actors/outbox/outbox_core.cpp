@@ -32,6 +32,8 @@ outbox_core::outbox_core(outbox_settings settings)
   : settings_{std::move(settings)} {
   if (!settings_.clock)
     settings_.clock = host_now;
+  for (auto* time : {&settings_.resend_after, &settings_.republish_at_most})
+    *time = std::min(*time, max_delay);
   if (settings_.sink)
     use_sink(settings_.sink);
 }

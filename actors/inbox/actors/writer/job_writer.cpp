@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <functional>
-#include <numeric>
 
 #include "inbox/actors/caf.hpp"
 #include "inbox/statements/announcement.hpp"
