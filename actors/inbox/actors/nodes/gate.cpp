@@ -136,13 +136,13 @@ private:
                                  .offers = o.slots,
                                  .heard = steady_now(this),
                                  .link = node});
-    watch(node, ticket);
+    monitor_node(node, ticket);
     return {ticket, std::string{batches_offered}};
   }
 
   /// The loss passes through the mailbox, so it follows the node's last
   /// answers. `on_down` would watch only one node with CAF 0.17.
-  void watch(const node_link& node, node_ticket ticket) {
+  void monitor_node(const node_link& node, node_ticket ticket) {
     if (node)
       caf::actor_cast<caf::abstract_actor*>(node)->attach_functor(
         [me = address(), ticket] {
