@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "inbox/commit/job_channel.hpp"
-#include "inbox/delivery/detail/event_calls.hpp"
 #include "inbox/sql/answers.hpp"
 #include "inbox/sql/batch_write.hpp"
 

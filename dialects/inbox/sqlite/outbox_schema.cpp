@@ -1,7 +1,6 @@
 // The standard outbox table.
 
 #include "inbox/sql/schema.hpp"
-#include "inbox/sql/standard_schema.hpp"
 #include "inbox/sqlite/standard_schema.hpp"
 #include "inbox/sqlite/surveyor.hpp"
 

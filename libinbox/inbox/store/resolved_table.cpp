@@ -1,7 +1,5 @@
 #include "inbox/store/resolved_table.hpp"
 
-#include <algorithm>
-
 #include "inbox/statements/driver.hpp"
 #include "inbox/values/text/letter_case.hpp"
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "inbox/statements/conditions.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/durable/mail_view.hpp"
 #include "inbox/store/durable/set_aside.hpp"
