@@ -109,6 +109,21 @@ CAF_TEST(a connection that only settles follows a widened id) {
   CAF_CHECK(hows(done) == std::vector{how::done});
 }
 
+CAF_TEST(a locked table delays the first retry of a connection) {
+  enqueue(1);
+  trip retry;
+  retry.statements = statements;
+  retry.settlements = ends(claim(db()), event::retry_after);
+  retry.locks = lock_rule::skip;
+  const auto settler = connect();
+  run("BEGIN; LOCK TABLE jobs IN SHARE MODE");
+  const auto blocked = settler->run(retry, now());
+  run("COMMIT");
+  CAF_REQUIRE(blocked.settlements.at(0).why.has_value());
+  CAF_CHECK_EQUAL(blocked.settlements[0].why->code(), errc::busy);
+  CAF_CHECK(hows(settler->run(retry, now())) == std::vector{how::done});
+}
+
 CAF_TEST(an insert follows the types of its columns) {
   run("CREATE TABLE t (n int, body text)");
   const auto* insert = "INSERT INTO t VALUES ($1, $2)";

@@ -36,13 +36,15 @@ public:
   }
 
   expected<bool> write(const settlement& s) override {
-    auto came = run(set_.at(s.what),
-                    {.of = set_.of(),
-                     .now = now_,
-                     .delay = s.delay,
-                     .error = s.error,
-                     .bounds = {due_step(on_, set_, s.what)}},
-                    s.id.view());
+    auto came = due_step(on_, set_, s.what).and_then([&](duration step) {
+      return run(set_.at(s.what),
+                 {.of = set_.of(),
+                  .now = now_,
+                  .delay = s.delay,
+                  .error = s.error,
+                  .bounds = {step}},
+                 s.id.view());
+    });
     return came.and_then(commit_result).map([&] {
       return !set_.checks_hold(s.what)
              || affected_by(came->results.back().get()) > 0;

@@ -61,7 +61,7 @@ expected<const prepared*> session::known(std::string_view text) {
   return statements.find(text);
 }
 
-duration due_step(session& on, const statement_set& set, event what) {
+expected<duration> due_step(session& on, const statement_set& set, event what) {
   const auto* due = set.description().find(column_role::retry_after);
   if (!due || !is_delayed(what))
     return duration{1};
@@ -70,6 +70,8 @@ duration due_step(session& on, const statement_set& set, event what) {
   const bool looks = set.description().kind() == form::advisory;
   const auto how = on.known(looks ? set.at(event::acquire).front().text
                                   : set.claims().front().text.text);
+  if (!how && (how.error().is_retryable() || on.in_transaction()))
+    return tl::make_unexpected(how.error());
   if (!how)
     return duration{1};
   const auto& columns = (*how)->columns;
@@ -122,10 +124,12 @@ expected<void> add_event(segment& to, session& on, const statement_set& set,
                          event what, const sql::row_write& lead,
                          std::span<const value_view> ids, time_point now) {
   auto with = sql::bindings_for(lead, ids, {.of = set.of(), .now = now});
-  with.bounds.due_step = due_step(on, set, lead.what);
   if (what == event::extend)
     with.lease_end = lease_end(now, set.of());
-  return add_steps(to, on, set.at(what), with);
+  return due_step(on, set, lead.what).and_then([&](duration step) {
+    with.bounds.due_step = step;
+    return add_steps(to, on, set.at(what), with);
+  });
 }
 
 expected<void> add_writes(segment& to, session& on, const statement_set& set,

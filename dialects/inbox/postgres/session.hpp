@@ -78,8 +78,8 @@ struct session {
 
 /// The step that due times are rounded up to, as the type of their column says
 /// in the result of a claim. The smallest step for events that write no due
-/// time.
-duration due_step(session& on, const statement_set& set, event what);
+/// time. An error may have aborted the open transaction.
+expected<duration> due_step(session& on, const statement_set& set, event what);
 
 /// Retries conflicts, and statements that have to be prepared again.
 class conflict_retries {
