@@ -1,6 +1,5 @@
 #include "inbox/store/durable/turn_ends.hpp"
 
-#include "inbox/statements/conditions.hpp"
 #include "inbox/store/lock_waits.hpp"
 
 namespace inbox::store {
