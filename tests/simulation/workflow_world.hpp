@@ -209,7 +209,11 @@ private:
       std::make_unique<attempt>(environment_, std::move(job)));
   }
 
+  /// Only the token guards an actor's turn. It differs between real claims of a
+  /// row, because they take time.
   void claim_parent() {
+    if (parents_->of().holds_actors)
+      now_ += 1ms;
     if (auto job = claim(parents_))
       begin_attempt(std::move(*job));
   }
