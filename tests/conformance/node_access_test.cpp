@@ -7,6 +7,7 @@
 
 #include <caf/scoped_actor.hpp>
 
+#include "../transports/shell.hpp"
 #include "inbox/actors/front_node.hpp"
 #include "inbox/actors/nodes/network.hpp"
 #include "inbox/job_queue.hpp"
@@ -34,12 +35,12 @@ struct authority {
   ~authority() { std::filesystem::remove_all(folder); }
 
   void run(const std::string& words) const {
-    const auto line = "cd " + folder + " && openssl " + words
-                      + " >/dev/null 2>&1";
-    CAF_REQUIRE_EQUAL(std::system(line.c_str()), 0);
+    run_shell("cd " + folder + " && openssl " + words + " 2>/dev/null");
   }
   tls_files files() const {
-    return {folder + "/own.pem", folder + "/own.key", folder + "/ca.pem"};
+    return {.certificate = folder + "/own.pem",
+            .key = folder + "/own.key",
+            .authority = folder + "/ca.pem"};
   }
 
   std::string folder = [] {
@@ -156,7 +157,8 @@ CAF_TEST(a peer without the secret cannot stop the port) {
   const caf::scoped_actor self{peer.system()};
   for (const auto reason :
        {caf::exit_reason::user_shutdown, caf::exit_reason::kill})
-    actors::tell(self.ptr(), untyped, caf::exit_msg{self->address(), reason});
+    actors::tell(self.ptr(), untyped,
+                 caf::exit_msg{.source = self->address(), .reason = reason});
   actors::tell(self.ptr(), untyped, caf::make_error(caf::sec::runtime_error));
   actors::tell(self.ptr(), untyped, std::string{"not of the protocol"});
   const auto is_answered = [&](std::size_t nonce_size, duration at_most) {
