@@ -210,7 +210,7 @@ expected<void> open_file::run(const char* text) {
 
 /// SQLite calls this while somebody else holds a lock. @returns 0 to give up.
 int open_file::on_busy(void* self, int waits) {
-  // SQLite does not queue processes: whoever tries most often gets the lock. A
+  // SQLite has no queue, so the process that tries most often gets the lock. A
   // long wait repeats the last pause, so that newer waiters cannot starve it.
   constexpr std::array<int, 8> naps{1, 1, 2, 5, 10, 15, 20, 1};
   auto& file = *static_cast<open_file*>(self);
