@@ -212,11 +212,8 @@ expected<void> run_journal::write_in(connection& database, step_record record) {
                     .sql = environment_.database->speaks(),
                     .queue = job_.job().of(),
                     .now = environment_.clock()};
-  // Another transaction's lock may have kept the lease from being extended.
-  const auto& claim = *job_.job().held();
   const auto is_held = store::lock_if_held(
-    batch.tables(), id, run_id_, *claim.attempt,
-    std::min<time_point>(batch.now, claim.locked_until - 1ms));
+    batch.tables(), id, run_id_, *job_.job().held()->attempt, batch.now);
   if (!is_held)
     return tl::make_unexpected(is_held.error());
   if (!*is_held || job_.why() == stop_reason::lease_lost)

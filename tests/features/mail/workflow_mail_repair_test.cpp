@@ -1,6 +1,7 @@
 #define CAF_SUITE workflow_mail_repair
 #include "inbox/steps/actor_state.hpp"
 #include "inbox/steps/request.hpp"
+#include "inbox/store/jobs/jobs.hpp"
 
 #include "inbox/test/workflow_checks.hpp"
 
@@ -84,6 +85,26 @@ CAF_TEST(an actor continues with its state after each way to skip a message) {
                     R"(set_aside"bad"set_aside"bad"set_aside7)");
     check_mail_error(at.operators.resend_message(at.queue, id, first_aside(at)),
                      "topic");
+  });
+}
+
+CAF_TEST(a stalled worker commits no step after a message is set aside) {
+  on_each_database([](shop& at) {
+    const auto id = mail_word(at, "a");
+    at.db->run("UPDATE inbox_jobs SET status = 'running', attempts = 1, "
+               "locked_until = "
+               + at.db->instant(host_now() - 10s));
+    const auto database = at.database();
+    const auto link = database->connect();
+    unbox(link->open());
+    const auto may_commit = [&] {
+      return unbox(store::lock_if_held({*link, database->speaks(), at.queue},
+                                       id, at.column(id, "run_id"), 1,
+                                       host_now()));
+    };
+    CAF_CHECK(may_commit());
+    unbox(at.operators.set_aside(at.queue, id, {.number = 1}));
+    CAF_CHECK(!may_commit());
   });
 }
 

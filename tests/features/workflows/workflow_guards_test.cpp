@@ -81,6 +81,44 @@ void steps_outlast_a_lock(shop& at) {
   CAF_CHECK_EQUAL(runs.load(), 2);
 }
 
+/// The clock goes back after the claim, so an extension moves the lease's end
+/// before the claimed one. A lock then outlasts that lease.
+template <class Db>
+void step_outlasts_a_shortened_lease(shop& at) {
+  std::atomic<int> runs{0};
+  std::atomic<bool> has_lapsed{false};
+  const stops_first guard{at};
+  auto settings = shop::settings();
+  settings.lease = 3s;
+  const auto body = [&](text, steps& s) -> workflow<int> {
+    co_await s.step("pay", [&](transaction<Db>&) {
+      ++runs;
+      eventually([&] { return has_lapsed.load(); });
+    });
+    co_return 1;
+  };
+  unbox(at.server->serve(at.jobs, body, settings).start());
+  at.ahead = 1h;
+  const auto id = at.add();
+  CAF_REQUIRE(eventually([&] { return runs == 1; }));
+  at.ahead = 0s;
+  const auto ends_before = [&at](time_point time) {
+    return count_rows(at,
+                      "inbox_jobs WHERE locked_until < " + at.db->instant(time))
+           == 1;
+  };
+  CAF_REQUIRE(eventually([&] { return ends_before(host_now() + 1min); }));
+  const auto application = at.client();
+  application->run("BEGIN");
+  application->run("SELECT id FROM inbox_jobs FOR UPDATE");
+  CAF_REQUIRE(eventually([&] { return ends_before(host_now()); }));
+  has_lapsed = true;
+  std::this_thread::sleep_for(500ms); // The step's write waits for the row.
+  application->run("ROLLBACK");
+  CAF_CHECK_EQUAL(at.await_end(id), "1");
+  CAF_CHECK_EQUAL(runs.load(), 1);
+}
+
 /// Runs a workflow whose first step calls `interrupt`, and whose next line adds
 /// children. With a layer, a workflow has a thread of its own.
 void stop_before_children(
@@ -203,6 +241,11 @@ CAF_TEST(transactional steps never take the last connection) {
 CAF_TEST(a lock on its job makes no transactional step run again) {
   run_in(cell::postgres_lease, steps_outlast_a_lock<postgres_db>);
   run_in(cell::mariadb_lease, steps_outlast_a_lock<mysql_db>);
+}
+
+CAF_TEST(a clock that goes back before such a lock repeats no step) {
+  run_in(cell::postgres_lease, step_outlasts_a_shortened_lease<postgres_db>);
+  run_in(cell::mariadb_lease, step_outlasts_a_shortened_lease<mysql_db>);
 }
 
 CAF_TEST(a step whose transaction has ended is not recorded) {

@@ -128,7 +128,7 @@ expected<bool> lock_if_held(const executor& tables, const value& id,
                             time_point now) {
   return tables.any("UPDATE {jobs} SET {run_id} = {run_id} WHERE {id} = ? "
                     "AND {run_id} = ? AND {locked_until} > ? AND {attempt} = ?",
-                    {id, run_id, now, attempt});
+                    {id, run_id, now - lapsed_lease_limit, attempt});
 }
 
 expected<std::optional<time_point>> read_last_death(const executor& tables) {

@@ -55,9 +55,11 @@ expected<std::vector<std::string>> start_runs(const executor& tables,
                                               std::span<const value> ids,
                                               std::span<const value> proposed);
 
-/// Locks a workflow's row if that attempt still holds its lease. Extensions
-/// move the lease's end, so the attempt stands for the token.
-/// @returns whether it does.
+/// How long an expired lease still counts: a lock may block its extension.
+inline constexpr std::chrono::days lapsed_lease_limit{1};
+
+/// Returns whether that attempt still holds the lease, and if so locks the row.
+/// Extensions move the lease's end, so the attempt stands for the token.
 expected<bool> lock_if_held(const executor& tables, const value& id,
                             std::string_view run_id, std::int64_t attempt,
                             time_point now);
