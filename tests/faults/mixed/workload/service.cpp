@@ -3,6 +3,7 @@
 
 #include <iostream>
 #include <sstream>
+#include <thread>
 
 #include "inbox/actors/node_port.hpp"
 #include "inbox/actors/outbox.hpp"
