@@ -21,13 +21,18 @@ PROGRAM = re.compile(r"^int main\(|^#define CAF_SUITE ", re.MULTILINE)
 NEEDS_GLOBAL_SCOPE = re.compile(
     r"^(namespace \w|template <>|extern |CAF_(BEGIN|ALLOW))|[ *&]_[a-z]",
     re.MULTILINE)
-INCLUDES = re.compile(r"(?s).*^#include [^\n]*\n(?=\n)", re.MULTILINE)
+INCLUDES = re.compile(r"(?s).*^#include [^\n]*\n(#endif\n)?(?=\n)",
+                      re.MULTILINE)
 QUOTED_INCLUDE = re.compile(r'^#include "(.+?)"', re.MULTILINE)
 UNNAMED_NAMESPACE = re.compile(r"(?ms)^namespace \{$(.*?)^\} // namespace$")
 NAMESPACE = re.compile(r"^namespace ([\w:]+) \{", re.MULTILINE)
 # Not a specialization, of which there may be many.
 TYPE = re.compile(r"^(?:struct|class|enum class) (\w+)(?![\w<])[^;\n]*\{",
                   re.MULTILINE)
+# Two programs give the same numbers to different types.
+FIRST_TYPE_ID = re.compile(
+    r"^CAF_BEGIN_TYPE_ID_BLOCK\(\w+, (?:caf::)?(first_custom_type_id)\)",
+    re.MULTILINE)
 # In formatted code, only declarations at namespace scope are not indented.
 DECLARED_NAME = re.compile(
     r"^(?:(?:struct|class|enum class|enum) (\w+)"
@@ -70,6 +75,8 @@ def rivals_among(headers):
         scope = NAMESPACE.search(read(header))
         for name in TYPE.findall(read(header)):
             owners[name].append((scope[1] if scope else "", header))
+        for name in FIRST_TYPE_ID.findall(read(header)):
+            owners[name].append(("", header))
     rivals = defaultdict(list)
     for name, found in owners.items():
         for (outer, one), (inner, other) in itertools.permutations(found, 2):

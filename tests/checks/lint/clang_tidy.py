@@ -2,6 +2,7 @@
 
 import functools
 import hashlib
+import os
 import re
 import tempfile
 from concurrent.futures import ThreadPoolExecutor, as_completed
@@ -13,6 +14,7 @@ from .tools import cache_folder, output_of, require, run
 from .translation_units import HEADER_SUFFIXES, SOURCE_SUFFIXES
 
 CLANG_TIDY = "clang-tidy-22"
+HUGE_PAGES = {"GLIBC_TUNABLES": "glibc.malloc.hugetlb=1"}
 FINDING = re.compile(r"^(?=(?:.+:\d+:\d+: )?(?:error|warning): )", re.MULTILINE)
 PLACE = re.compile(r"^(.+?):(\d+)(?=:\d+: )", re.MULTILINE)
 GUTTER = re.compile(r"^ +\d* \|", re.MULTILINE)
@@ -54,7 +56,8 @@ def run_clang_tidy(project, batch, folder):
                        if applies(project, file))
     result = run([CLANG_TIDY, "--quiet", f"--header-filter=/({headers})$",
                   f"--config-file={project.root / '.clang-tidy'}", main, "--",
-                  "-w", *flags_of(batch)], capture_output=True)
+                  "-w", *flags_of(batch)], capture_output=True,
+                 env=HUGE_PAGES | os.environ)
     output = PLACE.sub(lambda place: origins[int(place[2]) - 1]
                        if place[1] == str(main) else place[0], result.stdout)
     output = GUTTER.sub("  |", output)  # its line numbers are the batch's
@@ -80,6 +83,8 @@ def check_batch(project, batch, folder):
     failures = list(filter(is_failure, diagnostics))
     if failures and len(batch) > 1:
         # Names may collide in ways that batches_of does not predict.
+        print("lint: splitting a batch, which takes time:",
+              failures[0].splitlines()[0], flush=True)
         blamed = set(map(file_of, failures))
         parts = ([unit for unit in batch if unit.file in blamed],
                  [unit for unit in batch if unit.file not in blamed])

@@ -71,10 +71,10 @@ CAF_TEST(a missing index is reported and keys still take turns) {
     const auto queue = unbox(s.jobs.to_subscription(one_by_one));
     check_overtaking(s, queue, s.seen.answering(ack()));
     CAF_CHECK_EQUAL(s.logged("lacks the index", log_level::warning), 1U);
-    CAF_CHECK_EQUAL(test::by_key::missing_key_indexes(s, queue).size(), 1U);
+    CAF_CHECK_EQUAL(test::ordering::missing_key_indexes(s, queue).size(), 1U);
     CAF_CHECK(unbox(s.api.add_turn_index(queue)));
     CAF_CHECK(!unbox(s.api.add_turn_index(queue)));
-    CAF_CHECK(test::by_key::missing_key_indexes(s, queue).empty());
+    CAF_CHECK(test::ordering::missing_key_indexes(s, queue).empty());
   }
 }
 
@@ -100,8 +100,8 @@ CAF_TEST(keys that the database compares differently run once and get turns) {
          "MODIFY customer varchar(9) COLLATE utf8mb4_general_ci"}}) {
     stand s{where, {.partition_key = true}};
     s.db().run(std::string{"ALTER TABLE jobs "} + change);
-    const auto queue = test::by_key::redescribed(
-      s.queue({.prefetch = 6, .poll_interval = 10ms, .fair_by_key = true}),
+    const auto queue = test::ordering::redescribed(
+      s.queue({.prefetch = 6, .poll_interval = 50ms, .fair_by_key = true}),
       [is_binary = std::string_view{change}.ends_with("NULL")](
         table_spec& spec) {
         for (auto& column : spec.columns)
@@ -137,7 +137,7 @@ CAF_TEST(priority orders the jobs of a key and delayed jobs wait) {
 
 CAF_TEST(ordered keys take turns and keep their order in two services) {
   for (const auto where : lease_cells) {
-    test::by_key::key_history history;
+    test::ordering::key_history history;
     standard_stand s{where};
     for (int key = 0; key < 10; ++key)
       s.add_backlog("k" + std::to_string(key), 25);
@@ -214,8 +214,8 @@ CAF_TEST(a limit applies to a key that is a number) {
     s.db().run("ALTER TABLE jobs ADD COLUMN account integer");
     s.add_many(3, ", account", ", 7");
     s.add_many(1, ", account", ", 8");
-    s.serve(test::by_key::redescribed(
-              s.queue({.workers = 4, .most_at_once = 1, .poll_interval = 10ms}),
+    s.serve(test::ordering::redescribed(
+              s.queue({.workers = 4, .most_at_once = 1, .poll_interval = 50ms}),
               [](table_spec& spec) {
                 spec.columns.push_back(
                   {.name = "account", .role = column_role::partition_key});
@@ -239,12 +239,12 @@ CAF_TEST(claims work in the table of an application that has inboxes) {
            {}, {.ordered_by_key = true}, {.fair_by_key = true}}) {
       s.add_many(3);
       auto& served = s.serve(
-        test::by_key::redescribed(s.queue(settings),
-                                  [](table_spec& spec) {
-                                    spec.columns.push_back(
-                                      {.name = "inbox_id",
-                                       .role = column_role::partition_key});
-                                  }),
+        test::ordering::redescribed(s.queue(settings),
+                                    [](table_spec& spec) {
+                                      spec.columns.push_back(
+                                        {.name = "inbox_id",
+                                         .role = column_role::partition_key});
+                                    }),
         ack());
       INBOX_UNTIL(s, s.count() == 0);
       s.stop(served);
@@ -271,7 +271,7 @@ CAF_TEST(building the index blocks no writer and replaces an invalid one) {
   CAF_CHECK(!built.get());
   open->run("COMMIT");
   CAF_CHECK(unbox(s.api.add_turn_index(queue)));
-  CAF_CHECK(test::by_key::missing_key_indexes(s, queue).empty());
+  CAF_CHECK(test::ordering::missing_key_indexes(s, queue).empty());
 }
 
 CAF_TEST(fair turns need leases and a key) {

@@ -14,7 +14,7 @@
 
 using namespace inbox;
 using namespace inbox::test;
-using namespace inbox::test::by_key;
+using namespace inbox::test::ordering;
 
 namespace {
 
@@ -113,7 +113,7 @@ public:
 private:
   static subscription create(stand& place, bool is_ordered, bool is_outbox) {
     const subscription_settings settings{
-      .workers = 2, .poll_interval = 10ms, .ordered_by_key = is_ordered};
+      .workers = 2, .poll_interval = 50ms, .ordered_by_key = is_ordered};
     if (!is_outbox) {
       unbox(admin{place.make_pool()}.migrate(place.name("inbox_jobs")));
       return unbox(standard_queue("q", settings, place.name("inbox_jobs")));

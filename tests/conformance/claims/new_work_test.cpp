@@ -195,7 +195,7 @@ CONFORMANCE("W-2", "nobody listens without a spare connection or with a poll tha
     CAF_CHECK_EQUAL(connections(s, "query LIKE 'LISTEN%'"), 0);
     s.stop(served);
   };
-  check({.poll_interval = 20ms});
+  check({.poll_interval = 50ms});
   check({.adaptive_poll = false});
   s.sessions = 3;
   check({});

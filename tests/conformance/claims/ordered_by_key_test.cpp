@@ -14,7 +14,7 @@
 
 using namespace inbox;
 using namespace inbox::test;
-using namespace inbox::test::by_key;
+using namespace inbox::test::ordering;
 
 CONFORMANCE("K-1", "three services keep each key's order through retries") {
   for (const bool keeps_finished : {false, true}) {
@@ -107,7 +107,7 @@ CONFORMANCE("K-2", "a running job holds back its own key and no other") {
   s.add_many(400, ", customer", ", 'a'");
   s.add_to("b");
   s.add_to("b");
-  s.serve(s.ordered({.workers = 3, .poll_interval = 20ms}),
+  s.serve(s.ordered({.workers = 3, .poll_interval = 50ms}),
           [&gate, slow](const call& job, context& about) {
             if (job.id == slow)
               gate.wait(about);
@@ -123,7 +123,7 @@ CONFORMANCE("K-2", "jobs without a key run at the same time") {
   ordered_stand s{where};
   for (int i = 0; i < 3; ++i)
     s.add();
-  s.serve(s.ordered({.workers = 3, .poll_interval = 20ms}), after(gate, ack()));
+  s.serve(s.ordered({.workers = 3, .poll_interval = 50ms}), after(gate, ack()));
   INBOX_UNTIL(s, s.seen.size() == 3);
   gate.open();
 }
@@ -131,7 +131,7 @@ CONFORMANCE("K-2", "jobs without a key run at the same time") {
 CONFORMANCE("K-2", "a dead letter frees its key, and a redrive runs first") {
   ordered_stand s{where};
   const auto queue = s.ordered(
-    {.poll_interval = 20ms, .max_attempts = 1, .dead_letter = "dead"});
+    {.poll_interval = 50ms, .max_attempts = 1, .dead_letter = "dead"});
   const auto dying = s.add_to("a");
   const auto second = s.add_to("a");
   const auto waiting = s.add({.due_in = 1h, .partition_key = "a"});
@@ -165,7 +165,7 @@ CONFORMANCE("K-3", "late jobs run before those that still wait") {
   ordered_stand s{where};
   s.add_to("a", 20);
   s.add_to("a", 30);
-  s.serve(s.ordered({.workers = 3, .poll_interval = 20ms}), after(gate, ack()));
+  s.serve(s.ordered({.workers = 3, .poll_interval = 50ms}), after(gate, ack()));
   INBOX_UNTIL(s, s.seen.size() == 1);
   s.add_to("a", 10);
   s.add_to("b", 40);

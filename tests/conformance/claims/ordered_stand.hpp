@@ -6,7 +6,7 @@
 #include "inbox/admin.hpp"
 #include "inbox/test/conformance.hpp"
 
-namespace inbox::test::by_key {
+namespace inbox::test::ordering {
 
 using id_list = std::vector<std::int64_t>;
 
@@ -139,4 +139,4 @@ subscription redescribed(subscription queue, Change change) {
   return queue;
 }
 
-} // namespace inbox::test::by_key
+} // namespace inbox::test::ordering

@@ -7,7 +7,7 @@
 
 using namespace inbox;
 using namespace inbox::test;
-using namespace inbox::test::by_key;
+using namespace inbox::test::ordering;
 
 namespace {
 

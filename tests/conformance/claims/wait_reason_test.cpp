@@ -156,7 +156,7 @@ CAF_TEST(a FIFO group waits for its first job) {
   for (const auto where :
        {cell::sqlite_lease, cell::postgres_row_lock, cell::mariadb_row_lock}) {
     stand s{where, {.priority = true}};
-    const auto queue = test::by_key::redescribed(
+    const auto queue = test::ordering::redescribed(
       s.queue(), [](table_spec& spec) { spec.fifo = true; });
     s.add({.priority = 2, .due_in = -1h});
     s.add({.priority = 2, .due_in = -1h});
@@ -179,7 +179,7 @@ CAF_TEST(a blocking job is found in a table with UUIDs) {
       if (column.role == column_role::id)
         column.type = column_type::text;
   };
-  const auto queue = test::by_key::redescribed(
+  const auto queue = test::ordering::redescribed(
     s.queue({.ordered_by_key = true}), use_uuids);
   CAF_CHECK(wait_of(s, queue).cause.starts_with(
     "the key \"a\" runs in order, and waits for job c4ca4238"));

@@ -40,7 +40,8 @@ text passed_on(const shop& at) {
 /// Runs one job of the trace `sender`, whose handler enqueues another job.
 queue_snapshot run_traced(shop& at, kind which) {
   const auto id = add_traced(at);
-  const served_kind served{at, which, shop::settings(), [&at](const call& job) {
+  const served_kind served{at, which, shop::settings(),
+                           [&at](const job_call& job) {
                              enqueue_helper(at, job.headers);
                              return ack();
                            }};
@@ -65,9 +66,9 @@ int most_beside_slow(shop& at, kind which, subscription_settings settings,
   std::multiset<text> running;
   std::size_t most = 0;
   settings.workers = 4;
-  settings.poll_interval = 10ms;
+  settings.poll_interval = 50ms;
   const served_kind served{
-    at, which, std::move(settings), [&](const call& job) {
+    at, which, std::move(settings), [&](const job_call& job) {
       std::unique_lock lock{mutex};
       const auto mine = running.insert(job.payload);
       most = std::max(most, running.contains("slow") ? running.size() : 0);
@@ -103,7 +104,7 @@ CAF_TEST(the jobs of a crashed process are repeated together) {
     at.db->run("UPDATE inbox_jobs SET attempts = 1");
     std::atomic<std::size_t> begun{0};
     const served_kind served{
-      at, which, {.workers = 4, .poll_interval = 10ms}, [&](const call&) {
+      at, which, {.workers = 4, .poll_interval = 50ms}, [&](const job_call&) {
         ++begun;
         return eventually([&] { return begun == ids.size(); }) ? ack() : drop();
       }};
@@ -131,8 +132,8 @@ CAF_TEST(no job on its last attempt is claimed behind a hanging one) {
     const served_kind served{
       at,
       which,
-      {.workers = 1, .prefetch = 20, .poll_interval = 10ms, .max_attempts = 1},
-      [&](const call&) {
+      {.workers = 1, .prefetch = 20, .poll_interval = 50ms, .max_attempts = 1},
+      [&](const job_call&) {
         if (++calls == 2)
           eventually([&] { return may_end.load(); });
         return ack();
@@ -153,8 +154,8 @@ CAF_TEST(a job that ignores its time-out starts once and stops no other) {
     const served_kind served{
       at,
       which,
-      {.workers = 4, .poll_interval = 10ms, .timeout = 1s, .max_attempts = 1},
-      [&](const call& job) {
+      {.workers = 4, .poll_interval = 50ms, .timeout = 1s, .max_attempts = 1},
+      [&](const job_call& job) {
         if (job.payload == "hang" && ++hangs > 0)
           eventually([&] { return may_end.load(); });
         return ack();
@@ -256,7 +257,7 @@ CAF_TEST(a connection stays free while every worker is busy) {
     std::atomic<bool> may_end{false};
     renew(at, {}, 3);
     const served_kind served{
-      at, which, {.workers = 3, .poll_interval = 10ms}, [&](const call&) {
+      at, which, {.workers = 3, .poll_interval = 50ms}, [&](const job_call&) {
         ++calls;
         eventually([&] { return may_end.load(); });
         return ack();
@@ -280,7 +281,7 @@ CAF_TEST(a result that cannot be stored does not repeat the work) {
     const auto id = at.add();
     std::atomic<int> calls{0};
     const served_kind served{
-      at, which, {.poll_interval = 10ms}, [&](const call&) {
+      at, which, {.poll_interval = 50ms}, [&](const job_call&) {
         ++calls;
         return ack_with(text(max_result_size + 1, 'x'));
       }};
@@ -306,7 +307,7 @@ CAF_TEST(a transaction that has ended is not committed) {
     [](shop& at, kind which, cell where) {
       const auto id = at.add();
       const served_kind served{at, which, shop::settings(),
-                               [where](const call& job) {
+                               [where](const job_call& job) {
                                  run_lent(where, *job.transaction, "ROLLBACK");
                                  return ack();
                                }};
@@ -322,10 +323,10 @@ CAF_TEST(the outcome decides what becomes of the job) {
     const std::array ids{at.add("done"), at.add("discarded"), at.add("failed")};
     const served_kind served{at,
                              which,
-                             {.poll_interval = 10ms,
+                             {.poll_interval = 50ms,
                               .max_attempts = 2,
                               .on_failure = retry_by(fixed{.wait = 0s})},
-                             [](const call& job) -> handled {
+                             [](const job_call& job) -> handled {
                                if (job.payload == "failed")
                                  return refuse(errc::handler_failed, "broken");
                                return job.payload == "done" ? ack()
@@ -351,7 +352,7 @@ CAF_TEST(follow ups commit with the ack and continue the trace) {
       });
       const auto id = add_traced(at);
       const served_kind served{
-        at, which, shop::settings(), [&at](const call&) {
+        at, which, shop::settings(), [&at](const job_call&) {
           return ack_with("7").then(at.helpers, "x").then({.name = "sold"});
         }};
       CAF_CHECK_EQUAL(at.await_end(id), "7");

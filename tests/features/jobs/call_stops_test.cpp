@@ -15,8 +15,8 @@ struct endless_call {
   endless_call(shop& at, kind which, subscription_settings settings)
     : id{at.add()} {
     renew(at);
-    settings.poll_interval = 10ms;
-    served.emplace(at, which, std::move(settings), [this](const call& job) {
+    settings.poll_interval = 50ms;
+    served.emplace(at, which, std::move(settings), [this](const job_call& job) {
       ++calls;
       eventually([&] { return job.stopping.stop_requested() || may_end; });
       return refuse(errc::handler_failed, "stopped");
@@ -58,8 +58,8 @@ CAF_TEST(a time-out stops the call and costs an attempt) {
       const served_kind served{
         at,
         which,
-        {.poll_interval = 10ms, .timeout = 300ms, .max_attempts = 1},
-        [](const call& job) {
+        {.poll_interval = 50ms, .timeout = 300ms, .max_attempts = 1},
+        [](const job_call& job) {
           eventually([&] { return job.stopping.stop_requested(); });
           return refuse(errc::handler_failed, "stopped");
         }};
@@ -91,7 +91,7 @@ CAF_TEST(a job that a drain has stopped does not expire) {
     at.db->run("UPDATE inbox_jobs SET run_at = '2020-01-01'");
     renew(at);
     const served_kind served{at, which, settings,
-                             [](const call&) { return ack(); }};
+                             [](const job_call&) { return ack(); }};
     at.await_end(id);
     CAF_CHECK_EQUAL(at.column(id, "status"), "done");
   });

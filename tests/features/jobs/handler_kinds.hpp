@@ -52,7 +52,7 @@ inline constexpr std::array kind_names{
   "step",          "transactional step"};
 
 /// What the function gets of a job.
-struct call {
+struct job_call {
   text payload;
   /// Set where the handler has to pass a trace on by itself.
   header_map headers{};
@@ -60,14 +60,14 @@ struct call {
   lent_client* transaction = nullptr;
 };
 
-using call_body = std::function<handled(const call&)>;
+using call_body = std::function<handled(const job_call&)>;
 
 /// Runs each call on a thread of its own.
 class threaded_calls final : public async_handler {
 public:
   explicit threaded_calls(call_body body) : body_{std::move(body)} {}
 
-  void run(const text& id, call job, std::function<void(handled)> done) {
+  void run(const text& id, job_call job, std::function<void(handled)> done) {
     const std::lock_guard lock{mutex_};
     stops_[id] = threads_
                    .emplace_back(
