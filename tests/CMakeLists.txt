@@ -51,3 +51,6 @@ foreach(folder IN ITEMS unit simulation conformance features model costs faults 
     add_subdirectory(${folder})
   endif()
 endforeach()
+
+inbox_reuse_headers(compat_receipts compat_standard fault_front fault_workload
+  history_workflows kill_victim model_driver shared_writes units_workload)

@@ -110,3 +110,5 @@ inbox_in_batches(bench
 if(INBOX_NODES AND INBOX_POSTGRES AND INBOX_MYSQL AND INBOX_SQLITE)
   include(programs.cmake)
 endif()
+
+inbox_reuse_headers(bench bench_actors bench_delay bench_jobs bench_load)

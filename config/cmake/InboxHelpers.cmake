@@ -117,13 +117,38 @@ function(inbox_in_batches target)
   endwhile()
 endfunction()
 
+# The tests start thousands of processes, and spend much of their time in strings.
+option(INBOX_FAST_DEBUG "Make the programs of a debug build start and run faster" OFF)
+if(INBOX_FAST_DEBUG)
+  add_library(optimized_strings OBJECT tests/support/optimized_strings.cpp)
+  # libstdc++ checks its preconditions by default only without optimization.
+  target_compile_options(optimized_strings PRIVATE -O2 -D_GLIBCXX_ASSERTIONS)
+endif()
+
 # inbox_program(NAME SOURCES ... LINK ...): an executable of this project.
 function(inbox_program name)
   cmake_parse_arguments(ARG "" "" "SOURCES;LINK" ${ARGN})
+  if(INBOX_FAST_DEBUG)
+    list(PREPEND ARG_SOURCES $<TARGET_OBJECTS:optimized_strings>)
+  endif()
   add_executable(${name} ${ARG_SOURCES})
+  if(INBOX_FAST_DEBUG)
+    # At a fixed address, the loader has no tables to relocate.
+    target_link_options(${name} PRIVATE -no-pie)
+  endif()
   target_link_libraries(${name} PRIVATE ${ARG_LINK} inbox::warnings)
   if(INBOX_SANITIZE AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # A sanitizer hides from GCC's analysis what is initialized.
     target_compile_options(${name} PRIVATE -Wno-maybe-uninitialized)
   endif()
+endfunction()
+
+# inbox_reuse_headers(TARGET...): gives those of these targets that exist the demos'
+# precompiled header. For sources that run a service, and are not test suites.
+function(inbox_reuse_headers)
+  foreach(target IN LISTS ARGN)
+    if(TARGET ${target} AND TARGET demo_headers)
+      target_precompile_headers(${target} REUSE_FROM demo_headers)
+    endif()
+  endforeach()
 endfunction()
